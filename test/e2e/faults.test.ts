@@ -15,6 +15,8 @@ let count = 0;
 writeFileSync('pid', String(process.pid));
 createServer(async (request, response) => {
   console.log('got', request.url);
+  if (request.url === '/reset') return request.socket.destroy();
+  if (request.url === '/hang') return;
   const [, port] = request.url.split('/relay?');
   response.end(port ? await (await fetch('http://127.0.0.1:' + port + '/count')).text() : String(++count));
 }).listen(process.env.PORT, '127.0.0.1');`;
@@ -56,6 +58,40 @@ describe.runIf(process.platform === 'linux')('a tapped system', () => {
     );
     expect(read('wire.log')).not.toContain('Zq7sample');
     expect(await findListener(port)).toBeUndefined();
+  });
+
+  it('has a line for a request that is never answered', async () => {
+    const { read } = await record("await ask('/reset'); ask('/hang'); setTimeout(process.exit, 1000)");
+    expect(read('wire.log')).toMatch(
+      /#1: no answer: api closed the connection \(failed in [\d.]+ ms: GET \/reset\)/,
+    );
+    expect(read('wire.log')).toMatch(
+      /#2: no answer: check closed the connection \(failed in [\d.]+ ms: GET \/hang\)/,
+    );
+  });
+
+  it('gets every connection of a client that exits at once', async () => {
+    const port = await freePort();
+    const files = {
+      'sink.mjs':
+        "import net from 'node:net'; net.createServer((socket) => socket.pipe(process.stdout, { end: false }).setMaxListeners(0)).listen(process.env.PORT)",
+      'burst.mjs': `import net from 'node:net';
+        await Promise.all(Array.from({ length: 300 }, (_, i) => new Promise((done) => net.connect(${port}, '127.0.0.1').end('job ' + i + '\\n', done))));
+        process.exit(0);`,
+    };
+    const args = [
+      '--service',
+      `sink="${process.execPath}" sink.mjs`,
+      '--tap',
+      `sink=${port}`,
+      '--',
+      process.execPath,
+      'burst.mjs',
+    ];
+    const { cwd, ended } = startRecording(args, files);
+    await ended;
+    const lines = readFileSync(join(cwd, 'run/wire.log'), 'utf8').trim().split('\n');
+    expect([lines.length, lines.filter((line) => !/: job \d+$/.test(line))]).toEqual([300, []]);
   });
 
   it('can be a server that runs already', async () => {
@@ -161,8 +197,13 @@ describe.runIf(process.platform === 'linux')('a fault', () => {
         () => existsSync(pidFile) && readFileSync(pidFile).length > 0 && isStopped(),
         60_000,
       );
+      await vi.waitUntil(
+        () => readFileSync(join(cwd, 'run/dsdebug-recording.json'), 'utf8').includes('fired_at'),
+        60_000,
+      );
       child.kill(signal);
       await ended;
+      expect(manifestIn(cwd).faults).toMatchObject([{ fired: true }]);
       await vi.waitUntil(() => !isRunning(readFileSync(pidFile, 'utf8')), 60_000);
       expect(await findListener(port)).toBeUndefined();
     },

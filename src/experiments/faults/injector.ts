@@ -29,17 +29,23 @@ interface Armed {
 export class Injector {
   readonly #armed: readonly Armed[];
   readonly #targets: readonly Target[];
+  readonly #onFire: () => void;
   readonly #seen = new SeenTexts();
   readonly #effects: Promise<void>[] = [];
   readonly #over = new AbortController();
 
-  /** @throws UserError if a fault has a bad regular expression */
-  static async arm(faults: readonly Fault[], targets: readonly Target[]): Promise<Injector> {
+  /** @param onFire is called once an effect has begun @throws UserError if a fault has a bad regular expression */
+  static async arm(
+    faults: readonly Fault[],
+    targets: readonly Target[],
+    onFire: () => void,
+  ): Promise<Injector> {
     const armed = faults.map(async (fault) => ({ fault, test: await matcherOf(fault), matches: 0 }));
-    return new Injector(await Promise.all(armed), targets);
+    return new Injector(await Promise.all(armed), targets, onFire);
   }
 
-  private constructor(armed: readonly Armed[], targets: readonly Target[]) {
+  private constructor(armed: readonly Armed[], targets: readonly Target[], onFire: () => void) {
+    this.#onFire = onFire;
     this.#armed = armed;
     this.#targets = targets;
   }
@@ -77,11 +83,24 @@ export class Injector {
   async end(): Promise<FaultRecord[]> {
     this.#over.abort();
     await Promise.all(this.#effects);
-    return this.#armed.map(({ fault, firing, matches }) => ({
+    return this.records().map((record, i) =>
+      record.fired
+        ? record
+        : {
+            ...record,
+            matches: this.#armed[i]?.matches ?? 0,
+            nearest: this.#seen.nearest(record.on).map((line) => quoteLine(line)),
+          },
+    );
+  }
+
+  /** The faults as they are now. */
+  records(): FaultRecord[] {
+    return this.#armed.map(({ fault, firing }) => ({
       ...fault,
       on: maskSecrets(fault.on),
       fired: firing !== undefined,
-      ...(firing ?? { matches, nearest: this.#seen.nearest(fault.on).map((line) => quoteLine(line)) }),
+      ...firing,
     }));
   }
 
@@ -113,6 +132,7 @@ export class Injector {
       });
       this.#effects.push(over);
       armed.firing = { fired_at: firedAt, at: quoteLine(at), hit };
+      this.#onFire();
     };
     if (hitsProcess(action)) {
       const target = this.#targetOf(armed.fault, sender);

@@ -49,6 +49,11 @@ export class RecordingFolder {
     });
   }
 
+  /** Adds to the manifest of a run that goes on. */
+  update(outcome: ProcessOutcomes): void {
+    if (this.#manifest) this.#writeManifest({ ...this.#manifest, ...outcome });
+  }
+
   /** Says how the run ended, if it began. A write that is cut short leaves invalid JSON, which also counts as incomplete. */
   finish(outcome: ProcessOutcomes): void {
     this.#closeFiles();

@@ -133,10 +133,12 @@ export class Recorder {
   /** Writes the first manifest of the current folder. A recording that never gets that far leaves its folder empty. */
   begin(): void {
     this.folders.begin([this.system.command].flat());
+    this.#noteFaults();
   }
 
   /** Starts each service once the one before it is ready. @throws UserError if one does not get ready */
   async startServices(): Promise<void> {
+    this.#wire.isStopping = false;
     for (const service of this.#services) if (!this.interruption.aborted) await service.start();
     this.flush();
   }
@@ -144,6 +146,7 @@ export class Recorder {
   /** Stops the services, the last first. */
   async stopServices(): Promise<void> {
     if (this.#services.some(({ record }) => record)) this.#stoppingAt ??= new Date().toISOString();
+    this.#wire.isStopping = true;
     for (const service of this.#services.toReversed()) await service.stop();
     this.flush();
   }
@@ -154,7 +157,7 @@ export class Recorder {
     activity: () => Promise<Result>,
   ): Promise<[Result, FaultRecord[]]> {
     if (faults.length === 0) return [await activity(), []];
-    const injector = await Injector.arm(faults, this.#services);
+    const injector = await Injector.arm(faults, this.#services, () => this.#noteFaults());
     this.#injector = injector;
     this.#wire.watcher = (passage) => injector.onMessage(passage);
     const result = activity();
@@ -182,6 +185,7 @@ export class Recorder {
       this.#report('stopped the processes that the command left running');
     }
     this.#command = undefined;
+    await Promise.all(this.#services.map((service) => service.drain()));
     this.flush();
   }
 
@@ -248,6 +252,11 @@ export class Recorder {
     const name = service?.name ?? programName(owner.command);
     if (service !== undefined || name !== UNNAMED) return name;
     return this.#command?.has(owner) ? this.#log.name : address;
+  }
+
+  /** So that the manifest has them even if this process is killed. */
+  #noteFaults(): void {
+    if (this.#injector) this.folders.current.update({ faults: this.#injector.records() });
   }
 
   #environment(): NodeJS.ProcessEnv {

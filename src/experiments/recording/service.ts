@@ -105,6 +105,11 @@ export class Service implements Target {
     if (host !== undefined) await this.#tap?.open({ host, port });
   }
 
+  /** Lets the connections to its tap arrive. */
+  async drain(): Promise<void> {
+    await this.#tap?.drain();
+  }
+
   /** Ends it and all that it started. */
   async stop(): Promise<void> {
     this.#isStopping = true;

@@ -21,6 +21,7 @@ export interface Ports {
 
 const PROGRAM_LIMITS = { timeout: 5_000, maxBuffer: 16 * 2 ** 20, windowsHide: true };
 const RECENT_OWNERS = 16;
+const KNOWN_MS = 1_000;
 const MAX_ANCESTORS = 32;
 
 /** Undefined if the process has ended, or belongs to another user. */
@@ -38,14 +39,29 @@ export async function findOwner(
 
 /** Those that opened the last connections are likely to open the next. */
 let recentPids: string[] = [];
+/** Reading `/proc` takes milliseconds, so connections that come in a burst share what was read for the first. */
+const known = { inodes: new Map<string, string>(), pids: new Map<string, string>(), untilMs: 0 };
 
-function fromProc(ports: Ports): Owner | undefined {
-  const link = `socket:[${inodeOf(ports, 'tcp') ?? inodeOf(ports, 'tcp6')}]`;
-  const hasSocket = (pid: string): boolean =>
-    attempt(() => readdirSync(`/proc/${pid}/fd`))?.some(
-      (fd) => attempt(() => readlinkSync(`/proc/${pid}/fd/${fd}`)) === link,
-    ) === true;
-  const pid = recentPids.find(hasSocket) ?? readdirSync('/proc').filter(Number).findLast(hasSocket);
+function fromProc({ local, remote }: Ports): Owner | undefined {
+  if (performance.now() > known.untilMs)
+    Object.assign(known, { inodes: new Map(), pids: new Map(), untilMs: performance.now() + KNOWN_MS });
+  const key = `${local} ${remote}`;
+  for (const table of ['tcp', 'tcp6']) if (!known.inodes.has(key)) readInodes(table, remote);
+  const inode = known.inodes.get(key);
+  // A port may be used again.
+  known.inodes.delete(key);
+  // The socket of a process that has closed it has no inode.
+  if (inode === undefined || inode === '0') return undefined;
+  const link = `socket:[${inode}]`;
+  const hasSocket = (pid: string): boolean => {
+    for (const fd of attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? [])
+      known.pids.set(attempt(() => readlinkSync(`/proc/${pid}/fd/${fd}`)) ?? '', pid);
+    return known.pids.has(link);
+  };
+  const pid =
+    known.pids.get(link) ??
+    recentPids.find(hasSocket) ??
+    readdirSync('/proc').filter(Number).findLast(hasSocket);
   if (pid === undefined) return undefined;
   recentPids = distinct([pid], recentPids).slice(0, RECENT_OWNERS);
   const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
@@ -60,14 +76,13 @@ function fromProc(ports: Ports): Owner | undefined {
   };
 }
 
-function inodeOf({ local, remote }: Ports, table: string): string | undefined {
-  const [own, other] = [local, remote].map((port) => `:${port.toString(16).toUpperCase().padStart(4, '0')}`);
-  for (const row of readFileSync(`/proc/net/${table}`, 'latin1').split('\n')) {
-    if (!row.includes(`${own} `)) continue;
-    const [, from, to, , , , , , , inode] = row.trim().split(/ +/);
-    if (from?.endsWith(own ?? '') && to?.endsWith(other ?? '') && inode !== '0') return inode;
+/** Learns the inodes of all connections to a port. */
+function readInodes(table: string, remote: number): void {
+  const end = `:${remote.toString(16).toUpperCase().padStart(4, '0')}`;
+  for (const row of attempt(() => readFileSync(`/proc/net/${table}`, 'latin1'))?.split('\n') ?? []) {
+    const [, from = '', to, , , , , , , inode = '0'] = row.includes(end) ? row.trim().split(/ +/) : [];
+    if (to?.endsWith(end)) known.inodes.set(`${Number.parseInt(from.slice(-4), 16)} ${remote}`, inode);
   }
-  return undefined;
 }
 
 async function fromLsof({ local, remote }: Ports): Promise<Owner | undefined> {

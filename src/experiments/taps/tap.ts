@@ -2,6 +2,7 @@
 
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { errorCode, errorReason } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { LOOPBACK } from './loopback.ts';
@@ -9,6 +10,9 @@ import type { Wire } from './wire.ts';
 
 /** How a machine without IPv6 refuses its address. */
 const NO_SUCH_ADDRESS = ['EADDRNOTAVAIL', 'EAFNOSUPPORT'];
+/** Connections wait in the kernel until they are accepted, so only a pause shows that there are no more. */
+const DRAIN = { quietMs: 20, maxMs: 2_000 };
+const BACKLOG = 4_096;
 const SOCKET_OPTIONS = { allowHalfOpen: true, noDelay: true };
 
 /** The name of the process that opened a connection. */
@@ -21,6 +25,9 @@ export class Tap {
   readonly #nameClient: NameClient;
   readonly #sockets = new Set<Socket>();
   #servers: Server[] = [];
+  /** The connections that are not forwarded yet, and when the last one was. */
+  #waiting = 0;
+  #joinedMs = 0;
 
   constructor(service: string, port: number, wire: Wire, nameClient: NameClient) {
     this.#service = service;
@@ -37,7 +44,7 @@ export class Tap {
       );
       this.#servers.push(server);
       try {
-        await once(server.listen(this.port, host), 'listening');
+        await once(server.listen(this.port, host, BACKLOG), 'listening');
         // A failure to accept, as when descriptors run out, only concerns that connection.
         server.on('error', () => {});
       } catch (error) {
@@ -56,6 +63,14 @@ export class Tap {
     this.#servers = [];
   }
 
+  /** Waits for the connections that clients have opened, even if those have gone. */
+  async drain(): Promise<void> {
+    const untilMs = performance.now() + DRAIN.maxMs;
+    const isBusy = (): boolean => this.#waiting > 0 || performance.now() < this.#joinedMs + DRAIN.quietMs;
+    do await sleep(1);
+    while (isBusy() && performance.now() < untilMs);
+  }
+
   close(): void {
     this.refuse();
     for (const socket of this.#sockets) socket.destroy();
@@ -68,8 +83,11 @@ export class Tap {
       // The other end learns of an error when the socket closes.
       socket.on('error', () => {}).on('close', () => this.#sockets.delete(socket));
     }
+    this.#waiting++;
     const connected = once(server, 'connect').catch(() => {});
     const [name] = await Promise.all([this.#nameClient(client), connected]);
+    this.#waiting--;
+    this.#joinedMs = performance.now();
     if (client.destroyed) server.destroy();
     else if (server.destroyed) client.resetAndDestroy();
     else this.#wire.join({ client: name, server: this.#service }, { client, server });

@@ -7,6 +7,10 @@ const BLOCKING = /^(?:B[LRZ](?:M?POP|MOVE)|XREAD)/i;
 /** The port of a client that has no name is another for each connection. */
 const CLIENT_PORT = /:\d{1,5}$/;
 
+export function isBlocking(operation: string): boolean {
+  return BLOCKING.test(operation);
+}
+
 /** The request that a message on the wire answers. Undefined if it is no reply. */
 export function readWireReply(event: LogEvent): ServedRequest | undefined {
   const { from, to = '', outcome, operation = '', status, duration_ms } = wireMessageOf(event) ?? {};
@@ -17,7 +21,7 @@ export function readWireReply(event: LogEvent): ServedRequest | undefined {
     service: from,
     upstream: undefined,
     failure: undefined,
-    durationMs: BLOCKING.test(operation) ? undefined : duration_ms,
+    durationMs: isBlocking(operation) ? undefined : duration_ms,
     caller: callerName(to),
     outcome: outcome === 'failed' || outcome === 'rejected' ? outcome : 'ok',
   };

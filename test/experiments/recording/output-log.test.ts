@@ -61,6 +61,7 @@ it.each([
   ['env CI=1 nice -n 5 python3.12 -B tests/run.py', 'run'],
   ['cd api && bundle exec rspec', 'rspec'],
   ['/usr/bin/time stdbuf -oL ./worker', 'worker'],
+  ['flock /tmp/lock node --require ./trace.js api.js', 'api'],
   ['node', 'output'],
 ])('names %j after the program that it runs', (command, name) => {
   expect(programName(command.split(' '))).toBe(name);

@@ -1,5 +1,8 @@
 /** What HTTP/1.1, HTTP/2 and WebSocket share: bodies, their compression, and the meaning of heads. */
+
 import { brotliDecompressSync, constants, unzipSync, type ZlibOptions } from 'node:zlib';
+import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
+import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
 import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
 import { sizeWords, wordsOf } from './words.ts';
 
@@ -54,10 +57,25 @@ export function decompressStart(
 /** The words of a body, or its size if its encoding cannot be read. */
 export function bodyWords(bytes: Buffer, encoding = 'identity'): string {
   if (bytes.length === 0) return '';
-  if (encoding === 'identity') return wordsOf(bytes);
+  if (encoding === 'identity') return withoutSecretParts(wordsOf(bytes));
   const decompress = DECOMPRESSORS.get(encoding);
   const plain = decompress && decompressStart(bytes, decompress)?.plain;
   return plain?.length ? wordsOf(plain) : sizeWords(bytes.length);
+}
+
+/** The start of a field of a multipart form (RFC 7578). Its value runs to the next boundary. */
+const FORM_PART = /form-data; name="([^"]{1,200})"/;
+
+function withoutSecretParts(words: string): string {
+  if (!words.includes('form-data; name=')) return words;
+  const [boundary = ''] = words.split(' ', 1);
+  const mask = (part: string): string => {
+    const found = FORM_PART.exec(part);
+    return found && isSecretName(found[1] ?? '')
+      ? `${part.slice(0, found.index + found[0].length)} ${REDACTED} `
+      : part;
+  };
+  return words.split(boundary).map(mask).join(boundary);
 }
 
 /** Whether a media type is one of responses that go on for long, whose head should not wait for the body. */

@@ -2,7 +2,9 @@
  * PostgreSQL's protocol 3. pg-protocol is not used: it reads only the server's side, keeps whole messages and gives no
  * offsets.
  */
+
 import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
+import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
 import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
 import type { Input, Parser, Protocol } from './input.ts';
 import { Unanswered } from './unanswered.ts';
@@ -74,13 +76,14 @@ function afterString(bytes: Buffer, from: number): number {
 }
 
 /** The words of a count and that many values, as in a row or a list of parameters. They may be cut short. */
-function valueWords(bytes: Buffer, from: number): string {
+function valueWords(bytes: Buffer, from: number, secrets: readonly boolean[] = []): string {
   const values: string[] = [];
   let missing = from + 2 <= bytes.length ? bytes.readUInt16BE(from) : 0;
   for (let at = from + 2; missing > 0 && at + 4 <= bytes.length; missing--) {
     const length = bytes.readInt32BE(at);
     const end = at + 4 + Math.max(0, length);
-    values.push(length < 0 ? 'NULL' : oneValue(bytes.subarray(at + 4, end)));
+    const value = secrets[values.length] ? REDACTED : oneValue(bytes.subarray(at + 4, end));
+    values.push(length < 0 ? 'NULL' : value);
     at = end;
   }
   return joinWords(values);
@@ -151,7 +154,9 @@ class Request {
       const name = bytes.toString('latin1', second, third - 1);
       if (name !== this.parsed) this.addStatement(session.statements.get(name) ?? `EXECUTE ${name}`);
       this.parsed = undefined;
-      if (third + 2 <= bytes.length)
+      // Which parameter goes into which column would take a parser of SQL.
+      if (session.statements.get(name)?.split(/\W/).some(isSecretName)) this.parts.push(REDACTED);
+      else if (third + 2 <= bytes.length)
         this.parts.push(valueWords(bytes, third + 2 + 2 * bytes.readUInt16BE(third)));
     } else if (type === 'p') this.parts.push('PasswordMessage', REDACTED);
     else if (type === 'd' || type === 'f') this.parts.push(NAMES[type] ?? '', wordsOf(bytes));
@@ -203,8 +208,16 @@ function* readClient(input: Input, session: Session): Parser {
   }
 }
 
-function serverWords(type: string, bytes: Buffer): string {
-  if (type === 'D') return valueWords(bytes, 0);
+/** For each column of a RowDescription, whether it is named like a secret. Each name is followed by 18 bytes. */
+function secretColumns(bytes: Buffer): boolean[] {
+  const secrets: boolean[] = [];
+  for (let at = 2; at < bytes.length; at = afterString(bytes, at) + 18)
+    secrets.push(isSecretName(bytes.toString('utf8', at, afterString(bytes, at) - 1)));
+  return secrets;
+}
+
+function serverWords(type: string, bytes: Buffer, secrets: readonly boolean[]): string {
+  if (type === 'D') return valueWords(bytes, 0, secrets);
   if (type === 'C' || type === 'd') return wordsOf(bytes);
   if (type === 'E' || type === 'N') return noticeWords(bytes);
   if (type === 'A') return joinWords(['NotificationResponse', wordsOf(bytes.subarray(4))]);
@@ -216,6 +229,7 @@ function serverWords(type: string, bytes: Buffer): string {
 
 function* readServer(input: Input, { unanswered }: Session): Parser {
   let isReplicating = false;
+  let secrets: boolean[] = [];
   /** After an error in an extended query, the server discards messages up to Sync. */
   let isDiscarding = false;
   for (;;) {
@@ -238,7 +252,8 @@ function* readServer(input: Input, { unanswered }: Session): Parser {
     for (let steps = 0; ; type = String.fromCharCode(yield* input.peek())) {
       if (!/[A-Za-z123]/.test(type)) throw new Error('Not a message of a server');
       const bytes = yield* readContent(input);
-      const words = input.isInMessage ? serverWords(type, bytes) : '';
+      if (type === 'T') secrets = secretColumns(bytes);
+      const words = input.isInMessage ? serverWords(type, bytes, secrets) : '';
       if (words) parts.push(words);
       if (type === 'E') outcome = 'failed';
       if (STEP_ENDS.includes(type)) steps++;

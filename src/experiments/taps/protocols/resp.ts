@@ -2,13 +2,17 @@
  * RESP 2 and 3, the protocol of Redis and Valkey. redis-parser is not used: it knows neither RESP 3 nor inline
  * commands, keeps whole values and gives no offsets.
  */
+
 import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
+import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
 import type { Message } from './dissector.ts';
 import type { Input, Parser, Protocol } from './input.ts';
 import { Unanswered } from './unanswered.ts';
 import { joinWords, wordsOf } from './words.ts';
 
 const SECRET_SETTING = /^(?:requirepass|masterauth|primaryauth|auth-pass|sentinel-pass|tls-[a-z-]*-pass)$/i;
+/** A reply is masked if one of this many first words of its command names a secret. */
+const MAX_KEYS_CHECKED = 20;
 const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/;
 const MONITOR_LINE = /^\d+\.\d+ \[/;
 
@@ -32,7 +36,20 @@ function countPublic(name: string, items: readonly string[]): number | undefined
 /** The words of a command, up to its credentials. */
 export function commandWords(items: readonly string[]): string {
   const count = countPublic(items[0]?.toUpperCase() ?? '', items) ?? items.length;
-  return joinWords(count < items.length ? [...items.slice(0, count), REDACTED] : items);
+  if (count < items.length) return joinWords([...items.slice(0, count), REDACTED]);
+  // All that is stored under a secret's name is secret: `SETEX api_key 60 VALUE`.
+  return joinWords(
+    items.length > 2 && namesSecret(items[1]) ? [...items.slice(0, 2), REDACTED] : withoutSecrets(items),
+  );
+}
+
+function namesSecret(item: string = ''): boolean {
+  return !item.includes(' ') && isSecretName(item);
+}
+
+/** The value of a field that is named like a secret is masked: `HSET user:1 password VALUE`. */
+function withoutSecrets(items: readonly string[]): string[] {
+  return items.map((item, index) => (namesSecret(items[index - 1]) ? REDACTED : item));
 }
 
 /** Masks a line of MONITOR, such as `1700000000.1 [0 127.0.0.1:5000] "AUTH" "secret"`. */
@@ -45,12 +62,14 @@ function monitorWords(line: string): string {
     : line;
 }
 
-function replyWords({ items, hasError }: Value, request: Message | undefined): string {
+function replyWords({ type, items, hasError }: Value, request: Message | undefined): string {
   if (request?.operation === 'CONFIG' && !hasError)
     return joinWords(
       items.map((item, index) => (SECRET_SETTING.test(items[index - 1] ?? '') ? REDACTED : item)),
     );
-  const words = joinWords(items) || '(empty)';
+  const isData = '$*%='.includes(type) && items[0] !== '(nil)';
+  if (isData && request?.words.split(' ', MAX_KEYS_CHECKED).some(namesSecret)) return REDACTED;
+  const words = joinWords(withoutSecrets(items)) || '(empty)';
   // An error may quote the arguments.
   const quote = hasError && request?.words.endsWith(REDACTED) ? words.search(/['`]/) : -1;
   return quote < 0 ? words : words.slice(0, quote) + REDACTED;
