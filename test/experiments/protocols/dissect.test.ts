@@ -36,6 +36,20 @@ describe.each(Object.entries(SAMPLES))('%s', (_, { turns, lines }) => {
   });
 });
 
+it.each([
+  ['CLIENT', "ERR unknown subcommand 'SETINFO'", ''],
+  ['HELLO', 'NOPROTO unsupported protocol version', ''],
+  ['EVALSHA', 'NOSCRIPT No matching script', ' (rejected)'],
+  ['GET', 'MOVED 3999 127.0.0.1:6381', ' (rejected)'],
+  ['XGROUP', 'BUSYGROUP Consumer Group name already exists', ' (rejected)'],
+  ['HELLO', 'WRONGPASS invalid username-password pair', ' (failed)'],
+  ['CLIENT', 'ERR No such client', ' (failed)'],
+  ['NOPE', "ERR unknown command 'NOPE'", ' (failed)'],
+])('words the reply of Redis to %s as %s%s', (name, error, outcome) => {
+  const turns = [client(`*1\r\n$${name.length}\r\n${name}\r\n`), server(`-${error}\r\n`)];
+  expect(transcript(turns).at(-1)).toBe(`< ${error}${outcome} @${name}`);
+});
+
 describe('chunks', () => {
   it('are made of random bytes without an exception', () => {
     const turns = fc.array(fc.tuple(fc.boolean(), fc.uint8Array({ size: 'medium' })));

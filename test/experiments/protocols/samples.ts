@@ -151,7 +151,7 @@ export const SAMPLES: Record<string, { turns: Turn[]; lines: string[] }> = {
     lines: [
       '> HELLO 3 auth [REDACTED] {HELLO}',
       '> config get requirepass {CONFIG}',
-      '< ERR unknown command [REDACTED] (failed) @HELLO',
+      '< ERR unknown command [REDACTED] @HELLO',
       '< requirepass [REDACTED] @CONFIG',
       '> MIGRATE h 1 k 0 5 AUTH2 [REDACTED] {MIGRATE}',
       '> SET auth yes {SET}',

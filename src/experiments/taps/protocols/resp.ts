@@ -11,6 +11,10 @@ import { joinWords, wordsOf } from './words.ts';
 const SECRET_SETTING = /^(?:requirepass|masterauth|primaryauth|auth-pass|sentinel-pass|tls-[a-z-]*-pass)$/i;
 const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/;
 const MONITOR_LINE = /^\d+\.\d+ \[/;
+/** A client asks what a server supports when it connects, and does without the rest. */
+const PROBE = /^(?:HELLO|CLIENT|COMMAND) (?:ERR unknown (?:sub)?command|ERR syntax|NOPROTO|NOAUTH|NOPERM)/i;
+/** A client then loads the script, asks another node, or uses the group that exists. */
+const RETRY = /^(?:NOSCRIPT|MOVED|ASK|BUSYGROUP) /;
 
 interface Value {
   readonly type: string;
@@ -54,6 +58,14 @@ function replyWords({ items, hasError }: Value, request: Message | undefined): s
   // An error may quote the arguments.
   const quote = hasError && request?.words.endsWith(REDACTED) ? words.search(/['`]/) : -1;
   return quote < 0 ? words : words.slice(0, quote) + REDACTED;
+}
+
+function outcomeOf(
+  { items: [first = ''], hasError }: Value,
+  request: Message | undefined,
+): Message['outcome'] {
+  if (!hasError || PROBE.test(`${request?.operation} ${first}`)) return undefined;
+  return RETRY.test(first) ? 'rejected' : 'failed';
 }
 
 /** The length after the type of a line; -1 for a null. */
@@ -138,7 +150,7 @@ export function resp(): Protocol {
     const request = requestOf(value);
     if (request?.operation === 'MONITOR') isMonitoring = true;
     if (request?.operation === 'RESET') isMonitoring = subscribed.plain = subscribed.sharded = false;
-    input.emit(replyWords(value, request), { request, outcome: value.hasError ? 'failed' : undefined });
+    input.emit(replyWords(value, request), { request, outcome: outcomeOf(value, request) });
   }
 
   function* read(input: Input, isClient: boolean): Parser {
