@@ -5,6 +5,7 @@ import { overlap } from '../common/interval.ts';
 import { readEvidence } from '../differences/read-evidence.ts';
 import {
   DISTURBANCES,
+  furtherFault,
   hasFailed,
   injectedTrigger,
   isEvidence,
@@ -77,6 +78,7 @@ async function verifyByLogs(
   );
   const logged = DISTURBANCES.find((name) => shown.includes(name));
   const isTriggerSeen = (injected ?? logged) !== undefined;
+  const further = injected && furtherFault(before, after.filter(injected.isIn));
   const doubts = [
     ...failedCommands(run).map((failure) => `the ${failure}`),
     ...gapsOf(later).map((gap) => `this run was read only in part: ${gap}`),
@@ -89,6 +91,7 @@ async function verifyByLogs(
       ? [lackOfEvidence(after)]
       : []),
     ...(injected && !after.some(injected.isIn) ? [injected.lack] : []),
+    ...(further ? [further] : []),
     ...(!injected && logged && !recurs(logged, shownNow) ? [lackOfDisturbance(logged)] : []),
   ];
   return verify(new RunPair(evidence, later.question.period), {
@@ -215,10 +218,11 @@ function requestFaults({ requests, incident }: Judged): Extract<EarlierFault, { 
       ({ routes, before, place }) =>
         routes[0] && (before || place.line === incident?.failure?.fact.place?.line),
     )
-    .map(({ problem, writer, routes, period, limitMs, times, before }) => ({
+    .map(({ problem, writer, called, routes, period, limitMs, times, before }) => ({
       type: 'requests',
       problem,
       writer,
+      called,
       routes,
       period: before && period,
       slowMs: limitMs ?? Math.sqrt((times?.before ?? 0) * (times?.during ?? 0)),

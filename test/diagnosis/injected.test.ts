@@ -100,6 +100,45 @@ describe('an injected fault', () => {
     expect((await diagnose(files, hold(70))).verdict).toMatch(/^HSET from api to db took over/);
   });
 
+  it.each([
+    [{ ended_at: timeAt(40.5) }, '500 ms (of 5000 ms; the run ended first)'],
+    [{ ended_at: timeAt(44.999) }, '5000 ms'],
+    [{ ended_at: timeAt(45.2) }, '5000 ms'],
+    [{ ended_at: undefined }, 'up to 5000 ms (its end was not recorded)'],
+  ])('with %j lasted %s', async (end, duration) => {
+    const { page } = await diagnose(paused(40), [fired('pause', 40, 45, { ms: 5000, ...end })]);
+    expect(page).toContain(`08:00:40.000 paused db ${duration} at`);
+  });
+
+  it.each([
+    ['cut', 3, 'db', {}, true],
+    ['cut', 4, 'db', {}, false],
+    ['kill', 4, 'db', {}, true],
+    ['kill', 4, 'db', { hit: ['cache'] }, false],
+    ['hold', 3, 'api', {}, true],
+    ['hold', 3, 'db', {}, false],
+  ])(
+    '%s and no answer on #%i, closed by %s, %j: part of it is %s',
+    async (action, id, closer, more, isPart) => {
+      const wire = logOf(100, (s) =>
+        s === 40
+          ? `db -> api #${id}: no answer: ${closer} closed the connection (failed in 1 ms: HSET)`
+          : `db -> api #${id}: 1 (answered in 1 ms: HSET)`,
+      );
+      const { verdict } = await diagnose({ 'wire.log': wire }, [fired(action, 40, 40, more)]);
+      expect(verdict).toMatch(isPart ? /^No incident.*injected fault/ : /^A tap noted .*no answer/);
+    },
+  );
+
+  it.each([
+    [{ action: 'pause' }, 'nothing from a service matched'],
+    [{ action: 'hold', matches: 6, nth: 9 }, '"nth" is 9, and it had 6 matches'],
+    [{ action: 'kill', matches: 1, target: 'db' }, 'its target was not running'],
+  ])('%j did not fire because %s', async (fault, reason) => {
+    const { verdict } = await diagnose(paused(40), [{ on: 'end', fired: false, ...fault }]);
+    expect(verdict).toContain(`did not fire: ${reason}.`);
+  });
+
   it('is said first if it did not fire, and rules out an all-clear', async () => {
     const fault = {
       action: 'hold',
@@ -111,7 +150,7 @@ describe('an injected fault', () => {
     };
     const { page } = await diagnose(paused(40), [fault]);
     expect(page).toMatch(
-      /^The hold on "hset" did not fire: no message matched\. Nearest: "api -> db #3: HSET a"\./,
+      /^The hold on "hset" did not fire: nothing matched\. Nearest: "api -> db #3: HSET a"\./,
     );
     expect(page).not.toMatch(/No failure|No incident|Injected/);
   });

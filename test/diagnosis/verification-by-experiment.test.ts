@@ -97,6 +97,27 @@ describe('repeated runs under an injected fault', () => {
     );
   });
 
+  it('are not exercised if a further fault fired', async () => {
+    const further = { ...HOLD, on: 'GET /owner' };
+    expect((await after('.....', under(HOLD, further))).verdict).toMatch(
+      /^Not exercised: a further hold of 250 ms on "GET \/owner" fired/,
+    );
+    expect((await after('.....', under(HOLD, { ...further, fired: false }))).outcome).toBe('gone');
+    expect((await after('FFFF.', under(HOLD, further))).outcome).toBe('still there');
+  });
+
+  it.each([
+    ['curl -s localhost/owner', 'not exercised'],
+    ['node other.mjs', 'not exercised'],
+    ['node --version', 'not exercised'],
+    ['node ./test.mjs --fixed', 'gone'],
+    ['env FIXED=1 timeout 60 node test.mjs', 'gone'],
+    ['strace -f node test.mjs', 'gone'],
+  ])('of "%s" are %s', async (line, outcome) => {
+    const manifest = { faults: [HOLD], command: line.split(' ') };
+    expect((await after('.....', { manifest })).outcome).toBe(outcome);
+  });
+
   it('need all the faults that fired, and no other', async () => {
     const kill = { action: 'kill', on: 'ready', fired: true };
     const both = repeated('before', 'FFFF', under(HOLD, kill, { ...HOLD, on: 'x', fired: false }));

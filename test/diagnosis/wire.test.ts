@@ -88,6 +88,51 @@ describe('messages on the wire in analyze_logs', () => {
   });
 });
 
+describe('a fix that only the wire shows', () => {
+  const replies = {
+    ok: 'HTTP/1.1 200 OK (answered in 1 ms: POST /order)',
+    failed: 'HTTP/1.1 500 Oops (failed in 1 ms: POST /order)',
+    rejected: 'HTTP/1.1 429 Too Many Requests (rejected in 1 ms: POST /order)',
+    slow: 'HTTP/1.1 200 OK (answered in 600 ms: POST /order)',
+    closed: 'no answer: db closed the connection (failed in 1 ms: POST /order)',
+  };
+  const wire = (ending: keyof typeof replies) =>
+    calls('POST /order HTTP/1.1', (s) => replies[s < 40 ? 'ok' : ending]);
+  const verdictOf = async (before: string, after: string) => {
+    const files = { 'before/wire.log': before, 'after/wire.log': after };
+    return (await diagnoseFiles(files, { paths: ['after'], before_paths: ['before'] })).verdict;
+  };
+
+  it.each(['failed', 'rejected', 'slow', 'closed'] as const)('is gone after %s requests', async (ending) => {
+    expect(await verdictOf(wire(ending), wire('ok'))).toMatch(
+      /^Gone: POST \/order from api to db .* 0 of 100/,
+    );
+  });
+
+  it.each(['failed', 'rejected', 'slow', 'closed'] as const)('is none if they are now %s', async (ending) => {
+    expect(await verdictOf(wire('failed'), wire(ending))).toMatch(/^Still there/);
+  });
+
+  it.each(['api', 'db'])('is not shown by another in place of %s', async (end) => {
+    expect(await verdictOf(wire('failed'), wire('ok').replaceAll(end, 'other'))).toMatch(/^Not exercised/);
+  });
+});
+
+describe('a request without an answer', () => {
+  it.each([
+    ['api', 'BZPOPMIN', /^No failure found/],
+    ['db', 'BZPOPMIN', /^A tap noted/],
+    ['api', 'HSET', /^A tap noted.*HSET from api to db failed 40 of 40/],
+  ])('closed by %s in %s gives %s', async (closer, operation, verdict) => {
+    const wire = calls(`${operation} a`, (s) =>
+      s < 60
+        ? `1 (answered in 1 ms: ${operation})`
+        : `no answer: ${closer} closed the connection (failed in 1 ms: ${operation})`,
+    );
+    expect((await diagnoseFiles({ 'wire.log': wire })).verdict).toMatch(verdict);
+  });
+});
+
 describe('messages on the wire in queries', () => {
   const files = { 'wire.log': logOf(50, queue), 'db.log': logOf(3, () => 'INFO saved') };
 
@@ -104,6 +149,15 @@ describe('messages on the wire in queries', () => {
   ])('selects by %j', async (conditions, count) => {
     const where = conditions.flatMap((condition) => ['--where', condition]);
     expect(JSON.parse(await run(files, 'query', '.', ...where, '--json')).total).toBe(count);
+  });
+
+  it('takes the path of a reply from its request', async () => {
+    const wire = calls(
+      'PUT /owner HTTP/1.1',
+      () => 'HTTP/1.1 200 OK GET /next (answered in 1 ms: PUT /owner)',
+    );
+    const answer = await run({ 'wire.log': wire }, 'query', '.', '--where', 'path=/owner', '--json');
+    expect(JSON.parse(answer).total).toBe(200);
   });
 
   it.each(['INFO a -> b #3: done', 'a -> b: done', 'a -> b #x: done'])(
@@ -157,6 +211,36 @@ describe('messages on the wire in reconstruct_trace', () => {
     const [{ trace_id, errors }] = (await trace(files)).traces;
     expect([trace_id, errors]).toEqual([expect.stringMatching(/^[\da-f]{16}$/), 0]);
     expect((await trace(files, '--trace-id', trace_id)).trace.span_count).toBe(2);
+  });
+
+  it.each([
+    ['POST /order HTTP/1.1', 1],
+    ['ping', 1],
+    ['PUB orders 2 hi', 0],
+  ])('takes "%s" without a reply for %i unmatched sends', async (words, count) => {
+    const lines: [number, string][] = [
+      [0, `api -> db #1: ${words}`],
+      [10, 'api -> db #1: PING'],
+      [15, 'db -> api #1: PONG (answered in 5 ms: PING)'],
+    ];
+    const { flows } = await trace({ 'wire.log': wireOf(lines) }, '--analyze-flow');
+    expect(flows.unmatched_sends).toBe(count);
+    if (count > 0) expect(flows.edges[0].p50_ms).toBe(5);
+  });
+
+  it.each([
+    ['', 'db closed the connection'],
+    [' (cut)', 'an injected fault cut the connection'],
+  ])('takes no answer to a request%s for an error: %s', async (fate, reason) => {
+    const files = {
+      'wire.log': wireOf([
+        [0, `api -> db #1: SET a 1${fate}`],
+        [5, 'db -> api #1: no answer: db closed the connection (failed in 5 ms: SET)'],
+      ]),
+    };
+    const answer = await trace(files, '--analyze-flow');
+    expect(edgesOf(answer)).toEqual(['api>db 1 1']);
+    expect(JSON.stringify(await trace(files, '--trace-id', answer.traces[0].trace_id))).toContain(reason);
   });
 
   it('draws the messages in their order', async () => {

@@ -2,9 +2,8 @@
 
 import { distinct, groupBy, maxBy } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
-import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
-import type { FaultRecord } from '../../input/files/recording-manifest.ts';
+import { type FaultRecord, whyUnfired } from '../../input/files/recording-manifest.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import { repeatsOf } from '../run/recordings.ts';
 import type { Run } from '../run/run.ts';
@@ -12,6 +11,8 @@ import type { PageRow } from './page-rows.ts';
 
 const QUOTE_CHARS = { on: 80, at: 160, nearest: 100 };
 const NEAREST_SHOWN = 3;
+/** A timer may end this much early by the wall clock. */
+const TIMER_SLACK_MS = 10;
 const DONE = { hold: 'held', cut: 'cut', pause: 'paused', isolate: 'isolated', kill: 'killed' } as const;
 
 /** One fault, with its record from each run that had it. */
@@ -22,7 +23,7 @@ interface Planned {
 }
 
 function plannedFaults(run: Run): Planned[] {
-  const runs = run.loaded.inputs.recordings.filter(({ isRepeat, command }) => !isRepeat || command);
+  const runs = run.loaded.inputs.recordings.filter(({ isRepeat, commandRun }) => !isRepeat || commandRun);
   const keyOf = ({ action, on, nth, from, to, reply, ms, target }: FaultRecord): string =>
     JSON.stringify([action, on, nth, from, to, reply, ms, target]);
   // A run may have the same fault twice.
@@ -39,21 +40,22 @@ function plannedFaults(run: Run): Planned[] {
 export function describeUnfired(run: Run): string[] {
   return plannedFaults(run).flatMap(({ fault, records, fired }) => {
     if (fired.length > 0) return [];
-    const { matches = 0, nth = 1, nearest = [] } = fault;
+    const { action, on, nearest = [] } = fault;
     const runs = records.length > 1 ? ` in any of ${records.length} runs` : '';
-    const matched = `${matches === 0 ? 'no message' : counted(matches, 'message')} matched`;
-    const unanswered = fault.reply && matches >= nth ? ', but no reply came' : '';
-    const wanted = nth > Math.max(1, matches) ? `, and it waits for match ${nth}` : unanswered;
     const quotes = nearest.slice(0, NEAREST_SHOWN).map((text) => `"${quoteLine(text, QUOTE_CHARS.nearest)}"`);
     const hint = quotes.length > 0 ? `. Nearest: ${quotes.join(', ')}` : '';
-    return `The ${describePlan(fault)} did not fire${runs}: ${matched}${wanted}${hint}`;
+    return `The ${action} on "${quoteLine(on, QUOTE_CHARS.on)}" did not fire${runs}: ${quoteLine(whyUnfired(fault))}${hint}`;
   });
 }
 
-/** `hold on "HSET job:" from worker` */
-function describePlan({ action, on, from, to }: FaultRecord): string {
-  const ends = Object.entries({ from, to }).map(([end, name]) => (name ? ` ${end} ${quoteLine(name)}` : ''));
-  return `${action} on "${quoteLine(on, QUOTE_CHARS.on)}"${ends.join('')}`;
+/** `500 ms`, or how long it really lasted in the runs that ended before it. */
+function describeDuration(plannedMs: number, fired: readonly FaultRecord[]): string {
+  const lasted = fired.map(({ fired_at = '', ended_at = '' }) => Date.parse(ended_at) - Date.parse(fired_at));
+  const known = lasted.filter((ms) => ms >= 0).sort((a, b) => a - b);
+  const [least, most = 0] = [known[0], known.at(-1)];
+  if (least === undefined) return `up to ${plannedMs} ms (its end was not recorded)`;
+  if (least >= plannedMs - TIMER_SLACK_MS) return `${plannedMs} ms`;
+  return `${distinct([least, Math.min(most, plannedMs)]).join(' to ')} ms (of ${plannedMs} ms; the run ended first)`;
 }
 
 /** `10:00:00.300 held 500 ms at test -> api #4: PUT /tasks/lint/owner`, for each fault that fired. */
@@ -63,7 +65,11 @@ export function describeInjected(run: Run): string[] {
     const { action, ms, hit = [], at = fault.on, reply } = fault;
     const whom =
       action === 'hold' || action === 'cut' ? [] : distinct(fired.flatMap((own) => own.hit ?? hit));
-    const what = [DONE[action], quoteLine(whom.join(' or ')), ms !== undefined && `${ms} ms`].filter(Boolean);
+    const what = [
+      DONE[action],
+      quoteLine(whom.join(' or ')),
+      ms !== undefined && describeDuration(ms, fired),
+    ].filter(Boolean);
     const text = `${what.join(' ')} at ${reply && !fault.at ? 'the reply to ' : ''}${quoteLine(at, QUOTE_CHARS.at)}`;
     if (records.length > 1) return `${text}; fired in ${fired.length} of ${records.length} runs`;
     const timeMs = Date.parse(fault.fired_at ?? '');

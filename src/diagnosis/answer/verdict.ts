@@ -8,7 +8,7 @@ import { counted } from '../../common/plural.ts';
 import type { Rows } from '../../common/time-order.ts';
 import { periodOf } from '../../common/time-order.ts';
 import type { Verification } from '../../differences/verification/verify.ts';
-import { isWire } from '../../logs/formats/wire.ts';
+import { isNoAnswer, wireMessageOf } from '../../logs/formats/wire.ts';
 import type { Change } from '../changes/change.ts';
 import { firstRow, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
@@ -202,8 +202,9 @@ function describeRows(run: Run, rows: Rows, writer: RowWriter, maxChars: number)
     records < all
       ? ` (${all > log.rows.length ? 'about ' : ''}${count(all - records)} at other times)`
       : describeQuiet(run, rows);
-  const verb = isWire(run.table.formOf(first)) ? 'sent' : 'logged';
-  return `${names ? `${names} ${verb}` : 'The log has'} ${rows.length > 1 ? many : `"${quote}"`}${during(run, periodOf(run.table, rows))}${sequel}`;
+  const message = wireMessageOf(run.access.reader.event(first));
+  const subject = names ? `${names} ${message ? 'sent' : 'logged'}` : 'The log has';
+  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${rows.length > 1 ? many : `"${quote}"`}${during(run, periodOf(run.table, rows))}${sequel}`;
 }
 
 /** `; none in the last 4 min`, if their writers logged for that long without such a record. */

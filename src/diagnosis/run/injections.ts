@@ -4,6 +4,7 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import { memoizeWeakly } from '../../common/collections.ts';
 import { contains, overlap, type Period } from '../../common/interval.ts';
 import { type FaultRecord, isKillNote } from '../../input/files/recording-manifest.ts';
+import { isGivenUp, isNoAnswer, isWire, wireMessageOf } from '../../logs/formats/wire.ts';
 import { isAboutPeer } from './form-signals.ts';
 import { ALWAYS_GRAVE } from './gravity.ts';
 import type { Run } from './run.ts';
@@ -15,7 +16,7 @@ interface Injection extends Period {
 
 interface Injections {
   readonly periods: readonly Injection[];
-  /** Whether a record only reports a fault: a lost or refused connection in its time, or the recorder's note of a kill. */
+  /** Whether a record only reports a fault: a lost or refused connection in its time, a request that it left unanswered, or the note of a kill. */
   isReport(row: number): boolean;
   /** Whether a service logged it between being killed and being ready again. */
   isRestarting(row: number): boolean;
@@ -50,6 +51,17 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
   const writerOf = (row: number): string | undefined => loaded.nodes.byStream[table.stream[row] ?? -1];
   const isLoss = (signals: readonly Signal[]): boolean =>
     signals.some(isAboutPeer) && !signals.some((own) => ALWAYS_GRAVE.includes(own));
+  const leftUnanswered = (own: Injection, row: number): boolean => {
+    const message = wireMessageOf(run.access.reader.event(row));
+    if (message === undefined || !isNoAnswer(message)) return false;
+    const { action, at = '' } = own.fault;
+    const isHit =
+      action === 'hold' || action === 'cut'
+        ? at.split(' ', 4)[3] === `#${message.connection}:`
+        : hits(own, message.from) || hits(own, message.to);
+    // A delay closes no connection, but may make the asker give up.
+    return isHit && (action === 'cut' || action === 'kill' || isGivenUp(message));
+  };
   return {
     periods,
     isReport(row) {
@@ -57,6 +69,7 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
       const during = periods.filter(({ startMs, endMs }) => timeMs >= startMs && timeMs <= endMs + NOTICE_MS);
       if (during.length === 0) return false;
       if (isKillNote(table.formOf(row))) return true;
+      if (isWire(table.formOf(row))) return during.some((own) => leftUnanswered(own, row));
       // Anybody may miss a process, but only its two ends notice what happens to a connection.
       const isConcerned = (own: Injection): boolean =>
         !['hold', 'cut'].includes(own.fault.action) || hits(own, writerOf(row));

@@ -1,10 +1,12 @@
 /** Decides by exit statuses whether a recorded command that failed is fixed. */
 
+import { basename } from 'node:path';
 import { distinct, groupBy, maxBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { type Failures, failsMoreOften, moreRunsNeeded } from '../../common/statistics/fisher.ts';
+import { programWord } from '../../input/files/program-name.ts';
 import type { CommandRun, FaultRecord } from '../../input/files/recording-manifest.ts';
 import type { BeforeAndAfter, Outcome } from './sign.ts';
 import { MAX_ROWS, sentenceOf, type Verification } from './verify.ts';
@@ -45,7 +47,8 @@ export function verifyByExperiment(
   doubt: string | undefined,
 ): Verification {
   const failed = earlier.filter(hasFailed);
-  const trigger = injectedTrigger(failed) ?? loggedTrigger(failed);
+  const injected = injectedTrigger(failed);
+  const trigger = injected ?? loggedTrigger(failed);
   const counts = (trial: Trial): boolean => isEvidence(trial) && (trigger?.isIn(trial) ?? true);
   const [given, leftOut] = [failuresIn(earlier.filter(counts)), leftOutOf(earlier)];
   // The failed runs alone would overstate how often it failed, and so make a few lucky runs a proof.
@@ -72,7 +75,9 @@ export function verifyByExperiment(
     isTriggerSeen: trigger !== undefined,
   });
 
-  const flaw = doubt ?? selectionOf(earlier, later);
+  // A disturbance that only the logs showed may be brought about again by a fault.
+  const further = trigger && !injected ? undefined : furtherFault(failed, later.filter(counts));
+  const flaw = doubt ?? selectionOf(earlier, later) ?? otherProgram(failed, later) ?? further;
   if (after.failed > 0) {
     const other = again.find((trial) => counts(trial) && !known.has(wordingOf(trial)));
     const text = other ? `. It fails with another text: ${other.text}, before ${failed[0]?.text}` : '';
@@ -117,15 +122,23 @@ export function injectedTrigger(trials: readonly Trial[]): Trigger | undefined {
   const faults = maxBy(trials, ({ fired }) => fired.length)?.fired ?? [];
   if (faults.length === 0) return undefined;
   const name = faults.length === 1 ? faults[0]?.action : `${faults.length} faults`;
-  const aims = faults.map(({ action, ms, on }) => {
-    return `${action}${ms === undefined ? '' : ` of ${ms} ms`} on "${quoteLine(on, AIM_CHARS)}"`;
-  });
   return {
     present: ` under the same ${name}`,
     absent: ` without the ${name}`,
-    lack: `the earlier ${aims.join(' and ')} did not fire again; record with the same --fault`,
+    lack: `the earlier ${faults.map(describeAim).join(' and ')} did not fire again; record with the same --fault`,
     isIn: ({ fired }) => faults.every((old) => fired.some((now) => isRepeated(old, now))),
   };
+}
+
+function describeAim({ action, ms, on }: FaultRecord): string {
+  return `${action}${ms === undefined ? '' : ` of ${ms} ms`} on "${quoteLine(on, AIM_CHARS)}"`;
+}
+
+/** Why later runs prove nothing if a fault fired in them that the earlier ones did not have. */
+export function furtherFault(earlier: readonly Trial[], later: readonly Trial[]): string | undefined {
+  const known = earlier.flatMap(({ fired }) => fired);
+  const fault = later.flatMap(({ fired }) => fired).find((now) => !known.some((old) => isRepeated(old, now)));
+  return fault && `a further ${describeAim(fault)} fired, which may hide the failure; record without it`;
 }
 
 function isRepeated(old: FaultRecord, now: FaultRecord): boolean {
@@ -186,7 +199,23 @@ function leftOutOf(trials: readonly Trial[]): Failures {
   return { failed: Math.min(failed, runs), runs };
 }
 
-/** A flag may turn the fix on, so another command is only pointed out. */
+/** Why the later runs may not be of the same test. Either command may have a wrapper that the other lacks. */
+function otherProgram(failed: readonly Trial[], later: readonly Trial[]): string | undefined {
+  const [old = [], now = []] = [failed, later].map((trials) =>
+    distinct(trials.map(({ commandLine }) => commandLine)).map((line) =>
+      line.split(/[\s;'"]/).filter(Boolean),
+    ),
+  );
+  const runs = (words: string[], other: string[]): boolean => {
+    const program = basename(programWord(other));
+    return program === '' ? programWord(words) === '' : words.some((word) => basename(word) === program);
+  };
+  return now.every((words) => old.some((own) => runs(words, own) || runs(own, words)))
+    ? undefined
+    : 'another program ran in place of the one that failed; record the same test';
+}
+
+/** A flag may turn the fix on, so other arguments are only pointed out. */
 function otherCommand(failed: readonly Trial[], later: readonly Trial[]): string {
   const old = distinct(failed.map(({ commandLine }) => commandLine));
   const now = later.find(({ commandLine }) => !old.includes(commandLine))?.commandLine;

@@ -30,6 +30,7 @@ export type EarlierFault = { readonly period: Period | undefined } & (
       readonly type: 'requests';
       readonly problem: 'failed' | 'rejected' | 'slow';
       readonly writer: string;
+      readonly called: string | undefined;
       readonly routes: readonly string[];
       readonly slowMs: number;
     }
@@ -139,18 +140,30 @@ function lackOfReplica(pair: RunPair, bad: readonly number[], step: ItemKind): s
 /** Each route has a sign, so that a busy one cannot stand in for one that did not run. */
 function ofRequests(pair: RunPair, fault: FaultOf<'requests'>): Sign[] {
   const names = new Set(fault.routes.flatMap((route) => [route, withoutIncidentals(route)]));
-  const named = pair.kinds.filter(
-    ({ owner, name, store }) =>
-      store.requests &&
-      name !== '' &&
-      names.has(name) &&
-      ['', baseName(fault.writer)].includes(baseName(owner)),
-  );
+  const named = pair.kinds
+    .filter(({ name, store }) => store.requests && name !== '' && names.has(name))
+    .flatMap((kind) => requestsOf(pair, kind, fault));
   // A request with a span is counted by that, and not again by its line.
   const spans = named.filter(({ store }) => store.noun === 'span');
   const signs = (spans.length > 0 ? spans : named).flatMap((kind) => ofRoute(pair, kind, fault));
   const what = `${fault.problem} requests of ${quoteLine(fault.routes[0] ?? '')}`;
   return signs.length > 0 ? signs : [unknownSign(what, `the ${what} could not be counted in both runs`)];
+}
+
+/** The requests of a kind that a fault is about. A reply on the wire is a line of the callee, and counts for its caller. */
+function requestsOf({ lines }: RunPair, kind: ItemKind, { writer, called }: FaultOf<'requests'>): ItemKind[] {
+  const isOwn = ['', baseName(writer)].includes(baseName(kind.owner));
+  if (kind.store !== lines) return isOwn ? [kind] : [];
+  const requestOf = (item: number) => lines.sideOf(item).requests.kindOf(rowOf(item));
+  const logged = isOwn ? kind.items.filter((item) => requestOf(item)?.caller === undefined) : [];
+  const tapped = kind.items.filter((item) => {
+    const { caller, writer: from = '', called: to = '' } = requestOf(item) ?? {};
+    return caller && called && baseName(from) === baseName(writer) && baseName(to) === baseName(called);
+  });
+  return [
+    { ...kind, items: logged },
+    { ...kind, items: tapped, name: `${kind.name} ${quoteLine(`from ${writer} to ${called}`)}` },
+  ].filter(({ items }) => items.length > 0);
 }
 
 function ofRoute(

@@ -1,9 +1,9 @@
 import { StringDecoder } from 'node:string_decoder';
 import { stripVTControlCharacters } from 'node:util';
 import { MIB } from '../../common/quantity.ts';
+import { isCompose } from '../../input/files/program-name.ts';
 import { nowMs, stamp } from '../clock.ts';
 import type { Sink } from './folders.ts';
-import { isCompose } from './program-name.ts';
 
 /** A longer line is split. */
 const MAX_LINE_CHARS = MIB;

@@ -3,6 +3,7 @@
 import type { Socket } from 'node:net';
 import { parse } from 'node:path';
 import { errorReason } from '../../common/problems.ts';
+import { programName, UNNAMED } from '../../input/files/program-name.ts';
 import type { Ending, FaultRecord } from '../../input/files/recording-manifest.ts';
 import type { Fault } from '../faults/fault.ts';
 import { Injector } from '../faults/injector.ts';
@@ -15,7 +16,6 @@ import { Folders } from './folders.ts';
 import { FollowedFile } from './followed-file.ts';
 import { OutputLog } from './output-log.ts';
 import { startTree } from './process-tree.ts';
-import { programName, UNNAMED } from './program-name.ts';
 import { Receiver } from './receiver/receiver.ts';
 import { type RecordedProcess, recordOutput, type Show } from './recorded-process.ts';
 import { Service, type Surroundings } from './service.ts';

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { memoize } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
+import { counted } from '../../common/plural.ts';
 import type { Failures } from '../../common/statistics/fisher.ts';
 import { fileContent, type Located, type OpenContent, openContent, readPart } from './content.ts';
 
@@ -134,6 +135,15 @@ export interface RecordingState {
 /** `exited with status 3` */
 export function describeEnding({ exit_status: status, signal }: Ending): string {
   return signal === undefined ? `exited with status ${status}` : `was killed by ${signal}`;
+}
+
+/** Why a fault did not fire, as a clause. */
+export function whyUnfired({ action, matches = 0, nth = 1, reply, from, to, target }: FaultRecord): string {
+  if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
+  if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;
+  const needsService = action !== 'hold' && action !== 'cut' && target === undefined;
+  const ends = `${from ? ` from ${from}` : needsService ? ' from a service' : ''}${to ? ` to ${to}` : ''}`;
+  return `nothing${ends} matched`;
 }
 
 /** Whether a line is the one that the recorder adds to the log of a service that it kills. */

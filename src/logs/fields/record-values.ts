@@ -5,7 +5,7 @@ import { findUnit, parseQuantity } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
 import { findMembers } from '../formats/json/members.ts';
 import { parseJsonLine } from '../formats/json/parse.ts';
-import { isWire } from '../formats/wire.ts';
+import { isWire, wireMessageOf } from '../formats/wire.ts';
 import { findLayout } from '../requests/access-logs.ts';
 import { parseTarget } from '../requests/served-request.ts';
 import { parseStackTrace } from '../stack-trace.ts';
@@ -174,7 +174,8 @@ const COMBINED = /" \d{3} [\d-]{1,12} "([^"]{0,2000})" "([^"]{0,2000})"/;
 
 /** The fields of a line from an access log, a proxy or an HTTP client. */
 function requestFields(event: LogEvent): JsonObject | undefined {
-  const line = ownLine(event);
+  const message = wireMessageOf(event);
+  const line = message?.operation ?? message?.words ?? ownLine(event);
   const [method, path] = parseTarget(line)?.split(' ') ?? [];
   if (method === undefined) return undefined;
   const { status, durationMs, upstream, service } = findLayout(line)?.(line) ?? {};

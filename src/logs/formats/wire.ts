@@ -8,6 +8,9 @@ const HEADER = /^([\w.:-]{1,200}) -> ([\w.:-]{1,200}) #(\d{1,12}):(?: |$)/;
 const FAULT = /^\((?:cut|held (\d{1,12}(?:\.\d{1,6})?) ms)\)$/;
 const REPLY = /^\((answered|failed|rejected) in (\d{1,12}(?:\.\d{1,6})?) ms: ?([^()]*)\)$/;
 const HTTP_STATUS = /^HTTP\/\d(?:\.\d)? ([1-5]\d\d)\b/;
+/** Redis's commands that wait for data. */
+const BLOCKING = /^(?:B[LRZ](?:M?POP|MOVE)|XREAD)/i;
+const NO_ANSWER = 'no answer: ';
 const LEVELS: Readonly<Record<string, Level>> = { failed: 'error', rejected: 'warn' };
 
 /** The fields of a message. Those from `outcome` on are only set for a reply. */
@@ -31,6 +34,21 @@ export function isWire({ format }: { readonly format?: string | undefined }): bo
   return format === FORMAT;
 }
 
+/** Whether an operation waits for data, so that its duration is the time in which there was no work. */
+export function isBlocking(operation: string): boolean {
+  return BLOCKING.test(operation);
+}
+
+/** Whether it is no message, but the tap's note that a request failed because its connection was closed. */
+export function isNoAnswer({ words, outcome }: Pick<WireMessage, 'words' | 'outcome'>): boolean {
+  return outcome === 'failed' && words.startsWith(NO_ANSWER);
+}
+
+/** Whether the asker closed the connection before an answer came. */
+export function isGivenUp({ words, to }: Pick<WireMessage, 'words' | 'to'>): boolean {
+  return words === `${NO_ANSWER}${to} closed the connection`;
+}
+
 /** Undefined for any other record. */
 export function wireMessageOf(event: LogEvent): WireMessage | undefined {
   return isWire(event) ? parseMessage(event.message) : undefined;
@@ -47,7 +65,9 @@ function parseMessage(text: string): WireMessage | undefined {
     return found?.slice(1);
   };
   const fault = takeSuffix(FAULT);
-  const [outcome, durationMs, operation = ''] = takeSuffix(REPLY) ?? [];
+  const [written, durationMs, operation = ''] = takeSuffix(REPLY) ?? [];
+  // Closing the connection is the usual way to stop waiting for work.
+  const outcome = written && isGivenUp({ words, to }) && isBlocking(operation) ? 'canceled' : written;
   const status = outcome && HTTP_STATUS.exec(words)?.[1];
   return {
     from,

@@ -1,9 +1,7 @@
 import type { LogEvent } from '../event.ts';
-import { wireMessageOf } from '../formats/wire.ts';
+import { isBlocking, wireMessageOf } from '../formats/wire.ts';
 import { parseTarget, type ServedRequest } from './served-request.ts';
 
-/** Redis's commands that wait for data. Their duration is the time in which there was no work. */
-const BLOCKING = /^(?:B[LRZ](?:M?POP|MOVE)|XREAD)/i;
 /** The port of a client that has no name is another for each connection. */
 const CLIENT_PORT = /:\d{1,5}$/;
 
@@ -17,7 +15,7 @@ export function readWireReply(event: LogEvent): ServedRequest | undefined {
     service: from,
     upstream: undefined,
     failure: undefined,
-    durationMs: BLOCKING.test(operation) ? undefined : duration_ms,
+    durationMs: isBlocking(operation) ? undefined : duration_ms,
     caller: callerName(to),
     outcome: outcome === 'failed' || outcome === 'rejected' ? outcome : 'ok',
   };

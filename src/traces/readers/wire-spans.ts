@@ -1,10 +1,10 @@
 /** Turns the messages that the taps of a recording delivered into spans. */
 
-import { append } from '../../common/collections.ts';
+import { append, maxBy } from '../../common/collections.ts';
 import { hashText } from '../../common/hash.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
-import { type WireMessage, wireMessageOf } from '../../logs/formats/wire.ts';
+import { isNoAnswer, type WireMessage, wireMessageOf } from '../../logs/formats/wire.ts';
 import { parseTarget } from '../../logs/requests/served-request.ts';
 import { callerName } from '../../logs/requests/wire-replies.ts';
 import { createSpan, type Span } from '../span.ts';
@@ -18,6 +18,9 @@ const MAX_WORDS_CHARS = 120;
 /** A request is looked for among this many of the messages that wait for a reply, and a parent among as many calls. */
 const MAX_CANDIDATES = 256;
 
+const CUT = 'no answer: an injected fault cut the connection';
+const HTTP_REQUEST = /^(?:[A-Z]{3,7} \S{1,1000} HTTP\/\d|gRPC \/)/;
+
 /** A request with its reply, or a message that got none. */
 interface Call {
   readonly id: string;
@@ -28,6 +31,8 @@ interface Call {
   readonly endUs: number;
   readonly isAnswered: boolean;
   readonly isCut: boolean;
+  /** Whether its words show that it expects a reply. */
+  readonly isRequest: boolean;
   /** The words of a reply that failed. */
   readonly error: string | undefined;
 }
@@ -64,12 +69,14 @@ export class WireSpans {
       endUs,
       isAnswered,
       isCut: fault === 'cut',
+      isRequest: HTTP_REQUEST.test(words),
       error: outcome === 'failed' ? quoteLine(words, MAX_WORDS_CHARS) : undefined,
     };
     const key = `${file.name}\n${connection}\n${sender}`;
     if (isAnswered) {
-      this.#calls.push(call);
-      takeRequest(this.#waiting.get(key) ?? [], call);
+      const request = takeRequest(this.#waiting.get(key) ?? [], call);
+      const isLost = request?.isCut === true && isNoAnswer(message);
+      this.#calls.push(isLost ? { ...call, isAnswered: false, isCut: true, error: CUT } : call);
     } else append(this.#waiting, key, call);
     return true;
   }
@@ -80,7 +87,13 @@ export class WireSpans {
    */
   addTo(store: SpanStore): { spans: number; traced: number } {
     if (this.count === 0) return { spans: 0, traced: 0 };
-    const all = [...this.#calls, ...[...this.#waiting.values()].flat()];
+    // An operation that is answered at other times expects a reply too.
+    const keyOf = ({ to, operation }: Call): string => `${to}\n${operation.toUpperCase()}`;
+    const answered = new Set(this.#calls.map(keyOf));
+    const waiting = [...this.#waiting.values()].flat();
+    const all = this.#calls.concat(
+      waiting.map((call) => (answered.has(keyOf(call)) ? { ...call, isRequest: true } : call)),
+    );
     const isTraced = tracedTest(store, all);
     const calls = all.filter((call) => !isTraced(call));
     calls.sort((a, b) => a.startUs - b.startUs || b.endUs - a.endUs);
@@ -99,11 +112,13 @@ export class WireSpans {
   }
 }
 
-/** Removes the request of a reply: the message that was sent nearest to the start of the call. */
-function takeRequest(waiting: Call[], { startUs }: Call): void {
-  const from = Math.max(0, waiting.length - MAX_CANDIDATES);
-  const gaps = waiting.slice(from).map((message) => Math.abs(message.startUs - startUs));
-  waiting.splice(from + gaps.indexOf(Math.min(...gaps)), 1);
+/** Removes the request of a reply: the message that was sent nearest to the start of the call, if possible with its operation. */
+function takeRequest(waiting: Call[], { startUs, operation }: Call): Call | undefined {
+  const recent = waiting.slice(-MAX_CANDIDATES);
+  const alike = recent.filter((message) => message.operation.toUpperCase() === operation.toUpperCase());
+  const request = maxBy(alike.length > 0 ? alike : recent, (message) => -Math.abs(message.startUs - startUs));
+  if (request) waiting.splice(waiting.lastIndexOf(request), 1);
+  return request;
 }
 
 /** A call is taken to be exported if its sender traces its calls, or its receiver its requests. */
@@ -120,10 +135,10 @@ function tracedTest(store: SpanStore, calls: readonly Call[]): (call: Call) => b
   return clients.size + servers.size > 0 && !calls.some(isTraced) ? () => true : isTraced;
 }
 
-/** The sender's span, and the receiver's unless the message was cut on its way there. */
+/** The sender's span, and the receiver's unless the message was cut on its way there or is a request without a reply. */
 function spansOf(call: Call, traceId: string, parentId: string | undefined): Span[] {
-  const { id, from, to, operation, startUs, endUs, isAnswered, isCut, error } = call;
-  // An injected cut is no error of either end.
+  const { id, from, to, operation, startUs, endUs, isAnswered, isCut, isRequest, error } = call;
+  // An injected cut is an error only where a request is known to have failed of it.
   const outcome = { error: error !== undefined, message: error };
   const common = { ...outcome, operation, startUs, durationUs: endUs - startUs, fromLog: true };
   const sent = createSpan(traceId, `${id}1`, {
@@ -131,7 +146,7 @@ function spansOf(call: Call, traceId: string, parentId: string | undefined): Spa
     parentId,
     service: from,
     peer: to,
-    kind: isAnswered || isCut ? 'client' : 'producer',
+    kind: isAnswered || isCut || isRequest ? 'client' : 'producer',
   });
   const received = createSpan(traceId, `${id}2`, {
     ...common,
@@ -139,5 +154,5 @@ function spansOf(call: Call, traceId: string, parentId: string | undefined): Spa
     service: to,
     kind: isAnswered ? 'server' : 'consumer',
   });
-  return isCut && !isAnswered ? [sent] : [sent, received];
+  return (isCut || isRequest) && !isAnswered ? [sent] : [sent, received];
 }

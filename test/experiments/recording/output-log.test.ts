@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Folders } from '../../../src/experiments/recording/folders.ts';
 import { OutputLog } from '../../../src/experiments/recording/output-log.ts';
-import { programName } from '../../../src/experiments/recording/program-name.ts';
+import { programName } from '../../../src/input/files/program-name.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 /** The files for some output that arrives byte by byte, with `T` for each time. */

@@ -1,7 +1,6 @@
 /** Says what became of the faults of some runs. */
 
-import { counted } from '../../../common/plural.ts';
-import type { FaultRecord } from '../../../input/files/recording-manifest.ts';
+import { type FaultRecord, whyUnfired } from '../../../input/files/recording-manifest.ts';
 
 /**
  * A line for each fault, first those that did not always fire, each with its nearest messages.
@@ -23,15 +22,7 @@ function describe(records: readonly FaultRecord[]): string[] {
     records.length > 1 ? ` in ${count} of ${records.length} runs` : '';
   if (missed.length === 0) return [`${name} fired${among(records.length)}, at ${at}`];
   return [
-    `${name} did not fire${among(missed.length)}: ${whyNot(record)}.${nearest.length > 0 ? ' The nearest:' : ''}`,
+    `${name} did not fire${among(missed.length)}: ${whyUnfired(record)}.${nearest.length > 0 ? ' The nearest:' : ''}`,
     ...nearest.map((line) => `  ${line}`),
   ];
-}
-
-function whyNot({ action, matches = 0, nth = 1, reply, from, to, target }: FaultRecord): string {
-  if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
-  if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;
-  const needsService = action !== 'hold' && action !== 'cut' && target === undefined;
-  const ends = `${from ? ` from ${from}` : needsService ? ' from a service' : ''}${to ? ` to ${to}` : ''}`;
-  return `nothing${ends} matched`;
 }

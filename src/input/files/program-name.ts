@@ -20,15 +20,20 @@ export function isCompose(command: readonly string[]): boolean {
   return command.slice(0, 3).some((word) => /^(?:docker-|podman-)?compose$/.test(basename(word)));
 }
 
-/** `server` for `node src/server.js`, and `e2e` for `timeout 60 npm run e2e`. */
-export function programName(command: readonly string[]): string {
-  if (isCompose(command)) return 'compose';
+/** The word of a command line that names its program. Empty if it has only launchers. */
+export function programWord(command: readonly string[]): string {
   const isLauncher = (word: string): boolean => {
     const file = basename(word, '.exe');
     return LAUNCHERS.has(file) || LAUNCHER_WORD.test(file) || LAUNCHER_WORD.test(word);
   };
   // `cd api && npm test` is about its last command.
-  const word = command.slice(command.lastIndexOf('&&') + 1).find((each) => !isLauncher(each)) ?? '';
+  return command.slice(command.lastIndexOf('&&') + 1).find((each) => !isLauncher(each)) ?? '';
+}
+
+/** `server` for `node src/server.js`, and `e2e` for `timeout 60 npm run e2e`. */
+export function programName(command: readonly string[]): string {
+  if (isCompose(command)) return 'compose';
+  const word = programWord(command);
   const name = basename(word, extname(word)).replaceAll(':', '-');
   return !word.includes(' ') && /^\w[\w-]{0,63}$/.test(name) ? name : UNNAMED;
 }
