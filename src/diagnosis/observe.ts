@@ -50,7 +50,7 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
     if (injections.isReport(row)) return 'injected';
     const isStarting =
       state.isBeforeReady(row) ||
-      (run.kindOf(row).gravity < ERROR && injections.isRestarting(row)) ||
+      (run.kindOf(row).gravity < ERROR && (isPreparing(row) || injections.isRestarting(row))) ||
       (isRepeated && isPreparing(row));
     return isStarting ? 'start-up' : cluster.phaseOf(row);
   };

@@ -156,6 +156,18 @@ describe('an injected fault', () => {
   });
 });
 
+it.each([
+  ['WARN', 0, /^No (?:failure|incident)/],
+  ['WARN', 2, /^db logged/],
+  ['ERROR', 0, /^db logged/],
+])('a %s of a service at %i s, with the command starting at 1 s, gives %s', async (level, at, verdict) => {
+  const log = logOf(4, (s) => [
+    s === at && `${level} memory overcommit is off, so a save may fail`,
+    'INFO polled',
+  ]);
+  expect((await diagnose({ 'db.log': log }, [])).verdict).toMatch(verdict);
+});
+
 describe('a folder of repeated runs', () => {
   /** Each run starts its services anew, and works on the same ids. */
   function repeated(failing: number[], failure = 'AssertionError: task lint was done twice') {
