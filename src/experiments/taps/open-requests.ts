@@ -1,6 +1,5 @@
 /** The requests of a connection that have no answer yet. Those that never get one are told when it closes. */
 
-import { isBlocking } from '../../logs/requests/wire-replies.ts';
 import { nowMs } from '../clock.ts';
 import { type Direction, Passage } from './passage.ts';
 import type { Side } from './protocols/dissector.ts';
@@ -26,7 +25,7 @@ export class OpenRequests {
     const isAwaited = ({ message: { operation = '' }, arrivedMs, fate }: Passage): boolean =>
       fate !== 'cut' &&
       (isAnswering || operation.includes('/')) &&
-      (closer === 'server' || (nowMs() - arrivedMs >= MIN_WAIT_MS && !isBlocking(operation)));
+      (closer === 'server' || nowMs() - arrivedMs >= MIN_WAIT_MS);
     return [...this.#requests].filter(isAwaited).map((request) => {
       return new Passage(replies, { words, start: 0, request: request.message, outcome: 'failed' }, request);
     });

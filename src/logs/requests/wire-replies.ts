@@ -1,15 +1,9 @@
 import type { LogEvent } from '../event.ts';
-import { wireMessageOf } from '../formats/wire.ts';
+import { isBlocking, wireMessageOf } from '../formats/wire.ts';
 import { parseTarget, type ServedRequest } from './served-request.ts';
 
-/** Redis's commands that wait for data. Their duration is the time in which there was no work. */
-const BLOCKING = /^(?:B[LRZ](?:M?POP|MOVE)|XREAD)/i;
 /** The port of a client that has no name is another for each connection. */
 const CLIENT_PORT = /:\d{1,5}$/;
-
-export function isBlocking(operation: string): boolean {
-  return BLOCKING.test(operation);
-}
 
 /** The request that a message on the wire answers. Undefined if it is no reply. */
 export function readWireReply(event: LogEvent): ServedRequest | undefined {
