@@ -38,7 +38,7 @@ const LAYERS = {
     ['run', 'arguments.ts', 'answer-schema.ts'],
   ],
   sql: [['query-sql.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts', 'values.ts']],
-  experiments: [['runs.ts'], ['recording'], ['system.ts'], ['faults'], ['taps'], ['clock.ts']],
+  experiments: [['search'], ['runs.ts'], ['recording'], ['system.ts'], ['faults'], ['taps'], ['clock.ts']],
   catalog: [['project'], ['matching'], ['signals'], ['patterns']],
   input: [['sources'], ['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
 };

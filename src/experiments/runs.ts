@@ -39,7 +39,7 @@ export class Runs {
    * @returns undefined if a signal cut the run short
    * @throws UserError if the command or a service cannot be started
    */
-  async run(faults: readonly Fault[], isLast: boolean): Promise<FinishedRun | undefined> {
+  async run(faults: readonly Fault[], isLast: boolean, timeoutMs?: number): Promise<FinishedRun | undefined> {
     const recorder = this.#recorder;
     const { folders, receiver, interruption, system } = recorder;
     const number = ++this.#count;
@@ -49,7 +49,7 @@ export class Runs {
     let isFinished = false;
     try {
       if (system.fresh) await recorder.startServices();
-      if (!interruption.aborted) outcome = await recorder.runCommand(faults);
+      if (!interruption.aborted) outcome = await recorder.runCommand(faults, undefined, timeoutMs);
       isFinished = !interruption.aborted;
       // Where no telemetry has come, the wait for it would take longer than many tests do.
       if (number === 1 || receiver.hasReceived) await receiver.settle(isLast || system.fresh || !isFinished);
@@ -65,6 +65,16 @@ export class Runs {
       ({ exit_status, stopped }) => exit_status && !stopped,
     );
     return isFinished ? { number, folder, outcome, crashed } : undefined;
+  }
+
+  /** Gives the next run new services. What they log until then belongs to no run. @throws UserError if one does not get ready */
+  async restart(): Promise<void> {
+    const recorder = this.#recorder;
+    if (recorder.system.fresh) return;
+    recorder.flush();
+    recorder.folders.current = recorder.folders.base;
+    await recorder.stopServices();
+    await recorder.startServices();
   }
 
   /** What the services log from now on belongs to no run. */

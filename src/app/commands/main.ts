@@ -16,6 +16,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec | C
   'compare-state': () => import('./compare-state.ts'),
   fetch: () => import('./fetch.ts'),
   record: () => import('./record.ts'),
+  provoke: () => import('./provoke.ts'),
   templates: () => import('./templates.ts'),
   memory: () => import('./memory.ts'),
   doctor: () => import('./doctor.ts'),

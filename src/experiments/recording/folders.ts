@@ -41,7 +41,9 @@ export class Folders implements Sink {
   constructor(path: string, isRepeated: boolean, onProblem: (problem: string) => void) {
     this.#path = path;
     this.#onProblem = onProblem;
-    const own = isRepeated ? Object.values(SUBFOLDERS) : [RECORDING_MANIFEST, '*.log', '*.jsonl'];
+    const own = isRepeated
+      ? [...Object.values(SUBFOLDERS), 'plain', 'tried', 'failure-*']
+      : [RECORDING_MANIFEST, '*.log', '*.jsonl'];
     // A folder that the user made may later get other files.
     this.#ignored = createEmpty(path) ? ['*'] : [GIT_IGNORE, ...own].map((name) => `/${name}`);
     this.base = new RecordingFolder(isRepeated ? join(path, SUBFOLDERS.services) : path, onProblem);

@@ -8,6 +8,7 @@ import type { Ending, FaultRecord } from '../../input/files/recording-manifest.t
 import type { Fault } from '../faults/fault.ts';
 import { Injector } from '../faults/injector.ts';
 import type { System } from '../system.ts';
+import type { Passage } from '../taps/passage.ts';
 import { findOwner } from '../taps/socket-owner.ts';
 import { Wire } from '../taps/wire.ts';
 import { WIRE_LOG, WireLog } from '../taps/wire-log.ts';
@@ -46,6 +47,16 @@ export type CommandOutcome = Ending &
     'command_log' | 'command_started_at' | 'command_ended_at' | 'faults' | 'timed_out' | 'replayed'
   >;
 
+/** Sees what happens while the command runs. */
+export interface Observer {
+  /** Once it was delivered or cut. */
+  onMessage(passage: Passage): void;
+  /** A line of a service. */
+  onLine(writer: string, line: string): void;
+  /** A line of the command. */
+  onOutput(line: string): void;
+}
+
 export class Recorder {
   readonly folders: Folders;
   readonly receiver: Receiver;
@@ -54,6 +65,8 @@ export class Recorder {
   /** What the processes get in addition to this one's environment. */
   variables: Record<string, string> = {};
   hasRunCommand = false;
+  observer: Observer | undefined;
+  #isInRun = false;
   readonly #settings: RecordingSettings;
   readonly #say: (message: string) => void;
   readonly #problems = new Set<string>();
@@ -80,13 +93,17 @@ export class Recorder {
     this.folders = new Folders(out, isRepeated, (problem) => this.#report(problem));
     this.receiver = new Receiver(this.folders, (problem) => this.#report(problem));
     this.wireLog = new WireLog((lines) => this.folders.current.append(`${WIRE_LOG}.log`, lines));
-    this.#wire = new Wire((passage) => this.wireLog.add(passage));
+    this.#wire = new Wire((passage) => {
+      this.wireLog.add(passage);
+      if (this.#isInRun) this.observer?.onMessage(passage);
+    });
     const unique = uniqueNames(services.flatMap(({ name, tap }) => (tap ? [name, WIRE_LOG] : name)));
     this.#followed = follow.map((path) => new FollowedFile(path, unique(parse(path).name), this.folders));
     const words = typeof command === 'string' ? command.split(/\s+/) : command;
     this.#log = new OutputLog(this.folders, unique(programName(words)), words, (line) => {
       this.#isReplayed ||= isReplayedResult(line);
       this.#injector?.onLine(this.#log.name, line);
+      this.observer?.onOutput(line);
     });
     const around: Surroundings = {
       sink: this.folders,
@@ -97,7 +114,10 @@ export class Recorder {
       nameClient: (client) => this.#nameClient(client),
       environment: () => this.#environment(),
       onStart: () => this.begin(),
-      onLine: (writer, line) => this.#injector?.onLine(writer, line),
+      onLine: (writer, line) => {
+        this.#injector?.onLine(writer, line);
+        if (this.#isInRun) this.observer?.onLine(writer, line);
+      },
     };
     this.#services = services.map((spec) => new Service(spec, around));
   }
@@ -172,8 +192,13 @@ export class Recorder {
    * @param show gets its output. With it, the command also reads this process's input.
    * @throws UserError if it cannot be started
    */
-  async runCommand(faults: readonly Fault[], show?: Show): Promise<CommandOutcome> {
-    const [outcome, records] = await this.withFaults(faults, () => this.#run(show));
+  async runCommand(
+    faults: readonly Fault[],
+    show?: Show,
+    timeoutMs: number | undefined = this.system.timeoutMs,
+  ): Promise<CommandOutcome> {
+    const [outcome, records] = await this.withFaults(faults, () => this.#run(show, timeoutMs));
+    this.#isInRun = false;
     return { ...outcome, ...(records.length > 0 && { faults: records }) };
   }
 
@@ -212,10 +237,10 @@ export class Recorder {
     await this.receiver.close();
   }
 
-  async #run(show: Show | undefined): Promise<CommandOutcome> {
-    const { command, folder, timeoutMs } = this.system;
+  async #run(show: Show | undefined, timeoutMs: number | undefined): Promise<CommandOutcome> {
+    const { command, folder } = this.system;
     const startedAt = new Date().toISOString();
-    [this.#stoppingAt, this.#isReplayed] = [undefined, false];
+    [this.#stoppingAt, this.#isReplayed, this.#isInRun] = [undefined, false, true];
     const tree = await startTree(command, {
       env: this.#environment(),
       folder,

@@ -30,10 +30,10 @@ type Item = { bytes: Buffer; passage?: Passage; hadTurn?: boolean } | 'end' | 'r
 
 export class Flow implements Direction {
   readonly connection: number;
+  readonly side: Side;
   readonly from: string;
   readonly to: string;
   readonly #link: Link;
-  readonly #side: Side;
   readonly #source: Socket;
   readonly #target: Socket;
   #queue: Item[] = [];
@@ -51,7 +51,7 @@ export class Flow implements Direction {
     this.from = link.names[side];
     this.to = link.names[other];
     this.#link = link;
-    this.#side = side;
+    this.side = side;
     this.#source = link.sockets[side];
     this.#target = link.sockets[other];
     this.#source.on('data', (chunk: Buffer) => this.#receive(chunk));
@@ -127,7 +127,7 @@ export class Flow implements Direction {
 
   #receive(chunk: Buffer): void {
     const { dissector } = this.#link;
-    const messages = dissector.read(this.#side, chunk);
+    const messages = dissector.read(this.side, chunk);
     if (messages.length === 0 && this.#shouldLinger(chunk)) {
       this.#start.push(chunk);
       this.#startBytes += chunk.length;
@@ -142,7 +142,7 @@ export class Flow implements Direction {
   #shouldLinger({ length }: Buffer): boolean {
     const isSmall = this.#startBytes + length < MAX_MESSAGE_BYTES;
     return (
-      this.#mayLinger && isSmall && this.#link.isWatched() && this.#link.dissector.isInMessage(this.#side)
+      this.#mayLinger && isSmall && this.#link.isWatched() && this.#link.dissector.isInMessage(this.side)
     );
   }
 
@@ -153,7 +153,7 @@ export class Flow implements Direction {
   }
 
   #finish(how: 'end' | 'reset'): void {
-    this.#enqueue(NO_BYTES, how === 'end' ? this.#link.dissector.end(this.#side) : []);
+    this.#enqueue(NO_BYTES, how === 'end' ? this.#link.dissector.end(this.side) : []);
     this.#queue.push(how);
     this.pump();
   }

@@ -2,12 +2,14 @@
 
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { nowMs } from '../clock.ts';
-import type { Message } from './protocols/dissector.ts';
+import type { Message, Side } from './protocols/dissector.ts';
 
 /** One direction of a tapped connection. */
 export interface Direction {
   /** The number of the connection, from 1. */
   readonly connection: number;
+  /** The end that sends. */
+  readonly side: Side;
   readonly from: string;
   readonly to: string;
   /** Delays the next message and all that follows it. @returns a function that lets them go on */

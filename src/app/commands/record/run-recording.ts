@@ -3,57 +3,36 @@
 import { once } from 'node:events';
 import { counted } from '../../../common/plural.ts';
 import { shellQuote } from '../../../common/safety/command-line.ts';
-import { type CommandOutcome, Recorder } from '../../../experiments/recording/recorder.ts';
+import type { CommandOutcome, Recorder } from '../../../experiments/recording/recorder.ts';
 import type { Terminal } from '../define-command.ts';
-import { collectEarly } from '../tune-engine.ts';
 import { describeFaults } from './describe-faults.ts';
 import { asOperand, Repeats } from './repeats.ts';
+import { Session } from './session.ts';
 import type { RecordSettings } from './settings.ts';
-import { StatusLine } from './status-line.ts';
+import type { StatusLine } from './status-line.ts';
 
-const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'];
 const INTERRUPTED = 130;
 
 /** @returns the command's exit status, or 1 if one of its repeats failed; 2 if that is 0 and something was not written */
 export async function record(settings: RecordSettings, terminal: Terminal): Promise<number> {
   const { out, repeat } = settings;
   const { command } = settings.system;
-  if (settings.system.services.some(({ tap }) => tap)) collectEarly();
-  const status = new StatusLine(
-    terminal.progress,
-    () => repeats?.bar ?? `Recording: ${describeCounts(recorder)}`,
+  const session = new Session(
+    settings,
+    terminal,
+    (): string => repeats?.bar ?? `Recording: ${describeCounts(recorder)}`,
   );
-  const say = (message: string): void => {
-    status.clear();
-    terminal.err(`dsdebug: ${message}\n`);
-  };
-  const recorder = new Recorder(settings, say);
+  const { recorder, status, say } = session;
   const repeats = repeat === undefined ? undefined : new Repeats(recorder, out, repeat, say);
-  const onSignal = (signal: NodeJS.Signals): void => recorder.signal(signal);
-  // The program's handler exits when the output is closed (`| head`), but a recording goes on without showing it.
-  for (const stream of [process.stdout, process.stderr])
-    stream.removeAllListeners('error').on('error', () => {});
-  let outcome: CommandOutcome = {};
-  try {
-    for (const signal of SIGNALS) process.on(signal, onSignal);
-    await recorder.listen();
-    status.start();
-    if (repeats) await repeats.runAll();
-    else {
-      await recorder.startServices();
-      if (command.length === 0) outcome = await waitForSignal(recorder, terminal, say);
-      else if (!recorder.interruption.aborted) outcome = await runOnce(recorder, status);
+  const outcome = await session.run(async () => {
+    if (repeats) {
+      await repeats.runAll();
+      return recorder.hasRunCommand ? { run: 0 } : {};
     }
-  } finally {
-    await recorder.close();
-    status.stop();
-    for (const signal of SIGNALS) process.off(signal, onSignal);
-    recorder.folders.base.finish({
-      ...(recorder.hasRunCommand && repeats && { run: 0 }),
-      ...outcome,
-      ...recorder.outcome,
-    });
-  }
+    await recorder.startServices();
+    if (command.length === 0) return waitForSignal(recorder, terminal, say);
+    return recorder.interruption.aborted ? {} : runOnce(recorder, status);
+  });
   for (const line of describeFaults([outcome.faults ?? []])) terminal.err(`${line}\n`);
   if (outcome.timed_out) say(`the command did not end within ${outcome.timed_out} s`);
   if (outcome.replayed)

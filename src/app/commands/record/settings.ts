@@ -105,7 +105,7 @@ function readTap(name: string, text: string): TapSpec {
   return tap;
 }
 
-function milliseconds(input: CommandInput, option: string): number | undefined {
+export function milliseconds(input: CommandInput, option: string): number | undefined {
   const text = input.text(option);
   if (text === undefined) return undefined;
   if (!(Number(text) > 0 && Number(text) <= MAX_SECONDS))
@@ -132,7 +132,7 @@ function valuesByName(input: CommandInput, option: string, form: string): Map<st
   return values;
 }
 
-function wholeNumber(what: string, text: string, min: number, max: number): number {
+export function wholeNumber(what: string, text: string, min: number, max: number): number {
   if (!/^\d+$/.test(text) || Number(text) < min || Number(text) > max)
     throw new UserError(`${what} must be a whole number from ${min} to ${max}, but got "${text}"`);
   return Number(text);

@@ -1,0 +1,34 @@
+import type { CommandSpec } from './define-command.ts';
+import { SYSTEM_OPTIONS } from './record/options.ts';
+
+export const command: CommandSpec = {
+  name: 'provoke',
+  summary: 'Make a rare failure happen: find the smallest fault that makes a passing test fail',
+  usage: '--system FILE [options] [-- COMMAND...]',
+  operands: '[COMMAND...]',
+  options: {
+    ...SYSTEM_OPTIONS,
+    actions: {
+      type: 'string',
+      value: 'LIST',
+      help: 'What to try, of hold, pause, isolate, cut and kill. The last two can harm data (default: hold,pause,isolate)',
+    },
+    'fails-with': {
+      type: 'string',
+      value: 'TEXT',
+      help: 'Look only for a failure that prints this text, and stop at it',
+    },
+    'max-runs': { type: 'string', value: 'N', help: 'Stop after this many runs' },
+    'max-time': {
+      type: 'string',
+      value: 'SECONDS',
+      help: 'Begin no new attempt after this long (default: 300)',
+    },
+    seed: { type: 'string', value: 'N', help: 'Chooses the order of the attempts (default: 1)' },
+    json: { type: 'boolean', help: 'Print the answer as JSON' },
+  },
+  async run(input, terminal) {
+    const { provoke } = await import('./record/run-search.ts');
+    return provoke(input, terminal);
+  },
+};

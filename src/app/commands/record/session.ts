@@ -1,0 +1,48 @@
+/** A recorder on the command line: its messages, its line of progress, and the signals that interrupt it. */
+
+import type { ProcessOutcomes } from '../../../experiments/recording/folder.ts';
+import { Recorder, type RecordingSettings } from '../../../experiments/recording/recorder.ts';
+import type { Terminal } from '../define-command.ts';
+import { collectEarly } from '../tune-engine.ts';
+import { StatusLine } from './status-line.ts';
+
+const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'];
+
+export class Session {
+  readonly recorder: Recorder;
+  readonly status: StatusLine;
+  readonly say: (message: string) => void;
+
+  /** @throws UserError if the folder or a followed file cannot be used */
+  constructor(settings: RecordingSettings, terminal: Terminal, progress: () => string) {
+    if (settings.system.services.some(({ tap }) => tap)) collectEarly();
+    this.status = new StatusLine(terminal.progress, progress);
+    this.say = (message) => {
+      this.status.clear();
+      terminal.err(`dsdebug: ${message}\n`);
+    };
+    this.recorder = new Recorder(settings, this.say);
+  }
+
+  /** Records during some work, and then ends all that was started. @param work returns what the manifest is to say */
+  async run(work: () => Promise<ProcessOutcomes>): Promise<ProcessOutcomes> {
+    const { recorder, status } = this;
+    const onSignal = (signal: NodeJS.Signals): void => recorder.signal(signal);
+    // The program's handler exits when the output is closed (`| head`), but a recording goes on without showing it.
+    for (const stream of [process.stdout, process.stderr])
+      stream.removeAllListeners('error').on('error', () => {});
+    let outcome: ProcessOutcomes = {};
+    try {
+      for (const signal of SIGNALS) process.on(signal, onSignal);
+      await recorder.listen();
+      status.start();
+      outcome = await work();
+      return outcome;
+    } finally {
+      await recorder.close();
+      status.stop();
+      for (const signal of SIGNALS) process.off(signal, onSignal);
+      recorder.folders.base.finish({ ...outcome, ...recorder.outcome });
+    }
+  }
+}

@@ -1,0 +1,58 @@
+/** Finds the line with which a command failed. */
+
+import { isWordedAsFailure } from '../../catalog/signals/failure-words.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { describeEnding } from '../../input/files/recording-manifest.ts';
+import { isFrame } from '../../logs/stack-trace.ts';
+import type { CommandOutcome } from '../recording/recorder.ts';
+
+const MAX_USUAL_KINDS = 20_000;
+/** An exception with its message, or a failed assertion. It says more than the name of the test or a count. */
+const EXPLANATION =
+  /(?:Error|Exception)\b.{0,40}: \S|\bassert(?:ion)?\b.{0,200}\b(?:failed|==)|\bexpected\b|\bpanic/;
+
+export interface Failure {
+  /** Masked. */
+  readonly line: string;
+  /** The same for lines that differ only in their numbers and ids. */
+  readonly kind: string;
+  /** Whether it is the failure that is looked for. Any is, unless one was named. */
+  readonly isWanted: boolean;
+}
+
+export class FailureReader {
+  readonly #failsWith: string | undefined;
+  /** The kinds of the lines that passing runs print too. */
+  readonly #usual = new Set<string>();
+
+  constructor(failsWith: string | undefined) {
+    this.#failsWith = failsWith;
+  }
+
+  /** Undefined if the run passed. */
+  read(outcome: CommandOutcome, output: readonly string[]): Failure | undefined {
+    if (outcome.exit_status === 0) {
+      for (const line of output) if (this.#usual.size < MAX_USUAL_KINDS) this.#usual.add(kindOf(line));
+      return undefined;
+    }
+    const wanted = this.#failsWith;
+    const named = wanted === undefined ? undefined : output.findLast((line) => line.includes(wanted));
+    if (named !== undefined) return { line: quoteLine(named.trim()), kind: wanted ?? '', isWanted: true };
+    const own = output.filter(
+      (line) => /\p{L}/u.test(line) && !isFrame(line) && !this.#usual.has(kindOf(line)),
+    );
+    const told = own.find((line) => EXPLANATION.test(line)) ?? own.find(isWordedAsFailure) ?? own.at(-1);
+    const line = outcome.timed_out
+      ? `the command did not end within ${outcome.timed_out} s`
+      : (told?.trim() ?? `the command ${describeEnding(outcome)}`);
+    return { line: quoteLine(line), kind: kindOf(line), isWanted: wanted === undefined };
+  }
+}
+
+function kindOf(line: string): string {
+  return line
+    .trim()
+    .split(' ')
+    .map((word) => (/\d/.test(word) ? '#' : word))
+    .join(' ');
+}
