@@ -61,6 +61,10 @@ async function fetchInParts(source: string, window: object, max_records: number)
 const requestFacts = ({ facts = [] }: AnalyzeLogsAnswer) =>
   facts.flatMap(({ topic, text }) => (topic === 'requests' ? text : []));
 
+/** A capture has a log for each pod, which may confirm a fault and so reorder those that began together. */
+const suspectedServices = ({ suspects = [] }: AnalyzeLogsAnswer) =>
+  suspects.map(({ component }) => component.split('-')[0]).sort();
+
 /** The bad and all requests in the first fact about them. */
 const figures = (answer: AnalyzeLogsAnswer) =>
   /([\d,]+) of ([\d,]+)/
@@ -191,6 +195,7 @@ it.each([
 
 describe('a reduced window', () => {
   const REQUESTS = 12_000;
+  const SCATTERED = /^about [\d,]+ of [\d,]+ traced requests failed/i;
   const expectNear = (ours, theirs, share: number) => expect(Math.abs(ours / theirs - 1)).toBeLessThan(share);
 
   async function compare(name: ScenarioName) {
@@ -213,7 +218,7 @@ describe('a reduced window', () => {
     async (name) => {
       const { ours, theirs } = await compare(name);
       expect(theirs.suspects?.length).toBeGreaterThan(0);
-      expect(ours.suspects?.[0]?.component).toBe(theirs.suspects?.[0]?.component);
+      expect(suspectedServices(ours)).toEqual(suspectedServices(theirs));
       expect(figures(theirs)).toHaveLength(2);
       for (const [i, figure] of figures(theirs).entries()) expectNear(figures(ours)[i], figure, 0.15);
       expect(requestFacts(ours)[0]).toContain(' about ');
@@ -221,14 +226,15 @@ describe('a reduced window', () => {
   );
 
   it.each(['healthy', 'healthy-novelties', 'healthy-swell'] as const)(
-    'finds no fault in the spans when %s',
+    'counts the scattered failures as the files do when %s',
     async (name) => {
       const { ours, theirs, path } = await compare(name);
-      expect(requestFacts(ours)).toEqual([]);
+      expect(requestFacts(ours)).toEqual([expect.stringMatching(SCATTERED)]);
+      for (const [i, figure] of figures(theirs).entries()) expectNear(figures(ours)[i], figure, 0.15);
       expect(ours.suspects).toEqual(theirs.suspects);
-      expect((await analyze(join(path, 'spans.jsonl'), 'Is all well?')).verdict).toMatch(
-        /^No (failure|incident).*The spans are examples/,
-      );
+      const { verdict } = await analyze(join(path, 'spans.jsonl'), 'Is all well?');
+      expect(verdict).toMatch(SCATTERED);
+      expect(verdict).toContain('The spans are examples');
     },
   );
 
@@ -253,15 +259,15 @@ describe('a reduced window', () => {
     expectNear(figures(ours)[0], figures(theirs)[0], 0.15);
   });
 
-  it('brings whole traces for a selector, and finds no fault in them', async () => {
+  it('brings whole traces for a selector, and suspects nothing in them', async () => {
     const { source, window } = await load('healthy', 6000, 'selected');
     const { path } = await fetchFrom(`${source}&reduce_above_mb=1`, {
       ...window,
       selector: 'ServiceName=rates',
     });
     expectWholeTraces(spansOf(path));
-    expect((await analyze(join(path, 'spans.jsonl'), 'rates')).verdict).toMatch(
-      /^No (failure|incident).*The spans are examples/,
-    );
+    const { verdict, suspects = [] } = await analyze(join(path, 'spans.jsonl'), 'rates');
+    expect(verdict).toMatch(SCATTERED);
+    expect(suspects).toEqual([]);
   });
 });

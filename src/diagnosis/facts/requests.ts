@@ -13,6 +13,7 @@ import { findSpanFaults } from '../../requests/faults/span-faults.ts';
 import type { Request, Trace } from '../../requests/request.ts';
 import { inOrder } from '../../requests/request.ts';
 import { surveyRequests } from '../../requests/survey.ts';
+import { countOf, hasExamples, isSampled } from '../../requests/weights.ts';
 import { serviceOfNode } from '../../table/requests/request-column.ts';
 import type { Deviation, FactBase, Observations, Phase } from '../run/observations.ts';
 import type { Question } from '../run/question.ts';
@@ -38,6 +39,7 @@ export type RequestFact = FactBase &
         readonly first: Request;
         readonly count: number;
         readonly all: number;
+        readonly isEstimate: boolean;
       }
   );
 
@@ -130,7 +132,7 @@ async function observeSpans({ run, hasTime }: RequestContext, { traces, store }:
     facts: [
       ...faults.map((fault) => factOf(fault)),
       ...changesIn(further, survey.span.endMs),
-      ...(isFailing ? [] : failedTraces(traces)),
+      ...(isFailing ? [] : failedTraces(traces, store.sampling > 1)),
     ],
     deviations: [...table, ...Array.from(steady, ([fault, row]) => ({ ...row, fact: factOf(fault) }))],
   };
@@ -186,8 +188,11 @@ function changesIn(rows: readonly Difference[], endMs: number): RequestFact[] {
   });
 }
 
-/** Nothing if a baseline has failed requests about as often. */
-function failedTraces(traces: readonly Trace[]): RequestFact[] {
+/**
+ * Nothing if a baseline has failed requests about as often.
+ * @param isSample whether only some of the input's traces were read
+ */
+function failedTraces(traces: readonly Trace[], isSample: boolean): RequestFact[] {
   const [own = [], usual = []] = [false, true].map((ofBaseline) =>
     traces.flatMap(({ requests, isBaseline }) => (isBaseline === ofBaseline && requests[0]) || []),
   );
@@ -195,14 +200,16 @@ function failedTraces(traces: readonly Trace[]): RequestFact[] {
     entries.filter(({ outcome }) => outcome === 'failed').sort(inOrder),
   );
   const [entry] = failed;
-  if (!entry || failed.length / own.length <= (MIN_FACTOR * usuallyFailed.length) / usual.length) return [];
+  const [count, all] = [countOf(failed), countOf(own)];
+  if (!entry || count / all <= (MIN_FACTOR * countOf(usuallyFailed)) / countOf(usual)) return [];
   const first = entry.trace.requests.find(({ outcome, error }) => outcome === 'failed' && error) ?? entry;
   return [
     {
       type: 'failed-traces',
       first,
-      count: failed.length,
-      all: own.length,
+      count,
+      all,
+      isEstimate: isSample || isSampled(own) || hasExamples(own),
       place: { file: first.file, line: first.line },
       period: { startMs: entry.timeMs, endMs: (failed.at(-1) ?? entry).timeMs },
       nodes: [first.operation.service],

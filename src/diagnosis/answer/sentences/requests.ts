@@ -50,10 +50,10 @@ export function describeRequests(fault: RequestFault, clock: Clock): Wording {
 }
 
 export function describeFailedTraces(
-  { first, count, all, period }: FactOf<'failed-traces'>,
+  { first, count, all, period, isEstimate }: FactOf<'failed-traces'>,
   run: Run,
 ): Wording {
-  const sentence = `${ratio({ bad: count, all })} traced requests failed${during(run, period)}, ${count > 1 ? 'the first ' : ''}in ${quoteLine(nameOf(first.operation))}`;
+  const sentence = `${isEstimate ? 'about ' : ''}${ratio({ bad: count, all })} traced requests failed${during(run, period)}, ${count > 1 ? 'the first ' : ''}in ${quoteLine(nameOf(first.operation))}`;
   return plain(first.error ? `${sentence}: "${quoteLine(first.error)}"` : sentence);
 }
 
