@@ -19,7 +19,7 @@ export interface Budget {
   readonly maxMs: number;
 }
 
-export interface OutputLine {
+interface OutputLine {
   readonly writer: string;
   readonly text: string;
 }
