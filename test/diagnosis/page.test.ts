@@ -79,9 +79,14 @@ describe('the verdict', () => {
     const warnings = (to) =>
       diagnoseFiles(apiWith((second) => between(second, 600, to) && 'WARN cache is cold'));
     expect((await warnings(600)).verdict).toMatch(
-      /^No incident .* 1 minor new warning, the first at 08:10:00/,
+      /^No incident .* 1 new warning, the first at 08:10:00, like "\S/,
     );
     expect((await warnings(620)).verdict).toMatch(/^api logged "cache is cold" 21 times/);
+  });
+
+  it.each(['cannot read requirepass', 'missing option --password'])('cites "%s"', async (message) => {
+    const { page } = await diagnoseFiles(apiWith((second) => second === 600 && `ERROR ${message}`));
+    expect(page).toContain(`${message}  api.log:602`);
   });
 
   it('names no node for pasted text', async () => {

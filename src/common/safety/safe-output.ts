@@ -12,6 +12,10 @@ const NAME_FIELD = /(?:^|\.)(?:nodes?|culprits|services?|hosts?|files?|from|to|c
 /** A color code as JSON, a string literal or rsyslog spells it: `\u001b[31m`, `\x1b[31m`, `#033[31m`. */
 const SPELLED_COLOR = /(?:\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033)\[[\d;]{0,40}m/g;
 
+/** A row of a page ends with this gap and `file:line`. Quotes have their white space collapsed. */
+const CITATION_GAP = '  ';
+const LINE_NUMBER = /:\d+$/;
+
 /** Keys whose null carries a meaning and stays. */
 const NULL_ALLOWED = new Set(['end', 'trace']);
 
@@ -26,10 +30,17 @@ export function sanitize<Value>(value: Value): Value {
 function sanitizeField(text: string, field: string): string {
   if (isSecretField(field.slice(field.lastIndexOf('.') + 1), text)) return REDACTED;
   // The rows of a page are unrelated, so a secret in one must not mask those that follow.
-  if (field === 'page') return sanitizeLines(text);
+  if (field === 'page') return text.split('\n').map(sanitizeRow).join('\n');
   if (MULTI_LINE_FIELD.test(field)) return sanitizeLines(cleanAndMask(text));
   const line = sanitizeLine(text);
   return NAME_FIELD.test(field) ? cleanName(line || text) : line;
+}
+
+/** Masks a row apart from its citation, which would pass for the value of a key that ends the quote. */
+export function sanitizeRow(row: string): string {
+  const gap = row.lastIndexOf(CITATION_GAP);
+  if (gap <= 0 || !LINE_NUMBER.test(row)) return sanitizeLine(row);
+  return [row.slice(0, gap), row.slice(gap + CITATION_GAP.length)].map(sanitizeLine).join(CITATION_GAP);
 }
 
 /** Removes color codes first, because one can separate a key from its secret. Undefined if there is no secret. */

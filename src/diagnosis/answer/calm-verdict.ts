@@ -114,10 +114,11 @@ function complaintsOf({ run, question, changes }: Judged): Change[] {
 
 function describeWarnings(run: Run, warnings: readonly Change[]): string {
   const fresh = warnings.filter(({ behavior }) => behavior === 'new' || behavior === 'surge').sort(byStart);
-  const startMs = fresh[0]?.period?.startMs;
-  if (startMs === undefined) return 'no new warnings';
+  const [first] = fresh;
+  if (first?.period === undefined) return 'no new warnings';
   const records = sumBy(fresh, ({ rows }) => recordsOf(run, rows));
-  return `${counted(records, 'minor new warning')}, the first at ${run.clock.at(startMs)}`;
+  const example = quoted(run, gravestRow(run, first), SHORT_QUOTE_CHARS);
+  return `${counted(records, 'new warning')}, the first at ${run.clock.at(first.period.startMs)}, like ${example}`;
 }
 
 function describeRise(shift: Shift, writer: RowWriter): string {

@@ -2,7 +2,7 @@
 
 import { groupBy, memoize } from '../../common/collections.ts';
 import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '../../common/safety/markup.ts';
-import { jsonBytes, sanitizeLine } from '../../common/safety/safe-output.ts';
+import { jsonBytes, sanitizeLine, sanitizeRow } from '../../common/safety/safe-output.ts';
 import { describeReading } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { factRows } from './fact-rows.ts';
@@ -47,7 +47,7 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
     text ? { text: sanitizeLine(text) } : [],
   );
   const fix = storeFix(diagnosis, identity);
-  const textOf = memoize((row: PageRow): string => sanitizeLine(row.text()));
+  const textOf = memoize((row: PageRow): string => sanitizeRow(row.text()));
   const leftOut = new LeftOut(diagnosis, identity, textOf);
   const layOut = (rows: readonly PageRow[], chosen: readonly PageRow[], next?: SuggestedCall): Page => ({
     verdict,

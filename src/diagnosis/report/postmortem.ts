@@ -2,7 +2,7 @@
 
 import { counted } from '../../common/plural.ts';
 import { inPlainTerms } from '../../common/safety/command-line.ts';
-import { sanitize, sanitizeLine } from '../../common/safety/safe-output.ts';
+import { sanitize, sanitizeLine, sanitizeRow } from '../../common/safety/safe-output.ts';
 import { truncateText } from '../../common/shorten.ts';
 import { type Block, type Line, type PageDocument, section, type Text } from '../../pages/document.ts';
 import { describeReading, gapsOf } from '../answer/coverage.ts';
@@ -142,7 +142,7 @@ function precursors({ diagnosis: { precursors: all, run, incident } }: ReportDra
   const writer = new RowWriter(run);
   const onsetMs = incident?.period?.startMs ?? 0;
   const rows = all.slice(0, MAX_PRECURSORS).map((precursor) => writer.precursor(precursor, onsetMs));
-  return { list: rows.reverse().map((row) => ({ code: sanitizeLine(row) })) };
+  return { list: rows.reverse().map((row) => ({ code: sanitizeRow(row) })) };
 }
 
 function episodes(draft: ReportDraft): Block[] {

@@ -9,6 +9,20 @@ describe('sanitize', () => {
     });
   });
 
+  it.each(['cannot read requirepass', 'missing option --password', 'no value for token:', 'sent Bearer'])(
+    'keeps the citation of a row that ends with "%s"',
+    (quote) => {
+      const page = `10:00:05 error: ${quote}  db/node1.log:20`;
+      expect(sanitize({ page })).toEqual({ page });
+    },
+  );
+
+  it('masks a secret that stands before a citation', () => {
+    expect(sanitize({ page: 'ran with --password hunter2  a.log:7' }).page).toBe(
+      'ran with --password [REDACTED]  a.log:7',
+    );
+  });
+
   it('masks after it has removed color codes', () => {
     expect(sanitize('pass\u001b[0mword=\u001b[31mhunter2')).toBe('password=[REDACTED]');
   });
