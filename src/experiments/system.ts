@@ -3,18 +3,17 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import * as z from 'zod';
-import { readYaml } from '../catalog/patterns/read-yaml.ts';
+import { keysOf, parseSettings } from '../catalog/patterns/parse-settings.ts';
+import { ACTIONS, type Action, type Fault, faultSchema } from '../common/fault.ts';
 import { errorReason } from '../common/problems.ts';
 import { UserError } from '../common/user-error.ts';
-import { ACTIONS, type Action, checkFault, type Fault, faultSchema } from './faults/fault.ts';
+import { checkFault } from './faults/check.ts';
 import { WIRE_LOG } from './taps/wire-log.ts';
 
 export const MAX_PORT = 65_535;
 export const MAX_SECONDS = 86_400;
 /** The name of a service is also that of a file, and a value in a list of attributes. */
 export const SERVICE_NAME = /^\w[\w.-]{0,63}$/;
-const MAX_ALIASES = 100;
-const PROBLEMS_SHOWN = 5;
 
 export interface TapSpec {
   readonly port: number;
@@ -98,8 +97,6 @@ const systemSchema = z.strictObject({
   actions: z.array(z.enum(ACTIONS)).optional(),
 });
 
-const keysOf = ({ shape }: z.ZodObject): string => Object.keys(shape).join(', ');
-
 /** @throws UserError if the file cannot be read, or names the line and key that are wrong */
 export function readSystemFile(path: string): System {
   let text: string;
@@ -109,7 +106,7 @@ export function readSystemFile(path: string): System {
     throw new UserError(`cannot read the system file ${path}: ${errorReason(error)}.`);
   }
   const keys = `A system has ${keysOf(systemSchema)}; a service ${keysOf(serviceSchema)}; and a fault ${keysOf(faultSchema)}.`;
-  const file = parse(systemSchema, path, text, keys);
+  const file = parseSettings(systemSchema, path, text, keys);
   const folder = dirname(resolve(path));
   return {
     services: Object.entries(file.services ?? {}).map(([name, { run, ready, tap }]) => ({
@@ -128,30 +125,6 @@ export function readSystemFile(path: string): System {
     readyTimeoutMs: file.ready_timeout ? 1_000 * file.ready_timeout : NO_SYSTEM.readyTimeoutMs,
     actions: file.actions,
   };
-}
-
-/** @param text a mapping in YAML or JSON @throws UserError that names the key that is wrong */
-export function parseFault(text: string): Fault {
-  const example = `{action: hold, ms: 250, on: "PUT /tasks"}`;
-  return parse(
-    faultSchema,
-    '--fault',
-    text,
-    `A fault is like '${example}', with the keys ${keysOf(faultSchema)}.`,
-  );
-}
-
-function parse<Schema extends z.ZodType>(
-  schema: Schema,
-  name: string,
-  text: string,
-  advice: string,
-): z.infer<Schema> {
-  const problems: string[] = [];
-  const content = readYaml(schema, name, text, problems, { maxAliases: MAX_ALIASES });
-  if (content === undefined)
-    throw new UserError(`${problems.slice(0, PROBLEMS_SHOWN).join('; ')}. ${advice}`);
-  return content;
 }
 
 /** @throws UserError if the parts of a system do not fit together */

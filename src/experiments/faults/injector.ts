@@ -1,12 +1,13 @@
 /** Fires each fault of one run when its message or line comes. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type Fault, hitsProcess } from '../../common/fault.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { FaultRecord } from '../../input/files/recording-manifest.ts';
 import type { Passage } from '../taps/passage.ts';
+import { matcherOf } from './check.ts';
 import { cut } from './cut.ts';
-import { type Fault, hitsProcess, matcherOf } from './fault.ts';
 import { hold } from './hold.ts';
 import { isolate } from './isolate.ts';
 import { kill } from './kill.ts';

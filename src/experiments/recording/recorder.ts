@@ -2,10 +2,10 @@
 
 import type { Socket } from 'node:net';
 import { parse } from 'node:path';
+import type { Fault } from '../../common/fault.ts';
 import { errorReason } from '../../common/problems.ts';
 import { programName, UNNAMED } from '../../input/files/program-name.ts';
 import type { Ending, FaultRecord } from '../../input/files/recording-manifest.ts';
-import type { Fault } from '../faults/fault.ts';
 import { Injector } from '../faults/injector.ts';
 import type { System } from '../system.ts';
 import type { Passage } from '../taps/passage.ts';

@@ -1,8 +1,8 @@
 /** The result of a search, as data and as text. */
 
+import { type Action, type Fault, formatFault } from '../../common/fault.ts';
 import { counted } from '../../common/plural.ts';
 import type { Failures } from '../../common/statistics/fisher.ts';
-import type { Action, Fault } from '../faults/fault.ts';
 import type { Lab } from './lab.ts';
 import type { Intolerance, Search } from './search.ts';
 
@@ -79,14 +79,6 @@ function describeMiss(search: Search, effort: string, { actions, failsWith, isIn
     `This does not rule out a race within one process, on a connection without a tap, in a step that the command does not take, or one that needs ${['longer delays', ...unused].join(' or ')}`,
   ];
   return `${sentences.filter(Boolean).join('. ')}.`;
-}
-
-/** A fault as YAML on one line, which `--fault` takes. */
-export function formatFault(fault: Fault): string {
-  const members = Object.entries(fault).map(
-    ([key, value]) => `${key}: ${key === 'action' ? value : JSON.stringify(value)}`,
-  );
-  return `{${members.join(', ')}}`;
 }
 
 export function renderAnswer({ verdict, failures, intolerant }: SearchAnswer): string {

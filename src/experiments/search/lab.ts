@@ -1,8 +1,8 @@
 /** Runs the system for a search, one trial at a time and within its budget. */
 
 import { join } from 'node:path';
+import type { Fault } from '../../common/fault.ts';
 import type { FaultRecord } from '../../input/files/recording-manifest.ts';
-import type { Fault } from '../faults/fault.ts';
 import type { RecordingFolder } from '../recording/folder.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import { Runs } from '../runs.ts';

@@ -1,7 +1,7 @@
 /** Orders the faults of a search: the mildest action first, the first points of each kind first, and then pairs. */
 
 import { groupBy } from '../../common/collections.ts';
-import type { Action, Fault } from '../faults/fault.ts';
+import type { Action, Fault } from '../../common/fault.ts';
 import type { Point } from './points.ts';
 
 /** The points of a kind that are tried with every action before any later one. */

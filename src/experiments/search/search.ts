@@ -2,9 +2,9 @@
 
 import { firstOfEach } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import type { Action, Fault } from '../../common/fault.ts';
 import { counted } from '../../common/plural.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { Action, Fault } from '../faults/fault.ts';
 import { type Confirmation, confirm, shorten, shrink } from './confirm.ts';
 import { type Explanation, explain } from './explain.ts';
 import type { Failure } from './failure.ts';

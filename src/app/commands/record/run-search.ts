@@ -1,11 +1,11 @@
 /** Runs `dsdebug provoke`. */
 
+import { ACTIONS, type Action, type Fault, formatFault } from '../../../common/fault.ts';
 import { unknownValue } from '../../../common/nearest-name.ts';
 import { shellQuote } from '../../../common/safety/command-line.ts';
 import { maskArguments } from '../../../common/safety/mask-secrets.ts';
 import { UserError } from '../../../common/user-error.ts';
-import { ACTIONS, type Action, type Fault } from '../../../experiments/faults/fault.ts';
-import { answerOf, formatFault, renderAnswer } from '../../../experiments/search/answer.ts';
+import { answerOf, renderAnswer } from '../../../experiments/search/answer.ts';
 import { Lab } from '../../../experiments/search/lab.ts';
 import { Search } from '../../../experiments/search/search.ts';
 import type { System } from '../../../experiments/system.ts';

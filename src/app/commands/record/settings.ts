@@ -1,6 +1,7 @@
 /** Checks the options of `dsdebug record`. */
 
 import { resolve, sep } from 'node:path';
+import { parseFault } from '../../../catalog/patterns/parse-settings.ts';
 import { distinct } from '../../../common/collections.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { RecordingSettings } from '../../../experiments/recording/recorder.ts';
@@ -9,7 +10,6 @@ import {
   MAX_PORT,
   MAX_SECONDS,
   NO_SYSTEM,
-  parseFault,
   parseTap,
   readSystemFile,
   SERVICE_NAME,
@@ -62,7 +62,7 @@ function readSystem(input: CommandInput): System {
     ...(input.positionals.length > 0 && { command: input.positionals, folder: undefined }),
     services: readServices(input, file.services),
     fresh: input.flag('fresh') || file.fresh,
-    faults: [...file.faults, ...input.all('fault').map(parseFault)],
+    faults: [...file.faults, ...input.all('fault').map((text) => parseFault(text, '--fault'))],
     follow: distinct(
       file.follow,
       input.all('follow').map((name) => resolve(name)),

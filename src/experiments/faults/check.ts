@@ -1,46 +1,8 @@
-/** A fault as its user writes it, in a system file or after `--fault`. */
+/** Whether a fault can fire in a system, and at which messages. */
 
-import * as z from 'zod';
+import { type Fault, hitsProcess } from '../../common/fault.ts';
 import { UserError } from '../../common/user-error.ts';
 import { isRegex, textSearch } from '../../logs/text-search.ts';
-
-export const ACTIONS = ['hold', 'cut', 'pause', 'isolate', 'kill'] as const;
-export type Action = (typeof ACTIONS)[number];
-const MAX_MS = 3_600_000;
-
-/** Whether an action is aimed at a process, and not at a message. */
-export function hitsProcess(action: Action): action is 'pause' | 'isolate' | 'kill' {
-  return action !== 'hold' && action !== 'cut';
-}
-
-function isDelay(action: Action): boolean {
-  return action !== 'cut' && action !== 'kill';
-}
-
-/** YAML reads `404` as a number. */
-const text = z.preprocess((value) => (typeof value === 'number' ? String(value) : value), z.string().min(1));
-
-export const faultSchema = z
-  .strictObject({
-    action: z.enum(ACTIONS),
-    on: text,
-    nth: z.int().min(1).optional(),
-    from: text.optional(),
-    to: text.optional(),
-    reply: z.boolean().optional(),
-    ms: z.number().min(1).max(MAX_MS).optional(),
-    target: text.optional(),
-  })
-  .superRefine(({ action, ms, target }, context) => {
-    const refuse = (key: string, message: string): void =>
-      context.addIssue({ code: 'custom', path: [key], message });
-    if (isDelay(action) && ms === undefined) refuse('ms', `is missing: ${action} needs a duration`);
-    if (!isDelay(action) && ms !== undefined) refuse('ms', `${action} has no duration`);
-    if (!hitsProcess(action) && target !== undefined)
-      refuse('target', `${action} acts on a message; choose it with "from" and "to"`);
-  });
-
-export type Fault = z.infer<typeof faultSchema>;
 
 /** The test of a fault's `on`. Case counts. @throws UserError if it is a bad regular expression */
 export async function matcherOf({ on }: Fault): Promise<(text: string) => boolean> {

@@ -1,0 +1,38 @@
+/** Reads YAML that a user wrote for one call, such as a system file or a fault. */
+
+import type * as z from 'zod';
+import { type Fault, faultSchema } from '../../common/fault.ts';
+import { UserError } from '../../common/user-error.ts';
+import { readYaml } from './read-yaml.ts';
+
+const MAX_ALIASES = 100;
+const PROBLEMS_SHOWN = 5;
+
+/** @param advice ends the message of an error @throws UserError that names the line and key that are wrong */
+export function parseSettings<Schema extends z.ZodType>(
+  schema: Schema,
+  name: string,
+  text: string,
+  advice: string,
+): z.infer<Schema> {
+  const problems: string[] = [];
+  const content = readYaml(schema, name, text, problems, { maxAliases: MAX_ALIASES });
+  if (content === undefined)
+    throw new UserError(`${problems.slice(0, PROBLEMS_SHOWN).join('; ')}. ${advice}`);
+  return content;
+}
+
+export function keysOf({ shape }: z.ZodObject): string {
+  return Object.keys(shape).join(', ');
+}
+
+/**
+ * @param text a mapping in YAML or JSON
+ * @param name the option or parameter that gave it
+ * @throws UserError that names the key that is wrong
+ */
+export function parseFault(text: string, name: string): Fault {
+  const example = `{action: hold, ms: 250, on: "PUT /tasks"}`;
+  const advice = `A fault is like '${example}', with the keys ${keysOf(faultSchema)}.`;
+  return parseSettings(faultSchema, name, text, advice);
+}
