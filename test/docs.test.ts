@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { load } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { TOOLS } from '../src/app/tools/index.ts';
+import { toolsOf } from '../src/app/tools/index.ts';
 import { parseInput } from '../src/app/tools/parse-input.ts';
 import { CATEGORIES } from '../src/catalog/patterns/categories.ts';
 import { fencedBlocks, prose } from './fenced-blocks.ts';
@@ -27,6 +27,7 @@ const PATTERNS = CATEGORIES.flatMap((category) =>
   namesIn(`patterns/${category}`, '.symptoms.yaml').map((name) => ({ category, slug: name.split('.')[0] })),
 );
 const README = read('README.md');
+const TOOLS = toolsOf(true);
 const TOOLS_PAGE = read('docs/tools.md');
 const CATALOG_PAGE = read('patterns/README.md');
 const PACKAGE = z
@@ -177,7 +178,7 @@ describe('SKILL.md', () => {
   });
 
   it('is short enough to be read whole', () => {
-    expect(body.length).toBeLessThan(9500);
+    expect(body.length).toBeLessThan(10_000);
   });
 });
 

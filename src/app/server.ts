@@ -30,7 +30,7 @@ import { UserError } from '../common/user-error.ts';
 import { limitRequests, MAX_REQUEST_BYTES } from './service/request-limit.ts';
 import type { CallControl, Service } from './service/service.ts';
 import type { ToolSpec } from './tools/define-tool.ts';
-import { serverInstructions, TOOLS } from './tools/index.ts';
+import { serverInstructions, toolsOf } from './tools/index.ts';
 import { toJsonSchema, toOutputSchema } from './tools/json-schema.ts';
 import { log } from './tools/logger.ts';
 
@@ -43,6 +43,8 @@ export interface ServerOptions {
   budgetMs: number;
   /** Runs tools and reads resources. */
   service: Service;
+  /** Whether the user named systems for experiments. */
+  hasSystems?: boolean;
 }
 
 /** Minimum time between two progress notifications of one call. */
@@ -54,16 +56,19 @@ const PROGRESS_INTERVAL_MS = 250;
  * errors.
  */
 export function buildServer(options: ServerOptions): Server {
-  const { service } = options;
+  const { service, hasSystems = false } = options;
   const server = new Server(
     { name: 'dsdebug', title: 'Distributed systems debugging', version: options.version },
     {
       capabilities: { tools: {}, resources: {}, prompts: {}, completions: {} },
-      instructions: serverInstructions(options.allowed.folders.map(({ path }) => path)),
+      instructions: serverInstructions(
+        options.allowed.folders.map(({ path }) => path),
+        hasSystems,
+      ),
     },
   );
   server.onerror = (error) => void log('debug', 'protocol', { error: error.message });
-  server.setRequestHandler(ListToolsRequestSchema, () => ({ tools: TOOLS.map(listedTool) }));
+  server.setRequestHandler(ListToolsRequestSchema, () => ({ tools: toolsOf(hasSystems).map(listedTool) }));
   serveResourcesAndPrompts(server, service, options.budgetMs);
   const protocol = watchProtocol(server);
   // A regular SDK handler would reject malformed arguments with a protocol error before they reach this code.
@@ -233,13 +238,12 @@ function progressReporter(
   let sentAtMs = Number.NEGATIVE_INFINITY;
   let sent = -1;
   return {
-    onProgress: (progress, total) => {
+    onProgress: (progress, total, message = `${megabytes(progress)} of ${megabytes(total)} MB read`) => {
       const nowMs = performance.now();
       if (nowMs - sentAtMs < PROGRESS_INTERVAL_MS || progress <= sent || extra.signal.aborted) return;
       sentAtMs = nowMs;
       sent = progress;
-      const message = `${megabytes(progress)} of ${megabytes(total)} MB read`;
-      const params = { progressToken, progress, total, message };
+      const params = { progressToken, progress, ...(total > 0 && { total }), message };
       extra.sendNotification({ method: 'notifications/progress', params }).catch(() => {});
     },
   };

@@ -11,7 +11,7 @@ export function hitsProcess(action: Action): action is 'pause' | 'isolate' | 'ki
   return action !== 'hold' && action !== 'cut';
 }
 
-function isDelay(action: Action): boolean {
+export function isDelay(action: Action): boolean {
   return action !== 'cut' && action !== 'kill';
 }
 
@@ -20,14 +20,14 @@ const text = z.preprocess((value) => (typeof value === 'number' ? String(value) 
 
 export const faultSchema = z
   .strictObject({
-    action: z.enum(ACTIONS),
-    on: text,
-    nth: z.int().min(1).optional(),
-    from: text.optional(),
-    to: text.optional(),
-    reply: z.boolean().optional(),
-    ms: z.number().min(1).max(MAX_MS).optional(),
-    target: text.optional(),
+    action: z.enum(ACTIONS).describe('What to do'),
+    on: text.describe('Text or /regex/ in a message'),
+    nth: z.int().min(1).describe('Which match').optional(),
+    from: text.describe('Sender').optional(),
+    to: text.describe('Receiver').optional(),
+    reply: z.boolean().describe('Act on its reply').optional(),
+    ms: z.number().min(1).max(MAX_MS).describe('Duration').optional(),
+    target: text.describe('Service to hit').optional(),
   })
   .superRefine(({ action, ms, target }, context) => {
     const refuse = (key: string, message: string): void =>

@@ -7,8 +7,8 @@ export interface RunContext {
   /** The real paths of a server's allowed folders; absent on the command line and in the library. */
   roots?: readonly string[];
   signal?: AbortSignal;
-  /** Called at most a few times a second during a long run. */
-  onProgress?: (doneBytes: number, totalBytes: number) => void;
+  /** Called at most a few times a second during a long run. It counts bytes, unless a message says more. 0 is no total. */
+  onProgress?: (done: number, total: number, message?: string) => void;
   /** `performance.now()` value past which the run stops and answers with what it has. */
   deadlineMs?: number;
   /** The limit of the table of records, if it is not the usual one. */

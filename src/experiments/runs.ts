@@ -21,12 +21,23 @@ export interface FinishedRun {
 }
 
 export class Runs {
+  /** Called before each run. It may `suspend`. */
+  beforeRun: (() => Promise<void>) | undefined;
+  /** The longest run so far, with the start and stop of its services. */
+  longestMs = 0;
   readonly #recorder: Recorder;
   readonly #id = randomUUID();
   #count = 0;
+  #startMs: number = performance.now();
+  #suspendedMs: number | undefined;
 
   constructor(recorder: Recorder) {
     this.#recorder = recorder;
+  }
+
+  /** The time since the start, without that of suspensions. */
+  get activeMs(): number {
+    return (this.#suspendedMs ?? performance.now()) - this.#startMs;
   }
 
   /** Starts the services, unless each run has its own. @throws UserError if one does not get ready */
@@ -40,8 +51,11 @@ export class Runs {
    * @throws UserError if the command or a service cannot be started
    */
   async run(faults: readonly Fault[], isLast: boolean, timeoutMs?: number): Promise<FinishedRun | undefined> {
+    await this.beforeRun?.();
     const recorder = this.#recorder;
     const { folders, receiver, interruption, system } = recorder;
+    if (interruption.aborted) return undefined;
+    const startMs = performance.now();
     const number = ++this.#count;
     recorder.flush();
     const folder = folders.startRun();
@@ -61,6 +75,7 @@ export class Runs {
       if (outcome.command_log !== undefined) folder.append(outcome.command_log, '');
       folder.finish({ run: number, recording: this.#id, ...outcome, ...recorder.outcome });
     }
+    this.longestMs = Math.max(this.longestMs, performance.now() - startMs);
     const crashed = (recorder.outcome.services ?? []).filter(
       ({ exit_status, stopped }) => exit_status && !stopped,
     );
@@ -69,12 +84,28 @@ export class Runs {
 
   /** Gives the next run new services. What they log until then belongs to no run. @throws UserError if one does not get ready */
   async restart(): Promise<void> {
-    const recorder = this.#recorder;
-    if (recorder.system.fresh) return;
-    recorder.flush();
-    recorder.folders.current = recorder.folders.base;
-    await recorder.stopServices();
-    await recorder.startServices();
+    if (this.#recorder.system.fresh) return;
+    this.#leaveRun();
+    await this.#recorder.stopServices();
+    await this.begin();
+  }
+
+  /** Leaves nothing running or listening during a wait. @throws UserError if a service does not get ready after it */
+  async suspend(wait: () => Promise<void>): Promise<void> {
+    this.#leaveRun();
+    await this.#recorder.stop();
+    this.#suspendedMs = performance.now();
+    await wait();
+    this.#startMs += performance.now() - this.#suspendedMs;
+    this.#suspendedMs = undefined;
+    if (this.#recorder.interruption.aborted) return;
+    await this.#recorder.listen();
+    await this.begin();
+  }
+
+  #leaveRun(): void {
+    this.#recorder.flush();
+    this.#recorder.folders.current = this.#recorder.folders.base;
   }
 
   /** What the services log from now on belongs to no run. */

@@ -7,11 +7,11 @@ import { keysOf, parseSettings } from '../catalog/patterns/parse-settings.ts';
 import { ACTIONS, type Action, type Fault, faultSchema } from '../common/fault.ts';
 import { errorReason } from '../common/problems.ts';
 import { UserError } from '../common/user-error.ts';
+import { MAX_SECONDS } from './arguments.ts';
 import { checkFault } from './faults/check.ts';
 import { WIRE_LOG } from './taps/wire-log.ts';
 
 export const MAX_PORT = 65_535;
-export const MAX_SECONDS = 86_400;
 /** The name of a service is also that of a file, and a value in a list of attributes. */
 export const SERVICE_NAME = /^\w[\w.-]{0,63}$/;
 

@@ -1,27 +1,36 @@
-// Makes the picture in the README: the verdict, map and timeline of the demo's report. Needs `chromium` on PATH.
+// Makes the pictures in the README: the demo's race, and the top of an incident report. Needs `chromium` on PATH.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { analyzeLogs } from '../../dist/index.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'dsdebug-screenshot-'));
 const executablePath = execFileSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).trim();
+const demo = execFileSync(process.execPath, ['sessions/agents-race/demo.mjs'], { encoding: 'utf8' });
+const [, race] = /passing one in (.*)/.exec(demo);
 const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic'] });
+
+/** Saves a report from its verdict to the end of a chart. */
+async function save(report, chartName, path) {
+  const width = 1200;
+  const page = await browser.newPage({ viewport: { width, height: 1200 }, deviceScaleFactor: 1.5 });
+  await page.goto(pathToFileURL(report).href);
+  const top = (await page.locator('.lead').boundingBox()).y - 8;
+  const chart = await page.locator(`[data-chart="${chartName}"]`).boundingBox();
+  await page.screenshot({ path, clip: { x: 0, y: top, width, height: chart.y + chart.height + 8 - top } });
+}
+
 try {
   const { report } = await analyzeLogs({
     paths: ['sessions/etcd-leader-cut-off/logs'],
     report_path: join(folder, 'report.html'),
   });
-  const page = await browser.newPage({ viewport: { width: 1100, height: 1200 }, deviceScaleFactor: 1.5 });
-  await page.goto(pathToFileURL(report).href);
-  const top = (await page.locator('.lead').boundingBox()).y - 8;
-  const chart = await page.locator('[data-chart="timeline"]').boundingBox();
-  const clip = { x: 0, y: top, width: 1100, height: chart.y + chart.height + 8 - top };
-  await page.screenshot({ path: 'docs/timeline.png', clip });
+  await save(report, 'timeline', 'docs/timeline.png');
+  await save(race, 'sequence', 'docs/race.png');
 } finally {
   await browser.close();
-  rmSync(folder, { recursive: true });
+  for (const own of [folder, dirname(race)]) rmSync(own, { recursive: true });
 }

@@ -2,9 +2,10 @@ import { describe, it } from 'vitest';
 import { runCommand, shellWords } from '../app/run-command.ts';
 import { expectBlockWorks, runInShell, SHELL_BLOCKS } from './shell-blocks.ts';
 
-/** Whether a line runs dsdebug in a pipeline, a list or with a redirection. `test/full` runs those blocks. */
+/** Whether a line runs the demo, or dsdebug in a pipeline, a list or with a redirection. `test/full` runs those blocks. */
 function needsProcess(command: string): boolean {
   const unquoted = command.replace(/'[^']*'|"[^"]*"/g, '');
+  if (command.includes('demo.mjs')) return true;
   return unquoted.includes('dsdebug ') && (!unquoted.startsWith('dsdebug ') || /[|&;<>]/.test(unquoted));
 }
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
@@ -55,6 +55,9 @@ export async function expectBlockWorks({ commands, shown }: ShellBlock, run): Pr
   const cwd = temporaryFolder();
   for (const input of new Set(commands.join('\n').match(/\b(?:sessions|test\/golden)\/[\w-]*/g)))
     cpSync(join(ROOT, input), join(cwd, input), { recursive: true });
+  // The demo finds the program from its own place.
+  if (commands.some((command) => command.includes('demo.mjs')))
+    symlinkSync(join(ROOT, 'dist'), join(cwd, 'dist'));
   const env = { DSDEBUG_DB: join(cwd, '.memory', 'memory.db') };
   let printed = '';
   for (const command of commands) {

@@ -4,8 +4,9 @@ import { startServer } from '../app/start-server.ts';
 import { fencedBlocks } from '../fenced-blocks.ts';
 import { at, threeSignals } from './fixtures.ts';
 
-const RECIPES = fencedBlocks(readFileSync(new URL('../../SKILL.md', import.meta.url), 'utf8'))
-  .filter(({ info }) => info === 'sql')
+const RECIPES = ['SKILL.md', 'docs/sql.md']
+  .flatMap((name) => fencedBlocks(readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')))
+  .filter(({ info, lines }) => info === 'sql' && lines[0].startsWith('-- '))
   .flatMap(({ lines }) => lines.join('\n').split(/\n(?=-- )/));
 
 const EXPECTED = {

@@ -25,6 +25,11 @@ export const command: CommandSpec = {
       help: 'Begin no new attempt after this long (default: 300)',
     },
     seed: { type: 'string', value: 'N', help: 'Chooses the order of the attempts (default: 1)' },
+    report: {
+      type: 'string',
+      value: 'FILE',
+      help: 'Draw the failing run beside a passing one, in an .html or .md file',
+    },
     json: { type: 'boolean', help: 'Print the answer as JSON' },
   },
   async run(input, terminal) {

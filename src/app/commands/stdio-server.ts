@@ -7,6 +7,7 @@ import {
   folderStatus,
   HOW_TO_ALLOW,
 } from '../../common/safety/allowed-paths.ts';
+import type { NamedSystem } from '../../experiments/named-systems.ts';
 import { parseSources } from '../../input/sources/config.ts';
 import type { SourceConfig } from '../../input/sources/source.ts';
 import { buildServer, connectStreams } from '../server.ts';
@@ -35,15 +36,20 @@ export async function serve(folders: readonly string[], definitions: readonly st
   const allowed = allowedFolders(folders, process.env);
   if (sources.length > 0) await allowCaptures(allowed);
   const { baseFolder, problems } = folderStatus(allowed);
-  for (const problem of [...problems, ...sources.flatMap((source) => source.problem ?? [])])
-    await log('warn', problem);
+  const systems = await readSystems(process.env.DSDEBUG_SYSTEMS);
+  const ofSettings = [...sources, ...systems].flatMap((own) => ('problem' in own && own.problem) || []);
+  for (const problem of [...problems, ...ofSettings]) await log('warn', problem);
   if (baseFolder === undefined) await log('warn', `No log file can be read or written. ${HOW_TO_ALLOW}`);
   const budgetMs = Number(process.env.DSDEBUG_BUDGET_MS);
-  const service = new WorkerService(() => startWorker(allowed, sources), createService(allowed, sources));
+  const service = new WorkerService(
+    () => startWorker(allowed, sources),
+    createService(allowed, sources, systems),
+  );
   const server = buildServer({
     service,
     version: packageVersion(),
     allowed,
+    hasSystems: systems.length > 0,
     budgetMs: budgetMs > 0 ? budgetMs : DEFAULT_BUDGET_MS,
   });
   server.oninitialized = () => void setTimeout(() => service.warmUp(), WARM_UP_DELAY_MS);
@@ -71,6 +77,10 @@ export async function serve(folders: readonly string[], definitions: readonly st
   process.on('uncaughtException', (error) => {
     void log('error', 'uncaught exception', { err: error }).finally(() => end(1));
   });
+}
+
+async function readSystems(list: string | undefined): Promise<NamedSystem[]> {
+  return list ? (await import('../../experiments/named-systems.ts')).readNamedSystems(list) : [];
 }
 
 /** Lets the tools read what is fetched. Without a capture folder the server still runs, and a fetch reports why. */

@@ -28,6 +28,7 @@ import {
 import { queryLogsTool } from '../tools/query-logs.ts';
 import { querySqlTool } from '../tools/query-sql.ts';
 import { reconstructTraceTool } from '../tools/reconstruct-trace.ts';
+import { runExperimentTool } from '../tools/run-experiment.ts';
 import type * as types from './types.ts';
 
 /** Options of one call. */
@@ -38,8 +39,8 @@ interface CallOptions {
   signal?: AbortSignal | undefined;
   /** After this time the call stops reading and resolves with a partial answer that says so. Default: no limit. */
   timeBudgetMs?: number | undefined;
-  /** Called while files are read. */
-  onProgress?: ((doneBytes: number, totalBytes: number) => void) | undefined;
+  /** Called while files are read, with bytes. An experiment gives its seconds, a total of 0, and a message. */
+  onProgress?: ((done: number, total: number, message?: string) => void) | undefined;
 }
 
 /** The options of `fetchTelemetry`. */
@@ -127,7 +128,29 @@ export async function fetchTelemetry(
 ): Promise<types.FetchTelemetryAnswer> {
   const fetchOptions = callOptions.extend({ sources: z.array(z.string()).optional() });
   const { sources = [], ...others } = parseOptions(fetchOptions, options);
-  return invoke(fetchTelemetryTool, args, others, parseSources(sources, process.env));
+  return invoke(fetchTelemetryTool, args, others, { sources: parseSources(sources, process.env) });
+}
+
+/** Runs a system's command under some faults, or searches for them. `system` is a system file, or a name in `DSDEBUG_SYSTEMS`. */
+export async function runExperiment(
+  args: types.RunExperimentArguments,
+  options?: CallOptions,
+): Promise<types.RunExperimentAnswer> {
+  const { readNamedSystem, readNamedSystems } = await import('../../experiments/named-systems.ts');
+  const systems = await readNamedSystems(process.env.DSDEBUG_SYSTEMS ?? '');
+  const system = args?.system;
+  if (typeof system !== 'string' || systems.some(({ name }) => name === system))
+    return invoke(runExperimentTool, args, options, { systems });
+  const file = resolve(parseOptions(callOptions, options).baseFolder ?? '.', system);
+  return invoke(runExperimentTool, args, options, { systems: [await readNamedSystem(system, file)] });
+}
+
+/** Finds the smallest fault that makes a system's passing command fail, as `dsdebug provoke` does. */
+export function provoke(
+  args: types.ProvokeArguments,
+  options?: CallOptions,
+): Promise<types.RunExperimentAnswer> {
+  return runExperiment({ ...args, search: true }, options);
 }
 
 const openOptions = z.strictObject({ path: z.string().min(1).optional() });
@@ -205,14 +228,14 @@ async function invoke<Input extends z.ZodObject, Output extends z.ZodObject>(
   tool: ToolSpec<Input, Output>,
   args: z.input<Input> | undefined,
   options?: CallOptions,
-  sources: NonNullable<ToolContext['sources']> = [],
+  configured: Pick<ToolContext, 'sources' | 'systems'> = {},
 ): Promise<z.input<Output>> {
   const { baseFolder = '.', signal, timeBudgetMs, onProgress } = parseOptions(callOptions, options);
   signal?.throwIfAborted();
   const outcome = await callTool(tool, args, {
     analyses,
     tables,
-    sources,
+    ...configured,
     baseFolder: resolve(baseFolder),
     // Every file is allowed. Setting the check at all refuses standard input and pipes, which belong to the caller.
     mayRead: () => true,

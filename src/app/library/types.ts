@@ -8,6 +8,7 @@ import type { matchFailurePatternInput } from '../../catalog/matching/arguments.
 import type { analyzeLogsOutput } from '../../diagnosis/answer-schema.ts';
 import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import type { findDifferencesInput, findDifferencesOutput } from '../../differences/arguments.ts';
+import type { runExperimentInput, runExperimentOutput } from '../../experiments/arguments.ts';
 import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
 import type { checkHistoryInput } from '../../histories/arguments.ts';
 import type { fetchTelemetryOutput } from '../../input/sources/answer-schema.ts';
@@ -56,6 +57,10 @@ export type CompareStateAnswer = z.input<typeof compareStateOutput>;
 
 export type FetchTelemetryArguments = z.input<typeof fetchTelemetryInput>;
 export type FetchTelemetryAnswer = z.input<typeof fetchTelemetryOutput>;
+
+export type RunExperimentArguments = z.input<typeof runExperimentInput>;
+export type RunExperimentAnswer = z.input<typeof runExperimentOutput>;
+export type ProvokeArguments = Omit<RunExperimentArguments, 'search' | 'repeat'>;
 
 export type MemoryCreateArguments = z.input<typeof parameters.memoryCreateInput>;
 export type MemoryCreateAnswer = z.input<typeof answers.memoryCreateOutput>;

@@ -65,7 +65,7 @@ const investigate: PromptSpec = {
 1. Search past incidents: memory_search with the symptoms, and two or three other phrasings as alternatives (including the error text you expect in the logs).
 2. Observe: analyze_logs { ${analyzeArguments(paths, symptoms)} }. Read the whole page: the verdict, the facts (objects, requests, nodes, leaders, links, work), the errors and warnings, and what came just before. A suspect is only a lead unless the verdict says "Root cause". Check that the Read line names or counts the logs of all expected nodes, and read the notes and what was left out.
 3. Hypothesize: write down at least two explanations of its earliest change, using the facts and what came just before ("detail": "full" adds findings and alternatives, with a confidence of 0.9 for two sources that agree, 0.6 for one, 0.3 for a lead); for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
-4. Test: try to refute the leading hypothesis with query_logs (the next call of the page first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots. If the fault has no onset (a flaky test, one bad replica, a few slow requests), use find_differences, and ask for a healthy run.
+4. Test: try to refute the leading hypothesis with query_logs (the next call of the page first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots. If the fault has no onset (a flaky test, one bad replica, a few slow requests), use find_differences, and ask for a healthy run. If you suspect a race, make it happen: see dsdebug://reference/experiments.
 5. Conclude: what broke first, where, when; what followed; what refuted the alternatives; what is unknown and which log or metric would settle it.
 6. Store the session: memory_create, type episodic, with symptoms as someone would search for them, evidence, outcome, and links to the analysis_id, the pattern and the module.`,
     resource: 'dsdebug://reference/methodology',
@@ -149,6 +149,24 @@ const compareGoodAndBad: PromptSpec = {
   }),
 };
 
+const reproduceRace: PromptSpec = {
+  name: 'reproduce_race',
+  title: 'Reproduce a race',
+  description: 'Makes a rare failure or a flaky test fail on demand, and turns that into a regression test.',
+  arguments: [SYMPTOMS, { name: 'test', description: 'The flaky test, if there is one', required: false }],
+  build: ({ symptoms, test }) => ({
+    text: `${quoteSymptoms(symptoms)}Make this failure happen on demand, by the guide below.
+
+1. Hypothesize: which two operations touch the same key, and in which order do they go wrong? Read the code. match_failure_pattern names the fault that provokes a known race, and memory_search may have one.
+2. ${test === undefined ? 'Write a scenario of a few lines that passes: start those operations together, then assert what must hold in any order.' : `Use the test ${JSON.stringify(test)} alone as the scenario, and not its suite.`} Write a system file with a tap on each server.
+3. Search: dsdebug provoke --system FILE, or run_experiment with "search": true. Ask before you use cut or kill.
+4. Explain the bug from the held message and those that overtook it, and name the lines of code that send them. If nothing is found, say what that does not rule out, and try the next hypothesis.
+5. After the fix, run under the same fault, verify with analyze_logs and "before_paths", and search again: a first fix is often incomplete.
+6. Add the scenario and its fault to CI, and store both with memory_create.`,
+    resource: 'dsdebug://reference/experiments',
+  }),
+};
+
 const verifyFix: PromptSpec = {
   name: 'verify_fix',
   title: 'Verify a fix',
@@ -170,7 +188,8 @@ const verifyFix: PromptSpec = {
 1. analyze_logs { ${analyzeArguments(paths, symptoms)}${before_paths === undefined ? '' : `, "before_paths": ${formatPaths(before_paths)}`}${baseline_paths === undefined ? '' : `, "baseline_paths": ${formatPaths(baseline_paths)}`} }.${before_paths === undefined ? ' Add "before_paths", the run that had the fault; ask if it is not known.' : ''} If there is no run yet, make one with: dsdebug record --out fixed -- COMMAND
 2. Read the outcome. Not exercised: repeat the run with what the verdict says it lacked. Reduced or still there: report both figures and investigate again. Gone: unless the verdict names the trigger, check with query_logs that it occurred in this run.
 3. For each row under Worse, read its lines with query_logs and say whether the fix explains it.
-4. If it is gone, make the page's memory_create call with your fix filled in, or memory_update if this incident has a memory.`,
+4. For a race, search again (dsdebug provoke, or run_experiment), since a first fix is often incomplete, and keep the fault as a test in CI.
+5. If it is gone, make the page's memory_create call with your fix filled in, or memory_update if this incident has a memory.`,
   }),
 };
 
@@ -203,6 +222,7 @@ export const PROMPTS: readonly PromptSpec[] = [
   investigate,
   ...checklistPrompts,
   compareGoodAndBad,
+  reproduceRace,
   verifyFix,
   writePostmortem,
 ];

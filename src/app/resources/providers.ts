@@ -93,6 +93,7 @@ type Pages = ReadonlyMap<string, string>;
 
 const PAGES: Pages = new Map([
   ['methodology', 'reference/methodology.md'],
+  ['experiments', 'reference/experiments.md'],
   ['monitoring', 'reference/monitoring.md'],
   ['memory', 'reference/memory.md'],
   ['accuracy', 'docs/accuracy.md'],

@@ -16,9 +16,10 @@ import type { TableLoad } from '../../table/load-table.ts';
 import type { listResources } from '../resources/index.ts';
 import { callTool, type ToolOutcome, withFolderErrors } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
-import { TOOLS } from '../tools/index.ts';
+import { toolsOf } from '../tools/index.ts';
 import { log } from '../tools/logger.ts';
 import { recallNormals } from '../tools/recall.ts';
+import { runExperimentTool } from '../tools/run-experiment.ts';
 
 /** The requests of a server that compute or need its state. Inputs and outputs are plain data. */
 interface ServiceRequests {
@@ -54,6 +55,7 @@ type RequestHandlers = {
 export function createService(
   allowed: AllowedFolders,
   sources: NonNullable<ToolContext['sources']> = [],
+  systems: NonNullable<ToolContext['systems']> = [],
 ): Service {
   const state = {
     analyses: createAnalysisStore<KeptAnalysis>(),
@@ -69,6 +71,7 @@ export function createService(
     ...state,
     ...control,
     sources,
+    systems,
     mayRead,
     roots: allowed.folders.map(({ realPath }) => realPath),
     baseFolder: baseFolder ?? process.cwd(),
@@ -77,7 +80,11 @@ export function createService(
     async callTool({ name, args }, control) {
       const folders = folderStatus(allowed);
       const context = contextOf(control, folders);
-      const outcome = await callTool(withFolderErrors(toolNamed(name), folders), args, context);
+      const outcome = await callTool(
+        withFolderErrors(toolNamed(name, systems.length > 0), folders),
+        args,
+        context,
+      );
       const path = outcome.ok ? outcome.answer.written : undefined;
       if (path !== undefined) written.set(pathToFileURL(path).href, path);
       if (outcome.ok) return outcome;
@@ -104,10 +111,14 @@ export function createService(
   };
 }
 
-function toolNamed(name: string): ToolSpec {
-  const tool = TOOLS.find((candidate) => candidate.name === name);
+function toolNamed(name: string, hasSystems: boolean): ToolSpec {
+  const tool = toolsOf(hasSystems).find((candidate) => candidate.name === name);
   if (tool !== undefined) return tool;
-  const names = TOOLS.map((other) => other.name);
+  if (name === runExperimentTool.name)
+    throw new UserError(
+      `This server has no ${name}, because its user named no system in DSDEBUG_SYSTEMS. With a shell, run dsdebug provoke.`,
+    );
+  const names = toolsOf(hasSystems).map((other) => other.name);
   const near = nearestName(name, names);
   throw new UserError(
     `There is no tool "${name.slice(0, 60)}"${near ? `; did you mean ${near}?` : '.'} Tools: ${names.join(', ')}.`,

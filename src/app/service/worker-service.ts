@@ -4,6 +4,7 @@ import { removeQuietly } from '../../common/cache/private-folder.ts';
 import { errorCode } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { log } from '../tools/logger.ts';
+import { runExperimentTool } from '../tools/run-experiment.ts';
 import { type FromWorker, processClockMs, type RunMessage, type ToWorker } from './messages.ts';
 import type { CallControl, InputOf, OutputOf, RequestName, Service } from './service.ts';
 
@@ -53,7 +54,8 @@ export class WorkerService implements Service {
 
   /**
    * @param start starts a worker that runs `answerCalls`
-   * @param local lists the resources while no worker has had a call, because hosts ask for them when they connect
+   * @param local lists the resources while no worker has had a call, because hosts ask for them when they connect.
+   * It also runs the experiments: in the worker, an analysis would delay the messages that pass their taps.
    */
   constructor(start: () => Worker, local: Service) {
     this.#start = start;
@@ -65,7 +67,9 @@ export class WorkerService implements Service {
     input: InputOf<Name>,
     control: CallControl,
   ): Promise<OutputOf<Name>> {
-    if (name === 'listResources' && (this.#worker === undefined || this.#lastId === 0))
+    const isExperiment =
+      name === 'callTool' && input && 'name' in input && input.name === runExperimentTool.name;
+    if (isExperiment || (name === 'listResources' && (this.#worker === undefined || this.#lastId === 0)))
       return this.#local.run(name, input, control);
     const { signal, onProgress, deadlineMs } = control;
     signal?.throwIfAborted();

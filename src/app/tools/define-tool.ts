@@ -2,6 +2,7 @@ import type { z } from 'zod';
 
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
+import type { NamedSystem } from '../../experiments/named-systems.ts';
 import type { SourceConfig } from '../../input/sources/source.ts';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */
@@ -10,6 +11,8 @@ export interface ToolContext extends AnalysisContext {
   isForModel?: boolean;
   /** The sources that the user configured. */
   sources?: readonly SourceConfig[];
+  /** The systems on which the user allows experiments. */
+  systems?: readonly NamedSystem[];
 }
 
 /** What a handler returns. `data` may hold raw log text, which `callTool` sanitizes. */

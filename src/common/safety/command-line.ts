@@ -90,7 +90,7 @@ export function commandLine(call: SuggestedCall, flags: Flags, readPaths: readon
 }
 
 /** Keeps a path from being read as an option. `-` alone is standard input. */
-function pathOperand(path: string): string {
+export function pathOperand(path: string): string {
   return path.startsWith('-') && path !== '-' ? `./${path}` : path;
 }
 

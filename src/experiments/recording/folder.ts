@@ -49,7 +49,7 @@ export class RecordingFolder {
     });
   }
 
-  /** Adds to the manifest of a run that goes on. */
+  /** Changes the manifest, if the run has begun. */
   update(outcome: ProcessOutcomes): void {
     if (this.#manifest) this.#writeManifest({ ...this.#manifest, ...outcome });
   }

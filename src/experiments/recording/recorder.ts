@@ -38,6 +38,8 @@ export interface RecordingSettings {
   readonly system: System;
   /** Whether each run has a folder of its own. */
   readonly isRepeated: boolean;
+  /** Gets the address for OTLP. */
+  onListening?(endpoint: string): void;
 }
 
 /** How a run of the command ended. */
@@ -50,9 +52,9 @@ export type CommandOutcome = Ending &
 /** Sees what happens while the command runs. */
 export interface Observer {
   /** Once it was delivered or cut. */
-  onMessage(passage: Passage): void;
+  onMessage?(passage: Passage): void;
   /** A line of a service. */
-  onLine(writer: string, line: string): void;
+  onLine?(writer: string, line: string): void;
   /** A line of the command. */
   onOutput(line: string): void;
 }
@@ -95,7 +97,7 @@ export class Recorder {
     this.wireLog = new WireLog((lines) => this.folders.current.append(`${WIRE_LOG}.log`, lines));
     this.#wire = new Wire((passage) => {
       this.wireLog.add(passage);
-      if (this.#isInRun) this.observer?.onMessage(passage);
+      if (this.#isInRun) this.observer?.onMessage?.(passage);
     });
     const unique = uniqueNames(services.flatMap(({ name, tap }) => (tap ? [name, WIRE_LOG] : name)));
     this.#followed = follow.map((path) => new FollowedFile(path, unique(parse(path).name), this.folders));
@@ -116,7 +118,7 @@ export class Recorder {
       onStart: () => this.begin(),
       onLine: (writer, line) => {
         this.#injector?.onLine(writer, line);
-        if (this.#isInRun) this.observer?.onLine(writer, line);
+        if (this.#isInRun) this.observer?.onLine?.(writer, line);
       },
     };
     this.#services = services.map((spec) => new Service(spec, around));
@@ -141,10 +143,10 @@ export class Recorder {
 
   /** @throws UserError if the address or the port of a service cannot be used */
   async listen(): Promise<void> {
-    const { out, host, port } = this.#settings;
+    const { host, port } = this.#settings;
     for (const service of this.#services) await service.checkPorts();
     const endpoint = await this.receiver.listen(host, port);
-    this.#say(`recording into ${out}; OTLP endpoint ${endpoint}`);
+    this.#settings.onListening?.(endpoint);
     for (const warning of exporterWarnings(endpoint, process.env)) this.#say(warning);
     this.variables = exporterVariables(endpoint, process.env);
     this.#timer = setInterval(() => this.#readFollowed(), FOLLOW_MS);
@@ -220,7 +222,7 @@ export class Recorder {
     this.#readFollowed();
   }
 
-  /** Passes a signal on to the command. Services go on until `close`, unless the signals keep coming. */
+  /** Passes a signal on to the command. Services go on until `stop`, unless the signals keep coming. */
   signal(signal: NodeJS.Signals): void {
     const isForced = ++this.#signals > FORWARDED_SIGNALS;
     this.#command?.signal(isForced ? 'SIGKILL' : signal);
@@ -229,12 +231,25 @@ export class Recorder {
     this.#interruption.abort();
   }
 
-  /** Stops the services, and then stops receiving. */
-  async close(): Promise<void> {
+  /** Stops the services, and then stops receiving, until `listen` is called again. */
+  async stop(): Promise<void> {
     await this.stopServices();
     clearInterval(this.#timer);
-    for (const file of this.#followed) file.close();
     await this.receiver.close();
+  }
+
+  /** Records during some work, and then ends all that was started. @param work returns what the manifest is to say */
+  async during(work: () => Promise<ProcessOutcomes>): Promise<ProcessOutcomes> {
+    let outcome: ProcessOutcomes = {};
+    try {
+      await this.listen();
+      outcome = await work();
+      return outcome;
+    } finally {
+      await this.stop();
+      for (const file of this.#followed) file.close();
+      this.folders.base.finish({ ...outcome, ...this.outcome });
+    }
   }
 
   async #run(show: Show | undefined, timeoutMs: number | undefined): Promise<CommandOutcome> {

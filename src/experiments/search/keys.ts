@@ -9,9 +9,12 @@ const MIN_KEY_CHARS = 3;
 const READ =
   /^(?:GET|HEAD|OPTIONS|SELECT|SHOW|[HM]?GET\w{0,8}|HMGET|H?EXISTS|[LXZ](?:RANGE\w{0,8}|LEN|CARD|SCORE)|S(?:MEMBERS|ISMEMBER|CARD)|P?TTL|TYPE|SCAN|KEYS)\b|\/(?:Get|List|Read)\w{0,80}$/;
 const HOUSEKEEPING = /^(?:INFO|PING|HELLO|CLIENT|COMMAND|AUTH|QUIT|StartupMessage|SSLRequest)$/;
+/** The keywords of protocols and of JSON, and the names of JSON's members, which `keysOf` leaves with their colon. */
+const NO_KEY = /^(?:HTTP\/[\d.]{1,3}|[A-Z]{1,20}|true|false|null|nil)$|:$/;
 
-export function isRequest({ request, direction, message }: Passage): boolean {
-  return request === undefined && (message.operation !== undefined || direction.side === 'client');
+/** Whether it answers no other message: a request, or what a server pushes. */
+export function isUnasked({ request }: Passage): boolean {
+  return request === undefined;
 }
 
 export function isWrite({ message: { operation = '' } }: Passage): boolean {
@@ -22,13 +25,16 @@ export function isHousekeeping({ message: { operation = '' } }: Passage): boolea
   return HOUSEKEEPING.test(operation);
 }
 
-/** Its words after the first, and the parents of a path, since `/tasks/lint/owner` is a part of `/tasks/lint`. */
-export function keysOf({ text }: Passage): Set<string> {
-  const [, ...words] = text.slice(0, READ_CHARS).split(/[\s"',(){}[\]=?&]+/);
-  const keys = words.flatMap((word) =>
-    word.startsWith('/') ? word.split('/').map((_, i, parts) => parts.slice(0, i + 1).join('/')) : word,
-  );
-  return new Set(
-    keys.filter((key) => key.length >= MIN_KEY_CHARS && !/^(?:HTTP\/[\d.]{1,3}|[A-Z]{1,20})$/.test(key)),
-  );
+/** The words after the first, and the parts and parents of a path: `/tasks/lint/owner` is about `lint` and `/tasks/lint`. */
+export function keysOf(text: string): Set<string> {
+  const [, ...words] = text
+    .slice(0, READ_CHARS)
+    .replace(/^HTTP\/[\d.]{1,3} \d{3}/, 'HTTP')
+    .replaceAll('":', ': ')
+    .split(/[\s"',(){}[\]=?&]+/);
+  const keys = words.flatMap((word) => {
+    const parts = word.startsWith('/') ? word.split('/') : [word];
+    return parts.flatMap((part, i) => [part, parts.slice(0, i + 1).join('/')]);
+  });
+  return new Set(keys.filter((key) => key.length >= MIN_KEY_CHARS && !NO_KEY.test(key)));
 }

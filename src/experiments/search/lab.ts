@@ -1,13 +1,15 @@
 /** Runs the system for a search, one trial at a time and within its budget. */
 
 import { join } from 'node:path';
+import { increment } from '../../common/counting.ts';
 import type { Fault } from '../../common/fault.ts';
 import type { FaultRecord } from '../../input/files/recording-manifest.ts';
+import { nowMs } from '../clock.ts';
+import { type Failure, FailureReader } from '../failure.ts';
 import type { RecordingFolder } from '../recording/folder.ts';
 import type { Recorder } from '../recording/recorder.ts';
-import { Runs } from '../runs.ts';
+import type { Runs } from '../runs.ts';
 import type { Passage } from '../taps/passage.ts';
-import { type Failure, FailureReader } from './failure.ts';
 
 /** Of one run, this many messages and lines are kept. */
 const MAX_KEPT = 5_000;
@@ -20,6 +22,7 @@ export interface Budget {
 }
 
 interface OutputLine {
+  readonly timeMs: number;
   readonly writer: string;
   readonly text: string;
 }
@@ -34,9 +37,7 @@ export interface Trial {
   readonly passages: readonly Passage[];
   /** Those of the services. */
   readonly lines: readonly OutputLine[];
-  readonly commandMs: number;
   readonly folder: RecordingFolder;
-  readonly number: number;
 }
 
 /** Thrown in place of a run once the budget is spent or the user has interrupted. */
@@ -44,35 +45,36 @@ export class SearchEnded extends Error {}
 
 export class Lab {
   runs = 0;
-  readonly startMs: number = performance.now();
+  /** The kinds of failure that have come without a fault. */
+  readonly flakyKinds = new Set<string>();
+  /** How long the last run took that passed without a fault. */
+  plainMs = 0;
   readonly #recorder: Recorder;
   readonly #runs: Runs;
   readonly #out: string;
   readonly #budget: Budget;
   readonly #failures: FailureReader;
+  /** The number of runs in each subfolder. */
+  readonly #kept = new Map<string, number>();
   #longestPlainMs: number | undefined;
   #needsRestart = false;
+  #failureFolders = 0;
 
   /** @param failsWith the text of the only failure that is of interest */
-  constructor(recorder: Recorder, out: string, budget: Budget, failsWith: string | undefined) {
+  constructor(recorder: Recorder, runs: Runs, out: string, budget: Budget, failsWith: string | undefined) {
     this.#recorder = recorder;
-    this.#runs = new Runs(recorder);
+    this.#runs = runs;
     this.#out = out;
     this.#budget = budget;
     this.#failures = new FailureReader(failsWith);
   }
 
   get leftMs(): number {
-    return this.startMs + this.#budget.maxMs - performance.now();
+    return this.#budget.maxMs - this.#runs.activeMs;
   }
 
-  /** @throws UserError if a service does not get ready */
-  begin(): Promise<void> {
-    return this.#runs.begin();
-  }
-
-  end(): void {
-    this.#runs.end();
+  get leftRuns(): number {
+    return this.#budget.maxRuns - this.runs;
   }
 
   /**
@@ -82,25 +84,28 @@ export class Lab {
    */
   async run(faults: readonly Fault[], isDue: boolean = false): Promise<Trial> {
     const recorder = this.#recorder;
-    const isSpent = this.runs >= this.#budget.maxRuns || (this.leftMs <= 0 && !isDue);
+    const isSpent = this.leftRuns <= 0 || (this.leftMs <= 0 && !isDue);
     if (isSpent || recorder.interruption.aborted) throw new SearchEnded();
     // A failure may leave a service stuck, or its data broken.
     if (this.#needsRestart) await this.#runs.restart();
-    const [passages, lines, output]: [Passage[], OutputLine[], string[]] = [[], [], []];
+    const [passages, lines]: [Passage[], OutputLine[]] = [[], []];
     recorder.observer = {
       onMessage: (passage) => passages.length < MAX_KEPT && passages.push(passage),
-      onLine: (writer, text) => lines.length < MAX_KEPT && lines.push({ writer, text }),
-      onOutput: (text) => output.push(text) > MAX_KEPT && output.splice(MAX_KEPT / 2, MAX_KEPT / 4),
+      onLine: (writer, text) => lines.length < MAX_KEPT && lines.push({ timeMs: nowMs(), writer, text }),
+      onOutput: (text) => this.#failures.add(text),
     };
     const run = await this.#runs.run([...faults, ...recorder.system.faults], false, this.#timeoutOf(faults));
     if (run === undefined) throw new SearchEnded();
     this.runs++;
-    const { outcome, folder, number, crashed } = run;
+    const { outcome, folder, crashed } = run;
     const commandMs =
       Date.parse(outcome.command_ended_at ?? '') - Date.parse(outcome.command_started_at ?? '');
-    const failure = this.#failures.read(outcome, output);
-    if (faults.length === 0 && !failure)
+    const failure = this.#failures.read(outcome);
+    if (faults.length === 0 && failure) this.flakyKinds.add(failure.kind);
+    else if (faults.length === 0) {
+      this.plainMs = commandMs;
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
+    }
     this.#needsRestart =
       failure !== undefined ||
       crashed.length > 0 ||
@@ -109,17 +114,26 @@ export class Lab {
       const record = outcome.faults?.[i];
       return record?.fired ? [[fault, record]] : [];
     });
-    const trial = { fired: new Map(fired), failure, passages, lines, commandMs, folder, number };
-    this.keep(trial, faults.length === 0 ? 'plain' : 'tried');
+    const trial = { fired: new Map(fired), failure, passages, lines, folder };
+    this.#keep(trial, faults.length === 0 ? 'plain' : 'tried');
     return trial;
   }
 
-  /** Moves the recording of a trial into a subfolder, laid out as by `record --repeat`. @returns that subfolder */
-  keep({ folder, failure, number }: Trial, name: string): string {
-    folder.moveTo(
-      join(this.#out, name, failure ? 'failed' : 'passed', `run-${String(number).padStart(3, '0')}`),
-    );
+  /** Moves the recordings that confirm a failure into a subfolder of their own. @returns its path */
+  keepFailure(trials: readonly Trial[]): string {
+    const name = `failure-${++this.#failureFolders}`;
+    for (const trial of trials) this.#keep(trial, name);
     return join(this.#out, name);
+  }
+
+  /** Moves the recording of a trial into a subfolder, which is laid out and numbered as by `record --repeat`. */
+  #keep({ folder, failure }: Trial, name: string): void {
+    increment(this.#kept, name);
+    const run = this.#kept.get(name) ?? 1;
+    folder.moveTo(
+      join(this.#out, name, failure ? 'failed' : 'passed', `run-${String(run).padStart(3, '0')}`),
+    );
+    folder.update({ run });
   }
 
   #timeoutOf(faults: readonly Fault[]): number {

@@ -1,14 +1,23 @@
 /** Orders the faults of a search: the mildest action first, the first points of each kind first, and then pairs. */
 
-import { groupBy } from '../../common/collections.ts';
-import type { Action, Fault } from '../../common/fault.ts';
+import { firstOfEach, maxBy } from '../../common/collections.ts';
+import { type Action, type Fault, hitsProcess } from '../../common/fault.ts';
 import type { Point } from './points.ts';
 
 /** The points of a kind that are tried with every action before any later one. */
 const FIRST_OF_KIND = 3;
+/** The second round lasts this many times as long, to outlast leases and time-outs of a few seconds. */
+const LONGER = 4;
 
-/** The actions from the mildest, each with how many of its faults share a run, and how long they last at first. */
-const LEVELS: readonly { actions: readonly Action[]; perRun: number; ms?: number }[] = [
+interface Level {
+  readonly actions: readonly Action[];
+  /** How many of its faults share a run. */
+  readonly perRun: number;
+  readonly ms?: number;
+}
+
+/** From the mildest. */
+const LEVELS: readonly Level[] = [
   { actions: ['hold'], perRun: 4, ms: 500 },
   { actions: ['pause', 'isolate'], perRun: 2, ms: 1_000 },
   { actions: ['cut'], perRun: 3 },
@@ -20,8 +29,14 @@ export interface Candidate {
   readonly fault: Fault;
 }
 
-/** Candidates that are tried a few at a time. A stage of pairs has two such lists, and takes from both for each run. */
-export type Stage = readonly { readonly untried: Candidate[]; readonly perRun: number }[];
+/** One candidate, or a pair that is tried together. */
+export type Attempt = readonly Candidate[];
+
+export interface Stage {
+  /** The likeliest first. */
+  readonly attempts: readonly Attempt[];
+  readonly perRun: number;
+}
 
 export interface Planning {
   readonly actions: readonly Action[];
@@ -31,53 +46,72 @@ export interface Planning {
   random(): number;
 }
 
-/** @returns the stages for the first points of each kind, and those that follow while the budget lasts */
-export function planStages(points: readonly Point[], planning: Planning): { first: Stage[]; later: Stage[] } {
-  const [early = [], late = []] = [true, false].map((isEarly) =>
-    points.filter(({ rank }) => rank < FIRST_OF_KIND === isEarly),
-  );
+export interface Plan {
+  /** Each action at the first points of each kind. */
+  readonly first: readonly Stage[];
+  /** Pairs, and the other points. */
+  readonly later: readonly Stage[];
+  /** The first delays again, longer and in other company, for a failure that is known to exist. */
+  readonly longer: readonly Stage[];
+}
+
+export function planStages(points: readonly Point[], planning: Planning): Plan {
   const levels = LEVELS.filter(({ actions }) => actions.some((action) => planning.actions.includes(action)));
-  const listOf = (own: readonly Point[], level: (typeof LEVELS)[number]): Stage[number] => ({
-    untried: candidatesOf(own, level, planning),
-    perRun: level.perRun,
-  });
-  // The harshest pairs first, since the delays have been combined with each other all along.
-  const pairs = levels.flatMap((level, i) => levels.slice(0, i).map((milder) => [milder, level])).reverse();
+  const singles = (level: Level, isEarly: boolean): Stage => {
+    const own = points.filter(({ rank }) => rank < FIRST_OF_KIND === isEarly);
+    return { attempts: candidatesOf(own, level, planning).map((one) => [one]), perRun: level.perRun };
+  };
+  const pairs = (milder: Level, harsher: Level): Stage => {
+    const partners = candidatesOf(points, harsher, planning);
+    const leading = points.filter(({ rank, weight }) => rank === 0 && weight >= 0);
+    const attempts = candidatesOf(leading, milder, planning).flatMap((first) => {
+      const second = partnerOf(first, partners);
+      return second ? [[first, second]] : [];
+    });
+    return { attempts, perRun: Math.ceil(harsher.perRun / 2) };
+  };
+  // The harshest first, since delays have shared their runs all along. The mildest level is paired with itself.
+  const paired = levels.flatMap((level, i) => levels.slice(0, i || 1).map((milder) => pairs(milder, level)));
   return {
-    first: levels.map((level) => [listOf(early, level)]),
-    later: [
-      ...pairs.slice(0, 1).map((pair) => pair.map((level) => listOf(early, level))),
-      ...levels.map((level) => [listOf(late, level)]),
-      ...pairs.slice(1).map((pair) => pair.map((level) => listOf(early, level))),
-    ],
+    first: levels.map((level) => singles(level, true)),
+    later: [...paired.reverse(), ...levels.map((level) => singles(level, false))],
+    longer: levels.flatMap(({ ms, ...level }) => (ms ? singles({ ...level, ms: LONGER * ms }, true) : [])),
   };
 }
 
-/** Takes the candidates of the next run. Two delays at one kind of point would often cancel each other. */
-export function nextBatch(stage: Stage): Candidate[] {
-  if (stage.some(({ untried }) => untried.length === 0)) return [];
-  return stage.flatMap(({ untried, perRun }) => {
-    const byKind = groupBy(untried, ({ point }) => point.kind);
-    const batch = [...byKind.values()].slice(0, perRun).flatMap(([first]) => first ?? []);
-    for (const candidate of batch) untried.splice(untried.indexOf(candidate), 1);
-    return batch;
+/** Divides a stage into runs. Two delays at one kind of point would often cancel each other, so they share none. */
+export function runsOf({ attempts, perRun }: Stage): Attempt[][] {
+  const runs: Attempt[][] = [];
+  for (let left = attempts; left.length > 0;) {
+    const run = firstOfEach(left, ([first]) => first?.point.kind).slice(0, perRun);
+    runs.push(run);
+    left = left.filter((attempt) => !run.includes(attempt));
+  }
+  return runs;
+}
+
+/**
+ * A second fault matters while the system still makes up for the first. So it is the next one that the first does not
+ * hold up, since another process sends its message, and if possible it hits the first one's sender.
+ */
+function partnerOf({ point: first }: Candidate, candidates: readonly Candidate[]): Candidate | undefined {
+  const later = candidates
+    .filter(({ point }) => point.timeMs > first.timeMs && point.weight >= 0)
+    .sort((a, b) => a.point.timeMs - b.point.timeMs);
+  return maxBy(later, ({ point, fault }) => {
+    const victim = hitsProcess(fault.action) ? (fault.target ?? point.from) : point.message?.to;
+    return 2 * Number(point.from !== first.from) + Number(victim === first.from);
   });
 }
 
-function candidatesOf(
-  points: readonly Point[],
-  { actions, ms }: (typeof LEVELS)[number],
-  planning: Planning,
-): Candidate[] {
+function candidatesOf(points: readonly Point[], { actions, ms }: Level, planning: Planning): Candidate[] {
   const chosen = actions.filter((action) => planning.actions.includes(action));
   return points
     .flatMap((point) =>
       chosen.flatMap((action) =>
         variantsOf(point, action, planning.services).map((variant) => {
-          const nth =
-            variant.target === undefined && action !== 'hold' && action !== 'cut'
-              ? point.nth.ofServices
-              : point.nth.ofAll;
+          const hitsSender = hitsProcess(action) && variant.target === undefined;
+          const nth = hitsSender ? point.nth.ofServices : point.nth.ofAll;
           const fault = { action, ...(ms && { ms }), on: point.on, ...(nth > 1 && { nth }), ...variant };
           return {
             point,
@@ -91,14 +125,15 @@ function candidatesOf(
 }
 
 function variantsOf(
-  { message, isFromService }: Point,
+  { message, from }: Point,
   action: Action,
   services: ReadonlySet<string>,
 ): Pick<Fault, 'reply' | 'target'>[] {
+  const isFromService = services.has(from);
   const ofReply = message?.hasReply ? [{ reply: true }] : [];
   if (action === 'hold') return message ? [{}, ...ofReply] : [];
   // To cut the test's own connections proves nothing.
-  if (action === 'cut') return message && isFromService ? [{}, ...ofReply] : [];
+  if (action === 'cut') return message && services.has(message.client) ? [{}, ...ofReply] : [];
   if (action !== 'kill' || message === undefined) return isFromService ? [{}] : [];
   return [...(isFromService ? ofReply : []), ...(services.has(message.to) ? [{ target: message.to }] : [])];
 }

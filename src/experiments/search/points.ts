@@ -2,8 +2,9 @@
 
 import { increment } from '../../common/counting.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
+import { isRegex } from '../../logs/text-search.ts';
 import type { Passage } from '../taps/passage.ts';
-import { isHousekeeping, isRequest, isWrite, keysOf } from './keys.ts';
+import { isHousekeeping, isUnasked, isWrite, keysOf } from './keys.ts';
 import type { Trial } from './lab.ts';
 
 /** The texts of scripts begin alike, so their names are longer. */
@@ -19,8 +20,10 @@ export interface Point {
   /** Which match it is among all messages, and among those that services send. A line has the same for both. */
   readonly nth: { readonly ofAll: number; readonly ofServices: number };
   /** Undefined for a line of output. */
-  readonly message: { readonly to: string; readonly hasReply: boolean } | undefined;
-  readonly isFromService: boolean;
+  readonly message: { readonly to: string; readonly client: string; readonly hasReply: boolean } | undefined;
+  /** The sender or writer. */
+  readonly from: string;
+  readonly timeMs: number;
   /** Points of one kind differ only in their keys. `rank` counts them from 0. */
   readonly kind: string;
   readonly rank: number;
@@ -52,12 +55,12 @@ function ofMessages(
   services: ReadonlySet<string>,
 ): Omit<Point, 'rank'>[] {
   const answered = new Set(passages.map(({ request }) => request));
-  const requests = passages.filter(isRequest).slice(0, MAX_POINTS);
+  const requests = passages.filter(isUnasked).slice(0, MAX_POINTS);
   const weights = weightsOf(requests);
   return requests.flatMap((passage) => {
     const on = nameOf(passage.text, stable);
     if (on === '') return [];
-    const { from, to } = passage.direction;
+    const { from, to, side } = passage.direction;
     const matches = passages.slice(0, passages.indexOf(passage) + 1).filter(({ text }) => text.includes(on));
     return {
       on,
@@ -65,8 +68,9 @@ function ofMessages(
         ofAll: matches.length,
         ofServices: matches.filter(({ direction }) => services.has(direction.from)).length,
       },
-      message: { to, hasReply: answered.has(passage) },
-      isFromService: services.has(from),
+      message: { to, client: side === 'client' ? from : to, hasReply: answered.has(passage) },
+      from,
+      timeMs: passage.arrivedMs,
       kind: `${to} ${kindOf(passage, on)}`,
       weight: weights.get(passage) ?? 0,
     };
@@ -75,7 +79,7 @@ function ofMessages(
 
 function ofLines({ lines }: Trial, stable: ReadonlySet<string>): Omit<Point, 'rank'>[] {
   const counts = new Map<string, number>();
-  return lines.slice(0, MAX_POINTS).flatMap(({ text }) => {
+  return lines.slice(0, MAX_POINTS).flatMap(({ text, writer, timeMs }) => {
     const words = maskSecrets(text).split(' ', MAX_WORDS_READ);
     const on = firstRun(words, (word) => stable.has(word) && /^\D{1,40}$/.test(word) && /\p{L}/u.test(word));
     if (on === '') return [];
@@ -85,7 +89,8 @@ function ofLines({ lines }: Trial, stable: ReadonlySet<string>): Omit<Point, 'ra
       on,
       nth: { ofAll: nth, ofServices: nth },
       message: undefined,
-      isFromService: true,
+      from: writer,
+      timeMs,
       kind: on,
       weight: 1,
     };
@@ -115,10 +120,12 @@ function firstRun(
 ): string {
   const rest = words.slice(Math.max(0, words.findIndex(isName)));
   const end = rest.findIndex((word) => !isName(word));
-  return rest
+  const name = rest
     .slice(0, Math.min(end < 0 ? Infinity : end, most))
     .join(' ')
     .slice(0, NAME.chars);
+  // Between slashes, it would be taken for a regular expression.
+  return isRegex(name) ? name.slice(1) : name;
 }
 
 /** `PUT /tasks 4` for `PUT /tasks/lint/owner`: the verb, the first part of the key, and its depth. */
@@ -134,12 +141,12 @@ function kindOf({ message: { operation } }: Passage, on: string): string {
 function weightsOf(requests: readonly Passage[]): Map<Passage, number> {
   const users = new Map<string, Set<number>>();
   for (const passage of requests)
-    for (const key of keysOf(passage))
+    for (const key of keysOf(passage.text))
       users.set(key, (users.get(key) ?? new Set()).add(passage.direction.connection));
   const read = new Set<string>();
   return new Map(
     requests.map((passage) => {
-      const shared = [...keysOf(passage)].filter((key) => (users.get(key)?.size ?? 0) > 1);
+      const shared = [...keysOf(passage.text)].filter((key) => (users.get(key)?.size ?? 0) > 1);
       const own = shared.map((key) => `${passage.direction.from} ${key}`);
       const followsRead = isWrite(passage) && own.some((key) => read.has(key));
       if (!isWrite(passage)) for (const key of own) read.add(key);

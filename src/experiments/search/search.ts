@@ -1,37 +1,39 @@
 /** Looks for the smallest fault that makes a passing command fail. */
 
 import { firstOfEach } from '../../common/collections.ts';
-import { sumBy } from '../../common/counting.ts';
-import type { Action, Fault } from '../../common/fault.ts';
+import { increment, sumBy } from '../../common/counting.ts';
+import type { Action } from '../../common/fault.ts';
 import { counted } from '../../common/plural.ts';
 import { UserError } from '../../common/user-error.ts';
-import { type Confirmation, confirm, shorten, shrink } from './confirm.ts';
-import { type Explanation, explain } from './explain.ts';
-import type { Failure } from './failure.ts';
+import type { Failure } from '../failure.ts';
+import { type Confirmation, confirm, isCertain, scaled, shrink } from './confirm.ts';
+import { conflictsOf, explain } from './explain.ts';
 import { type Lab, SearchEnded, type Trial } from './lab.ts';
-import { type Candidate, nextBatch, planStages, type Stage, seededRandom } from './plan.ts';
+import { type Attempt, type Candidate, planStages, runsOf, type Stage, seededRandom } from './plan.ts';
 import { findPoints, type Point } from './points.ts';
+import { failuresElsewhere } from './tolerance.ts';
 
 /** Two plain runs must pass, of at most this many. A command that fails the first few is taken to fail always. */
-const PLAIN_RUNS = { most: 10, hopeless: 4 };
-/** A failure is one of tolerance if the same delay causes it at this many other kinds of point, and at each that is tried. */
-const CONTROL_POINTS = 3;
+const PLAIN_RUNS = { most: 12, hopeless: 6 };
 /** So many failures in a row that are of no interest may hide others, so the delays are halved, down to `MIN_MS`. */
 const MASKING_FAILURES = 3;
 const MIN_MS = 20;
+/** How often a failure is confirmed in the hope of faults that make it certain. */
+const MAX_CONFIRMATIONS = 3;
 
 export interface SearchOptions {
   readonly actions: readonly Action[];
   readonly services: ReadonlySet<string>;
   readonly seed: number;
-  /** Whether the search ends with the first failure that is wanted. */
-  readonly stopsAtFirst: boolean;
+  /** Whether one failure is looked for, with which the search ends. */
+  readonly isNamed: boolean;
   say(message: string): void;
 }
 
-export interface Found extends Explanation, Pick<Confirmation, 'under' | 'without'> {
+export interface Found extends Confirmation {
+  /** A run that shows it. */
+  readonly example: Trial;
   readonly failure: string;
-  readonly faults: readonly Fault[];
   readonly folder: string;
 }
 
@@ -42,22 +44,29 @@ export interface Intolerance {
 }
 
 export class Search {
-  readonly found: Found[] = [];
+  /** Both by the kind of the failure and the action. */
+  readonly found = new Map<string, Found>();
   readonly intolerant = new Map<string, Intolerance>();
   readonly tried = new Set<Point>();
   points: readonly Point[] = [];
   /** The runs that failed without leading to a result, such as by chance. */
   unexplained = 0;
+  /** By their kind, the failures that were not asked for. */
+  readonly otherFailures = new Map<string, string>();
+  /** The failed run that is being followed up. */
+  pending: Trial | undefined;
   /** Whether any message passed a delayed one. */
   hasReordered = false;
-  /** Whether all that was planned was tried. */
+  /** Whether all that was planned was tried, or the named failure was found. */
   isComplete = false;
   readonly #lab: Lab;
   readonly #options: SearchOptions;
-  /** The failures that have a result, by their kind and action. */
-  readonly #known = new Set<string>();
+  readonly #confirmations = new Map<string, number>();
   /** For each action, what is left of its durations. */
   readonly #scales = new Map<Action, number>();
+  /** The single faults at the first points. */
+  #candidates: readonly Candidate[] = [];
+  #planned = new Set<readonly Attempt[]>();
   #masking = 0;
 
   constructor(lab: Lab, options: SearchOptions) {
@@ -65,26 +74,26 @@ export class Search {
     this.#options = options;
   }
 
+  /** How long the rest of the plan takes if nothing fails. Undefined before there is one. */
+  get plannedMs(): number | undefined {
+    return this.points.length > 0 ? this.#durationOf([...this.#planned]) : undefined;
+  }
+
   /** Ends early if the budget is spent or the user interrupts. @throws UserError if the system does not work without faults */
   async run(): Promise<void> {
-    const { actions, services, seed, stopsAtFirst } = this.#options;
+    const { actions, services, seed, isNamed } = this.#options;
     try {
       const [other, plain] = await this.#runPlain();
       this.points = findPoints(plain, other, services);
-      const { first, later } = planStages(this.points, { actions, services, random: seededRandom(seed) });
-      this.#warnOfBudget(first, plain);
-      for (const stage of [...first, ...later]) {
-        const again = new Set<Candidate>();
-        for (let batch = nextBatch(stage); batch.length > 0; batch = nextBatch(stage)) {
-          // What a failure kept from firing, or may have hidden, gets one more run.
-          for (const candidate of await this.#try(batch))
-            if (!again.has(candidate) && stage.length === 1) {
-              again.add(candidate);
-              stage[0]?.untried.push(candidate);
-            }
-          if (stopsAtFirst && this.found.length > 0) return;
-        }
-      }
+      const { first, later, longer } = planStages(this.points, {
+        actions,
+        services,
+        random: seededRandom(seed),
+      });
+      this.#candidates = first.flatMap(({ attempts }) => attempts.flat());
+      this.#warnOfBudget(first.flatMap(runsOf));
+      const isKnownToFail = isNamed || this.#lab.flakyKinds.size > 0;
+      await this.#runStages([...first, ...(isKnownToFail ? [...later, ...longer] : later)]);
       this.isComplete = true;
     } catch (error) {
       if (!(error instanceof SearchEnded)) throw error;
@@ -104,98 +113,107 @@ export class Search {
     }
   }
 
-  #warnOfBudget(stages: readonly Stage[], { commandMs }: Trial): void {
-    const neededMs = sumBy(stages.flat(), ({ untried, perRun }) => {
-      return (untried.length / perRun) * commandMs + sumBy(untried, ({ fault }) => fault.ms ?? 0);
-    });
-    if (neededMs > this.#lab.leftMs)
+  async #runStages(stages: readonly Stage[]): Promise<void> {
+    const planned = stages.map((stage) => ({ perRun: stage.perRun, runs: runsOf(stage) }));
+    this.#planned = new Set(planned.flatMap(({ runs }) => runs));
+    for (const { perRun, runs } of planned) {
+      const missed: Attempt[] = [];
+      for (const run of runs) {
+        missed.push(...(await this.#try(run)));
+        this.#planned.delete(run);
+      }
+      // What the others in its run kept from firing gets one more.
+      for (const run of runsOf({ attempts: missed, perRun })) await this.#try(run);
+    }
+  }
+
+  #durationOf(runs: readonly (readonly Attempt[])[]): number {
+    return sumBy(runs, (run) => this.#lab.plainMs + sumBy(run.flat(), ({ fault }) => fault.ms ?? 0));
+  }
+
+  #warnOfBudget(runs: readonly (readonly Attempt[])[]): void {
+    const neededMs = this.#durationOf(runs);
+    if (neededMs > this.#lab.leftMs || runs.length > this.#lab.leftRuns)
       this.#options.say(
-        `the ${counted(this.points.length, 'point')} would take at least ${Math.ceil(neededMs / 1_000)} s, which is more than the budget. If the command is a whole suite, run one test by its name; otherwise raise --max-time.`,
+        `the ${counted(this.points.length, 'point')} need ${counted(runs.length, 'run')} and about ${Math.ceil(neededMs / 1_000)} s, which is more than the budget. If the command is a whole suite, run one test by its name; otherwise raise the budget.`,
       );
   }
 
-  /** @returns the candidates that should be tried again */
-  async #try(batch: readonly Candidate[]): Promise<Candidate[]> {
-    const faults = batch.map(({ fault }) => this.#scaled(fault));
+  /** @returns the attempts that did not fire, if the run had others */
+  async #try(attempts: readonly Attempt[]): Promise<Attempt[]> {
+    if (this.#options.isNamed && [...this.found.keys()].some((key) => this.#isSettled(key))) return [];
+    const candidates = firstOfEach(attempts.flat(), ({ fault }) => JSON.stringify(fault));
+    const faults = candidates.flatMap(({ fault }) => scaled([fault], this.#scales.get(fault.action) ?? 1));
     const trial = await this.#lab.run(faults);
-    const hasFired = (i: number): boolean => faults.some((fault, at) => at === i && trial.fired.has(fault));
-    for (const [i, { point }] of batch.entries()) if (hasFired(i)) this.tried.add(point);
+    const fired = candidates.filter((_, i) => faults[i] && trial.fired.has(faults[i]));
+    for (const { point } of fired) this.tried.add(point);
     this.hasReordered ||= explain(trial).overtaken;
-    const { failure } = trial;
-    if (failure === undefined) {
-      this.#masking = 0;
-      return [];
-    }
-    const fired = [...trial.fired.keys()];
-    const isNew = failure.isWanted && !fired.some(({ action }) => this.#isKnown(failure, action));
-    if (isNew && fired.length > 0) await this.#pursue(fired, failure);
-    const isMasked =
-      fired.some(({ action }) => this.intolerant.has(keyOf(failure, action))) ||
-      (!isNew && ++this.#masking >= MASKING_FAILURES);
-    if (isMasked && this.#halve(fired)) return [...batch];
-    return batch.filter((_, i) => !hasFired(i));
+    if (trial.failure === undefined) this.#masking = 0;
+    else if ((await this.#judge(trial, trial.failure)) === 'masking' && this.#halve(trial))
+      return this.#try(attempts);
+    return attempts.length > 1
+      ? attempts.filter((attempt) => !attempt.some((own) => fired.includes(own)))
+      : [];
   }
 
-  #isKnown(failure: Failure, action: Action): boolean {
-    const intolerance = this.intolerant.get(keyOf(failure, action));
-    if (intolerance) intolerance.count++;
-    return intolerance !== undefined || this.#known.has(keyOf(failure, action));
+  /** Follows a failure up if it is new. One that is of no interest is `masking` if it may hide others. */
+  async #judge(trial: Trial, failure: Failure): Promise<'masking' | 'done'> {
+    const keys = [...trial.fired.keys()].map(({ action }) => keyOf(failure, action));
+    const intolerance = (): Intolerance | undefined =>
+      keys.flatMap((key) => this.intolerant.get(key) ?? [])[0];
+    const known = intolerance();
+    if (!failure.isWanted) this.otherFailures.set(failure.kind, failure.line);
+    if (known) known.count++;
+    else if (failure.isWanted && !keys.some((key) => this.#isSettled(key))) {
+      this.pending = trial;
+      if (!(await this.#pursue(trial, failure))) this.unexplained++;
+      this.pending = undefined;
+    } else if (!this.#lab.flakyKinds.has(failure.kind)) this.#masking++;
+    return intolerance() || this.#masking >= MASKING_FAILURES ? 'masking' : 'done';
   }
 
-  async #pursue(fired: readonly Fault[], failure: Failure): Promise<void> {
+  #isSettled(key: string): boolean {
+    const found = this.found.get(key);
+    return !!found && (isCertain(found.under) || (this.#confirmations.get(key) ?? 0) >= MAX_CONFIRMATIONS);
+  }
+
+  /** @returns whether it has led to a result */
+  async #pursue(trial: Trial, failure: Failure): Promise<boolean> {
     const lab = this.#lab;
-    const fewest = await shrink(lab, fired, failure.kind);
-    if (fewest && (await this.#isIntolerance(fewest, failure))) return;
-    const faults = fewest && (await shorten(lab, fewest, failure.kind));
-    const confirmed = faults && (await confirm(lab, faults, failure.kind));
-    const example = confirmed?.trials.find((trial) => trial.failure?.kind === failure.kind);
-    if (!faults || !confirmed || !example?.failure) {
-      this.unexplained++;
-      return;
+    const likeliest = [...conflictsOf(trial)].sort(([, a], [, b]) => b - a).map(([fault]) => fault);
+    for await (const faults of shrink(lab, likeliest, failure.kind)) {
+      const { isNamed } = this.#options;
+      const elsewhere = isNamed ? 0 : await failuresElsewhere(lab, faults, failure.kind, this.#candidates);
+      if (elsewhere > 0) {
+        const action = faults[0]?.action ?? 'hold';
+        this.intolerant.set(keyOf(failure, action), { action, failure: failure.line, count: 1 + elsewhere });
+        return true;
+      }
+      const confirmed = await confirm(lab, faults, failure.kind);
+      if (confirmed === undefined) continue;
+      this.#keep(confirmed, failure);
+      return true;
     }
-    const [folder = ''] = confirmed.trials.map((trial) =>
-      lab.keep(trial, `failure-${this.found.length + 1}`),
-    );
-    const { under, without } = confirmed;
-    this.found.push({ failure: example.failure.line, faults, under, without, folder, ...explain(example) });
-    for (const { action } of faults) this.#known.add(keyOf(failure, action));
+    return false;
   }
 
-  /** Whether the same delay causes the failure at other points too, as with a tight time-out. */
-  async #isIntolerance([fault, ...others]: readonly Fault[], failure: Failure): Promise<boolean> {
-    if (fault?.ms === undefined || others.length > 0 || this.#options.stopsAtFirst) return false;
-    const { action, ms } = fault;
-    const planning = { ...this.#options, actions: [action], random: seededRandom(this.#options.seed + 1) };
-    const candidates = planStages(this.points, planning)
-      .first.flat()
-      .flatMap(({ untried }) => untried);
-    const elsewhere = candidates.filter(
-      ({ fault: { on, reply } }) => on !== fault.on || reply !== fault.reply,
-    );
-    const controls = firstOfEach(elsewhere, ({ point, fault: { reply } }) => `${point.kind} ${reply}`).slice(
-      0,
-      CONTROL_POINTS,
-    );
-    for (const control of controls)
-      if ((await this.#lab.run([{ ...control.fault, ms }], true)).failure?.kind !== failure.kind)
-        return false;
-    if (controls.length === 0) return false;
-    this.intolerant.set(keyOf(failure, action), {
-      action,
-      failure: failure.line,
-      count: 1 + controls.length,
-    });
-    return true;
-  }
-
-  #scaled(fault: Fault): Fault {
-    const scale = this.#scales.get(fault.action);
-    return fault.ms && scale ? { ...fault, ms: Math.round(fault.ms * scale) } : fault;
+  /** Keeps a result, unless an earlier one for the same failure repeats better. */
+  #keep(confirmed: Confirmation, failure: Failure): void {
+    const { faults, trials, under } = confirmed;
+    const key = keyOf(failure, faults[0]?.action ?? 'hold');
+    increment(this.#confirmations, key);
+    const earlier = this.found.get(key)?.under;
+    const example = trials.find((trial) => trial.failure?.kind === failure.kind);
+    if (!example?.failure || (earlier && earlier.failed / earlier.runs >= under.failed / under.runs)) return;
+    const folder = this.#lab.keepFailure(trials);
+    this.found.set(key, { ...confirmed, example, failure: example.failure.line, folder });
   }
 
   /** @returns whether any action's delays are now shorter */
-  #halve(fired: readonly Fault[]): boolean {
-    const actions = new Set(fired.flatMap(({ action, ms = 0 }) => (ms >= 2 * MIN_MS ? action : [])));
+  #halve({ fired }: Trial): boolean {
+    const actions = new Set(
+      [...fired.keys()].flatMap(({ action, ms = 0 }) => (ms >= 2 * MIN_MS ? action : [])),
+    );
     for (const action of actions) this.#scales.set(action, (this.#scales.get(action) ?? 1) / 2);
     this.#masking = 0;
     return actions.size > 0;

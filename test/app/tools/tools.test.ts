@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { serverInstructions, TOOLS } from '../../../src/app/tools/index.ts';
+import { serverInstructions, toolsOf } from '../../../src/app/tools/index.ts';
 import { type JsonSchema, toJsonSchema, toOutputSchema } from '../../../src/app/tools/json-schema.ts';
+
+const TOOLS = toolsOf(true);
 
 const bytes = (value: unknown) =>
   Buffer.byteLength(typeof value === 'string' ? value : JSON.stringify(value));
@@ -109,6 +111,7 @@ describe('the tools', () => {
       'memory_update',
       'memory_delete',
       'memory_stats',
+      'run_experiment',
     ]);
   });
 
@@ -141,8 +144,8 @@ describe('the tools', () => {
     expect(bytes(shown) / 4).toBeLessThanOrEqual(7_500);
   });
 
-  it('take at most 13,500 tokens', () => {
-    expect(bytes(LISTED) / 4).toBeLessThanOrEqual(13_500);
+  it('take at most 14,000 tokens', () => {
+    expect(bytes(LISTED) / 4).toBeLessThanOrEqual(14_000);
   });
 
   it('come with instructions of at most 2 KB that name each of them', () => {
@@ -150,6 +153,7 @@ describe('the tools', () => {
     for (const allowed of [[], folders, [`/${'x'.repeat(3000)}`]])
       expect(bytes(serverInstructions(allowed))).toBeLessThanOrEqual(2048);
     expect(serverInstructions(folders)).toMatch(/Allowed folders: \S+outage-0, \S+outage-1.* more$/);
-    for (const tool of TOOLS) expect(serverInstructions([])).toContain(tool.name);
+    for (const tool of TOOLS) expect(serverInstructions([], true)).toContain(tool.name);
+    expect(serverInstructions([])).not.toContain('run_experiment');
   });
 });

@@ -2,11 +2,12 @@
 
 import { once } from 'node:events';
 import { counted } from '../../../common/plural.ts';
-import { shellQuote } from '../../../common/safety/command-line.ts';
+import { pathOperand, shellQuote } from '../../../common/safety/command-line.ts';
+import { describeFaults } from '../../../experiments/faults/describe.ts';
 import type { CommandOutcome, Recorder } from '../../../experiments/recording/recorder.ts';
+import { Repeats } from '../../../experiments/repeats.ts';
 import type { Terminal } from '../define-command.ts';
-import { describeFaults } from './describe-faults.ts';
-import { asOperand, Repeats } from './repeats.ts';
+import { printRepeats, progressBar } from './repeats.ts';
 import { Session } from './session.ts';
 import type { RecordSettings } from './settings.ts';
 import type { StatusLine } from './status-line.ts';
@@ -17,10 +18,8 @@ const INTERRUPTED = 130;
 export async function record(settings: RecordSettings, terminal: Terminal): Promise<number> {
   const { out, repeat } = settings;
   const { command } = settings.system;
-  const session = new Session(
-    settings,
-    terminal,
-    (): string => repeats?.bar ?? `Recording: ${describeCounts(recorder)}`,
+  const session = new Session(settings, terminal, (): string =>
+    repeats ? progressBar(repeats) : `Recording: ${describeCounts(recorder)}`,
   );
   const { recorder, status, say } = session;
   const repeats = repeat === undefined ? undefined : new Repeats(recorder, out, repeat, say);
@@ -48,10 +47,12 @@ export async function record(settings: RecordSettings, terminal: Terminal): Prom
   else if (all.some((folder) => folder.hasLostExports))
     say('the recording is incomplete, because exports were refused');
   for (const clause of recorder.outcome.missing ?? []) say(`the recording is incomplete, because ${clause}`);
-  if (repeats) await repeats.printResult(terminal);
-  else if (!base.isEmpty) terminal.err(`Next: dsdebug analyze ${shellQuote(asOperand(out))}\n`);
-  const isCutShort = repeats ? !repeats.isComplete : command.length > 0 && outcome.exit_status === undefined;
-  const ofCommand = repeats ? Number(repeats.hasFailed) : outcome.exit_status;
+  if (repeats) await printRepeats(repeats, out, terminal);
+  else if (!base.isEmpty) terminal.err(`Next: dsdebug analyze ${shellQuote(pathOperand(out))}\n`);
+  const isCutShort = repeats
+    ? repeats.finished < repeats.wanted
+    : command.length > 0 && outcome.exit_status === undefined;
+  const ofCommand = repeats ? Number(repeats.failed > 0) : outcome.exit_status;
   return ofCommand || (hasFailedWrite ? 2 : isCutShort ? INTERRUPTED : 0);
 }
 

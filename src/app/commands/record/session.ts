@@ -21,7 +21,9 @@ export class Session {
       this.status.clear();
       terminal.err(`dsdebug: ${message}\n`);
     };
-    this.recorder = new Recorder(settings, this.say);
+    const onListening = (endpoint: string): void =>
+      this.say(`recording into ${settings.out}; OTLP endpoint ${endpoint}`);
+    this.recorder = new Recorder({ ...settings, onListening }, this.say);
   }
 
   /** Records during some work, and then ends all that was started. @param work returns what the manifest is to say */
@@ -31,18 +33,15 @@ export class Session {
     // The program's handler exits when the output is closed (`| head`), but a recording goes on without showing it.
     for (const stream of [process.stdout, process.stderr])
       stream.removeAllListeners('error').on('error', () => {});
-    let outcome: ProcessOutcomes = {};
+    for (const signal of SIGNALS) process.on(signal, onSignal);
     try {
-      for (const signal of SIGNALS) process.on(signal, onSignal);
-      await recorder.listen();
-      status.start();
-      outcome = await work();
-      return outcome;
+      return await recorder.during(() => {
+        status.start();
+        return work();
+      });
     } finally {
-      await recorder.close();
       status.stop();
       for (const signal of SIGNALS) process.off(signal, onSignal);
-      recorder.folders.base.finish({ ...outcome, ...recorder.outcome });
     }
   }
 }

@@ -4,11 +4,11 @@ import { resolve, sep } from 'node:path';
 import { parseFault } from '../../../catalog/patterns/parse-settings.ts';
 import { distinct } from '../../../common/collections.ts';
 import { UserError } from '../../../common/user-error.ts';
+import { MAX_RUNS, MAX_SECONDS } from '../../../experiments/arguments.ts';
 import type { RecordingSettings } from '../../../experiments/recording/recorder.ts';
 import {
   checkSystem,
   MAX_PORT,
-  MAX_SECONDS,
   NO_SYSTEM,
   parseTap,
   readSystemFile,
@@ -18,8 +18,6 @@ import {
   type TapSpec,
 } from '../../../experiments/system.ts';
 import type { CommandInput } from '../define-command.ts';
-
-const MAX_RUNS = 10_000;
 
 export interface RecordSettings extends RecordingSettings {
   /** The number of runs, if the command is repeated. */

@@ -70,6 +70,7 @@ export class Receiver {
 
   async close(): Promise<void> {
     await this.#port?.close();
+    this.#port = undefined;
   }
 
   async #answer(request: ExportRequest, response: ExportResponse): Promise<void> {

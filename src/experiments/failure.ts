@@ -1,12 +1,14 @@
 /** Finds the line with which a command failed. */
 
-import { isWordedAsFailure } from '../../catalog/signals/failure-words.ts';
-import { quoteLine } from '../../common/safety/quote-line.ts';
-import { describeEnding } from '../../input/files/recording-manifest.ts';
-import { isFrame } from '../../logs/stack-trace.ts';
-import type { CommandOutcome } from '../recording/recorder.ts';
+import { isWordedAsFailure } from '../catalog/signals/failure-words.ts';
+import { quoteLine } from '../common/safety/quote-line.ts';
+import { describeEnding } from '../input/files/recording-manifest.ts';
+import { isFrame } from '../logs/stack-trace.ts';
+import type { CommandOutcome } from './recording/recorder.ts';
 
 const MAX_USUAL_KINDS = 20_000;
+/** Of a run's output, the start and the end are kept, up to this many lines. */
+const MAX_LINES = 5_000;
 /** An exception with its message, or a failed assertion. It says more than the name of the test or a count. */
 const EXPLANATION =
   /(?:Error|Exception)\b.{0,40}: \S|\bassert(?:ion)?\b.{0,200}\b(?:failed|==)|\bexpected\b|\bpanic/;
@@ -24,13 +26,21 @@ export class FailureReader {
   readonly #failsWith: string | undefined;
   /** The kinds of the lines that passing runs print too. */
   readonly #usual = new Set<string>();
+  #output: string[] = [];
 
   constructor(failsWith: string | undefined) {
     this.#failsWith = failsWith;
   }
 
-  /** Undefined if the run passed. */
-  read(outcome: CommandOutcome, output: readonly string[]): Failure | undefined {
+  /** Takes a line that the command printed. */
+  add(line: string): void {
+    if (this.#output.push(line) > MAX_LINES) this.#output.splice(MAX_LINES / 2, MAX_LINES / 4);
+  }
+
+  /** Judges a run by the lines since the last. Undefined if it passed. */
+  read(outcome: CommandOutcome): Failure | undefined {
+    const output = this.#output;
+    this.#output = [];
     if (outcome.exit_status === 0) {
       for (const line of output) if (this.#usual.size < MAX_USUAL_KINDS) this.#usual.add(kindOf(line));
       return undefined;

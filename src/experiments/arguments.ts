@@ -1,0 +1,68 @@
+/** The arguments and the answer of `run_experiment`. */
+
+import { z } from 'zod';
+import {
+  nextSteps,
+  number,
+  omissions,
+  optionalNumber,
+  optionalString,
+  rows,
+  secondary,
+  string,
+  strings,
+} from '../common/answer-fields.ts';
+import { ACTIONS, faultSchema } from '../common/fault.ts';
+
+export const MAX_RUNS = 10_000;
+export const MAX_SECONDS = 86_400;
+
+export const runExperimentInput = z.strictObject({
+  system: z.string().min(1).describe('Its name; omit to list them').optional(),
+  faults: z.array(faultSchema).describe('Injected in each run').optional(),
+  repeat: z.int().min(1).max(MAX_RUNS).describe('Runs; default 6').optional(),
+  search: z.boolean().describe('Find the faults that make it fail').optional(),
+  actions: z.array(z.enum(ACTIONS)).min(1).describe('What a search tries').optional(),
+  fails_with: z.string().min(1).describe('Search only for a failure with this text').optional(),
+  seed: z.int().min(0).describe('Order of the search').optional(),
+  max_time_s: z.number().positive().max(MAX_SECONDS).describe('Of the search; default 300').optional(),
+  resume: z.string().min(1).describe('From a partial answer').optional(),
+});
+
+export type ExperimentArguments = z.output<typeof runExperimentInput>;
+
+export const runExperimentOutput = z.object({
+  verdict: string,
+  root: optionalString,
+  systems: rows({
+    name: string,
+    ...secondary({ file: string, services: strings, actions: strings, problem: optionalString }),
+  }),
+  seconds: optionalNumber,
+  runs: optionalNumber,
+  /** Of a search. */
+  points: z.object({ tried: number, total: number }).optional(),
+  failures: rows({
+    failure: string,
+    failed: string,
+    without: string,
+    overtaken: z.boolean(),
+    sequence: strings,
+    folder: string,
+    command: string,
+    ...secondary({ faults: z.array(faultSchema).optional() }),
+  }),
+  intolerant: rows({ action: string, failure: string, count: number }),
+  /** Of repeated runs. */
+  failed: optionalNumber,
+  passed: optionalNumber,
+  failed_with: strings,
+  /** Whether and where each fault fired. */
+  faults: strings,
+  folder: optionalString,
+  next_steps: nextSteps,
+  warnings: strings,
+  omissions,
+});
+
+export type ExperimentAnswer = z.input<typeof runExperimentOutput>;

@@ -1,0 +1,57 @@
+/** The report of a search: each failing run beside a passing one. */
+
+import { formatFault } from '../../common/fault.ts';
+import { sanitize } from '../../common/safety/safe-output.ts';
+import { type Block, type PageDocument, section } from '../../pages/document.ts';
+import { renderHtmlPage } from '../../pages/html.ts';
+import { renderMarkdownPage } from '../../pages/markdown.ts';
+import { formatStep, type SequenceChart } from '../../pages/sequence-chart.ts';
+import { describeIntolerance, describeRates, type Finding, type SearchAnswer } from './answer.ts';
+import { counterpart, explain } from './explain.ts';
+import type { Found } from './search.ts';
+
+export function renderReport(answer: SearchAnswer, found: readonly Found[], isHtml: boolean): string {
+  const { verdict, failures, intolerant } = answer;
+  const document: PageDocument = sanitize({
+    title: failures.length > 0 ? 'A failure on demand' : 'A search without a result',
+    blocks: [
+      { paragraph: verdict, lead: failures.length > 0 ? 'critical' : 'info' },
+      ...failures.flatMap((finding) =>
+        found.flatMap((own) => (own.folder === finding.folder ? blocksOf(finding, own) : [])),
+      ),
+      ...section('Failures of nearly any delay', 2, [{ list: intolerant.map(describeIntolerance) }]),
+    ],
+  });
+  return isHtml ? renderHtmlPage(document, 'experiment') : renderMarkdownPage(document);
+}
+
+function blocksOf(finding: Finding, { example, controls }: Found): Block[] {
+  const passing = controls.find(({ failure }) => failure === undefined);
+  const steps = passing ? counterpart(example, passing) : [];
+  const data: SequenceChart = {
+    runs: [
+      {
+        title: 'With the fault: it fails',
+        hasFailed: true,
+        steps: explain(example).steps,
+      },
+      ...(steps.length > 0 ? [{ title: 'Without it: it passes', hasFailed: false, steps }] : []),
+    ],
+  };
+  const asList = (lines: readonly string[]): Block => ({ list: lines.map((code) => ({ code })) });
+  return section(finding.failure, 2, [
+    {
+      paragraph: [
+        ...finding.faults.flatMap((fault) => [{ code: formatFault(fault) }, ' ']),
+        describeRates(finding),
+      ],
+    },
+    { chart: 'sequence', label: 'The messages of a failing run, beside those of a passing one', data },
+    { folded: [asList(finding.sequence)], summary: 'The failing run as text' },
+    { folded: [asList(steps.map(formatStep))], summary: 'A passing run as text' },
+    {
+      command: finding.command,
+      why: ['These runs are recorded in ', { code: finding.folder }, '. To repeat them:'],
+    },
+  ]);
+}

@@ -1,0 +1,4 @@
+import { startPage } from '../page.ts';
+import { drawSequence } from '../sequence.ts';
+
+startPage({ sequence: drawSequence });
