@@ -68,7 +68,8 @@ describe.each(DOCUMENTS)('%s', (path) => {
     for (const { tool, text } of readCalls(path)) {
       const filled = text.replace('an-0123abcd', analysis).replace('mem-0123456789ab', memory);
       const result = await call(tool, z.record(z.string(), z.unknown()).parse(JSON.parse(filled)));
-      if (EXAMPLE_IDS.test(text)) continue;
+      // An experiment needs the reader's own system.
+      if (EXAMPLE_IDS.test(text) || tool === 'run_experiment') continue;
       expect(result.isError, `${filled}\n${textOf(result)}`).not.toBe(true);
       const { analysis_id, id, total } = answer.parse(result.structuredContent);
       if (tool === 'query_logs') expect(total, filled).toBeGreaterThan(0);

@@ -30,8 +30,8 @@ const EXPECTED = {
   'what failed traces logged': [['w2', '<*> started', 1]],
 };
 
-it('the skill has the recipes that are tested', () => {
-  expect(RECIPES.map((recipe) => recipe.split('\n')[0].slice(3))).toEqual(Object.keys(EXPECTED));
+it('the skill and the manual have the recipes that are tested', () => {
+  expect(RECIPES.map((recipe) => recipe.split('\n')[0].slice(3)).sort()).toEqual(Object.keys(EXPECTED).sort());
 });
 
 it.each(Object.entries(EXPECTED))('the recipe for %s works', async (name, rows) => {
