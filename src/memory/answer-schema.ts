@@ -56,6 +56,8 @@ export const memoryGetOutput = z.object({
     content: z.union([string, freeForm]).optional(),
     symptoms: strings,
     ruled_out: strings,
+    /** The faults that together reproduce the bug, each as `--fault` takes it. */
+    fault: strings,
     evidence: rows({ file: optionalString, line: optionalNumber, text: optionalString }),
     links: rows({ ...link, title: optionalString }),
     ...secondary({

@@ -62,6 +62,10 @@ const fields = {
       help: 'A related pattern, memory, analysis, module path or URL',
     }),
   ruled_out: texts('Rejected explanations').register(flag, { form: 'repeated' }),
+  fault: texts('Faults that reproduce it, as for --fault', 'FAULT').register(flag, {
+    form: 'repeated',
+    help: 'A fault that reproduces the bug, as dsdebug record takes it',
+  }),
   expected: texts('Harmless log messages').register(flag, {
     form: 'repeated',
     help: 'A log message that is harmless; analyses list it as steady',

@@ -134,13 +134,14 @@ function nonBlank(value: unknown): string | undefined {
 /** Only this prefix of the content is searchable. */
 const MAX_INDEXED_CHARS = 20_000;
 
-/** The indexed text of a memory, including its system, project, links, ruled-out explanations and evidence. */
+/** The indexed text of a memory, including its system, project, links, ruled-out explanations, faults and evidence. */
 export function indexText(record: NewRecord): IndexedText {
   const { title, tags, links, system, project } = record;
   const content = [
     contentWords(record.content, record.is_json).slice(0, MAX_INDEXED_CHARS),
     ...record.ruled_out,
     ...record.expected,
+    ...record.fault.map(({ on }) => on),
     ...record.evidence.map(({ file, text }) => `${text ?? ''} ${file}`),
   ].join('\n');
   const symptoms = record.symptoms.join('\n');

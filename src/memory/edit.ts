@@ -1,6 +1,7 @@
 /** Applies a caller's fields to a memory, cleaned and masked. Invalid ones throw a `UserError`. */
 
 import { randomBytes } from 'node:crypto';
+import { parseFault } from '../catalog/patterns/parse-settings.ts';
 import { iso } from '../common/iso.ts';
 import { UserError } from '../common/user-error.ts';
 import { baselineSchema, fingerprintSchema } from '../logs/templates/fingerprint.ts';
@@ -12,6 +13,7 @@ import {
   modulePath,
   readEvidence,
   readExpected,
+  readFaults,
   readLink,
   readPhrases,
   readTags,
@@ -60,6 +62,7 @@ export function draftMemory({ content: given, ...fields }: Edit, nowMs: number):
     expected: [],
     fingerprint: undefined,
     baseline: undefined,
+    fault: [],
     tags,
     links: [],
   };
@@ -89,6 +92,8 @@ export function editMemory<Memory extends NewRecord>(before: Memory, edit: Edit,
   if (edit.evidence) memory.evidence = [...before.evidence, ...readEvidence(edit.evidence)];
   if (edit.links) memory.links = distinctLinks([...before.links, ...edit.links.map(readLink)]);
   if (edit.expected) memory.expected = readExpected(edit.expected);
+  if (edit.fault)
+    memory.fault = readFaults(edit.fault.flatMap((text) => (text === '' ? [] : parseFault(text, '"fault"'))));
   if (edit.baseline === false) memory.baseline = undefined;
   if (edit.type !== undefined) memory.type = edit.type;
   if (edit.outcome !== undefined) memory.outcome = edit.outcome;

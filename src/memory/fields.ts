@@ -1,5 +1,8 @@
 import { findPattern } from '../catalog/patterns/catalog.ts';
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
+import type { Fault } from '../common/fault.ts';
+import { cleanText } from '../common/safety/clean-text.ts';
+import { maskSecrets } from '../common/safety/mask-secrets.ts';
 import { truncateText } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { constantWords } from '../logs/templates/fingerprint.ts';
@@ -15,6 +18,7 @@ const MAX_PHRASES = 20;
 const MAX_LINKS = 50;
 const MAX_EVIDENCE = 50;
 const MAX_EXPECTED = 50;
+const MAX_FAULTS = 10;
 /** The relation of a link to a pattern of a project. */
 export const PROJECT_PATTERN = 'project-pattern';
 export const ANALYSIS_ID = /^an-[0-9a-f]{4,32}$/;
@@ -57,6 +61,27 @@ export function readExpected(given: readonly string[]): string[] {
       `"expected": "${vague.slice(0, 60)}" would fit too many lines, since numbers and ids are ignored. Give the message as it is logged, with at least two words.`,
     );
   return distinct(lines, 'expected', MAX_EXPECTED);
+}
+
+/** Faults with their texts masked. Throws a `UserError` for a long text, because a shortened one is another fault. */
+export function readFaults(given: readonly Fault[]): Fault[] {
+  if (given.length > MAX_FAULTS)
+    throw new UserError(`"fault": ${given.length} entries; at most ${MAX_FAULTS} are allowed`);
+  return given.map((fault) => {
+    const safe = { ...fault };
+    for (const key of ['on', 'from', 'to', 'target'] as const) {
+      const text = fault[key];
+      if (text === undefined) continue;
+      // Not trimmed: "SET job:1 " does not match job:10.
+      const masked = maskSecrets(cleanText(text));
+      if (masked === '' || masked.length > MAX_PHRASE_CHARS)
+        throw new UserError(
+          `"fault": "${key}" has ${masked.length} visible characters; expected 1 to ${MAX_PHRASE_CHARS}. Give a short text that identifies it.`,
+        );
+      safe[key] = masked;
+    }
+    return safe;
+  });
 }
 
 export function readWord(given: string | undefined): string | undefined {

@@ -2,6 +2,7 @@
 
 import { extname } from 'node:path';
 import { z } from 'zod';
+import { faultSchema } from '../common/fault.ts';
 import { formatTime, iso } from '../common/iso.ts';
 import { isObject } from '../common/json.ts';
 import { errorMessage } from '../common/problems.ts';
@@ -11,6 +12,7 @@ import {
   distinctLinks,
   readEvidence,
   readExpected,
+  readFaults,
   readLink,
   readPhrases,
   readTags,
@@ -38,7 +40,7 @@ function hasValidTimes(details: unknown): boolean {
   );
 }
 
-/** Format 1 has no `history`, and format 2 none of `expected`, `fingerprint` and `baseline`. */
+/** Format 1 has no `history`, format 2 none of `expected`, `fingerprint` and `baseline`, and format 3 no `fault`. */
 const serialized = z.strictObject({
   id: z.string().regex(/^mem-[0-9a-f]{12}$/, 'must look like mem-0123456789ab'),
   type: z.enum(MEMORY_TYPES),
@@ -53,6 +55,7 @@ const serialized = z.strictObject({
   symptoms: texts,
   ruled_out: texts,
   expected: texts,
+  fault: z.array(faultSchema).default([]),
   evidence: z.array(evidenceLine).default([]),
   links: z.array(z.object({ rel: z.string(), to: z.string() })).default([]),
   created_at: time,
@@ -89,8 +92,9 @@ export function serialize({ record, history }: MemoryWithHistory): z.input<typeo
     tags: record.tags,
     symptoms: record.symptoms,
     ruled_out: record.ruled_out,
-    // Earlier releases reject the key, and can import the memories that do not need it.
+    // Earlier releases reject these two keys, and can import the memories that do not need them.
     expected: record.expected.length > 0 ? record.expected : undefined,
+    fault: record.fault.length > 0 ? record.fault : undefined,
     evidence: record.evidence,
     // A bare word would not be read back as a module.
     links: record.links.map(({ rel, kind, target }) => ({
@@ -135,6 +139,7 @@ export function deserialize(data: unknown): MemoryWithHistory {
     expires_ms: expires_at,
     superseded_by: parsed.superseded_by === undefined ? undefined : safeLine(parsed.superseded_by),
     expected: readExpected(parsed.expected),
+    fault: readFaults(parsed.fault),
     // Masking can make a text longer, so the limits are checked again.
     fingerprint: parsed.fingerprint && fingerprintSchema.parse(safeStrings(parsed.fingerprint)),
     baseline: parsed.baseline && baselineSchema.parse(safeStrings(parsed.baseline)),

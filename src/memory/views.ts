@@ -1,3 +1,4 @@
+import { formatFault } from '../common/fault.ts';
 import { formatTime, iso } from '../common/iso.ts';
 import { isObject } from '../common/json.ts';
 import { truncateText } from '../common/shorten.ts';
@@ -75,6 +76,7 @@ export function detailView(
     content: contentView(memory, caps),
     symptoms: memory.symptoms,
     ruled_out: memory.ruled_out,
+    fault: memory.fault.map(formatFault),
     expected: memory.expected.slice(0, caps.lists),
     ...(memory.baseline && { baseline: true }),
     evidence: memory.evidence.slice(0, caps.lists),

@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { readMemory } from '../../src/memory/connection.ts';
-import { SCHEMA_VERSION, schemaVersion } from '../../src/memory/store/migrations/index.ts';
+import { MIGRATIONS, SCHEMA_VERSION, schemaVersion } from '../../src/memory/store/migrations/index.ts';
 import { findByTemplates, findWithNormal } from '../../src/memory/store/recall-index.ts';
 import { person, sharedFile } from './sharing/team.ts';
+import { connect } from './store/connect.ts';
 import { temporaryMemory } from './temporary-memory.ts';
 
 /** Files that earlier releases wrote. */
@@ -64,6 +65,37 @@ describe('a database of format 1', () => {
     expect((await who.json('search')).warnings).toEqual([expect.stringContaining('left out')]);
     expect((await who.run('sync')).stderr).toContain('can only be read');
     expect(readFileSync(who.path).equals(readFileSync(released('memory-v1.db')))).toBe(true);
+  });
+});
+
+describe('a database of format 2', () => {
+  const id = 'mem-9d19ff997ba2';
+
+  function userOfFormat2(name?: string): ReturnType<typeof user> {
+    const who = user('memory-v1.db', name);
+    const db = connect(who.path);
+    db.exec(MIGRATIONS[1]?.sql ?? '');
+    db.pragma('user_version = 2');
+    db.close();
+    return who;
+  }
+
+  it('is migrated with all that it holds, and then takes a fault', async () => {
+    const { titles, exported, run, get } = userOfFormat2();
+    expect(await titles('firewall')).toContain(FOUND);
+    expect((await readMemory(({ db }) => schemaVersion(db)))?.value).toBe(SCHEMA_VERSION);
+    expect(await exported()).toEqual(RELEASED_LINES);
+    await run('update', id, '--fault', '{action: cut, on: COMMIT}');
+    expect((await get(id)).fault).toEqual(['{action: cut, on: "COMMIT"}']);
+  });
+
+  it('is read without a change if it is read-only', async () => {
+    const who = userOfFormat2(process.getuid?.() === 0 ? 'memory.db.corrupt-1' : undefined);
+    chmodSync(who.path, 0o400);
+    const before = readFileSync(who.path);
+    expect(await who.get(id)).toMatchObject({ title: FOUND });
+    expect(await who.exported()).toEqual(RELEASED_LINES);
+    expect(readFileSync(who.path).equals(before)).toBe(true);
   });
 });
 

@@ -97,7 +97,8 @@ export function formatSharedFile(
   const { updated_at, helped, misled, history, ...data } = all;
   if (data.superseded_by !== undefined && isPrivate(data.superseded_by)) data.superseded_by = undefined;
   if (!record.is_json && record.content.includes('\n')) data.content = record.content.split('\n');
-  const fields = Object.entries(mapStrings(data, shorten, shorten));
+  // In a fault, `/app/login` is the text of a message, even if the project's folder is `/app`.
+  const fields = Object.entries({ ...mapStrings(data, shorten, shorten), fault: data.fault });
   // Git merges a refutation and a new text without a conflict, because they are on different lines.
   if (isRefuted(data)) fields.push(['refuted_text', claimDigest(Object.fromEntries(fields))]);
   return formatJson(

@@ -15,6 +15,8 @@ export interface Merged {
 
 /** An update only appends to these. */
 const APPENDED = new Set(['evidence', 'links', 'ruled_out']);
+/** The items of these lists work only together, so a mix of two lists is nobody's value. */
+const INDIVISIBLE = new Set(['fault']);
 /** Values that a person cannot read. Linking the analysis again restores them. */
 const LEARNED = new Set(['fingerprint', 'baseline']);
 const CONFLICT = 'Conflicting edit';
@@ -46,7 +48,7 @@ export function mergeEdits(
     const other = theirs[name] ?? null;
     const known = name in membersOf(bases) ? [membersOf(bases)[name]] : formerValues(history(), name);
     const seen = disputed.includes(name) ? [ours] : [ours, ...known];
-    if (Array.isArray(ours) && Array.isArray(other))
+    if (Array.isArray(ours) && Array.isArray(other) && !INDIVISIBLE.has(name))
       merged[name] = mergeLists(APPENDED.has(name) ? [] : known.flat(), ours, other);
     else if (name === 'is_json' || seen.some((value) => isSame(name, value, other)))
       merged[name] = ours ?? undefined;
@@ -80,14 +82,18 @@ function mergeLists(
 }
 
 function withConflict({ content, is_json }: NewRecord, name: string, value: unknown): string {
-  const isTime = name.endsWith('_ms') && typeof value === 'number';
-  const shown = isTime ? new Date(value).toISOString() : String(value ?? 'none');
+  const shown = formatValue(name, value);
   const label = `${CONFLICT} of ${name.replace(/_ms$/, '_at')}`;
   const data = is_json ? parseJson(content) : undefined;
   if (isObject(data)) return JSON.stringify({ ...data, [label]: shown });
   if (is_json) return JSON.stringify([data, { [label]: shown }]);
   const note = `\n\n${label}: ${shown}`;
   return content.includes(note) ? content : content + note;
+}
+
+function formatValue(name: string, value: unknown): string {
+  if (name.endsWith('_ms') && typeof value === 'number') return new Date(value).toISOString();
+  return Array.isArray(value) ? JSON.stringify(value) : String(value ?? 'none');
 }
 
 /** An edit that started from merged content has seen the file's. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { faultSchema } from '../../common/fault.ts';
 import { baselineSchema, fingerprintSchema } from '../../logs/templates/fingerprint.ts';
 
 export const MEMORY_TYPES = ['procedural', 'episodic', 'semantic', 'working'] as const;
@@ -41,7 +42,7 @@ const json = <T extends z.ZodType>(value: T) =>
 const list = <T extends z.ZodType>(item: T) => json(z.array(item));
 const optional = <T extends z.ZodType>(value: T) => value.nullish().transform((given) => given ?? undefined);
 
-/** A row of `memories` with its tags and links. Times are epoch milliseconds. Format 1 lacks some columns. */
+/** A row of `memories` with its tags and links. Times are epoch milliseconds. Earlier formats lack some columns. */
 export const memoryRow = z.object({
   seq: z.number(),
   id: z.string(),
@@ -69,6 +70,8 @@ export const memoryRow = z.object({
   expected: list(z.string()).prefault('[]'),
   fingerprint: optional(json(fingerprintSchema)),
   baseline: optional(json(baselineSchema)),
+  /** The faults that together reproduce its bug. */
+  fault: list(faultSchema).prefault('[]'),
   tags: list(z.string()),
   links: list(link),
   /** Set if it has a file in a repository. */

@@ -14,6 +14,7 @@ import { connect } from './connect.ts';
 const RELEASED: Record<string, string> = {
   '0001-memories': '8673f1ee4fd753d01886b663a143cc6a6d70cb55086c0d4b4d83b7358185980a',
   '0002-recognition': 'd4912a459e3c812e4c6ad261bff41cccbd0caa354f2e78ddd616594d445e1b08',
+  '0003-fault': '13b2603ed3e3a9fcfc180d61314b28ab42adf2786ac9e897a229e5ac938c998d',
 };
 
 describe('migrations', () => {
@@ -79,6 +80,7 @@ describe('the schema', () => {
     [{ status: 'maybe' }],
     [{ outcome: 'good' }],
     [{ symptoms: 'no json' }],
+    [{ fault: 'no json' }],
     [{ content: null }],
   ])('refuses %j', (changes) => {
     expect(() => insert(changes)).toThrow(/constraint|cannot store/i);

@@ -1,6 +1,7 @@
 import type { Database } from '../database.ts';
 import { memories } from './0001-memories.ts';
 import { recognition } from './0002-recognition.ts';
+import { fault } from './0003-fault.ts';
 
 export interface Migration {
   id: string;
@@ -8,7 +9,7 @@ export interface Migration {
 }
 
 /** All migrations, oldest first. A database's schema version is the number of migrations applied to it. */
-export const MIGRATIONS: readonly Migration[] = [memories, recognition];
+export const MIGRATIONS: readonly Migration[] = [memories, recognition, fault];
 
 /** Marks a file as a memory of this program: `DSDB` in ASCII. */
 export const APPLICATION_ID = 0x44534442;

@@ -1,0 +1,7 @@
+/** The faults that together reproduce a memory's bug, as a JSON list. Never edited after release: a test pins its hash. */
+export const fault = {
+  id: '0003-fault',
+  sql: `
+ALTER TABLE memories ADD COLUMN fault TEXT NOT NULL DEFAULT '[]' CHECK (json_valid(fault));
+`,
+} as const;
