@@ -133,6 +133,7 @@
     - sorting a table in the browser does not work
     - the dialog is cut off on small screens
     - chart has the wrong colours
+    - icon, favicon or stylesheet is not found
   accounts:
     - The dashboard shows the list of nodes twice after switching tabs.
     - The button to restart a broker is hidden when the window is small.

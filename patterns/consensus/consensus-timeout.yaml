@@ -66,6 +66,12 @@ provoke: |
   sleep 3; kill -9 $(cat m?.pid)
   # Expected: 'request timed out' and 'context deadline exceeded', failed proposals rise, the leader
   # stays.
+fault:
+  inject:
+    - action: pause
+      what: all followers at a write, with one fault and target for each, for longer than the request's timeout but less than the election timeout
+  scenario: write through the leader, and retry as the real client does
+  assert: a write that timed out is applied at most once
 metrics:
   - proposal commit latency, 50th and 99th percentile
   - etcd_server_proposals_pending, etcd_server_proposals_failed_total

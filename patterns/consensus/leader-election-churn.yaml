@@ -61,6 +61,12 @@ provoke: |
   curl -s 127.0.0.1:12371/metrics | grep -E '^etcd_server_(leader_changes|has_leader)'
   grep -hE 'became leader|lost leader' m?.log; kill -9 $(cat m?.pid)
   # Expected: the term rises with each round, 'lost leader' and 'became leader' alternate between members.
+fault:
+  inject:
+    - action: pause
+      what: each new leader at the line that announces it (one fault for each nth), for longer than the election timeout
+  scenario: keep writing while the members elect
+  assert: one leader lasts after the last pause, and no acknowledged write is missing
 metrics:
   - etcd_server_leader_changes_seen_total, etcd_server_is_leader, raft term
   - etcd_server_heartbeat_send_failures_total

@@ -62,6 +62,12 @@ provoke: |
   tail -4 m1.log; kill -9 $(cat m1.pid)
   # Expected: the write fails, has_leader is 0, and the survivor becomes candidate and requests votes
   # without a response. Start m2 again with the same command: a leader is elected at once.
+fault:
+  inject:
+    - action: pause
+      what: a majority of the members at the same message, with one fault and target for each, for longer than the election timeout
+  scenario: write through a remaining member during and after the pause
+  assert: no write is acknowledged without a majority, and writes succeed again afterwards
 metrics:
   - healthy voting members versus the quorum size
   - etcd_server_has_leader per member

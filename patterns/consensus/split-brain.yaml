@@ -67,6 +67,12 @@ provoke: |
   a SHUTDOWN NOSAVE; b SHUTDOWN NOSAVE
   # Prevention: CONFIG SET min-replicas-to-write 1 on a. After the failover its writes are rejected with
   # NOREPLICAS.
+fault:
+  inject:
+    - action: hold
+      what: the primary's heartbeat or lease renewal for longer than the failover takes
+  scenario: keep writing to every node while the failover runs
+  assert: no two nodes acknowledge writes at the same time
 metrics:
   - nodes that claim the primary role; Kafka ActiveControllerCount summed over brokers
   - writes per second and node

@@ -64,6 +64,12 @@ provoke: |
   sleep 4; cat out
   # Expected: A writes with its old, lower token after B's first line. A store that keeps the highest
   # token seen and rejects lower ones is safe; assert that yours does.
+fault:
+  inject:
+    - action: pause
+      what: the leader between its check of the lease and its write, at a message or a line of output, for longer than the lease
+  scenario: start two contenders together, each with work that needs the lease
+  assert: no write of the old leader is accepted after one of the new leader
 metrics:
   - leader epoch or term per node
   - requests rejected for an old epoch or token

@@ -60,6 +60,14 @@ provoke: |
   }
   // Expected: both votes are granted without the sync, only the first with it. A real member: copy its
   // data directory, let it vote, kill -9, put the copy back, start it.
+fault:
+  inject:
+    - action: kill
+      what: "a voter at the reply in which it grants its vote (target: the voter)"
+    - action: hold
+      what: a second candidate's request to that voter until it has restarted
+  scenario: let two candidates stand in the same term
+  assert: the voter grants one vote in that term
 metrics:
   - votes per term and member
   - leaders per term

@@ -66,6 +66,12 @@ provoke: |
   # Expected: a handful of transactions in 10 s, deadlock failures, and in the server's log 'deadlock
   # detected' with 'Process ... waits for ...; blocked by process ...'. With least(:a, :b) in the first
   # update and greatest(:a, :b) in the second there are none.
+fault:
+  inject:
+    - action: hold
+      what: the request for the second lock, while its sender has the first
+  scenario: start two operations together that take the same locks in opposite order
+  assert: both succeed within a deadline
 metrics:
   - deadlocks per minute (pg_stat_database deadlocks, Innodb_deadlocks in MariaDB)
   - sessions that wait for a lock, and the longest wait

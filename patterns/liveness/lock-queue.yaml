@@ -42,6 +42,12 @@ provoke: |
   psql -c "alter table t add column c int" & sleep 1
   psql -c "set lock_timeout = '2s'; select * from t"
   # Expected: the last read waits behind the ALTER and fails with "canceling statement due to lock timeout".
+fault:
+  inject:
+    - action: hold
+      what: the COMMIT or unlock of the lock's holder for longer than a request may take
+  scenario: start the holder together with ordinary requests for the same table or row
+  assert: the ordinary requests finish within their deadline
 metrics: [sessions that wait for a lock, age of the oldest transaction]
 alerts:
   - a session has waited for a lock for longer than the request timeout. From then on callers fail and retry.

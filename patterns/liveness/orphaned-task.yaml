@@ -52,6 +52,12 @@ provoke: |
   psql -c "select id, worker_id, now() - claimed_at as age from tasks where state = 'processing' and worker_id = 'w-1'"
   # Expected: the row stays 'processing' for w-1 forever, w-2 takes other tasks. With a reaper (update
   # tasks set state = 'pending' where state = 'processing' and lease_until < now()) it is requeued.
+fault:
+  inject:
+    - action: kill
+      what: "the worker at the reply to its claim (reply: true)"
+  scenario: submit one task, and wait for longer than its lease
+  assert: the task is finished
 metrics: [tasks in progress without a live owner, age of the oldest claim, expired leases per hour, tasks requeued]
 alerts:
   - a task is in progress for longer than its lease plus two rounds of the reaper. By then it should have been requeued.

@@ -56,6 +56,12 @@ provoke: |
   setTimeout(() => clearInterval(reader), 400);
   // Expected: a few lines, which stop once the post arrives. If 'comment:7' is shown only when
   // replica.has(value.on) is true, there are none.
+fault:
+  inject:
+    - action: hold
+      what: the message that carries the cause, if the effect travels on another connection
+  scenario: make a change and one that depends on it, while a reader polls the receiver
+  assert: whoever sees the effect also sees the cause
 metrics:
   - reads that wait for a causal token, and for how long
   - events held back for a missing dependency, and the age of the oldest

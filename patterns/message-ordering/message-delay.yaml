@@ -60,6 +60,12 @@ provoke: |
   r SHUTDOWN NOSAVE
   # Expected: each message is later than the one before, although none is lost. With a second consumer the
   # delay grows half as fast.
+fault:
+  inject:
+    - action: hold
+      what: a message on its way to the consumer for longer than its deadline
+  scenario: send several messages with their times of sending
+  assert: a message that is past its deadline is not acted on as if it were current
 metrics:
   - age of the oldest message, and end-to-end delay, 99th percentile
   - Kafka records-lag-max per consumer

@@ -65,6 +65,12 @@ provoke: |
   r SET done:order:1 A NX EX 86400                   # OK
   r SET done:order:1 B NX EX 86400                   # (nil)
   r SHUTDOWN NOSAVE
+fault:
+  inject:
+    - action: cut
+      what: the consumer's acknowledgment, after it has done the work
+  scenario: send one message, and wait past the time of redelivery
+  assert: its effect happened once
 metrics:
   - rabbitmq_global_messages_redelivered_total versus rabbitmq_global_messages_delivered_total
   - duplicates that the idempotency check stopped, per minute

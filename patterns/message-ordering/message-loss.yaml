@@ -58,6 +58,12 @@ provoke: |
   grep -A2 '^message' got           # 1 and 3; a check for gaps in the numbers finds 2
   r SHUTDOWN NOSAVE
   # The same with a stream and a consumer group (XADD, XREADGROUP, XACK): nothing is missing.
+fault:
+  inject:
+    - action: cut
+      what: a message on its way to the broker, or from there to the subscriber
+  scenario: send numbered messages before, during and after the reconnect
+  assert: every message that its sender counts as sent arrives
 metrics:
   - published versus consumed, per topic
   - rabbitmq_global_messages_unroutable_dropped_total, rabbitmq_global_messages_dead_lettered_maxlen_total

@@ -58,6 +58,7 @@ symptoms:
   - delete and insert of one key arrive swapped
   - commands to the device are executed in the wrong sequence
   - timestamps in the topic are not ascending
+  - message that timed out is retried behind the next message
 accounts:
   - The events come in a different sequence from the one in which they were sent.
   - First the cancellation, then the order. Our handler can't cope with that.

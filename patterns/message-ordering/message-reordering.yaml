@@ -58,6 +58,12 @@ provoke: |
   // Expected: the retry arrives after its successors; with one request in flight it cannot. A Kafka
   // producer does the same with enable.idempotence=false, several max.in.flight.requests.per.connection
   // and retries, while its broker is restarted.
+fault:
+  inject:
+    - action: hold
+      what: the first of two messages that travel on different connections (a hold never reorders within one)
+  scenario: send two updates of one key without awaiting the first
+  assert: the receiver ends with the second
 metrics:
   - sequence inversions per key at the receiver
   - retries of the producer, and its requests in flight per connection

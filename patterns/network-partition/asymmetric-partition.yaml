@@ -57,6 +57,12 @@ provoke: |
   # Expected: a and b report each other as unreachable, and c reports neither. If b was the leader, a
   # requests votes and c rejects them, because c still reaches the leader. A reachability matrix has one
   # bad cell, not a row.
+fault:
+  inject:
+    - action: hold
+      what: one direction of a lasting connection between two members (from, to) for longer than the failure detector waits
+  scenario: keep writing through the other members
+  assert: they keep one leader, and writes succeed
 metrics: [peers that each node sees as up (a matrix), indirect versus direct probe failures, elections started per node, votes rejected because a leader is known, packet loss per direction]
 alerts:
   - two nodes disagree on whether a third is alive for more than twice the failure-detection time. Nodes agree on a plain failure by then, so this means a partial partition.

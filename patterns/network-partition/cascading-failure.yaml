@@ -58,6 +58,12 @@ provoke: |
   # Expected, in this order: slow calls in the service next to the database, waiters in its connection
   # pool, timeouts in the caller above it, 503 at the edge. After the delay is gone the errors must end
   # within one client timeout; if they do not, look for retries that keep the load up.
+fault:
+  inject:
+    - action: pause
+      what: "the dependency at a request to it (target: the dependency), for longer than its callers' timeouts"
+  scenario: send requests that need the dependency together with requests that do not
+  assert: those that do not need it still succeed in time
 metrics: [error rate per service and dependency, in-flight requests, pool waiters, queue depth, latency of each dependency, 'requests rejected by circuit breakers (Envoy: upstream_cx_overflow, upstream_rq_pending_overflow)']
 alerts:
   - two services that call each other are above 5% errors in the same five minutes. Errors in one service are a local fault; errors in both caller and callee are a cascade.

@@ -71,6 +71,12 @@ provoke: |
   # process.
   # Expected: both sides report the other within one failure-detection time; the partitioned node keeps
   # logging; clients that reach only that node get errors; when it heals all links recover together.
+fault:
+  inject:
+    - action: isolate
+      what: one member, whose links to its peers are all tapped, for longer than the failure detector waits
+  scenario: keep writing through the other members
+  assert: their writes succeed, and the member has them all afterwards
 metrics: [connected peers per node, failed heartbeats per peer pair, cluster size as each node sees it, TCP retransmissions, 'leader changes (etcd: etcd_server_leader_changes_seen_total), whether a leader is known (etcd_server_has_leader)']
 alerts:
   - a node sees fewer members than the cluster has for longer than one failure-detection time plus a restart. A rolling restart stays below that.

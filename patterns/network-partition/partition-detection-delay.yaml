@@ -43,6 +43,12 @@ provoke: |
   # Expected: requests on old connections hang, new connections fail after the connect timeout, and the
   # member list still shows the server. Compare the time of its removal with the time of the partition.
   iptables -D INPUT -p tcp --dport 5432 -j DROP; iptables -D OUTPUT -p tcp --sport 5432 -j DROP
+fault:
+  inject:
+    - action: isolate
+      what: one backend for longer than its detection should take
+  scenario: keep sending requests through the component that chooses backends
+  assert: no new request goes to that backend after the promised time
 metrics: [time from last heartbeat to removal, requests sent to members that are down, request timeouts per target, TCP retransmissions per connection]
 alerts:
   - requests to one target time out for longer than the failure-detection time while the target is still in rotation. Then detection itself has failed.

@@ -49,6 +49,12 @@ provoke: |
   # Then, after a checkpoint on B and with A stopped:
   #   pg_rewind --target-pgdata="$DATA" --source-server='host=B user=postgres dbname=postgres'
   # throws A's row away: A, started as a standby again, shows "only on B".
+fault:
+  inject:
+    - action: hold
+      what: the link between the primary and its peers in each direction, until a second primary is chosen
+  scenario: write different values to both sides, and wait until the hold has ended
+  assert: all nodes end with one primary and equal data
 metrics: [members per view as each member sees it, replication state per member, members rejected or quarantined since the partition healed, rows or messages on one side only]
 alerts:
   - all links are up for five minutes and two members still show different views. Any automatic merge would have finished by then.

@@ -62,6 +62,12 @@ provoke: |
   # Expected: the log stops abruptly; on kill -9 peers get a reset at once and then "connection refused";
   # on a host crash they get nothing and time out; after the restart there is a banner and often a crash
   # recovery message.
+fault:
+  inject:
+    - action: kill
+      what: "the service at its reply to a write (reply: true, target: the service)"
+  scenario: write, wait for the restart, and read
+  assert: it serves again, and has every acknowledged write
 metrics: [process uptime, restarts, exit codes, up (whether the target can be scraped), core dumps]
 alerts:
   - uptime falls to zero without a graceful shutdown before it. A manual restart logs a shutdown.

@@ -45,6 +45,12 @@ provoke: |
   psql -c "select worker_id, generation, count(*) from effects where at > now() - interval '15 seconds' group by 1, 2"
   # Expected without fencing: effects of w-1 (old generation) and of w-2 side by side. With a check such
   # as "insert ... where generation >= (select max(generation) from claims where task = ...)" only w-2's.
+fault:
+  inject:
+    - action: pause
+      what: the worker after its claim, at a message or a line of output, for longer than its lease
+  scenario: run two workers and one task
+  assert: only the worker that took over has its result accepted
 metrics: [writes rejected for an old generation, processes alive that the registry lists as dead, time from loss of the lease to the last side effect]
 alerts:
   - a write with an old generation arrives. It was rejected this time; the process that sent it is still running.

@@ -106,6 +106,12 @@ provoke: |
   psql -h db -U postgres -c "select usename, application_name, state, count(*) from pg_stat_activity group by 1, 2, 3 order by 4 desc"
   # A pool leak: in a test, take one more connection than the pool size and never return them. File
   # descriptors: run ulimit -n 64 before starting the process, then open 100 sockets to it.
+fault:
+  inject:
+    - action: pause
+      what: "the database at a query (target: the database), for longer than a caller waits for a connection"
+  scenario: send more requests together than the pool has connections
+  assert: every connection is returned, and requests succeed after the pause
 metrics: ['open connections versus the limit, by client', 'pool: hikaricp.connections.active, .pending and .timeout (HikariCP)', upstream_cx_overflow (Envoy), open file descriptors versus the limit]
 alerts:
   - open connections above 80% of the limit for five minutes. A deployment needs the headroom while old and new instances run side by side.

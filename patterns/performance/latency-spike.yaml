@@ -61,6 +61,12 @@ provoke: |
   # Expected: p99 of the callers rises at once, p50 of calls that make several round trips rises by a
   # multiple of the delay, the request rate of clients that wait for responses falls, errors appear only
   # where a timeout is below the new duration. In traces the server's self time is unchanged.
+fault:
+  inject:
+    - action: hold
+      what: "one reply of a dependency (reply: true) for longer than the latency target"
+  scenario: send several requests together
+  assert: the other requests stay within the target
 metrics: ['latency percentiles (p50, p99) per operation and component', in-flight requests, 'queue time and service time, separately', 'saturation of CPU, disk and pools', 'etcd: etcd_disk_wal_fsync_duration_seconds and etcd_network_peer_round_trip_time_seconds']
 alerts:
   - p99 of an operation is above three times its value in the same hour of last week for five minutes. This baseline accounts for daily cycles.

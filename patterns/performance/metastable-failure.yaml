@@ -48,6 +48,12 @@ provoke: |
   setInterval(() => { console.log({ good, wasted, queued: queue.length }); good = wasted = 0; }, 1000);
   // Expected: 75 to 80 good per second, 0 during the burst, and 0 indefinitely after it although the load
   // is 80 again. Dropping requests older than 1 s before processing them, or queue.pop(), restores it.
+fault:
+  inject:
+    - action: pause
+      what: "the server at a request (target: the server), until a backlog has built up"
+  scenario: send requests at a fixed rate near capacity, without awaiting the replies
+  assert: the rate of successes recovers after the pause, at the same load
 metrics: [goodput versus throughput, age of requests when work begins, share of work whose caller has gone, cache hit rate, retries per request, queue length]
 alerts:
   - offered load is back to normal for five minutes and goodput is below half of normal. It will not recover on its own.

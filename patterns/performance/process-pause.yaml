@@ -58,6 +58,12 @@ provoke: |
   # Expected: a gap of 20 s in its log and no startup banner after it; peers report timeouts while the
   # port still accepts connections; right after the gap late timers, lost leases, a higher term. For a
   # virtual machine instead of one process: virsh suspend VM; sleep 20; virsh resume VM
+fault:
+  inject:
+    - action: pause
+      what: the service in the middle of its work, for longer than its lease, session or heartbeat timeout
+  scenario: keep it and its peers at work
+  assert: it notices what expired, and no work is lost or done twice
 metrics: [longest pause, time in garbage collection (jvm_gc_pause_seconds), CPU throttled time, steal time, major page faults, event-loop or timer delay]
 alerts:
   - a pause longer than half of the heartbeat or session timeout. One twice as long causes a failover.

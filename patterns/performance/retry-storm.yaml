@@ -55,6 +55,12 @@ provoke: |
   setInterval(() => { console.log({ up, attempts, good, bad }); attempts = good = bad = 0; }, 1000);
   // Expected: about 150 attempts and 75 good a second; in the outage 900 attempts; after it still 900
   // attempts and none good, though the server is up. With one attempt per user it recovers immediately.
+fault:
+  inject:
+    - action: pause
+      what: "the server at a request (target: the server), for several of its clients' timeouts"
+  scenario: send requests from many clients at a steady rate
+  assert: the attempts for each request stay within the retry budget
 metrics: [attempts per distinct request, 'retries per second (Envoy: upstream_rq_retry, upstream_rq_retry_overflow)', rejected requests, goodput]
 alerts:
   - retries are more than 20% of all requests of a caller for two minutes. A healthy service retries only a few percent.

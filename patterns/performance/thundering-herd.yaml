@@ -43,6 +43,12 @@ provoke: |
   console.table(server.opensPerSecond());
   // Expected with delayMs = () => 0: nearly all opens and lists in one second, handshakes time out. With
   // delayMs = () => Math.random() * 30_000 about 70 a second, and none fails.
+fault:
+  inject:
+    - action: kill
+      what: "the server once all clients are connected (target: the server)"
+  scenario: connect many clients, and count their reconnects in each second
+  assert: the peak stays below what the server can accept
 metrics: [new connections per second, identical requests in flight, cache misses per second and key, ratio of the peak second to the median minute]
 alerts:
   - new connections in one second are above ten times the median. Plan restarts and expiries so that they are spread.

@@ -54,6 +54,12 @@ provoke: |
   pgbench -n -f conflict.sql -c 8 -T 5 --max-tries=20 --failures-detailed
   # Expected in the server log: 'could not serialize access due to concurrent update'. With retries fewer
   # fail and each takes longer; more clients do not give more commits.
+fault:
+  inject:
+    - action: hold
+      what: one writer's conditional write or COMMIT, after its read
+  scenario: start two updates of one item together
+  assert: both succeed in the end, the rejected one by reading again
 metrics:
   - conflicts per write and key
   - retries per transaction

@@ -49,6 +49,12 @@ provoke: |
   console.log(encode(doc).length, 'bytes for an empty text');
   // Expected: a last-writer-wins rule without a tie-break for equal timestamps fails the first loop; a
   // store that keeps every tombstone prints a size that grows with the number of rounds.
+fault:
+  inject:
+    - action: hold
+      what: one replica's update on its way to another, so that the replicas apply the updates in different orders
+  scenario: edit the same item on two replicas together, and let them sync
+  assert: all replicas have the same value
 metrics: [digest of the value per replica and state vector, operations not yet acknowledged by the slowest replica, deleted versus live items, stored bytes per live byte]
 alerts:
   - two replicas with equal state vectors have different digests. The definition of the type forbids it.

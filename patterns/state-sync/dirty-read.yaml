@@ -44,6 +44,12 @@ provoke: |
   a SHUTDOWN NOSAVE; b SHUTDOWN NOSAVE
   # In one MySQL server: SET SESSION TRANSACTION ISOLATION LEVEL READ UNCOMMITTED, SELECT while
   # another session has updated the row, then let that session ROLLBACK.
+fault:
+  inject:
+    - action: hold
+      what: the ROLLBACK or the compensating write of an operation that fails
+  scenario: start that operation together with a reader of the same item
+  assert: the reader never sees the value that is undone
 metrics:
   - transactions rolled back at a failover, and reads served by that node since the last common position
   - reads below majority or below committed isolation, by client

@@ -57,6 +57,12 @@ provoke: |
   # Expected: far fewer than 800 are stored. With the guarded write none is lost; a writer whose update
   # changes no row must read again:
   #   UPDATE counter SET v = :seen + 1 WHERE id = 1 AND v = :seen;
+fault:
+  inject:
+    - action: hold
+      what: the write that follows a read of the same item
+  scenario: start two different changes of one item together
+  assert: the item has both changes, or one of them was rejected
 metrics:
   - acknowledged versus stored writes, from a checker that counts both
   - transactions rolled back at a failover

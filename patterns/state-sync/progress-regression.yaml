@@ -46,6 +46,12 @@ provoke: |
   assert.deepEqual(await store.get('t1'), { done: 100, state: 'done' });
   // To make it fail: a store with "update tasks set done = ?, state = ? where id = ?" ends at 61,
   // running.
+fault:
+  inject:
+    - action: hold
+      what: an early progress report, if later ones use another connection
+  scenario: run one task to its end, and read its state after the hold
+  assert: it is still done, and its progress never fell
 metrics: [progress updates rejected as stale, decreases of stored progress, tasks that left a final state, difference between agents' reports of one task]
 alerts:
   - a task leaves a final state. No valid transition allows that.

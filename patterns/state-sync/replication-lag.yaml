@@ -63,6 +63,12 @@ provoke: |
   # Expected: tens of megabytes behind while it is paused, near 0 after. Stop the standby instead and
   # repeat pgbench and CHECKPOINT three times (max_wal_size=32MB, min_wal_size=32MB, no replication slot):
   # at its start it logs 'requested WAL segment ... has already been removed'.
+fault:
+  inject:
+    - action: hold
+      what: a message of the replication stream for longer than the allowed lag
+  scenario: keep writing to the primary, and read as the application does
+  assert: reads avoid the lagging replica, and it catches up afterwards
 metrics:
   - lag in bytes and in seconds per replica (pg_stat_replication replay_lsn and replay_lag)
   - state of the replication connection

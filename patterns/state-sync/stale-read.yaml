@@ -64,6 +64,12 @@ provoke: |
   sleep 6; psql -p 5433 -qAt -c 'SELECT v FROM price'                                     # 12
   # Prevention: take the position after the write (pg_current_wal_insert_lsn() on the primary) and read
   # from the standby only once pg_last_wal_replay_lsn() has reached it.
+fault:
+  inject:
+    - action: hold
+      what: the message that carries a write to the replica or cache
+  scenario: write, await the acknowledgment, and read at once
+  assert: the read returns what was written
 metrics:
   - age of the value read, from a probe that writes a time and reads it on each replica
   - replication lag of every node that serves reads

@@ -60,6 +60,12 @@ provoke: |
   b INFO replication | grep -E 'link_status|slave_repl_offset'; a INFO replication | grep '^master_repl_offset'
   # Expected: the link is up and the offsets are equal, so no lag explains it, but the checksums differ.
   a SHUTDOWN NOSAVE; b SHUTDOWN NOSAVE
+fault:
+  inject:
+    - action: cut
+      what: the message that carries a write to one replica
+  scenario: write several keys, and wait until replication is idle
+  assert: all replicas have the same data
 metrics:
   - checksum per copy at the same position, compared on a schedule
   - revision or row count per member versus the others

@@ -55,6 +55,12 @@ provoke: |
   assert.notEqual(a, b);     // fails: both got the same id
   // With "update ... where id = ? and state = 'free'" and a check of the changed rows the assertion
   // passes.
+fault:
+  inject:
+    - action: hold
+      what: the write that marks the task as taken
+  scenario: start two workers together with one free task
+  assert: exactly one of them does it
 metrics: [claims per task, claims that changed no row, tasks completed by two workers, side effects rejected by an idempotency key]
 alerts:
   - a task has two different owners without an expired lease between them. That is never valid.

@@ -31,6 +31,8 @@ export const matchFailurePatternOutput = z.object({
     missing: strings,
     /** Observations that would contradict the pattern. */
     rules_out: strings,
+    /** The experiment that provokes it, if an injected fault can. */
+    fault: optionalString,
     mitigations: strings,
     incidents: rows({ title: string, url: string, system: string }),
     memories: recalledMemories,

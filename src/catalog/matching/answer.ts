@@ -46,6 +46,11 @@ function withoutAdvice({
   return left;
 }
 
-function withoutTests({ missing: _missing, rules_out: _rulesOut, ...left }: PatternMatch): PatternMatch {
+function withoutTests({
+  missing: _missing,
+  rules_out: _rulesOut,
+  fault: _fault,
+  ...left
+}: PatternMatch): PatternMatch {
   return left;
 }

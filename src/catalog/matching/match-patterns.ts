@@ -3,6 +3,7 @@ import type { Omission } from '../../common/omission.ts';
 import { plural } from '../../common/plural.ts';
 import { quoteEvidence, quoteLine } from '../../common/safety/quote-line.ts';
 import { findPattern } from '../patterns/catalog.ts';
+import { describeFault } from '../patterns/describe-fault.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { fitMatches } from './answer.ts';
 import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
@@ -134,6 +135,7 @@ function explain(
     ...(errors.length > 0 && { unexplained: errors }),
     missing: entry.collect.slice(0, MAX_COLLECT),
     rules_out: [...entry.contradicts.slice(0, MAX_CONTRADICTIONS), ...distinctions(entry, others)],
+    ...(entry.fault && { fault: describeFault(entry.fault) }),
     mitigations: entry.mitigations,
     incidents: entry.incidents.slice(0, MAX_INCIDENTS),
   };

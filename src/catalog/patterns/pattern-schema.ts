@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { ACTIONS } from '../../common/fault.ts';
 import type { Category } from './categories.ts';
 import { patternName, signalName } from './signal-schema.ts';
 
@@ -41,6 +42,23 @@ const stated = z.strictObject({
 
 /** How lines of a log state a fault. */
 export type Stated = z.infer<typeof stated>;
+
+const clause = text.refine((each) => !each.endsWith('.'), 'must not end with a period');
+
+const fault = z.strictObject({
+  inject: atLeast(
+    1,
+    z.strictObject({
+      action: z.enum(ACTIONS),
+      what: clause.describe('Continues the action: which message or service, when, and for how long'),
+    }),
+  ).describe('The faults of one run'),
+  scenario: clause.describe('What the scenario does, and what it starts together'),
+  assert: clause.describe('What must hold, and does not if the system has this failure'),
+});
+
+/** An experiment that provokes a failure in the user's own system. */
+export type PatternFault = z.infer<typeof fault>;
 
 const caseText = {
   symptoms: text.describe('A description of the symptoms').optional(),
@@ -117,6 +135,7 @@ export const patternFile = z
       .tuple([text, text])
       .describe('How to verify the fix, and what the fault or the fix may have left behind or broken'),
     provoke: text.describe('Test code, or a way to reproduce and observe it in a small cluster'),
+    fault: fault.optional().describe('The experiment that provokes it, if an injected fault can'),
     metrics: atLeast(1, text).describe('What to measure'),
     alerts: atLeast(1, text).describe('When to alert, with the threshold and its reason'),
     incidents: atLeast(1, z.strictObject({ ...link, system: text })).describe(

@@ -1,5 +1,6 @@
 import { counted } from '../../common/plural.ts';
 import { codeBlock, joinParts, listSection, section } from '../../common/safety/markup.ts';
+import { describeFault } from './describe-fault.ts';
 import type { PatternEntry, Reason } from './pattern-schema.ts';
 
 const MAX_SYMPTOMS = 20;
@@ -27,6 +28,7 @@ export function renderPattern(entry: PatternEntry): string {
     listSection('Verify', entry.verify),
     listSection('Can cause', entry.causes),
     listSection('False alarms', entry.false_positives),
+    section('Provoke it in your system', entry.fault ? [describeFault(entry.fault)] : []),
     section('Reproduce', [codeBlock(entry.provoke.trimEnd())]),
     listSection('Metrics', entry.metrics),
     listSection('Alerts', entry.alerts),

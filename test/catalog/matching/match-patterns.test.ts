@@ -17,6 +17,26 @@ const FLAPPING = [
   '10:01:52 seed gossip: node-2 is now UP',
 ].join('\n');
 
+describe('the fault of a match', () => {
+  it('says what to inject, start and assert', () => {
+    expect(first({ symptoms: 'Two workers claimed the same task' })?.fault).toBe(
+      'Inject: hold the write that marks the task as taken. Scenario: start two workers together with one free task. Assert: exactly one of them does it.',
+    );
+  });
+
+  it('names the action that a search does not try by itself', () => {
+    const { fault } =
+      first({ symptoms: 'The response was lost and the client sent the request again' }) ?? {};
+    expect(fault).toMatch(/^Inject: cut the reply .* only with the actions cut\.$/);
+  });
+
+  it('is absent if no fault provokes the pattern', () => {
+    const found = first({ logs: 'ERROR write /data/wal: no space left on device' });
+    expect(found).toMatchObject({ pattern: 'disk-full', mitigations: expect.any(Array) });
+    expect(found).not.toHaveProperty('fault');
+  });
+});
+
 describe('matchPatterns', () => {
   it.each([
     { symptoms: 'node is up but does not take part, the log shows java.net.UnknownHostException' },

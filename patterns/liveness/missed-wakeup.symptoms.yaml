@@ -1,0 +1,56 @@
+symptoms:
+  - waits for an event that was already sent
+  - job has already finished but the caller keeps waiting
+  - event fires before the listener is attached
+  - notification is sent before the subscription
+  - waiter hangs although the work is complete
+  - wait times out only for fast jobs
+  - worker sleeps although the queue has work
+  - job is not picked up until the next job arrives
+  - promise never resolves although the task completed
+  - completion callback is never called
+  - subscribed too late and missed the event
+  - lock was released but the waiter never wakes up
+  - notify happens before wait
+  - change between the list and the watch is missed
+  - reply arrives before the handler is registered
+  - waits forever for a ready signal
+  - idle consumer is not woken up
+  - spinner stays although the result is ready
+  - hangs when the task finishes too quickly
+  - worker stays idle until another item is queued
+  - client keeps waiting although the backend has finished
+  - page shows processing forever although the job finished
+  - blocked although the condition is already true
+  - blocks forever because the signal came before the wait began
+  - subscriber misses the first message when the publisher is fast
+  - times out when the other side answers very quickly
+  - never learns that it finished if it finishes before the connection is open
+  - waits the full timeout although the lock was released at once
+  - event is emitted before we start listening
+  - hang goes away when the task is made slower
+  - message is published before the subscriber is ready
+  - thread is never notified although the work is available
+  - wait never returns if the process has already exited
+accounts:
+  - The export is done within milliseconds, and the page shows its spinner until I reload.
+  - Awaiting the result times out, although the dashboard lists the job as completed.
+  - Adding a short sleep to the task makes the hang go away.
+  - The worker found the queue empty and went to sleep just as an item was added. It sat there until another one came.
+  - We start the child and then listen for its ready message, which it has sometimes sent by then.
+  - PUBLISH returns zero receivers, and the SUBSCRIBE comes two milliseconds later.
+  - The lock is free, but the second client stays blocked until its timeout and then gets it at once.
+  - The agent is waiting for its peer to say done, and the peer said so before the agent joined the channel.
+  - We read the status, see pending and start watching. If it changes right then, we never hear of it.
+  - The test hangs on fast machines, waiting for an event that has been emitted earlier.
+  - The thread is parked on the condition variable, though the condition is true.
+  - The response gets to the reply channel before we are listening there, so the call never returns.
+  - A row is inserted and NOTIFY is sent just before LISTEN, and it is handled only at the next poll.
+  - The workflow is stuck waiting for an approval that was given a moment before it reached that step.
+  - Small uploads never report completion, while large ones always do.
+  - A call over publish and subscribe times out exactly when the other side responds fastest.
+  - If the render ends before the socket is open, the browser never hears that it is finished.
+  - We attach the exit handler after spawning, and for a command that ends at once it is never called.
+  - The producer signals before the consumer has begun to wait, and the consumer then blocks for good.
+  - Startup sometimes hangs on the connected event, although the connection is up.
+  - The poller is asleep with work pending, and any new message gets it going again.

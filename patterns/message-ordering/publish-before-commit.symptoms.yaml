@@ -1,0 +1,51 @@
+symptoms:
+  - job cannot find the record that was just created
+  - worker runs before the transaction commits
+  - record not found in the job, but it exists later
+  - event is published inside the transaction
+  - job fails with not found and succeeds on retry
+  - consumer gets the event before the row is visible
+  - job is enqueued before the commit
+  - email was sent although the transaction rolled back
+  - task sees the old values of the row that triggered it
+  - email job finds no user right after the sign-up
+  - webhook arrives and the api says not found
+  - background task says the object does not exist
+  - delaying the job makes the not found error go away
+  - message refers to an id that is not in the database yet
+  - job is discarded because its record is missing
+  - job enqueued in a save callback finds no row
+  - event for an order that was never committed
+  - worker does not see the row that was just inserted
+  - consumer gets the created event but the record is not in the database yet
+  - queued job reads the data from before the update
+  - task runs with old data because the transaction has not committed yet
+  - consumer gets a 404 for the entity, a second later it is there
+  - consumer gets the id from the queue but the select returns no rows
+  - message is processed before the database commit finishes
+  - adding a delay to the background job fixes the missing record
+  - worker is faster than the commit
+  - handler loads the entity and gets null, later it exists
+  - job is triggered too early, before the data is saved
+  - notification goes out for a change that was rolled back
+accounts:
+  - The Celery task raises DoesNotExist for an object that the view has just saved. In the shell it is there.
+  - Sidekiq reports RecordNotFound a few times a day, and the first retry always works.
+  - The consumer receives order created, queries the order and gets nothing.
+  - Some confirmations are never sent. The mailer logs that there is no such account, a moment after the sign-up.
+  - The indexer is told of the edit, loads the article and indexes the text from before the edit.
+  - The customer has a confirmation mail for a purchase that was rolled back.
+  - It got worse when we added workers, since the queue is now empty and jobs start at once.
+  - With a countdown of two seconds on the task the error disappears.
+  - Our partner calls back as soon as our webhook reaches them, and gets a 404 for that id.
+  - We send to Kafka in a transactional method, and the listener is faster than the commit.
+  - The thumbnail job fails for fresh uploads because the row isn't there yet.
+  - The browser gets the push and refetches, but the new comment is not in the list yet.
+  - Since we wrapped the request in a transaction, jobs fail at random to load their arguments.
+  - The handler breaks a foreign key, as the parent that the message names has not been committed.
+  - The downstream service handles our message before our database commit has finished.
+  - The worker takes the id off the queue, selects it and gets no rows. A second later the query returns it.
+  - The listener loads the entity and gets null, but only in production, where the broker is fast.
+  - A queued job throws a model not found exception for a model that the controller has just created.
+  - The signal handler schedules the task while the atomic block is still open.
+  - Subscribers were told of a change that the database never stored, since a later statement failed.

@@ -1,0 +1,49 @@
+symptoms:
+  - charged twice after a timeout
+  - request timed out but succeeded, and the retry did it again
+  - response was lost and the client sent the request again
+  - retry creates a duplicate order
+  - client saw an error although the server completed the request
+  - customer is billed twice for one purchase
+  - retry fails with already exists
+  - command is executed twice after a reconnect
+  - proxy retries a post after a timeout
+  - counter is incremented twice after a connection reset
+  - duplicate payment after a network error
+  - retried without an idempotency key
+  - two identical requests one timeout apart
+  - gateway timeout, then two records
+  - automatic retry repeats the side effect
+  - first attempt went through, the retry conflicts with it
+  - one api call creates two resources on a bad connection
+  - double charge when the payment provider is slow
+  - customer is charged twice
+  - reported as failed but it went through, so it was submitted twice
+  - posted twice on a flaky connection
+  - paid twice after the first attempt showed an error
+  - no response came, so we sent it again and it was done twice
+  - timeout and retry leave two copies
+  - server processed both the original request and the retry
+  - client resubmits after a timeout and creates duplicates
+  - sdk retries and the resource is created twice
+accounts:
+  - The provider shows two payments thirty seconds apart, and our log shows one timeout and one success.
+  - On a poor mobile connection the app posts the same comment two or three times.
+  - The user got a 504, pressed the button again, and has two bookings.
+  - The SDK says that the name is taken, by the resource that its own first attempt created.
+  - After a socket hang up the library resends the command, and the list has the item twice.
+  - The load balancer gave up on the slow backend and tried the next one. Both made the transfer.
+  - The commit went through, but the connection broke before the answer, so we ran the transaction again.
+  - The tool call timed out, the agent tried again, and two tickets were opened.
+  - We make a new request id for each attempt, so the server cannot tell that it is a repeat.
+  - The card was debited two times for a single checkout.
+  - Our HTTP client retries on ECONNRESET, and recipients get the text message twice.
+  - The delete reports not found although it did remove the object; the log shows two attempts.
+  - We were told that the call had failed, repeated it, and now two machines are running.
+  - The client cannot get the lock after a reconnect, because its first unanswered request took it.
+  - When the wifi drops, the chat sends my line again although the others already have it.
+  - The mesh repeats requests that hit its timeout, and the slow ones are carried out twice.
+  - The client gave up after five seconds, the server finished after six, and the second attempt finished too.
+  - No answer came, so the script submitted the job again, and both ran.
+  - The error page said try again, and the first attempt had worked after all.
+  - Credits are deducted twice whenever the response gets lost on the way back.

@@ -1,0 +1,75 @@
+symptoms:
+  - still logged in after logging out
+  - deleted session is resurrected by a request in flight
+  - both requests pass the check
+  - concurrent requests create duplicate rows
+  - oversold although the stock is checked first
+  - balance is negative after concurrent withdrawals
+  - limit is exceeded by concurrent requests
+  - single-use coupon redeemed twice
+  - same seat is double booked
+  - two accounts with the same name despite the uniqueness check
+  - unique constraint violation although we check that it does not exist
+  - get or create inserts twice
+  - condition changed between the check and the write
+  - deleted record reappears after a concurrent save
+  - logout does not end the session
+  - session is valid after logout
+  - cancelled order is shipped anyway
+  - validation is bypassed by simultaneous requests
+  - both see that it does not exist and both create it
+  - double click creates two records
+  - one-time token is accepted twice
+  - file is deleted between the check and its use
+  - more bookings than capacity
+  - status was checked and changed in the meantime
+  - sold more units than were in stock
+  - duplicate accounts despite the uniqueness validation
+  - two people booked the same slot
+  - deleted item comes back when someone was editing it
+  - quota is exceeded although it is checked before each request
+  - two requests at the same time both succeed where only one should
+  - parallel sign-ups end up with the same username
+  - duplicate key error from get or create under concurrency
+  - maximum is exceeded when two register at the same instant
+  - logout is undone by a parallel request
+  - logout does not stick while another tab is polling
+  - stock is negative although availability is checked
+  - two guests got the same room
+  - two users were given the same number
+  - more were admitted than the limit allows
+  - approved twice by simultaneous clicks
+  - refunded twice by concurrent requests
+  - token still works after it was revoked during a refresh
+  - rate limit is bypassed with parallel requests
+  - exists check passes for both and there are duplicates
+  - spent the same credit twice
+accounts:
+  - I sign out while a page is still loading, and on the next visit I am signed in as before.
+  - The session is destroyed, and a second later it is in the store again, written by a slow request.
+  - Logging out works nine times out of ten. The tenth time the cookie still opens the account.
+  - We look the address up and insert it if there is none. Under load we get two rows for it.
+  - Two people signed up with the same handle in the same second, though the form refuses taken ones.
+  - The gift card can be spent several times if the requests are sent in parallel.
+  - The plan allows five projects, and a script that creates them all at once ends up with eight.
+  - Each withdrawal looks whether there is enough money, yet the wallet is below zero.
+  - The last ticket was sold to two buyers, each of whom saw it as available.
+  - The room has two reservations for one night, although we test for overlaps before saving.
+  - An admin deleted the user while a job was updating it, and now the user exists again.
+  - The customer cancelled just as the warehouse confirmed, and the parcel went out for a cancelled order.
+  - We test whether the directory exists and then create it; with two processes one gets already exists.
+  - Both owners removed each other at the same moment, and the team has no owner, which should be impossible.
+  - The rate limiter reads the count and then adds one, so a burst gets far more through than allowed.
+  - The reset link is meant to work once, but two simultaneous clicks both succeed.
+  - The first login sometimes fails with a duplicate key, when two tabs create the profile together.
+  - A bid was accepted after the auction had closed, as it was still open when the handler looked.
+  - The guard says not yet refunded for both calls, and both go on to refund.
+  - It never happens when I send the requests one by one, only when they overlap.
+  - Two invoices have the same number, since both requests took the highest one and added one.
+  - The course has one student too many. Two enrolled for the last place in the same second.
+  - A background poll refreshed the session right after I had signed out.
+  - Voting is limited to once for each user, but parallel calls register several votes.
+  - We count the rows and insert if there are fewer than ten. Some customers have eleven.
+  - An exists query guards the insert, and we still get duplicates under concurrency.
+  - The warehouse count fell below zero in a sale, though every purchase looks at what is available.
+  - Two rentals of the same car overlap, each made while the calendar showed it free.

@@ -1,0 +1,54 @@
+symptoms:
+  - operation is half done after a crash
+  - saved in the database but the event was never published
+  - process died between two writes
+  - debited but never credited
+  - killed halfway, the second step never ran
+  - message was acknowledged before the work was stored, then the consumer crashed
+  - lock has no expiry after a crash
+  - record without its counterpart after a restart
+  - payment was taken but no order exists after a crash
+  - database and search index disagree after a crash
+  - job was removed from the queue but has no result after a crash
+  - file was uploaded but has no row after a restart
+  - first write is there, the second is missing after a crash
+  - crash after the commit and before the publish
+  - restart in the middle leaves inconsistent state
+  - one table was updated and the other was not
+  - setnx succeeded but expire never ran
+  - data is half updated after a restart
+  - server restarted mid request and left partial data
+  - taken from one account but not added to the other after a restart
+  - lock without a ttl stays forever after the process crashed
+  - written to one store but missing in the other after a crash
+  - orphaned rows after the process was killed
+  - died after the database update and before sending the message
+  - object exists in storage without a database record after a crash
+  - power loss left a row without its related row
+  - job is gone from the queue but never ran, the worker was killed right then
+  - database has the record, the broker never got the event, and the service restarted at that time
+  - restart during checkout leaves the payment captured and the order pending
+  - interrupted between two steps and never completed
+  - crash leaves one side updated and the other not
+  - partial state remains after the process was terminated
+accounts:
+  - The pod was killed during a deploy, and three purchases from that second have a payment but no shipment.
+  - We commit and then send to the broker. When the process dies in between, the other services never learn of it.
+  - Money left one account and did not reach the other, exactly when the server went down.
+  - The worker pops the item and then writes the result. After an out-of-memory kill it is in neither place.
+  - The key has a TTL of -1, since the client exited right after setting it.
+  - After the power cut the bucket has objects that no row refers to.
+  - The offset was committed, the consumer crashed, and the output for that batch was never written.
+  - Sign-up was interrupted, so the login exists without a profile and cannot be created again.
+  - Every restart leaves a few invoices with a header and no lines.
+  - The flag says processed, but the process was terminated before it did the processing.
+  - Stock was reserved, the service restarted, and there is no order for the reservation.
+  - We write to Postgres and then to Elasticsearch, and documents from just before a crash are in only one.
+  - The agent was stopped after it had closed the ticket and before it pushed the change.
+  - The old entry was deleted and the new one not yet inserted when the container died.
+  - A power outage left an account without the settings row that is inserted right after it.
+  - The checkout was cut short by a restart. The card was charged, and the order is pending for good.
+  - The counter has no expiry because the app crashed between INCR and EXPIRE.
+  - The database has the change and the broker has no event for it, from the second in which the pod restarted.
+  - A rollout terminated the instance after step one, and nothing ever runs step two.
+  - The data file was replaced but the index was not, as the machine rebooted in between.

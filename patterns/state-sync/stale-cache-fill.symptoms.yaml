@@ -1,0 +1,51 @@
+symptoms:
+  - cache has the old value after invalidation
+  - database is right but the cache is stale
+  - old value stays until the cache expires
+  - slow read puts the old value back into the cache
+  - stale until we flush the cache
+  - cache is repopulated with old data after the update
+  - deleted item reappears in the cache
+  - invalidation races with a cache miss
+  - cache and database disagree after a concurrent read and write
+  - stale entry stays for the whole ttl
+  - old value is cached again right after the invalidation
+  - revoked permission is still cached
+  - request in flight overwrites the cache with outdated data
+  - clearing the cache fixes the wrong value
+  - old value in redis, new value in the database
+  - old value in memcached after the delete
+  - cdn serves the old version after a purge
+  - cache is sometimes not updated after a write
+  - shows the old data after an update until the cache entry expires
+  - wrong value is cached although every write invalidates it
+  - change does not take effect until the cache entry times out
+  - cache holds the previous value until a manual flush
+  - outdated value from the cache while the database has the correct one
+  - cached copy is older than the last update
+  - stale value is written to the cache after the delete
+  - cache differs from the database and stays that way
+  - old data comes back after clearing the cache
+  - edit is not shown until the ttl runs out
+accounts:
+  - We delete the key on every update, and still one product in a thousand shows its former price for an hour.
+  - The table has the new address and Redis has the previous one, with a lifetime that began after the change.
+  - A user renames herself and keeps seeing the old name until somebody clears the cache.
+  - The flag was switched off, but one server cached it as on just after the purge.
+  - It only affects popular items, which are being read at the moment when they are edited.
+  - The role was taken away, and the cached permissions let him in for another thirty minutes.
+  - A query that started before the save finished after it, and its result was cached.
+  - Saving a second time fixes it, and so does waiting for the entry to expire.
+  - The monitor shows a GET that misses, then the DEL, then a SET with the outdated JSON.
+  - We evict inside the transaction, and another request loads the old row into the cache before the commit.
+  - The post was removed, yet the cached page came back and was served all day.
+  - The loader was still running when we invalidated, and its stale result counts as fresh.
+  - The test updates a setting and reads it back, and now and then gets the cached old one.
+  - Bypassing the cache gives the correct answer; through the cache it is wrong until the TTL is over.
+  - The edge fetched the page while we were publishing, and kept the earlier version in spite of the purge.
+  - MySQL is correct, but the API answers from the cache with what it held before the change.
+  - Rarely a key in Memcached is one version behind, and only a manual flush repairs it.
+  - The banned account keeps working until its cached profile runs out.
+  - Under heavy reads, an update is followed by the outdated row being cached again.
+  - The refresh fetched the list before my edit and stored it after my edit.
+  - The new setting takes effect only when the cache entry times out, although we purge it.
