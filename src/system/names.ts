@@ -36,6 +36,22 @@ export function isOpaqueId(name: string): boolean {
   return name.match(OPAQUE_IDS)?.[0] === name;
 }
 
+/** The parts of a word that a person would write: `get`, `User`, `ID`, `42`. */
+const WORD_PART = /[A-Z]?[a-z]+|[A-Z]+|\d+/g;
+
+/**
+ * A text with `0` for each short random id, such as `9H5Hul`, `k3j9x0` or `xdPbqc`: a word that keeps changing between
+ * digits, small letters and capitals, or one of mixed case that has no vowel.
+ */
+export function withoutRandomWords(text: string): string {
+  return text.replace(/\w{5,}/g, (word) => {
+    const parts = word.match(WORD_PART)?.length ?? 0;
+    const isMixed = /[a-z]/.test(word) && /.[A-Z]/.test(word);
+    const isChopped = parts >= (isMixed ? 3 : 5) && word.length <= 2.25 * parts;
+    return isChopped || (isMixed && !/[aeiouy]/i.test(word)) ? '0' : word;
+  });
+}
+
 /**
  * The service behind a proxy's upstream group: `cart` for Istio's `outbound|80||cart.shop.svc.cluster.local`, Traefik's
  * `cart@file` and `cart:8080`; `shop-cart` for ingress-nginx's `shop-cart-80`. Undefined for a sidecar's inbound

@@ -4,9 +4,11 @@ import { memoizeWeakly } from '../common/collections.ts';
 import { increment } from '../common/counting.ts';
 import { maskSecrets } from '../common/safety/mask-secrets.ts';
 import type { Level } from '../logs/event.ts';
+import { isWire } from '../logs/formats/wire.ts';
 import { isFrame } from '../logs/stack-trace.ts';
 import { formOf, textOf, WILDCARD } from '../logs/templates/message-form.ts';
 import { TemplateMiner } from '../logs/templates/template-miner.ts';
+import { withoutRandomWords } from '../system/names.ts';
 import type { LoadedTable } from './load-table.ts';
 import { formatPair } from './record-body.ts';
 import { withPlainDurations } from './scan/amounts.ts';
@@ -38,13 +40,20 @@ export const kindsOf: (loaded: LoadedTable) => readonly Kind[] = memoizeWeakly((
   toKinds(loaded.table.forms, templatesOf(loaded)),
 );
 
+const HELD = / \(held [\d.]{1,20} ms\)$/;
+
 /**
  * Like `kindsOf`, for tables that are compared. Their templates are mined together, so that the same line has the same
- * kind in all.
+ * kind in all. Neither a random id nor a fault that held a message on the wire makes it another.
  */
 export function commonKindsOf(tables: readonly LoadedTable[]): (readonly Kind[])[] {
   if (tables.length === 1) return tables.map(kindsOf);
-  const forms = tables.flatMap(({ table }) => table.forms);
+  const forms = tables
+    .flatMap(({ table }) => table.forms)
+    .map((form) => ({
+      ...form,
+      message: withoutRandomWords(isWire(form) ? form.message.replace(HELD, '') : form.message),
+    }));
   const counts = tables.flatMap(({ table }) => [...table.occurrences('form')]);
   const kinds = toKinds(forms, mineTemplates(forms, counts));
   return tables.map(({ table }) => kinds.splice(0, table.forms.length));

@@ -33,12 +33,17 @@ export interface Measure {
 
 const KEY = /([A-Za-z][\w.-]{0,40})\\?["']?(?:=|: ?)\\?["'[]?$/;
 const WORDS = /(?:[A-Za-z][A-Za-z'_-]{0,30}[ /]){0,1}[A-Za-z][A-Za-z'_-]{0,30}(?=[^A-Za-z\d]{1,3}$)/;
+/** The hyphen of `job-1` or `1-5` is no sign. */
+const MINUS = /[\s=:,(["]-$/;
 const NAME_BYTES = 64;
 const UNIT_BYTES = 14;
 const DURATION_BYTES = 64;
 
-/** Numbers that are secrets are left out. Empty if the values of the row cannot be found in its text again. */
-export function namedSlots(access: TableAccess, row: number): NamedSlot[] {
+/**
+ * Numbers that are secrets are left out. Empty if the values of the row cannot be found in its text again.
+ * @param isSigned whether a minus, which is part of the form, goes into the `text` and the `factor` of its number
+ */
+export function namedSlots(access: TableAccess, row: number, isSigned: boolean = false): NamedSlot[] {
   const { table, scanner } = access.loaded;
   const { slots } = table.formOf(row);
   if (slots.length === 0) return [];
@@ -52,7 +57,9 @@ export function namedSlots(access: TableAccess, row: number): NamedSlot[] {
   return slots.flatMap(({ index, member, isNumber }, position): NamedSlot | [] => {
     if (secrets.includes(position)) return [];
     const [start = 0, end = 0] = [scanner.starts[index], scanner.ends[index]];
-    const before = scanner.bytes.toString('utf8', Math.max(0, start - NAME_BYTES), start);
+    const written = scanner.bytes.toString('utf8', Math.max(0, start - NAME_BYTES), start);
+    const isNegative = isSigned && isNumber && MINUS.test(written);
+    const before = isNegative ? written.slice(0, -1) : written;
     const key = member ?? KEY.exec(before)?.[1];
     const text = scanner.textOf(index);
     const after = scanner.bytes.toString('utf8', end, end + UNIT_BYTES);
@@ -78,8 +85,8 @@ export function namedSlots(access: TableAccess, row: number): NamedSlot[] {
       isKeyed: key !== undefined,
       isNumber,
       isInBody: body.includes(text) && (key === undefined ? start >= bodyStart : body.includes(key)),
-      text,
-      factor: one?.value ?? 1,
+      text: isNegative ? `-${text}` : text,
+      factor: (isNegative ? -1 : 1) * (one?.value ?? 1),
       unit: one?.unit ?? '',
       measure,
     };
