@@ -4,9 +4,13 @@ import { withoutDefaults } from '../common/arguments.ts';
 import type { Omission } from '../common/omission.ts';
 import { counted } from '../common/plural.ts';
 import { jsonBytes } from '../common/safety/safe-output.ts';
-import { truncateText } from '../common/shorten.ts';
 import { MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
-import { type DifferenceAnswer, type DifferenceArguments, findDifferencesInput } from './arguments.ts';
+import {
+  DEFAULT_ROWS,
+  type DifferenceAnswer,
+  type DifferenceArguments,
+  findDifferencesInput,
+} from './arguments.ts';
 import type { Comparison } from './compare.ts';
 import { MIN_GAP } from './contrast.ts';
 import type { ContrastRow } from './rows.ts';
@@ -19,13 +23,16 @@ interface Compared extends Pick<DifferenceAnswer, 'root' | 'unit'> {
 }
 
 const MAX_WARNINGS = 3;
-const MAX_WHAT_CHARS = 140;
+/** The verdict gives the place of a longer quote, and not a part of it. */
+const MAX_QUOTE_CHARS = 240;
 /** A call that repeats more than this of the caller's paths takes the room of the rows. */
 const MAX_CALL_BYTES = 400;
 
 export function buildAnswer(outcome: Compared, args: DifferenceArguments): DifferenceAnswer {
   const { root, unit, comparison } = outcome;
-  const rows = comparison.rows.slice(0, args.limit).map((make) => make());
+  const { folded = [] } = comparison;
+  const listed = args.limit > DEFAULT_ROWS ? [...comparison.rows, ...folded] : comparison.rows;
+  const rows = listed.slice(0, args.limit).map((make) => make());
   const unpaired =
     comparison.unpaired > 0 &&
     `The order of ${counted(comparison.unpaired, 'kind')} was not compared: there are too many.`;
@@ -38,7 +45,7 @@ export function buildAnswer(outcome: Compared, args: DifferenceArguments): Diffe
     const omissions: Omission[] = [
       {
         what: 'differences (raise "limit" and "max_bytes")',
-        count: comparison.rows.length - rows.length,
+        count: comparison.rows.length + folded.length - rows.length,
         ...see,
       },
       { what: 'warnings', count: all.length - warnings.length },
@@ -57,8 +64,12 @@ const NOUNS: Record<DifferenceAnswer['unit'], [one: string, many: string]> = {
   time: ['stretch of time', 'stretches of time'],
 };
 
+function describeRow({ what, bad, good, text, file, line }: ContrastRow): string {
+  return `${what}, ${bad} against ${good}${text.length > MAX_QUOTE_CHARS ? `, at ${file}:${line}` : `: "${text}"`}`;
+}
+
 function verdictOf({ unit, comparison, gaps }: Compared, first: ContrastRow | undefined): string {
-  const { groups, rows, detectable, tested, unmeasured, hasOnlyUntested } = comparison;
+  const { groups, rows, folded = [], detectable, tested, unmeasured, hasOnlyUntested } = comparison;
   const missing = [
     ...gaps,
     ...(unmeasured > 0 ? [`the time budget left ${counted(unmeasured, 'kind')} out`] : []),
@@ -76,7 +87,7 @@ function verdictOf({ unit, comparison, gaps }: Compared, first: ContrastRow | un
     first && hasOnlyUntested
       ? `No difference between ${between} passes the test. ${counted(rows.length, 'rare line differs', 'rare lines differ')}, which may be chance`
       : first
-        ? `${counted(rows.length, 'difference')} between ${between}. First: ${truncateText(first.what, MAX_WHAT_CHARS)}, ${first.bad} against ${first.good}: "${truncateText(first.text, MAX_WHAT_CHARS)}"`
+        ? `${counted(rows.length + folded.length, 'difference')} between ${between}${folded.length > 0 ? `, folded into ${counted(rows.length, 'row')}` : ''}. First: ${describeRow(first)}`
         : `Nothing ${missing.length > 0 ? 'that was read ' : ''}separates ${between}`,
     detectable === undefined
       ? `There are too few ${unit === 'time' ? 'records with a time' : many} for a test, so the groups were compared directly${first ? ' and any row may be chance' : ''}`

@@ -6,6 +6,7 @@ import { maxBytesParam } from '../common/arguments.ts';
 import { flag } from '../common/flags.ts';
 import { pathsParam, timezoneParam } from '../logs/arguments.ts';
 
+export const DEFAULT_ROWS = 6;
 const UNITS = ['folder', 'file', 'request', 'time'] as const;
 
 export const findDifferencesInput = z.strictObject({
@@ -30,7 +31,7 @@ export const findDifferencesInput = z.strictObject({
     .optional()
     .register(flag, { help: 'What is compared; inferred by default' }),
   timezone: timezoneParam,
-  limit: z.int().min(1).max(50).default(6).describe('Maximum rows'),
+  limit: z.int().min(1).max(50).default(DEFAULT_ROWS).describe('Maximum rows'),
   max_bytes: maxBytesParam.unwrap().default(4_000).describe('Answer size, up to 40000'),
 });
 

@@ -7,11 +7,12 @@ import type { RunContext } from '../common/run-context.ts';
 import { type Contrast, type ContrastOptions, contrast, MIN_GAP, MIN_TESTED } from './contrast.ts';
 import type { ItemKind, Side } from './evidence/evidence.ts';
 import type { LineStore } from './evidence/line-store.ts';
-import { subjectOf } from './features/feature.ts';
+import { actorOf, nounOf, subjectOf } from './features/wording.ts';
 import type { Requests } from './groups/requests.ts';
 import { dealByTime } from './groups/times.ts';
 import { dealItems, type Groups } from './groups/unit.ts';
 import { type PendingRow, rowOfPeriods, rowOfUnits, share, showing } from './rows.ts';
+import type { Separation } from './separation.ts';
 import { compareSettings, type OddSetting } from './settings.ts';
 
 /** All that is compared. */
@@ -27,6 +28,8 @@ export interface Comparison extends Omit<Contrast, 'separations'> {
   readonly groups: { readonly bad: number; readonly good: number };
   /** The most telling first. */
   readonly rows: readonly PendingRow[];
+  /** Those that merely follow from one of `rows`. */
+  readonly folded?: readonly PendingRow[];
   /** Whether the test found nothing, so that any row is from a direct comparison. */
   readonly hasOnlyUntested?: boolean;
 }
@@ -40,9 +43,12 @@ const MIN_PERIOD_ITEMS = 100;
 
 export async function compareRuns(evidence: Evidence, groups: Groups): Promise<Comparison> {
   const { separations, ...rest } = await contrast(groups, { scale: 'run', context: evidence.context });
-  const rows = separations.map((separation) => () => rowOfUnits(separation, groups, evidence.sides));
-  return { ...rest, groups: sizesOf(groups), rows };
+  const rowOf = (separation: Separation) => () => rowOfUnits(separation, groups, evidence.sides);
+  const folded = separations.flatMap(followersOf).map(rowOf);
+  return { ...rest, groups: sizesOf(groups), rows: separations.map(rowOf), folded };
 }
+
+const followersOf = ({ followers = [] }: Separation): readonly Separation[] => followers;
 
 function sizesOf({ bad, good }: Record<keyof Groups, { length: number }>): Comparison['groups'] {
   return { bad: bad.length, good: good.length };
@@ -53,7 +59,7 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
   const { kinds, sides, context } = evidence;
   const whole = dealItems(kinds, () => 0, [[0], [0]]);
   const rowOf =
-    (separation: Contrast['separations'][number]): PendingRow =>
+    (separation: Separation): PendingRow =>
     () =>
       rowOfPeriods(separation, [...whole.bad, ...whole.good], sides);
   const isLong = [...whole.bad, ...whole.good].every(
@@ -71,6 +77,7 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
     return {
       ...rest,
       groups: sizesOf(whole),
+      folded: separations.flatMap(followersOf).map(rowOf),
       rows: [
         ...settings,
         ...separations
@@ -92,7 +99,7 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
     .map(
       (kind): PendingRow =>
         () => ({
-          what: UNTESTED + subjectOf(kind),
+          what: `${UNTESTED}${actorOf(kind)} ${nounOf(kind)}`,
           bad: counted(kind.items.length, 'time'),
           good: 'never',
           ...showing([[kind, whole.bad[0]?.itemsOf(kind)[0] ?? 0]], sides),
@@ -155,7 +162,7 @@ export async function compareRequests(
   for (const { kind, bad, good } of routes)
     if (good.length >= MIN_TESTED) within.push(await compare(bad, good, routes.length > 1 ? kind.name : ''));
   const routeRow: PendingRow = () => ({
-    what: `is ${distinct(favored.map(({ kind }) => kind.name || subjectOf(kind))).join(' or ')}`,
+    what: `the request is ${distinct(favored.map(({ kind }) => kind.name || subjectOf(kind, 'a', false))).join(' or ')}`,
     bad: share(
       sumBy(favored, ({ bad }) => bad.length),
       requests.bad.length,

@@ -5,9 +5,12 @@ import { sum } from '../common/counting.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { median } from '../common/statistics/quantile.ts';
 import { takeTurns } from '../common/take-turns.ts';
+import { withoutRandomWords } from '../system/names.ts';
+import { foldConsequences } from './consequences.ts';
 import type { ItemField, ItemKind } from './evidence/evidence.ts';
-import { isFlag, type Probe } from './features/feature.ts';
-import { probesOfKind, type Scale } from './features/of-kind.ts';
+import { isVersionName } from './evidence/fields.ts';
+import { type Feature, isFlag, type Probe } from './features/feature.ts';
+import { examples, probesOfKind, type Scale } from './features/of-kind.ts';
 import { probesOfPairs } from './features/of-pairs.ts';
 import { fold, plainness } from './fold.ts';
 import type { Group, Groups, Unit } from './groups/unit.ts';
@@ -39,8 +42,14 @@ export const MIN_TESTED = 3;
 /** The share of the bad units that have a feature must differ from that of the good ones by this much. */
 export const MIN_GAP = 1 / 3;
 const CLEAN_GAP = 0.85;
-/** As shares of the length of a run. */
+/** A race is in all runs that fail, but does no harm in some others. */
+const NECESSARY_GAP = 0.6;
+/** As shares of the items of a good run. */
 const [MISSING_DELAY, ORDER_LEAD] = [0.25, 0.05];
+/** A shorter run counts as this many items, or a few stray lines would outweigh those shares. */
+const MIN_LENGTH = 20;
+/** The report of a test runner has no time, and comes last, in the order of its lines. */
+const UNTIMED = 1e9;
 /** Neighboring stretches of time are alike, so that a drift passes the test. Without a test, only size tells. */
 const MIN_RATIO = 2;
 /** The time past the budget in which what was read is still measured. */
@@ -95,24 +104,51 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
 
     if (!column.isFlag && (scale === 'time' || detectable === undefined) && column.ratio < MIN_RATIO)
       return [];
-    return { ...column, ...cut, ...exampleOf(column, cut, bad, good) };
+    // Only a test can tell that a value differs between any two runs.
+    if (detectable === undefined && isRandom(column.feature)) return [];
+    const holders = [...bad.keys()].filter((unit) =>
+      cut.gap > 0 ? Number(column.values[unit]) >= cut.above : Number(column.values[unit]) <= cut.below,
+    );
+    return { ...column, ...cut, holders, ...exampleOf(column, cut, bad, good) };
   });
-  // Without a test, an amount is the likeliest to differ by chance.
-  const doubt = ({ feature }: Separation): number => Number(detectable === undefined && !isFlag(feature));
+  // Without a test, an amount is the likeliest to differ by chance, and then a value without a name.
+  const doubt = ({ feature }: Separation): number =>
+    detectable !== undefined ? 0 : !isFlag(feature) ? 2 : Number(feature.focus?.includes('=') === false);
   const common = kinds.filter((kind) =>
     [bad, good].every((own) => own.some((unit) => unit.itemsOf(kind).length > 0)),
   );
-  const sorted = fold(found, common).sort(
-    (a, b) => doubt(a) - doubt(b) || ORDERS[scale](a, b) || b.score - a.score,
+  const sorted = fold(scale === 'run' ? withoutRecounts(found) : found, common).sort(
+    (a, b) => doubt(a) - doubt(b) || ORDERS[scale](a, b, bad.length) || b.score - a.score,
   );
-  const separations = scale === 'request' ? withFirstOmission(sorted) : sorted;
   return {
-    separations,
+    separations: scale === 'time' ? sorted : (scale === 'run' ? foldConsequences : withFirstOmission)(sorted),
     detectable,
     tested: bad.length,
     unpaired: pairs.skipped,
     unmeasured: kinds.length - done,
   };
+}
+
+function isRandom({ focus = '', type }: Feature): boolean {
+  const [name = '', value = name] = focus.split('=');
+  return type !== 'size' && !isVersionName(name) && withoutRandomWords(value) !== value;
+}
+
+/** A run that stops early has other medians and final numbers, only because it lacks the later lines. */
+function withoutRecounts(found: readonly Separation[]): Separation[] {
+  const fewer = found.filter(({ feature, gap }) => feature.type === 'count' && gap < 0);
+  const scores = new Map(fewer.map(({ feature, score }) => [feature.kinds[0], score]));
+  return found.filter(
+    ({ feature: { type, unit, kinds }, score }) =>
+      type !== 'size' || unit || score > (scores.get(kinds[0]) ?? 0) + 1e-6,
+  );
+}
+
+/** Whether it could be the cause: it separates the runs cleanly, or is an event that no bad run lacks. */
+function mayBeCause(own: Separation, bad: number): boolean {
+  return (
+    isClean(own) || (isFlag(own.feature) && own.holders.length === bad && Math.abs(own.gap) >= NECESSARY_GAP)
+  );
 }
 
 function isClean({ gap }: Cut): boolean {
@@ -130,15 +166,15 @@ const BAD_OUTCOME = /^error=(?!none)|(?:status|code)=[45]\d\d$/i;
 /** A line that is missing says less than the one that is there in its place, at about the same time. A race
  * comes before an effect of the same moment. */
 function lateness({ when, feature, gap }: Separation): number {
-  return (
-    when +
-    (feature.type === 'presence' && gap < 0 ? MISSING_DELAY : feature.type === 'order' ? -ORDER_LEAD : 0)
-  );
+  const isMissing = gap < 0 && (feature.type === 'presence' || feature.type === 'count');
+  return when + (isMissing ? MISSING_DELAY : feature.type === 'order' ? -ORDER_LEAD : 0);
 }
 
 /** In a run the earliest difference is the likeliest cause. A period has no such order, and there the largest is first. */
-const ORDERS: Record<Scale, (a: Separation, b: Separation) => number> = {
-  run: (a, b) => Number(isClean(b)) - Number(isClean(a)) || (isClean(a) ? lateness(a) - lateness(b) : 0),
+const ORDERS: Record<Scale, (a: Separation, b: Separation, bad: number) => number> = {
+  run: (a, b, bad) =>
+    Number(mayBeCause(b, bad)) - Number(mayBeCause(a, bad)) ||
+    (mayBeCause(a, bad) ? lateness(a) - lateness(b) : 0),
   time: (a, b) => weightOf(b) - weightOf(a) || b.ratio - a.ratio,
   request: (a, b) =>
     Math.round(10 * Math.abs(b.gap)) - Math.round(10 * Math.abs(a.gap)) || plainness(a) - plainness(b),
@@ -179,23 +215,35 @@ function ratioOf(values: Float64Array, bad: number): number {
 /** The reading of a typical unit on its group's side of the cut. */
 function exampleOf(
   { feature, probe, values }: Pick<Separation, 'feature' | 'probe' | 'values'>,
-  { above, gap }: Cut,
+  { above, below, gap }: Cut,
   bad: readonly Unit[],
   good: readonly Unit[],
 ): Pick<Separation, 'shown' | 'unit' | 'when'> {
   const typical = (units: readonly Unit[], offset: number, isHigh: boolean) => {
     const read = (i: number): number => values[offset + i] ?? Number.NaN;
     const own = [...units.keys()].filter((i) => (isHigh ? read(i) >= above : read(i) < above));
-    const unit = units[own.sort((a, b) => read(a) - read(b))[own.length >> 1] ?? -1];
-    const shown = unit && probe.read(unit)[probe.features.indexOf(feature)]?.shown;
-    return unit && shown?.[0] && { unit, shown, first: shown[0] };
+    // Counts are shown in the same unit, so that their times can be compared.
+    if (feature.type !== 'count') own.sort((a, b) => read(a) - read(b));
+    const unit = units[own[own.length >> 1] ?? -1];
+    if (unit === undefined) return undefined;
+    // Two counts begin to differ at the first item that the group with fewer never reaches.
+    const shown =
+      feature.type === 'count'
+        ? feature.kinds.flatMap((kind) => examples(kind, unit.itemsOf(kind)[below]))
+        : probe.read(unit)[probe.features.indexOf(feature)]?.shown;
+    return shown?.[0] && { unit, shown, first: shown[0] };
   };
   const example = typical(bad, 0, gap > 0) ?? typical(good, bad.length, gap < 0);
-  if (example === undefined) return { shown: [], unit: undefined, when: 1 };
+  if (example === undefined) return { shown: [], unit: undefined, when: UNTIMED };
   const { unit, shown } = example;
   const [kind, item] =
     (feature.type === 'repeat' && feature.kinds.length === 1 ? shown.at(-1) : undefined) ?? example.first;
-  // The report of a test runner has no time, and comes last, in the order of its lines.
-  const share = (kind.store.timeOf(item) - unit.startMs) / (unit.endMs - unit.startMs);
-  return { shown, unit, when: Number.isNaN(share) ? 1 + 1e-9 * kind.store.lineOf(item) : share };
+  const timeMs = kind.store.timeOf(item);
+  if (Number.isNaN(timeMs)) return { shown, unit, when: UNTIMED + 1e-6 * kind.store.lineOf(item) };
+  // Items are counted, since a held message or a time-out stretches the time of a bad run.
+  return {
+    shown,
+    unit,
+    when: unit.countBefore(timeMs) / Math.max(MIN_LENGTH, good[0]?.countBefore(Infinity) ?? 0),
+  };
 }

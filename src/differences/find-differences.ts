@@ -10,6 +10,7 @@ import { checkTimezone } from '../logs/times/parse-time.ts';
 import { listFileWarnings } from '../table/file-warnings.ts';
 import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
 import { FieldCondition } from '../table/query/field-conditions.ts';
+import { MAX_RECORD_CHARS } from '../table/quote-record.ts';
 import { TableAccess } from '../table/table-access.ts';
 import { buildAnswer } from './answer.ts';
 import type { DifferenceAnswer, DifferenceArguments } from './arguments.ts';
@@ -134,6 +135,7 @@ function sideOf(
     access: new TableAccess(loaded, context),
     rows,
     nodes,
+    quoteChars: MAX_RECORD_CHARS,
     prefix: withSlashes(relative(root, inputs.root)),
   };
 }

@@ -55,6 +55,11 @@ function foldedLabel(label = ''): string {
 const BLOCK_GAP_LINES = 10;
 const ERROR_WORDS = [/(?:Error|Exception)\b/, /\b(?:assert|fail|error|panic)/i];
 
+/** How clearly a line states an error: 0 if it does not. */
+export function errorWorth(text: string): number {
+  return ERROR_WORDS.filter((words) => words.test(text)).length;
+}
+
 /** Lines that the same units have, with no common line between them and with one time or none, are a report. Its error stands for it. */
 function foldBlocks(separations: readonly Separation[], common: readonly ItemKind[]): Separation[] {
   const placed = separations.flatMap((separation) =>
@@ -83,8 +88,6 @@ function foldBlocks(separations: readonly Separation[], common: readonly ItemKin
     else blocks.push([entry]);
   }
   return blocks.flatMap((block) => {
-    const worth = ({ quote }: (typeof placed)[number]): number =>
-      block.length > 1 ? ERROR_WORDS.filter((words) => words.test(quote())).length : 0;
-    return maxBy(block, worth)?.separation ?? [];
+    return maxBy(block, ({ quote }) => (block.length > 1 ? errorWorth(quote()) : 0))?.separation ?? [];
   });
 }

@@ -60,7 +60,7 @@ export function rowOfUnits(separation: Separation, groups: Groups, sides: readon
   };
   const limit = gap > 0 ? `${exact(above, feature)} or more` : `${exact(below, feature)} or less`;
   return {
-    what: isFlag(feature) ? statement(separation) : `${feature.what} is ${limit}`,
+    what: (isFlag(feature) ? statement(separation) : `${feature.what} is ${limit}`) + foldedNote(separation),
     bad: figureOf(groups.bad),
     good: figureOf(groups.good),
     ...showing(shown, sides, feature.focus),
@@ -83,7 +83,7 @@ export function rowOfPeriods(
     return counted(count, 'time') + (lengthMs > 0 ? ` in ${duration(lengthMs)}` : '');
   };
   return {
-    what: isFlag(feature) ? feature.what.replace(/^has /, '') : feature.what,
+    what: feature.what + foldedNote(separation),
     bad: figureOf(bad),
     good: figureOf(good),
     ...showing(shown, sides, feature.focus),
@@ -96,6 +96,12 @@ function readingOf({ probe, feature }: Separation, unit: Unit | undefined): Feat
 
 function statement({ feature, gap }: Separation): string {
   return (gap < 0 && feature.opposite) || feature.what;
+}
+
+function foldedNote({ followers = [] }: Separation): string {
+  return followers.length > 0
+    ? ` (${counted(followers.length, 'later difference is', 'later differences are')} folded into this row)`
+    : '';
 }
 
 /** A limit is not rounded, since the counts hold for exactly that value. */

@@ -53,7 +53,7 @@ describe('failing runs against passing ones', () => {
     expect(answer).toMatchObject({ unit: 'folder', groups: { bad: 4, good: 20 } });
     expect(answer.differences).toEqual([
       {
-        what: 'has this line of api',
+        what: 'api logs a line like this',
         bad: '4 of 4',
         good: '0 of 20',
         text: 'cache evicted',
@@ -67,7 +67,11 @@ describe('failing runs against passing ones', () => {
     const row = await first(3, 37, (isBad) => ({
       'db.log': [[3, `INFO update done rows=${isBad ? 0 : 1}`]],
     }));
-    expect(row).toMatchObject({ what: 'has rows=0 in this line of db', bad: '3 of 3', good: '0 of 37' });
+    expect(row).toMatchObject({
+      what: 'db logs a line like this with rows=0',
+      bad: '3 of 3',
+      good: '0 of 37',
+    });
   });
 
   it('differ in the size of a number', async () => {
@@ -77,7 +81,7 @@ describe('failing runs against passing ones', () => {
         `INFO rendered in ${isBad && id === 13 ? 70 : Math.floor(20 + 30 * random())} ms`,
       ]),
     }));
-    expect(row?.what).toBe('the highest "rendered in" in this line of api is 70 ms or more');
+    expect(row?.what).toBe('the highest "rendered in" in the lines like this from api is 70 ms or more');
     expect(row?.good).toMatch(/^0 of 22 \(median \d+ ms\)$/);
   });
 
@@ -88,7 +92,7 @@ describe('failing runs against passing ones', () => {
         `INFO charged order=${100 * run + (isBad && id === 15 ? 14 : id)}`,
       ]),
     }));
-    expect(row?.what).toBe('has this line of api twice with the same "order"');
+    expect(row?.what).toBe('api logs two lines like this with the same "order"');
   });
 
   it('differ in the order of two lines in two files', async () => {
@@ -96,7 +100,7 @@ describe('failing runs against passing ones', () => {
       'api.log': [[isBad ? 4 : 6, 'INFO snapshot taken']],
       'db.log': [[5, 'INFO settings committed']],
     }));
-    expect(row?.what).toBe('has one line of api before another of db');
+    expect(row?.what).toBe('api logs the first line before db logs the second line');
     expect(row?.text).toMatch(/^snapshot taken \| settings committed \(failed\/run-\d\/db\.log:\d+\)$/);
   });
 
@@ -108,7 +112,9 @@ describe('failing runs against passing ones', () => {
         `INFO picked up order=${id}`,
       ]),
     }));
-    expect(row?.what).toBe('has one line of worker before another of api for the same "order"');
+    expect(row?.what).toBe(
+      'worker logs the first line before api logs the second line, for the same "order"',
+    );
     expect(row?.text).toMatch(/^picked up order=(\d+) \| committed order=\1 /);
   });
 
@@ -204,8 +210,8 @@ describe('two periods', () => {
     expect(unit).toBe('time');
     expect(differences).toMatchObject([
       { text: 'pool is full', bad: '60 times in 9 min 59 s', good: '0 times in 9 min 59 s' },
-      { what: 'the median "took" in this line', bad: '203 ms', good: '23 ms' },
-      { what: 'untested: "pool_size" in this line', bad: '2', good: '10' },
+      { what: 'the median "took" in the lines like this', bad: '203 ms', good: '23 ms' },
+      { what: 'untested: "pool_size" in the lines like this', bad: '2', good: '10' },
     ]);
   });
 
@@ -237,9 +243,9 @@ describe('the requests that "where" selects', () => {
     const { groups, differences } = await compare({ 'api.log': lines('globex') }, slow);
     expect(groups).toEqual({ bad: 150, good: 750 });
     expect(differences).toMatchObject([
-      { what: 'is GET /orders', bad: '150 of 150', good: '300 of 750' },
+      { what: 'the request is GET /orders', bad: '150 of 150', good: '300 of 750' },
       {
-        what: 'has tenant=globex in GET /orders on api',
+        what: 'api logs a request GET /orders with tenant=globex',
         bad: '150 of 150',
         good: '0 of 300',
         text: expect.stringContaining('globex'),
@@ -282,7 +288,7 @@ describe('the requests that "where" selects', () => {
     const { groups, differences } = await compare({ 'spans.json': JSON.stringify(traces.flat()) }, slow);
     expect(groups).toEqual({ bad: 20, good: 100 });
     expect(differences?.map(({ what }) => what)).toEqual([
-      expect.stringMatching(/"own time" in the span query of api/),
+      expect.stringMatching(/"own time" in the spans query from api/),
     ]);
   });
 

@@ -13,6 +13,8 @@ export interface Side {
   readonly nodes: readonly string[];
   /** The path from the root of the answer to the root of its files. */
   readonly prefix: string;
+  /** The length of a quote, if there is more room than on a page. */
+  readonly quoteChars?: number;
 }
 
 export interface SourceFile {
@@ -57,6 +59,8 @@ export interface ItemKind {
   readonly name: string;
   /** Whether its items are warnings or errors. */
   readonly isProblem: boolean;
+  /** What an item is, if not a plain line or a span. A message is one that a tap delivered from the owner. */
+  readonly noun?: 'message' | 'warning' | 'error' | undefined;
   /** In the order of their files. */
   readonly items: readonly number[];
   fields(): readonly ItemField[];
@@ -78,4 +82,8 @@ export interface ItemField {
   readonly isId: boolean;
   /** What each value says, such as `cache=miss`, masked. Empty if it has many values. */
   readonly labels: ReadonlyMap<number, readonly string[]>;
+  /** Set if it has one label, which this words better: `a negative "balance"`. */
+  readonly phrase?: string;
+  /** Whether it only tells if an item has a key. */
+  readonly isKey?: boolean;
 }

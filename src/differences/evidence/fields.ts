@@ -59,6 +59,13 @@ export function isIncidentalName(name: string): boolean {
   return roleOf(name) === undefined || TIME_WORDS.has(wordsOfName(name).at(-1) ?? '');
 }
 
+const VERSION_WORDS = new Set(['version', 'revision', 'release', 'build', 'commit']);
+
+/** Whether a name is that of a version, which may be written like a date or an id. */
+export function isVersionName(name: string): boolean {
+  return roleOf(name) === 'version' || VERSION_WORDS.has(wordsOfName(name).at(-1) ?? '');
+}
+
 const PORT = /(?<=[\w\]]):\d{4,5}\b/g;
 const TIME = /\d{4}-\d\d-\d\d(?:[T ][\d:.]{5,18}Z?)?|\d\d:\d\d:\d\d[\d.]{0,10}|\b1\d{9,18}\b/g;
 /** The process id in a name such as `gen8319`. */

@@ -1,12 +1,13 @@
-/** The fields of a kind of line: its variable words, the fixed words in which its forms differ, and its writer. */
+/** The fields of a kind of line: its variable words, the keys and fixed words in which its forms differ, and its writer. */
 
-import { groupBy, tally } from '../../common/collections.ts';
+import { distinct, groupBy, tally } from '../../common/collections.ts';
 import { highestFirst } from '../../common/counting.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { formKeys } from '../../table/form-keys.ts';
 import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
 import { compactText } from '../../table/record-body.ts';
 import type { ItemField } from './evidence.ts';
-import { describeField } from './fields.ts';
+import { describeField, isIncidentalName } from './fields.ts';
 import { itemOf, type LineStore, rowOf } from './line-store.ts';
 
 /** One record of each form is read. The rarer forms of a kind with more are only counted. */
@@ -34,6 +35,7 @@ export function lineFields(store: LineStore, items: readonly number[], isRequest
   const fields = [
     ...(isRequest ? requestFields(store, items) : []),
     ...slotFields(store, items, models, formOf),
+    ...keyFields(store, models, formOf),
     wordField(store, models, formOf),
     writerField(store, items),
   ];
@@ -60,15 +62,23 @@ function slotFields(
   models: readonly Model[],
   formOf: (item: number) => number,
 ): (ItemField | undefined)[] {
-  const all = models.flatMap(([form, item]) => {
-    const slots = sideOf(item)
+  const slotsOf = (item: number): NamedSlot[] =>
+    sideOf(item)
       .slotsOf(rowOf(item))
       .filter(({ isInBody }) => isInBody);
+  const names = distinct(models.flatMap(([, item]) => slotsOf(item).map(({ name }) => name)));
+  // A negative JSON number is named by its own key, and a positive one by all keys that lead to it.
+  const withPath = (slot: NamedSlot): NamedSlot => ({
+    ...slot,
+    name: (slot.factor < 0 && names.find((name) => name.endsWith(`.${slot.name}`))) || slot.name,
+  });
+  const all = models.flatMap(([form, item]) => {
+    const slots = slotsOf(item).map(withPath);
     return [...groupBy(slots, ({ name }) => name).values()].flatMap((own) =>
       own.map((slot, i) => ({ form, slot, key: [slot.name, i, slot.isNumber, slot.unit].join() })),
     );
   });
-  return Array.from(groupBy(all, ({ key }) => key).values(), (own) => {
+  return [...groupBy(all, ({ key }) => key).values()].flatMap((own) => {
     const slots = new Map<number, NamedSlot>(own.map(({ form, slot }) => [form, slot]));
     const [{ name, isKeyed, isNumber, unit } = NO_SLOT] = slots.values();
     const read = (item: number): number => {
@@ -78,12 +88,51 @@ function slotFields(
     const labelOf = (item: number): string => {
       const { access } = sideOf(item);
       const wanted = slots.get(formOf(item))?.position;
-      const text = namedSlots(access, rowOf(item)).find(({ position }) => position === wanted)?.text ?? '';
+      const text =
+        namedSlots(access, rowOf(item), true).find(({ position }) => position === wanted)?.text ?? '';
       const value = access.record(rowOf(item)).quote(name, text, MAX_VALUE_CHARS);
       return isKeyed ? `${quoteLine(name)}=${value}` : String(value);
     };
-    return describeField({ name: quoteLine(name), isNumber, unit, read, labelOf }, items);
+    const field = describeField({ name: quoteLine(name), isNumber, unit, read, labelOf }, items);
+    if (field === undefined || !own.some(({ slot }) => slot.factor < 0)) return field;
+    const phrase = `a negative ${name ? `"${field.name}"` : 'number'}`;
+    return [field, flagField(field.name, field.name, phrase, (item) => Number(read(item) < 0))];
   });
+}
+
+/** @param read 1 for an item that has the label, and 0 for another */
+function flagField(name: string, label: string, phrase: string, read: ItemField['read']): ItemField {
+  return { name, read, phrase, labels: new Map([[], [label]].entries()), isNumber: false, isId: false };
+}
+
+/** The keys that only some forms have, and those whose value in some is null, empty, true or false. */
+function keyFields(
+  { sideOf }: LineStore,
+  models: readonly Model[],
+  formOf: (item: number) => number,
+): ItemField[] {
+  if (models.length < 2) return [];
+  const labels = new Map(
+    models.map(([form, item]) => {
+      const keys = [...formKeys(sideOf(item).access, rowOf(item))];
+      return [form, keys.flatMap(([name, value]) => (value ? [`${name}=${value}`, name] : name))];
+    }),
+  );
+  return varyingWords([...labels.values()]).flatMap((label) => {
+    const [name = '', value] = label.split('=');
+    const read = (item: number): number => Number(labels.get(formOf(item))?.includes(label));
+    if (value !== undefined) return flagField(name, label, label, read);
+    return isIncidentalName(name)
+      ? []
+      : { ...flagField(name, name, `the field "${name}"`, read), isKey: true };
+  });
+}
+
+/** Those that not all forms have, the most frequent first. */
+function varyingWords(forms: readonly Iterable<string>[]): string[] {
+  return highestFirst(tally(forms.flatMap((own) => [...own])))
+    .flatMap(([word, count]) => (count < forms.length ? word : []))
+    .slice(0, MAX_WORDS);
 }
 
 const NO_SLOT = { name: '', isKeyed: false, isNumber: false, unit: '' } as const;
@@ -110,15 +159,11 @@ function wordField(
       // Of `okhttp/3.1`, the name is fixed.
       body
         .split(WORD_BREAK)
-        .flatMap((word) => (/\d/.test(word) ? word.split('/') : word))
-        .filter((word) => isFixed(word) || /=(?:true|false|null)$/.test(word)),
+        .flatMap((word) => [word, ...word.split('/')])
+        .filter(isFixed),
     );
   });
-  const varying = new Set(
-    highestFirst(tally(words.flatMap((own) => [...own])))
-      .flatMap(([word, forms]) => (forms < models.length ? word : []))
-      .slice(0, MAX_WORDS),
-  );
+  const varying = new Set(varyingWords(words));
   const labels = new Map(
     models.map(([form], i) => [form, [...(words[i] ?? [])].filter((word) => varying.has(word))]),
   );

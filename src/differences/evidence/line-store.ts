@@ -2,7 +2,7 @@
 
 import { memoize } from '../../common/collections.ts';
 import { quoteEvidence } from '../../common/safety/quote-line.ts';
-
+import { isJsonRecord, ownLine } from '../../logs/fields/record-values.ts';
 import { FieldColumn } from '../../table/field-column.ts';
 import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
 import { quoteRecord } from '../../table/quote-record.ts';
@@ -13,7 +13,7 @@ import type { TableAccess } from '../../table/table-access.ts';
 import type { RequestView, Side, SourceFile, Store } from './evidence.ts';
 
 /** A side, with what is computed once for its table. */
-interface LineSide extends Pick<Side, 'access' | 'rows' | 'nodes'> {
+interface LineSide extends Pick<Side, 'access' | 'rows' | 'nodes' | 'quoteChars'> {
   readonly table: Table;
   readonly requests: RequestColumn;
   /** By stream. */
@@ -43,10 +43,11 @@ export async function openLines(given: readonly Side[]): Promise<LineStore> {
   const shared = [...(known[0] ?? [])].filter((name) => known.every((names) => names.has(name)));
   const ids = new Map(shared.map((name, id) => [name, id]));
   const sides: LineSide[] = [];
-  for (const [i, { access, rows, nodes }] of given.entries())
+  for (const [i, { access, rows, nodes, quoteChars = QUOTE_CHARS }] of given.entries())
     sides.push({
       ...openSide(access, i),
       rows,
+      quoteChars,
       requests: await readRequestColumn(access),
       nodes,
       nodeIds: nodes.map((name) => ids.get(name) ?? Number.NaN),
@@ -65,7 +66,7 @@ function openSide(
     table,
     access,
     files: table.streams.map(({ file }) => fileOf(file.log.name)),
-    slotsOf: (row) => (slots[table.form[row] ?? 0] ??= namedSlots(access, row)),
+    slotsOf: (row) => (slots[table.form[row] ?? 0] ??= namedSlots(access, row, true)),
   };
 }
 
@@ -85,11 +86,15 @@ function storeOf(sides: readonly LineSide[]): LineStore {
     nodeOf: (item) => sideOf(item).nodes[streamOf(item)] ?? '',
     lineOf: (item) => sideOf(item).table.line[rowOf(item)] ?? 0,
     quote(item, focus = '') {
-      const event = sideOf(item).access.reader.event(rowOf(item));
-      const [short, whole] = [quoteRecord(event, QUOTE_CHARS), compactText(event, MAX_SEARCHED_CHARS)];
-      return short.includes(focus) || !whole.includes(focus)
-        ? short
-        : quoteEvidence(whole, QUOTE_CHARS, focus);
+      const { access, quoteChars = QUOTE_CHARS } = sideOf(item);
+      const event = access.reader.event(rowOf(item));
+      const [short, whole] = [quoteRecord(event, quoteChars), compactText(event, MAX_SEARCHED_CHARS)];
+      if (short.includes(focus)) return short;
+      if (whole.includes(focus)) return quoteEvidence(whole, quoteChars, focus);
+      // The short form of a JSON record leaves out its empty members.
+      const [key, value = ''] = focus.split('=');
+      const isLeftOut = isJsonRecord(event) && ['null', '""', '{}'].includes(value);
+      return isLeftOut ? quoteEvidence(ownLine(event), quoteChars, `"${key}"`) : short;
     },
     requests: requestView(sideOf(0)),
   };

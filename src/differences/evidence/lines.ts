@@ -4,6 +4,7 @@ import { append, distinct, memoize } from '../../common/collections.ts';
 import { once } from '../../common/once.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { isProblem } from '../../logs/event.ts';
+import { isWire } from '../../logs/formats/wire.ts';
 import { baseName } from '../../system/names.ts';
 import { commonKindsOf } from '../../table/kinds.ts';
 import type { ItemKind } from './evidence.ts';
@@ -30,13 +31,20 @@ export function lineKinds(store: LineStore): ItemKind[] {
   return distinct(...owners).flatMap((owner) =>
     Array.from(listsOf(owner), ([key, items]): ItemKind => {
       const [first = 0] = items;
-      const { level, exception } = store.sideOf(first).table.formOf(rowOf(first));
+      const { level, exception, format } = store.sideOf(first).table.formOf(rowOf(first));
       const isRequest = typeof key === 'string';
       return {
         store,
         owner,
         name: isRequest ? quoteLine(key) : '',
         isProblem: !isRequest && (isProblem(level) || exception !== undefined),
+        noun: isWire({ format })
+          ? 'message'
+          : level === 'warn'
+            ? 'warning'
+            : isProblem(level)
+              ? 'error'
+              : undefined,
         items,
         fields: once(() => lineFields(store, items, isRequest)),
       };

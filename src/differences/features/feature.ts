@@ -38,9 +38,3 @@ export interface Probe {
 export function isFlag({ type }: Feature): boolean {
   return FEATURE_TYPES.indexOf(type) <= FEATURE_TYPES.indexOf('order');
 }
-
-/** `this line of api`, `GET /orders on api`, `the span query of api` or `queue_depth of api`. */
-export function subjectOf({ store, owner, name }: ItemKind, line: string = 'this line'): string {
-  const subject = name === '' ? line : store.noun === 'span' ? `the span ${name}` : name;
-  return owner === '' ? subject : `${subject} ${store.noun === 'line' && name !== '' ? 'on' : 'of'} ${owner}`;
-}

@@ -3,8 +3,9 @@
 import { distinct } from '../../common/collections.ts';
 import { sortedCopy } from '../../common/statistics/quantile.ts';
 import type { Example, ItemField, ItemKind } from '../evidence/evidence.ts';
-import { withoutIncidentals } from '../evidence/fields.ts';
-import { type Feature, type FeatureValue, type Probe, subjectOf } from './feature.ts';
+import { isVersionName, withoutIncidentals } from '../evidence/fields.ts';
+import type { Feature, FeatureValue, Probe } from './feature.ts';
+import { actorOf, nounOf, subjectOf } from './wording.ts';
 
 /** What the units are. A stretch of time has no first or last item that means anything. */
 export type Scale = 'run' | 'time' | 'request';
@@ -16,7 +17,8 @@ export function probesOfKind(kind: ItemKind, fields: readonly ItemField[], scale
   return [
     kind.store.noun !== 'metric' && countProbe(kind),
     ...fields.flatMap((field) => [
-      field.labels.size > 1 && labelProbe(kind, field, scale),
+      // The fields that a request's line has mostly restate how it ended.
+      field.labels.size > 1 && !(field.isKey && scale === 'request') && labelProbe(kind, field, scale),
       field.amount !== undefined && sizeProbe(kind, field, scale),
       field.isId && scale === 'run' && repeatProbe(kind, field),
       field.isNumber &&
@@ -28,29 +30,24 @@ export function probesOfKind(kind: ItemKind, fields: readonly ItemField[], scale
   ].filter((probe) => probe !== false);
 }
 
-function examples(kind: ItemKind, first: number | undefined, second?: number): Example[] {
-  if (first === undefined) return [];
-  return second === undefined
-    ? [[kind, first]]
-    : [
-        [kind, first],
-        [kind, second],
-      ];
+/** Those of some items that exist. */
+export function examples(kind: ItemKind, ...items: (number | undefined)[]): Example[] {
+  return items.flatMap((item): Example[] => (item === undefined ? [] : [[kind, item]]));
 }
 
 function countProbe(kind: ItemKind): Probe {
-  const subject = subjectOf(kind);
+  const [what = '', opposite] = ['a', 'no'].map((word) => `${actorOf(kind)} ${nounOf(kind, word)}`);
   return {
     features: [
-      { type: 'presence', kinds: [kind], what: `has ${subject}`, opposite: `lacks ${subject}` },
-      { type: 'count', kinds: [kind], what: `the count of ${subject}` },
+      { type: 'presence', kinds: [kind], what, opposite },
+      { type: 'count', kinds: [kind], what: subjectOf(kind, 'the number of') },
     ],
     read(unit) {
       const items = unit.itemsOf(kind);
       const count = items.length;
       return [
         { value: Number(count > 0), shown: examples(kind, items[0]), count },
-        { value: count, shown: examples(kind, items.at(-1)), count },
+        { value: count, shown: [], count },
       ];
     },
   };
@@ -58,9 +55,9 @@ function countProbe(kind: ItemKind): Probe {
 
 /** For each label: whether an item has it, whether the last one does, and the share of those that do. */
 function labelProbe(kind: ItemKind, field: ItemField, scale: Scale): Probe {
-  const subject = subjectOf(kind);
   // Within one run, a port or an id does tell requests apart.
-  const plain = (label: string): string => (scale === 'request' ? label : withoutIncidentals(label));
+  const isExact = scale === 'request' || isVersionName(field.name);
+  const plain = (label: string): string => (isExact ? label : withoutIncidentals(label));
   const labels = distinct([...field.labels.values()].flat().map(plain));
   const positions = new Map(
     Array.from(field.labels, ([value, own]) => [
@@ -70,16 +67,16 @@ function labelProbe(kind: ItemKind, field: ItemField, scale: Scale): Probe {
   );
   const features = labels.flatMap((label): Feature[] => {
     const common = { kinds: [kind], focus: label };
-    const shown = label.includes('=') ? label : `"${label}"`;
+    const shown = field.phrase ?? (label.includes('=') ? label : `"${label}"`);
     return [
       {
         ...common,
         type: 'value',
-        what: `has ${shown} in ${subject}`,
-        opposite: `lacks ${shown} in ${subject}`,
+        what: `${actorOf(kind)} ${nounOf(kind)} with ${shown}`,
+        opposite: `${subjectOf(kind, 'no', false)} has ${shown}`,
       },
-      { ...common, type: 'order', what: `has ${shown} in the last occurrence of ${subject}` },
-      { ...common, type: 'share', what: `the share of ${shown} in ${subject}` },
+      { ...common, type: 'order', what: `${subjectOf(kind, 'the last', false)} has ${shown}` },
+      { ...common, type: 'share', what: `the share of ${shown} in ${subjectOf(kind)}` },
     ];
   });
   return {
@@ -152,7 +149,7 @@ function sizeProbe(kind: ItemKind, field: ItemField, scale: Scale): Probe {
 }
 
 function repeatProbe(kind: ItemKind, { name, read }: ItemField): Probe {
-  const what = `has ${subjectOf(kind)} twice with the same ${name ? `"${name}"` : 'id'}`;
+  const what = `${actorOf(kind)} ${nounOf(kind, 'two', true)} with the same ${name ? `"${name}"` : 'id'}`;
   return {
     features: [{ type: 'repeat', kinds: [kind], what, focus: name }],
     read(unit) {
@@ -168,7 +165,7 @@ function repeatProbe(kind: ItemKind, { name, read }: ItemField): Probe {
 
 /** Whether a number is ever less than in the previous line of its file, as a sequence number is after a reordering. */
 function fallProbe(kind: ItemKind, { name, read }: ItemField): Probe {
-  const what = `has ${name ? `"${name}"` : 'a number'} going back in ${subjectOf(kind)}`;
+  const what = `${name ? `"${name}"` : 'a number'} goes back in ${subjectOf(kind)}`;
   return {
     features: [{ type: 'order', kinds: [kind], what, focus: name }],
     read(unit) {

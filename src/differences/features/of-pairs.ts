@@ -3,7 +3,8 @@
 import { sumBy } from '../../common/counting.ts';
 import type { Example, ItemField, ItemKind } from '../evidence/evidence.ts';
 import type { Unit } from '../groups/unit.ts';
-import { type Feature, type FeatureValue, type Probe, subjectOf } from './feature.ts';
+import type { Feature, FeatureValue, Probe } from './feature.ts';
+import { actorOf, eventOf } from './wording.ts';
 
 /** The pairs of this many kinds are compared, the rarest first: of those that a unit has about once, and of those with ids. */
 const MAX_KINDS = 60;
@@ -85,13 +86,21 @@ function firstsOf({ kind, field }: End, unit: Unit): Map<number, number> {
 }
 
 function pairProbe(a: End, b: End): Probe {
-  const same = a.field ? ` for the same ${a.field.name ? `"${a.field.name}"` : 'id'}` : '';
+  const id = a.field?.name ? `"${a.field.name}"` : 'id';
   const featuresOf = ({ kind: first }: End, { kind: second }: End): Feature[] => {
-    const [one, other] = [subjectOf(first, 'one line'), subjectOf(second, 'another')];
+    const [one, other] = [eventOf(first, 'first'), eventOf(second, 'second')];
     const kinds = [first, second];
     return [
-      { type: 'order', kinds, what: `has ${one} before ${other}${same}` },
-      { type: 'repeat', kinds, what: `has ${one} without ${other}${same}` },
+      {
+        type: 'order',
+        kinds,
+        what: `${one} before ${other.replace(`${actorOf(first)} `, '')}${a.field ? `, for the same ${id}` : ''}`,
+      },
+      {
+        type: 'repeat',
+        kinds,
+        what: `${one} for an id${a.field?.name ? ` in ${id}` : ''}, but ${other} only for other ids`,
+      },
     ];
   };
   return {

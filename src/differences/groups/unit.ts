@@ -1,6 +1,8 @@
 /** The units that are compared: runs, stretches of time, or requests. */
 
+import { partitionPoint } from '../../common/binary-search.ts';
 import { append } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { ItemKind } from '../evidence/evidence.ts';
 
 export class Unit {
@@ -21,6 +23,14 @@ export class Unit {
 
   get kinds(): Iterable<ItemKind> {
     return this.#items.keys();
+  }
+
+  /** The number of its items that are earlier than a time. */
+  countBefore(timeMs: number): number {
+    return sumBy(this.kinds, (kind) => {
+      const items = this.itemsOf(kind);
+      return partitionPoint(items.length, (i) => kind.store.timeOf(items[i] ?? 0) < timeMs);
+    });
   }
 
   /** In time order. */

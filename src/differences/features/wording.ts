@@ -1,0 +1,36 @@
+/** The parts of a row's sentence that name a kind. The quote beside the sentence shows what "like this" is. */
+
+import type { ItemKind } from '../evidence/evidence.ts';
+
+/** `api logs`, `api sends` or `api records`. */
+export function actorOf({ store, owner, noun }: ItemKind): string {
+  if (owner === '') return store.noun === 'line' ? 'the log has' : 'the traces have';
+  return `${owner} ${noun === 'message' ? 'sends' : store.noun === 'line' ? 'logs' : 'records'}`;
+}
+
+/**
+ * `a line like this`, `no request GET /orders` or `two spans query`.
+ * @param determiner what stands before the noun
+ */
+export function nounOf(kind: ItemKind, determiner: string = 'a', isPlural: boolean = false): string {
+  const { store, name, noun = 'line' } = kind;
+  const ending = isPlural ? 's' : '';
+  if (name === '') return `${determiner} ${noun}${ending} like this`.replace(/^a e/, 'an e');
+  if (noun === 'message') return `${determiner} ${isPlural ? 'replies' : 'reply'} to ${name}`;
+  return `${determiner} ${store.noun === 'span' ? 'span' : 'request'}${ending} ${name}`;
+}
+
+/** All items of a kind: `the lines like this from api`, `the spans query from api` or `queue_depth of api`. */
+export function subjectOf(kind: ItemKind, determiner: string = 'the', isPlural: boolean = true): string {
+  const isMetric = kind.store.noun === 'metric';
+  const subject = isMetric ? kind.name : nounOf(kind, determiner, isPlural);
+  return kind.owner === '' ? subject : `${subject} ${isMetric ? 'of' : 'from'} ${kind.owner}`;
+}
+
+/** One of two quoted items: `api logs the first line`. A message has the time of its delivery. */
+export function eventOf(kind: ItemKind, position: 'first' | 'second'): string {
+  const { name, noun } = kind;
+  if (noun === 'message')
+    return `${name ? subjectOf(kind, 'the', false) : `the ${position} message`} arrives`;
+  return `${actorOf(kind)} ${name ? nounOf(kind, 'the') : `the ${position} line`}`;
+}
