@@ -36,6 +36,7 @@ describe('values', () => {
     ['with balance=-5', 'balance=-5', (isBad) => `INFO settled balance=${isBad ? -5 : 5}`],
     ['with a negative "left"', 'left=-', (isBad, n) => `INFO sold left=${isBad ? -n : n}`],
     ['with a negative "stock.left"', 'left=-', (isBad, n) => ({ stock: { left: isBad ? -n : n } })],
+    ['with a negative "left"', 'left=-', (isBad, n) => ({ stock: { left: 1 }, left: isBad ? -n : n })],
     ['db sends a reply to GET with "-1"', ': -1', (isBad) => reply(isBad ? '-1' : '1')],
     ['with user=null', '"user":null', (isBad, n) => ({ user: isBad ? null : `u${n}` })],
     ['with owner=null', '"owner":null', (isBad, n) => reply(`{"owner":${isBad ? null : `"w${n}"`}}`)],

@@ -68,10 +68,13 @@ function slotFields(
       .filter(({ isInBody }) => isInBody);
   const names = distinct(models.flatMap(([, item]) => slotsOf(item).map(({ name }) => name)));
   // A negative JSON number is named by its own key, and a positive one by all keys that lead to it.
-  const withPath = (slot: NamedSlot): NamedSlot => ({
-    ...slot,
-    name: (slot.factor < 0 && names.find((name) => name.endsWith(`.${slot.name}`))) || slot.name,
-  });
+  const withPath = (slot: NamedSlot, _: number, own: readonly NamedSlot[]): NamedSlot => {
+    if (slot.factor > 0) return slot;
+    const paths = names.filter(
+      (name) => name.endsWith(`.${slot.name}`) && !own.some((other) => other.name === name),
+    );
+    return paths.length === 1 ? { ...slot, name: paths[0] ?? slot.name } : slot;
+  };
   const all = models.flatMap(([form, item]) => {
     const slots = slotsOf(item).map(withPath);
     return [...groupBy(slots, ({ name }) => name).values()].flatMap((own) =>
