@@ -9,15 +9,21 @@ import type { CommandOutcome } from './recording/recorder.ts';
 const MAX_USUAL_KINDS = 20_000;
 /** Of a run's output, the start and the end are kept, up to this many lines. */
 const MAX_LINES = 5_000;
+/** If no line is worded as a failure, this many at the end are quoted. */
+const LAST_LINES = 3;
 /** An exception with its message, or a failed assertion. It says more than the name of the test or a count. */
 const EXPLANATION =
-  /(?:Error|Exception)\b.{0,40}: \S|\bassert(?:ion)?\b.{0,200}\b(?:failed|==)|\bexpected\b|\bpanic/;
+  /(?:Error|Exception)\b.{0,40}: \S|\bassert(?:ion)?\b.{0,200}\b(?:failed|==)|\bexpected\b|\bpanic|^E {3}/;
+/** The heading of a section, such as `=== FAILURES ===`. */
+const RULE = /[=_⎯─-]{5}/;
 
 export interface Failure {
   /** Masked. */
   readonly line: string;
   /** The same for lines that differ only in their numbers and ids. */
   readonly kind: string;
+  /** Whether the command printed it. Otherwise it tells how the command ended. */
+  readonly isQuoted: boolean;
   /** Whether it is the failure that is looked for. Any is, unless one was named. */
   readonly isWanted: boolean;
 }
@@ -47,15 +53,24 @@ export class FailureReader {
     }
     const wanted = this.#failsWith;
     const named = wanted === undefined ? undefined : output.findLast((line) => line.includes(wanted));
-    if (named !== undefined) return { line: quoteLine(named.trim()), kind: wanted ?? '', isWanted: true };
+    if (named !== undefined)
+      return { line: quoteLine(named.trim()), kind: wanted ?? '', isQuoted: true, isWanted: true };
     const own = output.filter(
-      (line) => /\p{L}/u.test(line) && !isFrame(line) && !this.#usual.has(kindOf(line)),
+      (line) => /\p{L}/u.test(line) && !isFrame(line) && !RULE.test(line) && !this.#usual.has(kindOf(line)),
     );
-    const told = own.find((line) => EXPLANATION.test(line)) ?? own.find(isWordedAsFailure) ?? own.at(-1);
+    const told =
+      own.find((line) => EXPLANATION.test(line)) ??
+      own.find(isWordedAsFailure) ??
+      (own.slice(-LAST_LINES).join(' | ') || undefined);
     const line = outcome.timed_out
       ? `the command did not end within ${outcome.timed_out} s`
       : (told?.trim() ?? `the command ${describeEnding(outcome)}`);
-    return { line: quoteLine(line), kind: kindOf(line), isWanted: wanted === undefined };
+    return {
+      line: quoteLine(line),
+      kind: kindOf(line),
+      isQuoted: told !== undefined && !outcome.timed_out,
+      isWanted: wanted === undefined,
+    };
   }
 }
 

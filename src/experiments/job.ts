@@ -33,6 +33,7 @@ export function startJob(
   const actions = args.search ? chooseActions(system, args.actions) : [];
   const warnings = new Set<string>();
   const warn = (message: string): void => void (warnings.size < MAX_WARNINGS && warnings.add(message));
+  const advice: string[] = [];
   const recorder = new Recorder({ out, host: '127.0.0.1', port: 0, system, isRepeated: true }, warn);
   const given = (args.faults ?? []).flatMap((fault) => ['--fault', formatFault(fault)]);
   const settings = {
@@ -46,14 +47,22 @@ export function startJob(
     operands: [],
   };
   const work = args.search
-    ? new Provocation(recorder, settings, warn)
+    ? new Provocation(recorder, settings, (message) => advice.push(message))
     : new Repeats(recorder, out, args.repeat ?? REPEATS, () => {});
   const result = (isFinished: boolean): ExperimentAnswer =>
     work instanceof Provocation ? ofSearch(work, name, args, root, isFinished) : ofRepeats(work, folder);
   return {
     folder,
     installments: new Installments(recorder, work),
-    answer: (isFinished) => fit({ ...result(isFinished), root, warnings: [...warnings] }, isFinished, folder),
+    answer: (isFinished) => {
+      const answer = result(isFinished);
+      // Advice on the budget is of no use once a failure is found.
+      return fit(
+        { ...answer, root, warnings: [...warnings, ...(answer.failures?.length ? [] : advice)] },
+        isFinished,
+        folder,
+      );
+    },
   };
 }
 
@@ -89,9 +98,8 @@ function ofRepeats(repeats: Repeats, folder: string): ExperimentAnswer {
           arguments: { paths: [folder] },
           why: 'The page of these runs. To verify a fix, add before_paths',
         };
-  const missed = repeats.hasMissedFault ? ['A fault did not fire in all runs.'] : [];
   return {
-    verdict: [...missed, ...summary].join(' '),
+    verdict: summary.join(' '),
     seconds: Math.round(runs.activeMs / 1_000),
     runs: finished,
     failed,

@@ -22,6 +22,8 @@ export interface ProvokeSettings extends Budget {
   /** The words of `dsdebug record` before the faults, and those after them. */
   readonly options: readonly string[];
   readonly operands: readonly string[];
+  /** Told of each failure once it is confirmed. */
+  readonly onFound?: (failure: string) => void;
 }
 
 /** @param given those that were asked for, if any @throws UserError if the system cannot be searched with them */
@@ -44,14 +46,21 @@ export class Provocation {
 
   /** @param say shows a message to the user at once */
   constructor(recorder: Recorder, settings: ProvokeSettings, say: (message: string) => void) {
-    const { out, actions, failsWith, seed } = settings;
+    const { out, actions, failsWith, seed, onFound } = settings;
     const started = recorder.system.services.filter(({ command }) => command !== undefined);
     const services = new Set(started.map(({ name }) => name));
     this.#recorder = recorder;
     this.#settings = settings;
     this.runs = new Runs(recorder);
     this.#lab = new Lab(recorder, this.runs, out, settings, failsWith);
-    this.#search = new Search(this.#lab, { actions, services, seed, isNamed: failsWith !== undefined, say });
+    this.#search = new Search(this.#lab, {
+      actions,
+      services,
+      seed,
+      isNamed: failsWith !== undefined,
+      say,
+      onFound,
+    });
   }
 
   get found(): readonly Found[] {
@@ -76,12 +85,12 @@ export class Provocation {
 
   /** What was found so far. @param isSuspended whether it may go on */
   answer(isSuspended: boolean = false): SearchAnswer {
-    const ending = this.#recorder.interruption.aborted ? 'It was interrupted' : 'The budget ended first';
+    const ending = this.#recorder.interruption.aborted ? 'was interrupted' : 'ran out of its budget';
     return answerOf(this.#search, {
       ...this.#settings,
       runs: this.#lab.runs,
       seconds: Math.round(this.runs.activeMs / 1_000),
-      cutShortBy: isSuspended ? 'The search is not finished' : ending,
+      cutShortBy: isSuspended ? 'is not finished' : ending,
       commandOf: (faults) => this.#commandOf(faults),
     });
   }

@@ -51,8 +51,10 @@ export class Repeats {
     return `${this.finished} of ${counted(this.wanted, 'run')}: ${this.failed} failed, ${this.passed} passed`;
   }
 
-  get hasMissedFault(): boolean {
-    return this.#outcomes.some(({ faults = [] }) => faults.some(({ fired }) => !fired));
+  /** Whether some fault has fired in no run. Runs that pass then show nothing about it. */
+  get hasIdleFault(): boolean {
+    const [first] = this.#outcomes;
+    return (first?.faults ?? []).some((_, i) => this.#outcomes.every(({ faults }) => !faults?.[i]?.fired));
   }
 
   /** What became of each fault. */
@@ -62,9 +64,12 @@ export class Repeats {
 
   /** The command's own words for its most frequent failures. */
   get failedWith(): string[] {
-    const groups = [...groupBy(this.#failures, ({ kind }) => kind).values()].sort(
-      (a, b) => b.length - a.length,
-    );
+    const groups = [
+      ...groupBy(
+        this.#failures.filter(({ isQuoted }) => isQuoted),
+        ({ kind }) => kind,
+      ).values(),
+    ].sort((a, b) => b.length - a.length);
     return groups
       .slice(0, FAILURES_SHOWN)
       .map((own) => `${counted(own.length, 'run')} failed like "${own[0]?.line}"`);
@@ -73,8 +78,12 @@ export class Repeats {
   /** The counts, and what they rule out. */
   get summary(): string[] {
     const replayed = this.#outcomes.filter((outcome) => outcome.replayed).length;
+    const result =
+      this.hasIdleFault && this.failed === 0
+        ? 'No run failed, but that shows nothing, since a fault never fired.'
+        : describeResult(this.failed, this.passed, replayed);
     return [
-      ...(this.finished > 0 ? [describeResult(this.failed, this.passed, replayed)] : []),
+      ...(this.finished > 0 ? [result] : []),
       ...Array.from(this.#crashes, ([name, run]) => `Service ${name} was down from run ${run} on.`),
     ];
   }

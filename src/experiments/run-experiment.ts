@@ -5,6 +5,7 @@ import { ACTIONS, type Action, isDelay } from '../common/fault.ts';
 import { unknownValue } from '../common/nearest-name.ts';
 import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
+import { HOW_TO_ALLOW } from '../common/safety/allowed-paths.ts';
 import { UserError } from '../common/user-error.ts';
 import type { ExperimentAnswer, ExperimentArguments } from './arguments.ts';
 import { type Job, startJob } from './job.ts';
@@ -75,7 +76,7 @@ async function replace(
   const time = new Date().toISOString().slice(0, -1).replace(/[-:.]/g, '').replace('T', '-');
   const folder = `recording-${time}`;
   if (context.mayRead?.(join(context.roots?.[0] ?? context.baseFolder, folder)) === false)
-    throw new UserError('The server has no allowed folder, so it cannot save a recording.');
+    throw new UserError(`The server has no allowed folder, so it cannot save a recording. ${HOW_TO_ALLOW}`);
   await current?.installments.cancel();
   return startJob({ ...named, system }, args, context.baseFolder, folder);
 }

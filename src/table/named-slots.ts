@@ -2,6 +2,7 @@
 
 import { parseQuantity, type Quantity } from '../common/quantity.ts';
 import { roleOfField } from '../logs/fields/names.ts';
+import { isWire } from '../logs/formats/wire.ts';
 import { recordBody } from './record-body.ts';
 import { parseAmount, partsOfDuration } from './scan/amounts.ts';
 import { secretPositions } from './secret-slots.ts';
@@ -53,11 +54,14 @@ export function namedSlots(access: TableAccess, row: number, isSigned: boolean =
   const values = access.scanAgain(row);
   if (!slots.every(({ index }, position) => values[index] === table.valueAt(row, position))) return [];
   const bodyStart = scanner.bytes.indexOf(body.slice(0, NAME_BYTES));
+  // The number of a tapped connection only counts the connections before it.
+  const connectionStart = isWire(event) ? scanner.bytes.indexOf(' #', bodyStart) + 2 : -1;
   let measuredUntil = 0;
   return slots.flatMap(({ index, member, isNumber }, position): NamedSlot | [] => {
     if (secrets.includes(position)) return [];
     const [start = 0, end = 0] = [scanner.starts[index], scanner.ends[index]];
     const written = scanner.bytes.toString('utf8', Math.max(0, start - NAME_BYTES), start);
+    if (start === connectionStart) return [];
     const isNegative = isSigned && isNumber && MINUS.test(written);
     const before = isNegative ? written.slice(0, -1) : written;
     const key = member ?? KEY.exec(before)?.[1];

@@ -37,7 +37,7 @@ describe('values', () => {
     ['with a negative "left"', 'left=-', (isBad, n) => `INFO sold left=${isBad ? -n : n}`],
     ['with a negative "stock.left"', 'left=-', (isBad, n) => ({ stock: { left: isBad ? -n : n } })],
     ['with a negative "left"', 'left=-', (isBad, n) => ({ stock: { left: 1 }, left: isBad ? -n : n })],
-    ['db sends a reply to GET with "-1"', ': -1', (isBad) => reply(isBad ? '-1' : '1')],
+    ['db sends a reply to GET like this with "-1"', ': -1', (isBad) => reply(isBad ? '-1' : '1')],
     ['with user=null', '"user":null', (isBad, n) => ({ user: isBad ? null : `u${n}` })],
     ['with owner=null', '"owner":null', (isBad, n) => reply(`{"owner":${isBad ? null : `"w${n}"`}}`)],
     ['with owner=""', '"owner":""', (isBad, n) => ({ owner: isBad ? '' : `w${n}` })],

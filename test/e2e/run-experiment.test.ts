@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { findListener } from '../../src/experiments/taps/loopback.ts';
 import { provoke, runExperiment } from '../../src/index.ts';
-import { spawnServer } from './built-program.ts';
+import { spawnCommand, spawnServer } from './built-program.ts';
 import { ATOMIC, counterSystem, RACY } from './counter-system.ts';
 
 const HOLD = { action: 'hold', ms: 1500, on: 'PUT /count' };
@@ -98,6 +98,26 @@ describe.runIf(process.platform === 'linux')('run_experiment', () => {
     expect(await call({ system: 'counter', repeat: 1 })).toMatchObject({ passed: 1, failed: 0 });
   });
 
+  it('gives no all-clear under a fault that never fires, and neither does record', async () => {
+    const { cwd } = await counterSystem(ATOMIC);
+    const { verdict } = await runExperiment(
+      { system: 'system.yaml', faults: [HOLD], repeat: 1 },
+      { baseFolder: cwd },
+    );
+    expect(verdict).toBe('No run failed, but that shows nothing, since a fault never fired.');
+    const options = [
+      '--system',
+      'system.yaml',
+      '--port',
+      '0',
+      '--repeat',
+      '1',
+      '--fault',
+      JSON.stringify(HOLD),
+    ];
+    expect(spawnCommand(['record', ...options], { cwd }).status).toBe(2);
+  });
+
   it('is in the library, which also takes a file', async () => {
     const { cwd: baseFolder } = await counterSystem(RACY);
     const repeated = await runExperiment(
@@ -106,6 +126,6 @@ describe.runIf(process.platform === 'linux')('run_experiment', () => {
     );
     expect(repeated).toMatchObject({ failed: 1, root: baseFolder });
     const { verdict } = await provoke({ system: 'system.yaml', max_time_s: 0.001 }, { baseFolder });
-    expect(verdict).toMatch(/^No failure found.*The budget ended first/);
+    expect(verdict).toMatch(/^No failure found.*The search ran out of its budget/);
   });
 });

@@ -88,7 +88,12 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
   it('blames no fault for a failure that comes by itself', async () => {
     const step = `if (run % 3 === 1) fail('unlucky'); ${ATOMIC}`;
     const { stdout, status } = await provoke(step, '--actions', 'hold', '--max-runs', '16');
-    expect([status, stdout]).toEqual([0, expect.stringMatching(/^No failure found.* did not repeat/)]);
+    expect([status, stdout]).toEqual([
+      0,
+      expect.stringMatching(
+        /^No fault found.* Without any fault, \d+ of \d+ runs failed like "Error: unlucky"/,
+      ),
+    ]);
   });
 
   it('lists a tight time-out apart', async () => {
@@ -148,9 +153,14 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
     expect([status, stdout]).toEqual([
       0,
       expect.stringMatching(
-        /^No failure found in 3 runs.*It was interrupted. Not confirmed: .*"Error: 2 were added.*" under \{action: hold/,
+        /^Nothing confirmed in 3 runs.*interrupted.* Not confirmed: "Error: 2 were added.*" in 1 of 1 run.*--fault/,
       ),
     ]);
+  });
+
+  it('says why an action had no point', async () => {
+    const { stdout } = await provoke(ATOMIC, '--actions', 'cut');
+    expect(stdout).toContain('No point allowed cut: only a hold touches what the command itself sends');
   });
 
   it('keeps to its budget, and says so', async () => {
@@ -158,7 +168,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
     expect(stderr).toContain(
       'more than the budget. If the command is a whole suite, run one test by its name',
     );
-    expect(stdout).toMatch(/^No failure found in 3 runs .*The budget ended first/);
+    expect(stdout).toMatch(/^No failure found in 3 runs .*The search ran out of its budget/);
   });
 
   it('refuses a command that always fails', async () => {

@@ -16,7 +16,7 @@ export function nounOf(kind: ItemKind, determiner: string = 'a', isPlural: boole
   const { store, name, noun = 'line' } = kind;
   const ending = isPlural ? 's' : '';
   if (name === '') return `${determiner} ${noun}${ending} like this`.replace(/^a e/, 'an e');
-  if (noun === 'message') return `${determiner} ${isPlural ? 'replies' : 'reply'} to ${name}`;
+  if (noun === 'message') return `${determiner} ${isPlural ? 'replies' : 'reply'} to ${name} like this`;
   return `${determiner} ${store.noun === 'span' ? 'span' : 'request'}${ending} ${name}`;
 }
 

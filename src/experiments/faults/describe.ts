@@ -14,7 +14,8 @@ export function describeFaults(runs: readonly (readonly FaultRecord[])[]): strin
 
 function describe(records: readonly FaultRecord[]): string[] {
   const missed = records.filter(({ fired }) => !fired);
-  const [record] = [...missed, ...records];
+  // The first run of new services is the least typical.
+  const record = missed[0] ?? records.at(-1);
   if (record === undefined) return [];
   const { action, on, at, nearest = [] } = record;
   const name = `The ${action} on "${on}"`;

@@ -5,6 +5,7 @@ import { counted } from '../../common/plural.ts';
 import type { Failures } from '../../common/statistics/fisher.ts';
 import { formatStep } from '../../pages/sequence-chart.ts';
 import { explain } from './explain.ts';
+import type { Trial } from './lab.ts';
 import type { Found, Intolerance, Search } from './search.ts';
 
 export interface Finding {
@@ -33,7 +34,7 @@ export interface Circumstances {
   readonly failsWith: string | undefined;
   readonly runs: number;
   readonly seconds: number;
-  /** Why the search has not done all that it planned, if so. */
+  /** Why the search has not done all that it planned, if so: `was interrupted`. */
   readonly cutShortBy: string;
   /** The command line that runs the system under some faults. */
   commandOf(faults: readonly Fault[]): string;
@@ -49,7 +50,8 @@ export function answerOf(search: Search, circumstances: Circumstances): SearchAn
   const rest = describeRest(search, circumstances);
   return {
     verdict: failures[0]
-      ? [`Found in ${effort}: "${failures[0].failure}"${others}`, ...rest].join('. ')
+      ? [`Found in ${effort}: "${failures[0].failure}"${others}`, ...rest].join('. ') +
+        (rest.length > 0 ? '.' : '')
       : `${[describeMiss(search, effort, circumstances), ...rest, ...describeGaps(search, circumstances)].join('. ')}.`,
     seconds,
     runs,
@@ -60,9 +62,11 @@ export function answerOf(search: Search, circumstances: Circumstances): SearchAn
 }
 
 function findingOf(found: Found, commandOf: Circumstances['commandOf']): Finding {
-  const { failure, faults, under, without, example, folder } = found;
+  const { failure, faults, under, without, example, folder, trials } = found;
   const { overtaken, steps } = explain(example);
   const ratio = ({ failed, runs }: Failures): string => `${failed} of ${runs}`;
+  const cold = trials.filter(({ isFirst }) => isFirst);
+  const needsWarmUp = cold.length > 0 && cold.every(({ failure }) => failure === undefined);
   const isOfTime = !overtaken && faults.every(({ ms }) => ms !== undefined);
   return {
     failure,
@@ -72,6 +76,9 @@ function findingOf(found: Found, commandOf: Circumstances['commandOf']): Finding
     overtaken,
     sequence: [
       ...steps.map(formatStep),
+      ...(needsWarmUp
+        ? ['It did not fail in the first run of newly started services, so repeat it without --fresh.']
+        : []),
       ...(isOfTime
         ? ['No tapped message overtook it: the failure is one of time, or of an order that no tap sees.']
         : []),
@@ -81,17 +88,43 @@ function findingOf(found: Found, commandOf: Circumstances['commandOf']): Finding
   };
 }
 
-function describeMiss({ tried, points, intolerant }: Search, effort: string, asked: Circumstances): string {
-  const what = intolerant.size > 0 ? 'No failure but those of nearly any delay' : 'No failure';
-  return `${asked.failsWith === undefined ? what : 'That failure was not'} found in ${effort}, with ${asked.actions.join(', ')} at ${tried.size} of ${counted(points.length, 'point')}`;
+function describeMiss(search: Search, effort: string, { failsWith }: Circumstances): string {
+  const { tried, points, intolerant, used, pending } = search;
+  const unnamed = intolerant.size > 0 ? 'No failure but those of nearly any delay' : 'No failure';
+  const what = failsWith === undefined ? `${unnamed} found` : 'That failure was not found';
+  const opening = pending
+    ? 'Nothing confirmed'
+    : search.flaky.length > 0
+      ? 'No fault found that makes it fail'
+      : what;
+  const actions = used.size > 0 ? `with ${[...used].join(', ')}` : 'with faults';
+  return `${opening} in ${effort}, ${actions} at ${tried.size} of ${counted(points.length, 'point')}`;
 }
 
-/** What was left undone. */
-function describeRest({ isComplete, pending }: Search, { cutShortBy }: Circumstances): string[] {
-  const faults = [...(pending?.fired.keys() ?? [])].map(formatFault).join(', ');
+/** What came without a fault, and what was left undone. */
+function describeRest(search: Search, { cutShortBy, commandOf }: Circumstances): string[] {
+  const { isComplete, pending, found, plannedRuns, flaky } = search;
+  const left = plannedRuns > 0 ? `, with ${counted(plannedRuns, 'planned run')} left` : '';
   return [
-    ...(isComplete ? [] : [cutShortBy]),
-    ...(faults ? [`Not confirmed: a run failed with "${pending?.failure?.line}" under ${faults}`] : []),
+    ...flaky.map(
+      ({ line, failed, runs }) => `Without any fault, ${failed} of ${runs} runs failed like "${line}"`,
+    ),
+    ...(isComplete ? [] : [`The search ${found.size > 0 ? 'for others ' : ''}${cutShortBy}${left}`]),
+    ...(pending ? describePending(pending, commandOf) : []),
+  ];
+}
+
+/** The last faults with which a failure came, before the search could confirm it. */
+function describePending(trials: readonly Trial[], commandOf: Circumstances['commandOf']): string[] {
+  const kind = trials[0]?.failure?.kind;
+  const hasIt = ({ failure }: Trial): boolean => failure?.kind === kind;
+  const faultsOf = ({ fired }: Trial): string => [...fired.keys()].map(formatFault).join(' with ');
+  const last = trials.findLast((trial) => hasIt(trial) && trial.fired.size > 0);
+  if (last === undefined) return [];
+  const alike = trials.filter((trial) => faultsOf(trial) === faultsOf(last));
+  return [
+    `Not confirmed: "${last.failure?.line}" in ${alike.filter(hasIt).length} of ${counted(alike.length, 'run')}, such as ${last.folder.path}`,
+    `To repeat those: ${commandOf([...last.fired.keys()])}`,
   ];
 }
 
@@ -99,11 +132,20 @@ function describeRest({ isComplete, pending }: Search, { cutShortBy }: Circumsta
 function describeGaps(search: Search, { actions }: Circumstances): string[] {
   const { tried, points, isComplete, hasReordered, unexplained, otherFailures } = search;
   const unused = (['cut', 'kill'] as const).filter((action) => !actions.includes(action));
+  const idle = actions.filter((action) => search.applicable?.has(action) === false);
+  const untried = points.find((point) => !tried.has(point));
   const [other] = otherFailures.values();
   const sentences = [
     isComplete &&
       points.length === 0 &&
       'The runs had no tapped message and no output of a service: give a service a "tap"',
+    idle.length > 0 &&
+      points.length > 0 &&
+      `No point allowed ${idle.join(' or ')}: only a hold touches what the command itself sends, so run a client as a service to try more`,
+    isComplete &&
+      idle.length === 0 &&
+      untried !== undefined &&
+      `No fault fired at some points, such as "${untried.on}"`,
     unexplained > 0 && `${counted(unexplained, 'failure')} did not repeat, or came as often without a fault`,
     other !== undefined && `Runs failed in other ways, such as "${other}"`,
     tried.size > 0 &&

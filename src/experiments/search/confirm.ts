@@ -6,8 +6,9 @@ import type { Lab, Trial } from './lab.ts';
 
 /** A duration is not shortened below this, which the noise of a busy machine would undo. */
 const SHORT_MS = 250;
-/** The pairs of runs that confirm a failure. Three would pass Fisher's test, but say little about its rate. */
-const PAIRS = { least: 4, most: 16 };
+/** The pairs of runs that confirm a failure. Three would pass Fisher's test, but say little about its rate.
+ * A command that mostly fails by itself needs many. */
+const PAIRS = { least: 4, most: 30 };
 /** A failure that also comes by itself is put to the test many times in a search, so 5% would be met by chance. */
 const FLAKY_LEVEL = 0.01;
 /** The share of its runs from which a failure counts as on demand. */

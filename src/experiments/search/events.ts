@@ -2,6 +2,7 @@
 
 import { tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { Passage } from '../taps/passage.ts';
 import { isUnasked, isWrite, keysOf } from './keys.ts';
@@ -10,6 +11,8 @@ import type { Trial } from './lab.ts';
 const TEXT_CHARS = { request: 100, reply: 60 };
 /** What has less than this share of the best match in common with an event is about something else. */
 const RELATED_SHARE = 0.25;
+/** A script's hash, or a UUID. */
+const HASH = /\b([\da-f]{8})(?:[\da-f]{32}|(?:-[\da-f]{4}){3}-[\da-f]{12})\b/g;
 
 export interface Event {
   readonly timeMs: number;
@@ -36,7 +39,7 @@ export function eventsOf({ passages, lines }: Trial): Event[] {
     text,
     passage: undefined,
     reply: undefined,
-    keys: keysOf(text),
+    keys: keysOf(maskSecrets(text)),
   }));
   return [...messages, ...printed].sort((a, b) => a.timeMs - b.timeMs);
 }
@@ -62,9 +65,13 @@ export function relatedTo(
   };
 }
 
-/** Its words, without its reply. */
-export function requestOf({ text }: Event): string {
-  return brief(text, TEXT_CHARS.request);
+/** Its words, without its reply. If they are cut, a key that it shares with another event follows the cut. */
+export function requestOf({ text }: Event, other?: Event): string {
+  const words = brief(text, TEXT_CHARS.request);
+  const hidden = [...keysOf(text)].filter(
+    (key) => other?.keys.has(key) && !words.includes(key) && key.search(HASH) < 0,
+  );
+  return words.endsWith('…') && hidden[0] ? `${words} ${brief(hidden[0], TEXT_CHARS.reply)}` : words;
 }
 
 /** ` = 200 {"owner":null}`, or nothing. */
@@ -72,7 +79,8 @@ export function replyOf({ reply }: Event): string {
   return reply ? ` = ${brief(reply.text, TEXT_CHARS.reply)}` : '';
 }
 
-/** Without HTTP's version and the name of its status. */
+/** Without HTTP's version, the name of its status, and the ends of hashes. */
 function brief(text: string, maxChars: number): string {
-  return quoteLine(text.replace(/^HTTP\/[\d.]{1,3} (\d{3})(?: OK\b)?| HTTP\/[\d.]{1,3}/, '$1'), maxChars);
+  const words = text.replace(/^HTTP\/[\d.]{1,3} (\d{3})(?: OK\b)?| HTTP\/[\d.]{1,3}/, '$1');
+  return quoteLine(words.replace(HASH, '$1…'), maxChars);
 }

@@ -10,8 +10,8 @@ import type { Trial } from './lab.ts';
 
 /** How many events are shown. Unrelated reads only fill up a short list. */
 const SHOWN = { during: 6, reads: 3, after: 3 };
-/** The times of a fault are in whole milliseconds, and timers are no more exact. */
-const ROUNDING_MS = 2;
+/** A delay that lasted less than this share of its time was ended by the end of the command. */
+const CUT_SHORT_SHARE = 0.9;
 
 export interface Explanation {
   /** Whether a message on another connection passed a delayed one. */
@@ -42,7 +42,7 @@ export function explain(trial: Trial): Explanation {
   const subjects = effects.map(({ subject }) => subject);
   const around = distinct(effects.flatMap((effect) => eventsAround(effect, events)));
   const steps = [
-    ...around.filter((event) => !subjects.includes(event)).map(stepOf),
+    ...around.filter((event) => !subjects.includes(event)).map((event) => stepOf(event, subjects[0])),
     ...effects.flatMap(marksOf),
   ];
   return { overtaken: effects.some((effect) => overtakersOf(effect).length > 0), steps: fromZero(steps) };
@@ -60,7 +60,7 @@ export function counterpart(failing: Trial, passing: Trial): SequenceStep[] {
   const related = relatedTo(subject, events);
   const later = events.slice(events.indexOf(subject) + 1);
   const shown = [...leadingTo(subject, events, related), ...choose(later, related, SHOWN.during)];
-  return fromZero([...shown.map(stepOf), { ...stepOf(subject), role: 'place' }]);
+  return fromZero([...shown.map((event) => stepOf(event, subject)), { ...stepOf(subject), role: 'place' }]);
 }
 
 /** For each fault that fired, how many messages about the same keys overtook it, of which one side wrote. */
@@ -79,7 +79,9 @@ export function conflictsOf(trial: Trial): Map<Fault, number> {
 function effectsOf({ fired }: Trial, events: readonly Event[]): Effect[] {
   return Array.from(fired, ([fault, record]) => {
     const { action, hit = [], at = '' } = record;
-    const [startMs = 0, endMs = 0] = [record.fired_at, record.ended_at].map((time) => Date.parse(time ?? ''));
+    const [startMs = 0, endedMs = 0] = [record.fired_at, record.ended_at].map((time) =>
+      Date.parse(time ?? ''),
+    );
     const touched = ({ passage, reply }: Event): Event['passage'] => (fault.reply ? reply : passage);
     const isSubject = (event: Event): boolean => {
       const passage = touched(event);
@@ -96,6 +98,7 @@ function effectsOf({ fired }: Trial, events: readonly Event[]): Effect[] {
         ? hit.includes(from) || hit.includes(passage?.direction.to ?? from)
         : passage !== undefined && passage.direction.connection === subject?.passage?.direction.connection;
     const sinceMs = (subject && touched(subject)?.arrivedMs) ?? subject?.timeMs ?? startMs;
+    const endMs = (action === 'hold' && subject ? touched(subject)?.leftMs : undefined) ?? endedMs;
     const during = events.filter(
       (event) =>
         event.timeMs > sinceMs && (event.passage?.leftMs ?? event.timeMs) <= endMs && !isDelayed(event),
@@ -141,9 +144,10 @@ function wordsOf({ from, text, reply }: Event): string {
   return `${from} ${text} ${reply?.text}`;
 }
 
-function stepOf(event: Event): Step {
+/** @param subject whose key stays visible if the words are shortened */
+function stepOf(event: Event, subject?: Event): Step {
   const { timeMs, from, passage, reply } = event;
-  const text = passage ? requestOf(event) + replyOf(event) : `printed "${requestOf(event)}"`;
+  const text = passage ? requestOf(event, subject) + replyOf(event) : `printed "${requestOf(event)}"`;
   const { to, connection } = passage?.direction ?? {};
   return { timeMs, from, to, connection, text, answeredMs: reply?.leftMs };
 }
@@ -155,9 +159,9 @@ function marksOf(effect: Effect): Step[] {
   const [victim = ''] = record.hit ?? [];
   const count = overtakersOf(effect).length;
   const passed = count > 0 ? `; ${counted(count, 'message')} overtook it` : '';
-  const isCutShort = ms !== undefined && endMs - startMs < ms - ROUNDING_MS - ms / 10;
+  const isCutShort = ms !== undefined && endMs - startMs < CUT_SHORT_SHARE * ms;
   const ending = (text: string): SequenceStep => ({
-    timeMs: endMs + ROUNDING_MS,
+    timeMs: endMs,
     from: victim,
     text: (isCutShort ? `the command ends during the ${action}` : text) + passed,
     role: 'end',

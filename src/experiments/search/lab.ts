@@ -1,6 +1,7 @@
 /** Runs the system for a search, one trial at a time and within its budget. */
 
 import { join } from 'node:path';
+import { append } from '../../common/collections.ts';
 import { increment } from '../../common/counting.ts';
 import type { Fault } from '../../common/fault.ts';
 import type { FaultRecord } from '../../input/files/recording-manifest.ts';
@@ -38,6 +39,8 @@ export interface Trial {
   /** Those of the services. */
   readonly lines: readonly OutputLine[];
   readonly folder: RecordingFolder;
+  /** Whether its services were restarted for it, although they can serve several runs. */
+  readonly isFirst: boolean;
 }
 
 /** Thrown in place of a run once the budget is spent or the user has interrupted. */
@@ -45,8 +48,11 @@ export class SearchEnded extends Error {}
 
 export class Lab {
   runs = 0;
-  /** The kinds of failure that have come without a fault. */
-  readonly flakyKinds = new Set<string>();
+  /** The runs without a fault, and by kind the failures among them. */
+  plainRuns = 0;
+  readonly flakyKinds = new Map<string, Failure[]>();
+  /** Gets each trial while it is set. */
+  history: Trial[] | undefined;
   /** How long the last run took that passed without a fault. */
   plainMs = 0;
   readonly #recorder: Recorder;
@@ -87,7 +93,8 @@ export class Lab {
     const isSpent = this.leftRuns <= 0 || (this.leftMs <= 0 && !isDue);
     if (isSpent || recorder.interruption.aborted) throw new SearchEnded();
     // A failure may leave a service stuck, or its data broken.
-    if (this.#needsRestart) await this.#runs.restart();
+    const isFirst = this.#needsRestart && !recorder.system.fresh && recorder.system.services.length > 0;
+    if (isFirst) await this.#runs.restart();
     const [passages, lines]: [Passage[], OutputLine[]] = [[], []];
     recorder.observer = {
       onMessage: (passage) => passages.length < MAX_KEPT && passages.push(passage),
@@ -101,7 +108,8 @@ export class Lab {
     const commandMs =
       Date.parse(outcome.command_ended_at ?? '') - Date.parse(outcome.command_started_at ?? '');
     const failure = this.#failures.read(outcome);
-    if (faults.length === 0 && failure) this.flakyKinds.add(failure.kind);
+    if (faults.length === 0) this.plainRuns++;
+    if (faults.length === 0 && failure) append(this.flakyKinds, failure.kind, failure);
     else if (faults.length === 0) {
       this.plainMs = commandMs;
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
@@ -114,8 +122,9 @@ export class Lab {
       const record = outcome.faults?.[i];
       return record?.fired ? [[fault, record]] : [];
     });
-    const trial = { fired: new Map(fired), failure, passages, lines, folder };
+    const trial = { fired: new Map(fired), failure, passages, lines, folder, isFirst };
     this.#keep(trial, faults.length === 0 ? 'plain' : 'tried');
+    this.history?.push(trial);
     return trial;
   }
 

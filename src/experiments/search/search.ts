@@ -1,9 +1,10 @@
 /** Looks for the smallest fault that makes a passing command fail. */
 
-import { firstOfEach } from '../../common/collections.ts';
+import { firstOfEach, maxBy } from '../../common/collections.ts';
 import { increment, sumBy } from '../../common/counting.ts';
 import type { Action } from '../../common/fault.ts';
 import { counted } from '../../common/plural.ts';
+import type { Failures } from '../../common/statistics/fisher.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Failure } from '../failure.ts';
 import { type Confirmation, confirm, isCertain, scaled, shrink } from './confirm.ts';
@@ -20,6 +21,7 @@ const MASKING_FAILURES = 3;
 const MIN_MS = 20;
 /** How often a failure is confirmed in the hope of faults that make it certain. */
 const MAX_CONFIRMATIONS = 3;
+const FLAKY_SHOWN = 2;
 
 export interface SearchOptions {
   readonly actions: readonly Action[];
@@ -28,6 +30,7 @@ export interface SearchOptions {
   /** Whether one failure is looked for, with which the search ends. */
   readonly isNamed: boolean;
   say(message: string): void;
+  onFound?: ((failure: string) => void) | undefined;
 }
 
 export interface Found extends Confirmation {
@@ -53,8 +56,11 @@ export class Search {
   unexplained = 0;
   /** By their kind, the failures that were not asked for. */
   readonly otherFailures = new Map<string, string>();
-  /** The failed run that is being followed up. */
-  pending: Trial | undefined;
+  /** While a failure is followed up, the run that had it and those since. */
+  pending: Trial[] | undefined;
+  /** The actions that have a point, and those that have fired. Unset until there is a plan. */
+  applicable: ReadonlySet<Action> | undefined;
+  readonly used = new Set<Action>();
   /** Whether any message passed a delayed one. */
   hasReordered = false;
   /** Whether all that was planned was tried, or the named failure was found. */
@@ -74,6 +80,18 @@ export class Search {
     this.#options = options;
   }
 
+  /** The most frequent failures that came without a fault. */
+  get flaky(): (Failures & { readonly line: string })[] {
+    const kinds = [...this.#lab.flakyKinds.values()].sort((a, b) => b.length - a.length);
+    const runs = this.#lab.plainRuns;
+    return kinds.slice(0, FLAKY_SHOWN).map((own) => ({ line: own[0]?.line ?? '', failed: own.length, runs }));
+  }
+
+  /** The runs that the plan still has. */
+  get plannedRuns(): number {
+    return this.#planned.size;
+  }
+
   /** How long the rest of the plan takes if nothing fails. Undefined before there is one. */
   get plannedMs(): number | undefined {
     return this.points.length > 0 ? this.#durationOf([...this.#planned]) : undefined;
@@ -91,6 +109,7 @@ export class Search {
         random: seededRandom(seed),
       });
       this.#candidates = first.flatMap(({ attempts }) => attempts.flat());
+      this.applicable = new Set(this.#candidates.map(({ fault }) => fault.action));
       this.#warnOfBudget(first.flatMap(runsOf));
       const isKnownToFail = isNamed || this.#lab.flakyKinds.size > 0;
       await this.#runStages([...first, ...(isKnownToFail ? [...later, ...longer] : later)]);
@@ -108,7 +127,7 @@ export class Search {
       if (first && (second || trials.length >= PLAIN_RUNS.most)) return [first, second ?? first];
       if (!first && trials.length >= PLAIN_RUNS.hopeless)
         throw new UserError(
-          `the command failed in all ${trials.length} runs without any fault: "${trials[0]?.failure?.line}". Make it pass first.`,
+          `the command failed in all ${trials.length} runs without any fault: "${trials[0]?.failure?.line}". Make it pass first. Its output and its messages are in ${trials[0]?.folder.path}.`,
         );
     }
   }
@@ -133,9 +152,10 @@ export class Search {
 
   #warnOfBudget(runs: readonly (readonly Attempt[])[]): void {
     const neededMs = this.#durationOf(runs);
+    const limit = runs.length > this.#lab.leftRuns ? '--max-runs' : '--max-time';
     if (neededMs > this.#lab.leftMs || runs.length > this.#lab.leftRuns)
       this.#options.say(
-        `the ${counted(this.points.length, 'point')} need ${counted(runs.length, 'run')} and about ${Math.ceil(neededMs / 1_000)} s, which is more than the budget. If the command is a whole suite, run one test by its name; otherwise raise the budget.`,
+        `the ${counted(this.points.length, 'point')} need ${counted(runs.length, 'run')} and about ${Math.ceil(neededMs / 1_000)} s, which is more than the budget. If the command is a whole suite, run one test by its name; otherwise raise ${limit}.`,
       );
   }
 
@@ -146,7 +166,10 @@ export class Search {
     const faults = candidates.flatMap(({ fault }) => scaled([fault], this.#scales.get(fault.action) ?? 1));
     const trial = await this.#lab.run(faults);
     const fired = candidates.filter((_, i) => faults[i] && trial.fired.has(faults[i]));
-    for (const { point } of fired) this.tried.add(point);
+    for (const { point, fault } of fired) {
+      this.tried.add(point);
+      this.used.add(fault.action);
+    }
     this.hasReordered ||= explain(trial).overtaken;
     if (trial.failure === undefined) this.#masking = 0;
     else if ((await this.#judge(trial, trial.failure)) === 'masking' && this.#halve(trial))
@@ -165,9 +188,10 @@ export class Search {
     if (!failure.isWanted) this.otherFailures.set(failure.kind, failure.line);
     if (known) known.count++;
     else if (failure.isWanted && !keys.some((key) => this.#isSettled(key))) {
-      this.pending = trial;
+      this.pending = [trial];
+      this.#lab.history = this.pending;
       if (!(await this.#pursue(trial, failure))) this.unexplained++;
-      this.pending = undefined;
+      [this.pending, this.#lab.history] = [undefined, undefined];
     } else if (!this.#lab.flakyKinds.has(failure.kind)) this.#masking++;
     return intolerance() || this.#masking >= MASKING_FAILURES ? 'masking' : 'done';
   }
@@ -203,10 +227,13 @@ export class Search {
     const key = keyOf(failure, faults[0]?.action ?? 'hold');
     increment(this.#confirmations, key);
     const earlier = this.found.get(key)?.under;
-    const example = trials.find((trial) => trial.failure?.kind === failure.kind);
+    // The run with the fewest messages has the least beside the race, such as scripts that are loaded once.
+    const alike = trials.filter((trial) => trial.failure?.kind === failure.kind);
+    const example = maxBy(alike, ({ passages }) => -passages.length);
     if (!example?.failure || (earlier && earlier.failed / earlier.runs >= under.failed / under.runs)) return;
     const folder = this.#lab.keepFailure(trials);
     this.found.set(key, { ...confirmed, example, failure: example.failure.line, folder });
+    this.#options.onFound?.(example.failure.line);
   }
 
   /** @returns whether any action's delays are now shorter */

@@ -1,7 +1,7 @@
 /** Tells a race from a command that tolerates hardly any delay, as with a tight time-out. */
 
 import { firstOfEach } from '../../common/collections.ts';
-import type { Fault } from '../../common/fault.ts';
+import type { Action, Fault } from '../../common/fault.ts';
 import { conflictsOf } from './explain.ts';
 import type { Lab } from './lab.ts';
 import type { Candidate } from './plan.ts';
@@ -24,10 +24,13 @@ export async function failuresElsewhere(
   if (faults.some((fault) => fault.ms === undefined)) return 0;
   const isOwn = ({ fault }: Candidate): boolean =>
     faults.some(({ on, reply }) => on === fault.on && reply === fault.reply);
-  const others = firstOfEach(
-    candidates.filter((other) => other.fault.action === action && other.point.weight >= 0 && !isOwn(other)),
-    ({ point, fault }) => `${point.kind} ${fault.reply}`,
-  ).sort((a, b) => a.point.timeMs - b.point.timeMs);
+  const othersOf = (wanted: Action | undefined): Candidate[] =>
+    firstOfEach(
+      candidates.filter((other) => other.fault.action === wanted && other.point.weight >= 0 && !isOwn(other)),
+      ({ point, fault }) => `${point.kind} ${fault.reply}`,
+    ).sort((a, b) => a.point.timeMs - b.point.timeMs);
+  // A process may have no other point, but a hold delays its messages as well.
+  const others = othersOf(othersOf(action).length < faults.length ? 'hold' : action);
   if (others.length < faults.length) return 0;
   const runs = lab.flakyKinds.has(kind) ? CONTROLS.flaky : CONTROLS.usual;
   let isOrder = true;

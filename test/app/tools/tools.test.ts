@@ -144,8 +144,8 @@ describe('the tools', () => {
     expect(bytes(shown) / 4).toBeLessThanOrEqual(7_500);
   });
 
-  it('take at most 14,000 tokens', () => {
-    expect(bytes(LISTED) / 4).toBeLessThanOrEqual(14_000);
+  it('take at most 14,500 tokens with their output schemas', () => {
+    expect(bytes(LISTED) / 4).toBeLessThanOrEqual(14_500);
   });
 
   it('come with instructions of at most 2 KB that name each of them', () => {

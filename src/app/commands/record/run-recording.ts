@@ -14,7 +14,7 @@ import type { StatusLine } from './status-line.ts';
 
 const INTERRUPTED = 130;
 
-/** @returns the command's exit status, or 1 if one of its repeats failed; 2 if that is 0 and something was not written */
+/** @returns the command's exit status, or 1 if one of its repeats failed; 2 if that is 0, and something was not written or a fault of the repeats never fired */
 export async function record(settings: RecordSettings, terminal: Terminal): Promise<number> {
   const { out, repeat } = settings;
   const { command } = settings.system;
@@ -53,7 +53,7 @@ export async function record(settings: RecordSettings, terminal: Terminal): Prom
     ? repeats.finished < repeats.wanted
     : command.length > 0 && outcome.exit_status === undefined;
   const ofCommand = repeats ? Number(repeats.failed > 0) : outcome.exit_status;
-  return ofCommand || (hasFailedWrite ? 2 : isCutShort ? INTERRUPTED : 0);
+  return ofCommand || (hasFailedWrite || repeats?.hasIdleFault ? 2 : isCutShort ? INTERRUPTED : 0);
 }
 
 async function runOnce(recorder: Recorder, status: StatusLine): Promise<CommandOutcome> {

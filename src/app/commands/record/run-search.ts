@@ -28,7 +28,11 @@ export async function provoke(input: CommandInput, terminal: Terminal): Promise<
   const rules = { parameter: '--report', endings: ['.html', '.md'], baseFolder: process.cwd() };
   const reportPath = report === undefined ? undefined : await checkOutputPath(report, rules);
   const session = new Session({ ...recording, isRepeated: true }, terminal, () => provocation.progress);
-  const provocation: Provocation = new Provocation(session.recorder, settings, session.say);
+  const onFound = (failure: string): void => {
+    if (settings.failsWith === undefined)
+      session.say(`found "${failure}". Looking for others; Ctrl-C ends that.`);
+  };
+  const provocation: Provocation = new Provocation(session.recorder, { ...settings, onFound }, session.say);
   await session.run(async () => {
     await provocation.runAll();
     return { run: 0 };
