@@ -92,8 +92,10 @@ export interface LogFile {
   state?: { takenMs?: number; onlyLogs?: boolean };
   /** The lines that belong to thread dumps. `readEvents` skips them. */
   dumpLines?: ReadonlySet<number>;
-  /** The zone of timestamps that have none, if it was inferred from other logs (`UTC+02:00`). */
+  /** The zone of timestamps that have none, if its last write or other logs prove it (`UTC+02:00`). */
   timezone?: string;
+  /** A zone in which it would start or end with the other logs. That is no proof, so it is only mentioned. */
+  fittingZone?: string;
   /** How its numeric dates are read; set once, so that every pass reads them alike. */
   dates?: FileDates;
 }

@@ -1,9 +1,9 @@
 import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import type { FormatContext } from './formats/format.ts';
-import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
+import { END_BYTES, fileHead, filePart, fileTail } from './formats/probe/file-ends.ts';
 import { detectJsonLayout } from './formats/probe/json-layout.ts';
-import { adoptYear, detectMargin, inferYear } from './formats/probe/tail.ts';
+import { adoptDate, adoptYear, detectMargin, inferYear } from './formats/probe/tail.ts';
 import { readLine } from './formats/registry.ts';
 import { DAY_MS } from './times/calendar.ts';
 import type { FileDateOrders } from './times/numeric-date.ts';
@@ -13,6 +13,8 @@ import { TimestampParser } from './times/timestamp-parser.ts';
 export const END_LINES = 300;
 /** The most that is read in search of a file's first lines. A compressed file may hold gigabytes without one. */
 const MAX_PROBED_BYTES = 16 * 2 ** 20;
+/** How far into a log of times of day a dated line is looked for, before its end is. */
+const MAX_DATE_BYTES = 4 * 2 ** 20;
 
 /**
  * Creates the parsing context of a log. Its margin and missing years are inferred from its tail.
@@ -26,13 +28,13 @@ export function createContext(
   dateOrders?: FileDateOrders,
 ): FormatContext {
   const time = new TimestampParser({ timezone, latestMs: writtenMs + DAY_MS, dateOrders });
-  const context: FormatContext = { time, writtenMs, depth: 0, continues: false, readLine };
+  const context: FormatContext = { time, writtenMs, depth: 0, continues: false, readLine, losses: new Set() };
   context.margin = detectMargin(tail, context);
   inferYear(tail, context);
   return context;
 }
 
-/** The context for reading a file's records. Its dated lines give the year to those that have none. */
+/** The context for reading a file's records. Its dated lines give the year or the date to those that have none. */
 export function createFileContext(
   file: LogFile,
   timezone: string,
@@ -42,6 +44,7 @@ export function createFileContext(
   const tail = fileTail(file);
   const context = createContext(tail, timezone, lastWriteMs(file, nowMs), file.dates);
   adoptYear(head, tail, context);
+  adoptDate(head, () => [filePart(file, 0, Math.min(file.bytes, MAX_DATE_BYTES)), tail], context);
   context.json = detectJsonLayout(head, tail);
   return context;
 }

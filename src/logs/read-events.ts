@@ -5,6 +5,7 @@ import type { EventReceiver, FileReport, LogEvent, LogFile, WarningTopic } from 
 import { createContext, createFileContext } from './file-context.ts';
 import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
 import type { FormatContext } from './formats/format.ts';
+import { MAX_NESTING } from './formats/json/parse.ts';
 import { END_BYTES, fileHead } from './formats/probe/file-ends.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.ts';
 import { judgeReading } from './misreading.ts';
@@ -98,8 +99,13 @@ export async function isDocument(
   return lines === 1 && bytes > END_BYTES;
 }
 
-export function documentWarnings(name: string, { isDocument }: FormatContext): string[] {
-  return isDocument ? [`${name}: is a single line of JSON; line numbers refer to the records in it.`] : [];
+export function documentWarnings(name: string, { isDocument, losses }: FormatContext): string[] {
+  const warnings = [
+    isDocument && 'is a single line of JSON; line numbers refer to the records in it',
+    losses?.has('nesting') &&
+      `has JSON that is nested more than ${MAX_NESTING} deep; what lies deeper was left out`,
+  ];
+  return warnings.flatMap((warning) => (warning ? `${name}: ${warning}.` : []));
 }
 
 /** Like `readEvents`, for text in memory. */
@@ -168,18 +174,24 @@ function timeWarnings(
   name: string,
   context: FormatContext,
   options: ReadEventsOptions,
-  { timezone: inferredZone, writtenMs }: Pick<LogFile, 'timezone' | 'writtenMs'> = {},
+  {
+    timezone: inferredZone,
+    fittingZone,
+    writtenMs,
+  }: Pick<LogFile, 'timezone' | 'fittingZone' | 'writtenMs'> = {},
 ): TimestampWarnings {
   const { sawZoneless, sawYearless, sawDateless } = context.time;
   const warnings: string[] = [];
   const topics = new Map<string, WarningTopic>();
   if (sawZoneless && options.timezone === undefined) {
-    const warning =
-      inferredZone === undefined
-        ? `${name}: timestamps have no time zone and were read as ${DEFAULT_ZONE}; set "timezone" if they are local time.`
-        : `${name}: timestamps have no time zone and were read as ${inferredZone}, which aligns them with the other logs or the file's modification time; set "timezone" if that is wrong.`;
+    const reading = `${name}: timestamps have no time zone and were read as ${inferredZone ?? DEFAULT_ZONE}`;
+    const warning = inferredZone
+      ? `${reading}, as the file's modification time or events that other logs share show; set "timezone" if that is wrong.`
+      : fittingZone
+        ? `${reading}. As ${fittingZone} they would line up with the other logs; set "timezone" if that is their zone.`
+        : `${reading}; set "timezone" if they are local time.`;
     warnings.push(warning);
-    if (inferredZone === undefined) topics.set(warning, 'assumed-zone');
+    if ((inferredZone ?? fittingZone) === undefined) topics.set(warning, 'assumed-zone');
   }
   if (sawYearless)
     warnings.push(
@@ -187,7 +199,7 @@ function timeWarnings(
     );
   if (sawDateless)
     warnings.push(
-      `${name}: timestamps have no date; it was inferred from the file's modification time or from dated lines at its end, and may be wrong.`,
+      `${name}: timestamps have no date; it was taken from the file's dated lines or, without any, from its modification time, and may be wrong.`,
     );
 
   return { warnings, topics };

@@ -68,7 +68,7 @@ export class RecordReader {
     const event =
       this.#picked.get(row) ?? this.#parse(block)[row - block.firstRow] ?? this.#unparsed(row, format);
     if (block.endRow > block.firstRow + 1 && this.#picked.size < MAX_PICKED) this.#picked.set(row, event);
-    const timeMs = table.timeOf(row);
+    const timeMs = table.fileOf(row).strays?.get(row)?.timeMs ?? table.timeOf(row);
     event.timeMs = Number.isNaN(timeMs) ? undefined : timeMs;
     Object.assign(event, { level, node, resource, origin, program });
     this.#last = { row, event };

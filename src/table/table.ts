@@ -2,7 +2,7 @@
 
 import type { Period } from '../common/interval.ts';
 import type { Content } from '../input/files/content.ts';
-import type { FileReport, Level, LogEvent, LogFile } from '../logs/event.ts';
+import type { FileReport, Level, LogEvent, LogFile, StrayTime } from '../logs/event.ts';
 import type { RecordPipeline } from './scan/record-pipeline.ts';
 
 export interface TableLimits {
@@ -77,6 +77,8 @@ export interface TableFile {
   /** Where the text of its last row ends. */
   endOffset: number;
   isNewestFirst: boolean;
+  /** By row, the times that the records around them contradict. The table has the time of a neighbor in their place. */
+  strays?: ReadonlyMap<number, StrayTime>;
   /** How its records were parsed, and are parsed again. */
   pipeline: RecordPipeline;
   /** Set once it has been read to its end, or as far as it can be. */
@@ -90,7 +92,7 @@ const MIN_CAPACITY = 256;
 
 export class Table {
   rows = 0;
-  /** Milliseconds since the epoch, as the record states them. NaN if it has no time. */
+  /** Milliseconds since the epoch, as the record states them unless that is a stray time. NaN if it has no time. */
   time: Float64Array;
   /** Where parsing must start to get the record. The records of one JSON document share it. */
   offset: Float64Array;

@@ -27,7 +27,7 @@ async function timesOf(file: LogFile): Promise<(string | undefined)[]> {
 describe('readEvents', () => {
   it.each([
     ['the dated lines beside them, whenever the file was copied', '07:03:00', '2026-11-20'],
-    ['the file where the last dated line is hours away', '01:00:00', '2026-11-23'],
+    ['a dated line that is hours before them', '01:00:00', '2026-11-20'],
   ])('gives times without a date the day of %s', async (_, clock, day) => {
     const dated = `[2026-11-20 ${clock} +0000] [12] [INFO] at work\n`;
     const text = `${dated.repeat(3)}${'07:04:10 [Q] INFO Enqueued 1\n'.repeat(3)}`;

@@ -27,7 +27,12 @@ async function expectAgreement(text) {
     const { level, format } = table.formOf(row);
     const { node, resource, origin, program } = table.streamOf(row);
     const { raw, message, rest, fields } = access.reader.event(row);
-    const header = { line: table.line[row], time: microseconds(table.timeOf(row)), level, format };
+    const header = {
+      line: table.line[row],
+      time: microseconds(table.fileOf(row).strays?.get(row)?.timeMs ?? table.timeOf(row)),
+      level,
+      format,
+    };
     return { ...header, node, resource, origin, program, raw, message, rest, fields };
   });
   expect(inTable).toEqual(

@@ -31,7 +31,10 @@ export function compareReadings(content: string | Uint8Array) {
     await readEvents(log, (event) => void records.push(event));
     const rows = Array.from({ length: table.rows }, (_, row) => row);
     expect(
-      rows.map((row) => `${table.line[row]} ${Math.round(table.timeOf(row))} ${table.formOf(row).level}`),
+      rows.map(
+        (row) =>
+          `${table.line[row]} ${Math.round(table.fileOf(row).strays?.get(row)?.timeMs ?? table.timeOf(row))} ${table.formOf(row).level}`,
+      ),
     ).toEqual(
       records.map(({ line, timeMs = Number.NaN, level }) => `${line} ${Math.round(timeMs)} ${level}`),
     );

@@ -28,6 +28,8 @@ export interface FormatContext {
   isReversed?: boolean;
   /** The further lines of the last row's message, without the quotes and cells around them. */
   messageLines?: readonly string[] | undefined;
+  /** What the parsers left out. The copies of a file's context share it. */
+  readonly losses?: Set<'nesting'>;
   /** The other kinds of telemetry among the lines. */
   skipped?: Set<'spans' | 'metrics'>;
   /** Ambiguous line prefixes (hosts, paths) that a timestamped record has confirmed. */

@@ -21,7 +21,7 @@ import { recordOfMembers } from './json/record.ts';
 export function readJson(text: string, context: FormatContext): ReadResult {
   if (text[0] !== '{' && !/^\[(?:\{|[[ ]{1,4}[{"])/.test(text)) return undefined;
   if (context.depth === 0 && skipOtherExport(text, context)) return [];
-  const value = parseJsonLine(text);
+  const value = parseJsonLine(text, context);
   if (Array.isArray(value)) {
     const entries = entriesOfArray(value, text, context);
     return entries.length === 0 ? undefined : entries.map(readEntry);
@@ -39,7 +39,7 @@ export function readJson(text: string, context: FormatContext): ReadResult {
     readExports(text, context) ??
     timedRecord(parseTruncatedJson(text), text, context) ??
     readConcatenated(text, context) ??
-    timedRecord(parseLooseJson(text), text, context)
+    timedRecord(parseLooseJson(text, context), text, context)
   );
 }
 
@@ -54,7 +54,7 @@ function readEntry({ text, read }: DocumentEntry): LogEvent {
 function readExports(text: string, context: FormatContext): LogEvent[] | undefined {
   if (context.depth > 0 || !text.startsWith('{')) return undefined;
   const parts = splitObjects(text).map((part) => {
-    const value = membersOf(parseJsonLine(part));
+    const value = membersOf(parseJsonLine(part, context));
     return { part, value, entries: entriesOfObject(value, findMembers(value), part, context) };
   });
   if (parts.length < 2 || !parts.some(({ entries }) => entries)) return undefined;
@@ -81,7 +81,7 @@ function readConcatenated(text: string, context: FormatContext): LogEvent[] | un
     .slice(1)
     .flatMap((rest) => {
       const raw = opening + rest;
-      const record = timedRecord(parseJsonLine(raw) ?? parseTruncatedJson(raw), raw, context);
+      const record = timedRecord(parseJsonLine(raw, context) ?? parseTruncatedJson(raw), raw, context);
       if (record !== undefined) record.raw = raw;
       return record ?? [];
     });

@@ -160,6 +160,6 @@ export function strayWarnings(name: string, strays: readonly StrayTime[]): strin
   const others = strays.length > 1 ? `, like ${counted(strays.length - 1, 'more line')}` : '';
   const side = first.timeMs > first.neighborMs ? 'future' : 'past';
   return [
-    `${name}: line ${first.line} has a stray timestamp (${formatTime(first.timeMs) ?? first.timeMs}, in the ${side} of the lines around it) and is sorted and filtered by it${others}.`,
+    `${name}: line ${first.line} has a stray timestamp (${formatTime(first.timeMs) ?? first.timeMs}, in the ${side} of the lines around it) and is sorted, filtered and shown on the page at the time of those${others}.`,
   ];
 }

@@ -3,9 +3,10 @@ import type { LogFile } from '../event.ts';
 import { latestTimeMs } from '../file-context.ts';
 import type { FormatContext } from '../formats/format.ts';
 import { END_BYTES, fileHead, fileTail, tryReading } from '../formats/probe/file-ends.ts';
-import { adoptYear, detectMargin, inferYear, recordTimes } from '../formats/probe/tail.ts';
+import { adoptYear, detectMargin, inferYear, timedRecords } from '../formats/probe/tail.ts';
 import { readLine } from '../formats/registry.ts';
 import { DAY_MS } from './calendar.ts';
+import { SampledEvents } from './shared-events.ts';
 import { withoutStrays } from './stray-times.ts';
 import { TimestampParser } from './timestamp-parser.ts';
 import { fixedZone, roundToZoneOffset } from './zones.ts';
@@ -26,14 +27,14 @@ interface LogPeriod {
   zoneless: boolean;
   /** The UTC offset in minutes of times without a zone, if the records in envelopes or the last write reveal it. */
   ownOffset?: number;
+  /** The records at its ends, by its own clock. */
+  events: SampledEvents;
 }
 
 /**
- * Sets `timezone` on logs whose timestamps have no zone and are evidently not in the zone of the others. Read as UTC,
- * such a log starts and ends a zone offset away from them, or ends that far away to within seconds, or has envelopes
- * that differ by that offset from the records inside them. Envelopes that state their zone also reveal that of the
- * program's own times, which then holds for all files of that log. So does a file's modification time, for a log that
- * ends a zone offset away from it. Other files are returned unchanged.
+ * Sets `timezone` on logs whose timestamps have no zone, if something proves it: envelopes that state theirs, which then
+ * holds for all files of that log; a modification time a zone offset away from the last record; or events that another
+ * log has too. A log that merely starts or ends a zone offset away from the others gets a `fittingZone`, and stays put.
  */
 export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
   if (files.length > MAX_FILES) return [...files];
@@ -48,8 +49,11 @@ export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
     const own = period?.ownOffset ?? revealed.get(file.source ?? file.name);
     if (own !== undefined) return { ...file, timezone: fixedZone(own) };
     if (period === undefined || !period.zoneless) return file;
-    const minutes = offsetFromReference(period, reference, periods) ?? atEnd.get(period);
-    return minutes === undefined ? file : { ...file, timezone: fixedZone(minutes) };
+    const fitting = offsetFromReference(period, reference, periods) ?? atEnd.get(period);
+    const others = reference.filter((other) => other !== period && (fitting || !overlaps(period, other)));
+    const proven = offsetFromEvents(period, others);
+    if (proven !== undefined) return { ...file, timezone: fixedZone(proven) };
+    return fitting === undefined ? file : { ...file, fittingZone: fixedZone(fitting) };
   });
 }
 
@@ -89,18 +93,30 @@ function readPeriod(file: LogFile): LogPeriod | undefined {
   inferYear(tail, context);
   adoptYear(fileHead(file), tail, context);
   const ends = file.bytes <= END_BYTES ? [tail] : [fileHead(file), tail.slice(tail.indexOf('\n') + 1)];
-  const times = ends.flatMap((text) =>
-    withoutStrays(recordTimes(text.split('\n'), context), latestTimeMs(file)),
+  const samples = ends.map((text) => timedRecords(text.split('\n'), context));
+  const times = samples.flatMap((own) =>
+    withoutStrays(
+      own.map(({ timeMs }) => timeMs),
+      latestTimeMs(file),
+    ),
   );
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
-  const period = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
+  const events = new SampledEvents(samples.flat());
+  const period = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless, events };
   const [envelopeOffset, ...others] = context.envelopesAhead ?? [];
   if (!period.zoneless || others.length > 0) return period;
   const ownOffset = envelopeOffset ?? offsetFromLastWrite(period);
   if (ownOffset === undefined) return period;
   const aheadMs = ownOffset * 60_000;
-  return { file, firstMs: firstMs - aheadMs, lastMs: period.lastMs - aheadMs, zoneless: false, ownOffset };
+  return {
+    file,
+    firstMs: firstMs - aheadMs,
+    lastMs: period.lastMs - aheadMs,
+    zoneless: false,
+    ownOffset,
+    events,
+  };
 }
 
 /**
@@ -115,6 +131,16 @@ function offsetFromLastWrite({ file, lastMs }: LogPeriod): number | undefined {
   if (!minutes || (minutes < 0 && !isLocal)) return undefined;
   // Only a file on disk has a version. A zip archive stores times without their zone, and a pipe has none.
   return tryReading(file, ({ version }) => version) === undefined ? undefined : minutes;
+}
+
+/** The offset from UTC that the events which a log shares with others show, in minutes. They must agree on it. */
+function offsetFromEvents(period: LogPeriod, others: readonly LogPeriod[]): number | undefined {
+  const offsets = others.flatMap((other) => {
+    const minutes = period.events.minutesAheadOf(other.events);
+    return minutes === undefined ? [] : minutes + (other.ownOffset ?? 0);
+  });
+  const [first] = offsets;
+  return first && offsets.every((minutes) => minutes === first) ? first : undefined;
 }
 
 /** The logs that others are compared with: those with an explicit zone, else the largest concurrent group. */

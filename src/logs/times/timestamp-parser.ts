@@ -20,6 +20,7 @@ import { type LocalClock, localClock, NO_ZONE } from './zones.ts';
 
 /** The year of a date that states none. */
 const NO_YEAR = 0;
+const UNSET_CLOCK_MS = Date.UTC(1972, 0);
 const POWERS_OF_TEN = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
 
 export interface TimestampOptions {
@@ -69,6 +70,11 @@ export class TimestampParser {
     this.#anchored = anchored;
   }
 
+  /** Puts the next time that has no date on the day on which it is nearest to this one, unless that clock was never set. */
+  dateFrom(datedMs: number): void {
+    if (datedMs > UNSET_CLOCK_MS) this.#missing.datedMs = datedMs;
+  }
+
   /** Resets what was learned from earlier lines, but keeps the limit. */
   forgetLines(): void {
     this.ms = 0;
@@ -107,6 +113,7 @@ export class TimestampParser {
       if (date === undefined) continue;
       if (date.year === NO_YEAR) this.#finishYearless(text, date, clockMs, form.clock.lastIndex);
       else this.#finish(text, this.#dayMs(date, date.year) + clockMs, form.clock.lastIndex);
+      this.dateFrom(this.ms);
       return true;
     }
     return false;
@@ -147,6 +154,7 @@ export class TimestampParser {
       if (date === undefined) continue;
       this.#finish(text, this.#dayMs(date, date.year) + clockMs, clockEnd);
       this.end = end;
+      this.dateFrom(this.ms);
       return true;
     }
     this.sawDateless = true;
@@ -249,6 +257,8 @@ function offsetMinutes(zone: RegExpExecArray): number {
 class MissingDates {
   /** The upper limit for inferred times, UTC ms. */
   latestMs: number;
+  /** The time of a dated line that came after the last one without a date. */
+  datedMs = Number.NaN;
   #yearFor = Number.NaN;
   #year = 0;
   #day = 0;
@@ -260,7 +270,7 @@ class MissingDates {
   }
 
   forgetLines(): void {
-    this.#lastClockMs = Number.NaN;
+    this.#lastClockMs = this.datedMs = Number.NaN;
   }
 
   /** The year of a month and day. `utcOf` returns the timestamp's value for a candidate year. */
@@ -270,11 +280,15 @@ class MissingDates {
   }
 
   /**
-   * The day (since 1970) of a time without a date. Each line after the first continues from the line before. `utcOf`
+   * The day (since 1970) of a time without a date. Each line continues from the line before, dated or not. `utcOf`
    * returns the timestamp's value for a candidate day.
    */
   dayOf(clockMs: number, utcOf: (day: number) => number): number {
-    if (Number.isNaN(this.#lastClockMs)) {
+    if (!Number.isNaN(this.datedMs)) {
+      const day = Math.floor(this.datedMs / DAY_MS);
+      this.#day = day - Math.round((utcOf(day) - this.datedMs) / DAY_MS);
+      this.datedMs = Number.NaN;
+    } else if (Number.isNaN(this.#lastClockMs)) {
       this.#day = Math.floor(this.latestMs / DAY_MS);
       if (utcOf(this.#day) > this.latestMs) this.#day--;
     } else if (clockMs < this.#lastClockMs - HOUR_MS) this.#day++;

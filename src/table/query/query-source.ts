@@ -1,15 +1,11 @@
 /** What a query reads, and what its answer says about that before any record. */
 
-import type { Period } from '../../common/interval.ts';
 import type { LogFile } from '../../logs/event.ts';
-import { latestTimeMs } from '../../logs/file-context.ts';
 import type { RequestedRange, TimeRange } from '../../logs/times/parse-time.ts';
-import { withoutStrays } from '../../logs/times/stray-times.ts';
 import { rangeWithin } from '../../logs/times/time-range.ts';
 import { listFileWarnings } from '../file-warnings.ts';
 import { type LoadedTable, noticesOf } from '../load-table.ts';
 import type { TableRequest } from '../open-inputs.ts';
-import type { Table, TableFile } from '../table.ts';
 
 export interface QuerySource {
   request: TableRequest;
@@ -48,19 +44,8 @@ export function rangeInTable(
   timezone: string | undefined,
 ): { range: TimeRange; warnings: string[] } {
   const needsDate = (requested.sinceTimeOfDay ?? requested.untilTimeOfDay) !== undefined;
-  const spans = needsDate ? table.files.flatMap((file) => usualPeriod(table, file) ?? []) : [];
+  const spans = needsDate
+    ? table.files.flatMap(({ firstRow, endRow }) => table.period(firstRow, endRow) ?? [])
+    : [];
   return rangeWithin(requested, spans, timezone);
-}
-
-/** The times that a file covers, without its stray timestamps, which would give a time of day the wrong date. */
-function usualPeriod(table: Table, { firstRow, endRow, log }: TableFile): Period | undefined {
-  const times: number[] = [];
-  for (let row = firstRow; row < endRow; row++)
-    if (!Number.isNaN(table.timeOf(row))) times.push(table.timeOf(row));
-  let [startMs, endMs] = [Infinity, -Infinity];
-  for (const timeMs of withoutStrays(times, latestTimeMs(log))) {
-    startMs = Math.min(startMs, timeMs);
-    endMs = Math.max(endMs, timeMs);
-  }
-  return startMs <= endMs ? { startMs, endMs } : undefined;
 }

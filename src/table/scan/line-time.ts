@@ -44,8 +44,9 @@ export class LineTimes {
   /**
    * The places in the scanned line that read as a given time.
    * @param parser is left in an arbitrary state
+   * @param isDated whether the line has a date, so that its time of day alone is not its time
    */
-  find(timeMs: number, parser: TimestampParser): TimePlace[] {
+  find(timeMs: number, parser: TimestampParser, isDated: boolean = false): TimePlace[] {
     const { bytes, starts, ends, members, slots, start, end } = this.#scanner;
     const places: TimePlace[] = [];
     const hasTimeMember = members.some((member, slot) => slot < slots && member?.isTime);
@@ -61,7 +62,9 @@ export class LineTimes {
       for (let at = 0; at <= slotStart - from + 1; at++) {
         if (at > 0 && at <= slotStart - from && isLetterOrDigit(text.charCodeAt(at - 1))) continue;
         if (at > slotStart - from && !isUpper(text.charCodeAt(at - 1))) break;
+        parser.sawDateless = false;
         if (!parser.readAt(text, at) || Math.abs(parser.ms - timeMs) > TOLERANCE_MS) continue;
+        if (isDated && parser.sawDateless) continue;
         const place = this.#placeOf(slot, from + at, from + parser.end);
         if (place !== undefined) places.push(place);
         slot = place?.last ?? slot;

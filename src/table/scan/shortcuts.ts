@@ -123,6 +123,7 @@ export class Shortcuts {
     const { scanner, forms } = this;
     if (forms.isFull || this.#byHash.size >= MAX_CACHED) return false;
     const line = scanner.lineWith(NO_SLOTS, String);
+    source.trial.time.sawDateless = false;
     const record = scanner.lostMember || maySpanSecret(line) ? undefined : source.tryLine(line);
     if (record !== undefined && forms.learnTextMembers(record.event)) {
       scanner.scan(scanner.bytes, scanner.start, scanner.end, seed);
@@ -159,13 +160,25 @@ export class Shortcuts {
 
   /** Where the record's time is from. If it is written twice, that is the place where a change moves it. */
   #timePlace({ timeMs }: LogEvent, source: LineSource): TimePlace | undefined {
-    const places = timeMs === undefined ? [] : this.times.find(timeMs, source.trial.time);
+    const { time } = source.trial;
+    const places = timeMs === undefined ? [] : this.times.find(timeMs, time, !time.sawDateless);
+    if (timeMs !== undefined && places.length > 0 && this.#hasFractionApart(timeMs, source)) return undefined;
     if (places.length <= 1) return places[0];
     return places.find(({ first, last }) => {
       const slots = Array.from({ length: last - first + 1 }, (_, i) => first + i);
       const changed = this.#parse(source, slots, (text) => text.replace(SECOND_DIGIT, otherDigit));
       return changed !== undefined && changed.event.timeMs !== timeMs;
     });
+  }
+
+  /** Whether a member that is 0 in this line holds the fraction of its second, as `nanoOfSecond` does. */
+  #hasFractionApart(timeMs: number, source: LineSource): boolean {
+    const { members, values, isNumber, slots } = this.scanner;
+    if (timeMs % 1_000 !== 0) return false;
+    const zeros = [...Array(slots).keys()].filter(
+      (slot) => members[slot] !== undefined && isNumber[slot] === 1 && values[slot] === 0,
+    );
+    return zeros.length > 0 && this.#parse(source, zeros, () => '555555555')?.event.timeMs !== timeMs;
   }
 
   /** The slots that the writer's names are made of, and the members that could be. */

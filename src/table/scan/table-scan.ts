@@ -14,6 +14,7 @@ import { createFileContext } from '../../logs/file-context.ts';
 import { fileHead } from '../../logs/formats/probe/file-ends.ts';
 import { DEFAULT_ZONE, isDocument, timestampWarnings } from '../../logs/read-events.ts';
 import { Table, type TableFile, type TableLimits } from '../table.ts';
+import { placeStrays } from '../time-warnings.ts';
 import { FileScan, MAX_LINE_BYTES } from './file-scan.ts';
 import type { LineScanner } from './line-scanner.ts';
 import { isPlain, spoolText } from './plain-text.ts';
@@ -139,6 +140,7 @@ export class TableScan {
     scan.finish(problem, () =>
       timestampWarnings(log, log.dates, scan.context, { ...(timezone && { timezone }) }),
     );
+    placeStrays(this.table, scan.file);
   }
 
   /** Unpacking goes on in the background if the call's time runs out. If the call is canceled, a later one starts over. */

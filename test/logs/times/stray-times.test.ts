@@ -32,13 +32,12 @@ describe.each(Object.keys(LAYOUTS))('one stray timestamp in a %s log', (layout) 
     [COUNT - 1, -HOUR_MS],
   ];
 
-  it.each([...remote, ...near])('is reported and kept: record %d by %d ms', async (at, shiftMs) => {
+  it.each([...remote, ...near])('is reported and orders nothing: record %d by %d ms', async (at, shiftMs) => {
     const shiftOf = (i) => (i === at ? shiftMs : 0);
     const { summary, warnings } = await analyze(LAYOUTS[layout](lines('entry', shiftOf)));
-    const statedMs = START_MS + at * 1_000 + shiftMs;
     expect(summary).toMatchObject({
-      start: iso(Math.min(START_MS, statedMs)),
-      end: iso(Math.max(START_MS + (COUNT - 1) * 1_000, statedMs)),
+      start: iso(START_MS),
+      end: iso(START_MS + (COUNT - 1) * 1_000),
       events: 2 * COUNT,
     });
     expect(warnings.join()).toContain('stray timestamp');

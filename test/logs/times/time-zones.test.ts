@@ -31,7 +31,7 @@ describe('time zones of logs without one', () => {
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  /** The inferred zone of each file. `written` is its modification time in minutes after the start; default now. */
+  /** The proven zone of each file, or with a `?` the one that would fit. `written` is its modification time in minutes after the start; default now. */
   async function zonesOf(
     name: string,
     files: Record<string, string>,
@@ -45,16 +45,18 @@ describe('time zones of logs without one', () => {
       return path;
     });
     const found = await findFiles(paths, { baseFolder: folder });
-    return inferTimeZones(found.files).map(({ timezone }) => timezone);
+    return inferTimeZones(found.files).map(
+      ({ timezone, fittingZone }) => timezone ?? (fittingZone && `${fittingZone}?`),
+    );
   }
 
-  it('are inferred from logs that start and end a multiple of half an hour away', async () => {
+  it('are only suggested for logs that start and end a multiple of half an hour away', async () => {
     expect(await zonesOf('east', { a: lines(0), b: lines(0), c: lines(120) })).toEqual([
       undefined,
       undefined,
-      'UTC+02:00',
+      'UTC+02:00?',
     ]);
-    expect(await zonesOf('west', { a: lines(-210), b: lines(0, 'Z') })).toEqual(['UTC-03:30', undefined]);
+    expect(await zonesOf('west', { a: lines(-210), b: lines(0, 'Z') })).toEqual(['UTC-03:30?', undefined]);
   });
 
   it('are inferred from the last write, if the log is ahead of it or in the zone of this machine', async () => {
@@ -72,22 +74,22 @@ describe('time zones of logs without one', () => {
     expect(await zonesOf('inexact', { a: lines(510) }, { a: 2.5 })).toEqual([undefined]);
   });
 
-  it('are inferred from the end alone if logs are longer than their zones are apart', async () => {
+  it('are suggested from the end alone if logs are longer than their zones are apart', async () => {
     expect(await zonesOf('long', { a: hours(9, 0), b: hours(7, 0), c: hours(5, 120) })).toEqual([
       undefined,
       undefined,
-      'UTC+02:00',
+      'UTC+02:00?',
     ]);
   });
 
   it('apply to a quiet log if all busy logs share one zone', async () => {
     const logs = { app: hours(9, 0, 'Z'), busy: hours(8, -300), quiet: hours(4, -407) };
-    expect(await zonesOf('quiet', logs)).toEqual([undefined, 'UTC-05:00', 'UTC-05:00']);
+    expect(await zonesOf('quiet', logs)).toEqual([undefined, 'UTC-05:00?', 'UTC-05:00?']);
   });
 
   it('stay unknown for a quiet log if the busy logs have two zones', async () => {
     const logs = { app: hours(9, 0, 'Z'), here: hours(8, 0), there: hours(8, 60), unused: hours(4, -107) };
-    expect(await zonesOf('mixed', logs)).toEqual([undefined, undefined, 'UTC+01:00', undefined]);
+    expect(await zonesOf('mixed', logs)).toEqual([undefined, undefined, 'UTC+01:00?', undefined]);
   });
 
   it('stay unknown for a long log that ends about an hour early: its node may have crashed', async () => {
@@ -102,8 +104,46 @@ describe('time zones of logs without one', () => {
     expect(zones).toEqual([undefined, undefined, undefined]);
   });
 
+  /** A log with a message for each of its lines. */
+  const saying = (log: string, message: (i: number) => string) => {
+    let i = 0;
+    return log.replaceAll('beat', () => message(i++));
+  };
+  const api = saying(lines(0, 'Z'), (i) => `accepted order ${700 + i}`);
+
+  it('are proven by ids that another log has at the same moments', async () => {
+    const shipping = (ahead) => saying(lines(ahead), (i) => `packed order ${700 + i}`);
+    expect(await zonesOf('ids', { api, b: shipping(-300) })).toEqual([undefined, 'UTC-05:00']);
+    const elected = (i) => `elected 8f3a9c1b27e${i}d4 as leader`;
+    const nodes = {
+      a: saying(lines(0), elected),
+      b: saying(lines(0), elected).replaceAll('.000', '.040'),
+      c: saying(lines(60), elected),
+    };
+    expect(await zonesOf('nodes', nodes)).toEqual([undefined, undefined, 'UTC+01:00']);
+  });
+
+  it('are not proven by a second run of one job, by other ids, or by work that is done later', async () => {
+    const again = saying(lines(60), (i) => `accepted order ${700 + i}`);
+    const others = saying(lines(60), (i) => `packed parcel ${700 + i}`);
+    const later = saying(lines(60), (i) => `packed order ${724 - i}`);
+    for (const [name, b] of Object.entries({ again, others, later }))
+      expect(await zonesOf(name, { api, b })).toEqual([undefined, 'UTC+01:00?']);
+  });
+
+  it('leave the times alone if they only fit, with a warning', async () => {
+    await zonesOf('fits', { a: lines(0, 'Z'), b: lines(60) });
+    const file = inferTimeZones(
+      (await findFiles([join(folder, 'fits-*.log')], { baseFolder: folder })).files,
+    )[1];
+    const times: (number | undefined)[] = [];
+    const report = await readEvents(file, ({ timeMs }) => void times.push(timeMs));
+    expect(times[0]).toBe(BEGIN_MS + 60 * MINUTE_MS);
+    expect(report.warnings.join()).toContain('read as UTC. As UTC+01:00 they would line up');
+  });
+
   it('correct the times of the records, with a warning', async () => {
-    await zonesOf('read', { a: lines(0, 'Z'), b: lines(330) });
+    await zonesOf('read', { a: api, b: saying(lines(330), (i) => `packed order ${700 + i}`) });
     const found = await findFiles([join(folder, 'read-*.log')], { baseFolder: folder });
     const file = inferTimeZones(found.files)[1];
     const times: (number | undefined)[] = [];

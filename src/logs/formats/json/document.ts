@@ -1,8 +1,12 @@
-import { type JsonObject, objectsIn } from '../../../common/json.ts';
+import { isObject, type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
 import { locateElements } from '../../../input/json/locate.ts';
 import type { LogEvent } from '../../event.ts';
+import { isErrorName } from '../../fields/attributes.ts';
 import type { FormatContext } from '../format.ts';
 import { stripEscapes } from '../text/escapes.ts';
+import { countWords, isStatusName } from './content.ts';
+import { recordOfObject } from './envelopes.ts';
+import { roleOfKey } from './keys.ts';
 import { listsInArray, listsInDocument, listsInObject, type RecordList } from './lists.ts';
 import type { Members } from './members.ts';
 import { listsOfOtlp } from './otlp.ts';
@@ -24,11 +28,51 @@ export function entriesOfObject(
 ): DocumentEntry[] | undefined {
   // An indented object is a part of the document.
   const fillsFile = (context.json === 'document' || context.isDocument === true) && text.startsWith('{');
+  const batches = members.time === undefined ? listsOfOtlp(object, context) : undefined;
+  if (batches !== undefined) return locate(batches, object, text);
   const lists =
-    (members.time === undefined ? listsOfOtlp(object, context) : undefined) ??
     listsInObject(object, members, context) ??
     (fillsFile ? listsInDocument(object, members, context) : undefined);
-  return lists && locate(lists, object, text);
+  return lists && [...headOf(object, lists, text, context), ...locate(lists, object, text)];
+}
+
+/** What stands beside the lists is a record too, unless it only labels them, as the envelope of an export does. */
+function headOf(
+  object: JsonObject,
+  lists: readonly RecordList[],
+  text: string,
+  context: FormatContext,
+): DocumentEntry[] {
+  const head = membersOf(without(object, new Set(lists.map(({ elements }) => elements))));
+  if (!saysSomething(head)) return [];
+  const raw = JSON.stringify(head);
+  const read = (): LogEvent => {
+    const record = recordOfObject(head, raw, context);
+    record.own ??= { raw, rest: undefined, lacksFields: false };
+    return record;
+  };
+  return [{ start: 0, text: text.includes('\n') ? text : raw, read }];
+}
+
+/** A value without some arrays, and without the arrays around those. Undefined if nothing is left. */
+function without(value: unknown, arrays: ReadonlySet<unknown>): unknown {
+  const holds = (inner: unknown): boolean =>
+    arrays.has(inner) || (typeof inner === 'object' && inner !== null && Object.values(inner).some(holds));
+  if (!holds(value)) return value;
+  if (!isObject(value)) return undefined;
+  const members = Object.entries(value).map(([key, inner]) => [key, without(inner, arrays)]);
+  return Object.fromEntries(members.filter(([, inner]) => inner !== undefined));
+}
+
+const FAILED = /fail|error|abort|crash|kill|time.?out|timed.?out/i;
+
+/** Whether a value has a sentence under the name of a message or an error, or an outcome that is a failure. */
+function saysSomething(value: unknown, key: string = ''): boolean {
+  if (Array.isArray(value)) return value.some((element) => saysSomething(element, key.replace(/s$/, '')));
+  if (isObject(value)) return Object.entries(value).some(([name, inner]) => saysSomething(inner, name));
+  if (typeof value !== 'string' || value === '') return false;
+  if (isErrorName(key) || (isStatusName(key) && FAILED.test(value))) return true;
+  return roleOfKey(key)?.role === 'message' && countWords(value) > 0;
 }
 
 /** The records of an array, whose elements may be exports themselves. */

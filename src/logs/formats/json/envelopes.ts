@@ -4,9 +4,10 @@ import { isProblem, type LogEvent } from '../../event.ts';
 import { isErrorName, withoutMetadata } from '../../fields/attributes.ts';
 import { unwrap } from '../envelopes/unwrap.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
+import { LEVELS } from '../text/levels.ts';
 import { declaredInstance, onHost } from './instance.ts';
 import { findMembers, HEADER, isLogLine, isVagueLevel, type Member, type Members } from './members.ts';
-import { partsOfEnvelope, recordOfMembers } from './record.ts';
+import { isLabel, levelOfMembers, partsOfEnvelope, recordOfMembers } from './record.ts';
 
 /**
  * The record in a parsed object.
@@ -70,21 +71,54 @@ export function hasOwnLevel({ level }: Members): boolean {
   return level !== undefined && !isVagueLevel(level);
 }
 
-/** The member that is the whole record, as search results have it: `_source`, `result`, `attributes`. */
-export function nestedRecord(object: JsonObject, { time, level, message }: Members): JsonObject | undefined {
-  const isOwn = (member: Member | undefined): boolean =>
-    member !== undefined && object[member.key] === member.value;
+/**
+ * An object inside a record that a logger wrote, with a level and a message of its own. An error has those too, but is
+ * part of its record, and so is what a graver record is about.
+ */
+function loggedRecord(object: JsonObject, members: Members, depth: number = 1): JsonObject | undefined {
+  const outer = isOwn(object, members.level) ? levelOfMembers(members, object) : undefined;
+  for (const key in object) {
+    const value = object[key];
+    if (!isObject(value) || isErrorName(key)) continue;
+    const inner = findMembers(value);
+    const { message, level } = inner;
+    const own = isOwn(value, level) && hasOwnLevel(inner) ? levelOfMembers(inner, value) : undefined;
+    const isLogged = own !== undefined && isOwn(value, message) && MESSAGE_KEY.test(message?.name ?? '');
+    if (!isLogged) {
+      const deeper = depth < MAX_RECORD_DEPTH ? loggedRecord(value, inner, depth + 1) : undefined;
+      if (deeper === undefined || isProblem(outer)) continue;
+      return deeper;
+    }
+    const isOuterGraver = isProblem(outer) && LEVELS.indexOf(outer ?? own) > LEVELS.indexOf(own);
+    if (!isOuterGraver) return value;
+  }
+  return undefined;
+}
+
+const MAX_RECORD_DEPTH = 3;
+const MESSAGE_KEY = /message$|^msg$/;
+
+function isOwn(object: JsonObject, member: Member | undefined): boolean {
+  return member !== undefined && object[member.key] === member.value;
+}
+
+/** The member that is the whole record, as wrappers and search results have it: `record`, `_source`, `attributes`. */
+export function nestedRecord(object: JsonObject, members: Members): JsonObject | undefined {
+  const { time, level, message } = members;
+  const logged = isOwn(object, message) || isOwn(object, level) ? loggedRecord(object, members) : undefined;
+  if (logged !== undefined) return logged;
   if (
-    isOwn(message) ||
-    (level !== undefined && isOwn(level) && !isVagueLevel(level)) ||
-    (isOwn(time) && message !== undefined)
+    isOwn(object, message) ||
+    (level !== undefined && isOwn(object, level) && !isVagueLevel(level)) ||
+    (isOwn(object, time) && message !== undefined)
   )
     return undefined;
   for (const key in object) {
     const value = object[key];
     if (!isObject(value)) continue;
     const inner = findMembers(value);
-    if (inner.message !== undefined && (inner.time ?? (time && inner.level)) !== undefined) return value;
+    const isRecord = inner.message !== undefined && (inner.time ?? (time && inner.level)) !== undefined;
+    if (isRecord && !isLabel(inner)) return value;
   }
   return isObject(object._source) ? object._source : undefined;
 }

@@ -3,7 +3,7 @@ import { maxBy } from '../../../common/collections.ts';
 import { isObject, type JsonObject } from '../../../common/json.ts';
 import { parseDurationMs } from '../../../common/quantity.ts';
 import { epochToMs } from '../../times/epoch.ts';
-import { levelOfWord } from '../text/levels.ts';
+import { levelNamed, levelOfWord } from '../text/levels.ts';
 import { holdsLevel, holdsTime, recencyOf } from './content.ts';
 import {
   type KeyRole,
@@ -32,6 +32,7 @@ type Slots = (Member | undefined)[];
 
 const EMPTY: Slots = SLOTS.map(() => undefined);
 const TIME = SLOTS.indexOf('time');
+const LEVEL = SLOTS.indexOf('level');
 const POD = SLOTS.indexOf('pod');
 const MESSAGE = SLOTS.indexOf('message');
 
@@ -151,6 +152,19 @@ function collect(object: JsonObject, prefix: string, slots: Slots, depth: number
       continue;
     slots[found.slot] = { key, value, rank, name: found.name };
   }
+  const level = slots[LEVEL];
+  if (level !== undefined && object[level.key] === level.value) slots[LEVEL] = byName(level, object);
+}
+
+const LEVEL_KEY = /level|lvl|severity|priority/i;
+
+/** Each logger has its own scale of numbers, so a name beside the number decides. */
+function byName(level: Member, object: JsonObject): Member {
+  if (Number.isNaN(Number(level.value))) return level;
+  const names = ([key, value]: [string, unknown]): boolean =>
+    typeof value === 'string' && LEVEL_KEY.test(key) && levelNamed(value) !== undefined;
+  const [key, value] = Object.entries(object).find(names) ?? [];
+  return key === undefined ? level : { ...level, key, value };
 }
 
 /** Datadog has the metadata of Kubernetes as tags: `pod_name:cart-0`. */
@@ -182,10 +196,12 @@ function collectNested(key: string, value: object, prefix: string, slots: Slots,
 
 /**
  * `"timestamp": { "seconds": 1700000000, "nanos": 5000000 }`, as protocol buffers and Google Cloud's agents
- * write it.
+ * write it. On a whole second, they leave `nanos` out.
  */
 function isProtobufTime(key: string, value: object): boolean {
-  return 'seconds' in value && 'nanos' in value && roleOfKey(key)?.role === 'time';
+  return (
+    'seconds' in value && roleOfKey(key)?.role === 'time' && epochToMs(Number(value.seconds)) !== undefined
+  );
 }
 
 /** Whether a key often holds something other than a level: `status`, `type`, `battery.level`. */

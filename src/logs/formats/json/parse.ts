@@ -1,21 +1,43 @@
-import { parseJson } from '../../../common/json.ts';
+import { isObject, parseJson } from '../../../common/json.ts';
 import { quoteNonFinite, replaceOutsideStrings } from '../../../input/json/text.ts';
+import type { FormatContext } from '../format.ts';
 
-/** Parses an object or an array, which may be followed by a comma. Undefined if it is invalid. */
-export function parseJsonLine(text: string): unknown {
+/** All code that walks a record may recurse this deep. */
+export const MAX_NESTING = 100;
+
+/**
+ * Parses an object or an array, which may be followed by a comma. Undefined if it is invalid.
+ * @param context is told if values were left out because they are nested too deeply
+ */
+export function parseJsonLine(text: string, context?: FormatContext): unknown {
   const trimmed = text.trimEnd();
   const json = trimmed.endsWith(',') ? trimmed.slice(0, -1).trimEnd() : trimmed;
-  return json.endsWith('}') || json.endsWith(']') ? parseJson(json) : undefined;
+  const value = json.endsWith('}') || json.endsWith(']') ? parseJson(json) : undefined;
+  if (json.length > 2 * MAX_NESTING && prune(value, MAX_NESTING)) context?.losses?.add('nesting');
+  return value;
+}
+
+/** Replaces what lies deeper than some levels. @returns whether there was anything */
+function prune(value: unknown, levels: number): boolean {
+  if (!isObject(value) && !Array.isArray(value)) return false;
+  let isPruned = false;
+  for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) {
+    const inner: unknown = Reflect.get(value, key);
+    if (typeof inner !== 'object' || inner === null) continue;
+    if (levels === 1) Reflect.set(value, key, '…');
+    isPruned = levels === 1 || prune(inner, levels - 1) || isPruned;
+  }
+  return isPruned;
 }
 
 const TRAILING_COMMA = /,(?= ?[}\]])/g;
 const MAX_LOOSE_CHARS = 65_536;
 
 /** Accepts the `NaN` and `Infinity` that Python writes, as strings, and trailing commas. */
-export function parseLooseJson(text: string): unknown {
+export function parseLooseJson(text: string, context: FormatContext): unknown {
   if (text.length > MAX_LOOSE_CHARS || !text.endsWith('}')) return undefined;
   const strict = replaceOutsideStrings(quoteNonFinite(text), TRAILING_COMMA, () => '');
-  return strict === text ? undefined : parseJsonLine(strict);
+  return strict === text ? undefined : parseJsonLine(strict, context);
 }
 
 const MAX_DEPTH = 16;

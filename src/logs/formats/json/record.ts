@@ -1,5 +1,5 @@
 import { codeAt, OPEN_BRACKET, SPACE } from '../../../common/chars.ts';
-import { isObject, type JsonObject } from '../../../common/json.ts';
+import { asNumber, isObject, type JsonObject } from '../../../common/json.ts';
 import type { Level, LogEvent } from '../../event.ts';
 import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
@@ -58,7 +58,7 @@ function parsePid(value: unknown): number | undefined {
 const VAGUE_MESSAGE_KEY = /^(?:event|reason|description|content|summary)$/;
 
 /** Whether what could be the message is only a word in an object that no logger wrote: `{"event": "TaskEnd", ...}`. */
-function isLabel({ message, level, time }: Members): boolean {
+export function isLabel({ message, level, time }: Members): boolean {
   if (message === undefined || level !== undefined || (time !== undefined && time.rank < CONTENT_RANK))
     return false;
   return VAGUE_MESSAGE_KEY.test(message.name) && countWords(message.value) === 0;
@@ -99,8 +99,7 @@ export function timeOfValue(value: unknown, context: FormatContext): number | un
   if (!isObject(value)) return undefined;
   const { $date, $numberLong, epochSecond = value.seconds, nanoOfSecond = value.nanos } = value;
   const seconds = Number(epochSecond ?? Number.NaN);
-  if (!Number.isNaN(seconds))
-    return seconds * 1000 + (typeof nanoOfSecond === 'number' ? nanoOfSecond / 1e6 : 0);
+  if (!Number.isNaN(seconds)) return seconds * 1000 + (asNumber(nanoOfSecond) ?? 0) / 1e6;
   return timeOfValue($date ?? $numberLong, context);
 }
 
@@ -130,7 +129,7 @@ const WINDOWS_LEVELS: readonly Level[] = ['info', 'fatal', 'error', 'warn', 'inf
 const isWindowsEvent = (object: JsonObject): boolean =>
   Object.keys(object).some((key) => /^provider_?name$/i.test(key));
 
-function levelOfMembers(members: Members, object: JsonObject): Level | undefined {
+export function levelOfMembers(members: Members, object: JsonObject): Level | undefined {
   const found = members.level;
   if (found === undefined) return '@t' in object ? 'info' : undefined;
   const { key } = found;

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
-import { DAY_MS, HOUR_MS } from '../../times/calendar.ts';
+import type { LogEvent } from '../../event.ts';
+import { DAY_MS } from '../../times/calendar.ts';
 import type { FormatContext } from '../format.ts';
 import { createRecordJoiner } from '../records/joiner.ts';
 import { END_BYTES } from './file-ends.ts';
@@ -7,20 +8,27 @@ import { END_BYTES } from './file-ends.ts';
 // What the last lines of a log show before it is read: its margin, and the year or date that its timestamps
 // omit.
 
-/**
- * The times of the records in some sample lines, UTC ms. Only the context's timestamp parser keeps state from
- * them.
- */
+/** The times of the records in some sample lines, UTC ms. */
 export function recordTimes(lines: readonly string[], context: FormatContext): number[] {
+  return timedRecords(lines, context).map(({ timeMs }) => timeMs);
+}
+
+export interface SampledRecord {
+  readonly timeMs: number;
+  readonly event: LogEvent;
+}
+
+/** The records in some sample lines that have a time. Only the context's timestamp parser keeps state from them. */
+export function timedRecords(lines: readonly string[], context: FormatContext): SampledRecord[] {
   const { margin } = context;
-  const times: number[] = [];
-  const joiner = createRecordJoiner({ ...context }, ({ timeMs }) => {
-    if (timeMs !== undefined) times.push(timeMs);
+  const records: SampledRecord[] = [];
+  const joiner = createRecordJoiner({ ...context }, (event) => {
+    if (event.timeMs !== undefined) records.push({ timeMs: event.timeMs, event });
   });
   for (const line of lines.map(decodeUtf8))
     joiner.push(margin === undefined ? line : line.replace(margin, ''), 0);
   joiner.end();
-  return times;
+  return records;
 }
 
 /** File ends are read one character per byte, but month names and the space before `PM` may be non-ASCII. */
@@ -89,8 +97,7 @@ export function inferYear(tail: string, context: FormatContext): void {
   if (time.sawYearless && newestMs + DAY_MS < time.latestMs) time.setLatest(newestMs + DAY_MS, false);
   // Without times at the end, allow for any time zone.
   if (newestMs === Number.NEGATIVE_INFINITY) time.setLatest(time.latestMs - DAY_MS + FARTHEST_ZONE_MS, false);
-  else if (time.sawDateless)
-    time.setLatest(datedEndMs(lines, context) ?? nearestDay(newestMs, time.latestMs - DAY_MS), false);
+  else if (time.sawDateless) time.setLatest(nearestDay(newestMs, time.latestMs - DAY_MS), false);
   time.forgetLines();
 }
 
@@ -167,20 +174,29 @@ function hasOwnYear(line: string, [timeMs]: readonly number[], context: FormatCo
   return movedMs === timeMs;
 }
 
+/** A line that starts with a time of day, or with one word and then that. */
+const BARE_CLOCK_LINE = /^\W{0,2}(?:[A-Za-z]{1,7}\W{1,4})?\d\d?:\d\d:\d\d/m;
+const LINE_WITH_YEAR = /^(?=.{0,40}\b20\d\d[-/:. ,]).{1,400}/gm;
+const MAX_LINES_TRIED = 200;
+
 /**
- * The end of a log in which one logger writes dates and another only the time of day, if both wrote in its
- * last hour. This is more reliable than the modification time, which copying changes.
+ * Gives the first times of day of a log the date of its first dated record. Later ones follow the line before them.
+ * @param texts gives further parts of the log, in their order
  */
-function datedEndMs(lines: readonly string[], context: FormatContext): number | undefined {
-  const times = lines.flatMap((line) => {
-    context.time.forgetLines();
-    return recordTimes([line], context).map((ms) => ({ ms, isDated: !context.time.sawDateless }));
-  });
-  const dated = times.findLast(({ isDated }) => isDated);
-  const clock = times.findLast(({ isDated }) => !isDated);
-  if (dated === undefined || clock === undefined) return undefined;
-  const endMs = nearestDay(clock.ms, dated.ms);
-  return Math.abs(endMs - dated.ms) <= HOUR_MS ? Math.max(endMs, dated.ms) : undefined;
+export function adoptDate(head: string, texts: () => readonly string[], context: FormatContext): void {
+  const { time } = context;
+  if (!BARE_CLOCK_LINE.test(head)) return;
+  let tried = 0;
+  for (const text of [head, ...texts()])
+    for (const [line] of text.matchAll(LINE_WITH_YEAR)) {
+      if (tried++ >= MAX_LINES_TRIED) return;
+      const [datedMs] = recordTimes([line], context);
+      const { sawDateless } = time;
+      time.forgetLines();
+      if (datedMs === undefined || sawDateless) continue;
+      time.dateFrom(datedMs);
+      return;
+    }
 }
 
 /**

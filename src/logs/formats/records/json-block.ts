@@ -63,7 +63,7 @@ export function readBlock(
   onRecord: (record: LogEvent) => void,
 ): 'records' | 'data' | 'invalid' {
   const text = block.lines.join('\n');
-  const parsed = parseJsonLine(text);
+  const parsed = parseJsonLine(text, context);
   const value = membersOf(parsed);
   decodeJournalMessage(value);
   const members = findMembers(value);

@@ -64,6 +64,8 @@ function byThresholds(value: number, thresholds: readonly number[]): Level | und
 export function levelOfWord(value: string): Level | undefined {
   const word = value.trim();
   if (/^\d{1,5}$/.test(word)) return levelOfNumber(Number(word));
+  // MongoDB numbers its levels of debugging.
+  if (/^D[1-5]$/.test(word)) return 'debug';
   return word.length === 1 ? levelOfLetter(word.toUpperCase()) : (levelNamed(word) ?? leadingLevel(word));
 }
 
