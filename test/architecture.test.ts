@@ -50,7 +50,7 @@ const LAYERS = {
     ['taps'],
     ['clock.ts', 'arguments.ts'],
   ],
-  catalog: [['project'], ['matching'], ['signals'], ['patterns']],
+  catalog: [['project'], ['matching', 'tests'], ['signals'], ['patterns']],
   input: [['sources'], ['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
 };
 /** The entry points: the command line, the library, worker threads, the SQL process, and the build step that compiles the catalog. */

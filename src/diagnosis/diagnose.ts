@@ -21,6 +21,7 @@ import { gapsOf } from './answer/coverage.ts';
 import { buildFields } from './answer/fields.ts';
 import { findingsOf } from './answer/findings.ts';
 import { buildPage, type Page, pageAnswer, renderPage } from './answer/page.ts';
+import { hasFailedTests } from './answer/sentences/tests.ts';
 import { severityOfRun } from './answer/severity.ts';
 import type { DiagnosisAnswer } from './answer-schema.ts';
 import type { AnalyzeArguments } from './arguments.ts';
@@ -124,7 +125,7 @@ export async function diagnose(
       page: renderPage(page),
       findings: diagnosis.findings,
       severity: severityOfRun(diagnosis, earlierFindings),
-      hasFailedCommand: failedCommands(observed.run).length > 0,
+      hasFailedCommand: failedCommands(observed.run).length > 0 || hasFailedTests(observed),
       // A test may print nothing when it passes.
       isEmpty: !isGone && isEmpty(observed),
       hasIncident: diagnosis.incident !== undefined,

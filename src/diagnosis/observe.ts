@@ -18,6 +18,7 @@ import { observeMetrics } from './facts/metrics/metrics.ts';
 import { observeProcesses } from './facts/processes.ts';
 import { faultsIn, observeRequests } from './facts/requests.ts';
 import { observeState } from './facts/state/state.ts';
+import { observeTests } from './facts/tests.ts';
 import { observeWork } from './facts/work/work.ts';
 import type { Judged } from './faults/judge.ts';
 import { judge } from './faults/judge.ts';
@@ -57,8 +58,10 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
   const requests = await observeRequests(run, question, spans, phaseOf);
   const project = await observeProject(run, baseline);
   const metrics = await observeMetrics(run, question, requests.traced);
+  const tests = await observeTests(run);
   const compared = { run, healthy: baseline?.run, traces: spans.traces, faults: faultsIn(requests.facts) };
   const sources: Observations<Fact>[] = [
+    tests,
     observeProcesses(run),
     state,
     requests,
@@ -94,8 +97,12 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
       ({ pause }) => isAsked({ period: pause }) && !injections.explains(pause),
     ),
     shifts: findShifts(ofStated).filter((shift) => isAsked(shift) && !injections.explains(shift.period)),
-    episodes: findEpisodes(context, changes),
+    episodes: findEpisodes(
+      context,
+      changes.filter(({ rows }) => !rows.every(tests.isOfRunner)),
+    ),
     sources,
+    tests,
     cluster,
     state,
     project,

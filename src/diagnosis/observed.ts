@@ -15,12 +15,14 @@ import type { MetricFact, MetricFacts } from './facts/metrics/metrics.ts';
 import type { ProcessFact } from './facts/processes.ts';
 import type { RequestFact, RequestFacts } from './facts/requests.ts';
 import type { StateFact, StateFacts } from './facts/state/state.ts';
+import type { TestFact, TestFacts } from './facts/tests.ts';
 import type { WorkFact } from './facts/work/work.ts';
 import type { Coverage } from './run/observations.ts';
 import type { Question } from './run/question.ts';
 
 /** What has a row among the facts of a page. */
 export type Fact =
+  | TestFact
   | ProjectMatch
   | ProcessFact
   | StateFact
@@ -43,6 +45,7 @@ export interface Observed extends ChangeContext {
   /** The most relevant first. */
   readonly episodes: readonly Episode[];
   readonly sources: readonly Coverage[];
+  readonly tests: TestFacts;
   readonly cluster: ClusterFacts;
   readonly state: StateFacts;
   readonly project: ProjectFacts;

@@ -1,5 +1,6 @@
 /** Folds the features that tell the same into one row. */
 
+import { isBanner, namesFailedTest } from '../catalog/tests/runners.ts';
 import { maxBy, memoize } from '../common/collections.ts';
 import type { ItemKind, SourceFile } from './evidence/evidence.ts';
 import { withoutIncidentals } from './evidence/fields.ts';
@@ -87,7 +88,19 @@ function foldBlocks(separations: readonly Separation[], common: readonly ItemKin
       blocks.at(-1)?.push(entry);
     else blocks.push([entry]);
   }
-  return blocks.flatMap((block) => {
-    return maxBy(block, ({ quote }) => (block.length > 1 ? errorWorth(quote()) : 0))?.separation ?? [];
-  });
+  const chosen = blocks.flatMap(
+    (block) => maxBy(block, ({ quote }) => (block.length > 1 ? reportWorth(quote()) : 0)) ?? [],
+  );
+  const isHeading = (text: string): boolean => isBanner(text) && !namesFailedTest(text);
+  const headings = new Set(
+    chosen.filter(({ separation, quote }) => separation.gap > 0 && isHeading(quote())),
+  );
+  const isNamed = headings.size > 0 && chosen.some(({ quote }) => namesFailedTest(quote()));
+  return chosen.flatMap((own) => (isNamed && headings.has(own) ? [] : own.separation));
+}
+
+/** The name of a failed test says more than a word of failure, and less than an exception. A heading says nothing. */
+function reportWorth(text: string): number {
+  if (namesFailedTest(text)) return Math.max(1, errorWorth(text)) + 0.5;
+  return isBanner(text) ? -1 : errorWorth(text);
 }

@@ -1,6 +1,9 @@
-/** Finds the line with which a command failed. */
+/** Names the failure of a command: its first failed test, or else the line with which it failed. */
 
 import { isWordedAsFailure } from '../catalog/signals/failure-words.ts';
+import { OutputReader } from '../catalog/tests/output-reader.ts';
+import { isBanner } from '../catalog/tests/runners.ts';
+import { maxBy } from '../common/collections.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { describeEnding } from '../input/files/recording-manifest.ts';
 import { isFrame } from '../logs/stack-trace.ts';
@@ -14,8 +17,6 @@ const LAST_LINES = 3;
 /** An exception with its message, or a failed assertion. It says more than the name of the test or a count. */
 const EXPLANATION =
   /(?:Error|Exception)\b.{0,40}: \S|\bassert(?:ion)?\b.{0,200}\b(?:failed|==)|\bexpected\b|\bpanic|^E {3}/;
-/** The heading of a section, such as `=== FAILURES ===`. */
-const RULE = /[=_⎯─-]{5}/;
 
 export interface Failure {
   /** Masked. */
@@ -55,8 +56,10 @@ export class FailureReader {
     const named = wanted === undefined ? undefined : output.findLast((line) => line.includes(wanted));
     if (named !== undefined)
       return { line: quoteLine(named.trim()), kind: wanted ?? '', isQuoted: true, isWanted: true };
+    const test = outcome.timed_out ? undefined : firstFailedTest(output);
+    if (test !== undefined) return { ...test, isQuoted: true, isWanted: wanted === undefined };
     const own = output.filter(
-      (line) => /\p{L}/u.test(line) && !isFrame(line) && !RULE.test(line) && !this.#usual.has(kindOf(line)),
+      (line) => /\p{L}/u.test(line) && !isFrame(line) && !isBanner(line) && !this.#usual.has(kindOf(line)),
     );
     const told =
       own.find((line) => EXPLANATION.test(line)) ??
@@ -72,6 +75,22 @@ export class FailureReader {
       isWanted: wanted === undefined,
     };
   }
+}
+
+/** Undefined if no known runner names one. */
+function firstFailedTest(output: readonly string[]): Pick<Failure, 'line' | 'kind'> | undefined {
+  const reader = new OutputReader();
+  for (const [line, text] of output.entries()) reader.add({ texts: [text], line });
+  const failures = reader
+    .results()
+    .flatMap((results) => results.failures.filter(({ unit }) => unit !== 'job'));
+  const first = maxBy(failures, ({ line }) => -line);
+  if (first === undefined) return undefined;
+  const { name, message, output: printed } = first;
+  const told = message || printed.at(-1) || 'failed';
+  // The place of an assertion tells it from another with the same words.
+  const place = /^[\w.-]{1,100}:\d+/.exec(told)?.[0] ?? '';
+  return { line: quoteLine(`${name}: ${told}`), kind: `${name} ${place} ${kindOf(told)}` };
 }
 
 function kindOf(line: string): string {

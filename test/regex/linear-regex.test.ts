@@ -74,8 +74,8 @@ describe('regular expressions', () => {
       const parsed = typeof value === 'string' ? parseRegexEntry(value) : undefined;
       return parsed ? [new RegExp(parsed.source, parsed.flags)] : [];
     };
-    const { products } = loadCatalog();
-    const ofCatalog = await captureConstructed('patterns/products.yaml', () => compileAll(products));
+    const { products, runners } = loadCatalog();
+    const ofCatalog = await captureConstructed('patterns/', () => compileAll([products, runners]));
     expect(ofCatalog.length).toBeGreaterThan(products.listening_ports.length);
 
     const expressions = [...literals, ...built, ...ofCatalog].filter(

@@ -3,6 +3,7 @@ import type { PatternId, Signal } from './names.ts';
 import type { PatternEntry } from './pattern-schema.ts';
 import { type PhraseSummary, summarizePhrases } from './phrase-summary.ts';
 import type { ProductsEntry } from './product-schema.ts';
+import type { RunnerEntry } from './runner-schema.ts';
 import type { SignalEntry } from './signal-schema.ts';
 import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 
@@ -15,6 +16,7 @@ export interface Catalog {
   words: WordsEntry;
   products: ProductsEntry;
   coordination: CoordinationEntry;
+  runners: readonly RunnerEntry[];
   /** Descriptions that are not failures. */
   ordinary: readonly OrdinaryEntry[];
 }

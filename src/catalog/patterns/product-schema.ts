@@ -21,11 +21,13 @@ const server = z.strictObject({
   except: z.array(word).default([]).describe('Longer prefixes that belong to other programs'),
 });
 
+export const regexEntry = z
+  .string()
+  .regex(REGEX_ENTRY, 'must be written as /.../ or /.../i')
+  .refine(compiles, 'is not a valid regular expression');
+
 const phrase = z.strictObject({
-  regex: z
-    .string()
-    .regex(REGEX_ENTRY, 'must be written as /.../ or /.../i')
-    .refine(compiles, 'is not a valid regular expression'),
+  regex: regexEntry,
   examples: z.array(word).min(1).describe('Log text that it matches'),
 });
 

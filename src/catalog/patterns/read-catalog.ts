@@ -9,6 +9,7 @@ import type { PatternId, Signal } from './names.ts';
 import { type PatternEntry, patternFile, symptomsFile } from './pattern-schema.ts';
 import { productsFile } from './product-schema.ts';
 import { readYaml } from './read-yaml.ts';
+import { runnersFile } from './runner-schema.ts';
 import { type SignalEntry, signalFile } from './signal-schema.ts';
 import { ordinaryFile, wordsFile } from './word-schema.ts';
 
@@ -25,8 +26,8 @@ export class CatalogError extends Error {
 
 /**
  * Reads all YAML files of a catalog folder: `signals/*.yaml`, `<category>/<slug>.yaml` with its
- * `<slug>.symptoms.yaml`, `words.yaml`, `products.yaml`, `coordination.yaml` and `ordinary.yaml`; the last four may be
- * missing.
+ * `<slug>.symptoms.yaml`, `words.yaml`, `products.yaml`, `coordination.yaml`, `runners.yaml` and `ordinary.yaml`; the last
+ * five may be missing.
  * References between entries are not followed here; see `checkReferences`.
  * @throws CatalogError that names file, line, entry and key of each problem
  */
@@ -41,6 +42,7 @@ export function readCatalog(folder: string): Catalog {
   const words = readOne(folder, 'words.yaml', wordsFile, problems);
   const products = readOne(folder, 'products.yaml', productsFile, problems);
   const coordination = readOne(folder, 'coordination.yaml', coordinationFile, problems);
+  const runners = readOne(folder, 'runners.yaml', runnersFile, problems);
   const ordinary = readOne(folder, 'ordinary.yaml', ordinaryFile, problems);
   if (problems.length > 0) throw new CatalogError(problems);
   return {
@@ -61,6 +63,7 @@ export function readCatalog(folder: string): Catalog {
     },
     products: products ?? productsFile.parse({}),
     coordination: coordination ?? { events: {}, names: {}, qualifiers: {} },
+    runners: runners ?? [],
     ordinary: ordinary ?? [],
   };
 }

@@ -103,12 +103,14 @@ function isNoticed({ changes }: Judged, fact: FactOf<'downtime' | 'leaders'>): b
 }
 
 /** Each with its records in the time in question. A kind that surges at another time is steady in this one. */
-function complaintsOf({ run, question, changes }: Judged): Change[] {
+function complaintsOf({ run, question, changes, tests }: Judged): Change[] {
   const byKind = new Map(changes.map((change) => [change.log, change]));
   return run.kinds.flatMap((log): Change | [] => {
     const { behavior = 'steady', rows: own = untilLastRise(run, log) ?? log.rows } = byKind.get(log) ?? {};
     const rows = log.gravity >= COMPLAINT ? askedRows(run, question, own) : undefined;
-    return rows?.length ? { behavior, log, rows, period: periodOf(run.table, rows) } : [];
+    return rows?.length && !rows.every(tests.isOfRunner)
+      ? { behavior, log, rows, period: periodOf(run.table, rows) }
+      : [];
   });
 }
 

@@ -20,12 +20,14 @@ const MISREAD_SHARE = 0.1;
 const MAX_NAMES_CHARS = 120;
 
 /** Why the result is partial, as clauses. Empty if it is complete. */
-export function gapsOf({ run, sources, incident }: Judged): string[] {
+export function gapsOf({ run, sources, incident, tests }: Judged): string[] {
   const reports = run.table.files.flatMap(({ log, report }) =>
-    run.aside.files.has(log.name) ? [] : (report ?? []),
+    run.aside.files.has(log.name) || tests.reports.has(log.name) ? [] : (report ?? []),
   );
-  // Plain lines, such as the output of a test runner, were all read. They only rule out an all-clear.
-  const misread = reports.filter(({ misread }) => misread && !(misread.isPlain && incident));
+  // Plain lines, such as the output of a script, were all read. They only rule out an all-clear.
+  const misread = reports.filter(
+    ({ misread }) => misread && !(misread.isPlain && (incident || tests.files.has(misread.file))),
+  );
   const bytesOf = (own: typeof reports): number => sumBy(own, ({ bytes }) => bytes);
   const names = misread.map((report) => `${report.misread?.file} (${report.misread?.reason})`);
   const isMisread = misread.length > 0 && bytesOf(misread) >= MISREAD_SHARE * bytesOf(reports);
@@ -71,12 +73,12 @@ export function describeReduction({ run }: Judged): string[] {
 }
 
 export function warningsOf(
-  { run, question, sources }: Judged,
+  { run, question, sources, tests }: Judged,
   without: readonly WarningTopic[] = [],
 ): string[] {
   const { inputs, fileWarnings } = run.loaded;
   const ofLogs = listFileWarnings(
-    fileWarnings.filter(({ name }) => !run.aside.files.has(name)),
+    fileWarnings.filter(({ name }) => !run.aside.files.has(name) && !tests.reports.has(name)),
     without,
   );
   const copies = `Left out ${counted(run.copies, 'record')} that the same node also has in another file. Queries count them`;
@@ -136,13 +138,15 @@ export function notesOf(diagnosis: Judged): string[] {
 }
 
 /** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */
-export function blindSpotOf({ run, sources }: Judged): string | undefined {
+export function blindSpotOf({ run, sources, tests }: Judged): string | undefined {
   const half = run.rows.length / 2;
   if (half === 0) return sources.find(({ blindSpot }) => blindSpot)?.blindSpot;
   // A hang logs nothing, so quiet logs do not make up for a dump that could hide one.
   const ofDumps = sources.find(({ counts }) => counts?.dumps)?.blindSpot;
   if (ofDumps !== undefined) return ofDumps;
   if (sources.some(({ counts = {} }) => (counts.spans ?? 0) + (counts.series ?? 0) > half)) return undefined;
+  const hasTotals = tests.facts.every((fact) => fact.type === 'test-totals' && fact.isComplete);
+  if (hasTotals && run.table.files.every(({ log }) => tests.files.has(log.name))) return undefined;
   if (!run.isTimed) return 'most records have no time, so no change can be seen in them';
   const isData = (rows: Rows): boolean => {
     const { members, level, status } = run.table.formOf(rows[0] ?? 0);

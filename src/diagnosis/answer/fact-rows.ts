@@ -19,7 +19,7 @@ import { describeFact, TOPICS, topicOf } from './sentences/describe-fact.ts';
 import { nameAll } from './sentences/wording.ts';
 
 /** How many rows of a section get room before the records have their turn. */
-const FIRST = { facts: 2, objects: 4, notes: 2 };
+const FIRST = { facts: 2, objects: 4, tests: 5, notes: 2 };
 const MAX_REASONS = 2;
 
 const UNSEEN_TRIGGER =
@@ -100,8 +100,8 @@ export function factsByTopic({ facts, faults, incident }: Judged): Map<Topic, Fa
   return new Map(
     TOPICS.flatMap((topic): [Topic, Fact[]][] => {
       const own = byTopic.get(topic);
-      // Objects come in the order of their depth, and leaders in that of time.
-      const isFixed = topic === 'objects' || topic === 'leaders';
+      // Objects come in the order of their depth, and leaders and tests in that of time.
+      const isFixed = topic === 'objects' || topic === 'leaders' || topic === 'tests';
       if (!isFixed) own?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0) || isNear(b) - isNear(a));
       return own ? [[topic, own]] : [];
     }),
@@ -110,8 +110,8 @@ export function factsByTopic({ facts, faults, incident }: Judged): Map<Topic, Fa
 
 function factRow(topic: Topic, fact: Fact, order: number, { run, incident }: Diagnosis): PageRow {
   const isEssential =
-    (incident !== undefined || topic === 'processes') &&
-    order < (topic === 'objects' ? FIRST.objects : FIRST.facts);
+    (incident !== undefined || topic === 'processes' || topic === 'tests') &&
+    order < (topic === 'objects' || topic === 'tests' ? FIRST[topic] : FIRST.facts);
   return {
     section: topic,
     order,

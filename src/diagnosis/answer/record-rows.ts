@@ -29,8 +29,12 @@ interface RecordRows {
 
 export function recordRows(diagnosis: Diagnosis, writer: RowWriter): RecordRows {
   const { run, changes, interest, incident, question } = diagnosis;
+  // The section Tests tells these. A record with further lines may say more.
+  const untold = changes.filter(
+    (change) => run.table.formOf(firstRow(change)).hasRest || !change.rows.every(diagnosis.tests.isOfRunner),
+  );
   const ranked = (keep: (change: Change) => boolean): Change[] =>
-    byRelevance(diagnosis, changes.filter(keep), interest);
+    byRelevance(diagnosis, untold.filter(keep), interest);
   const rowOf = (fold: Fold): PageRow => ({
     section: isBackground(fold.change) ? 'background' : isComplaint(fold.change) ? 'complaints' : 'other',
     order: orderOf(run, firstRow(fold.change)),

@@ -29,6 +29,7 @@ import { describeRepeats, describeUnfired, failingRow } from './experiment.ts';
 import type { RowWriter } from './row-writer.ts';
 import { count } from './row-writer.ts';
 import { describeFact, topicOf } from './sentences/describe-fact.ts';
+import { describeFirstFailure, describePassed, hasFailedTests } from './sentences/tests.ts';
 import { during } from './sentences/wording.ts';
 import { gravestRow } from './value-split.ts';
 
@@ -55,14 +56,15 @@ function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
   const { incident, verification, run } = diagnosis;
   const [gaps, failures] = [gapsOf(diagnosis), failedCommands(run)];
   const unfired = verification ? [] : describeUnfired(run);
-  const isDoubtful = gaps.length + failures.length + unfired.length > 0;
+  const isDoubtful = gaps.length + failures.length + unfired.length > 0 || hasFailedTests(diagnosis);
+  const passed = failures.length > 0 ? [] : describePassed(diagnosis);
   const sentences = verification
     ? describeFix(verification)
     : [
         ...describeFailures(diagnosis, writer),
         ...(incident
-          ? describeIncident(diagnosis, incident, writer)
-          : describeCalm(diagnosis, isDoubtful, writer)),
+          ? [...passed, ...describeIncident(diagnosis, incident, writer)]
+          : [...describeCalm(diagnosis, isDoubtful, writer), ...passed]),
         ...describeNormals(diagnosis),
         ...describeReduction(diagnosis),
       ];
@@ -72,11 +74,15 @@ function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
     .join(' ');
 }
 
-/** How the recorded commands failed. For repeated runs it quotes the test, unless the incident does. */
-function describeFailures({ run, incident }: Diagnosis, writer: RowWriter): string[] {
+/** How the tests and the recorded commands failed. For repeated runs it quotes the test, unless the incident does. */
+function describeFailures(diagnosis: Diagnosis, writer: RowWriter): string[] {
+  const { run, incident } = diagnosis;
+  const tests = describeFirstFailure(diagnosis);
   const [repeats, failures] = [describeRepeats(run), failedCommands(run)];
   const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other')} did not succeed` : '';
-  if (repeats === undefined) return failures.slice(0, 1).map((failure) => `The ${failure}${others}`);
+  if (repeats === undefined)
+    return [...tests, ...failures.slice(0, 1).map((failure) => `The ${failure}${others}`)];
+  if (tests.length > 0) return [repeats, ...tests];
   const row = failingRow(run);
   const lead = incident?.episode?.lead;
   const isQuoted = lead !== undefined && repeatedLogs(run).has(run.table.fileOf(firstRow(lead)).log.path);
@@ -127,7 +133,7 @@ function describeIncident(diagnosis: Diagnosis, incident: Incident, writer: RowW
   return [...told.map(describe), ...(suspect && !isTold ? [`First suspect: ${suspect.component}`] : [])];
 }
 
-function subjectsOf({ run, faults, changes }: Diagnosis, incident: Incident): Subject[] {
+function subjectsOf({ run, faults, changes, tests }: Diagnosis, incident: Incident): Subject[] {
   const { failure, episode } = incident;
   const own = faults.filter((fault) => isPartOf(incident, fault));
   const requests = own.find(({ fact }) => fact.type === 'requests');
@@ -150,8 +156,11 @@ function subjectsOf({ run, faults, changes }: Diagnosis, incident: Incident): Su
   ].filter((subject) => subject !== undefined);
   const fuller = subjects.map((subject) => withDowntime(subject, faults));
   const quoted = new Set(fuller.map(quotedRowOf));
+  // The verdict has begun with the tests.
   const isQuoted = (subject: Subject): boolean =>
-    'rows' in subject && subject.rows.length === 1 && quoted.has(subject.rows[0]);
+    'rows' in subject
+      ? (subject.rows.length === 1 && quoted.has(subject.rows[0])) || subject.rows.every(tests.isOfRunner)
+      : subject.fact.type === 'test-failure';
   const keyOf = (subject: Subject): unknown => {
     if (!('fact' in subject)) return subject;
     const { fact } = subject;

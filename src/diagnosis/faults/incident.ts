@@ -11,10 +11,10 @@ import { byStart, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
 import { episodeOf } from '../changes/episodes.ts';
 import { isNamedIn } from '../changes/wording.ts';
-import type { Observed } from '../observed.ts';
+import { factsOf, type Observed } from '../observed.ts';
 import { AFTERMATH_MS } from './causes.ts';
 import type { Fault } from './fault.ts';
-import { isShownByFact } from './fault.ts';
+import { faultOf, isShownByFact } from './fault.ts';
 import { isSerious } from './rules/episodes.ts';
 
 export interface Incident {
@@ -37,8 +37,25 @@ const MIN_SLACK_MS = 30_000;
 /** The complaints of a failure may begin this many buckets before it shows in a fact. */
 const BUCKETS_BEFORE = 10;
 
-/** Undefined if no fault does harm. */
+/** A failed test or job is as grave as an outage, for those who ran it. */
+const TEST_HARM = 0.7;
+
+/**
+ * Undefined if no fault does harm and no test failed. The first failed test says when to look. It explains nothing, so
+ * it is not among the faults, and the gravest of those is taken if nothing else went wrong in its time.
+ */
 export function incidentOf(observed: Observed, faults: readonly Fault[]): Incident | undefined {
+  const [test] = factsOf(observed, 'test-failure');
+  const gravest = gravestIncident(observed, faults);
+  if (test === undefined) return gravest;
+  const ofTest = aroundFailure(observed, faultOf(test, { harm: TEST_HARM }));
+  if (gravest === undefined) return ofTest;
+  if (test.period === undefined || test.failure.unit === 'job') return gravest;
+  const isExplained = gravest.failure?.period && overlap(gravest.failure.period, test.period, AFTERMATH_MS);
+  return ofTest.episode && !isExplained ? ofTest : gravest;
+}
+
+function gravestIncident(observed: Observed, faults: readonly Fault[]): Incident | undefined {
   const endMs = observed.run.period?.endMs ?? Infinity;
   const isAsked = ({ fact }: Fault): boolean =>
     fact.type === 'requests' && isNamedIn(observed.question.symptom, fact.fault.routes[0] ?? '');

@@ -29,12 +29,14 @@ import {
   describeServices,
   describeStep,
 } from './telemetry.ts';
+import { describeFailedTest, describeTotals } from './tests.ts';
 import type { Wording } from './wording.ts';
 import { during, nameAll, plain } from './wording.ts';
 import { describeWork } from './work.ts';
 
 /** The sections of the page that hold facts, in their order, each with its types of fact. */
 const TYPES = {
+  tests: ['test-totals', 'test-failure'],
   project: ['project'],
   processes: ['service-exit', 'processes'],
   objects: ['object', 'rollout', 'other-objects'],
@@ -62,6 +64,10 @@ const CULPRITS_SHOWN = 5;
 export function describeFact(run: Run, fact: Fault['fact']): Wording {
   const { clock } = run;
   switch (fact.type) {
+    case 'test-totals':
+      return plain(describeTotals(fact));
+    case 'test-failure':
+      return describeFailedTest(run, fact);
     case 'project':
       return plain(
         `The project pattern "${quoteLine(fact.pattern.title)}" matched ${counted(fact.rows.length, 'record')}${during(run, fact.period)}`,

@@ -1,0 +1,40 @@
+import * as z from 'zod';
+import { regexEntry } from './product-schema.ts';
+
+const role = z.enum([
+  'start',
+  'output',
+  'pass',
+  'skip',
+  'fail',
+  'group',
+  'package_pass',
+  'package_fail',
+  'job_fail',
+  'message',
+  'more',
+  'log',
+  'totals',
+  'end',
+  'noise',
+]);
+
+/** Content of `patterns/runners.yaml`. */
+export const runnersFile = z
+  .array(
+    z.strictObject({
+      name: z.string().min(1),
+      marker: regexEntry.describe('Text that shows that this runner wrote the output'),
+      streams: z.boolean().default(false).describe('Whether output directly precedes the failure'),
+      fallback: z
+        .boolean()
+        .default(false)
+        .describe('Whether it counts only if no other runner reports a test'),
+      lines: z
+        .array(z.partialRecord(role, regexEntry))
+        .describe('The first that matches gives a line its role'),
+    }),
+  )
+  .describe('The lines of test runners and CI jobs');
+
+export type RunnerEntry = z.infer<typeof runnersFile>[number];

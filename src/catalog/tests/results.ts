@@ -1,0 +1,42 @@
+/** What a test runner or a CI job reported. Its text is not masked. */
+
+import type { Period } from '../../common/interval.ts';
+
+export interface TestFailure {
+  /** A package is one that failed outside its tests. */
+  readonly unit: 'test' | 'package' | 'job';
+  readonly name: string;
+  /** Empty if the runner gave none. */
+  readonly message: string;
+  /** The last lines that it printed. */
+  readonly output: readonly string[];
+  readonly line: number;
+  readonly period: Period | undefined;
+  /** Whether the period was added up from the durations of the tests before it. */
+  readonly isEstimated?: boolean;
+}
+
+export type Counts = Record<'passed' | 'failed' | 'skipped' | 'passedPackages' | 'failedPackages', number>;
+
+export interface TestResults {
+  readonly runner: string;
+  readonly counts: Counts;
+  readonly failures: readonly TestFailure[];
+  /** Whether the output goes as far as the runner's totals. Otherwise more tests may have run. */
+  readonly isComplete: boolean;
+  /** The numbers of the lines that the runner wrote, and not the code under test. */
+  readonly ownLines: readonly number[];
+}
+
+export const OUTPUT_LINES = 3;
+/** A message has at most this many lines. */
+export const MESSAGE_LINES = 3;
+
+export function noCounts(): Counts {
+  return { passed: 0, failed: 0, skipped: 0, passedPackages: 0, failedPackages: 0 };
+}
+
+/** A name without the punctuation in which the reports of one test differ. */
+export function testKey(name: string): string {
+  return `.${name.replace('.py::', '.').replace(/::|\//g, '.')}`;
+}

@@ -1,0 +1,60 @@
+/** The rows of `patterns/runners.yaml`, compiled. */
+
+import { loadCatalog } from '../patterns/load-catalog.ts';
+import { parseRegexEntry } from '../patterns/regex-entry.ts';
+import type { RunnerEntry } from '../patterns/runner-schema.ts';
+
+export interface Runner extends Omit<RunnerEntry, 'marker' | 'lines'> {
+  readonly marker: RegExp;
+  readonly lines: readonly { readonly role: string; readonly regex: RegExp }[];
+}
+
+/** A line's role, and what its row captured. */
+export interface RunnerLine {
+  readonly role: string;
+  readonly text: string;
+  readonly groups: Partial<Record<'name' | 'message' | 'seconds' | 'ms' | 'total', string>>;
+}
+
+let compiled: Runner[] | undefined;
+
+export function runners(): Runner[] {
+  compiled ??= loadCatalog().runners.map((entry) => ({
+    ...entry,
+    marker: compile(entry.marker),
+    lines: entry.lines
+      .flatMap(Object.entries<string>)
+      .map(([role, regex]) => ({ role, regex: compile(regex) })),
+  }));
+  return compiled;
+}
+
+function compile(entry: string): RegExp {
+  const { source = '', flags } = parseRegexEntry(entry) ?? {};
+  return RegExp(source, flags);
+}
+
+/** @param texts the readings of one line, without indentation: as written, and without its header */
+export function matchLine({ lines }: Runner, texts: readonly string[]): RunnerLine | undefined {
+  for (const text of texts)
+    for (const { role, regex } of lines) {
+      const match = regex.exec(text);
+      if (match) return { role, text, groups: match.groups ?? {} };
+    }
+  return undefined;
+}
+
+/** Whether some text shows that a runner or a job wrote it. */
+export function hasRunnerMarker(text: string): boolean {
+  return runners().some(({ marker }) => marker.test(text));
+}
+
+/** Whether a line is one with which a runner names a failed test. */
+export function namesFailedTest(line: string): boolean {
+  return runners().some((runner) => matchLine(runner, [line.trim()])?.role === 'fail');
+}
+
+/** The heading of a section, such as `=== FAILURES ===`. */
+export function isBanner(line: string): boolean {
+  return /[=_⎯─-]{5}/.test(line);
+}

@@ -1,0 +1,122 @@
+/** Reads a report in JUnit's XML, or in that of Robot Framework. */
+
+import { SaxesParser } from 'saxes';
+import type { Period } from '../../common/interval.ts';
+import { MESSAGE_LINES, noCounts, OUTPUT_LINES, type TestFailure, type TestResults } from './results.ts';
+
+/** Of an element's text, this much of the start and of the end is looked at. */
+const MAX_TEXT_CHARS = 8_000;
+
+interface Case {
+  readonly name: string;
+  readonly line: number;
+  outcome: 'passed' | 'failed' | 'skipped';
+  message: string;
+  output: string[];
+  period: Period | undefined;
+  readonly isEstimated: boolean;
+}
+
+export class XmlReportReader {
+  readonly #parser = new SaxesParser();
+  readonly #timeOf: (text: string | undefined) => number | undefined;
+  readonly #counts = noCounts();
+  readonly #failures: TestFailure[] = [];
+  readonly #ownLines: number[] = [];
+  readonly #path: string[] = [];
+  #runner = 'JUnit XML';
+  #case: Case | undefined;
+  /** When the next test of the suite starts, if its tests run one after the other. */
+  #nextMs: number | undefined;
+  #isComplete = false;
+
+  constructor(timeOf: (text: string | undefined) => number | undefined) {
+    this.#timeOf = timeOf;
+    // Tests print characters that XML forbids. The parser goes on after them.
+    this.#parser.on('error', () => {});
+    this.#parser.on('opentag', ({ name, attributes }) => this.#open(name, attributes));
+    this.#parser.on('closetag', ({ name }) => this.#close(name));
+    this.#parser.on('text', (text) => this.#read(text));
+    this.#parser.on('cdata', (text) => this.#read(text));
+  }
+
+  write(text: string): void {
+    this.#parser.write(text);
+  }
+
+  #open(element: string, attributes: Partial<Record<string, string>>): void {
+    const {
+      name = '',
+      classname,
+      timestamp,
+      time,
+      message,
+      status,
+      starttime,
+      endtime,
+      start,
+      elapsed,
+    } = attributes;
+    const [parent, own, { line }] = [this.#path.at(-1), this.#case, this.#parser];
+    this.#path.push(element);
+    if (element !== 'msg' && !element.startsWith('system-')) this.#ownLines.push(line);
+    if (element === 'robot') this.#runner = 'Robot Framework';
+    else if (element === 'testsuite') this.#nextMs = this.#timeOf(timestamp);
+    else if (element === 'testcase' || (element === 'test' && parent === 'suite')) {
+      const period = periodFrom(this.#timeOf(timestamp) ?? this.#nextMs, time);
+      this.#nextMs = period?.endMs;
+      const full = classname && !name.startsWith(classname) ? `${classname}.${name}` : name;
+      const isEstimated = period !== undefined && timestamp === undefined;
+      this.#case = { name: full, line, outcome: 'passed', message: '', output: [], period, isEstimated };
+    } else if (own && parent === 'testcase') {
+      if (element === 'skipped') own.outcome = 'skipped';
+      if (element !== 'failure' && element !== 'error') return;
+      own.outcome = 'failed';
+      own.message ||= linesOf(message ?? '')
+        .slice(0, MESSAGE_LINES)
+        .join(' ');
+    } else if (own && parent === 'test' && element === 'status') {
+      own.outcome = status === 'FAIL' ? 'failed' : status === 'PASS' ? 'passed' : 'skipped';
+      const [startMs, endMs] = [this.#timeOf(starttime ?? start), this.#timeOf(endtime)];
+      own.period =
+        startMs !== undefined && endMs !== undefined ? { startMs, endMs } : periodFrom(startMs, elapsed);
+    }
+  }
+
+  #read(text: string): void {
+    const [own, parent, element] = [this.#case, this.#path.at(-2), this.#path.at(-1) ?? ''];
+    if (own === undefined) return;
+    if (parent === 'testcase' && element.startsWith('system-'))
+      own.output = [...own.output, ...linesOf(text.slice(-MAX_TEXT_CHARS))].slice(-OUTPUT_LINES);
+    else if (parent === 'test' ? element === 'status' : element === 'failure' || element === 'error')
+      own.message ||= linesOf(text.slice(0, MAX_TEXT_CHARS))[0] ?? '';
+  }
+
+  #close(element: string): void {
+    this.#path.pop();
+    this.#isComplete = this.#path.length === 0;
+    if (this.#case === undefined || (element !== 'testcase' && element !== 'test')) return;
+    const { outcome, ...failure } = this.#case;
+    this.#counts[outcome]++;
+    if (outcome === 'failed') this.#failures.push({ ...failure, unit: 'test' });
+    this.#case = undefined;
+  }
+
+  results(): TestResults {
+    return {
+      runner: this.#runner,
+      counts: this.#counts,
+      failures: this.#failures,
+      isComplete: this.#isComplete,
+      ownLines: this.#ownLines,
+    };
+  }
+}
+
+function periodFrom(startMs: number | undefined, seconds: string | undefined): Period | undefined {
+  return startMs === undefined ? undefined : { startMs, endMs: startMs + 1000 * (Number(seconds) || 0) };
+}
+
+function linesOf(text: string): string[] {
+  return text.split('\n').flatMap((line) => line.trim() || []);
+}
