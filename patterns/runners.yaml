@@ -77,7 +77,8 @@
     - group: '/^failureType: .subtestsFailed/'
     - message: '/^(?:error|message): (?:[|>]-?|[''"]?(?<message>.{0,999}[^''"])[''"]?)$/'
     - more: '/^# {1,20}(?<message>[^\s].*)/'
-    - noise: '/^(?:TAP version |1\.\.\d)/'
+    - plan: '/^1\.\.(?<total>\d+)/'
+    - noise: '/^TAP version /'
 
 - name: Maven
   marker: '/Tests run: \d{1,9}, Failures: \d/'

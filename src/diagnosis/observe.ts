@@ -5,6 +5,7 @@ import { takeTurns } from '../common/take-turns.ts';
 import { Axis } from './changes/axis.ts';
 import type { Baseline } from './changes/baseline.ts';
 import { type ChangeContext, changeOf } from './changes/behavior.ts';
+import { type Change, isError } from './changes/change.ts';
 import { findEpisodes } from './changes/episodes.ts';
 import { observeGrowth } from './changes/growth.ts';
 import { observeProject } from './changes/project.ts';
@@ -88,6 +89,9 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
   };
   const changes = run.kinds.map((log) => changeOf(context, log)).filter(isAsked);
   const ofStated = stated === run ? context : { ...context, run: stated };
+  // A runner's lines are told as facts, and tests that pass provoke warnings on purpose.
+  const mayBeIncident = (change: Change): boolean =>
+    !change.rows.every(tests.isOfRunner) && (isError(change) || !change.rows.every(tests.hasPassed));
   return judge({
     ...context,
     question,
@@ -97,10 +101,7 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
       ({ pause }) => isAsked({ period: pause }) && !injections.explains(pause),
     ),
     shifts: findShifts(ofStated).filter((shift) => isAsked(shift) && !injections.explains(shift.period)),
-    episodes: findEpisodes(
-      context,
-      changes.filter(({ rows }) => !rows.every(tests.isOfRunner)),
-    ),
+    episodes: findEpisodes(context, changes.filter(mayBeIncident)),
     sources,
     tests,
     cluster,

@@ -15,6 +15,7 @@ const role = z.enum([
   'more',
   'log',
   'totals',
+  'plan',
   'end',
   'noise',
 ]);

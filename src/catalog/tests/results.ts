@@ -38,5 +38,7 @@ export function noCounts(): Counts {
 
 /** A name without the punctuation in which the reports of one test differ. */
 export function testKey(name: string): string {
-  return `.${name.replace('.py::', '.').replace(/::|\//g, '.')}`;
+  // Older versions of Maven write `method(Class)`.
+  const dotted = name.replace(/^(\w+)\(([\w.$]+\.[\w$]+)\)$/, '$2.$1');
+  return `.${dotted.replace('.py::', '.').replace(/::|\//g, '.')}`;
 }

@@ -55,6 +55,7 @@ export class RunnerReader {
   /** What a line without a role is. `repeat`: a part of a report that was read already. */
   #expects: 'output' | 'message' | 'details' | 'repeat' = 'output';
   #failedBefore = 0;
+  #planned = Infinity;
   #isMarked = false;
   #isComplete = false;
 
@@ -110,6 +111,9 @@ export class RunnerReader {
         this.#isComplete = true;
         this.#turnTo(newTest(''), 'details');
         break;
+      case 'plan':
+        this.#planned = Number(groups.total);
+        break;
       case 'group':
         this.#groups.add(name ?? this.#test.name);
         break;
@@ -134,7 +138,7 @@ export class RunnerReader {
 
   #named(name: string): Test {
     const key = testKey(name);
-    const isSame = (other: string): boolean => other !== key && (other.endsWith(key) || key.endsWith(other));
+    const isSame = (other: string): boolean => other.endsWith(key) || key.endsWith(other);
     // A runner that streams its output names each test in one way.
     const test =
       this.#open.get(name) ??
@@ -209,7 +213,7 @@ export class RunnerReader {
       this.#failed.map(({ name }) => name.slice(0, Math.max(0, name.lastIndexOf('/')))),
     );
     const failures = this.#failed.flatMap(({ name, message, logged, output, failure }): TestFailure | [] => {
-      const text = message.join(' ') || (logged ?? '');
+      const text = message.join(' | ') || (logged ?? '');
       // A group fails because a test in it does.
       const isGroup = name !== '' && (this.#groups.has(name) || (parents.has(name) && text === ''));
       return failure && !isGroup ? { ...failure, name, message: text, output } : [];
@@ -228,7 +232,7 @@ export class RunnerReader {
       runner: this.#runner.name,
       counts,
       failures,
-      isComplete: this.#isComplete,
+      isComplete: this.#isComplete || counts.passed + counts.failed + counts.skipped >= this.#planned,
       ownLines: this.#ownLines,
     };
   }

@@ -74,7 +74,7 @@ export class XmlReportReader {
       own.outcome = 'failed';
       own.message ||= linesOf(message ?? '')
         .slice(0, MESSAGE_LINES)
-        .join(' ');
+        .join(' | ');
     } else if (own && parent === 'test' && element === 'status') {
       own.outcome = status === 'FAIL' ? 'failed' : status === 'PASS' ? 'passed' : 'skipped';
       const [startMs, endMs] = [this.#timeOf(starttime ?? start), this.#timeOf(endtime)];

@@ -2,12 +2,14 @@
 
 import { distinct, firstOfEach } from '../../common/collections.ts';
 import { overlap, type Period } from '../../common/interval.ts';
+import { rowsWithin } from '../../common/time-order.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import { findEarlyEnds } from '../changes/early-ends.ts';
 import { type Fold, foldAlike, foldBanners } from '../changes/folds.ts';
 import type { Precursor } from '../changes/just-before.ts';
 import { byRelevance } from '../changes/relevance.ts';
 import { isMeasure } from '../changes/shifts.ts';
+import { factsOf } from '../observed.ts';
 import { isPhase } from '../run/observations.ts';
 import type { Run } from '../run/run.ts';
 import type { Diagnosis } from './diagnosis.ts';
@@ -15,7 +17,16 @@ import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
 
 /** Further rows of a sort seldom add anything. Those of complaints are counted instead. */
-const MOST = { precursors: 5, earlyEnds: 2, warnings: 8, ordinary: 3, measures: 2, stops: 1, background: 2 };
+const MOST = {
+  precursors: 5,
+  earlyEnds: 2,
+  warnings: 8,
+  ordinary: 3,
+  measures: 2,
+  stops: 1,
+  tests: 5,
+  background: 2,
+};
 /** How many warnings get room before the ordinary lines near the onset. */
 const FIRST_WARNINGS = 5;
 
@@ -43,7 +54,7 @@ export function recordRows(diagnosis: Diagnosis, writer: RowWriter): RecordRows 
     text: () => writer.fold(fold),
   });
   const isWarning = (change: Change): boolean => isComplaint(change) && !isError(change);
-  const errors = foldAlike(ranked(isError)).map(rowOf);
+  const errors = foldAlike(duringTestsFirst(diagnosis, ranked(isError))).map(rowOf);
   const warnings = foldAlike(ranked((change) => isWarning(change) && !isBackground(change))).map(rowOf);
   const background = foldAlike(ranked((change) => isWarning(change) && isBackground(change)));
   // Without an incident, the warnings of a start or a stop are only counted.
@@ -88,6 +99,17 @@ export function recordRows(diagnosis: Diagnosis, writer: RowWriter): RecordRows 
       ...background.filter((fold) => !usual.includes(fold)).map(rowOf),
     ],
   };
+}
+
+/** Puts first the changes with a record in the time of one of the first failed tests. */
+function duringTestsFirst(diagnosis: Diagnosis, changes: readonly Change[]): Change[] {
+  const periods = factsOf(diagnosis, 'test-failure')
+    .slice(0, MOST.tests)
+    .flatMap(({ period }) => period ?? []);
+  const isDuring = (change: Change): boolean =>
+    !isBackground(change) &&
+    periods.some((period) => rowsWithin(diagnosis.run.table, change.rows, period).length > 0);
+  return distinct(changes.filter(isDuring), changes);
 }
 
 /** What a list of all lines does not show. In it, a rare line needs no second row unless more is known of it. */

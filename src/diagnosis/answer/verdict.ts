@@ -156,10 +156,17 @@ function subjectsOf({ run, faults, changes, tests }: Diagnosis, incident: Incide
   ].filter((subject) => subject !== undefined);
   const fuller = subjects.map((subject) => withDowntime(subject, faults));
   const quoted = new Set(fuller.map(quotedRowOf));
-  // The verdict has begun with the tests.
+  // The verdict has begun with the tests. In their report, only a line with a time and a level is a log record.
+  const hasFailedTest = tests.facts.some(
+    (fact) => fact.type === 'test-failure' && fact.failure.unit !== 'job',
+  );
+  const isLogged = (row: number): boolean =>
+    run.table.timeOf(row) > 0 && run.table.formOf(row).level !== undefined;
+  const isOfReport = (row: number): boolean =>
+    tests.isOfRunner(row) || (hasFailedTest && tests.files.has(run.placeOf(row).file) && !isLogged(row));
   const isQuoted = (subject: Subject): boolean =>
     'rows' in subject
-      ? (subject.rows.length === 1 && quoted.has(subject.rows[0])) || subject.rows.every(tests.isOfRunner)
+      ? (subject.rows.length === 1 && quoted.has(subject.rows[0])) || subject.rows.every(isOfReport)
       : subject.fact.type === 'test-failure';
   const keyOf = (subject: Subject): unknown => {
     if (!('fact' in subject)) return subject;

@@ -43,6 +43,8 @@ export interface TestFacts extends Observations<TestFact> {
   readonly reports: ReadonlySet<string>;
   /** Whether a runner wrote a row, so that the facts tell what it says. */
   isOfRunner(row: number): boolean;
+  /** Whether a row is output of tests that all passed. */
+  hasPassed(row: number): boolean;
 }
 
 /** A runner shows at the start or the end of its output, or in the first line of a record. */
@@ -76,6 +78,9 @@ export async function observeTests(run: Run): Promise<TestFacts> {
     for (const results of all ?? []) found.push({ file, results });
   }
   const byFile = groupBy(found, ({ file }) => file);
+  const isPass = ({ results }: Found[number]): boolean =>
+    results.isComplete && results.failures.length + results.counts.failed === 0;
+  const passed = new Set([...byFile].flatMap(([file, own]) => (own.every(isPass) ? file : [])));
   const ownLinesOf = memoizeWeakly(
     (file: TableFile) => new Set(byFile.get(file)?.flatMap(({ results }) => results.ownLines)),
   );
@@ -84,6 +89,7 @@ export async function observeTests(run: Run): Promise<TestFacts> {
     gaps,
     reports,
     files: new Set(found.map(({ file }) => file.log.name)),
+    hasPassed: (row) => passed.has(table.fileOf(row)),
     isOfRunner: (row) => found.length > 0 && ownLinesOf(table.fileOf(row)).has(table.line[row] ?? 0),
   };
 }

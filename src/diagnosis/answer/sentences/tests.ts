@@ -42,7 +42,7 @@ export function describeTotals({ runner, counts, files, isComplete }: TestTotals
     list('test', { failed, passed, skipped }),
     list('package', { failed: failedPackages, passed: passedPackages }),
   ].flat();
-  return `${runner}${files > 1 ? `, in ${files} files` : ''}: ${parts.join('; ')}${isComplete ? '' : ' (counted by line: no totals were printed)'}`;
+  return `${runner}${files > 1 ? `, in ${files} files` : ''}: ${parts.join('; ')}${isComplete ? '' : ' (counted without final totals)'}`;
 }
 
 /** The first failure, and how many others there are. None if nothing failed. */
