@@ -5,6 +5,7 @@ import { takeTurns } from '../common/take-turns.ts';
 import { Axis } from './changes/axis.ts';
 import type { Baseline } from './changes/baseline.ts';
 import { type ChangeContext, changeOf } from './changes/behavior.ts';
+import { type Change, isError } from './changes/change.ts';
 import { findEpisodes } from './changes/episodes.ts';
 import { observeGrowth } from './changes/growth.ts';
 import { observeProject } from './changes/project.ts';
@@ -18,6 +19,7 @@ import { observeMetrics } from './facts/metrics/metrics.ts';
 import { observeProcesses } from './facts/processes.ts';
 import { faultsIn, observeRequests } from './facts/requests.ts';
 import { observeState } from './facts/state/state.ts';
+import { observeTests } from './facts/tests.ts';
 import { observeWork } from './facts/work/work.ts';
 import type { Judged } from './faults/judge.ts';
 import { judge } from './faults/judge.ts';
@@ -57,8 +59,10 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
   const requests = await observeRequests(run, question, spans, phaseOf);
   const project = await observeProject(run, baseline);
   const metrics = await observeMetrics(run, question, requests.traced);
+  const tests = await observeTests(run);
   const compared = { run, healthy: baseline?.run, traces: spans.traces, faults: faultsIn(requests.facts) };
   const sources: Observations<Fact>[] = [
+    tests,
     observeProcesses(run),
     state,
     requests,
@@ -85,6 +89,9 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
   };
   const changes = run.kinds.map((log) => changeOf(context, log)).filter(isAsked);
   const ofStated = stated === run ? context : { ...context, run: stated };
+  // A runner's lines are told as facts, and tests that pass provoke warnings on purpose.
+  const mayBeIncident = (change: Change): boolean =>
+    !change.rows.every(tests.isOfRunner) && (isError(change) || !change.rows.every(tests.hasPassed));
   return judge({
     ...context,
     question,
@@ -94,8 +101,9 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
       ({ pause }) => isAsked({ period: pause }) && !injections.explains(pause),
     ),
     shifts: findShifts(ofStated).filter((shift) => isAsked(shift) && !injections.explains(shift.period)),
-    episodes: findEpisodes(context, changes),
+    episodes: findEpisodes(context, changes.filter(mayBeIncident)),
     sources,
+    tests,
     cluster,
     state,
     project,
