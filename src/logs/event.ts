@@ -13,6 +13,8 @@ export interface LogEvent {
   level: Level | undefined;
   /** The instance that wrote it: a pod, `service@host`, or any other name that it gives. Not yet resolved to a node. */
   node: string | undefined;
+  /** Whether `node` is the label that a wrapper puts before each line. */
+  isWrapped?: boolean | undefined;
   /** What a structured record or its envelope says about that instance. */
   resource?: Resource | undefined;
   /** The file or host that the record was collected from, as printed by `grep`, `tail` or `ansible`. */
@@ -28,6 +30,8 @@ export interface LogEvent {
   raw: string;
   /** The other physical lines of the record, in order (line + 1, line + 2, ...), capped by the reader. */
   rest: string[] | undefined;
+  /** The numbers of the lines in `rest`, if lines of other writers are between them. */
+  restLines?: number[];
   /** Whether it has more lines than `rest` holds. */
   isCut?: boolean;
   /** The lines as the program wrote them. Set if the file adds colors, an envelope or a header on each trace line. */
@@ -60,10 +64,10 @@ interface OwnLines extends Pick<LogEvent, 'raw' | 'rest'> {
 
 /** The line number of a record's physical line; `offset` 0 is the first. */
 export function lineNumberAt(
-  { line, isTurned }: Pick<LogEvent, 'line' | 'isTurned'>,
+  { line, isTurned, restLines }: Pick<LogEvent, 'line' | 'isTurned' | 'restLines'>,
   offset: number,
 ): number {
-  return isTurned === true ? line - offset : line + offset;
+  return restLines?.[offset - 1] ?? (isTurned === true ? line - offset : line + offset);
 }
 
 /** A log file that was found under the paths a caller gave. */

@@ -16,11 +16,19 @@ export interface Doubts {
   bulky: number;
   /** Structured records without a level that have a level as a value. */
   unleveled: number;
+  /** Further lines that no header or stack trace accounts for. */
+  joined: number;
 }
 
 export function sumDoubts(parts: readonly Doubts[]): Doubts {
   const sum = (key: keyof Doubts): number => sumBy(parts, (part) => part[key]);
-  return { merged: sum('merged'), missed: sum('missed'), bulky: sum('bulky'), unleveled: sum('unleveled') };
+  return {
+    merged: sum('merged'),
+    missed: sum('missed'),
+    bulky: sum('bulky'),
+    unleveled: sum('unleveled'),
+    joined: sum('joined'),
+  };
 }
 
 /** An ordinary record may have a few times: when something was created, changed and ended. */
@@ -31,6 +39,10 @@ const BULKY_CHARS = 16_000;
 /** Fewer doubtful records are a banner, or so few that an answer shows them all. */
 const MIN_DOUBTS = 10;
 const MIN_PLAIN_RECORDS = 30;
+/** A file has far more lines than records from this ratio on. */
+const LINES_PER_RECORD = 10;
+/** Under a header, fewer further lines may be settings or a query. */
+const MAX_DETAIL_LINES = 200;
 
 /** A time of day, or a time since the epoch from 2014 to 2033. */
 const TIMES = new RegExp(String.raw`${CLOCK.source}|(?<![\w.-])1[4-9]\d{8}(?:\d{3}){0,3}(?![\w-])`, 'g');
@@ -40,6 +52,8 @@ const LEVELS =
 const LEVEL_VALUE = /^(?:debug|info|warn|warning|error|fatal)$/i;
 /** The start of a frame, a nested value, a row of a table or a setting. */
 const DETAIL = /^(?:[\s|+(*#-]|Caused by|[A-Za-z][\w .()/-]{0,80}(?:=|: ))/;
+/** A blank line, or one of nested data or settings: a member, an item, a tag, a comment or a bracket. */
+const NESTED = /^(?:$|[-<#}\]"]|[\w./-]{1,80} ?(?:=|:(?: |$)))|[;{,]$/;
 
 /** Adds what a complete record leaves unexplained, and returns whether there was anything. */
 export function addDoubts(event: LogEvent, doubts: Doubts): boolean {
@@ -50,6 +64,9 @@ export function addDoubts(event: LogEvent, doubts: Doubts): boolean {
   if (event.format === 'crash') return false;
   // Under a level, a tab starts a frame or a setting.
   const lines = rest?.filter((line) => (level === undefined || line[0] !== '\t') && !isFrame(line)) ?? [];
+  const isPlain = fields === undefined && lines.length === rest?.length;
+  if (isPlain && (level === undefined || lines.length > MAX_DETAIL_LINES))
+    doubts.joined += lines.filter((line) => !NESTED.test(line.trim())).length;
   if (raw.length >= MIN_MERGED_CHARS || lines.length >= MIN_MERGED) {
     const text = [raw, ...lines].join('\n');
     const isLong = text.length >= BULKY_CHARS && lines.length === (rest?.length ?? 0);
@@ -106,8 +123,8 @@ export function judgeReading(name: string, report: FileReport, doubts: Doubts): 
 }
 
 function describeDoubts(
-  { events, bytes }: FileReport,
-  { merged, missed, bulky, unleveled }: Doubts,
+  { events, bytes, lines }: FileReport,
+  { merged, missed, bulky, unleveled, joined }: Doubts,
 ): string | undefined {
   const records = counted(events, 'record');
   const most = Math.max(MIN_DOUBTS, events / 2);
@@ -117,6 +134,8 @@ function describeDoubts(
     return `${Math.round(bytes / 1_000)} kB were read as ${records}`;
   if (missed >= most) return `the time or level in ${missed} of ${records} was not recognized`;
   if (unleveled >= most) return `the level in ${unleveled} of ${records} was not recognized`;
+  if (joined >= Math.max(MIN_PLAIN_RECORDS, events * LINES_PER_RECORD))
+    return `${lines} lines were read as ${records}`;
   return undefined;
 }
 

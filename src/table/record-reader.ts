@@ -144,8 +144,9 @@ export class RecordReader {
     const lines = this.#table.line;
     const file = this.#table.fileOf(firstRow);
     const start = { offset, line: file.pipeline.lineAt(offset, lines[firstRow] ?? 0) };
+    const lastOffset = Math.min(file.endOffset, Math.max(endOffset, file.pipeline.endAt(offset)));
     const parsed = file.pipeline.parseAgain(
-      this.#linesOf(file, block),
+      this.#linesOf(file, { ...block, endOffset: lastOffset }),
       start,
       this.#textOf(file).context,
       endRow === firstRow + 1,

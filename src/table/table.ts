@@ -64,6 +64,8 @@ export type Writer = Pick<LogEvent, 'node' | 'resource' | 'origin' | 'program'>;
 
 /** The records of one file that name the same writer. */
 export interface Stream extends Writer {
+  /** See `LogEvent`. */
+  readonly isWrapped: boolean;
   readonly file: TableFile;
 }
 

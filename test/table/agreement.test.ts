@@ -74,6 +74,31 @@ describe('the table and the parsers', () => {
     });
   });
 
+  it('agree on the stack traces of writers that take turns', async () => {
+    const header = '2024-01-15 10:30:45,123';
+    const records = [
+      Array(30).fill(`${header} INFO served 7`),
+      ['plain text', '  indented'],
+      [`${header} ERROR boom`, 'a.FooException: x', '\tat a.B.c(B.java:1)', 'Caused by: a.BarException: y'],
+      [
+        `${header} WARN odd`,
+        'Traceback (most recent call last):',
+        '  File "a.py", line 1',
+        '    g()',
+        'Odd: 3',
+      ],
+      ['panic: nil map', '', 'goroutine 1 [running]:', 'main.f()', '\t/a.go:3'],
+    ];
+    const log = fc.array(fc.constantFrom(...records), { maxLength: 8 }).map((some) => some.flat());
+    const turns = fc.array(fc.nat(2), { minLength: 300, maxLength: 400 });
+    const agrees = async (written, order) => {
+      const logs = written.map((lines) => [...lines]);
+      const lines = order.map((n) => `web-${n}  | ${logs[n].shift() ?? `${header} INFO idle`}\n`);
+      await expectAgreement(`web-0  | ${header} INFO up\n`.repeat(HEAD_LINES) + lines.join(''));
+    };
+    await fc.assert(fc.asyncProperty(fc.tuple(log, log, log), turns, agrees), { seed: 1, numRuns: 60 });
+  });
+
   it('leave the further lines of most samples to the shortcuts', async () => {
     let scanned = 0;
     for (const { text } of SAMPLES) {

@@ -1,4 +1,4 @@
-import type { LogEvent } from '../../logs/event.ts';
+import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import type { Signal } from '../patterns/names.ts';
@@ -56,7 +56,7 @@ export function readLog(
     for (const { signal, lineOffset } of found) {
       hits.push({
         signal,
-        line: event.line + lineOffset,
+        line: lineNumberAt(event, lineOffset),
         text: rawLine(event, lineOffset),
         stream: event.node ?? '',
       });

@@ -2,6 +2,7 @@ import type { FormatContext, LogFormat, TimedFormat } from './format.ts';
 
 /** The start of a month or a weekday. An uppercase word is a level or a tag. */
 const DATE_NAME = /^(?:[a-z]|[A-Z][a-z\x80-\uffff])/;
+const TIME_AFTER_TABS = /^\t{1,8}[[IWEF]?\d\d/;
 const LETTER_T_AT = '2024-01-15'.length;
 
 /** Builds a parser that offers a line to each format that expects its kind of start. The first result wins. */
@@ -27,8 +28,8 @@ export function createLineParser(formats: readonly LogFormat[]): FormatContext['
   }
 
   return (text, context) => {
-    // No header starts with a tab, and most lines of a stack trace do.
-    if (text[0] === '\t') return undefined;
+    // Most lines of a stack trace start with a tab, and few headers do.
+    if (text[0] === '\t' && !TIME_AFTER_TABS.test(text)) return undefined;
     const timed = readLeadingTime(text, context);
     const { end } = context.time;
     for (const format of timed ?? (anyRow.test(text) ? atStart : codedAtStart)) {

@@ -1,4 +1,4 @@
-import { rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
+import { rejectEnvelope, unwrap, unwrapLabeled } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { levelOfWord } from './text/levels.ts';
 
@@ -12,10 +12,10 @@ function readHostLabel(text: string, context: FormatContext): ReadResult {
   const name = match?.[1];
   if (!match || name === undefined || context.depth > 0) return undefined;
   const inner = text.slice(match[0].length);
-  if (context.labels?.has(name)) return unwrap(inner, 'labelled', { node: name }, context);
+  if (context.labels?.has(name)) return unwrapLabeled(inner, 'labelled', name, context);
   if (levelOfWord(name) !== undefined) return undefined;
   if (GO_DATE.test(inner)) return unwrap(inner, 'go-log', { component: name }, context);
-  const event = unwrap(inner, 'labelled', { node: name }, context);
+  const event = unwrapLabeled(inner, 'labelled', name, context);
   if (event.timeMs === undefined || event.format === 'labelled') return rejectEnvelope(context);
   context.labels = (context.labels ?? new Set<string>()).add(name);
   return event;
@@ -49,7 +49,7 @@ const RANK = /^ {0,4}(\d{1,5}): /;
 function readRank(text: string, context: FormatContext): ReadResult {
   const match = RANK.exec(text);
   if (match === null) return undefined;
-  const event = unwrap(text.slice(match[0].length), 'srun', { node: `rank-${match[1]}` }, context);
+  const event = unwrapLabeled(text.slice(match[0].length), 'srun', `rank-${match[1]}`, context);
   if (context.labels?.has('srun')) return event;
   if (event.timeMs === undefined) return rejectEnvelope(context);
   context.labels = (context.labels ?? new Set<string>()).add('srun');

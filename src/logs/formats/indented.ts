@@ -1,19 +1,24 @@
+import { rejectEnvelope } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { readUntimed } from './header/record.ts';
-import { readJson } from './json-lines.ts';
 import { leadingLevel } from './text/levels.ts';
 
+/** The start of a timestamp in any usual form, or a label of Compose. */
+const HEADER_START =
+  /^(?:\[?\d\d:\d\d:|[IWEF]\d{4} |[A-Z][a-z]{2} [ \d]\d \d|t\w{0,8}="?\d|[\w.-]{1,80} {1,80}\| )/;
+
 function readIndented(text: string, context: FormatContext): ReadResult {
-  const indent = /^ [ \t]{0,7}(?=\S)/.exec(text)?.[0].length;
+  const indent = /^[ \t]{1,64}(?=\S)/.exec(text)?.[0].length;
   if (indent === undefined) return undefined;
   const line = text.slice(indent);
-  if (/^.{4}[-/]/.test(line) && context.time.readAt(line, 0)) return context.readLine(line, context);
+  const isDate = /^\[?\d{4}[-/]/.test(line) && context.time.readAt(line, line[0] === '[' ? 1 : 0);
+  if (isDate) return context.readLine(line, context);
   const isLevelFirst = /^.[A-Z]/.test(line) && leadingLevel(line) !== undefined;
   const record = isLevelFirst
     ? readUntimed(text, indent, context)
-    : line[0] === '{' && readJson(line, context);
+    : (line[0] === '{' || HEADER_START.test(line)) && context.readLine(line, context);
   if (!record || Array.isArray(record)) return undefined;
-  return record.timeMs === undefined || record.level === undefined ? undefined : record;
+  return record.timeMs === undefined || record.level === undefined ? rejectEnvelope(context) : record;
 }
 
 /** An indented line usually continues a record. It starts one if it has a full date, or a level and a time. */

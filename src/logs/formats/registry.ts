@@ -1,4 +1,5 @@
 import { CEPH_DUMP_ROW } from './ceph.ts';
+import { CI_FORMATS } from './ci.ts';
 import { crashFormat } from './crash.ts';
 import { customPrefixFormat } from './custom-prefix.ts';
 import { createLineParser } from './dispatch.ts';
@@ -37,6 +38,7 @@ export const FORMATS: readonly LogFormat[] = [
   syslogFormat,
   prioritySyslogFormat,
   ...COLLECTOR_ROWS,
+  ...CI_FORMATS,
   dockerTimestampsFormat,
   logcliFormat,
   // The layouts of products.

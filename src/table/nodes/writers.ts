@@ -51,7 +51,8 @@ function writersOf(sources: readonly StreamSource[], hasOtherLog: (label: string
   // A member that is removed and added again gets a new id.
   const isOneMember =
     named.length < all.length && named.every(({ label = '' }) => isOpaqueId(label)) && areSuccessive(named);
-  if (named.length <= 1 || isOneMember) return [writer(named[0]?.label, sources)];
+  const isGuest = named.some((one) => isWrapped(one) && one.rows < totalActivity(all).rows / 2);
+  if ((named.length <= 1 && !isGuest) || isOneMember) return [writer(named[0]?.label, sources)];
   const isNamed = new Set(named);
   const rest = all.flatMap((candidate) => (isNamed.has(candidate) ? [] : candidate.sources));
   return rest.length === 0 ? named : [...named, writer(undefined, rest)];
@@ -68,11 +69,17 @@ function namedWriters(all: readonly LogWriter[], hasOtherLog: (label: string) =>
   return all.filter(({ label, rows, sources }) => {
     if (label === undefined) return false;
     if (sources.some(isDeclared) || rows >= total / 2 || (isMerged && !hasMainWriter)) return true;
+    // Among mostly unlabeled lines, the first column of a printed table looks like a wrapper's label.
+    if (isWrapped({ sources }) && (unlabeled <= total / 2 || REPLICA.test(label))) return true;
     // `"host":"db"` in the log of a client, with `db.log` beside it.
     if (hasOtherLog(label)) return false;
     // One line may be all that the failed start of a replica leaves.
     return rows >= minRows || (isMerged && REPLICA.test(label));
   });
+}
+
+function isWrapped({ sources }: Pick<LogWriter, 'sources'>): boolean {
+  return sources.some(({ stream }) => stream.isWrapped);
 }
 
 function writer(label: string | undefined, sources: readonly StreamSource[]): LogWriter {

@@ -63,7 +63,7 @@ export const queryLogsInput = z.strictObject({
       before: contextLines.describe('Lines before').register(flag, { help: 'With --around: lines before' }),
       after: contextLines.describe('Lines after').register(flag, { help: 'With --around: lines after' }),
     })
-    .describe('Whole lines around a line of any text file')
+    .describe('Whole lines around a line of any text file; with nodes, only theirs')
     .optional()
     .register(flag, { value: 'FILE:LINE' }),
   group_by: z

@@ -1,5 +1,6 @@
 /** Shows whole lines around one line of any text file under the paths. */
 
+import { partitionPoint } from '../../common/binary-search.ts';
 import { groupBy } from '../../common/collections.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { cleanName } from '../../common/safety/clean-text.ts';
@@ -8,16 +9,19 @@ import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { truncateText } from '../../common/shorten.ts';
 import { fitToSize } from '../../common/size/fit-to-size.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { LogFile } from '../../logs/event.ts';
+import { type LogFile, lineNumberAt } from '../../logs/event.ts';
 import { type LineWindow, readLinesAround } from '../../logs/lines-around.ts';
 import type { Inputs } from '../open-inputs.ts';
 import type { TableFile } from '../table.ts';
 import type { TableAccess } from '../table-access.ts';
 import type { QueryAnswer, RecordRow } from './answer-schema.ts';
 import type { QueryArguments } from './arguments.ts';
+import { streamsNamed } from './filters.ts';
 import { recordRow } from './record-row.ts';
 
 export interface AroundRequest extends NonNullable<QueryArguments['around']> {
+  /** If set, only their lines are shown and counted. */
+  nodes: string[] | undefined;
   asLines: boolean;
   maxBytes: number;
 }
@@ -40,11 +44,12 @@ export async function queryAround(
   const log = findFile(inputs, request.file);
   const file = table.files.find((read) => read.log === log);
   const window = { first: Math.max(1, request.line - request.before), last: request.line + request.after };
-  const { texts, reached, problem } = await readLinesAround(log, [window], context);
+  const windows = file && request.nodes ? linesOfNodes(access, file, request.nodes, request) : [window];
+  const { texts, reached, problem } = await readLinesAround(log, windows, context);
   // The line numbers of a document count its records.
   if (file?.pipeline.context.isDocument) texts.clear();
   const starts = groupBy(
-    file === undefined ? [] : rowsIn(access, file, window),
+    file === undefined ? [] : rowsIn(access, file, windows),
     (row) => table.line[row] ?? 0,
   );
   const quote = (text: string): string => quoteLine(text, request.maxBytes);
@@ -87,14 +92,49 @@ const MAX_RECORDS_IN_LINE = 1_000;
 function rowsIn(
   { loaded }: TableAccess,
   { firstRow, endRow }: TableFile,
-  { first, last }: LineWindow,
+  windows: readonly LineWindow[],
 ): number[] {
   const rows: number[] = [];
+  const [from, to] = [windows[0]?.first ?? 0, windows.at(-1)?.last ?? 0];
   for (let row = firstRow; row < endRow; row++) {
     const line = loaded.table.line[row] ?? 0;
-    if (line >= first && line <= last) rows.push(row);
+    if (line >= from && line <= to && windows.some(({ first, last }) => line >= first && line <= last))
+      rows.push(row);
   }
   return rows;
+}
+
+/**
+ * The nearest lines of some nodes, in ascending order.
+ * @throws UserError if they have none in the file
+ */
+function linesOfNodes(
+  { loaded, reader }: TableAccess,
+  file: TableFile,
+  nodes: readonly string[],
+  { line, before, after }: AroundRequest,
+): LineWindow[] {
+  const { table } = loaded;
+  const isWanted = streamsNamed(loaded, nodes);
+  const rows: number[] = [];
+  for (let row = file.firstRow; row < file.endRow; row++)
+    if (isWanted[table.stream[row] ?? 0]) rows.push(row);
+  if (rows.length === 0) {
+    const names = new Set(loaded.nodes.byStream.filter((_, stream) => table.streams[stream]?.file === file));
+    throw new UserError(
+      `${file.log.name} has no line of ${nodes.join(' or ')}; leave "nodes" out, or give one of: ${[...names].slice(0, FILES_SHOWN).join(', ')}`,
+    );
+  }
+  rows.sort((a, b) => (table.line[a] ?? 0) - (table.line[b] ?? 0));
+  const next = partitionPoint(rows.length, (i) => (table.line[rows[i] ?? 0] ?? 0) <= line);
+  const lines = rows.slice(Math.max(0, next - before - 1), next + after).flatMap((row) => {
+    const event = reader.event(row);
+    return Array.from({ length: 1 + (event.rest?.length ?? 0) }, (_, offset) => lineNumberAt(event, offset));
+  });
+  const sorted = [...new Set(lines)].sort((a, b) => a - b);
+  const at = partitionPoint(sorted.length, (i) => (sorted[i] ?? 0) < line);
+  const end = at + Number(sorted[at] === line) + after;
+  return sorted.slice(Math.max(0, at - before), end).map((first) => ({ first, last: first }));
 }
 
 /** Finds a text file by its name under the root, its absolute path, or a unique suffix of its path. */

@@ -67,7 +67,7 @@ export async function queryLogs(
       const input = { notices: changes ? [changes.notice] : [], warnings: changes ? [changes.warning] : [] };
       return queryAround(
         access,
-        { ...around, asLines: query.asLines, maxBytes: query.maxBytes },
+        { ...around, nodes, asLines: query.asLines, maxBytes: query.maxBytes },
         input,
         context,
       );

@@ -18,6 +18,7 @@ import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, TableFile, Writer } from '../table.ts';
 import { type PipelineOptions, RecordPipeline } from './record-pipeline.ts';
 import type { LineSource, Shortcuts } from './shortcuts.ts';
+import { TraceFinder } from './trace-finder.ts';
 
 /** A longer line is cut. One line of JSON may be the entire response of a log store. */
 export const MAX_LINE_BYTES = 64 * MIB;
@@ -87,6 +88,7 @@ export class FileScan implements LineSource {
     this.#decoder.hasNul = bytes.includes(0);
     const isClean = encoding !== undefined && !this.#decoder.hasNul;
     const skipped = log.exported?.lines;
+    const traces = new TraceFinder(bytes);
     // The last line that took a shortcut: where it starts, the rows before it, and whether it is bare.
     let [lastStart, rowsBefore, wasBare] = [-1, 0, false];
     let start = offset === 0 ? utf8MarkBytes(bytes) : 0;
@@ -98,6 +100,7 @@ export class FileScan implements LineSource {
       const seed = this.#seed;
       const isShort =
         seed !== undefined &&
+        !(pipeline.joiner.isInterleaved() && traces.isNear(start)) &&
         // The next chunk may continue the last line of this one.
         stop + 1 < bytes.length &&
         end - start < MAX_SCANNED_BYTES &&
@@ -173,7 +176,8 @@ export class FileScan implements LineSource {
     if (stream === undefined) {
       // The names are copied, since a slice would keep its line or document in memory.
       const writer: Writer = structuredClone({ node, resource, origin, program });
-      stream = this.#table.streams.push({ ...writer, file: this.file }) - 1;
+      stream =
+        this.#table.streams.push({ ...writer, isWrapped: event.isWrapped === true, file: this.file }) - 1;
       this.#streamsByName.set(key, stream);
     }
     return stream;

@@ -64,6 +64,8 @@ export class RecordPipeline {
   #sharedStart: Start | undefined;
   /** By offset, the line of a start that is not the line of its first record. */
   readonly #startLines = new Map<number, number>();
+  /** By offset, the end of a record that goes on after later ones have started. */
+  readonly #ends = new Map<number, number>();
   readonly #history: Learned[] = [];
   /** The lines with a secret that only an earlier line reveals. */
   readonly #masked = new Map<number, string>();
@@ -148,6 +150,11 @@ export class RecordPipeline {
     return this.#startLines.get(offset) ?? recordLine;
   }
 
+  /** The offset up to which the lines of other records interrupt the one at an offset, or else 0. */
+  endAt(offset: number): number {
+    return this.#ends.get(offset) ?? 0;
+  }
+
   /**
    * Parses lines again, from an offset that was given with a record.
    * @param context from `newContext`
@@ -200,11 +207,14 @@ export class RecordPipeline {
     return this.#input.push(text, line);
   }
 
-  #offsetOf({ line, rest, own }: LogEvent): number {
+  #offsetOf({ line, rest, own, restLines }: LogEvent): number {
     this.isTopDown ||= rest !== undefined && own === undefined && this.context.columns === undefined;
     const start = this.#sharedStart ?? this.#enclosing.get(line);
     if (start !== undefined) this.#startLines.set(start.offset, start.line);
     const offset = start?.offset ?? this.#offsets[line - this.#firstLine] ?? 0;
+    const lastLine = restLines?.at(-1);
+    if (lastLine !== undefined)
+      this.#ends.set(offset, this.#offsets[lastLine + 1 - this.#firstLine] ?? Number.POSITIVE_INFINITY);
     // Records come in the order of their lines, so no later one starts above this one.
     if (
       this.#sharedStart === undefined &&

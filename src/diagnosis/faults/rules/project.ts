@@ -2,6 +2,7 @@
 
 import { adviceOf } from '../../../catalog/project/project-pattern.ts';
 import { quoteEvidence } from '../../../common/safety/quote-line.ts';
+import { lineNumberAt } from '../../../logs/event.ts';
 import { firstRow } from '../../changes/change.ts';
 import type { ProjectMatch } from '../../changes/project.ts';
 import type { Observed } from '../../observed.ts';
@@ -40,10 +41,15 @@ export function matchedByProject({ project }: Observed): ReadonlySet<number> {
 
 /** The record, or the line of its stack trace if only that matches. */
 function matchingLine(run: Run, { pattern }: ProjectMatch, row: number): Fault['evidence'][number] {
-  const { raw, rest = [] } = run.access.reader.event(row);
+  const event = run.access.reader.event(row);
+  const { raw, rest = [] } = event;
   const offset = pattern.search.test(raw) ? -1 : rest.findIndex(pattern.search.test);
   const text = rest[offset];
   if (text === undefined) return row;
   const { file, line } = run.placeOf(row);
-  return { file, line: line + offset + 1, text: quoteEvidence(text.trim()) };
+  return {
+    file,
+    line: line + lineNumberAt(event, offset + 1) - event.line,
+    text: quoteEvidence(text.trim()),
+  };
 }

@@ -74,6 +74,11 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   return record;
 }
 
+/** The same for a wrapper that gives only the name of the writer. */
+export function unwrapLabeled(inner: string, format: string, node: string, context: FormatContext): LogEvent {
+  return Object.assign(unwrap(inner, format, { node }, context), { isWrapped: true });
+}
+
 /**
  * Whether a line is part of a crash report. That goes to standard error even if the program logs elsewhere.
  */

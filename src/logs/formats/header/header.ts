@@ -58,4 +58,13 @@ export function isLoggerName(name: string): boolean {
   return /^[A-Za-z/_][^=>]{0,300}?(?:[./:_$\d]|(?<![A-Z])[A-Z])/.test(name);
 }
 
+/** A hexadecimal id or a UUID, perhaps after a word (`req-8f3a2b1c`), or letters and digits that keep alternating. */
+const ID =
+  /^(?:(?:[a-z]{1,16}[-_:])?(?=[a-f]{0,63}\d)[\da-f]{7,64}(?:-[\da-f]{4,12}){0,4}|(?=[a-z\d]{10})(?=(?:[a-z]{0,12}\d{1,12}[a-z]){3})[a-z\d]{10,64})(?![\w.@$/-])/i;
+
+/** The id that a text starts with. It differs from line to line, so it names no logger. */
+export function leadingId(text: string): string | undefined {
+  return ID.exec(text)?.[0];
+}
+
 export const isIdentifier = (word: string): boolean => /^[\w.-]{0,30}$/.test(word);

@@ -3,7 +3,7 @@
 import { skipSpaces } from '../../../common/chars.ts';
 import { levelNamed } from '../text/levels.ts';
 import { takeAngleBrackets, takeBraces, takeParentheses, takeSquareBrackets } from './brackets.ts';
-import { isTimed, type LineHeader, startsWithUppercaseLevel, takeTime } from './header.ts';
+import { isTimed, type LineHeader, leadingId, startsWithUppercaseLevel, takeTime } from './header.ts';
 import { takeLevel, takeLogger } from './words.ts';
 
 const MAX_TOKENS = 14;
@@ -47,9 +47,19 @@ function takeToken(header: LineHeader, rest: string): string | undefined {
     case '-':
       return header.tokens === 0 && !isTimed(header) ? undefined : takeSeparator(header, rest);
   }
-  if (/^#?\d/.test(rest)) return takeTime(header, rest) ?? takeProcess(header, rest);
+  if (/^#?\d/.test(rest)) return takeTime(header, rest) ?? takeProcess(header, rest) ?? takeId(header, rest);
   if (!/^[A-Za-z_/$.]/.test(rest)) return undefined;
-  return takeTime(header, rest) ?? takeLevel(header, rest) ?? takeLogger(header, rest);
+  const takeName = leadingId(rest) === undefined ? takeLogger : takeId;
+  return takeTime(header, rest) ?? takeLevel(header, rest) ?? takeName(header, rest);
+}
+
+/** An id is part of the message, unless more of the header follows it. */
+function takeId(header: LineHeader, rest: string): string | undefined {
+  const id = isTimed(header) ? leadingId(rest) : undefined;
+  if (id === undefined) return undefined;
+  const after = rest.slice(id.length).replace(/^:?[ \t]{0,16}(?:- )?/, '');
+  const isColumn = header.isOpen || rest[id.length] === '\t';
+  return isColumn || (header.level === undefined && startsWithUppercaseLevel(after)) ? after : undefined;
 }
 
 /** A short field between bars: `LEVEL | module:function:12 - `, `| CORE | INFO | (file) |`. */

@@ -1,7 +1,9 @@
 import { codeAt, isSpace, trimEnd } from '../../../common/chars.ts';
 import { increment } from '../../../common/counting.ts';
-import type { EventReceiver, LogEvent } from '../../event.ts';
+import { type EventReceiver, isProblem, type LogEvent, lineNumberAt } from '../../event.ts';
 import { addDoubts, type Doubts, sumDoubts } from '../../misreading.ts';
+import { isFrame } from '../../stack-trace.ts';
+import { CI, isAppended, noteRunnerLine } from '../ci.ts';
 import { readTrace } from '../crash.ts';
 import { readHeading } from '../envelopes/origin.ts';
 import { PartialLines } from '../envelopes/partial-lines.ts';
@@ -13,8 +15,10 @@ import { recordOfRow } from '../tables/exports.ts';
 import { recordOfW3cRow } from '../tables/w3c.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
+import { namesException } from '../traces/grammar.ts';
 import { TraceJoiner } from '../traces/joiner.ts';
 import { isJsonBody, mayBeJsonBody, postgresDetail } from './attachments.ts';
+import { expectsMore, Interleaving, MAX_WAIT_LINES, writerOf } from './interleaving.ts';
 import {
   extendBlock,
   firstElementLine,
@@ -30,10 +34,12 @@ import {
   finishRecord,
   hasContinuationRules,
   isSameStream,
+  numberLines,
   repeatsLastLine,
   takesLine,
 } from './open-record.ts';
 import { hasPrintedSpan } from './printed-span.ts';
+import { isUnfinished, startsRecord } from './record-starts.ts';
 
 /** A record with this many lines takes only obvious continuation lines. */
 const MAX_REST = 200;
@@ -57,6 +63,8 @@ export interface RecordJoiner {
   add(event: LogEvent): void;
   /** Whether lines are held back, so that the next one cannot be parsed without them. */
   isHolding(): boolean;
+  /** Whether a line may continue a record that is further up than the line before it. */
+  isInterleaved(): boolean;
   /** Emits the last record. Lines of another part of the file may follow. */
   end(): void;
   /** Number of records without a known header. */
@@ -90,7 +98,8 @@ export function createRecordJoiner(
   let lastPlain = '';
   let stopped = false;
   let block: JsonBlock | undefined;
-  const traces = new TraceJoiner(finish);
+  let traces = new TraceJoiner(finish);
+  const writers = new Interleaving();
   const partials = new PartialLines(pushComplete);
 
   const joiner: RecordJoiner = {
@@ -98,6 +107,7 @@ export function createRecordJoiner(
     endsHere,
     add,
     isHolding,
+    isInterleaved: () => writers.hasSeveralWriters,
     end,
     unparsed: 0,
     events: 0,
@@ -138,6 +148,7 @@ export function createRecordJoiner(
     context.continues = context.isBare = false;
     context.envelopeMs = undefined;
     context.isInReport = current?.format === 'crash' && current.own !== undefined;
+    noteRunnerLine(text, context);
     const found = readLine(text, context);
     return found === undefined ? pushUnknown(text, raw, line) : pushFound(found, raw, line);
   }
@@ -158,6 +169,7 @@ export function createRecordJoiner(
 
   function pushFound(found: LogEvent | LogEvent[], raw: string, line: number): boolean {
     if (!Array.isArray(found) && found.own?.raw === '' && context.columns === undefined) return !stopped;
+    switchWriter(found, raw, line);
     const laterMs = Math.abs((context.envelopeMs ?? 0) - (lastMs ?? context.envelopeMs ?? 0));
     lastMs = context.envelopeMs;
     if (current !== undefined && !Array.isArray(found)) {
@@ -166,6 +178,8 @@ export function createRecordJoiner(
       const isSameProcess = current.format === found.format && current.pid === found.pid;
       const detail = isSameProcess && isSameStream(found, current) ? postgresDetail(found) : undefined;
       if (detail !== undefined) return append(raw, line, detail);
+      const isNextLine = line === lineNumberAt(current, current.rest?.length ?? 0) + 1;
+      if (isAppended(raw) && isNextLine) return append(raw, line, found.own?.raw);
       const trace = traces.join(current, found);
       if (trace !== undefined) {
         current = trace;
@@ -174,7 +188,8 @@ export function createRecordJoiner(
       if (continues(current, found, laterMs)) return append(raw, line, found.own?.raw);
     }
     headersKnown = true;
-    flush(Array.isArray(found) ? undefined : found);
+    if (Array.isArray(found)) flush();
+    else close(found);
     isBare = context.isBare === true;
     if (!Array.isArray(found)) {
       if (isBare && readTrace(found.own?.raw ?? '')) [found.format, found.level] = ['crash', 'error'];
@@ -188,20 +203,47 @@ export function createRecordJoiner(
     return !stopped;
   }
 
+  /** Lets the open record wait if a line is another writer's, and takes up the record of that writer. */
+  function switchWriter(found: LogEvent | LogEvent[], raw: string, line: number): void {
+    if (Array.isArray(found) || found.own === undefined || found.node === undefined) return;
+    if (context.isReversed || context.json === 'document' || context.isDocument) return;
+    writers.note(writerOf(found));
+    if (current?.node === undefined || !isInEnvelope) flushWaiting();
+    else if (writerOf(current) !== writerOf(found)) {
+      writers.wait({ event: current, traces, isBare, lastMs, line });
+      const resumed = writers.resume(found, raw, line);
+      [current, traces] = [resumed?.event, resumed?.traces ?? new TraceJoiner(finish)];
+      if (resumed === undefined) return;
+      ({ isBare, lastMs } = resumed);
+      numberLines(resumed.event);
+    } else writers.closeBefore(line - MAX_WAIT_LINES);
+  }
+
   /** Whether a wrapped line continues the open record. `laterMs` is the time since the record's last line. */
   function continues(open: LogEvent, found: LogEvent, laterMs: number): boolean {
     if (!isSameStream(found, open)) return false;
     const text = found.own?.raw;
     if (text === undefined) return context.continues;
     if (readTrace(text) && (laterMs > MAX_TRACE_DELAY_MS || endsBeforeTrace(open, text))) return false;
-    if (open.rest !== undefined && open.rest.length >= MAX_REST) return context.continues;
-    if (context.continues || takesLine(open, text)) return true;
+    if (found.format === CI && isBare && !isProblem(open.level) && readTrace(text)) return false;
+    const isFull = open.rest !== undefined && open.rest.length >= MAX_REST;
+    if ((context.continues || !isFull) && takesLine(open, text)) return true;
+    if (startsRecord(open, text, isBare)) return false;
+    if (context.continues && isSpace(codeAt(text, 0))) return takesIndented(open, text, laterMs);
+    if (context.continues || isFull) return context.continues && isContinuation(text);
     if (!isBare && laterMs <= MAX_TRACE_DELAY_MS && isJsonBody(open, text)) return true;
     if (context.isBare !== true || repeatsLastLine(open, text)) return false;
     if (open.format === 'access-log' || (found.pid ?? open.pid) !== open.pid) return false;
-    return continuesCrashReport(open, text)
-      ? laterMs <= MAX_TRACE_DELAY_MS
-      : !isBare && laterMs <= SAME_WRITE_MS;
+    if (continuesCrashReport(open, text)) return laterMs <= MAX_TRACE_DELAY_MS;
+    // The lines of a job come from many programs, and in bursts.
+    return !isBare && laterMs <= SAME_WRITE_MS && (found.format !== CI || namesException(text));
+  }
+
+  /** A wrapped line has its own time or label, so its indentation alone does not make it part of the open record. */
+  function takesIndented(open: LogEvent, text: string, laterMs: number): boolean {
+    if (isFrame(text) || isFrame(open.own?.rest?.at(-1) ?? '')) return true;
+    const hasHeader = !isBare && (isInEnvelope || open.level !== undefined);
+    return laterMs <= MAX_TRACE_DELAY_MS && (hasHeader || isProblem(open.level) || isUnfinished(open));
   }
 
   /** Collects a pretty-printed JSON object. If it is not a record, its lines are processed as text. */
@@ -235,6 +277,7 @@ export function createRecordJoiner(
     if (plain !== raw) event.own = { raw: plain, rest: undefined, lacksFields: false };
     if (context.heading !== undefined) event.origin ??= context.heading;
     current = event;
+    release();
     return !stopped;
   }
 
@@ -255,6 +298,7 @@ export function createRecordJoiner(
     const joins =
       current !== undefined &&
       !(trace !== undefined && endsBeforeTrace(current, text)) &&
+      !startsRecord(current, text, current.format === 'unknown') &&
       (isSpace(codeAt(text, 0)) ||
         isContinuation(text) ||
         (headersKnown && !full && !repeatsLastLine(current, stripEscapes(raw))) ||
@@ -263,7 +307,7 @@ export function createRecordJoiner(
     flush();
     if (trace !== undefined) return begin(trace, raw, line);
     joiner.unparsed++;
-    const level = levelOfMessage(text) ?? levelInside(text, LEVEL_WORDS);
+    const level = levelOfMessage(text.trimStart()) ?? levelInside(text, LEVEL_WORDS);
     return begin(createEvent('unknown', text.trim(), { level }), raw, line);
   }
 
@@ -274,14 +318,27 @@ export function createRecordJoiner(
   function endsHere(isNextBare = false): boolean {
     if (isHolding()) return false;
     if (current === undefined) return true;
+    if (writers.hasSeveralWriters && (expectsMore(current) || writers.expectsMore)) return false;
     if (traces.isOpen || hasContinuationRules(current.format)) return false;
     if (isNextBare && (current.rest !== undefined || !(isBare || mayBeJsonBody(current)))) return false;
     flush();
     return true;
   }
 
+  /** Ends the open records of all writers. */
+  function flush(): void {
+    close();
+    flushWaiting();
+    release();
+  }
+
+  function flushWaiting(): void {
+    writers.closeBefore(Number.POSITIVE_INFINITY);
+  }
+
   /** Ends the open record; `next` is the one that starts now. */
-  function flush(next?: LogEvent): void {
+  function close(next?: LogEvent): void {
+    if (next?.own === undefined || next.node === undefined) flushWaiting();
     if (current === undefined) return;
     const event = current;
     current = undefined;
@@ -290,7 +347,15 @@ export function createRecordJoiner(
 
   function finish(event: LogEvent): void {
     finishRecord(event, context);
-    add(event);
+    if (writers.hasSeveralWriters) writers.hold(event);
+    else add(event);
+  }
+
+  /** Emits records in the order of their first lines. */
+  function release(): void {
+    if (!writers.hasSeveralWriters) return;
+    const openLine = current === undefined ? Number.POSITIVE_INFINITY : traces.firstLine(current);
+    for (const event of writers.release(openLine)) add(event);
   }
 
   function add(event: LogEvent): void {

@@ -18,11 +18,16 @@ export const MAX_KEPT_LINES = 10_000;
 export function appendLine(record: LogEvent, raw: string, line: number, own = stripEscapes(raw)): void {
   if (line < record.line) record.isTurned = true;
   if (own !== raw) record.own ??= { raw: record.raw, rest: record.rest?.slice(), lacksFields: false };
-  const offset = Math.abs(line - record.line);
+  const offset = record.restLines?.push(line) ?? Math.abs(line - record.line);
   if (offset > MAX_KEPT_LINES && own.trim() !== '') record.isCut = true;
   addLine(record, raw, offset);
   if (record.own !== undefined) addLine(record.own, own, offset);
   if (record.message === '') record.message = own.trim();
+}
+
+/** Prepares a record for lines that do not directly follow its last one. */
+export function numberLines(record: LogEvent): void {
+  record.restLines ??= (record.rest ?? []).map((_, i) => record.line + 1 + i);
 }
 
 /** Pads skipped blank lines, so that `rest[i]` is `i + 1` lines after the first. */

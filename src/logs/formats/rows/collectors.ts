@@ -146,20 +146,4 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
       },
     ],
   },
-  // `gh run view --log`: job, step and the runner's timestamp. The log of each step starts with a byte order mark.
-  {
-    name: 'github-actions',
-    pattern:
-      /(?<node>[^ \t][^\t]{0,255})\t(?<component>[^\t]{1,256})\t\uFEFF?(?=\d{4}-\d\d-\d\dT[\d:]{8}\.\d{7}Z(?: |$))/y,
-    rest: 'line',
-    samples: [
-      {
-        text: 'build\tRun tests\t2024-01-15T10:30:45.1230000Z ##[error]boom',
-        time: '2024-01-15T10:30:45.123Z',
-        level: 'error',
-        node: 'build',
-        message: 'boom',
-      },
-    ],
-  },
 ];

@@ -123,6 +123,7 @@ export function compileRow(row: FormatRow): LogFormat {
       return createEvent(family, message, { ...parts, fields: fields ?? parts.fields });
     }
     const event = unwrap(body, family, parts, context);
+    if (groups.node !== undefined) event.isWrapped = true;
     if (isConfirmed(event)) return event;
     // The next format expects the leading timestamp to be the one that was read last.
     if (after !== undefined) context.time.readAt(text, 0);

@@ -54,7 +54,8 @@ export function startsTrace(text: string): boolean {
   return startsPythonTrace(text) || namesException(text);
 }
 
-function namesException(text: string): boolean {
+/** Whether a text starts with the class of an exception. */
+export function namesException(text: string): boolean {
   return (text.includes('Error') || text.includes('Exception')) && EXCEPTION.test(text);
 }
 

@@ -1,5 +1,5 @@
 import { codeAt, digitsEnd, isDigit, isSpace, skipSpaces, trimEnd } from '../../../common/chars.ts';
-import type { LogEvent } from '../../event.ts';
+import { type LogEvent, lineNumberAt } from '../../event.ts';
 import { appendLine, hasContinuationRules, isSameStream } from '../records/open-record.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { isTraceTitle, parseFrame, type StackFrame, startsTrace, TraceGrammar } from './grammar.ts';
@@ -39,6 +39,11 @@ export class TraceJoiner {
   /** Whether any next line may belong to the current record. */
   get isOpen(): boolean {
     return this.#trace !== undefined;
+  }
+
+  /** The first line of `current` and of the records that are held before it. */
+  firstLine(current: LogEvent): number {
+    return (this.#held[0] ?? current).line;
   }
 
   /**
@@ -103,7 +108,7 @@ export class TraceJoiner {
     if (own === undefined) return undefined;
     for (const held of [...this.#held.splice(0), current].slice(1)) {
       appendLine(record, held.raw, held.line, strip(held));
-      for (const [i, raw] of (held.rest ?? []).entries()) appendLine(record, raw, held.line + 1 + i);
+      for (const [i, raw] of (held.rest ?? []).entries()) appendLine(record, raw, lineNumberAt(held, i + 1));
     }
     appendLine(record, line.raw, line.line, own);
     trace.last = line;

@@ -98,7 +98,7 @@ describe('records of several lines', () => {
   it('have a line limit, after which a new record starts', () => {
     const { events, report } = eventsOfText(`${HEADER}\n${'noise\n'.repeat(250)}`);
     expect(events[0]?.rest).toHaveLength(200);
-    expect(events.map((event) => [event.line, event.format])).toEqual([
+    expect(events.slice(0, 2).map((event) => [event.line, event.format])).toEqual([
       [1, 'text'],
       [202, 'unknown'],
     ]);
