@@ -1,9 +1,9 @@
 /**
- * Terminal escape sequences: Buildkite's timestamps, Jenkins's console notes, OSC (titles, links), CSI (colors, cursor)
- * and the two-character ones.
+ * Terminal escape sequences: Buildkite's timestamps, GitLab's section markers, Jenkins's console notes, OSC (titles,
+ * links), CSI (colors, cursor) and the two-character ones.
  */
 const TERMINAL =
-  /\u001b_bk;t=\d{1,16}\u0007|\u001b\[8mha:[\w+/=]*|\u001b\][^\u0007\u001b]*(?:\u0007|\u001b\\)?|(?:\u001b\[|\u009b)[0-?]*[ -/]*[@-~]|\u001b[ -/]*[0-~]/g;
+  /\u001b_bk;t=\d{1,16}\u0007|section_(?:start|end):\d{10}:[\w.[\]=,-]{1,300}\r|\u001b\[8mha:[\w+/=]*|\u001b\][^\u0007\u001b]*(?:\u0007|\u001b\\)?|(?:\u001b\[|\u009b)[0-?]*[ -/]*[@-~]|\u001b[ -/]*[0-~]/g;
 
 /**
  * Characters that are invisible or change the text direction: zero-width, bidirectional, fillers, tags, variation

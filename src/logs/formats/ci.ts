@@ -14,7 +14,7 @@ const GITHUB = /^\S{19}\.\d{7}Z(?: |$)/;
 const JENKINS = /^(?:\[\S{19}\.\d{3}Z\](?: |$)|\d\d:\d\d:\d\d(?:\.\d{3})?(?: {2}|$))/;
 /** Lines that only a runner writes. */
 const RUNNER_LINE =
-  /^(?:##\[|Current runner version: |\[Pipeline\] |Started by (?:user|timer|upstream|an SCM)|Building (?:remotely on|in workspace) )/;
+  /^(?:##\[|Current runner version: |\[Pipeline\] |Started by (?:user|timer|upstream|an SCM)|Finished: [A-Z_]{7,9}$|Building (?:remotely on|in workspace) )/;
 const OWN_TIME = /^(?:\[?\d{4}[-/]\d\d[-/]|[IWEF]\d{4} |t\w{0,8}=\d|\{")/;
 
 /** Notes that the file is the log of a job, so that timestamps which a program could have written are the runner's. */
@@ -38,6 +38,11 @@ function readJobLine(text: string, _end: number, context: FormatContext): ReadRe
 /** Whether GitLab marks a line as the rest of the line before it. */
 export function isAppended(raw: string): boolean {
   return GITLAB.exec(raw)?.[0].endsWith('+') === true;
+}
+
+/** Whether a line is one that only a runner writes. */
+export function isRunnerLine(text: string): boolean {
+  return RUNNER_LINE.test(text);
 }
 
 /** Jenkins does not stamp its own lines. They are noted, and left to the other formats. */

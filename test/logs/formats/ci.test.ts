@@ -54,6 +54,20 @@ describe.each(Object.entries(SERVICES))('the log of a job on %s', (_, [first, st
     ]);
   });
 
+  it('has an exception with frames as one error', async () => {
+    const events = await read([
+      'connecting',
+      'a.FooException: x',
+      '\tat a.B.c(B.java:1)',
+      'Finished: FAILURE',
+    ]);
+    expect(events.map(({ level, rest }) => [level, rest?.length]).slice(0, 2)).toEqual([
+      [undefined, undefined],
+      ['error', 1],
+    ]);
+    expect(events).toHaveLength(3);
+  });
+
   it('keeps a Python traceback whole', async () => {
     const trace = [
       'Traceback (most recent call last):',

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { startServer, textOf } from '../../app/start-server.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { EXPORTS, upTo } from './exports.ts';
+import { runQuery } from './run-query.ts';
 
 const span = (i) => ({
   traceId: 'ab'.repeat(16),
@@ -74,5 +75,35 @@ describe('"around"', () => {
     expect(await around('a.log.gz', cut, 2_999)).toMatch(
       /^Partial: a\.log\.gz could be read only up to line/,
     );
+  });
+});
+
+describe('a file of several writers', () => {
+  const lines = [
+    '$ docker compose logs',
+    'db     | exiting now',
+    'web-1  | 2025-05-06 10:00:00,000 ERROR boom',
+    ...upTo(20).map((i) => `web-2  | 2025-05-06 10:00:01,000 INFO served ${i}`),
+    'web-1  | a.FooException: x',
+    'web-2  | 2025-05-06 10:00:02,000 INFO served 0',
+    'web-1  | \tat a.B.c(B.java:1)',
+    'web-1  | 2025-05-06 10:00:03,000 INFO next',
+  ];
+  const query = (args, text = lines.join('\n')) =>
+    runQuery({ paths: ['.'], ...args }, { baseFolder: temporaryFolder({ 'all.log': text }) });
+  const around = { file: 'all.log', line: 24, before: 1, after: 1 };
+
+  it('shows and counts only the lines of "nodes" in "around"', async () => {
+    expect((await query({ around, nodes: ['web-1'] })).records.map(({ line }) => line)).toEqual([3, 24, 26]);
+    await expect(query({ around, nodes: ['cache'] })).rejects.toThrow(/no line of cache.*web-1/);
+  });
+
+  it('gives a single line to its label', async () => {
+    expect((await query({ text: 'exiting' })).records.map(({ node }) => node)).toEqual(['db']);
+  });
+
+  it('does not give the unlabeled lines to a rare label', async () => {
+    const text = `${'2025-05-06 10:00:00,000 INFO testing\n'.repeat(9)}${lines[2]}\n`;
+    expect((await query({ nodes: ['web-1'] }, text)).total).toBe(1);
   });
 });

@@ -1,9 +1,11 @@
 import { CLOSE_BRACE, codeAt, isSpace, OPEN_BRACE } from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
+import { isFrame } from '../../stack-trace.ts';
 import { repeatsCrash } from '../crash.ts';
 import type { FormatContext } from '../format.ts';
 import { formatNamed } from '../registry.ts';
 import { stripEscapes } from '../text/escapes.ts';
+import { namesException } from '../traces/grammar.ts';
 import { linksTraces, startsPythonTrace } from '../traces/python.ts';
 import { finishTracingPretty } from './tracing-pretty.ts';
 
@@ -98,8 +100,11 @@ export function continuesCrashReport(record: LogEvent, text: string): boolean {
 
 /** Completes a record once all its lines are read. */
 export function finishRecord(event: LogEvent, context: FormatContext): void {
+  const { raw, rest } = event.own ?? event;
+  if (event.level === undefined && rest?.some(isFrame) && namesException(raw.trimStart()))
+    event.level = 'error';
   const finish = formatNamed(event.format)?.finish;
   if (finish !== undefined) finish(event, context);
-  else if (event.message === '') event.message = (event.own ?? event).raw.trim();
+  else if (event.message === '') event.message = raw.trim();
   else if (event.rest !== undefined) finishTracingPretty(event);
 }

@@ -4,6 +4,7 @@ import { skipSpaces } from '../../../common/chars.ts';
 import { isProblem, type LogEvent } from '../../event.ts';
 import { isCauseLine, isFrame } from '../../stack-trace.ts';
 import { shapeOf } from '../../templates/shape.ts';
+import { isRunnerLine } from '../ci.ts';
 import { namesException } from '../traces/grammar.ts';
 import { pythonErrorOffset, startsPythonTrace } from '../traces/python.ts';
 
@@ -18,6 +19,7 @@ const ANNOUNCES = /(?::|\bis)$/;
  * @param isHeaderless whether the record's program wrote no header either
  */
 export function startsRecord(record: LogEvent, text: string, isHeaderless: boolean): boolean {
+  if (isRunnerLine(text)) return true;
   if (record.format === 'crash' || isFrame(text) || isCauseLine(text)) return false;
   const { raw, rest = [] } = record.own ?? record;
   if (namesException(text.trimStart())) return isNewException(record, [raw, ...rest], text, isHeaderless);
