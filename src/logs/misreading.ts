@@ -43,6 +43,8 @@ const MIN_PLAIN_RECORDS = 30;
 const LINES_PER_RECORD = 10;
 /** Under a header, fewer further lines may be settings or a query. */
 const MAX_DETAIL_LINES = 200;
+/** A record counts with at most this many, since one dump says nothing about hundreds of records around it. */
+const MAX_JOINED_LINES = 1_000;
 
 /** A time of day, or a time since the epoch from 2014 to 2033. */
 const TIMES = new RegExp(String.raw`${CLOCK.source}|(?<![\w.-])1[4-9]\d{8}(?:\d{3}){0,3}(?![\w-])`, 'g');
@@ -66,7 +68,7 @@ export function addDoubts(event: LogEvent, doubts: Doubts): boolean {
   const lines = rest?.filter((line) => (level === undefined || line[0] !== '\t') && !isFrame(line)) ?? [];
   const isPlain = fields === undefined && lines.length === rest?.length;
   if (isPlain && (level === undefined || lines.length > MAX_DETAIL_LINES))
-    doubts.joined += lines.filter((line) => !NESTED.test(line.trim())).length;
+    doubts.joined += Math.min(MAX_JOINED_LINES, lines.filter((line) => !NESTED.test(line.trim())).length);
   if (raw.length >= MIN_MERGED_CHARS || lines.length >= MIN_MERGED) {
     const text = [raw, ...lines].join('\n');
     const isLong = text.length >= BULKY_CHARS && lines.length === (rest?.length ?? 0);
