@@ -1,9 +1,11 @@
 import { CLOSE_BRACE, codeAt, isSpace, OPEN_BRACE } from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
+import { isFrame } from '../../stack-trace.ts';
 import { repeatsCrash } from '../crash.ts';
 import type { FormatContext } from '../format.ts';
 import { formatNamed } from '../registry.ts';
 import { stripEscapes } from '../text/escapes.ts';
+import { namesException } from '../traces/grammar.ts';
 import { linksTraces, startsPythonTrace } from '../traces/python.ts';
 import { finishTracingPretty } from './tracing-pretty.ts';
 
@@ -18,11 +20,16 @@ export const MAX_KEPT_LINES = 10_000;
 export function appendLine(record: LogEvent, raw: string, line: number, own = stripEscapes(raw)): void {
   if (line < record.line) record.isTurned = true;
   if (own !== raw) record.own ??= { raw: record.raw, rest: record.rest?.slice(), lacksFields: false };
-  const offset = Math.abs(line - record.line);
+  const offset = record.restLines?.push(line) ?? Math.abs(line - record.line);
   if (offset > MAX_KEPT_LINES && own.trim() !== '') record.isCut = true;
   addLine(record, raw, offset);
   if (record.own !== undefined) addLine(record.own, own, offset);
   if (record.message === '') record.message = own.trim();
+}
+
+/** Prepares a record for lines that do not directly follow its last one. */
+export function numberLines(record: LogEvent): void {
+  record.restLines ??= (record.rest ?? []).map((_, i) => record.line + 1 + i);
 }
 
 /** Pads skipped blank lines, so that `rest[i]` is `i + 1` lines after the first. */
@@ -93,8 +100,11 @@ export function continuesCrashReport(record: LogEvent, text: string): boolean {
 
 /** Completes a record once all its lines are read. */
 export function finishRecord(event: LogEvent, context: FormatContext): void {
+  const { raw, rest } = event.own ?? event;
+  if (event.level === undefined && rest?.some(isFrame) && namesException(raw.trimStart()))
+    event.level = 'error';
   const finish = formatNamed(event.format)?.finish;
   if (finish !== undefined) finish(event, context);
-  else if (event.message === '') event.message = (event.own ?? event).raw.trim();
+  else if (event.message === '') event.message = raw.trim();
   else if (event.rest !== undefined) finishTracingPretty(event);
 }
