@@ -22,6 +22,7 @@ export interface AnalyzedFiles {
   root: string;
   files: LogFile[];
   timezone?: string;
+  nodeFrom?: string | undefined;
   /** Absent for pasted text and pipes. */
   inputs?: AnalysisInputs | undefined;
 }

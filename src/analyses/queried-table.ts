@@ -20,12 +20,13 @@ interface SourceArguments {
   paths?: readonly string[] | undefined;
   timezone?: string | undefined;
   date_order?: DateOrder | undefined;
+  node_from?: string | undefined;
 }
 
 const CHANGED = 'Files have changed since the analysis. Call analyze_logs again for current findings.';
 
 /**
- * By default, the times of an analysis's files are read as in the analysis.
+ * By default, the times and nodes of an analysis's files are read as in the analysis.
  * @param tool its name, for errors
  * @throws UserError unless there are either paths or a known id
  */
@@ -47,10 +48,13 @@ export async function querySource(
   const { request } = source;
   return {
     ...source,
+    // The analysis has not warned about another expression.
+    isAnalyzed: source.isAnalyzed && args.node_from === undefined,
     request: {
       ...request,
       timezone: timezone ?? request.timezone,
       dateOrder: args.date_order ?? request.dateOrder,
+      nodeFrom: args.node_from ?? request.nodeFrom,
     },
   };
 }
@@ -58,16 +62,16 @@ export async function querySource(
 async function sourceOfAnalysis(id: string, context: QueryContext): Promise<QuerySource> {
   const analysis = context.analyses.get(id);
   if (analysis === undefined) return sourceOfSavedCall(id, context);
-  const { root, files, timezone, inputs } = analysis;
+  const { root, files, timezone, nodeFrom, inputs } = analysis;
   if (inputs === undefined)
     return {
-      request: { from: { id, root, files }, timezone },
+      request: { from: { id, root, files }, timezone, nodeFrom },
       isAnalyzed: true,
       describeChanges: () => undefined,
     };
   const { paths, describeChanges } = await currentFiles(files, inputs, context);
   return {
-    request: { from: { paths }, timezone, dateOrder: inputs.dateOrder },
+    request: { from: { paths }, timezone, dateOrder: inputs.dateOrder, nodeFrom },
     isAnalyzed: true,
     describeChanges,
   };
@@ -76,8 +80,8 @@ async function sourceOfAnalysis(id: string, context: QueryContext): Promise<Quer
 async function sourceOfSavedCall(id: string, context: QueryContext): Promise<QuerySource> {
   const saved = loadCall(id);
   if (saved === undefined) throw unknownAnalysis(id, context.analyses);
-  const { paths, timezone, date_order: dateOrder } = saved.request;
-  const request: TableRequest = { from: { paths }, timezone, dateOrder };
+  const { paths, timezone, date_order: dateOrder, node_from: nodeFrom } = saved.request;
+  const request: TableRequest = { from: { paths }, timezone, dateOrder, nodeFrom };
   const versions = await fileVersions(paths, context);
   const changes = versions?.stable === saved.version ? undefined : { notice: STALE, warning: CHANGED };
   return { request, isAnalyzed: true, describeChanges: () => changes };

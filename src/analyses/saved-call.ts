@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { readCached, writeCached } from '../common/cache/cache.ts';
 import { parseJson } from '../common/json.ts';
-import { dateOrderParam } from '../logs/arguments.ts';
+import { dateOrderParam, nodeFromParam } from '../logs/arguments.ts';
 
 const savedCall = z.object({
   /** The arguments, with absolute paths and times. One that can hold text from the logs must be left out. */
@@ -15,6 +15,7 @@ const savedCall = z.object({
     untilMs: z.number().optional(),
     timezone: z.string().optional(),
     date_order: dateOrderParam,
+    node_from: nodeFromParam,
   }),
   /** Whether the request named nodes. The names come from the logs, so they are not saved. */
   hadNodes: z.boolean(),

@@ -6,6 +6,7 @@ import {
   dateOrderParam,
   logPathsParam,
   logSinceParam,
+  nodeFromParam,
   timezoneParam,
   untilParam,
 } from '../logs/arguments.ts';
@@ -45,6 +46,7 @@ export const analyzeLogsInput = z.strictObject({
     .register(flag, { value: 'GLOB', form: 'repeated' }),
   timezone: timezoneParam,
   date_order: dateOrderParam,
+  node_from: nodeFromParam,
   max_findings: z.int().min(1).max(200).default(10).describe('Maximum findings'),
   detail: z
     .enum(['concise', 'full'])

@@ -10,6 +10,7 @@ import type { KnownNormal } from '../logs/templates/fingerprint.ts';
 import { checkTimezone, parseRequestedRange } from '../logs/times/parse-time.ts';
 import { absoluteArguments } from '../logs/times/time-range.ts';
 import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
+import { compileNodeFrom } from '../table/nodes/node-from.ts';
 import type { Inputs, TableRequest } from '../table/open-inputs.ts';
 import { withMixedLogs } from '../table/other-telemetry.ts';
 import { rangeInTable } from '../table/query/query-source.ts';
@@ -60,7 +61,9 @@ export async function diagnose(
     args.report_path === undefined
       ? undefined
       : await checkOutputPath(args.report_path, { ...context, ...REPORT_RULES });
-  const request = { from: { paths }, timezone, dateOrder: args.date_order };
+  const request = { from: { paths }, timezone, dateOrder: args.date_order, nodeFrom: args.node_from };
+  // Checked here, or the error would be blamed on the baseline.
+  if (args.node_from !== undefined) await compileNodeFrom(args.node_from);
   const normals = (await context.recallNormals?.()) ?? [];
   const healthy =
     args.baseline_paths &&

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { number, omissions, place, rows, string, strings, text } from '../common/answer-fields.ts';
 import { maxBytesParam } from '../common/arguments.ts';
 import { flag } from '../common/flags.ts';
-import { pathsParam, timezoneParam } from '../logs/arguments.ts';
+import { nodeFromParam, pathsParam, timezoneParam } from '../logs/arguments.ts';
 
 export const DEFAULT_ROWS = 6;
 const UNITS = ['folder', 'file', 'request', 'time'] as const;
@@ -31,6 +31,7 @@ export const findDifferencesInput = z.strictObject({
     .optional()
     .register(flag, { help: 'What is compared; inferred by default' }),
   timezone: timezoneParam,
+  node_from: nodeFromParam,
   limit: z.int().min(1).max(50).default(DEFAULT_ROWS).describe('Maximum rows'),
   max_bytes: maxBytesParam.unwrap().default(4_000).describe('Answer size, up to 40000'),
 });

@@ -9,6 +9,14 @@ import type { WarningTopic } from '../logs/event.ts';
 import { checkTimezone } from '../logs/times/parse-time.ts';
 import { listFileWarnings } from '../table/file-warnings.ts';
 import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
+import { compileNodeFrom } from '../table/nodes/node-from.ts';
+import {
+  folderOfRun,
+  hasRunFiles,
+  hasRunFolders,
+  nodeInRun,
+  type SideFiles,
+} from '../table/nodes/run-paths.ts';
 import { FieldCondition } from '../table/query/field-conditions.ts';
 import { MAX_RECORD_CHARS } from '../table/quote-record.ts';
 import { TableAccess } from '../table/table-access.ts';
@@ -16,7 +24,6 @@ import { buildAnswer } from './answer.ts';
 import type { DifferenceAnswer, DifferenceArguments } from './arguments.ts';
 import { type Comparison, comparePeriods, compareRequests, compareRuns } from './compare.ts';
 import type { Side, SourceFile } from './evidence/evidence.ts';
-import { folderOfRun, hasRunFiles, hasRunFolders, nodeInRun, type SideFiles } from './groups/runs.ts';
 import { dealItems } from './groups/unit.ts';
 import { readEvidence } from './read-evidence.ts';
 import { selectRequests } from './where.ts';
@@ -29,11 +36,18 @@ export async function findDifferences(
   checkChoice(args);
   const conditions = args.where?.map((condition) => new FieldCondition(condition));
   const timezone = checkTimezone(args.timezone);
+  // Checked here, or the error would be blamed on a side.
+  if (args.node_from !== undefined) await compileNodeFrom(args.node_from);
   const given = [args.paths, ...(args.baseline_paths ? [args.baseline_paths] : [])];
   const tables: LoadedTable[] = [];
   for (const [side, paths] of given.entries()) {
     // The logs of two runs may be equal.
-    const request = { from: { paths }, timezone, keepsCopies: conditions === undefined };
+    const request = {
+      from: { paths },
+      timezone,
+      nodeFrom: args.node_from,
+      keepsCopies: conditions === undefined,
+    };
     tables.push(
       await withTable(request, context, async (loaded) => loaded).catch((error) => blame(side, error)),
     );
@@ -47,7 +61,7 @@ export async function findDifferences(
     sideOf(loaded, root, context, (file) => (unit === 'folder' && runOf(side, file)) || ''),
   );
   const gaps = tables.flatMap((loaded) => loaded.gaps);
-  const warnings = tables.flatMap((loaded) => loaded.inputs.warnings);
+  const warnings = tables.flatMap((loaded) => loaded.inputWarnings);
   const evidence = await readEvidence(sides, { timezone, context, gaps, warnings, runOf });
 
   let comparison: Comparison;
@@ -128,9 +142,10 @@ function sideOf(
   const rows = Int32Array.from({ length: table.rows }, (_, row) => row).filter(
     (row) => others.size === 0 || !others.has(table.fileOf(row).log.name),
   );
-  const nodes = table.streams.map(({ file: { log } }, i) =>
-    nodeInRun(loaded.nodes.byStream[i] ?? '', log.name, folderOf(log.name)),
-  );
+  const nodes = table.streams.map(({ file: { log }, given }, i) => {
+    const node = loaded.nodes.byStream[i] ?? '';
+    return given === undefined ? nodeInRun(node, log.name, folderOf(log.name)) : node;
+  });
   return {
     access: new TableAccess(loaded, context),
     rows,

@@ -40,6 +40,15 @@ export const timezoneParam = z
     help: 'Zone or offset (-08:00) of timestamps that have none (default: UTC)',
   });
 
+export const nodeFromParam = z
+  .string()
+  .describe('Regex on the line, then the path; group 1 names the node')
+  .optional()
+  .register(flag, {
+    value: 'REGEX',
+    help: "Its first group names a record's node; tried on the line, then on the path",
+  });
+
 export const dateOrderParam = z
   .enum(DATE_ORDERS)
   .describe('For dates like 03/11/26; default inferred')

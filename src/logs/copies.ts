@@ -1,5 +1,6 @@
 import { takeTurns } from '../common/take-turns.ts';
 import { type Located, readPart } from '../input/files/content.ts';
+import { readRotation } from '../input/files/rotation.ts';
 import { END_BYTES, filePart, tryReading } from './formats/probe/file-ends.ts';
 
 /** Shorter files may be equal by chance. */
@@ -10,11 +11,17 @@ const MIN_PREFIX_BYTES = 2_048;
 const MAX_COMPARED = 8;
 const CHUNK_BYTES = 4 * 2 ** 20;
 
+/** A word or a date in a name that tells of collecting a log, and not of its writer. */
+const OF_COPY =
+  /(?<![a-z])(?:cop(?:y|ies)|dup(?:licate)?|backups?|bak|old|new|orig(?:inal)?|saved|previous|current|latest|errors?|all|combined|bundle|collect(?:ed|ion)?|dump|snapshot|export|download|archive|capture)(?![a-z])|\(\d{1,3}\)|20\d\d-?[01]\d-?[0-3]\d/i;
+/** A time with a fraction of a second, as text or since the epoch. */
+const EXACT_TIME = /\d:\d\d[.,]\d{0,8}[1-9]|(?<!\d)1\d{9}\.?\d{3}/;
+
 type Sized = Located & { bytes: number };
 
 /**
  * Finds the files that equal another file or a prefix of it, byte for byte: logs that were collected twice, possibly
- * while growing. Among equal files the one with the shortest path is the original.
+ * while growing. The logs of replicas are no copies. Among equal files the one with the shortest path is the original.
  * @returns the original of each copy
  */
 export async function findCopies<File extends Sized>(
@@ -30,7 +37,7 @@ export async function findCopies<File extends Sized>(
     if (beginning.length < MIN_BYTES) continue;
     const kept = byBeginning.get(beginning) ?? [];
     for (const other of kept.slice(-MAX_COMPARED)) {
-      if (!(await isCopy(file, other, signal))) continue;
+      if (areReplicas(file.path, other.path, beginning) || !(await isCopy(file, other, signal))) continue;
       originals.set(file, other);
       break;
     }
@@ -38,6 +45,29 @@ export async function findCopies<File extends Sized>(
     byBeginning.set(beginning, kept);
   }
   return originals;
+}
+
+/**
+ * Whether two paths name different writers, which may log the same: numbered ones such as `web-1` and `web-2`, or any two
+ * if the times are too coarse to differ. A copy has the name of its original, perhaps with more words or folders.
+ */
+function areReplicas(path: string, other: string, beginning: string): boolean {
+  const [own = [], others = []] = [path, other].map((full) =>
+    readRotation(full.replaceAll('\\', '/'), () => false).source.split('/'),
+  );
+  const differ = (name: string, depth: number): boolean => {
+    const names = [name, others[depth] ?? ''];
+    const [a = [], b = []] = names.map((text) => text.split(/[\s._-]+/));
+    const [onlyA, onlyB] = [a.filter((word) => !b.includes(word)), b.filter((word) => !a.includes(word))];
+    // Two bundles may share the word, but a service that is called `backup` has numbered logs of its own.
+    const isOfCopy = OF_COPY.test((depth < own.length - 1 ? names : [...onlyA, ...onlyB]).join(' '));
+    if (onlyA.length === 0 || onlyB.length === 0 || isOfCopy)
+      return false;
+    const isNumbered =
+      a.length === b.length && a[0]?.replace(/\d/g, '') === b[0]?.replace(/\d/g, '') && /\d/.test(name);
+    return isNumbered || !EXACT_TIME.test(beginning);
+  };
+  return own.length === others.length && own.some(differ);
 }
 
 async function isCopy(file: Sized, other: Sized, signal: AbortSignal | undefined): Promise<boolean> {

@@ -1,5 +1,6 @@
 /** Substrings and regular expressions that users give, for queries and for a project's patterns. */
 
+import type { RE2JS } from 're2js';
 import { errorMessage } from '../common/problems.ts';
 import { UserError } from '../common/user-error.ts';
 import type { LogEvent } from './event.ts';
@@ -69,21 +70,37 @@ async function regexSearch(source: string, flagText: string, parameter: string):
       throw new UserError(`"${parameter}": unknown regular expression flag "${flag}"; use i, m or s`);
     flags |= bit;
   }
+  const regex = await compileRegex(
+    source,
+    flags,
+    parameter,
+    ' Remove the slashes to search for the literal text.',
+  );
+  return {
+    required: requiredTexts(source),
+    instructions: regex.programSize(),
+    test: (line) => regex.test(line),
+    indexIn(line) {
+      const matcher = regex.matcher(line);
+      return matcher.find() ? matcher.start() : -1;
+    },
+  };
+}
+
+/** @throws UserError that names the parameter and ends with the advice, if the source is not valid */
+export async function compileRegex(
+  source: string,
+  flags: number,
+  parameter: string,
+  advice: string = '',
+): Promise<RE2JS> {
+  const { RE2JS } = await import('re2js');
   try {
-    const regex = RE2JS.compile(source, flags);
-    return {
-      required: requiredTexts(source),
-      instructions: regex.programSize(),
-      test: (line) => regex.test(line),
-      indexIn(line) {
-        const matcher = regex.matcher(line);
-        return matcher.find() ? matcher.start() : -1;
-      },
-    };
+    return RE2JS.compile(source, flags);
   } catch (error) {
     throw new UserError(
       `"${parameter}" is not a valid RE2 regular expression: ${errorMessage(error)}. ` +
-        'RE2 does not support lookaround or backreferences. Remove the slashes to search for the literal text.',
+        `RE2 does not support lookaround or backreferences.${advice}`,
     );
   }
 }

@@ -3,7 +3,7 @@ import { maxBytesParam } from '../common/arguments.ts';
 import { flag } from '../common/flags.ts';
 import { queryLogsInput } from '../table/query/arguments.ts';
 
-const { analysis_id, paths, since, until, nodes, timezone } = queryLogsInput.shape;
+const { analysis_id, paths, since, until, nodes, timezone, node_from } = queryLogsInput.shape;
 
 export const querySqlInput = z.strictObject({
   analysis_id,
@@ -18,6 +18,7 @@ export const querySqlInput = z.strictObject({
   until,
   nodes,
   timezone,
+  node_from,
   max_bytes: maxBytesParam.unwrap().default(8000).describe('Answer size, up to 40000'),
 });
 

@@ -30,7 +30,7 @@ export interface SqlContext extends QueryContext {
 export async function querySql(args: SqlArguments, context: SqlContext): Promise<SqlAnswer> {
   const { nodes } = args;
   const source = await querySource('query_sql', args, context);
-  const { from, timezone } = source.request;
+  const { from, timezone, nodeFrom } = source.request;
   const sql = args.sql?.trim() ? checkQuery(args.sql) : undefined;
   const limits = { ...LIMITS, ...context.sqlLimits };
   const requested = parseRequestedRange(args.since, args.until, timezone);
@@ -47,7 +47,15 @@ export async function querySql(args: SqlArguments, context: SqlContext): Promise
       const names = nodes?.flatMap((name) => [name, ...loaded.nodes.named(name)]);
       return loadDatabase(inputs, { ...range, nodes: names, parts }, limits, context);
     });
-  const key = JSON.stringify([args.analysis_id, args.paths, context.baseFolder, requested, nodes, timezone]);
+  const key = JSON.stringify([
+    args.analysis_id,
+    args.paths,
+    context.baseFolder,
+    requested,
+    nodes,
+    timezone,
+    nodeFrom,
+  ]);
   // Pasted text and piped input cannot change.
   const version = 'paths' in from ? (await fileVersions(from.paths, context))?.exact : from.id;
   const parts = partsFor(sql);

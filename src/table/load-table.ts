@@ -8,7 +8,9 @@ import { type FileVersions, fileVersions, hasOnlyGrown } from '../logs/file-vers
 import { type FileWarnings, listFileWarnings } from './file-warnings.ts';
 import type { KeptTables } from './kept-tables.ts';
 import { type NodeNames, nameNodes } from './nodes/name-nodes.ts';
+import { compileNodeFrom, NodeFrom } from './nodes/node-from.ts';
 import { type Inputs, openInputs, type TableRequest } from './open-inputs.ts';
+import { dropCopies } from './record-copies.ts';
 import type { LineScanner } from './scan/line-scanner.ts';
 import { TableScan } from './scan/table-scan.ts';
 import type { Table, TableLimits } from './table.ts';
@@ -35,6 +37,8 @@ export interface LoadedTable {
   gaps: string[];
   /** What the reading of the files found. */
   warnings: string[];
+  /** Those of `warnings` that are about the input as a whole. */
+  inputWarnings: string[];
   /** Those of `warnings` that are about the records of one file, before they are grouped. */
   fileWarnings: FileWarnings[];
 }
@@ -43,6 +47,7 @@ const NAMES_SHOWN = 3;
 
 interface TableReading {
   scan: TableScan;
+  nodeFrom?: NodeFrom | undefined;
   loaded?: LoadedTable;
 }
 
@@ -59,6 +64,7 @@ export class TableLoad {
 
   /** Reads as far as the time allows: from where the last call stopped, or from the start if the files have changed. */
   async advance(request: TableRequest, context: TableContext): Promise<LoadedTable> {
+    const regex = request.nodeFrom === undefined ? undefined : await compileNodeFrom(request.nodeFrom);
     // Taken before reading, so that a write during it counts as a change.
     const versions = 'paths' in request.from ? await fileVersions(request.from.paths, context) : undefined;
     if (this.#inputs === undefined || !this.#isCurrent(this.#inputs, versions, request)) {
@@ -74,7 +80,12 @@ export class TableLoad {
     this.#readings.set(statesAsLines, reading);
     if (reading.loaded?.isUnfinished === false) return reading.loaded;
     await reading.scan.run(context);
-    reading.loaded = describe(this.#inputs, reading.scan);
+    // While the scan goes on, it may add rows and drop streams.
+    const isScanned = reading.scan.unread.length === 0 || reading.scan.isFull;
+    if (isScanned) reading.nodeFrom ??= regex && new NodeFrom(reading.scan.table, regex);
+    const isNamed = regex === undefined || (await reading.nodeFrom?.run(context)) === true;
+    const nodes = nameWriters(this.#inputs, reading, isScanned && isNamed, request);
+    reading.loaded = describe(this.#inputs, reading, nodes, isNamed);
     return reading.loaded;
   }
 
@@ -100,19 +111,41 @@ export function withTable<Result>(
   context: TableContext,
   use: (loaded: LoadedTable) => Promise<Result>,
 ): Promise<Result> {
-  const { from, timezone, dateOrder, keepsCopies } = request;
+  const { from, timezone, dateOrder, nodeFrom, keepsCopies } = request;
   const source = 'paths' in from ? [context.baseFolder, from.paths] : from.id;
   const run = async (load: TableLoad): Promise<Result> => use(await load.advance(request, context));
   return (
     context.tables?.use(
-      JSON.stringify([source, timezone, dateOrder, keepsCopies]),
+      JSON.stringify([source, timezone, dateOrder, nodeFrom, keepsCopies]),
       () => new TableLoad(),
       run,
     ) ?? run(new TableLoad())
   );
 }
 
-function describe(inputs: Inputs, scan: TableScan): LoadedTable {
+/** Names the nodes. Once the table is complete, it drops the copies of records, which may leave a file without a node. */
+function nameWriters(
+  { map, others }: Inputs,
+  { scan: { table }, nodeFrom }: TableReading,
+  isComplete: boolean,
+  { keepsCopies = false }: TableRequest,
+): NodeNames {
+  if (!isComplete) return nameNodes(table, map);
+  const restoreMap = map.save();
+  const nodes = nameNodes(table, map, nodeFrom);
+  const notLogs = new Set(others.map(({ name }) => name));
+  const logs = table.files.filter(({ log }) => !log.state && !notLogs.has(log.name));
+  if (!dropCopies(table, logs, nodes.byStream, keepsCopies)) return nodes;
+  restoreMap();
+  return nameNodes(table, map, nodeFrom);
+}
+
+function describe(
+  inputs: Inputs,
+  { scan, nodeFrom }: TableReading,
+  nodes: NodeNames,
+  isNamed: boolean,
+): LoadedTable {
   const { table, isFull } = scan;
   const unread = scan.unread.map(({ name }) => name);
   const damaged = table.files.flatMap(({ log, report }) => (report?.isIncomplete ? log.name : []));
@@ -121,6 +154,8 @@ function describe(inputs: Inputs, scan: TableScan): LoadedTable {
     isFull &&
       `the limit of ${counted(table.limits.rows, 'record')} was reached, so ${missing}; pass fewer files`,
     !isFull && unread.length > 0 && `the time budget ran out, so ${missing}; repeat the call to read on`,
+    !isNamed &&
+      'the time budget ran out before "node_from" was tried on all records; repeat the call to go on',
     damaged.length > 0 &&
       `${listAndCount(damaged, NAMES_SHOWN)} could not be read completely (see "warnings")`,
     (inputs.unread > 0 || inputs.isLate) && 'some files were not read (see "warnings")',
@@ -133,15 +168,28 @@ function describe(inputs: Inputs, scan: TableScan): LoadedTable {
       ...timeWarnings(table, file),
     ],
   }));
+  const copied = table.files.flatMap(({ log, copies }) => (copies ? log.name : []));
+  const copies = counted(
+    sumBy(table.files, (file) => file.copies ?? 0),
+    'record',
+  );
+  const inputWarnings = [
+    ...inputs.warnings,
+    ...(copied.length > 0
+      ? [`Counted once: ${copies} of ${listAndCount(copied, NAMES_SHOWN)} that another file has too.`]
+      : []),
+    ...((isNamed && nodeFrom?.warnings) || []),
+  ];
   return {
     table,
     inputs,
-    nodes: nameNodes(table, inputs.map),
+    nodes,
     scanner: scan.scanner,
-    isUnfinished: !isFull && unread.length > 0,
+    isUnfinished: (!isFull && unread.length > 0) || !isNamed,
     unread,
     gaps: gaps.filter((gap) => gap !== false),
-    warnings: [...inputs.warnings, ...listFileWarnings(byFile)],
+    warnings: [...inputWarnings, ...listFileWarnings(byFile)],
+    inputWarnings,
     fileWarnings: byFile,
   };
 }

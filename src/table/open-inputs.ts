@@ -18,6 +18,8 @@ export interface TableRequest {
   from: { paths: readonly string[] } | { id: string; root: string; files: readonly LogFile[] };
   timezone?: string | undefined;
   dateOrder?: DateOrder | undefined;
+  /** A regular expression whose first group names the node of a record. */
+  nodeFrom?: string | undefined;
   /** Whether every line of a file of state is a record, and not only its events. */
   statesAsLines?: boolean;
   /** Whether the paths may hold only files that are skipped. */

@@ -65,6 +65,8 @@ export type Writer = Pick<LogEvent, 'node' | 'resource' | 'origin' | 'program'>;
 /** The records of one file that name the same writer. */
 export interface Stream extends Writer {
   readonly file: TableFile;
+  /** What `node_from` captures in their lines. */
+  readonly given?: string;
 }
 
 /** A file, as far as it was read. Its rows are consecutive, and their offsets do not decrease. */
@@ -72,8 +74,10 @@ export interface TableFile {
   readonly log: LogFile;
   /** Its text as UTF-8, which is what offsets refer to. */
   text: Content;
-  readonly firstRow: number;
+  firstRow: number;
   endRow: number;
+  /** How many of its records have no row, because another file has them too. */
+  copies?: number;
   /** Where the text of its last row ends. */
   endOffset: number;
   isNewestFirst: boolean;
@@ -143,6 +147,26 @@ export class Table {
     if (rows >= this.rows) return;
     this.#valueCount = this.valuesAt[rows] ?? 0;
     this.rows = rows;
+  }
+
+  /** Removes some rows, which renumbers the later ones. The scan must have ended. */
+  dropCopies(copies: ReadonlySet<number>): void {
+    const { time, offset, line, form, stream, valuesAt } = this;
+    const isCopy = new Uint8Array(this.rows);
+    for (const row of copies) isCopy[row] = 1;
+    this.rows = 0;
+    for (const file of this.files) {
+      const { firstRow, endRow } = file;
+      file.firstRow = this.rows;
+      for (let row = firstRow; row < endRow; row++) {
+        if (isCopy[row] === 1) file.copies = (file.copies ?? 0) + 1;
+        else this.rows++;
+      }
+      file.endRow = this.rows;
+    }
+    for (const column of [time, offset, line, form, stream, valuesAt])
+      for (let [from, to] = [0, 0]; to < this.rows; from++)
+        if (isCopy[from] === 0) column[to++] = column[from] ?? 0;
   }
 
   timeOf(row: number): number {

@@ -582,7 +582,7 @@ describe('a record in two files', () => {
   it('counts once for one node', async () => {
     const { verdict, page } = await diagnoseFiles({ 'pool.out': lines('.250'), 'pool.err': lines('.250') });
     expect(verdict).toContain('pool logged 3 lines');
-    expect(page).toContain('Left out 3 records that the same node also has in another file');
+    expect(page).toContain('Counted once: 3 records of pool.');
   });
 
   it.each([

@@ -13,6 +13,7 @@ const WITH_AROUND: ReadonlySet<string> = new Set<keyof QueryArguments>([
   'limit',
   'timezone',
   'date_order',
+  'node_from',
   'max_bytes',
 ]);
 

@@ -58,7 +58,7 @@ export function findFlag(
 
 /** A tool's name, or a parameter of `analyze_logs` in double quotes. */
 const TOOL_TERM =
-  /\b[a-z]{5,11}_(?:logs|state|metrics|trace)\b|"(?:since|until|nodes|timezone|date_order|baseline_paths|before_paths|max_findings)"/g;
+  /\b[a-z]{5,11}_(?:logs|state|metrics|trace)\b|"(?:since|until|nodes|timezone|date_order|node_from|baseline_paths|before_paths|max_findings)"/g;
 
 /** Rewrites advice from an analysis for the reader of a report, who has the command line and no tools. */
 export function inPlainTerms(text: string): string {

@@ -74,18 +74,12 @@ export function warningsOf(
   { run, question, sources }: Judged,
   without: readonly WarningTopic[] = [],
 ): string[] {
-  const { inputs, fileWarnings } = run.loaded;
+  const { inputWarnings, fileWarnings } = run.loaded;
   const ofLogs = listFileWarnings(
     fileWarnings.filter(({ name }) => !run.aside.files.has(name)),
     without,
   );
-  const copies = `Left out ${counted(run.copies, 'record')} that the same node also has in another file. Queries count them`;
-  return [
-    ...inputs.warnings,
-    ...ofLogs,
-    ...(run.copies > 0 ? [`${copies}.`] : []),
-    ...[question, ...sources].flatMap(({ warnings = [] }) => warnings),
-  ];
+  return [...inputWarnings, ...ofLogs, ...[question, ...sources].flatMap(({ warnings = [] }) => warnings)];
 }
 
 /** The numbers of spans, series, objects and dumps that were read. */

@@ -20,6 +20,7 @@ import type { Clock } from '../run/clock.ts';
 import type { Phase } from '../run/observations.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { type Place, type Run, writersOf } from '../run/run.ts';
+import { explainAliases } from './sentences/aliases.ts';
 import { describeSplit, gravestRow } from './value-split.ts';
 
 const NAMES_SHOWN = 3;
@@ -208,7 +209,8 @@ export class RowWriter {
 
   #row(head: readonly (string | false | undefined)[], text: string, row: number): string {
     const start = head.filter(Boolean).join(' ');
-    return cite(start === '' ? text : `${start}: ${text}`, this.placeOf(row));
+    const explained = text + explainAliases(this.#run, this.quote(row), row);
+    return cite(start === '' ? explained : `${start}: ${explained}`, this.placeOf(row));
   }
 }
 

@@ -3,6 +3,7 @@
 import { firstOfEach, tally } from '../../common/collections.ts';
 import { timedRows } from '../../common/time-order.ts';
 import type { KindLog, NodeLog, Run } from '../run/run.ts';
+import { separateRuns } from '../run/separate-runs.ts';
 import type { ChangeContext } from './behavior.ts';
 
 /** A log ends early if the others go on for longer than this, than a bucket, and than twice its longest recent wait. */
@@ -17,11 +18,12 @@ const ROUTINE_ENDS = 3;
 
 /** For each such node its last few records, one of each kind. The node that ends nearest to a time comes first. */
 export function findEarlyEnds({ run, axis, phaseOf }: ChangeContext, nearMs: number): number[][] {
-  const endMs = run.period?.endMs;
-  if (!run.isWhole || endMs === undefined) return [];
+  if (!run.isWhole) return [];
   const distanceOf = ({ period }: NodeLog): number => Math.abs((period?.endMs ?? 0) - nearMs);
-  const early = run.nodes.filter((node) =>
-    endsEarly(run, node, endMs, Math.max(MIN_REMAINING_MS, axis.widthMs)),
+  const early = separateRuns(run).flatMap(({ nodes, period }) =>
+    nodes.filter(
+      (node) => period && endsEarly(run, node, period.endMs, Math.max(MIN_REMAINING_MS, axis.widthMs)),
+    ),
   );
   const lastKindOf = ({ rows }: NodeLog): KindLog => run.kindOf(rows.at(-1) ?? 0);
   const endings = tally(early.map(lastKindOf));

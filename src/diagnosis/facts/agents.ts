@@ -1,6 +1,7 @@
 /** What the runs of agents in the spans did, and what went wrong with their calls. */
 
 import { distinct } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { Period } from '../../common/interval.ts';
 import type { AgentProblem, AgentReport } from '../../traces/agents/survey-agents.ts';
 import { AgentSurvey } from '../../traces/agents/survey-agents.ts';
@@ -13,7 +14,7 @@ import { UNPLACED } from '../run/observations.ts';
 export type AgentFact = FactBase &
   (
     | { readonly type: 'agent-problem'; readonly problem: AgentProblem }
-    | { readonly type: 'agent-work'; readonly agents: AgentReport['agents'] }
+    | { readonly type: 'agent-work'; readonly agents: AgentReport['agents']; readonly count: number }
   );
 
 /** The problems of the traces that overlap a period or have no times, the gravest first, and then the amount of work. */
@@ -31,7 +32,10 @@ export function observeAgents(store: SpanStore, { startMs, endMs }: Period): Obs
     return { type: 'agent-problem', problem, place: { file, line }, period: undefined, nodes: [agent] };
   });
   const nodes = distinct(agents.map(({ agent }) => agent));
+  const count =
+    nodes.filter((name) => !survey.subagents.has(name)).length +
+    sumBy(survey.subagents.values(), (started) => started);
   return {
-    facts: agents.length > 0 ? [...facts, { ...UNPLACED, type: 'agent-work', agents, nodes }] : facts,
+    facts: agents.length > 0 ? [...facts, { ...UNPLACED, type: 'agent-work', agents, count, nodes }] : facts,
   };
 }

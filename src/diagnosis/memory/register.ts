@@ -30,12 +30,12 @@ export async function register(
   knownId: string | undefined,
 ): Promise<AnalyzedFiles> {
   const id = knownId ?? `an-${randomBytes(4).toString('hex')}`;
-  const analyzed = { id, root, files, ...(timezone !== undefined && { timezone }) };
+  const analyzed = { id, root, files, nodeFrom: args.node_from, ...(timezone !== undefined && { timezone }) };
   if (versions === undefined) return analyzed;
   // A pasted or piped run is not saved: it cannot be read again, and a paste's path is a digest of its text.
   const onDisk = async (own: readonly string[]): Promise<string[]> =>
     own.some(streamName) ? [] : Promise.all(own.map((path) => absolutePattern(path, context.baseFolder)));
-  const { baseline_paths, before_paths, date_order, check, max_findings } = args;
+  const { baseline_paths, before_paths, date_order, node_from, check, max_findings } = args;
   const paths = await onDisk(given);
   if (knownId === undefined)
     saveCall(id, {
@@ -47,6 +47,7 @@ export async function register(
         untilMs: range.untilMs,
         timezone,
         date_order,
+        node_from,
         check,
         max_findings,
       },

@@ -22,7 +22,9 @@ import { buildPostmortem } from './postmortem.ts';
 const REPORT_BYTES = 1_600_000;
 
 /** What the analysis was asked to read. */
-type ReportedCall = Pick<AnalyzeArguments, 'timezone' | 'date_order'> & { paths: readonly string[] };
+type ReportedCall = Pick<AnalyzeArguments, 'timezone' | 'date_order' | 'node_from'> & {
+  paths: readonly string[];
+};
 
 /** Writes the report atomically to a path that `checkOutputPath` returned. */
 export async function writeReport(
@@ -50,7 +52,7 @@ export async function writeReport(
 async function commandsFor(
   diagnosis: Diagnosis,
   identity: Identity,
-  { paths, timezone, date_order }: ReportedCall,
+  { paths, timezone, date_order, node_from }: ReportedCall,
 ): Promise<ReportDraft['commands']> {
   if (paths.some((path) => streamName(path) !== undefined)) return [];
   const { baseFolder } = diagnosis.run.context;
@@ -61,7 +63,7 @@ async function commandsFor(
   ];
   return steps.flatMap(({ why, step }) => {
     if (step === undefined) return [];
-    const call = sanitize({ ...step, arguments: { ...step.arguments, timezone, date_order } });
+    const call = sanitize({ ...step, arguments: { ...step.arguments, timezone, date_order, node_from } });
     return { why, command: commandLine(call, flagsOf(queryLogsInput), absolute) };
   });
 }

@@ -8,7 +8,6 @@ import type { LoadedTable } from '../../table/load-table.ts';
 import type { Table } from '../../table/table.ts';
 import { TableAccess } from '../../table/table-access.ts';
 import { Clock } from './clock.ts';
-import { withoutCopies } from './copies.ts';
 import { FormSignals } from './form-signals.ts';
 import { type JudgedKind, judgeKinds } from './judge-kinds.ts';
 import { type Omitted, readOmitted } from './omitted.ts';
@@ -42,8 +41,8 @@ export interface Run {
   readonly context: RunContext;
   /** The records of logs. The table also has the lines of dumps, objects and metrics, which are left out. */
   readonly rows: Rows;
-  /** How many further records were left out as copies of these. */
-  readonly copies: number;
+  /** Set for one of several runs in an input: the streams of its rows. */
+  readonly streams?: ReadonlySet<number>;
   readonly aside: Aside;
   /** By the id of the form. */
   readonly rowsByForm: readonly Rows[];
@@ -77,7 +76,7 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
   const { table } = loaded;
   const access = new TableAccess(loaded, context);
   const { rows: logged, aside } = await setAside(loaded, context);
-  const rows = withoutCopies(access, inTimeOrder(table, logged));
+  const rows = inTimeOrder(table, logged);
   const formIds = Int32Array.from(table.forms.keys());
   const rowsByForm = splitRows(rows, table.form, formIds, formIds.length);
   const split = await splitForms(access, rowsByForm);
@@ -96,7 +95,6 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
     access,
     context,
     rows,
-    copies: logged.length - rows.length,
     aside,
     rowsByForm,
     variant: split.column,
@@ -148,11 +146,21 @@ export function nodesOf(run: Run, rows: Rows): NodeLog[] {
   return [...nodes];
 }
 
+/** Of some rows of the input, those of one of its runs. */
+export function rowsOfRun({ table, streams }: Run, rows: Rows): Rows {
+  return streams === undefined ? rows : rows.filter((row) => streams.has(table.stream[row] ?? 0));
+}
+
+/** The streams of some rows, in the order of their first rows. */
+export function streamsOf({ table }: Run, rows: Iterable<number>): Set<number> {
+  const streams = new Set<number>();
+  for (const row of rows) streams.add(table.stream[row] ?? 0);
+  return streams;
+}
+
 /** The names of the nodes that wrote some rows, in the order of their first rows. */
 export function writersOf(run: Run, rows: Iterable<number>): string[] {
-  const streams = new Set<number>();
-  for (const row of rows) streams.add(run.table.stream[row] ?? 0);
-  return distinct([...streams].flatMap((stream) => run.loaded.nodes.byStream[stream] ?? []));
+  return distinct([...streamsOf(run, rows)].flatMap((stream) => run.loaded.nodes.byStream[stream] ?? []));
 }
 
 /** A series of records is over once it has been absent for this many times its mean wait. */

@@ -1,7 +1,7 @@
 /** Finds nodes by any of their names, and adds them to the map of the system. */
 
 import { distinct, soleItem, tally } from '../../common/collections.ts';
-import { addressInHostName, hostOf, isAddress, joinHostPort } from '../../system/address.ts';
+import { addressInHostName, hostOf, isAddress, isNodeAddress, joinHostPort } from '../../system/address.ts';
 import type { SystemMap } from '../../system/map.ts';
 import { baseName, isPod, workloadOf } from '../../system/names.ts';
 import { stemOf } from './file-stems.ts';
@@ -58,7 +58,7 @@ export class Directory {
       this.#names.add(node, [node, ...services, ...hosts, map.get(node)?.service, map.get(node)?.host]);
       this.#aliases.add(node, aliasesOf(node, sources));
     }
-    for (const [pod, node] of pods) this.#aliases.add(node, [pod]);
+    for (const [pod, node] of pods) if (nodes.has(node)) this.#aliases.add(node, [pod]);
     this.#mapAddresses();
   }
 
@@ -77,6 +77,17 @@ export class Directory {
       if (found.length > 0) return found;
     }
     return [];
+  }
+
+  /** Gives the node of a host a further address or id, unless some node states that as its own. */
+  tie(host: string, alias: string): void {
+    const names = isAddress(host) ? [host] : [host, host.split('.', 1)[0] ?? host];
+    const node = soleItem(
+      distinct(...names.flatMap((name) => [this.#names.get(name), this.#aliases.get(name)])),
+    );
+    const isOwnable = !isAddress(alias) || isNodeAddress(alias);
+    if (node !== undefined && isOwnable && this.#aliases.get(alias).length === 0)
+      this.#map.addAddress(alias, node);
   }
 
   /** The nodes that have the logs of a component. A pod's may be in a file that is named after its workload. */

@@ -62,7 +62,7 @@ function rowsToRead(table: Table): number[] {
 }
 
 /** The first line of a record as its program wrote it. Empty if it cannot be read, which a query of it will report. */
-function lineOf(reader: RecordReader, row: number): string {
+export function lineOf(reader: RecordReader, row: number): string {
   const { offset, endOffset } = reader.blockOf(row);
   if (endOffset - offset > MAX_BLOCK_BYTES) return '';
   try {

@@ -13,7 +13,7 @@ export interface StatedIdentity {
 
 /** Keys that can only mean the writer. `node_id` is not one: a registry logs those of others with it. */
 const OWN_KEY =
-  /(?<![a-z\d-])(?:(?:local|my|self)[-_ .]?(?:(?:member|node|peer|server)[-_]?id|addr(?:ess)?|id|name|host)|(?:sentinel|node|server|member) id is|(?:initial[-_])?advertised?(?:[-_.](?:peer|client|rpc|http|sql))?[-_.](?:urls?|addr(?:ess)?|host|listeners)|listen[-_]peer[-_]urls?|bind[-_ ]?addr(?:ess)?|i am|i'm|this (?:node|server|member) is)(?![a-z])/gi;
+  /(?<![a-z\d-])(?:(?:local|my|self)[-_ .]?(?:(?:member|node|peer|server)[-_]?id|addr(?:ess)?|id|name|host)|(?:sentinel|node|server|member) id is|(?:initial[-_])?advertised?(?:[-_.](?:peer|client|rpc|http|sql))?[-_.](?:urls?|addr(?:ess)?|host|listeners)|listen[-_]peer[-_]urls?|bind[-_ ]?addr(?:ess)?|(?:re)?starting member(?= \w{1,32} in cluster)|i am|i'm|this (?:node|server|member) is)(?![a-z])/gi;
 const VALUE = /"?\s{0,3}[:= ]\s{0,3}\[?"?([^\s",;[\]]{1,80}|\[[\da-f:]{2,45}\])/iy;
 /** A digit tells a name or an id from the next word of a sentence, and a letter tells it from a number. */
 const NAME = /^(?=.{0,80}\d)(?=.{0,80}[a-z])[a-z\d][\w.@-]{1,78}[a-z\d]$/;

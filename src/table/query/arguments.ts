@@ -6,6 +6,7 @@ import {
   dateOrderParam,
   logPathsParam,
   logSinceParam,
+  nodeFromParam,
   timezoneParam,
   untilParam,
 } from '../../logs/arguments.ts';
@@ -109,6 +110,7 @@ export const queryLogsInput = z.strictObject({
     .register(flag, { help: 'Continue from a previous page' }),
   timezone: timezoneParam,
   date_order: dateOrderParam,
+  node_from: nodeFromParam,
   max_bytes: maxBytesParam
     .unwrap()
     .describe(

@@ -1,6 +1,7 @@
 /** Accounts for every file under the paths: what it was taken as, or why it was skipped. */
 
 import { highestFirst } from '../../common/counting.ts';
+import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { LoadedTable } from '../load-table.ts';
 import { READERS } from '../other-telemetry.ts';
@@ -18,8 +19,8 @@ export function listFiles({ table, inputs, unread }: LoadedTable, groups: Record
     bytes: number | undefined,
     account: Pick<GroupRow, 'taken_as' | 'skipped'>,
   ): void => {
-    const counted = groups.rowOf(name) ?? { count: 0, first: { file: name, line: 1 } };
-    rows.set(name, { ...counted, key: name, ...(bytes !== undefined && { bytes }), ...account });
+    const group = groups.rowOf(name) ?? { count: 0, first: { file: name, line: 1 } };
+    rows.set(name, { ...group, key: name, ...(bytes !== undefined && { bytes }), ...account });
   };
   for (const { name, bytes, reason } of inputs.skipped) add(name, bytes, { skipped: reason });
   for (const { name, bytes } of inputs.files) add(name, bytes, { skipped: 'not read' });
@@ -33,12 +34,13 @@ export function listFiles({ table, inputs, unread }: LoadedTable, groups: Record
   return [...rows.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-function describeLog({ log, report }: TableFile, isUnfinished: boolean): string {
+function describeLog({ log, report, copies }: TableFile, isUnfinished: boolean): string {
   if (log.bytes === 0) return 'log (empty)';
   const formats = highestFirst(report?.formats ?? []).map(([format]) => format);
   const notes = [
     listAndCount(formats, FORMATS_SHOWN),
     report?.misread && `not understood: ${report.misread.reason}`,
+    copies && `${counted(copies, 'record')} counted in another file`,
     (isUnfinished || report?.isIncomplete) && 'partly read',
   ].filter(Boolean);
   return `${log.state ? 'state' : 'log'}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;

@@ -29,7 +29,7 @@ export function describeInput(
   const isRepeat = source.isAnalyzed && changes === undefined;
   // The zone matters only to a query that selects by time.
   const ofFiles = listFileWarnings(loaded.fileWarnings, hasRange ? [] : ['assumed-zone']);
-  const warnings = isRepeat ? [] : [...loaded.inputs.warnings, ...ofFiles];
+  const warnings = isRepeat ? [] : [...loaded.inputWarnings, ...ofFiles];
   const notices = noticesOf(loaded).map((notice) =>
     isRepeat ? notice.replace('(see "warnings")', '(see the warnings of the analysis)') : notice,
   );

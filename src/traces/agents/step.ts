@@ -5,6 +5,9 @@ import { forEachAttribute } from '../readers/span-fields.ts';
 import type { AgentStep, Span, SpanRecord } from '../span.ts';
 import { CLAUDE_CONTENT, CLAUDE_EXECUTION, isClaudeSpan, readClaudeSpan } from './claude-spans.ts';
 
+/** The name of a subagent whose type is not known. */
+export const UNNAMED_SUBAGENT = 'subagent';
+
 export const INPUT_TOKENS = 'gen_ai.usage.input_tokens';
 export const OUTPUT_TOKENS = 'gen_ai.usage.output_tokens';
 export const CACHED_TOKENS = 'gen_ai.usage.cache_read.input_tokens';

@@ -3,10 +3,12 @@
 import type { z } from 'zod';
 import type { agentFields, RowOf } from '../../common/answer-fields.ts';
 import { append } from '../../common/collections.ts';
+import { increment } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { AgentStep, Span } from '../span.ts';
 import { hasFailedChild, type SpanNode, type TraceTree } from '../tree.ts';
+import { UNNAMED_SUBAGENT } from './step.ts';
 
 /** The gravest first. `pending` is no fault if the run is still going on. */
 const TYPES = ['failed', 'repeated', 'no-result', 'failing-tool', 'pending'] as const;
@@ -38,6 +40,8 @@ const toolKey = ({ service, step }: AgentSpan): string => `${service}\n${step.na
 export class AgentSurvey {
   readonly #roots = new Map<string, AgentNode>();
   readonly #found = new Map<string, { type: AgentProblem['type']; first: AgentSpan; count: number }>();
+  /** How many subagents of each type were started. They share a row, but each is an agent of its own. */
+  readonly subagents = new Map<string, number>();
   readonly #calls = new Map<string, number>();
 
   add(tree: TraceTree): void {
@@ -55,6 +59,13 @@ export class AgentSurvey {
       const agent = same ?? this.#nodeOf(span.service, outer.agent);
       if (role === 'agent' || same === undefined) owners.set(node, { agent, run: position });
       const { row } = agent;
+      const isDelegated =
+        outer.agent !== undefined && (same === undefined || parent?.span.step?.role === 'tool');
+      if (role === 'agent' && (isDelegated || span.service === UNNAMED_SUBAGENT))
+        increment(this.subagents, span.service);
+      const { callee } = span.step;
+      if (callee && !node.children.some((child) => child.span.step?.role === 'agent'))
+        increment(this.subagents, callee);
       row.runs += Number(role === 'agent');
       row.model_calls += Number(role === 'model');
       row.tool_calls += Number(role === 'tool');

@@ -25,7 +25,7 @@ import {
   type SpanDraft,
   textOf,
 } from './conversation.ts';
-import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS } from './step.ts';
+import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS, UNNAMED_SUBAGENT } from './step.ts';
 
 const MAIN = 'main';
 
@@ -155,7 +155,7 @@ class TranscriptSession {
   #startRun(thread: string, startMs: number, place: RecordPlace): AgentRun {
     this.#root ??= this.#draft({ spanId: 'session', operation: 'step', subject: 'session', startMs }, place);
     const [spanId, subject] =
-      thread === MAIN ? [`turn-${this.#runs.length + 1}`, MAIN] : [`agent-${thread}`, 'subagent'];
+      thread === MAIN ? [`turn-${this.#runs.length + 1}`, MAIN] : [`agent-${thread}`, UNNAMED_SUBAGENT];
     const span = this.#draft(
       { spanId, parentSpanId: 'session', operation: 'invoke_agent', subject, startMs },
       place,
@@ -213,7 +213,7 @@ class TranscriptSession {
       const { subagent_type: kind, name, prompt } = membersOf(block.input);
       if (block.name === 'Task' || block.name === 'Agent')
         this.#delegations.set(callId, {
-          agent: asString(name ?? kind) ?? 'subagent',
+          agent: asString(name ?? kind) ?? UNNAMED_SUBAGENT,
           prompt: digestOf([prompt]),
           call,
         });

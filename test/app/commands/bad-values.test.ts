@@ -53,6 +53,7 @@ const badTime = (flag: string, others?: string[]): BadValue => ['noon', `${flag}
 const timeRange = { since: badTime('--since'), until: badTime('--until') };
 const timezone: BadValue = ['Mars/Base', '--timezone'];
 const dateOrder: BadValue = ['day-frist', '--date-order: unknown value "day-frist"; did you mean day-first?'];
+const nodeFrom: BadValue = ['S\\d', '--node-from has no group'];
 const maxBytes: BadValue = ['10', '--max-bytes must be an integer of at least 2000, but got 10.'];
 const PARSER = '(?<host>a) (?<clock>{.*}) (?<event>.*)';
 const SEARCH = ['search', 'x'];
@@ -72,6 +73,7 @@ const TABLES: Table[] = [
       baseline: missingFile,
       timezone,
       'date-order': dateOrder,
+      'node-from': nodeFrom,
       'max-findings': ['many', '--max-findings must be an integer from 1 to 200, but got "many".'],
       before: ['nothing-here', 'No such file'],
       detail: ['ful', 'did you mean full?'],
@@ -105,6 +107,7 @@ const TABLES: Table[] = [
       cursor: ['next', '--cursor must come from an earlier answer'],
       timezone,
       'date-order': dateOrder,
+      'node-from': nodeFrom,
       'max-bytes': maxBytes,
     },
     freeText: ['nodes', 'template', 'trace-id'],

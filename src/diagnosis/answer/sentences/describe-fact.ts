@@ -90,7 +90,7 @@ export function describeFact(run: Run, fact: Fault['fact']): Wording {
     case 'agent-problem':
       return plain(fact.problem.summary);
     case 'agent-work':
-      return plain(describeAgentWork(fact.agents, fact.nodes));
+      return plain(describeAgentWork(fact.agents, fact.count));
     case 'requests':
       return describeRequests(fact.fault, clock);
     case 'request-change':

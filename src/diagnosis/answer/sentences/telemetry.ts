@@ -56,10 +56,10 @@ export function describeGrowth(
   return `${quoteLine(label)}${nodes[0] ? ` of ${nodes[0]}` : ''} grew steadily from ${first} to ${last}, ${clock.during(period)}`;
 }
 
-export function describeAgentWork(agents: AgentReport['agents'], names: readonly string[]): string {
+export function describeAgentWork(agents: AgentReport['agents'], count: number): string {
   const tokens = sumBy(agents, (row) => row.input_tokens + row.output_tokens);
   const calls = sumBy(agents, (row) => row.tool_calls);
-  return `${counted(names.length, 'agent')} made ${counted(calls, 'tool call')}${tokens > 0 ? ` and used ${counted(tokens, 'token')}` : ''}`;
+  return `${counted(count, 'agent')} made ${counted(calls, 'tool call')}${tokens > 0 ? ` and used ${counted(tokens, 'token')}` : ''}`;
 }
 
 /** The command, and the services that ended alike. */

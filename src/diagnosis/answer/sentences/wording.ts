@@ -5,6 +5,7 @@ import { counted } from '../../../common/plural.ts';
 import { keepStart, listAndCount } from '../../../common/shorten.ts';
 import { quoteRecord } from '../../../table/quote-record.ts';
 import type { Run } from '../../run/run.ts';
+import { explainAliases } from './aliases.ts';
 
 /** Both texts are masked, true as they stand, and have no full stop. */
 export interface Wording {
@@ -37,8 +38,9 @@ export function during({ clock }: Run, period: Period | undefined): string {
   return period ? ` ${clock.during(period)}` : '';
 }
 
-export function quoted({ access }: Run, row: number, maxChars?: number): string {
-  return `"${quoteRecord(access.reader.event(row), maxChars)}"`;
+export function quoted(run: Run, row: number, maxChars?: number): string {
+  const quote = quoteRecord(run.access.reader.event(row), maxChars);
+  return `"${quote}"${explainAliases(run, quote, row)}`;
 }
 
 /** `once`, `9 times` */

@@ -5,6 +5,7 @@ import type { Period } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
 import type { FactBase, Observations, Phase } from '../../run/observations.ts';
 import type { Run } from '../../run/run.ts';
+import { separateRuns } from '../../run/separate-runs.ts';
 import type { ClockOffset } from './clock-offsets.ts';
 import { findClockOffsets } from './clock-offsets.ts';
 import { findLinks, mapCalls } from './complaints.ts';
@@ -18,10 +19,10 @@ import type { Loss } from './losses.ts';
 import { findLosses, reportersOf } from './losses.ts';
 import { PeerFinder } from './peer-finder.ts';
 import type { Phases } from './phases.ts';
-import { findPhases } from './phases.ts';
+import { findPhases, joinPhases } from './phases.ts';
 import type { Split } from './splits.ts';
 import { findSplits, uninvolvedReplicas } from './splits.ts';
-import { findTenures } from './tenures.ts';
+import { findTenures, type Tenure } from './tenures.ts';
 
 export type ClusterFact =
   | ClockOffset
@@ -61,14 +62,23 @@ const TOO_MANY =
 /** @throws the reason of the signal when aborted */
 export async function observeCluster(run: Run): Promise<ClusterFacts> {
   const peers = new PeerFinder(run);
-  const lifetimes = await findLifetimes(run, peers);
-  const phases = findPhases(run, lifetimes);
+  const runs: { own: Run; lifetimes: Lifetime[]; phases: Phases }[] = [];
+  for (const own of separateRuns(run)) {
+    const lifetimes = await findLifetimes(own, peers);
+    runs.push({ own, lifetimes, phases: findPhases(own, lifetimes) });
+  }
+  const lifetimes = runs.flatMap((part) => part.lifetimes);
+  const phases = joinPhases(run, runs);
   const { links, isComplete } = await findLinks(run, peers);
   mapCalls(run, peers);
   const losses = findLosses(run, links, lifetimes, phases);
   const chief = losses.slice(0, MAX_LOSSES);
-  const downtimes = findDowntimes(run, lifetimes, losses, phases);
-  const groups = await findTenures(run, lifetimes, downtimes, peers);
+  const [downtimes, groups]: [Downtime[], Tenure[][]] = [[], []];
+  for (const part of runs) {
+    const found = findDowntimes(part.own, part.lifetimes, losses, phases);
+    for (const downtime of found) downtimes.push(downtime);
+    groups.push(...(await findTenures(part.own, part.lifetimes, found, peers)));
+  }
   const leaderships = groups
     .toSorted((a, b) => b.length - a.length)
     .map((tenures) => leadershipOf(run, tenures, phases));

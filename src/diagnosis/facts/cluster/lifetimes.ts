@@ -53,7 +53,7 @@ export function failsToStart({ start, end }: Lifetime): boolean {
   return start !== undefined && end?.how === 'exit' && end.timeMs <= start.upMs + FAILED_START_MS;
 }
 
-/** The lifetimes of all nodes that have a log, node by node and in time order. */
+/** The lifetimes of all nodes that have a log in one run, node by node and in time order. */
 export async function findLifetimes(run: Run, peers: PeerFinder): Promise<Lifetime[]> {
   const lifetimes: Lifetime[] = [];
   const hasState = run.table.files.some(({ log }) => log.state);
@@ -65,7 +65,7 @@ export async function findLifetimes(run: Run, peers: PeerFinder): Promise<Lifeti
     if (node === undefined || repeated.has(run.table.fileOf(node.rows[0] ?? 0).log.path)) return;
     const timed = timedRows(run.table, node.rows);
     const all = hasState ? timed.filter((row) => isLogged(run, row)) : timed;
-    lifetimes.push(...lifetimesOf(run, node, all, findStarts(all), peers));
+    lifetimes.push(...lifetimesOf(run, run.nodeOf(node.rows[0] ?? 0), all, findStarts(all), peers));
   });
   return lifetimes;
 }

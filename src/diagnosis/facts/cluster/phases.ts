@@ -1,7 +1,7 @@
 /** Finds the times in which complaints are to be expected: start-up, teardown and planned restarts. */
 
 import type { Signal } from '../../../catalog/patterns/names.ts';
-import { append, groupBy } from '../../../common/collections.ts';
+import { append, groupBy, soleItem } from '../../../common/collections.ts';
 import { lengthOf, type Period, unionOf } from '../../../common/interval.ts';
 import { once } from '../../../common/once.ts';
 import { countBefore, rowsWithin, timedRows } from '../../../common/time-order.ts';
@@ -75,6 +75,20 @@ export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
   };
 }
 
+/** The phases of an input, from those of its separate runs. */
+export function joinPhases({ table }: Run, runs: readonly { own: Run; phases: Phases }[]): Phases {
+  const only = soleItem(runs);
+  if (only !== undefined) return only.phases;
+  const byStream = new Map(
+    runs.flatMap(({ own, phases }) => [...(own.streams ?? [])].map((stream) => [stream, phases] as const)),
+  );
+  return {
+    phaseOf: (row) => byStream.get(table.stream[row] ?? 0)?.phaseOf(row),
+    restarts: runs.flatMap(({ phases }) => phases.restarts),
+    planned: new Set(runs.flatMap(({ phases }) => [...phases.planned])),
+  };
+}
+
 /** Takes logarithmic time, however many stretches there are. */
 function lookUpIn(run: Run, stretches: readonly Stretch[]): (row: number) => Phase | undefined {
   const tests = new Map<NodeLog | undefined, [Stretch, (timeMs: number) => boolean][]>();
@@ -122,7 +136,10 @@ function startUpOf(run: Run, byNode: readonly (readonly Lifetime[])[]): Stretch[
   return [
     ...(allUpMs === undefined ? [] : stretchesTo(input.startMs, allUpMs)),
     ...started.flatMap(({ lifetime: { node }, upMs }) =>
-      stretchesTo(node.period?.startMs ?? upMs, upMs).map((stretch) => ({ ...stretch, node })),
+      stretchesTo(Math.max(node.period?.startMs ?? upMs, input.startMs), upMs).map((stretch) => ({
+        ...stretch,
+        node,
+      })),
     ),
   ];
 }

@@ -5,7 +5,7 @@ import type { SignalMatch } from '../../../catalog/signals/signal.ts';
 import { type Rows, timedRows } from '../../../common/time-order.ts';
 import type { LogEvent } from '../../../logs/event.ts';
 import { Hash, HashMap } from '../../../table/hashing.ts';
-import type { Run } from '../../run/run.ts';
+import { type Run, rowsOfRun } from '../../run/run.ts';
 
 /** Takes from a record what the caller needs. The result is plain data that does not depend on the time. */
 type Read<Reading> = (event: LogEvent, matches: SignalMatch[]) => Reading;
@@ -47,7 +47,7 @@ export async function readSignalRows<Reading extends object>(
   const known = new HashMap<Reading>();
   const hash = new Hash();
   // The rare forms come first, so that a flood of one line cannot use up the parses.
-  const forms = run.signals.formsWith(...signals).map((rows) => timedRows(table, rows));
+  const forms = run.signals.formsWith(...signals).map((rows) => timedRows(table, rowsOfRun(run, rows)));
   let [parses, distinct, isComplete] = [0, 0, true];
   const isSpent = (): boolean => parses >= MAX_PARSES || distinct >= MAX_READINGS.all;
   const plan = (rows: Rows): number[] | undefined => {

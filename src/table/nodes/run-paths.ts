@@ -11,9 +11,18 @@ export interface SideFiles {
   readonly given: readonly string[];
 }
 
-const RUN_NAME = /^(?:.{0,200}\b)?(?:run|attempt|try|build)s?(?![a-z])|^\d+$/i;
+const RUN_WORD = /^(?:.{0,200}\b)?(?:run|attempt|try|build|suite)s?(?![a-z])/i;
 /** From this many files with one name apart from their numbers, each is taken for a run. */
 const MIN_FILE_RUNS = 3;
+
+function mayNameRun(name: string): boolean {
+  return RUN_WORD.test(name) || /^\d+$/.test(name);
+}
+
+/** Whether a word in the name of a folder or a file calls it a run. A bare number may be that of a node or a restart. */
+export function isNamedAsRun(path: string): boolean {
+  return RUN_WORD.test(posix.basename(path));
+}
 
 /**
  * The folder of a file's run: the one that the caller gave, if there are several, or else the first below the root. A
@@ -26,7 +35,7 @@ export function folderOfRun({ files, given }: SideFiles): (file: string) => stri
   const start = commonFolderOf(files).length;
   const firstFolderOf = (file: string): string => file.slice(0, Math.max(0, file.indexOf('/', start)));
   const below = distinct(files.map(firstFolderOf));
-  if (below.includes('') && !below.some((name) => RUN_NAME.test(posix.basename(name)))) return () => '';
+  if (below.includes('') && !below.some((name) => mayNameRun(posix.basename(name)))) return () => '';
   return (file) => firstFolderOf(file) || undefined;
 }
 
@@ -45,7 +54,7 @@ export function hasRunFolders(side: SideFiles, other: SideFiles): boolean {
   const names = [...runs.keys()].map((folder = '') => posix.basename(folder));
   const ofOther = new Set(other.files.flatMap((file) => file.split('/').slice(0, -1)));
   if (names.length < 2) return false;
-  if (names.every((name) => RUN_NAME.test(name))) return true;
+  if (names.every((name) => mayNameRun(name))) return true;
   const contents = [...runs].flatMap(([folder = '', files]) =>
     files.map((file) => file.slice(folder.length)),
   );
@@ -55,11 +64,11 @@ export function hasRunFolders(side: SideFiles, other: SideFiles): boolean {
 /** Whether each file of a side is a run: their names differ only in numbers, and are not those of the other side. */
 export function hasRunFiles(side: SideFiles, other: SideFiles): boolean {
   const stems = distinct(side.files.map((file) => file.replace(/\d+/g, '')));
-  const isNamedAsRun = side.files.every((file) => RUN_NAME.test(posix.parse(file).name));
+  const areNamed = side.files.every((file) => mayNameRun(posix.parse(file).name));
   return (
     side.files.length >= MIN_FILE_RUNS &&
     stems.length === 1 &&
-    (isNamedAsRun || !side.files.some((file) => other.files.includes(file)))
+    (areNamed || !side.files.some((file) => other.files.includes(file)))
   );
 }
 
