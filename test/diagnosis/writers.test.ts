@@ -129,6 +129,21 @@ describe('a name in several runs', () => {
   });
 });
 
+it('takes the first start after the output of an entrypoint script for no restart', async () => {
+  const script = linesOf(5, (i) => `${timeAt(i).slice(0, 19).replace('T', ' ')} (2 MB/s) - 'key${i}' saved`);
+  const started = (second: number) =>
+    `${timeAt(second).slice(0, 23).replace('T', ' ').replace('.', ',')} INFO [main] app.Main: `;
+  const server = linesOf(
+    40,
+    (i) =>
+      started(30 + i) +
+      (['Starting server version 1.2.3', 'Server is ready to accept connections'][i] ?? `served ${i}`),
+  );
+  expect((await diagnoseFiles({ 'api.log': script + server })).page).not.toContain('new start');
+  const earlier = linesOf(5, (i) => `${started(i)}served ${i}`);
+  expect((await diagnoseFiles({ 'api.log': earlier + server })).page).toContain('new start');
+});
+
 describe('an address or a member id in a quote', () => {
   const failing = (first: string, error: string) =>
     logOf(200, (second) => (second === 0 ? first : second > 180 ? `ERROR ${error}` : 'INFO served'));

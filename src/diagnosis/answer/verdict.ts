@@ -28,6 +28,7 @@ import type { Diagnosis } from './diagnosis.ts';
 import { describeRepeats, describeUnfired, failingRow } from './experiment.ts';
 import type { RowWriter } from './row-writer.ts';
 import { count } from './row-writer.ts';
+import { explainAliases } from './sentences/aliases.ts';
 import { describeFact, topicOf } from './sentences/describe-fact.ts';
 import { during } from './sentences/wording.ts';
 import { gravestRow } from './value-split.ts';
@@ -191,7 +192,8 @@ function describeRows(run: Run, rows: Rows, writer: RowWriter, maxChars: number)
   const log = run.kindOf(first);
   const [records, all] = [recordsOf(run, rows), recordsOf(run, log.rows)];
   const names = writer.names(rows);
-  const quote = writer.quote(gravestRow(run, { log, rows }), maxChars);
+  const gravest = gravestRow(run, { log, rows });
+  const quote = writer.quote(gravest, maxChars);
   const isVaried =
     records > Math.min(rows.length, MAX_COMPARED) ||
     new Set(Array.from(rows, (row) => writer.quote(row))).size > 1;
@@ -204,7 +206,7 @@ function describeRows(run: Run, rows: Rows, writer: RowWriter, maxChars: number)
       : describeQuiet(run, rows);
   const message = wireMessageOf(run.access.reader.event(first));
   const subject = names ? `${names} ${message ? 'sent' : 'logged'}` : 'The log has';
-  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${rows.length > 1 ? many : `"${quote}"`}${during(run, periodOf(run.table, rows))}${sequel}`;
+  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${rows.length > 1 ? many : `"${quote}"`}${explainAliases(run, quote, gravest)}${during(run, periodOf(run.table, rows))}${sequel}`;
 }
 
 /** `; none in the last 4 min`, if their writers logged for that long without such a record. */

@@ -1,6 +1,6 @@
 /** Says which nodes the addresses and member ids in a quote stand for. */
 
-import { distinct } from '../../../common/collections.ts';
+import { distinct, groupBy } from '../../../common/collections.ts';
 import { addressesIn, joinHostPort } from '../../../system/address.ts';
 import { OPAQUE_IDS } from '../../../system/names.ts';
 import type { Run } from '../../run/run.ts';
@@ -21,7 +21,12 @@ export function explainAliases(run: Run, quote: string, row: number): string {
   const known = distinct(quote.match(OPAQUE_IDS) ?? [], addresses).flatMap((alias) => {
     const name = map.ownerOf(alias);
     const isNews = name !== undefined && name !== alias && name !== run.nodeOf(row).name && !words.has(name);
-    return isNews ? `${alias} is ${name}` : [];
+    return isNews ? { alias, name } : [];
   });
-  return known.length === 0 ? '' : ` (${known.slice(0, MAX_ALIASES).join(', ')})`;
+  const clauses = Array.from(
+    groupBy(known.slice(0, MAX_ALIASES), ({ name }) => name),
+    ([name, own]) =>
+      `${own.map(({ alias }) => alias).join(' and ')} ${own.length > 1 ? 'are' : 'is'} ${name}`,
+  );
+  return clauses.length === 0 ? '' : ` (${clauses.join(', ')})`;
 }

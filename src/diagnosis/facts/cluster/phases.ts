@@ -8,7 +8,7 @@ import { countBefore, rowsWithin, timedRows } from '../../../common/time-order.t
 import { ALWAYS_GRAVE, ERROR } from '../../run/gravity.ts';
 import type { Phase } from '../../run/observations.ts';
 import { stagesOf } from '../../run/recordings.ts';
-import type { NodeLog, Run } from '../../run/run.ts';
+import { type NodeLog, type Run, rowsOfRun } from '../../run/run.ts';
 import { LOSS_SIGNALS } from './complaints.ts';
 import { failsToStart, type Lifetime, MIN_LOOP } from './lifetimes.ts';
 import { hasSignal } from './signal-rows.ts';
@@ -206,7 +206,7 @@ function followsError(run: Run, { rows, end }: Lifetime, untilMs = Infinity): bo
     const log = run.kindOf(row);
     if (log.gravity < ERROR || table.timeOf(row) >= untilMs || hasSignal(run, row, LOSS_SIGNALS))
       return false;
-    return countBefore(table, log.rows, end.timeMs - MAX_PLANNED_DOWN_MS) === 0;
+    return countBefore(table, rowsOfRun(run, log.rows), end.timeMs - MAX_PLANNED_DOWN_MS) === 0;
   });
 }
 

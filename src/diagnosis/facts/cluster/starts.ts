@@ -118,7 +118,15 @@ class StartFinder {
   #opensLog(sign: number): boolean {
     const sinceMs = this.#time(sign) - this.#time(0);
     const isEarly = sinceMs <= PREAMBLE.ms || (sign <= PREAMBLE.rows && sinceMs <= BURST_GAP_MS);
-    return isEarly && !this.#followsEnd(sign);
+    return (isEarly || this.#followsLauncher(sign)) && !this.#followsEnd(sign);
+  }
+
+  /** An entrypoint script may prepare a process for long. Its lines have no level, unlike those of the process. */
+  #followsLauncher(sign: number): boolean {
+    const hasLevel = (row: number = 0): boolean => this.#run.table.formOf(row).level !== undefined;
+    const first = this.#firstRecord(sign, 0);
+    const isBrief = first <= PREAMBLE.rows && this.#time(sign) - this.#time(0) <= MAX_START_MS;
+    return isBrief && hasLevel(this.#rows[sign]) && !this.#rows.subarray(0, first).some(hasLevel);
   }
 
   /** Before its banner, a process begins after the last line of a shutdown, with the longest wait. */
