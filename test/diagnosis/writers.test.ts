@@ -121,6 +121,15 @@ describe('a name in several runs', () => {
     expect(Object.keys(await nodesOf(files)).map((name) => name.replace('_1', ''))).toEqual(['api', 'db']);
   });
 
+  it('has failed in each run that ends with its exit', async () => {
+    const files = folders('run-1', 'run-2');
+    for (const run of [1, 2])
+      files[`run-${run}/api.log`] += `${timeAt(100 * run - 60)} ERROR Process completed with exit code 1.\n`;
+    expect(
+      (await diagnoseFiles(files)).page.match(/^api logged .* nothing after that.*:\d+$/gm),
+    ).toHaveLength(2);
+  });
+
   it.each([
     ['while another node goes on', { 'first.log': compose(0), 'second.log': compose(50, false) }],
     ['within a run', { 'login.log': compose(0), 'pay.log': `${compose(100)}\n${compose(150, false)}` }],
@@ -142,6 +151,22 @@ it('takes the first start after the output of an entrypoint script for no restar
   expect((await diagnoseFiles({ 'api.log': script + server })).page).not.toContain('new start');
   const earlier = linesOf(5, (i) => `${started(i)}served ${i}`);
   expect((await diagnoseFiles({ 'api.log': earlier + server })).page).toContain('new start');
+});
+
+it('gives no all-clear for a restart during which a caller dies', async () => {
+  const db = [
+    [0, 'Starting server version 1.2.3'],
+    [20, 'received SIGTERM, shutting down'],
+    [23, 'Starting server version 1.2.3'],
+    [24, 'Server is ready to accept connections'],
+  ].map(([second, text]) => `${timeAt(Number(second))} INFO ${text}\n`);
+  const job = (last: string) => logOf(23, (second) => (second < 22 ? 'INFO step done' : last));
+  const verdictWith = async (last: string) =>
+    (await diagnoseFiles({ 'db.log': db.join(''), 'job.log': job(last) })).verdict;
+  expect(await verdictWith('ERROR Process completed with exit code 1.')).not.toMatch(/^No /);
+  const refused = `ERROR FATAL: the database system is shutting down\n${timeAt(22.5)} ERROR Process completed with exit code 1.`;
+  expect(await verdictWith(refused)).not.toMatch(/^No /);
+  expect(await verdictWith('ERROR query failed, retrying')).toMatch(/^No /);
 });
 
 describe('an address or a member id in a quote', () => {

@@ -125,7 +125,10 @@ function endOf(
   if (row === undefined || (next === undefined && !run.isWhole)) return undefined;
   const loss = missedIn({ startMs, endMs }, next !== undefined);
   if (next === undefined) {
-    const isAbsent = loss ? endMs - lifetime.period.endMs >= MIN_ABSENCE_MS : goesOn(lifetime.period.endMs);
+    // One of several runs is over, so a process that failed in it did not come back.
+    const isAbsent =
+      run.streams !== undefined ||
+      (loss ? endMs - lifetime.period.endMs >= MIN_ABSENCE_MS : goesOn(lifetime.period.endMs));
     // A worker that has done its job stops, and nobody misses it.
     if (end?.how === 'stop' ? loss === undefined : !isAbsent && !failsToStart(lifetime)) return undefined;
   }

@@ -106,7 +106,9 @@ function endOf(run: Run, rows: Rows, { endMs }: Period, peers: PeerFinder): End 
     .filter((row) => hasSignal(run, row, ['process-stopping']))
     .subarray(-MAX_STOP_LINES)
     .find((row) => !namesOtherNode(run, row, peers));
-  const stopAt = stop === undefined ? last.length : last.indexOf(stop);
+  // An error about a shutdown may be a server's answer to this process, so a later exit counts.
+  const isOwn = stop !== undefined && run.kindOf(stop).gravity < ERROR;
+  const stopAt = isOwn ? last.indexOf(stop) : last.length;
   const beforeMs = (stop === undefined ? endMs : table.timeOf(stop)) - LOGGING_AFTER.exitMs;
   const exit = last
     .subarray(Math.max(0, stopAt - MAX_ROWS_AFTER_EXIT), stopAt + 1)

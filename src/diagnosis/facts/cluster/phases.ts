@@ -2,7 +2,7 @@
 
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { append, groupBy, soleItem } from '../../../common/collections.ts';
-import { lengthOf, type Period, unionOf } from '../../../common/interval.ts';
+import { contains, lengthOf, type Period, unionOf } from '../../../common/interval.ts';
 import { once } from '../../../common/once.ts';
 import { countBefore, rowsWithin, timedRows } from '../../../common/time-order.ts';
 import { ALWAYS_GRAVE, ERROR } from '../../run/gravity.ts';
@@ -161,6 +161,13 @@ function plannedRestarts(run: Run, byNode: readonly (readonly Lifetime[])[]): Li
     const overdue = { startMs: period.endMs + MAX_PLANNED_DOWN_MS, endMs: next?.period.startMs ?? 0 };
     return lengthOf(overdue) <= 0 || rowsWithin(run.table, losses(), overdue).length === 0;
   };
+  const exits = byNode.flatMap((own) => (own.at(-1)?.end?.how === 'exit' ? (own.at(-1) ?? []) : []));
+  // A restart is not harmless if another process dies during it and stays down.
+  const endsAnother = ({ node, end, period, next }: Lifetime): boolean => {
+    const upMs = next?.start?.upMs ?? period.endMs;
+    const down = { startMs: end?.timeMs ?? period.endMs, endMs: upMs + IN_FLIGHT_MS };
+    return exits.some((other) => other.node !== node && other.end && contains(down, other.end.timeMs));
+  };
   const orderly = byNode.flatMap((own) => {
     const stopped = own.filter((lifetime) => lifetime.next && lifetime.end?.how === 'stop');
     const short = stopped.filter(({ period }) => lengthOf(period) <= MAX_LOOP_LIFETIME_MS);
@@ -171,7 +178,7 @@ function plannedRestarts(run: Run, byNode: readonly (readonly Lifetime[])[]): Li
       (lifetime) => !followsError(run, lifetime) && lifetime.next && !failsToStart(lifetime.next),
     ),
     ...rollingRestart(run, byNode),
-  ].filter(isBrief);
+  ].filter((lifetime) => isBrief(lifetime) && !endsAnother(lifetime));
 }
 
 /** Once the node is up again, a new error of another node is more likely the result of what was deployed. */
