@@ -1,14 +1,14 @@
 /** Finds the times in which complaints are to be expected: start-up, teardown and planned restarts. */
 
 import type { Signal } from '../../../catalog/patterns/names.ts';
-import { append, groupBy } from '../../../common/collections.ts';
-import { lengthOf, type Period, unionOf } from '../../../common/interval.ts';
+import { append, groupBy, soleItem } from '../../../common/collections.ts';
+import { contains, lengthOf, type Period, unionOf } from '../../../common/interval.ts';
 import { once } from '../../../common/once.ts';
 import { countBefore, rowsWithin, timedRows } from '../../../common/time-order.ts';
 import { ALWAYS_GRAVE, ERROR } from '../../run/gravity.ts';
 import type { Phase } from '../../run/observations.ts';
 import { stagesOf } from '../../run/recordings.ts';
-import type { NodeLog, Run } from '../../run/run.ts';
+import { type NodeLog, type Run, rowsOfRun } from '../../run/run.ts';
 import { LOSS_SIGNALS } from './complaints.ts';
 import { failsToStart, type Lifetime, MIN_LOOP } from './lifetimes.ts';
 import { hasSignal } from './signal-rows.ts';
@@ -75,6 +75,20 @@ export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
   };
 }
 
+/** The phases of an input, from those of its separate runs. */
+export function joinPhases({ table }: Run, runs: readonly { own: Run; phases: Phases }[]): Phases {
+  const only = soleItem(runs);
+  if (only !== undefined) return only.phases;
+  const byStream = new Map(
+    runs.flatMap(({ own, phases }) => [...(own.streams ?? [])].map((stream) => [stream, phases] as const)),
+  );
+  return {
+    phaseOf: (row) => byStream.get(table.stream[row] ?? 0)?.phaseOf(row),
+    restarts: runs.flatMap(({ phases }) => phases.restarts),
+    planned: new Set(runs.flatMap(({ phases }) => [...phases.planned])),
+  };
+}
+
 /** Takes logarithmic time, however many stretches there are. */
 function lookUpIn(run: Run, stretches: readonly Stretch[]): (row: number) => Phase | undefined {
   const tests = new Map<NodeLog | undefined, [Stretch, (timeMs: number) => boolean][]>();
@@ -122,7 +136,10 @@ function startUpOf(run: Run, byNode: readonly (readonly Lifetime[])[]): Stretch[
   return [
     ...(allUpMs === undefined ? [] : stretchesTo(input.startMs, allUpMs)),
     ...started.flatMap(({ lifetime: { node }, upMs }) =>
-      stretchesTo(node.period?.startMs ?? upMs, upMs).map((stretch) => ({ ...stretch, node })),
+      stretchesTo(Math.max(node.period?.startMs ?? upMs, input.startMs), upMs).map((stretch) => ({
+        ...stretch,
+        node,
+      })),
     ),
   ];
 }
@@ -144,6 +161,13 @@ function plannedRestarts(run: Run, byNode: readonly (readonly Lifetime[])[]): Li
     const overdue = { startMs: period.endMs + MAX_PLANNED_DOWN_MS, endMs: next?.period.startMs ?? 0 };
     return lengthOf(overdue) <= 0 || rowsWithin(run.table, losses(), overdue).length === 0;
   };
+  const exits = byNode.flatMap((own) => (own.at(-1)?.end?.how === 'exit' ? (own.at(-1) ?? []) : []));
+  // A restart is not harmless if another process dies during it and stays down.
+  const endsAnother = ({ node, end, period, next }: Lifetime): boolean => {
+    const upMs = next?.start?.upMs ?? period.endMs;
+    const down = { startMs: end?.timeMs ?? period.endMs, endMs: upMs + IN_FLIGHT_MS };
+    return exits.some((other) => other.node !== node && other.end && contains(down, other.end.timeMs));
+  };
   const orderly = byNode.flatMap((own) => {
     const stopped = own.filter((lifetime) => lifetime.next && lifetime.end?.how === 'stop');
     const short = stopped.filter(({ period }) => lengthOf(period) <= MAX_LOOP_LIFETIME_MS);
@@ -154,7 +178,7 @@ function plannedRestarts(run: Run, byNode: readonly (readonly Lifetime[])[]): Li
       (lifetime) => !followsError(run, lifetime) && lifetime.next && !failsToStart(lifetime.next),
     ),
     ...rollingRestart(run, byNode),
-  ].filter(isBrief);
+  ].filter((lifetime) => isBrief(lifetime) && !endsAnother(lifetime));
 }
 
 /** Once the node is up again, a new error of another node is more likely the result of what was deployed. */
@@ -189,7 +213,7 @@ function followsError(run: Run, { rows, end }: Lifetime, untilMs = Infinity): bo
     const log = run.kindOf(row);
     if (log.gravity < ERROR || table.timeOf(row) >= untilMs || hasSignal(run, row, LOSS_SIGNALS))
       return false;
-    return countBefore(table, log.rows, end.timeMs - MAX_PLANNED_DOWN_MS) === 0;
+    return countBefore(table, rowsOfRun(run, log.rows), end.timeMs - MAX_PLANNED_DOWN_MS) === 0;
   });
 }
 
