@@ -48,8 +48,9 @@ export async function findCopies<File extends Sized>(
 }
 
 /**
- * Whether two paths name different writers, which may log the same: numbered ones such as `web-1` and `web-2`, or any two
- * if the times are too coarse to differ. A copy has the name of its original, perhaps with more words or folders.
+ * Whether two paths name different writers, which may log the same: numbered ones such as `web-1` and `web-2` or
+ * `web-a` and `web-b`, or any two if the times are too coarse to differ.
+ * A copy has the name of its original, perhaps with more words or folders.
  */
 function areReplicas(path: string, other: string, beginning: string): boolean {
   const [own = [], others = []] = [path, other].map((full) =>
@@ -61,11 +62,11 @@ function areReplicas(path: string, other: string, beginning: string): boolean {
     const [onlyA, onlyB] = [a.filter((word) => !b.includes(word)), b.filter((word) => !a.includes(word))];
     // Two bundles may share the word, but a service that is called `backup` has numbered logs of its own.
     const isOfCopy = OF_COPY.test((depth < own.length - 1 ? names : [...onlyA, ...onlyB]).join(' '));
-    if (onlyA.length === 0 || onlyB.length === 0 || isOfCopy)
-      return false;
+    if (onlyA.length === 0 || onlyB.length === 0 || isOfCopy) return false;
     const isNumbered =
       a.length === b.length && a[0]?.replace(/\d/g, '') === b[0]?.replace(/\d/g, '') && /\d/.test(name);
-    return isNumbered || !EXACT_TIME.test(beginning);
+    const isLettered = a[0] === b[0] && [...onlyA, ...onlyB].every((word) => word.length === 1);
+    return isNumbered || isLettered || !EXACT_TIME.test(beginning);
   };
   return own.length === others.length && own.some(differ);
 }

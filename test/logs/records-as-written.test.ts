@@ -41,6 +41,21 @@ describe('an object inside a record', () => {
   });
 });
 
+it('reads the record deep inside an envelope that has only a time', async () => {
+  const wrap = (level, i) => ({ ts: iso(i), host: 'h1', event: { data: { level, msg: 'db refused' } } });
+  expect((await read(jsonLines(['info', 'error'].map(wrap)))).records).toMatchObject([
+    { level: 'info', time: iso(0) },
+    { level: 'error', time: iso(1) },
+  ]);
+});
+
+it('reads both of two lettered replicas whose logs are equal, and a copy once', async () => {
+  const text = repeat(20, (i) => `${iso(i).replace('000Z', '125Z')} ERROR db refused\n`).join('');
+  const totalOf = async (other) =>
+    (await queryLogs({ paths: [temporaryFolder({ 'web-a.log': text, [other]: text })] })).total;
+  expect([await totalOf('web-b.log'), await totalOf('web-a copy.log')]).toEqual([40, 20]);
+});
+
 describe('the name of a level beats its number', () => {
   it.each([
     ['level_name', [100, 400, 600], (members) => members],

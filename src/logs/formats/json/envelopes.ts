@@ -120,7 +120,7 @@ export function nestedRecord(object: JsonObject, members: Members): JsonObject |
     const isRecord = inner.message !== undefined && (inner.time ?? (time && inner.level)) !== undefined;
     if (isRecord && !isLabel(inner)) return value;
   }
-  return isObject(object._source) ? object._source : undefined;
+  return isObject(object._source) ? object._source : loggedRecord(object, members);
 }
 
 /** The format of the records in an envelope, by the key that holds their text. */
