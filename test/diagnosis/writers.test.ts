@@ -25,6 +25,93 @@ const linesOf = (count: number, lineAt: (i: number) => string | false) =>
     .map((line) => `${line}\n`)
     .join('');
 
+/** The records of one file, as `query_logs` gives them. */
+async function recordsOf(lines: string[], query: object = {}) {
+  const { analysis_id, context } = await diagnoseFiles({ 'out.log': `${lines.join('\n')}\n` });
+  const { records } = await call('query_logs', { analysis_id, ...query }, context);
+  return records.toSorted((a, b) => a.line - b.line);
+}
+
+describe('a label', () => {
+  const error = `${timeAt(0)} ERROR cannot open db`;
+
+  it.each([
+    ['billing-1  | ', 'billing-1'],
+    ['[pod/cart-7d9f8b6c5-x2k4p/app] ', 'cart-7d9f8b6c5-x2k4p'],
+    ['0|api      | ', 'api-0'],
+    ['[rank3]: ', 'rank-3'],
+  ])('%s names the writer of a single line', async (label, node) => {
+    expect(await nodesOf({ 'dump.log': `${label}${error}\n` })).toEqual({ [node]: 1 });
+  });
+
+  it('that several hosts use at once does not join them', async () => {
+    const log = (word: string) => linesOf(5, (i) => `0|api      | ${timeAt(i)} INFO ${word}`);
+    expect(await nodesOf({ 'east.log': log('up'), 'west.log': log('on') })).toEqual({ east: 5, west: 5 });
+  });
+
+  it('lets "around" keep to one node', async () => {
+    const lines = ['api-1', 'db-1', 'api-1', 'db-1'].map((node) => `${node}  | ${error}`);
+    const records = await recordsOf(lines, { around: { file: 'out.log', line: 3 }, nodes: ['api-1'] });
+    expect(records.map(({ line }) => line)).toEqual([1, 3]);
+  });
+
+  it.each([
+    ['PyTorch', (n: number) => `[rank${n}]: `],
+    ['srun', (n: number) => `${n}: `],
+  ])('of %s gives each rank its own trace', async (_, label) => {
+    const texts = ['step 1', 'Traceback (most recent call last):', '  File "t.py", line 1', 'KeyError: 3'];
+    const lines = texts.flatMap((text) => [label(0) + text, label(1) + text]);
+    expect(await recordsOf(lines, { levels: ['error'] })).toMatchObject([
+      { line: 3, node: 'rank-0', more_lines: 2 },
+      { line: 4, node: 'rank-1', more_lines: 2 },
+    ]);
+  });
+
+  it('is no number in a list', async () => {
+    const lines = [error, 'Caused by:', '    0: IOError: closed', '    1: broken pipe'];
+    expect(await recordsOf(lines)).toMatchObject([{ node: 'out', more_lines: 3 }]);
+  });
+});
+
+describe('an exception under a label', () => {
+  it.each([
+    ['INFO Starting reader for port 9860', [1, 2]],
+    ['DEBUG pool has 4 threads', [1, 2]],
+    ['INFO call failed, will retry', [1]],
+    ['ERROR giving up', [1]],
+  ])('after "%s" gives records at %j', async (message, starts) => {
+    const lines = [`${timeAt(0)} ${message}`, 'java.lang.NullPointerException', '\tat a.B.c(B.java:1)'];
+    const records = await recordsOf(lines.map((line) => `db_1  | ${line}`));
+    expect(records.map(({ line }) => line)).toEqual(starts);
+  });
+});
+
+describe('an indented line', () => {
+  it.each([
+    ['\t[ERROR] disk quota reached', [2]],
+    ['    [error] disk quota reached', [2]],
+    ['\tERROR: disk quota reached', [2]],
+    ['  ERROR disk quota reached', [2]],
+    ['    ERROR = 40', []],
+    ['\tERROR: false', []],
+  ])('%j gives errors at %j', async (text, starts) => {
+    const records = await recordsOf([`${timeAt(0)} INFO done`, text], { levels: ['error'] });
+    expect(records.map(({ line }) => line)).toEqual(starts);
+  });
+});
+
+describe('a name in brackets', () => {
+  it('is a logger unless it is an id', async () => {
+    const ids = ['kQzXbTrwPm', 'V1StGXR8_Z5jdHi6B', 'req-deadbeef', 'x7Kp2mQz', 'job_cafebabe'];
+    const loggers = ['KafkaRaftClient', 'S3Client', 'K8sApiSvc', 'EC2IoTHub', 'OAuth2', 'nio-8080-exec-1'];
+    const lines = [...ids, ...loggers].map((name, i) => `${timeAt(i)} ERROR [${name}] checkout failed\n`);
+    const { analysis_id, context } = await diagnoseFiles({ 'a.log': lines.join('') });
+    const { groups } = await call('query_logs', { analysis_id, group_by: 'component' }, context);
+    const names = groups.map(({ key }) => key).filter((key) => [...ids, ...loggers].includes(key));
+    expect(names.sort()).toEqual(loggers.sort());
+  });
+});
+
 describe('equal files', () => {
   const log = (fraction: number) => linesOf(20, (i) => `${timeAt(i + fraction)} INFO config reloaded`);
 

@@ -14,6 +14,7 @@ const WITH_AROUND: ReadonlySet<string> = new Set<keyof QueryArguments>([
   'timezone',
   'date_order',
   'node_from',
+  'nodes',
   'max_bytes',
 ]);
 

@@ -2,7 +2,7 @@ import type { FormatContext, LogFormat, TimedFormat } from './format.ts';
 
 /** The start of a month or a weekday. An uppercase word is a level or a tag. */
 const DATE_NAME = /^(?:[a-z]|[A-Z][a-z\x80-\uffff])/;
-const TIME_AFTER_TABS = /^\t{1,8}[[IWEF]?\d\d/;
+const HEADER_AFTER_TABS = /^\t{1,8}(?:[[IWEF]?\d\d|\[[A-Za-z]{3}|[A-Z]{4,8}[: ])/;
 const LETTER_T_AT = '2024-01-15'.length;
 
 /** Builds a parser that offers a line to each format that expects its kind of start. The first result wins. */
@@ -29,7 +29,7 @@ export function createLineParser(formats: readonly LogFormat[]): FormatContext['
 
   return (text, context) => {
     // Most lines of a stack trace start with a tab, and few headers do.
-    if (text[0] === '\t' && !TIME_AFTER_TABS.test(text)) return undefined;
+    if (text[0] === '\t' && !HEADER_AFTER_TABS.test(text)) return undefined;
     const timed = readLeadingTime(text, context);
     const { end } = context.time;
     for (const format of timed ?? (anyRow.test(text) ? atStart : codedAtStart)) {

@@ -1,6 +1,8 @@
 import { rejectEnvelope, unwrap, unwrapLabeled } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { levelOfWord } from './text/levels.ts';
+import { namesException } from './traces/grammar.ts';
+import { startsPythonTrace } from './traces/python.ts';
 
 const LABEL = /^(?!\d{1,5}: )([a-z\d][\w.-]{1,79}): (?=\S)/;
 /** The date of Go's logger, whose prefix looks like a label: `raft: 2024/01/31`. */
@@ -45,13 +47,16 @@ export const hostLabelFormat: LogFormat = {
 
 const RANK = /^ {0,4}(\d{1,5}): /;
 
-/** Other lines start like this too, so ranks are accepted only once a timestamped record has followed one. */
+/** Other lines start like this too, so ranks are accepted only once a time or a stack trace has followed one. */
 function readRank(text: string, context: FormatContext): ReadResult {
   const match = RANK.exec(text);
   if (match === null) return undefined;
-  const event = unwrapLabeled(text.slice(match[0].length), 'srun', `rank-${match[1]}`, context);
+  const inner = text.slice(match[0].length);
+  const event = unwrapLabeled(inner, 'srun', `rank-${match[1]}`, context);
   if (context.labels?.has('srun')) return event;
-  if (event.timeMs === undefined) return rejectEnvelope(context);
+  // An indented number before an exception is more often an item in a list of causes.
+  const isTrace = startsPythonTrace(inner) || (text[0] !== ' ' && namesException(inner));
+  if (event.timeMs === undefined && !isTrace) return rejectEnvelope(context);
   context.labels = (context.labels ?? new Set<string>()).add('srun');
   return event;
 }

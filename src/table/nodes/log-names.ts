@@ -7,7 +7,7 @@ import { areSuccessive, totalActivity } from './activity.ts';
 import { isGeneric } from './file-stems.ts';
 import { pathNames } from './path-names.ts';
 import { isDeclared, type Nodes, stated } from './sources.ts';
-import type { Log, LogWriter } from './writers.ts';
+import { isWrapped, type Log, type LogWriter } from './writers.ts';
 
 /** Names that any machine may have before it is configured. */
 const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|unknown)$/i;
@@ -69,8 +69,9 @@ class LabelIndex {
     if (label === undefined) return false;
     const isUnique = this.#writers.get(label)?.length === 1;
     const hasMetadata = sources.some(isDeclared);
-    if ((hasMetadata || isPod(label)) && !isUnique) return this.#isOneInstance(label);
-    if (!isUnique) return false;
+    const isFromWrapper = isWrapped({ sources });
+    if (!isUnique) return (hasMetadata || isFromWrapper || isPod(label)) && this.#isOneInstance(label);
+    if (isFromWrapper) return true;
     // A file of state is named after the command that printed it.
     if (pathName === undefined || isGeneric(pathName) || sources.some(({ stream }) => stream.file.log.state))
       return true;

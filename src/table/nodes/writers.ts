@@ -78,7 +78,8 @@ function namedWriters(all: readonly LogWriter[], hasOtherLog: (label: string) =>
   });
 }
 
-function isWrapped({ sources }: Pick<LogWriter, 'sources'>): boolean {
+/** Whether a wrapper, such as Compose or `kubectl logs --prefix`, put the label before the lines. */
+export function isWrapped({ sources }: Pick<LogWriter, 'sources'>): boolean {
   return sources.some(({ stream }) => stream.isWrapped);
 }
 

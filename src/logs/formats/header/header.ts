@@ -60,11 +60,26 @@ export function isLoggerName(name: string): boolean {
 
 /** A hexadecimal id or a UUID, perhaps after a word (`req-8f3a2b1c`), or letters and digits that keep alternating. */
 const ID =
-  /^(?:(?:[a-z]{1,16}[-_:])?(?=[a-f]{0,63}\d)[\da-f]{7,64}(?:-[\da-f]{4,12}){0,4}|(?=[a-z\d]{10})(?=(?:[a-z]{0,12}\d{1,12}[a-z]){3})[a-z\d]{10,64})(?![\w.@$/-])/i;
+  /^(?:(?:[a-z]{1,16}[-_:])?(?=[a-f]{0,7}\d|[a-f]{8})[\da-f]{7,64}(?:-[\da-f]{4,12}){0,4}|(?=[a-z\d]{10})(?=(?:[a-z]{0,12}\d{1,12}[a-z]){3})[a-z\d]{10,64})(?![\w.@$/-])/i;
 
 /** The id that a text starts with. It differs from line to line, so it names no logger. */
 export function leadingId(text: string): string | undefined {
   return ID.exec(text)?.[0];
+}
+
+const MIXED_CASE_TOKEN = /^(?=.{0,63}[a-z])(?=.{0,63}[A-Z])[\w-]{8,64}$/;
+const NAME_PART = /[A-Z]?[a-z]{1,64}|[A-Z]{1,64}(?![a-z])|\d{1,64}/g;
+const MIN_RANDOM_PARTS = 5;
+const MAX_RANDOM_PART_CHARS = 2.5;
+
+/** Whether a whole name is an id. A random one falls into many short parts, and little of it can be pronounced. */
+export function isId(name: string): boolean {
+  if (leadingId(name) === name) return true;
+  const parts = (MIXED_CASE_TOKEN.test(name) && name.match(NAME_PART)) || [];
+  if (parts.length < MIN_RANDOM_PARTS || parts.join('').length > parts.length * MAX_RANDOM_PART_CHARS)
+    return false;
+  const words = parts.filter((part) => part.length >= 3 && /[aeiouy]/i.test(part));
+  return words.join('').length < name.length / 3;
 }
 
 export const isIdentifier = (word: string): boolean => /^[\w.-]{0,30}$/.test(word);

@@ -3,7 +3,7 @@ import { createEvent, type FormatContext } from '../format.ts';
 import { raftMember } from '../json/record.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { splitTrailingPairs } from '../text/pairs.ts';
-import { isTimed, type LineHeader, leadingId } from './header.ts';
+import { isId, isTimed, type LineHeader } from './header.ts';
 import { scanHeader } from './scan.ts';
 
 const WORDS_SEARCHED = 6;
@@ -48,7 +48,7 @@ const BUNYAN_PROCESS = /^([\w.-]{1,60})\/\d{1,7} on ([\w.-]{1,80}): /;
 /** Builds the record, with the parts that some loggers put into the message. */
 function recordOfHeader(header: LineHeader, text: string): LogEvent {
   let message = text.trimEnd();
-  let component = leadingId(header.component ?? '') === header.component ? undefined : header.component;
+  let component = isId(header.component ?? '') ? undefined : header.component;
   let fields: LogEvent['fields'];
   const request = header.level === undefined ? REQUEST.exec(message)?.[1] : undefined;
   if (request !== undefined) {

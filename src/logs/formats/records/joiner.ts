@@ -225,7 +225,8 @@ export function createRecordJoiner(
     const text = found.own?.raw;
     if (text === undefined) return context.continues;
     if (readTrace(text) && (laterMs > MAX_TRACE_DELAY_MS || endsBeforeTrace(open, text))) return false;
-    if (found.format === CI && isBare && !isProblem(open.level) && readTrace(text)) return false;
+    const isConsole = found.format === CI || found.isWrapped === true;
+    if (isConsole && isBare && !isProblem(open.level) && readTrace(text)) return false;
     const isFull = open.rest !== undefined && open.rest.length >= MAX_REST;
     if ((context.continues || !isFull) && takesLine(open, text)) return true;
     if (startsRecord(open, text, isBare)) return false;

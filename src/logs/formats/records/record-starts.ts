@@ -13,6 +13,9 @@ const OPENS_BRACKET = /[{[(]$/;
 const CLOSES_BRACKET = /^\s{0,200}[}\])]/;
 /** A message that goes on in the next line: `nested exception is`, `Caused by:`. */
 const ANNOUNCES = /(?::|\bis)$/;
+/** What a message says of an exception that was passed to the logger with it. */
+const MENTIONS_EXCEPTION =
+  /exception|error|fail|caught|thr[eo]w|retr[iy]|ignor|unable|cannot|n[o']t\b|trace/i;
 
 /**
  * Whether a line that would continue a record is its equal instead.
@@ -31,6 +34,10 @@ export function startsRecord(record: LogEvent, text: string, isHeaderless: boole
   );
 }
 
+function introducesException(line: string): boolean {
+  return ANNOUNCES.test(line) || MENTIONS_EXCEPTION.test(line);
+}
+
 /** A record has one exception, with those that are nested in it. Python names it below its frames. */
 function isNewException(record: LogEvent, lines: string[], text: string, isHeaderless: boolean): boolean {
   if (lines.some(startsPythonTrace)) {
@@ -42,6 +49,8 @@ function isNewException(record: LogEvent, lines: string[], text: string, isHeade
   if (earlier !== undefined)
     return indent <= skipSpaces(earlier, 0) && (indent > 0 || !ANNOUNCES.test(lines.at(-1) ?? ''));
   if (isProblem(record.level)) return false;
+  // A wrapper also collects standard error, where a dying program prints an exception below whatever it logged last.
+  if (record.isWrapped && record.level !== undefined && !lines.some(introducesException)) return true;
   // A logger prints the exception of a lesser record directly below it, or without indentation.
   return isHeaderless || (indent > 0 && (record.level === undefined || lines.length > 1));
 }

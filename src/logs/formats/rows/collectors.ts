@@ -117,6 +117,14 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
     rest: 'line',
     samples: [{ text: '[1,3]<stderr>:listening', node: 'rank-3', message: 'listening' }],
   },
+  // PyTorch's distributed package.
+  {
+    name: 'torch-rank',
+    pattern: /\[rank(?<rank>\d{1,6})\]: ?/y,
+    templates: { node: 'rank-{rank}' },
+    rest: 'line',
+    samples: [{ text: '[rank3]: listening', node: 'rank-3', message: 'listening' }],
+  },
   {
     name: 'ray',
     pattern: /\((?<component>raylet|[\w.]{1,60}(?= pid=))(?: pid=\d{1,8})?(?:, ip=[\d.]{7,15})?\) /y,
