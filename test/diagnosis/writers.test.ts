@@ -28,7 +28,7 @@ const linesOf = (count: number, lineAt: (i: number) => string | false) =>
 /** The records of one file, as `query_logs` gives them. */
 async function recordsOf(lines: string[], query: object = {}) {
   const { analysis_id, context } = await diagnoseFiles({ 'out.log': `${lines.join('\n')}\n` });
-  const { records } = await call('query_logs', { analysis_id, ...query }, context);
+  const { records = [] } = await call('query_logs', { analysis_id, ...query }, context);
   return records.toSorted((a, b) => a.line - b.line);
 }
 
@@ -104,11 +104,11 @@ describe('a name in brackets', () => {
   it('is a logger unless it is an id', async () => {
     const ids = ['kQzXbTrwPm', 'V1StGXR8_Z5jdHi6B', 'req-deadbeef', 'x7Kp2mQz', 'job_cafebabe'];
     const loggers = ['KafkaRaftClient', 'S3Client', 'K8sApiSvc', 'EC2IoTHub', 'OAuth2', 'nio-8080-exec-1'];
-    const lines = [...ids, ...loggers].map((name, i) => `${timeAt(i)} ERROR [${name}] checkout failed\n`);
-    const { analysis_id, context } = await diagnoseFiles({ 'a.log': lines.join('') });
-    const { groups } = await call('query_logs', { analysis_id, group_by: 'component' }, context);
-    const names = groups.map(({ key }) => key).filter((key) => [...ids, ...loggers].includes(key));
-    expect(names.sort()).toEqual(loggers.sort());
+    const lines = [...ids, ...loggers].map((name, i) => `${timeAt(i)} ERROR [${name}] checkout failed`);
+    const { analysis_id, context } = await diagnoseFiles({ 'a.log': `${lines.join('\n')}\n` });
+    const sql = 'SELECT component FROM logs ORDER BY line';
+    const { rows } = await call('query_sql', { analysis_id, sql }, context);
+    expect(rows.flat()).toEqual([...ids.map(() => null), ...loggers]);
   });
 });
 

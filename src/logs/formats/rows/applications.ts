@@ -136,7 +136,7 @@ export const APPLICATION_ROWS: readonly FormatRow[] = [
       },
     ],
   },
-  // glog and klog, with or without a year. PyTorch puts its rank and a bracket in front.
+  // glog and klog, with or without a year. `torchrun` puts a role and a bracket in front.
   {
     name: 'klog',
     beforeTime: /(?:\[[a-z]{1,16}\d{1,6}\]: ?)?\[?(?<level>[VTDINWEFC])(?=\d{4}(?:\d\d){0,2} )/y,
@@ -162,7 +162,7 @@ export const APPLICATION_ROWS: readonly FormatRow[] = [
     templates: { time: '0{month}-{day} {clock}' },
     samples: [
       {
-        text: '[rank3]:[E115 10:30:45.123456 watchdog.cpp:616] timeout',
+        text: '[default3]:[E115 10:30:45.123456 watchdog.cpp:616] timeout',
         time: '2024-01-15T10:30:45.123Z',
         level: 'error',
         message: 'timeout',

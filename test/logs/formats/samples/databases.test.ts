@@ -491,11 +491,11 @@ const SAMPLES: Sample[] = [
     events: 2,
   },
   {
-    name: 'an indented level without a time, which continues its record',
+    name: 'an indented level without a time, which starts a record',
     text: '2024-01-15 10:30:45,123 WARN checks failed:\n  ERROR disk is missing',
     time: '2024-01-15T10:30:45.123Z',
     level: 'warn',
-    events: 1,
+    events: 2,
   },
   {
     name: 'JSON that is indented, as Consul prints it',

@@ -33,6 +33,7 @@ expectSamples('the headers of libraries', [
     text: '[rank3]:[E115 10:30:45.123456789 ProcessGroupNCCL.cpp:616] Watchdog caught collective operation timeout',
     time,
     level: 'error',
+    node: 'rank-3',
     message: 'Watchdog caught collective operation timeout',
   },
   { name: 'PyTorch', text: '[W0115 10:30:45.123456789 socket.cpp:207] no name', time, level: 'warn' },
