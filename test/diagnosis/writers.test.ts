@@ -108,7 +108,7 @@ describe('a name in brackets', () => {
     const { analysis_id, context } = await diagnoseFiles({ 'a.log': `${lines.join('\n')}\n` });
     const sql = 'SELECT component FROM logs ORDER BY line';
     const { rows } = await call('query_sql', { analysis_id, sql }, context);
-    expect(rows.flat()).toEqual([...ids.map(() => null), ...loggers]);
+    expect(rows.flat()).toEqual([...ids.map(() => 'NULL'), ...loggers]);
   });
 });
 
