@@ -10,6 +10,7 @@
     - fail: '/^--- FAIL: (?<name>\S+) \((?<seconds>[\d.]+)s\)/'
     - pass: '/^--- PASS: (?<name>\S+)/'
     - skip: '/^--- SKIP: (?<name>\S+)/'
+    - cut_off: '/^(?<name>Test\S{1,300}) \(\d[\dhm.]{0,20}s\)$/'
     - package_fail: '/^FAIL\s+(?<name>\S+)\s+(?:(?<seconds>[\d.]+)s|\[(?<message>[a-z ]+)\])/'
     - package_pass: '/^ok\s+\S+\s+(?:[\d.]+s|\(cached\))/'
     - message: '/^(?<message>(?:panic|fatal error): .*|WARNING: DATA RACE|\S{1,200}\.go:\d+:\d+: .*)/'
@@ -17,15 +18,16 @@
     - more: '/^(?<message>(?:expected|actual  ): .*)/'
     - more: '/^Messages: {1,20}\t(?<message>.*)/'
     - log: '/^(?<message>[\w.-]{1,100}\.go:\d+: .*)/'
-    - noise: '/^(?:PASS$|FAIL$|exit status \d|=== PAUSE |\?\s|Error Trace:|coverage: |# \S+$|[\w.-]{1,100}\.go:\d+:$)/'
+    - noise: '/^(?:PASS$|FAIL$|running tests:$|exit status \d|=== PAUSE |\?\s|Error Trace:|coverage: |# \S+$|[\w.-]{1,100}\.go:\d+:$)/'
 
 - name: pytest
   marker: '/= test session starts =|= short test summary info =|\d (?:passed|failed|errors?)(?:, \d{1,9} [a-z]{1,12}){0,8} in \d{1,9}\.\d\ds|FAILED \S{1,200}\.py::/'
   lines:
     - fail: '/^_{2,200} (?:ERROR (?:at \w+ of|collecting) )?(?<name>[^\s_].{0,300}) _{2,200}$/'
     - fail: '/^(?:FAILED|ERROR) (?<name>\S{1,200}\.py(?:::[^\s\[]{1,200}(?:\[[^\]]{0,200}\])?)?)(?: - (?<message>.+))?$/'
-    - fail: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) (?:FAILED|ERROR)\b/'
-    - pass: '/^[^\s:]{1,200}\.py::\S{1,300} PASSED\b/'
+    - fail: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) (?:FAILED|ERROR|RERUN)\b/'
+    - pass: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) PASSED\b/'
+    - noise: '/^[.FEsxXR]{1,200} {1,200}\[[ \d]{3}%\]$/'
     - totals: '/^(?:={1,200} )?\d+ [a-z]+(?:, \d+ [a-z]+)* in [\d.]+s/'
     - more: '/^E {3}(?<message>.+)/'
     - output: '/^-{3,200} Captured /'
@@ -42,7 +44,9 @@
 - name: Jest
   marker: '/Tests: {1,9}\d{1,9} (?:failed|passed|skipped|total)|Test Suites: \d/'
   lines:
-    - end: '/^(?:● Console$|(?:PASS|FAIL) \S|Test Suites: |Summary of all failing tests)/'
+    - end: '/^FAIL (?<name>\S+)/'
+    - suite_fail: '/^● Test suite failed to run(?<message>)/'
+    - end: '/^(?:● Console$|PASS \S|Test Suites: |Summary of all failing tests)/'
     - fail: '/^● (?<name>.+)(?<message>)/'
     - totals: '/^Tests: +\d/'
     - more: '/^(?<message>(?:Expected|Received)[a-z ]{0,30}: .*)/'
@@ -51,6 +55,7 @@
 - name: Vitest
   marker: '/Test Files {2}\d|Failed (?:Tests|Suites) \d{1,9} ⎯/'
   lines:
+    - suite_fail: '/^FAIL {2}(?<name>[^\[]{1,300}) \[ [^\]]{1,300} \]$(?<message>)/'
     - fail: '/^FAIL {2}(?<name>.+)(?<message>)/'
     - output: '/^std(?:out|err) \| (?<name>.+)/'
     - totals: '/^Tests {2}\d/'
@@ -78,6 +83,7 @@
     - message: '/^(?:error|message): (?:[|>]-?|[''"]?(?<message>.{0,999}[^''"])[''"]?)$/'
     - more: '/^# {1,20}(?<message>[^\s].*)/'
     - plan: '/^1\.\.(?<total>\d+)/'
+    - end: '/^\.\.\.$/'
     - noise: '/^TAP version /'
 
 - name: Maven
@@ -87,17 +93,21 @@
     - totals: '/^(?:\[\w+\] )?Tests run: \d/'
     - fail: '/^(?:\[ERROR\] )?(?<name>\S{1,300}) (?:--)? Time elapsed: (?<seconds>[\d.]{1,12}) s(?:ec)? {1,2}<<< (?:FAILURE|ERROR)!(?<message>)/'
     - fail: '/^\[ERROR\] {3}(?<name>[\w$]{1,200}\.[\w$]{1,200})(?::\d{1,9}\S{0,300})? (?:» )?(?<message>.+)/'
+    # Under "Flakes:", a test that passed when it was run again.
+    - pass: '/^\[WARNING\] (?<name>[\w$]{1,200}\.[\w$.]{1,300}(?:[(\[]\S{0,300})?)$/'
+    - noise: '/^\[\w+\] {3}Run \d{1,9}: /'
     - end: '/^\[(?:INFO|ERROR|WARNING)\](?: Results:| Failures:| Errors:| Running | BUILD | Failed to execute goal |$)/'
 
 - name: Gradle
-  marker: '/\d tests? completed, \d| > [^>\n]{1,200} (?:FAILED|PASSED)(?:\r?\n|$)/'
+  marker: '/\d tests? completed, \d| > [^>\n]{1,200} (?:FAILED|PASSED)(?:\r?\n|$)|> Task :(?:[\w:.-]{1,200}(?::t|T)|t)est(?:\r?\n|$)/'
   lines:
     - fail: '/^(?<name>[\w.$]{1,200} > .{1,300}) FAILED$(?<message>)/'
     - output: '/^(?<name>[\w.$]{1,200} > .{1,300}) STANDARD_(?:OUT|ERROR)$/'
-    - pass: '/^[\w.$]{1,200} > .{1,300} PASSED$/'
+    - pass: '/^(?<name>[\w.$]{1,200} > .{1,300}) PASSED$/'
     - skip: '/^[\w.$]{1,200} > .{1,300} SKIPPED$/'
     - totals: '/^\d+ tests? completed, /'
-    - end: '/^(?:> Task |FAILURE: Build |BUILD (?:FAILED|SUCCESSFUL))/'
+    - build_pass: '/^BUILD SUCCESSFUL/'
+    - end: '/^(?:> Task |FAILURE: Build |BUILD FAILED)/'
 
 - name: cargo test
   marker: '/test result: (?:ok|FAILED)\. \d| \.\.\. FAILED/'

@@ -7,7 +7,7 @@ import type { RunContext } from '../common/run-context.ts';
 import { type Contrast, type ContrastOptions, contrast, MIN_GAP, MIN_TESTED } from './contrast.ts';
 import type { ItemKind, Side } from './evidence/evidence.ts';
 import type { LineStore } from './evidence/line-store.ts';
-import { actorOf, nounOf, subjectOf } from './features/wording.ts';
+import { presenceOf, subjectOf } from './features/wording.ts';
 import type { Requests } from './groups/requests.ts';
 import { dealByTime } from './groups/times.ts';
 import { dealItems, type Groups } from './groups/unit.ts';
@@ -99,7 +99,7 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
     .map(
       (kind): PendingRow =>
         () => ({
-          what: `${UNTESTED}${actorOf(kind)} ${nounOf(kind)}`,
+          what: `${UNTESTED}${presenceOf(kind)}`,
           bad: counted(kind.items.length, 'time'),
           good: 'never',
           ...showing([[kind, whole.bad[0]?.itemsOf(kind)[0] ?? 0]], sides),

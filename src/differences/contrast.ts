@@ -91,7 +91,8 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     await takeTurns();
     context.signal?.throwIfAborted();
   }
-  const pairs = probesOfPairs(scale === 'time' ? [] : kinds.slice(0, done), units, scale === 'run');
+  const events = kinds.slice(0, done).filter(({ store }) => store.noun !== 'test');
+  const pairs = probesOfPairs(scale === 'time' ? [] : events, units, scale === 'run');
   pairs.probes.forEach(measure);
 
   const test = testColumns(measured, bad.length, good.length);

@@ -1,4 +1,4 @@
-/** Reads the spans and metrics beside the tables of one or two sides. */
+/** Reads the spans, metrics and failed tests beside the tables of one or two sides. */
 
 import { groupBy } from '../common/collections.ts';
 import type { RunContext } from '../common/run-context.ts';
@@ -17,6 +17,7 @@ import type { Side } from './evidence/evidence.ts';
 import { hashOfId, openLines } from './evidence/line-store.ts';
 import { lineKinds } from './evidence/lines.ts';
 import { spanKinds } from './evidence/spans.ts';
+import { readTests } from './evidence/tests.ts';
 
 /** The most spans kept of a side. Beyond it, whole traces are sampled. */
 const MAX_SPANS = 400_000;
@@ -41,7 +42,11 @@ export async function readEvidence(sides: readonly Side[], options: Options): Pr
     );
     series.push(await readSeries(access.loaded.inputs, side, options));
   }
-  const evidence = await evidenceOf(sides, traces.flat(), options.context);
+  // The requests of one side have no test as their outcome.
+  const tests = sides.length > 1 ? await readTests(sides) : { sides, kinds: [], gaps: [] };
+  options.gaps.push(...tests.gaps);
+  const logged = await evidenceOf(tests.sides, traces.flat(), options.context);
+  const evidence = { ...logged, kinds: [...logged.kinds, ...tests.kinds] };
   if (evidence.lines.sides.some(({ requests }) => !requests.isComplete))
     options.gaps.push('the time budget ran out before all request lines were read');
   if (series.every(({ length }) => length === 0)) return evidence;

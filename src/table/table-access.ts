@@ -30,13 +30,13 @@ const GRACE_MS = 5_000;
 export class TableAccess {
   readonly loaded: LoadedTable;
   readonly reader: RecordReader;
-  readonly #context: RunContext;
+  readonly context: RunContext;
   readonly #masker = new LineMasker();
 
   constructor(loaded: LoadedTable, context: RunContext) {
     this.loaded = loaded;
     this.reader = new RecordReader(loaded.table);
-    this.#context = context;
+    this.context = context;
   }
 
   /** A line or a value with its secrets masked. It is fast enough for every row. */
@@ -59,7 +59,7 @@ export class TableAccess {
     rows: readonly number[] | { first: number; end: number },
     visit: (row: number) => void,
   ): Promise<number> {
-    const { signal, deadlineMs = Infinity } = this.#context;
+    const { signal, deadlineMs = Infinity } = this.context;
     const count = 'first' in rows ? rows.end - rows.first : rows.length;
     let done = 0;
     while (done < count && (done === 0 || performance.now() < deadlineMs + GRACE_MS)) {

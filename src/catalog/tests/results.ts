@@ -3,8 +3,8 @@
 import type { Period } from '../../common/interval.ts';
 
 export interface TestFailure {
-  /** A package is one that failed outside its tests. */
-  readonly unit: 'test' | 'package' | 'job';
+  /** A package or a suite is one that failed outside its tests. */
+  readonly unit: 'test' | 'package' | 'suite' | 'job';
   readonly name: string;
   /** Empty if the runner gave none. */
   readonly message: string;
@@ -16,7 +16,19 @@ export interface TestFailure {
   readonly isEstimated?: boolean;
 }
 
-export type Counts = Record<'passed' | 'failed' | 'skipped' | 'passedPackages' | 'failedPackages', number>;
+/** `flaky` tests failed and then passed, and are among `passed`. A build is only counted if its tests are not. */
+export const COUNTS = [
+  'passed',
+  'failed',
+  'skipped',
+  'flaky',
+  'passedPackages',
+  'failedPackages',
+  'failedSuites',
+  'passedBuilds',
+] as const;
+
+export type Counts = Record<(typeof COUNTS)[number], number>;
 
 export interface TestResults {
   readonly runner: string;
@@ -26,6 +38,8 @@ export interface TestResults {
   readonly isComplete: boolean;
   /** The numbers of the lines that the runner wrote, and not the code under test. */
   readonly ownLines: readonly number[];
+  /** Those of the lines that only tell results and the details of failures. */
+  readonly resultLines: readonly number[];
 }
 
 export const OUTPUT_LINES = 3;
@@ -33,7 +47,7 @@ export const OUTPUT_LINES = 3;
 export const MESSAGE_LINES = 3;
 
 export function noCounts(): Counts {
-  return { passed: 0, failed: 0, skipped: 0, passedPackages: 0, failedPackages: 0 };
+  return Object.fromEntries(COUNTS.map((key) => [key, 0])) as Counts;
 }
 
 /** A name without the punctuation in which the reports of one test differ. */

@@ -38,8 +38,11 @@ const COUNTED = [
   ['passed', /^x?pass/i],
   ['failed', /^(?:fail|error|cancel)/i],
   ['skipped', /^(?:skip|ignor|todo|xfail)/i],
+  ['flaky', /^flak/i],
   ['total', /^(?:tests?|total|run)$/i],
 ] as const;
+/** Outside a failure, a line with one of these roles may be the program's own or tell the order of the tests. */
+const OPEN_ROLES = new Set(['start', 'message', 'more']);
 
 export class RunnerReader {
   readonly #runner: Runner;
@@ -50,11 +53,16 @@ export class RunnerReader {
   readonly #groups = new Set<string>();
   readonly #failed: Test[] = [];
   readonly #ownLines: number[] = [];
+  readonly #resultLines: number[] = [];
   /** The test that the next lines are about. Between tests it has no name. */
   #test: Test = newTest('');
   /** What a line without a role is. `repeat`: a part of a report that was read already. */
   #expects: 'output' | 'message' | 'details' | 'repeat' = 'output';
+  /** How many tests had failed at the end of the last package, or at the last totals. */
   #failedBefore = 0;
+  #lastMessage = '';
+  #suite = '';
+  #hasBuildPassed = false;
   #planned = Infinity;
   #isMarked = false;
   #isComplete = false;
@@ -68,7 +76,12 @@ export class RunnerReader {
     if (text === '') return;
     this.#isMarked ||= this.#runner.marker.test(text);
     const match = matchLine(this.#runner, line.texts);
-    if (match && match.role !== 'log') this.#ownLines.push(line.line);
+    const isOfFailure = this.#test.failure !== undefined && this.#expects !== 'output';
+    const { streams, fallback } = this.#runner;
+    if (match ? match.role !== 'log' : isOfFailure && this.#expects === 'message')
+      this.#ownLines.push(line.line);
+    if (match && !OPEN_ROLES.has(match.role) ? match.role !== 'log' : isOfFailure && !streams && !fallback)
+      this.#resultLines.push(line.line);
     if (match) this.#follow(match, line);
     else if (this.#expects === 'message' && !isFrame(` ${text}`)) this.#addToMessage(text);
     else if (this.#expects === 'output') this.#print(text);
@@ -90,11 +103,22 @@ export class RunnerReader {
       case 'pass':
       case 'skip':
         this.#counts[role === 'pass' ? 'passed' : 'skipped']++;
+        if (role === 'pass' && name !== undefined && !this.#runner.streams) this.#passOnRerun(name);
         this.#open.delete(name ?? this.#test.name);
         this.#turnTo(newTest(''), 'output');
         break;
       case 'fail':
         this.#fail(this.#named(name ?? ''), 'test', groups, line);
+        break;
+      case 'cut_off':
+        this.#fail(this.#named(name ?? ''), 'test', { message: this.#lastMessage }, line);
+        break;
+      case 'suite_fail':
+        this.#fail(this.#named(name ?? this.#suite), 'suite', groups, line);
+        break;
+      case 'build_pass':
+        this.#hasBuildPassed = true;
+        this.#endSuite();
         break;
       case 'job_fail':
         if (this.#failed.length === 0) this.#fail(this.#test, 'job', groups, line);
@@ -108,6 +132,7 @@ export class RunnerReader {
         break;
       case 'totals':
         this.#addTotals(text, groups.total);
+        this.#failedBefore = this.#failed.length;
         this.#isComplete = true;
         this.#turnTo(newTest(''), 'details');
         break;
@@ -119,6 +144,7 @@ export class RunnerReader {
         break;
       case 'message':
       case 'more':
+        this.#lastMessage = message;
         if (this.#expects !== 'repeat' && (role === 'more' || this.#test.message.length === 0))
           this.#addToMessage(message);
         break;
@@ -127,6 +153,7 @@ export class RunnerReader {
         this.#test.logged = message;
         break;
       case 'end':
+        this.#suite = name ?? this.#suite;
         this.#turnTo(this.#runner.streams ? this.#test : newTest(''), 'details');
     }
   }
@@ -149,6 +176,14 @@ export class RunnerReader {
     if (name.length > test.name.length) test.name = name;
     this.#open.set(name, test);
     return test;
+  }
+
+  /** A failure before the last totals is one of another run, and stands. */
+  #passOnRerun(name: string): void {
+    const index = this.#failed.findLastIndex((test) => test.name === name);
+    if (index < this.#failedBefore) return;
+    this.#failed.splice(index, 1);
+    this.#counts.flaky++;
   }
 
   #print(text: string): void {
@@ -225,15 +260,21 @@ export class RunnerReader {
       total = 0,
       passed = Math.max(0, total - failed - skipped),
     } = this.#totals;
-    const counts: Counts = hasTotals
-      ? { ...this.#counts, passed, failed, skipped }
-      : { ...this.#counts, failed: failures.filter(({ unit }) => unit === 'test').length };
+    const countOf = (unit: TestFailure['unit']): number => failures.filter((own) => own.unit === unit).length;
+    const counts: Counts = { ...this.#counts, failed: countOf('test'), failedSuites: countOf('suite') };
+    if (hasTotals) {
+      // Some runners count the failed attempt of a flaky test, and others do not.
+      const lasting = Math.min(failed, Math.max(counts.failed, failed - counts.flaky));
+      Object.assign(counts, { passed, skipped, failed: lasting, flaky: this.#totals.flaky ?? counts.flaky });
+    }
+    counts.passedBuilds = Number(this.#hasBuildPassed && counts.passed + counts.failed === 0);
     return {
       runner: this.#runner.name,
       counts,
       failures,
       isComplete: this.#isComplete || counts.passed + counts.failed + counts.skipped >= this.#planned,
       ownLines: this.#ownLines,
+      resultLines: this.#resultLines,
     };
   }
 }

@@ -12,6 +12,9 @@ interface Case {
   readonly line: number;
   outcome: 'passed' | 'failed' | 'skipped';
   message: string;
+  /** The class of its exception, which stands in for a message. */
+  type?: string | undefined;
+  isFlaky?: boolean;
   output: string[];
   period: Period | undefined;
   readonly isEstimated: boolean;
@@ -23,6 +26,8 @@ export class XmlReportReader {
   readonly #counts = noCounts();
   readonly #failures: TestFailure[] = [];
   readonly #ownLines: number[] = [];
+  /** The lines with text that the code under test printed. */
+  readonly #printedLines = new Set<number>();
   readonly #path: string[] = [];
   #runner = 'JUnit XML';
   #case: Case | undefined;
@@ -51,6 +56,7 @@ export class XmlReportReader {
       timestamp,
       time,
       message,
+      type,
       status,
       starttime,
       endtime,
@@ -59,7 +65,7 @@ export class XmlReportReader {
     } = attributes;
     const [parent, own, { line }] = [this.#path.at(-1), this.#case, this.#parser];
     this.#path.push(element);
-    if (element !== 'msg' && !element.startsWith('system-')) this.#ownLines.push(line);
+    if (!isOutput(element)) this.#ownLines.push(line);
     if (element === 'robot') this.#runner = 'Robot Framework';
     else if (element === 'testsuite') this.#nextMs = this.#timeOf(timestamp);
     else if (element === 'testcase' || (element === 'test' && parent === 'suite')) {
@@ -70,8 +76,11 @@ export class XmlReportReader {
       this.#case = { name: full, line, outcome: 'passed', message: '', output: [], period, isEstimated };
     } else if (own && parent === 'testcase') {
       if (element === 'skipped') own.outcome = 'skipped';
-      if (element !== 'failure' && element !== 'error') return;
+      if (element === 'flakyFailure' || element === 'flakyError') own.isFlaky = true;
+      // A test that is yet to be done may fail.
+      if (own.outcome === 'skipped' || (element !== 'failure' && element !== 'error')) return;
       own.outcome = 'failed';
+      own.type ??= type;
       own.message ||= linesOf(message ?? '')
         .slice(0, MESSAGE_LINES)
         .join(' | ');
@@ -85,7 +94,11 @@ export class XmlReportReader {
 
   #read(text: string): void {
     const [own, parent, element] = [this.#case, this.#path.at(-2), this.#path.at(-1) ?? ''];
+    if (isOutput(element))
+      for (const i of text.split('\n').keys()) this.#printedLines.add(this.#parser.line - i);
     if (own === undefined) return;
+    if (own.outcome === 'skipped' && element === 'failure')
+      for (const i of text.split('\n').keys()) this.#ownLines.push(this.#parser.line - i);
     if (parent === 'testcase' && element.startsWith('system-'))
       own.output = [...own.output, ...linesOf(text.slice(-MAX_TEXT_CHARS))].slice(-OUTPUT_LINES);
     else if (parent === 'test' ? element === 'status' : element === 'failure' || element === 'error')
@@ -96,21 +109,29 @@ export class XmlReportReader {
     this.#path.pop();
     this.#isComplete = this.#path.length === 0;
     if (this.#case === undefined || (element !== 'testcase' && element !== 'test')) return;
-    const { outcome, ...failure } = this.#case;
+    const { outcome, type = '', isFlaky, ...failure } = this.#case;
     this.#counts[outcome]++;
-    if (outcome === 'failed') this.#failures.push({ ...failure, unit: 'test' });
+    if (outcome === 'passed' && isFlaky) this.#counts.flaky++;
+    if (outcome === 'failed')
+      this.#failures.push({ ...failure, message: failure.message || type, unit: 'test' });
     this.#case = undefined;
   }
 
   results(): TestResults {
+    const lines = Array.from({ length: this.#parser.line }, (_, i) => i + 1);
     return {
       runner: this.#runner,
       counts: this.#counts,
       failures: this.#failures,
       isComplete: this.#isComplete,
       ownLines: this.#ownLines,
+      resultLines: lines.filter((line) => !this.#printedLines.has(line)),
     };
   }
+}
+
+function isOutput(element: string): boolean {
+  return element === 'msg' || element.startsWith('system-');
 }
 
 function periodFrom(startMs: number | undefined, seconds: string | undefined): Period | undefined {

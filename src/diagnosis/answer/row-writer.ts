@@ -19,7 +19,7 @@ import { wordsBeyond } from '../changes/wording.ts';
 import type { Clock } from '../run/clock.ts';
 import type { Phase } from '../run/observations.ts';
 import { recordsOf } from '../run/omitted.ts';
-import { type Place, type Run, writersOf } from '../run/run.ts';
+import { type Place, quotedEvent, type Run, writersOf } from '../run/run.ts';
 import { explainAliases } from './sentences/aliases.ts';
 import { describeSplit, gravestRow } from './value-split.ts';
 
@@ -40,7 +40,7 @@ export class RowWriter {
   }
 
   quote(row: number, maxChars?: number): string {
-    return quoteRecord(this.#run.access.reader.event(row), maxChars);
+    return quoteRecord(quotedEvent(this.#run, row), maxChars);
   }
 
   /** The number of all records of a kind in the time of `rows`: `9`, or `about 1,200` if some were omitted. */
@@ -52,7 +52,7 @@ export class RowWriter {
   /** The line that the quote of a record rests on, which need not be its first. */
   placeOf(row: number): Place {
     const place = this.#run.placeOf(row);
-    const event = this.#run.access.reader.event(row);
+    const event = quotedEvent(this.#run, row);
     return { ...place, line: place.line + quotedLineOf(event) - event.line };
   }
 
@@ -81,7 +81,7 @@ export class RowWriter {
 
   /** Records with the same text, and all its lines but the frames of a stack trace. */
   equalRecords(rows: Rows, phase: Phase | undefined): string {
-    const event = this.#run.access.reader.event(firstRow({ rows }));
+    const event = quotedEvent(this.#run, firstRow({ rows }));
     const quote = quoteRecord(event, parseStackTrace(event) ? undefined : MAX_PASTED_CHARS);
     return this.#records(rows, quote, phase && NOTES[phase]);
   }

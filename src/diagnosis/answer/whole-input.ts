@@ -10,6 +10,7 @@ import { foldBanners } from '../changes/folds.ts';
 import { injectionsOf } from '../run/injections.ts';
 import type { Phase } from '../run/observations.ts';
 import { failedCommands, repeatsOf, stagesOf } from '../run/recordings.ts';
+import { quotedEvent } from '../run/run.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
@@ -56,7 +57,7 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
 
 function distinctLines({ run }: Diagnosis, writer: RowWriter): Line[] {
   const equal = groupBy(run.rows, (row) => {
-    const event = run.access.reader.event(row);
+    const event = quotedEvent(run, row);
     const lines = [compactText(event, MAX_RECORD_CHARS), ...furtherLines(event)];
     return [event.level, run.table.formOf(row).cause, ...lines].join('\n');
   });

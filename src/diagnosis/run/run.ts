@@ -4,9 +4,11 @@ import { distinct } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from '../../common/time-order.ts';
+import type { LogEvent } from '../../logs/event.ts';
 import type { LoadedTable } from '../../table/load-table.ts';
 import type { Table } from '../../table/table.ts';
 import { TableAccess } from '../../table/table-access.ts';
+import { isXmlReport, withoutMarkup } from '../../table/xml-reports.ts';
 import { Clock } from './clock.ts';
 import { FormSignals } from './form-signals.ts';
 import { type JudgedKind, judgeKinds } from './judge-kinds.ts';
@@ -101,7 +103,11 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
     rowsByVariant,
     unjudged: split.unjudged,
     kinds: kinds.groups,
-    nodes: nodes.groups,
+    // A test report is no node.
+    nodes: nodes.groups.filter(
+      ({ name, rows: own }) =>
+        name !== undefined || own.some((row) => !isXmlReport(table, table.fileOf(row))),
+    ),
     signals: new FormSignals(access, split, rowsByVariant),
     omitted: await readOmitted({ table, context, aside, kindOf: kinds.groupOf, nodeOf: nodes.groupOf }),
     period: periodOf(table, rows),
@@ -137,6 +143,12 @@ function groupRows<Key, Group>(
     return group;
   };
   return { groups: all.filter((group) => group !== undefined), groupOf };
+}
+
+/** The record of a row as an answer quotes it. */
+export function quotedEvent({ table, access }: Run, row: number): LogEvent {
+  const event = access.reader.event(row);
+  return isXmlReport(table, table.fileOf(row)) ? withoutMarkup(event) : event;
 }
 
 /** The nodes that wrote some rows. */

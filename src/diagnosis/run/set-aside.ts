@@ -6,6 +6,7 @@ import { hasMarker, type LoadedDumps, loadDumps } from '../../system/dumps/load-
 import type { LoadedTable } from '../../table/load-table.ts';
 import { RecordReader } from '../../table/record-reader.ts';
 import type { Table, TableFile } from '../../table/table.ts';
+import { isMarkup, isXmlReport } from '../../table/xml-reports.ts';
 
 /** What the table holds besides logs. */
 export interface Aside {
@@ -31,12 +32,15 @@ export async function setAside(
   const logs = new Map(dumps.logs.map((log) => [log.path, log]));
   const rows = new Int32Array(table.rows);
   let count = 0;
-  for (const { log, firstRow, endRow } of table.files) {
+  const reader = new RecordReader(table);
+  for (const file of table.files) {
+    const { log, firstRow, endRow } = file;
     const own = logs.get(log.path);
     if (own === undefined) continue;
     const isMixed = own.state !== undefined || own.dumpLines !== undefined;
+    const isReport = isXmlReport(table, file);
     for (let row = firstRow; row < endRow; row++)
-      if (!isMixed || isOfLog(table, row, own)) rows[count++] = row;
+      if (isReport ? !isMarkup(reader.event(row)) : !isMixed || isOfLog(table, row, own)) rows[count++] = row;
   }
   const files = new Set(table.files.flatMap(({ log }) => (logs.has(log.path) ? [] : log.name)));
   return { rows: rows.subarray(0, count), aside: { dumps, files } };

@@ -26,7 +26,7 @@ export interface SourceFile {
 
 /** All items of one sort. */
 export interface Store {
-  readonly noun: 'line' | 'span' | 'metric';
+  readonly noun: 'line' | 'span' | 'metric' | 'test';
   /** NaN if it has no time. */
   timeOf(item: number): number;
   /** The items of a file share the object. */
@@ -55,7 +55,7 @@ export interface ItemKind {
   readonly store: Store;
   /** The service, or empty. */
   readonly owner: string;
-  /** The route, the operation or the metric. Empty for other lines, which only a quote describes. */
+  /** The route, the operation, the metric or the test. Empty for other lines, which only a quote describes. */
   readonly name: string;
   /** Whether its items are warnings or errors. */
   readonly isProblem: boolean;

@@ -5,7 +5,7 @@ import { sortedCopy } from '../../common/statistics/quantile.ts';
 import type { Example, ItemField, ItemKind } from '../evidence/evidence.ts';
 import { isVersionName, withoutIncidentals } from '../evidence/fields.ts';
 import type { Feature, FeatureValue, Probe } from './feature.ts';
-import { actorOf, nounOf, subjectOf } from './wording.ts';
+import { actorOf, nounOf, presenceOf, subjectOf } from './wording.ts';
 
 /** What the units are. A stretch of time has no first or last item that means anything. */
 export type Scale = 'run' | 'time' | 'request';
@@ -36,11 +36,11 @@ export function examples(kind: ItemKind, ...items: (number | undefined)[]): Exam
 }
 
 function countProbe(kind: ItemKind): Probe {
-  const [what = '', opposite] = ['a', 'no'].map((word) => `${actorOf(kind)} ${nounOf(kind, word)}`);
+  const number: Feature = { type: 'count', kinds: [kind], what: subjectOf(kind, 'the number of') };
   return {
     features: [
-      { type: 'presence', kinds: [kind], what, opposite },
-      { type: 'count', kinds: [kind], what: subjectOf(kind, 'the number of') },
+      { type: 'presence', kinds: [kind], what: presenceOf(kind), opposite: presenceOf(kind, false) },
+      ...(kind.store.noun === 'test' ? [] : [number]),
     ],
     read(unit) {
       const items = unit.itemsOf(kind);

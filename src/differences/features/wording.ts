@@ -20,6 +20,12 @@ export function nounOf(kind: ItemKind, determiner: string = 'a', isPlural: boole
   return `${determiner} ${store.noun === 'span' ? 'span' : 'request'}${ending} ${name}`;
 }
 
+/** That a unit has an item of a kind, or has none: `api logs a line like this` or `test drains fails`. */
+export function presenceOf(kind: ItemKind, isThere: boolean = true): string {
+  if (kind.store.noun === 'test') return `${kind.name} ${isThere ? 'fails' : 'does not fail'}`;
+  return `${actorOf(kind)} ${nounOf(kind, isThere ? 'a' : 'no')}`;
+}
+
 /** All items of a kind: `the lines like this from api`, `the spans query from api` or `queue_depth of api`. */
 export function subjectOf(kind: ItemKind, determiner: string = 'the', isPlural: boolean = true): string {
   const isMetric = kind.store.noun === 'metric';

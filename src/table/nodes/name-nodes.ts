@@ -3,6 +3,7 @@
 import { append } from '../../common/collections.ts';
 import type { SystemMap } from '../../system/map.ts';
 import type { Table } from '../table.ts';
+import { isXmlReport } from '../xml-reports.ts';
 import { splitConcatenated } from './concatenated.ts';
 import { Directory } from './directory.ts';
 import { stemOf } from './file-stems.ts';
@@ -36,7 +37,11 @@ export function nameNodes(table: Table, map: SystemMap, nodeFrom?: NodeFrom): No
     firstRow === endRow && !log.state && !copies ? (log.source ?? log.name) : [],
   );
   const hasState = table.files.some(({ log }) => log.state);
-  const logged = sources.filter((source) => !source.isState && !(hasState && isOtherOutput(source, map)));
+  const isReport = ({ label, stream: { file } }: StreamSource): boolean =>
+    label === undefined && file.log.name.includes('.xml') && isXmlReport(table, file);
+  const logged = sources.filter(
+    (source) => !source.isState && !isReport(source) && !(hasState && isOtherOutput(source, map)),
+  );
   const events = sources.filter(({ isState }) => isState);
   const runs = findRuns(logged);
   const inferred = nameLogs(logsOf(withoutRunFolders(logged, runs)), emptyFiles);

@@ -9,6 +9,7 @@ import type { Run } from '../../run/run.ts';
 import { during, SHORT_QUOTE_CHARS, type Wording } from './wording.ts';
 
 const OUTPUT_CHARS = 200;
+const UNITS = { test: 'Test', package: 'Package', suite: 'Suite' };
 
 export function describeFailedTest(run: Run, { failure, files, period }: FailedTest): Wording {
   const { unit, message, output, isEstimated } = failure;
@@ -23,7 +24,7 @@ export function describeFailedTest(run: Run, { failure, files, period }: FailedT
       sentence: last ? `The job failed${when} after printing "${lines.slice(-2).join(' | ')}"` : row,
     };
   }
-  const failed = `${unit === 'test' ? 'Test' : 'Package'} ${quoteLine(failure.name, SHORT_QUOTE_CHARS)} failed${when}`;
+  const failed = `${UNITS[unit]} ${quoteLine(failure.name, SHORT_QUOTE_CHARS)} failed${when}`;
   const quote = (maxChars?: number): string => message && `: "${quoteLine(message, maxChars)}"`;
   return { sentence: failed + quote(SHORT_QUOTE_CHARS), row: failed + repeats + quote() + last };
 }
@@ -37,9 +38,13 @@ export function describeTotals({ runner, counts, files, isComplete }: TestTotals
     );
     return items.join(', ') || [];
   };
-  const { failed, passed, skipped, failedPackages, passedPackages } = counts;
+  const { failed, passed, skipped, flaky, failedPackages, passedPackages, failedSuites, passedBuilds } =
+    counts;
   const parts = [
     list('test', { failed, passed, skipped }),
+    list('flaky test', { 'passed on a rerun': flaky }),
+    list('suite', { failed: failedSuites }),
+    list('build', { passed: passedBuilds }),
     list('package', { failed: failedPackages, passed: passedPackages }),
   ].flat();
   return `${runner}${files > 1 ? `, in ${files} files` : ''}: ${parts.join('; ')}${isComplete ? '' : ' (counted without final totals)'}`;
@@ -60,7 +65,7 @@ export function describeFirstFailure(observed: Observed): string[] {
 /** None unless tests ran to their end, and nothing failed. */
 export function describePassed(observed: Observed): string[] {
   const totals = factsOf(observed, 'test-totals');
-  const hasRun = totals.some(({ counts }) => counts.passed + counts.passedPackages > 0);
+  const hasRun = totals.some(({ counts }) => counts.passed + counts.passedPackages + counts.passedBuilds > 0);
   return hasRun && !hasFailedTests(observed) && totals.every(({ isComplete }) => isComplete)
     ? [`The tests passed (${totals.map(describeTotals).join('; ')})`]
     : [];

@@ -5,6 +5,7 @@ import { counted } from '../../../common/plural.ts';
 import { keepStart, listAndCount } from '../../../common/shorten.ts';
 import { quoteRecord } from '../../../table/quote-record.ts';
 import type { Run } from '../../run/run.ts';
+import { quotedEvent } from '../../run/run.ts';
 import { explainAliases } from './aliases.ts';
 
 /** Both texts are masked, true as they stand, and have no full stop. */
@@ -39,7 +40,7 @@ export function during({ clock }: Run, period: Period | undefined): string {
 }
 
 export function quoted(run: Run, row: number, maxChars?: number): string {
-  const quote = quoteRecord(run.access.reader.event(row), maxChars);
+  const quote = quoteRecord(quotedEvent(run, row), maxChars);
   return `"${quote}"${explainAliases(run, quote, row)}`;
 }
 
