@@ -26,6 +26,8 @@ const END_BYTES = 16_384;
 /** Of a long output, only the records this near to a runner's line are read. */
 const NEAR_ROWS = 12;
 const ROWS_PER_TURN = 4_096;
+/** A time before each line that the format `ci` leaves, since a program could have written it. */
+const LEADING_TIME = /^\[?\d{4}-\d\d-\d\dT[\d:.]{8,18}Z\]? /;
 
 /** @throws the reason of the signal when aborted */
 export async function readTestResults(access: TableAccess, files: readonly TableFile[]): Promise<FoundTests> {
@@ -95,6 +97,8 @@ async function readOutput(access: TableAccess, file: TableFile): Promise<TestRes
 /** The readings of each line of a record. A parser may have taken the first word of a runner's line for a level. */
 function linesOf(event: LogEvent): string[][] {
   const { raw, rest = [] } = event.own ?? event;
-  const [first = '', ...others] = [raw, ...rest].map((line) => stripEscapes(line).trim());
+  const [first = '', ...others] = [raw, ...rest].map((line) =>
+    stripEscapes(line).replace(LEADING_TIME, '').trim(),
+  );
   return [[first, event.message.trim()], ...others.map((line) => [line])];
 }

@@ -35,6 +35,7 @@ export function isMarkup({ raw, rest = [] }: LogEvent): boolean {
 
 /** A record of a report as it is quoted. Its lines keep their positions. */
 export function withoutMarkup(event: LogEvent): LogEvent {
+  if (isMarkup(event)) return event;
   const rest = event.rest && { rest: event.rest.map((line) => (DESCRIPTION.test(line) ? '' : textOf(line))) };
   return { ...event, ...rest, own: undefined, raw: textOf(event.raw), message: textOf(event.message) };
 }

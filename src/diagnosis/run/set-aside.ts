@@ -42,6 +42,9 @@ export async function setAside(
     for (let row = firstRow; row < endRow; row++)
       if (isReport ? !isMarkup(reader.event(row)) : !isMixed || isOfLog(table, row, own)) rows[count++] = row;
   }
+  // A report that embeds no text is no empty input, so its first record stands for it.
+  const report = count === 0 && table.files.find((file) => isXmlReport(table, file));
+  if (report) rows[count++] = report.firstRow;
   const files = new Set(table.files.flatMap(({ log }) => (logs.has(log.path) ? [] : log.name)));
   return { rows: rows.subarray(0, count), aside: { dumps, files } };
 }
