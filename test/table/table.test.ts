@@ -56,11 +56,12 @@ describe('the rows of a table', () => {
     });
   });
 
-  it('keep a time that the records around it contradict, and report it', async () => {
-    const { table, warnings } = await readTable({
+  it('place a record with a stray time among its neighbors, and report it', async () => {
+    const { table, access, warnings } = await readTable({
       'a.log': lines(200, (i) => `${at(i === 90 ? -86_400 * 400 : i)} INFO tick`),
     });
-    expect(table.timeOf(90)).toBe(START_MS - 86_400_000 * 400);
+    expect(table.timeOf(90)).toBe(table.timeOf(89));
+    expect(access.reader.event(90).timeMs).toBe(START_MS - 86_400_000 * 400);
     expect(warnings.join()).toContain('line 91');
   });
 
