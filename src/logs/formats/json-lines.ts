@@ -18,7 +18,7 @@ import { recordOfMembers } from './json/record.ts';
  * Reads a JSON object or an array of objects. Truncated, concatenated or loose JSON is accepted if it has a
  * time.
  */
-export function readJson(text: string, context: FormatContext): ReadResult {
+function readJson(text: string, context: FormatContext): ReadResult {
   if (text[0] !== '{' && !/^\[(?:\{|[[ ]{1,4}[{"])/.test(text)) return undefined;
   if (context.depth === 0 && skipOtherExport(text, context)) return [];
   const value = parseJsonLine(text, context);
