@@ -20,7 +20,7 @@ const LAYERS = {
     ['requests'],
     ['system'],
     ['catalog'],
-    ['logs', 'pages'],
+    ['logs', 'pages', 'sources'],
     ['input'],
     ['common'],
   ],
@@ -51,7 +51,7 @@ const LAYERS = {
     ['clock.ts', 'arguments.ts'],
   ],
   catalog: [['project'], ['matching', 'tests'], ['signals'], ['patterns']],
-  input: [['sources'], ['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
+  input: [['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
 };
 /** The entry points: the command line, the library, worker threads, the SQL process, and the build step that compiles the catalog. */
 const ENTRY_POINTS = [
@@ -70,7 +70,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^@observablehq\//, /^pages\/browser\//, 'charts are drawn in the browser'],
   [
     /^js-yaml$/,
-    /^(catalog\/patterns\/read-yaml|state\/read\/yaml|input\/objects\/documents|input\/sources\/visible-sources)\.ts$/,
+    /^(catalog\/patterns\/read-yaml|state\/read\/yaml|input\/objects\/documents|sources\/visible-sources)\.ts$/,
     'only catalog sources, snapshots, objects and kubeconfigs are YAML',
   ],
   [/^better-sqlite3$/, /^memory\/store\//, 'the drivers are behind one interface'],
@@ -88,13 +88,13 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:readline/, /^$/, 'too slow for logs: src/input/files reads lines'],
   [
     /^node:child_process$/,
-    /^(input\/sources\/kinds\/containers\/program|experiments\/(recording\/(process-tree|terminal)|taps\/socket-owner)|sql\/run\/processes)\.ts$/,
+    /^(sources\/kinds\/containers\/program|experiments\/(recording\/(process-tree|terminal)|taps\/socket-owner)|sql\/run\/processes)\.ts$/,
     'only kubectl, docker, the processes of a recording and the SQL process are started',
   ],
   [/^hpack\.js$/, /^experiments\/taps\/protocols\/http2\.ts$/, 'header blocks are decoded in one place'],
   [/^(ws|ioredis|pg)$/, /^$/, 'these clients are for the tests of taps'],
   [/^luxon$/, /^logs\/times\//, 'zones are resolved in one place'],
-  [/^undici$/, /^input\/sources\/(http|dispatcher)\.ts$/, 'all requests go through one client'],
+  [/^undici$/, /^sources\/(http|dispatcher)\.ts$/, 'all requests go through one client'],
   [/^protobufjs\b/, /^input\/otlp\/protobuf\.ts$/, 'protobuf is decoded in one place'],
   [/^node:http2?$/, /^experiments\/recording\/receiver\//, 'only a recording listens'],
   [/^node:(https|dgram|tls)$/, /^$/, 'all requests go through one client'],

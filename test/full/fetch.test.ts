@@ -7,7 +7,7 @@ import { loki, selector, WINDOW } from '../app/commands/loki-incident.ts';
 import { textOf } from '../app/start-server.ts';
 import { CLI, spawnServer } from '../e2e/built-program.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { serve } from '../input/sources/harness.ts';
+import { serve } from '../sources/harness.ts';
 
 describe('fetch_telemetry', () => {
   it('reports a server that does not answer within the time budget', async () => {

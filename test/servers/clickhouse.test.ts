@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { ClickHouseClient } from '../../src/input/sources/kinds/clickhouse/client.ts';
-import { clickhouseSource } from '../../src/input/sources/kinds/clickhouse/index.ts';
-import { fetchRows } from '../../src/input/sources/kinds/clickhouse/rows.ts';
-import { describeTable } from '../../src/input/sources/kinds/clickhouse/table.ts';
-import { drain, serve, sourceContext } from '../input/sources/harness.ts';
+import { ClickHouseClient } from '../../src/sources/kinds/clickhouse/client.ts';
+import { clickhouseSource } from '../../src/sources/kinds/clickhouse/index.ts';
+import { fetchRows } from '../../src/sources/kinds/clickhouse/rows.ts';
+import { describeTable } from '../../src/sources/kinds/clickhouse/table.ts';
+import { drain, serve, sourceContext } from '../sources/harness.ts';
 import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';
 import { fetchFrom, firstFinding } from './support/run.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { serve } from '../input/sources/harness.ts';
+import { serve } from '../sources/harness.ts';
 import { captureLines } from './support/capture-lines.ts';
 import { PROXY_TOKEN, startProxy } from './support/grafana-proxy.ts';
 import { startJaeger, type ZipkinSpan } from './support/jaeger.ts';

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type LokiRecord, startLoki } from '../input/sources/loki-stand-in.ts';
+import { type LokiRecord, startLoki } from '../sources/loki-stand-in.ts';
 import { captureLines } from './support/capture-lines.ts';
 import { PROXY_TOKEN, startProxy } from './support/grafana-proxy.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';

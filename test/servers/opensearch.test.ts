@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { formatNanos } from '../../src/input/captures/log-entry.ts';
-import { opensearchSource } from '../../src/input/sources/kinds/opensearch/index.ts';
-import { drain, sourceContext } from '../input/sources/harness.ts';
+import { opensearchSource } from '../../src/sources/kinds/opensearch/index.ts';
+import { drain, sourceContext } from '../sources/harness.ts';
 import { INCIDENTS, loadIncident, type StoredLine } from './support/incidents.ts';
 import { startOpenSearch } from './support/opensearch.ts';
 import { fetchFrom, firstFinding } from './support/run.ts';

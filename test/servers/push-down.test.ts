@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { FetchTelemetryAnswer } from '../../src/app/library/types.ts';
-import { parseSources } from '../../src/input/sources/config.ts';
-import { serve } from '../input/sources/harness.ts';
+import { parseSources } from '../../src/sources/config.ts';
+import { serve } from '../sources/harness.ts';
 import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';
 import {
   healthyPart,

@@ -18,11 +18,11 @@ import {
 import { shellQuote } from '../../common/safety/command-line.ts';
 import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { listCaptures, prepareCaptures, sizeOf } from '../../input/captures/retention.ts';
-import { parseSources } from '../../input/sources/config.ts';
-import { checkSource } from '../../input/sources/connection.ts';
-import { findVisibleSources } from '../../input/sources/visible-sources.ts';
 import { checkMemory } from '../../memory/health-check.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
+import { parseSources } from '../../sources/config.ts';
+import { checkSource } from '../../sources/connection.ts';
+import { findVisibleSources } from '../../sources/visible-sources.ts';
 import type { CommandSpec } from './define-command.ts';
 import { SOURCE_OPTION } from './serve.ts';
 

@@ -1,5 +1,5 @@
 import { UserError } from '../../common/user-error.ts';
-import { parseSources } from '../../input/sources/config.ts';
+import { parseSources } from '../../sources/config.ts';
 import { fetchTelemetryTool } from '../tools/fetch-telemetry.ts';
 import type { CommandSpec } from './define-command.ts';
 import { runTool } from './run-tool.ts';

@@ -8,8 +8,8 @@ import {
   HOW_TO_ALLOW,
 } from '../../common/safety/allowed-paths.ts';
 import type { NamedSystem } from '../../experiments/named-systems.ts';
-import { parseSources } from '../../input/sources/config.ts';
-import type { SourceConfig } from '../../input/sources/source.ts';
+import { parseSources } from '../../sources/config.ts';
+import type { SourceConfig } from '../../sources/source.ts';
 import { buildServer, connectStreams } from '../server.ts';
 import { createService } from '../service/service.ts';
 import { WorkerService } from '../service/worker-service.ts';

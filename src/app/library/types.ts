@@ -11,12 +11,12 @@ import type { findDifferencesInput, findDifferencesOutput } from '../../differen
 import type { runExperimentInput, runExperimentOutput } from '../../experiments/arguments.ts';
 import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
 import type { checkHistoryInput } from '../../histories/arguments.ts';
-import type { fetchTelemetryOutput } from '../../input/sources/answer-schema.ts';
-import type { fetchTelemetryInput } from '../../input/sources/arguments.ts';
 import type * as answers from '../../memory/answer-schema.ts';
 import type * as parameters from '../../memory/arguments.ts';
 import type { analyzeMetricsOutput } from '../../metrics/answer-schema.ts';
 import type { analyzeMetricsInput } from '../../metrics/arguments.ts';
+import type { fetchTelemetryOutput } from '../../sources/answer-schema.ts';
+import type { fetchTelemetryInput } from '../../sources/arguments.ts';
 import type { querySqlInput } from '../../sql/arguments.ts';
 import type { compareStateOutput } from '../../state/answer-schema.ts';
 import type { compareStateInput } from '../../state/arguments.ts';

@@ -1,5 +1,5 @@
-import { fetchTelemetryOutput } from '../../input/sources/answer-schema.ts';
-import { fetchTelemetryInput } from '../../input/sources/arguments.ts';
+import { fetchTelemetryOutput } from '../../sources/answer-schema.ts';
+import { fetchTelemetryInput } from '../../sources/arguments.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 
 export const fetchTelemetryTool = defineTool({
@@ -13,7 +13,7 @@ export const fetchTelemetryTool = defineTool({
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: true },
   async handler(args, context) {
     const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
-    const { fetchTelemetry } = await import('../../input/sources/fetch-telemetry.ts');
+    const { fetchTelemetry } = await import('../../sources/fetch-telemetry.ts');
     const request = { ...args, ...parseTimeRange(args.since, args.until) };
     return toolResult(await fetchTelemetry(request, context.sources ?? [], context));
   },

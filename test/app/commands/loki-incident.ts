@@ -1,6 +1,6 @@
 import { onTestFinished } from 'vitest';
-import { startLoki } from '../../input/sources/loki-stand-in.ts';
 import { loadIncident } from '../../servers/support/incidents.ts';
+import { startLoki } from '../../sources/loki-stand-in.ts';
 
 export const { lines, since, until } = loadIncident('etcd-leader-cut-off');
 export const selector = '{job="lab"}';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { maskAssignment } from '../../../src/common/safety/mask-settings.ts';
-import { reduceObject } from '../../../src/input/sources/kinds/kubernetes/reduce-object.ts';
+import { reduceObject } from '../../../src/sources/kinds/kubernetes/reduce-object.ts';
 
 it.each([
   'DB_PASSWORD=s3cret',

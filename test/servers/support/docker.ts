@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { serve } from '../../input/sources/harness.ts';
+import { serve } from '../../sources/harness.ts';
 import { fromConda } from './install.ts';
 import { serverFolder } from './process.ts';
 

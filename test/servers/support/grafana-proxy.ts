@@ -1,5 +1,5 @@
 // Acts like Grafana's data source proxy: a path prefix and a bearer token in front of a server.
-import { serve } from '../../input/sources/harness.ts';
+import { serve } from '../../sources/harness.ts';
 
 const PREFIX = '/api/datasources/proxy/uid/abc123';
 export const PROXY_TOKEN = 'viewer-token-0123456789';

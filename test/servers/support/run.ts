@@ -9,7 +9,7 @@ import type {
 import { callTool } from '../../../src/app/tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../../../src/app/tools/define-tool.ts';
 import { TOOLS } from '../../../src/app/tools/index.ts';
-import { parseSources } from '../../../src/input/sources/config.ts';
+import { parseSources } from '../../../src/sources/config.ts';
 
 /** A tool's answer. Rejects with its error message. */
 export async function runTool<Answer>(name: string, args: object, context: Partial<ToolContext> = {}) {

@@ -1,0 +1,72 @@
+import { counted } from '../common/plural.ts';
+import { errorMessage } from '../common/problems.ts';
+import { maskSecrets, removeSecrets } from '../common/safety/mask-secrets.ts';
+import { UserError } from '../common/user-error.ts';
+import { loadKind } from './config.ts';
+import type { Environment, SourceConfig, SourceKind, SourceReader } from './source.ts';
+
+const CHECK_TIMEOUT_MS = 15_000;
+
+/** A source that is open for one call. */
+export interface SourceConnection {
+  /** With the signal and selector language of the source's delegate, once it has one. */
+  readonly kind: SourceKind;
+  source: SourceReader;
+  /** Says that the server limited the rate of requests, which may be why a call ran out of time. */
+  rateLimit?: string;
+  /** What the source has registered with `identify`. */
+  identity: Set<string>;
+  /** Removes the source's credentials, and anything else that looks like a secret, from a message. */
+  scrub(text: string): string;
+}
+
+/** @throws UserError if the configuration is unusable */
+export async function connect(
+  config: SourceConfig,
+  env: Environment,
+  signal: AbortSignal,
+): Promise<SourceConnection> {
+  const kind = await loadKind(config);
+  const secrets: string[] = [];
+  const identity = new Set<string>();
+  let refusals = 0;
+  const connection: SourceConnection = {
+    get kind(): SourceKind {
+      const { signal, selectorHelp, emptyHelp } = connection.source.delegate ?? kind;
+      return { ...kind, signal, selectorHelp, emptyHelp };
+    },
+    identity,
+    scrub: (text) => maskSecrets(removeSecrets(text, secrets)),
+    source: kind.open(config, {
+      env,
+      signal,
+      onRateLimit(pauseMs) {
+        const pause = pauseMs > 0 ? `at least ${Math.ceil(pauseMs / 1000)} s` : 'a while';
+        connection.rateLimit = `the server's rate limit refused ${counted(++refusals, 'request')} (HTTP 429); wait ${pause} before the next call`;
+      },
+      addSecret: (secret) => void secrets.push(secret),
+      identify: (part) => void identity.add(part),
+    }),
+  };
+  return connection;
+}
+
+/** Tests a source for `doctor`. Never throws. */
+export async function checkSource(
+  config: SourceConfig,
+  env: Environment,
+): Promise<{ ok: boolean; text: string }> {
+  const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS);
+  const label = config.problem ? 'sources' : `source ${config.name} (${config.kind})`;
+  let connection: SourceConnection | undefined;
+  try {
+    connection = await connect(config, env, signal);
+    return { ok: true, text: `${label}: ${connection.scrub(await connection.source.check())}` };
+  } catch (error) {
+    const said = errorMessage(error);
+    const isLate = signal.aborted && !(error instanceof UserError);
+    const late = connection?.rateLimit ?? `no answer within ${CHECK_TIMEOUT_MS / 1000} s; check its address`;
+    const problem = isLate ? late : said;
+    return { ok: false, text: `${label}: ${(connection?.scrub ?? maskSecrets)(problem)}` };
+  }
+}

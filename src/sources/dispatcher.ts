@@ -1,0 +1,102 @@
+/** How requests reach a server: TLS files, proxies, redirects and retries. */
+
+import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Agent, type Dispatcher, EnvHttpProxyAgent, errors, interceptors, request } from 'undici';
+import { errorCode } from '../common/problems.ts';
+import { UserError } from '../common/user-error.ts';
+import type { Endpoint, Environment } from './source.ts';
+
+const MAX_REDIRECTS = 3;
+const MAX_RETRIES = 3;
+const FIRST_PAUSE_MS = 250;
+/** A server that asks for a longer pause is not waited for. */
+const MAX_PAUSE_MS = 60_000;
+const TRANSIENT = /^(?:ECONNRESET|ECONNREFUSED|EPIPE|EAI_AGAIN|UND_ERR_SOCKET)$/;
+const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;
+
+/** Honors `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`, except for this machine's own addresses. */
+export function dispatcherFor(endpoint: Endpoint, url: URL, env: Environment): Dispatcher {
+  const tls = {
+    ...(endpoint.caFile && { ca: readPem(endpoint.caFile) }),
+    ...(endpoint.certFile && { cert: readPem(endpoint.certFile) }),
+    ...(endpoint.keyFile && { key: readPem(endpoint.keyFile) }),
+  };
+  const agent = LOOPBACK.test(url.hostname)
+    ? new Agent({ connect: tls })
+    : new EnvHttpProxyAgent({
+        connect: tls,
+        requestTls: tls,
+        httpProxy: env.http_proxy ?? env.HTTP_PROXY ?? '',
+        httpsProxy: env.https_proxy ?? env.HTTPS_PROXY ?? '',
+        noProxy: env.no_proxy ?? env.NO_PROXY ?? '',
+      });
+  return agent.compose(stayOn(url.origin), interceptors.redirect({ maxRedirections: MAX_REDIRECTS }));
+}
+
+/**
+ * Refuses a request to another scheme, host or port. On such a redirect undici would drop `authorization`, but send
+ * the body and the other headers, which may hold credentials too.
+ */
+function stayOn(origin: string): Dispatcher.DispatcherComposeInterceptor {
+  return (dispatch) => (options, handler) => {
+    if (options.origin === origin) return dispatch(options, handler);
+    throw new UserError(
+      `The server redirects to ${options.origin}, which is refused. If that is the right address, configure it as the source's URL; if it is a login page, configure credentials.`,
+    );
+  };
+}
+
+type RequestOptions = Omit<Dispatcher.RequestOptions, 'origin' | 'path'> & { signal: AbortSignal };
+
+/**
+ * Sends a request, and repeats it after a lost connection or one of `statuses`. The pause is chosen here, because
+ * undici's own cannot be aborted and cuts a long `Retry-After` short.
+ * @throws RequestRetryError if the server asks for a longer pause than is waited
+ */
+export async function requestWithRetries(
+  dispatcher: Dispatcher,
+  url: URL,
+  options: RequestOptions,
+  statuses: readonly number[],
+  onRateLimit?: (pauseMs: number) => void,
+): Promise<Dispatcher.ResponseData> {
+  const statusCodes = [...statuses];
+  let isAnswered = false;
+  const retry = interceptors.retry({
+    statusCodes,
+    retry(error, { state: { counter } }, proceed): void {
+      const refusal = error instanceof errors.RequestRetryError ? error : undefined;
+      const askedMs = pauseAskedBy(refusal?.headers['retry-after']);
+      if (refusal?.statusCode === 429) onRateLimit?.(askedMs);
+      // undici discards the body of such a status, and that of the last attempt says what is wrong.
+      if (counter === MAX_RETRIES) statusCodes.length = 0;
+      const pauseMs = Math.max(askedMs, FIRST_PAUSE_MS * 2 ** (counter - 1));
+      const isTransient = refusal !== undefined || TRANSIENT.test(`${errorCode(error)}`);
+      if (!isTransient || counter > MAX_RETRIES || pauseMs > MAX_PAUSE_MS) proceed(error);
+      // After a part of an answer undici would ask for the remaining bytes, which a query does not reproduce.
+      else
+        sleep(pauseMs, null, { signal: options.signal }).then(
+          () => proceed(isAnswered ? error : null),
+          proceed,
+        );
+    },
+  });
+  const response = await request(url, { ...options, dispatcher: dispatcher.compose(retry) });
+  isAnswered = true;
+  return response;
+}
+
+/** The milliseconds that a `Retry-After` header asks for, given as seconds or as a date. 0 if it is neither. */
+export function pauseAskedBy(header: unknown, nowMs: number = Date.now()): number {
+  const pauseMs = /^\d+$/.test(`${header}`) ? Number(header) * 1000 : Date.parse(`${header}`) - nowMs;
+  return Math.max(0, pauseMs || 0);
+}
+
+function readPem(path: string): Buffer {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    throw new UserError(`The certificate or key file ${path} cannot be read (${errorCode(error)}).`);
+  }
+}

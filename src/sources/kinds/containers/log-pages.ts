@@ -1,0 +1,73 @@
+/** The logs of several containers as pages, one log after the other in the order of their keys. */
+
+import { z } from 'zod';
+import { counted } from '../../../common/plural.ts';
+import { UserError } from '../../../common/user-error.ts';
+import type { FetchCursor, FetchedPage } from '../../source.ts';
+import { advance, type ContainerLog, type LineBatch, positionSchema, START } from './container-log.ts';
+
+/** The number of logs that are requested at a time. */
+const CONCURRENCY = 4;
+
+/** Containers are listed anew in every call. */
+export const logCursorSchema = z.object({
+  /** The key of the last log that was begun, and the position in it unless it was finished. */
+  log: z.string(),
+  position: positionSchema.optional(),
+  /** The number of unfinished logs, which shows whether some vanish before the next call. */
+  logsLeft: z.number(),
+});
+type LogCursor = z.infer<typeof logCursorSchema>;
+
+export function parseCursor<Value>(cursor: FetchCursor, schema: z.ZodType<Value>): Value {
+  const { data } = schema.safeParse(cursor);
+  if (data === undefined)
+    throw new UserError('The position of the earlier fetch cannot be read. Fetch anew.');
+  return data;
+}
+
+/** Yields what is left after `from`, whose other members every cursor keeps. Only a fetch that ends returns a cursor. */
+export async function* logPages(
+  all: readonly ContainerLog[],
+  { position: begun, ...from }: LogCursor,
+  maxRecords: number,
+): AsyncGenerator<FetchedPage, FetchCursor | undefined> {
+  const logs = all
+    .filter(({ origin: { key } }) => (begun ? key >= from.log : key > from.log))
+    .sort((a, b) => (a.origin.key < b.origin.key ? -1 : 1))
+    .map((log) => {
+      const start = (log.origin.key === from.log && begun) || START;
+      return { origin: log.origin, start, batches: log.read(start) };
+    });
+  let cursor = { ...from, logsLeft: logs.length };
+  if (logs.length < from.logsLeft) {
+    const what = counted(from.logsLeft - logs.length, 'container log');
+    const why = 'Containers were removed or restarted before the fetch was continued.';
+    yield { entries: [], cursor: { ...cursor, position: begun }, missing: [{ what, why }] };
+  }
+  let recordsLeft = maxRecords;
+  const firsts: Promise<IteratorResult<LineBatch>>[] = [];
+  for (const [index, { origin, start, batches }] of logs.entries()) {
+    // The first batches of the next logs are requested before their turn, and an error is thrown only in it.
+    for (const next of logs.slice(index + firsts.length, index + CONCURRENCY)) {
+      const first = next.batches.next();
+      first.catch(() => {});
+      firsts.push(first);
+    }
+    const progress = index / logs.length;
+    let position = start;
+    for (let batch = await firsts.shift(); batch && !batch.done; batch = await batches.next()) {
+      const { lines, missing, warnings } = batch.value;
+      const taken = lines.slice(0, recordsLeft);
+      recordsLeft -= taken.length;
+      position = advance(position, taken);
+      const text = taken.join('\n');
+      const entries = taken.length === 0 ? [] : [{ file: origin.file, text, records: taken.length }];
+      yield { entries, cursor: { ...cursor, log: origin.key, position }, missing, warnings, progress };
+      if (taken.length < lines.length) return undefined;
+    }
+    cursor = { ...cursor, log: origin.key, logsLeft: cursor.logsLeft - 1 };
+    yield { entries: [], cursor, progress };
+  }
+  return cursor;
+}

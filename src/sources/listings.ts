@@ -1,0 +1,17 @@
+/** Names and their values, as `describe` lists them. */
+
+import { groupBy, tally } from '../common/collections.ts';
+import type { LabelListing } from './source.ts';
+
+/** Each distinct value with the number of its occurrences. */
+export function countedListing(name: string, values: readonly string[]): LabelListing {
+  return { name, values: [...tally(values)].map(([value, count]) => ({ value, count })) };
+}
+
+/** A counted listing for each name among some pairs, the commonest name first. */
+export function labelListings(pairs: readonly [name: string, value: unknown][]): LabelListing[] {
+  const valuesOf = (own: typeof pairs): string[] => own.map(([, value]) => `${value}`);
+  return [...groupBy(pairs, ([name]) => name)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([name, own]) => countedListing(name, valuesOf(own)));
+}
