@@ -1,4 +1,5 @@
 import { codeAt, DOT, isDigit, MINUS } from './chars.ts';
+import { BYTES_PER_UNIT, MS_PER_UNIT } from './units.ts';
 
 export const MIB = 2 ** 20;
 
@@ -8,40 +9,32 @@ export interface Quantity {
   unit: '' | 'ms' | 'B' | '%';
 }
 
-const UNITS = new Map<string, { factor: number; unit: Quantity['unit'] }>([
+interface Unit {
+  factor: number;
+  unit: Quantity['unit'];
+}
+
+const UNITS = new Map<string, Unit>([
   ['', { factor: 1, unit: '' }],
   ['%', { factor: 1, unit: '%' }],
-  ['ns', { factor: 1e-6, unit: 'ms' }],
-  ['us', { factor: 1e-3, unit: 'ms' }],
-  ['µs', { factor: 1e-3, unit: 'ms' }],
-  ['μs', { factor: 1e-3, unit: 'ms' }],
-  ['ms', { factor: 1, unit: 'ms' }],
-  ['msec', { factor: 1, unit: 'ms' }],
-  ['msecs', { factor: 1, unit: 'ms' }],
-  ['millis', { factor: 1, unit: 'ms' }],
-  ['milliseconds', { factor: 1, unit: 'ms' }],
-  ['s', { factor: 1000, unit: 'ms' }],
-  ['sec', { factor: 1000, unit: 'ms' }],
-  ['secs', { factor: 1000, unit: 'ms' }],
-  ['second', { factor: 1000, unit: 'ms' }],
-  ['seconds', { factor: 1000, unit: 'ms' }],
-  ['m', { factor: 60_000, unit: 'ms' }],
-  ['h', { factor: 3_600_000, unit: 'ms' }],
-  ['b', { factor: 1, unit: 'B' }],
-  ['bytes', { factor: 1, unit: 'B' }],
-  ['kb', { factor: 1e3, unit: 'B' }],
-  ['mb', { factor: 1e6, unit: 'B' }],
-  ['gb', { factor: 1e9, unit: 'B' }],
-  ['k', { factor: 1024, unit: 'B' }],
-  ['g', { factor: 1024 ** 3, unit: 'B' }],
-  ['kib', { factor: 1024, unit: 'B' }],
-  ['mib', { factor: 1024 ** 2, unit: 'B' }],
-  ['gib', { factor: 1024 ** 3, unit: 'B' }],
+  ...Array.from(BYTES_PER_UNIT, ([name, factor]): [string, Unit] => [name, { factor, unit: 'B' }]),
+  ...Array.from(MS_PER_UNIT, ([name, factor]): [string, Unit] => [name, { factor, unit: 'ms' }]),
+  ['M', { factor: MIB, unit: 'B' }],
 ]);
+// Beside a number, these are far more often part of an id or a date: `3d`, `2026T`, `2pi`.
+for (const name of ['d', 't', 'pi']) UNITS.delete(name);
 
-/** Looks up a unit by its name, in any case. */
-export function findUnit(word: string): { factor: number; unit: Quantity['unit'] } | undefined {
+/** Looks up a unit by its name, in any case, except that `m` is a minute and `M` a mebibyte. */
+export function findUnit(word: string): Unit | undefined {
   return UNITS.get(word) ?? UNITS.get(word.toLowerCase());
+}
+
+/** Words that end a name without being its unit: `rtt_min`, `start_hour`, `top_k`. */
+const NO_SUFFIX = /^(?:[^s]|min|minute|hour|hr|day|byte)$/;
+
+/** The unit that the last word of a field's name stands for: `ms` of `latency_ms`. @param word in lowercase */
+export function unitOfSuffix(word: string): Unit | undefined {
+  return NO_SUFFIX.test(word) ? undefined : UNITS.get(word);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { firstOfEach, groupBy } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
+import { unitOfSuffix } from '../../common/quantity.ts';
 import { periodOf, type Rows } from '../../common/time-order.ts';
 import { wordsOfName } from '../../logs/fields/names.ts';
 import { ownLine } from '../../logs/fields/record-values.ts';
@@ -21,10 +22,6 @@ export interface GrowthFact extends FactBase {
 const MEMORY = ['heap', 'rss', 'resident', 'memory'];
 const NOT_IN_USE = ['max', 'limit', 'total', 'free', 'available', 'peak', 'freed', 'allocated'];
 const MENTIONS_MEMORY = new RegExp(MEMORY.join('|'), 'i');
-const BYTES_PER_UNIT: Readonly<Record<string, number>> = {
-  ...{ kb: 2 ** 10, kib: 2 ** 10, mb: 2 ** 20, mib: 2 ** 20 },
-  ...{ gb: 2 ** 30, gib: 2 ** 30 },
-};
 /** A series is cut into this many parts, of at least two records. Their lowest values are what no collection freed. */
 const PARTS = 6;
 /** Each part adds at least this share of an even rise, which a warm-up that levels off does not. */
@@ -62,7 +59,8 @@ function growthOf(run: Run, series: LoggedNumbers, rows: Rows): GrowthFact | und
   const [first = 0, last = 0] = [floors[0], floors.at(-1)];
   const minStep = (MIN_STEP * (last - first)) / (PARTS - 1);
   const isSteady = floors.slice(1).every((floor, i) => floor - (floors[i] ?? 0) >= minStep);
-  const bytesPerUnit = unit === '' ? (BYTES_PER_UNIT[wordsOfName(label).at(-1) ?? ''] ?? 1) : 1;
+  const named = unit === '' ? unitOfSuffix(wordsOfName(label).at(-1) ?? '') : undefined;
+  const bytesPerUnit = named?.unit === 'B' ? named.factor : 1;
   if (!isSteady || last < MIN_FACTOR * first || (last - first) * bytesPerUnit < MIN_RISE_BYTES)
     return undefined;
 

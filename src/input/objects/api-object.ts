@@ -4,6 +4,7 @@
  */
 
 import { z } from 'zod';
+import { MS_PER_PERIOD } from '../../common/units.ts';
 
 /** A field that may be absent. A value of another type counts as absent, so one odd field loses no object. */
 const lenient = <Schema extends z.ZodType>(schema: Schema): z.ZodCatch<z.ZodOptional<Schema>> =>
@@ -276,16 +277,8 @@ export function timeOf(written: string | undefined): number | undefined {
   return Number.isNaN(ms) ? undefined : ms;
 }
 
-const MS_PER_UNIT: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1e3,
-  m: 6e4,
-  h: 36e5,
-  d: 864e5,
-  w: 6048e5,
-  mo: 2_592e6,
-  y: 31_536e6,
-};
+/** Ages round to months and years too. */
+const AGE_UNITS = new Map([...MS_PER_PERIOD, ['mo', 30 * 86_400e3], ['y', 365 * 86_400e3]]);
 const AGE_PART = /(?<!\d)(\d{1,6}|an?) ?(ms|mo|[smhdwy])/g;
 
 /** The milliseconds in an age as kubectl (`3h12m`), systemd (`4min 17s`) or Docker (`About an hour`) prints it. */
@@ -293,7 +286,7 @@ export function parseAge(written = ''): number | undefined {
   const parts = [...written.matchAll(AGE_PART)];
   if (parts.length === 0) return undefined;
   return parts.reduce(
-    (sum, [, n = '', unit = '']) => sum + (n.startsWith('a') ? 1 : Number(n)) * (MS_PER_UNIT[unit] ?? 0),
+    (sum, [, n = '', unit = '']) => sum + (n.startsWith('a') ? 1 : Number(n)) * (AGE_UNITS.get(unit) ?? 0),
     0,
   );
 }

@@ -1,3 +1,5 @@
+import { unitOfSuffix } from '../../common/quantity.ts';
+
 /** What a field's name implies about its values. `factorMs` converts a duration to milliseconds. */
 type FieldRole =
   | { kind: 'ignored' }
@@ -19,17 +21,6 @@ const IGNORED_WORDS = new Set(
 /** The id of a connection identifies a peer. A missing one was just not logged. */
 const CONNECTION_WORDS = new Set('connection conn socket session'.split(' '));
 const POSITION_WORDS = new Set('index idx offset lsn zxid seq sequence no number nr id'.split(' '));
-
-/** Unit suffixes that make a field a duration. */
-const UNIT_MS = new Map(
-  Object.entries({
-    'ns nanos nanoseconds': 1e-6,
-    'us usec micros microseconds': 1e-3,
-    'ms msec msecs millis milliseconds': 1,
-    's sec secs second seconds': 1000,
-    'min minutes': 60_000,
-  }).flatMap(([units, factorMs]) => units.split(' ').map((unit) => [unit, factorMs] as const)),
-);
 
 /** Durations without a unit. They are assumed to be in milliseconds. */
 const DURATION_WORDS = new Set('duration elapsed latency took rtt ping runtime'.split(' '));
@@ -110,8 +101,8 @@ function roleOfWords(given: readonly string[]): FieldRole {
   if (words.some((word) => POSITION_WORDS.has(word)))
     return { kind: words.some((word) => CONNECTION_WORDS.has(word)) ? 'ignored' : 'position' };
   if (words.at(-2) === 'per') return { kind: 'plain' };
-  const factorMs = UNIT_MS.get(words.at(-1) ?? '');
-  if (factorMs !== undefined) return { kind: 'duration', factorMs };
+  const named = unitOfSuffix(words.at(-1) ?? '');
+  if (named?.unit === 'ms') return { kind: 'duration', factorMs: named.factor };
   for (const word of words) if (DURATION_WORDS.has(word)) return { kind: 'duration', factorMs: 1 };
   return { kind: 'plain' };
 }

@@ -1,3 +1,5 @@
+import { BYTES_PER_UNIT, MS_PER_UNIT } from '../../common/units.ts';
+
 /** Stands for the part of a message that varies. */
 export const WILDCARD = '<*>';
 
@@ -130,13 +132,12 @@ function isEmptyValue({ tokens, spaced }: MessageForm, token: string, space: boo
 }
 
 /** Units of size, rate and time. */
-const UNITS = new Set(
-  (
-    'b kb mb gb tb pb kib mib gib tib byte bytes bps kbps mbps b/s kb/s mb/s gb/s ns us µs ms s m h nanos micros millis ' +
-    'msec msecs usec usecs sec secs min mins hr hrs nanosecond nanoseconds microsecond microseconds millisecond ' +
-    'milliseconds second seconds minute minutes hour hours day days % hz khz mhz ghz'
-  ).split(' '),
-);
+const UNITS = new Set([
+  ...[...MS_PER_UNIT.keys(), ...BYTES_PER_UNIT.keys()].filter(
+    (name) => name.length > 1 || 'bsmh'.includes(name),
+  ),
+  ...'bps kbps mbps b/s kb/s mb/s gb/s % hz khz mhz ghz'.split(' '),
+]);
 const ZONE = /^(?:UTC|GMT|Z|[ECMP][SD]T|CES?T)$/;
 const DATE_WORD = /^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)$/;
 const REST_OF_DATE = /,? {1,3}(?:\d|(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) {1,3}\d)/y;

@@ -1,3 +1,5 @@
+import { SIZE_UNITS, TIME_UNITS } from '../../common/units.ts';
+
 /** A unit, with its size in the base unit of its dimension. */
 export interface Unit {
   readonly name: string;
@@ -14,28 +16,24 @@ function define(base: string, factor: number, spellings: string): void {
   for (const spelling of names) UNITS.set(spelling, { name: names[0] ?? '', base, factor });
 }
 
-define('ms', 1e-6, 'ns nanoseconds nanos');
-define('ms', 1e-3, 'us µs μs usec microseconds micros');
-define('ms', 1, 'ms msec millis millisecond milliseconds');
-define('ms', 1000, 's sec secs second seconds');
-define('ms', 60_000, 'min mins minute minutes');
-define('ms', 3_600_000, 'h hr hour hours');
-define('ms', 86_400_000, 'd day days');
+function alias(name: string, spellings: string): void {
+  const unit = UNITS.get(name);
+  if (unit) for (const spelling of spellings.split(' ')) UNITS.set(spelling, unit);
+}
+
+for (const [factor, spellings] of TIME_UNITS) define('ms', factor, spellings);
+for (const [factor, spellings] of SIZE_UNITS) define('bytes', factor, spellings);
 define('%', 1, '% percent pct');
-define('bytes', 1, 'bytes B By byte');
 define('bytes', 1 / 8, 'bits b bit');
-const PREFIX_WORDS = ['kilo', 'mega', 'giga', 'tera', 'peta'];
 for (const [i, prefix] of ['k', 'M', 'G', 'T', 'P'].entries()) {
   const [upper, lower] = [prefix.toUpperCase(), prefix.toLowerCase()];
-  define(
-    'bytes',
-    1000 ** (i + 1),
-    `${prefix}B ${upper}B ${prefix}By ${lower}b ${upper}b ${PREFIX_WORDS[i]}bytes`,
-  );
-  define('bytes', 1024 ** (i + 1), `${upper}iB ${upper}i ${upper}iBy ${lower}ib`);
+  // OpenTelemetry writes `By` for a byte.
+  alias(`${prefix}B`, `${prefix}By ${lower}b`);
+  alias(`${upper}iB`, `${upper}iBy ${lower}ib`);
   define('bytes', 1000 ** (i + 1) / 8, `${prefix}bit ${lower}bit`);
   define('bytes/s', 1000 ** (i + 1) / 8, `${prefix}bit/s ${prefix}b/s ${prefix}bps ${lower}bps`);
 }
+alias('bytes', 'By');
 
 /** The abbreviations that dashboards use for large counts. */
 const MULTIPLIERS = new Map([

@@ -1,4 +1,4 @@
-import { findUnit, parseQuantity, type Quantity } from '../../common/quantity.ts';
+import { parseQuantity, type Quantity, unitOfSuffix } from '../../common/quantity.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { FieldValue } from '../../logs/fields/record-values.ts';
 
@@ -18,7 +18,6 @@ const SECOND_CONDITION = /(?:,| and | or |&&|\|\|) ?[\w.@-]{1,64} ?(?:[=<>]|!=)/
 const SCIENTIFIC = /^-?\d{1,17}(?:\.\d{1,20})?e[+-]\d{1,3}$|^-?\d{1,17}\.\d{1,20}e\d{1,3}$|^-?\de\d{1,2}$/i;
 /** A unit at the end of a field name: `took_ms`, `elapsedSeconds`, `size.bytes`. */
 const NAME_SUFFIX = /[_.-]([a-z]{1,12})$|[a-z]([A-Z][A-Za-z]{1,11})$/;
-const SUFFIX_ALIASES: Readonly<Record<string, string>> = { micros: 'us', nanos: 'ns' };
 /** Longer integers are ids, which a double cannot tell apart. */
 const MAX_EXACT_DIGITS = 15;
 
@@ -46,8 +45,9 @@ export class FieldCondition {
     const isQuoted = operand.length > 1 && /^["']/.test(operand) && operand.endsWith(operand.charAt(0));
     if (!isQuoted && SECOND_CONDITION.test(operand))
       throw malformed(condition, 'pass each condition separately, or quote the value');
-    this.#text = (isQuoted ? operand.slice(1, -1) : operand).toLowerCase();
-    this.#number = isQuoted && this.#isEquality() ? undefined : toQuantity(this.#text);
+    const written = isQuoted ? operand.slice(1, -1) : operand;
+    this.#text = written.toLowerCase();
+    this.#number = isQuoted && this.#isEquality() ? undefined : toQuantity(written);
     if (this.#number === undefined && !this.#isEquality())
       throw malformed(condition, `${operator} needs a number, with or without a unit such as ms, s or MB`);
     this.#withUnit = unitFromName(this.field);
@@ -97,8 +97,7 @@ export function toQuantity(value: FieldValue): Quantity | undefined {
 export function unitFromName(field: string): (quantity: Quantity) => Quantity {
   const [, separated, camelCase] = NAME_SUFFIX.exec(field) ?? [];
   const suffix = (separated ?? camelCase ?? '').toLowerCase();
-  // Other single letters are too ambiguous: `top_k`, `node_b`.
-  const named = suffix.length > 1 || suffix === 's' ? findUnit(SUFFIX_ALIASES[suffix] ?? suffix) : undefined;
+  const named = suffix === '' ? undefined : unitOfSuffix(suffix);
   return (quantity) =>
     named === undefined || quantity.unit !== '' ? quantity : scaled(quantity.value, named.factor, named.unit);
 }

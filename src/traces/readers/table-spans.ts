@@ -2,6 +2,7 @@
 
 import { isObject, type JsonObject, parseJson } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
+import { MS_PER_UNIT } from '../../common/units.ts';
 import { splitCells } from '../../input/tables/cells.ts';
 import { respellNumber } from '../../input/tables/numbers.ts';
 import { isEmptyRow, RowJoiner } from '../../input/tables/rows.ts';
@@ -128,7 +129,7 @@ export class TableSpans {
 }
 
 function microsPer(unit: string): number {
-  return unit.startsWith('n') ? 1e-3 : /^(?:[uµμ]|mic)/.test(unit) ? 1 : unit.startsWith('m') ? 1e3 : 1e6;
+  return 1_000 * (MS_PER_UNIT.get(unit) ?? Number.NaN);
 }
 
 /** The attributes in a cell of JSON or a ClickHouse map. Other text is one attribute of the given name. */
