@@ -120,6 +120,15 @@ describe('failed tests', () => {
     );
   });
 
+  it("have what the steps before Robot Framework's assertion logged as their last output", async () => {
+    const step = (text, status) =>
+      `<kw name="k">\n<msg level="INFO">${text}</msg>\n<status status="${status}"/>\n</kw>\n`;
+    const steps =
+      step('no block is free', 'PASS') + step('Argument types are', 'FAIL') + step('cleaned up', 'PASS');
+    const report = `<robot>\n<suite>\n<test name="Put key">\n${steps}<status status="FAIL">255 != 0</status>\n</test>\n</suite>\n</robot>\n`;
+    expect(await pageOf({ 'o.xml': report })).toContain('"255 != 0"; last output: "no block is free"');
+  });
+
   it('keep secrets masked', async () => {
     const report =
       '<testsuite><testcase name="a"><failure message="password=hunter2x9Q"/></testcase></testsuite>';

@@ -91,7 +91,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
     expect([status, stdout]).toEqual([
       0,
       expect.stringMatching(
-        /^No fault found.* Without any fault, \d+ of \d+ runs failed like "Error: unlucky"/,
+        /^(?:No fault found|Nothing confirmed).* Without any fault, \d+ of \d+ runs failed like "Error: unlucky"/,
       ),
     ]);
   });

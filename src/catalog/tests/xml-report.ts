@@ -34,6 +34,8 @@ export class XmlReportReader {
   /** When the next test of the suite starts, if its tests run one after the other. */
   #nextMs: number | undefined;
   #isComplete = false;
+  /** What Robot Framework's current keyword has logged. Undefined once one of the test has failed. */
+  #logged: string[] | undefined;
 
   constructor(timeOf: (text: string | undefined) => number | undefined) {
     this.#timeOf = timeOf;
@@ -74,6 +76,11 @@ export class XmlReportReader {
       const full = classname && !name.startsWith(classname) ? `${classname}.${name}` : name;
       const isEstimated = period !== undefined && timestamp === undefined;
       this.#case = { name: full, line, outcome: 'passed', message: '', output: [], period, isEstimated };
+      this.#logged = [];
+    } else if (own && parent === 'kw' && element === 'status' && this.#logged) {
+      // The keyword that fails is the assertion, whose words are the message. The output is what led to it.
+      if (status !== 'FAIL') own.output = [...own.output, ...this.#logged].slice(-OUTPUT_LINES);
+      this.#logged = status === 'FAIL' ? undefined : [];
     } else if (own && parent === 'testcase') {
       if (element === 'skipped') own.outcome = 'skipped';
       if (element === 'flakyFailure' || element === 'flakyError') own.isFlaky = true;
@@ -97,6 +104,7 @@ export class XmlReportReader {
     if (isOutput(element))
       for (const i of text.split('\n').keys()) this.#printedLines.add(this.#parser.line - i);
     if (own === undefined) return;
+    if (element === 'msg') this.#logged?.push(...linesOf(text.slice(-MAX_TEXT_CHARS)).slice(-OUTPUT_LINES));
     if (own.outcome === 'skipped' && element === 'failure')
       for (const i of text.split('\n').keys()) this.#ownLines.push(this.#parser.line - i);
     if (parent === 'testcase' && element.startsWith('system-'))

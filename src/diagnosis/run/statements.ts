@@ -4,13 +4,15 @@ import { dirname } from 'node:path';
 import { memoize } from '../../common/collections.ts';
 import { periodOf, type Rows } from '../../common/time-order.ts';
 import { isWire } from '../../logs/formats/wire.ts';
+import { isXmlReport } from '../../table/xml-reports.ts';
 import { injectionsOf } from './injections.ts';
 import { repeatsOf } from './recordings.ts';
 import type { KindLog, NodeLog, Run } from './run.ts';
 
 /**
- * What the programs themselves logged in one run: no messages on the wire, and no reports of an injected fault. The
- * runs of a repeated command repeat their starts and ids, so the first that failed stands for all, or else the first.
+ * What the programs themselves logged in one run: no messages on the wire, no test reports, and no reports of an
+ * injected fault. The runs of a repeated command repeat their starts and ids, so the first that
+ * failed stands for all, or else the first.
  * `kindOf` and `nodeOf` still take any row.
  */
 export function statementsOf(run: Run): Run {
@@ -22,8 +24,10 @@ export function statementsOf(run: Run): Run {
   if (repeats.length < 2) others.clear();
   const { periods, isReport } = injectionsOf(run);
   const isMessage = table.forms.map(isWire);
-  if (others.size + periods.length === 0 && !isMessage.includes(true)) return run;
-  const isOther = table.streams.map(({ file }) => others.has(dirname(file.log.path)));
+  const isOther = table.streams.map(
+    ({ file }) => others.has(dirname(file.log.path)) || isXmlReport(table, file),
+  );
+  if (others.size + periods.length === 0 && !isMessage.includes(true) && !isOther.includes(true)) return run;
   const within = (rows: Rows): Rows =>
     rows.filter(
       (row) => !isMessage[table.form[row] ?? 0] && !isOther[table.stream[row] ?? 0] && !isReport(row),
