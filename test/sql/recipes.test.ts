@@ -31,7 +31,9 @@ const EXPECTED = {
 };
 
 it('the skill and the manual have the recipes that are tested', () => {
-  expect(RECIPES.map((recipe) => recipe.split('\n')[0].slice(3)).sort()).toEqual(Object.keys(EXPECTED).sort());
+  expect(RECIPES.map((recipe) => recipe.split('\n')[0].slice(3)).sort()).toEqual(
+    Object.keys(EXPECTED).sort(),
+  );
 });
 
 it.each(Object.entries(EXPECTED))('the recipe for %s works', async (name, rows) => {

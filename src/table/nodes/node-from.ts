@@ -24,7 +24,9 @@ const MAX_SHAPE_CHARS = 16_000_000;
 export async function compileNodeFrom(source: string): Promise<RE2JS> {
   const regex = await compileRegex(source, 0, 'node_from');
   if (regex.programSize() > MAX_INSTRUCTIONS)
-    throw new UserError('"node_from" is too large to be tried on every line. Use a shorter expression or smaller counts.');
+    throw new UserError(
+      '"node_from" is too large to be tried on every line. Use a shorter expression or smaller counts.',
+    );
   if (regex.groupCount() > 0) return regex;
   throw new UserError('"node_from" has no group. Put parentheses around the name, as in host=(\\S+)');
 }
