@@ -79,7 +79,7 @@ describe('captures', () => {
     ['waited <s> seconds', 'waited 2.5 seconds', { ms: 2500 }],
     ['lag=<bytes>', 'lag=4096', { bytes: 4096 }],
     ['lag <bytes>', 'lag 1.5 MiB', { bytes: 1.5 * 1024 ** 2 }],
-    ['lag <bytes>', 'lag 2GB', { bytes: 2 * 1024 ** 3 }],
+    ['lag <bytes>', 'lag 2GB', { bytes: 2e9 }],
     ['depth <n>', 'depth -12.5', { n: -12.5 }],
     ['depth <n>', 'depth 12,000', { n: 12_000 }],
     ['at term <term>', 'at term 17]', { term: 17 }],
