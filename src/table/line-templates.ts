@@ -8,6 +8,8 @@ import type { LoadedTable } from './load-table.ts';
 import { RecordReader } from './record-reader.ts';
 
 const NONE = -1;
+/** In place of a template: the line is of a record that is counted in another file. */
+export const COPY = -2;
 
 /**
  * For the lines of all files in order, an index into `texts`. The further lines of a record are mined as messages of their
@@ -23,7 +25,7 @@ export function lineTemplates(loaded: LoadedTable): { ids: Int32Array; texts: st
   const miner = new TemplateMiner();
   const further: [at: number, minedId: number][] = [];
   let before = 0;
-  for (const { firstRow, endRow, report } of table.files) {
+  for (const { firstRow, endRow, report, copies = [] } of table.files) {
     const lines = report?.lines ?? 0;
     for (let row = firstRow; row < endRow; row++) {
       const { id, isScanned } = table.formOf(row);
@@ -34,6 +36,8 @@ export function lineTemplates(loaded: LoadedTable): { ids: Int32Array; texts: st
       for (const [i, text] of event?.rest?.entries() ?? [])
         further.push([before + lineNumberAt(event ?? { line }, i + 1) - 1, miner.add(text.trim()).id]);
     }
+    for (const line of copies)
+      if (line <= lines && ids[before + line - 1] === NONE) ids[before + line - 1] = COPY;
     before += lines;
   }
   const mined = new Map(miner.templates().map(({ id, text }) => [id, text]));

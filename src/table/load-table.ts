@@ -111,12 +111,12 @@ export function withTable<Result>(
   context: TableContext,
   use: (loaded: LoadedTable) => Promise<Result>,
 ): Promise<Result> {
-  const { from, timezone, dateOrder, nodeFrom, keepsCopies } = request;
+  const { from, timezone, dateOrder, nodeFrom, keepsCopies, keepsEveryRecord } = request;
   const source = 'paths' in from ? [context.baseFolder, from.paths] : from.id;
   const run = async (load: TableLoad): Promise<Result> => use(await load.advance(request, context));
   return (
     context.tables?.use(
-      JSON.stringify([source, timezone, dateOrder, nodeFrom, keepsCopies]),
+      JSON.stringify([source, timezone, dateOrder, nodeFrom, keepsCopies, keepsEveryRecord]),
       () => new TableLoad(),
       run,
     ) ?? run(new TableLoad())
@@ -128,9 +128,10 @@ function nameWriters(
   { map, others }: Inputs,
   { scan: { table }, nodeFrom }: TableReading,
   isComplete: boolean,
-  { keepsCopies = false }: TableRequest,
+  { keepsCopies = false, keepsEveryRecord = false }: TableRequest,
 ): NodeNames {
   if (!isComplete) return nameNodes(table, map);
+  if (keepsEveryRecord) return nameNodes(table, map, nodeFrom);
   const restoreMap = map.save();
   const nodes = nameNodes(table, map, nodeFrom);
   const notLogs = new Set(others.map(({ name }) => name));
@@ -170,7 +171,7 @@ function describe(
   }));
   const copied = table.files.flatMap(({ log, copies }) => (copies ? log.name : []));
   const copies = counted(
-    sumBy(table.files, (file) => file.copies ?? 0),
+    sumBy(table.files, (file) => file.copies?.length ?? 0),
     'record',
   );
   const inputWarnings = [

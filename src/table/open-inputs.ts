@@ -26,6 +26,8 @@ export interface TableRequest {
   mayBeEmpty?: boolean;
   /** Whether a file that is equal to another is read too. */
   keepsCopies?: boolean;
+  /** Whether a record that stands in two files has a row for each. */
+  keepsEveryRecord?: boolean;
 }
 
 /** Every file under the paths is in `files`, `others` or `skipped`. One in `others` may be in `files` too. */

@@ -78,8 +78,8 @@ export interface TableFile {
   text: Content;
   firstRow: number;
   endRow: number;
-  /** How many of its records have no row, because another file has them too. */
-  copies?: number;
+  /** The first line of each record that was dropped because another file has it too. */
+  copies?: number[];
   /** Where the text of its last row ends. */
   endOffset: number;
   isNewestFirst: boolean;
@@ -162,11 +162,13 @@ export class Table {
     for (const file of this.files) {
       const { firstRow, endRow } = file;
       file.firstRow = this.rows;
+      const lines: number[] = [];
       for (let row = firstRow; row < endRow; row++) {
-        if (isCopy[row] === 1) file.copies = (file.copies ?? 0) + 1;
+        if (isCopy[row] === 1) lines.push(line[row] ?? 0);
         else this.rows++;
       }
       file.endRow = this.rows;
+      if (lines.length > 0) file.copies = lines;
     }
     for (const column of [time, offset, line, form, stream, valuesAt])
       for (let [from, to] = [0, 0]; to < this.rows; from++)

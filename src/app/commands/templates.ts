@@ -2,7 +2,7 @@ import { highestFirst, increment } from '../../common/counting.ts';
 import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
 import { checkTimezone } from '../../logs/times/parse-time.ts';
-import { lineTemplates } from '../../table/line-templates.ts';
+import { COPY, lineTemplates } from '../../table/line-templates.ts';
 import { noticesOf, withTable } from '../../table/load-table.ts';
 import type { CommandInput, CommandSpec, Terminal } from './define-command.ts';
 import { inCommandLineTerms } from './translate.ts';
@@ -24,7 +24,11 @@ export const command: CommandSpec = {
   },
   async run(input, terminal) {
     checkTimezoneOption(input);
-    const request = { from: { paths: input.positionals }, statesAsLines: true };
+    const request = {
+      from: { paths: input.positionals },
+      statesAsLines: true,
+      keepsEveryRecord: input.flag('jsonl'),
+    };
     await withTable(request, { baseFolder: process.cwd() }, async (loaded) => {
       const damaged = loaded.table.files.flatMap(({ report }) =>
         report?.isIncomplete ? report.warnings.slice(0, 1) : [],
@@ -58,7 +62,7 @@ function writeRows(ids: Int32Array, texts: readonly string[], terminal: Terminal
 
 function writeTable(ids: Int32Array, texts: readonly string[], terminal: Terminal): void {
   const counts = new Map<number, number>();
-  for (const id of ids) increment(counts, id);
+  for (const id of ids) if (id !== COPY) increment(counts, id);
   terminal.out(
     highestFirst(counts)
       .map(([id, count]) => `${String(count).padStart(9)}  ${texts[id]}\n`)

@@ -40,7 +40,7 @@ function describeLog({ log, report, copies }: TableFile, isUnfinished: boolean):
   const notes = [
     listAndCount(formats, FORMATS_SHOWN),
     report?.misread && `not understood: ${report.misread.reason}`,
-    copies && `${counted(copies, 'record')} counted in another file`,
+    copies && `${counted(copies.length, 'record')} counted in another file`,
     (isUnfinished || report?.isIncomplete) && 'partly read',
   ].filter(Boolean);
   return `${log.state ? 'state' : 'log'}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;

@@ -129,6 +129,26 @@ describe('dsdebug check-history', () => {
 });
 
 describe('dsdebug templates', () => {
+  it.each([
+    ['one line', ''],
+    ['a stack trace', '\njava.io.IOException: full\n\tat a.B.c(B.java:1)'],
+  ])('counts a record of %s in two files once, and gives both their rows', async (_name, trace) => {
+    const start = '2026-03-01T10:00:00.250Z INFO server started\n';
+    const error = `2026-03-01T10:00:01.250Z ERROR disk is full${trace}\n`;
+    const stop = '2026-03-01T10:00:02.250Z INFO shutting down now\n';
+    const folder = temporaryFolder({ 'combined.log': start + error + stop, 'error.log': error });
+    const alone = await run('templates', join(folder, 'combined.log'));
+    expect((await run('templates', folder)).stdout).toBe(alone.stdout);
+
+    const templates = (await run('templates', folder, '--jsonl')).stdout
+      .trim()
+      .split('\n')
+      .map((row) => JSON.parse(row).template);
+    const length = error.trim().split('\n').length;
+    expect(templates).toHaveLength(2 + 2 * length);
+    expect(templates.slice(-length)).toEqual(templates.slice(1, 1 + length));
+  });
+
   it('gives one row for every line', async () => {
     const file = join(temporaryFolder(), 'app.log');
     const lines = [
