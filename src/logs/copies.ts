@@ -14,8 +14,6 @@ const CHUNK_BYTES = 4 * 2 ** 20;
 /** A word or a date in a name that tells of collecting a log, and not of its writer. */
 const OF_COPY =
   /(?<![a-z])(?:cop(?:y|ies)|dup(?:licate)?|backups?|bak|old|new|orig(?:inal)?|saved|previous|current|latest|errors?|all|combined|bundle|collect(?:ed|ion)?|dump|snapshot|export|download|archive|capture)(?![a-z])|\(\d{1,3}\)|20\d\d-?[01]\d-?[0-3]\d/i;
-/** A time with a fraction of a second, as text or since the epoch. */
-const EXACT_TIME = /\d:\d\d[.,]\d{0,8}[1-9]|(?<!\d)1\d{9}\.?\d{3}/;
 
 type Sized = Located & { bytes: number };
 
@@ -37,7 +35,7 @@ export async function findCopies<File extends Sized>(
     if (beginning.length < MIN_BYTES) continue;
     const kept = byBeginning.get(beginning) ?? [];
     for (const other of kept.slice(-MAX_COMPARED)) {
-      if (areReplicas(file.path, other.path, beginning) || !(await isCopy(file, other, signal))) continue;
+      if (areReplicas(file.path, other.path) || !(await isCopy(file, other, signal))) continue;
       originals.set(file, other);
       break;
     }
@@ -48,11 +46,10 @@ export async function findCopies<File extends Sized>(
 }
 
 /**
- * Whether two paths name different writers, which may log the same: numbered ones such as `web-1` and `web-2` or
- * `web-a` and `web-b`, or any two if the times are too coarse to differ.
+ * Whether two paths name different writers, which may log the same, such as `web-1` and `web-2` or `east` and `west`.
  * A copy has the name of its original, perhaps with more words or folders.
  */
-function areReplicas(path: string, other: string, beginning: string): boolean {
+function areReplicas(path: string, other: string): boolean {
   const [own = [], others = []] = [path, other].map((full) =>
     readRotation(full.replaceAll('\\', '/'), () => false).source.split('/'),
   );
@@ -62,11 +59,7 @@ function areReplicas(path: string, other: string, beginning: string): boolean {
     const [onlyA, onlyB] = [a.filter((word) => !b.includes(word)), b.filter((word) => !a.includes(word))];
     // Two bundles may share the word, but a service that is called `backup` has numbered logs of its own.
     const isOfCopy = OF_COPY.test((depth < own.length - 1 ? names : [...onlyA, ...onlyB]).join(' '));
-    if (onlyA.length === 0 || onlyB.length === 0 || isOfCopy) return false;
-    const isNumbered =
-      a.length === b.length && a[0]?.replace(/\d/g, '') === b[0]?.replace(/\d/g, '') && /\d/.test(name);
-    const isLettered = a[0] === b[0] && [...onlyA, ...onlyB].every((word) => word.length === 1);
-    return isNumbered || isLettered || !EXACT_TIME.test(beginning);
+    return onlyA.length > 0 && onlyB.length > 0 && !isOfCopy;
   };
   return own.length === others.length && own.some(differ);
 }

@@ -120,6 +120,9 @@ describe('equal files', () => {
     ['n1/app.log', 'n2/app.log', 0.25],
     ['web-7d9f8b6c5d-x2k4p.log', 'web-7d9f8b6c5d-qwzrt.log', 0.25],
     ['east.log', 'west.log', 0],
+    ['east.log', 'west.log', 0.25],
+    ['east/app.log', 'west/app.log', 0.25],
+    ['db-primary.log', 'db-standby.log', 0.25],
   ])('are replicas as %s and %s', async (one, other, fraction) => {
     expect(Object.values(await nodesOf({ [one]: log(fraction), [other]: log(fraction) }))).toEqual([20, 20]);
   });
@@ -129,7 +132,6 @@ describe('equal files', () => {
     ['web.log', 'web.log.1', 0],
     ['web.log', 'saved/web.log', 0],
     ['bundle-1/web.log', 'bundle-2/web.log', 0],
-    ['east.log', 'west.log', 0.25],
   ])('are copies as %s and %s', async (one, other, fraction) => {
     expect(Object.values(await nodesOf({ [one]: log(fraction), [other]: log(fraction) }))).toEqual([20]);
   });
