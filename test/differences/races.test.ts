@@ -46,6 +46,9 @@ describe('values', () => {
     ['no line like this from api has the field "lease"', 'loaded', (isBad, n) => (isBad ? {} : { lease: n })],
     ['has the field "etag"', '{"id":', (isBad, n) => reply(`{"id":${n}${isBad ? '' : `,"etag":"x${n}"`}}`)],
     ['with version=1.2.3', '1.2.3', (isBad) => ({ version: isBad ? '1.2.3' : '1.3.0' })],
+    ['with version=1.10', '1.10', (isBad) => `INFO api version=${isBad ? '1.10' : '1.1'}`],
+    ['with app_version=2.3', '2.3', (isBad) => `INFO api app_version=${isBad ? '2.3' : '2.4'}`],
+    ['with version=3.20', '3.20', (isBad) => ({ version: isBad ? '3.20' : '3.2' })],
     ['with version=2024-01-01', '2024', (isBad) => `INFO api version=${isBad ? 2024 : 2025}-01-01`],
     ['with commit=3f2a9c1d77ab', '3f2a', (isBad) => `INFO up commit=${isBad ? '3f2a' : '4e1b'}9c1d77ab`],
   ])('are seen: %s', async (what, quoted, lineOf) => {

@@ -1,8 +1,9 @@
 /** The fields of a kind of line: its variable words, the keys and fixed words in which its forms differ, and its writer. */
 
-import { distinct, groupBy, tally } from '../../common/collections.ts';
+import { distinct, groupBy, memoize, tally } from '../../common/collections.ts';
 import { highestFirst } from '../../common/counting.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { roleOf } from '../../requests/attributes.ts';
 import { formKeys } from '../../table/form-keys.ts';
 import { type NamedSlot, namedSlots } from '../../table/named-slots.ts';
 import { compactText } from '../../table/record-body.ts';
@@ -88,14 +89,24 @@ function slotFields(
       const slot = slots.get(formOf(item));
       return slot ? sideOf(item).table.valueAt(rowOf(item), slot.position) * slot.factor : Number.NaN;
     };
-    const labelOf = (item: number): string => {
-      const { access } = sideOf(item);
+    const textOf = (item: number): string => {
       const wanted = slots.get(formOf(item))?.position;
-      const text =
-        namedSlots(access, rowOf(item), true).find(({ position }) => position === wanted)?.text ?? '';
-      const value = access.record(rowOf(item)).quote(name, text, MAX_VALUE_CHARS);
+      const all = namedSlots(sideOf(item).access, rowOf(item), true);
+      return all.find(({ position }) => position === wanted)?.text ?? '';
+    };
+    const labelOf = (item: number): string => {
+      const value = sideOf(item).access.record(rowOf(item)).quote(name, textOf(item), MAX_VALUE_CHARS);
       return isKeyed ? `${quoteLine(name)}=${value}` : String(value);
     };
+    // A version with one dot is scanned as a number, but 1.10 is not 1.1, so its text tells the values apart.
+    if (isNumber && roleOf(name) === 'version' && items.some((item) => read(item) % 1 > 0)) {
+      let texts = 0;
+      const numberOf = memoize((_text: string): number => texts++);
+      const readText = memoize((item: number): number =>
+        Number.isNaN(read(item)) ? Number.NaN : numberOf(textOf(item)),
+      );
+      return describeField({ name: quoteLine(name), isNumber: false, read: readText, labelOf }, items);
+    }
     const field = describeField({ name: quoteLine(name), isNumber, unit, read, labelOf }, items);
     if (field === undefined || !own.some(({ slot }) => slot.factor < 0)) return field;
     const phrase = `a negative ${name ? `"${field.name}"` : 'number'}`;
