@@ -1,5 +1,7 @@
+import { parseFault } from '../catalog/patterns/parse-settings.ts';
 import { currentRoots } from '../common/project-folders.ts';
 import { UserError } from '../common/user-error.ts';
+import { isRegex, textSearch } from '../logs/text-search.ts';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { changeMemory, readMemory } from './connection.ts';
 import { indexText, safeLine } from './content.ts';
@@ -31,6 +33,7 @@ export async function createMemory(
   nowMs = Date.now(),
 ): Promise<CreateAnswer> {
   const draft = draftMemory(request, nowMs);
+  await checkExpressions(request.fault);
   const found = await readMemory((store) => findSimilar(store, draft, nowMs));
   const { value, warnings } = await changeMemory((store) => insert(store, draft, request, nowMs));
   const replaced = new Set(value.superseded);
@@ -108,8 +111,15 @@ export interface UpdateAnswer {
  * replaced. Throws a `UserError` for an unknown id or an invalid field.
  */
 export async function updateMemory(request: UpdateRequest, nowMs = Date.now()): Promise<UpdateAnswer> {
+  await checkExpressions(request.fault);
   const { value, warnings } = await changeMemory((store) => update(store, request, nowMs));
   return { ...value, warnings };
+}
+
+/** Throws a `UserError` for a fault whose `on` is a bad regular expression, since no experiment could use it. */
+async function checkExpressions(faults: readonly string[] = []): Promise<void> {
+  for (const { on } of faults.filter((text) => text !== '').map((text) => parseFault(text, '"fault"')))
+    if (isRegex(on)) await textSearch(on, 'on');
 }
 
 /** Fields that are not reported as changed. */

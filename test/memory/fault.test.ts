@@ -26,11 +26,13 @@ describe('the fault of a memory', () => {
   });
 
   it('is replaced or removed by an update, and kept by any other', async () => {
-    const { create, get, json } = user();
+    const { create, get, json, run } = user();
     const id = await create('A write is gone', ...flags(CUT, KILL));
     await json('update', id, '--importance', '0.9');
     expect((await get(id)).fault).toEqual([CUT, KILL]);
     expect((await json('update', id, ...flags(HOLD))).changed).toEqual(['fault']);
+    expect((await get(id)).fault).toEqual([HOLD]);
+    expect((await run('update', id, ...flags('{action: cut, on: "/(/"}'))).status).toBe(2);
     expect((await get(id)).fault).toEqual([HOLD]);
     await json('update', id, ...flags(''));
     expect(await get(id)).not.toHaveProperty('fault');
@@ -39,6 +41,8 @@ describe('the fault of a memory', () => {
   it.each([
     [['{action: hold, on: COMMIT}'], 'hold needs a duration'],
     [['{action: drop, on: COMMIT}'], 'action'],
+    [['{action: cut, on: "/PUT (a/"}'], 'regular expression'],
+    [[CUT, '{action: cut, on: "/a[b/"}'], 'regular expression'],
     [['hold the commit'], 'A fault is like'],
     [[`{action: cut, on: ${'word '.repeat(70)}}`], 'expected 1 to 300'],
     [Array.from({ length: 11 }, () => CUT), 'at most 10'],
