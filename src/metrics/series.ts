@@ -42,6 +42,26 @@ export interface Thinned {
   readonly max: Float64Array;
 }
 
+/** A column of text that changes within a series. */
+export interface State {
+  /** The name of the column. */
+  readonly name: string;
+  readonly node: string | undefined;
+  /** The other labels that say what has the state, such as the name of an interface. */
+  readonly of: readonly string[];
+  readonly clock: Series['clock'];
+  /** At least two, in time order. Each differs from the one before. */
+  readonly values: readonly StateValue[];
+}
+
+/** A value of a state, with the first row that has it. */
+export interface StateValue {
+  readonly value: string;
+  readonly time: number;
+  readonly file: string;
+  readonly line: number;
+}
+
 /** The service that a series belongs to, or else its node. */
 export function serviceOf({ group, node }: Series): string | undefined {
   return group ?? node;

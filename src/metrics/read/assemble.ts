@@ -2,10 +2,11 @@ import { groupBy } from '../../common/collections.ts';
 import { increment, sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
+import { isPod } from '../../system/names.ts';
 import type { Series } from '../series.ts';
 import { summarizeHistograms } from './histograms.ts';
 import type { SeriesDraft } from './identity.ts';
-import { formatLabels, isNodeName } from './labels.ts';
+import { formatLabels, isNodeName, ownerOf } from './labels.ts';
 import { quote } from './metrics-file.ts';
 import type { Origin } from './origins.ts';
 import { countConflicts, dropRepeats, joinPoints, type SortedPoints, spreadRepeats } from './points.ts';
@@ -148,6 +149,24 @@ function join(
   const points = column.thinned
     ? sumBy(parts, (part) => part.points.present)
     : column.values.reduce((present, value) => present + Number(!Number.isNaN(value)), 0);
+  // A pod may have several files, such as one for each kind of call. No pod has an underscore in its name.
+  const [pod = '', ...rest] = fileNode?.split('_') ?? [];
+  if (rest.length > 0 && owner.instance === undefined && isPod(pod)) {
+    const part = ['part', rest.join('_')] as const;
+    const labels = new Map([...identity.labels, ['pod', pod], part]);
+    const names = { prefix: `${pod}:${identity.prefix}`, shown: new Map([...identity.shown, part]) };
+    return {
+      ...identity,
+      ...column,
+      ...names,
+      labels,
+      node: pod,
+      group: ownerOf(labels).group,
+      unit,
+      file,
+      points,
+    };
+  }
   return {
     ...identity,
     ...column,

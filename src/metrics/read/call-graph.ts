@@ -3,6 +3,7 @@
 import { asString, membersOf, objectsIn, parseJson } from '../../common/json.ts';
 import { splitValues } from '../../input/tables/cells.ts';
 import { splitHeader } from '../../input/tables/delimiter.ts';
+import { hostOf, isAddress } from '../../system/address.ts';
 import type { MetricsFile } from './metrics-file.ts';
 import { isQuantity } from './numbers.ts';
 import { isTimeText } from './tables/time-column.ts';
@@ -59,7 +60,7 @@ function rowReader(header: string): ((row: string) => Call[] | undefined) | unde
   );
   const isList = from >= 0 && to >= 0 && names.length === (count < 0 ? 2 : 3);
   const isName = (cell: string): boolean =>
-    /[a-z]|\.\d{1,3}\./i.test(cell) && !isQuantity(cell) && !isTimeText(cell);
+    isAddress(hostOf(cell)) || (/[a-z]/i.test(cell) && !isQuantity(cell) && !isTimeText(cell));
   return (row) => {
     const cells = splitValues(row, delimiter);
     const [caller = '', callee = ''] = [cells[isList ? from : 0], cells[to]];

@@ -5,7 +5,7 @@ export type Labels = ReadonlyMap<string, string>;
 /** Labels that name an instance, the most specific first. */
 const NODE_KEYS = [
   /^(?:k8s_|kubernetes_)?pod(?:_?name)?$/,
-  /^(?:agent|worker|replica|member|broker)(?:_?(?:name|id))?$/,
+  /^(?:agent|worker|replica|member|broker|producer|router|switch)(?:_?(?:name|id))?$/,
   /^node(?:_?(?:name|id))?$/,
   /^(?:service_)?instance(?:_?(?:name|id))?$/,
   /^(?:host|server|machine|k8s_node)(?:_?(?:name|id))?$/,
@@ -138,7 +138,7 @@ export function splitOwner(name: string): { owner: string; metric: string } | un
 }
 
 const NUMBERED_NODE =
-  /(?:^|[-_.])(?:node|host|server|worker|agent|pod|replica|broker|instance|member|web|db)(?:[-_ ]?\d+|[-_][a-z])$/i;
+  /(?:^|[-_.])(?:node|host|server|worker|agent|pod|replica|broker|instance|member|web|db|rank|gpu)(?:[-_ ]?\d+|[-_][a-z])$/i;
 const EC2_INSTANCE = /^i-\d[\da-f]{1,16}$|^ip(?:-\d{1,3}){4}(?:\.[\w.-]{1,60})?$/;
 
 /** Whether a column or a file is named like a machine: `node-1`, `10.0.0.7:9100`. */

@@ -6,6 +6,7 @@ import type { LogFile } from '../../logs/event.ts';
 import type { SeriesIdentity } from './identity.ts';
 import type { Origin } from './origins.ts';
 import type { SeriesStore, Track } from './series-store.ts';
+import type { StateStore } from './states.ts';
 
 /** The header of a wide table can be long. */
 const MAX_LINE_BYTES = 16 * 1024 * 1024;
@@ -15,6 +16,7 @@ const MAX_EXAMPLE_CHARS = 40;
 export interface MetricsLoad {
   readonly mayBeMixed?: boolean | undefined;
   readonly store: SeriesStore;
+  readonly states: StateStore;
   readonly timezone: string;
   readonly signal: AbortSignal | undefined;
   readonly deadlineMs: number;

@@ -3,13 +3,23 @@
 import type { Located } from '../../input/files/content.ts';
 import { toUtf8 } from '../../input/files/encoding.ts';
 import { readHead } from '../../input/files/inspect-file.ts';
+import { isErrorName } from '../../logs/fields/attributes.ts';
+import {
+  countWords,
+  holdsLevel,
+  holdsMethod,
+  holdsRequestLine,
+  holdsStatus,
+} from '../../logs/formats/json/content.ts';
 import { END_BYTES, fileTail, tryReading } from '../../logs/formats/probe/file-ends.ts';
 import { isCallGraph } from './call-graph.ts';
-import { normalKey } from './labels.ts';
+import { isOwnerKey, normalKey } from './labels.ts';
 import { isMissing, isQuantity } from './numbers.ts';
 import { Preview } from './preview.ts';
+import { isStateWord } from './tables/dimensions.ts';
 import { findHeader, trimmedRows } from './tables/header.ts';
-import { isTimeName, isTimeText } from './tables/time-column.ts';
+import { repeatsHeader } from './tables/layout.ts';
+import { findTimeColumn, isTimeText, type SampledColumn } from './tables/time-column.ts';
 
 const LINES = 40;
 const METADATA =
@@ -74,9 +84,13 @@ const MAX_TITLE_LINES = 8;
 /** Columns of logs, requests and spans. Their values may well be numbers. */
 const LOG_COLUMN =
   /^(?:@?message|msg|log|line|content|level|severity|priority|event(?:_?(?:id|code))?|(?:http_|response_?)?(?:status|code)(?:_?code)?|exit_?code|errno|error_?code|(?:trace|span|request)_?id|(?:src|dst)_?port)$/;
-/** The only columns of text that a table may have and still be taken for metrics. */
+/** The only columns of text that JSON or the output of a tool may have and still be taken for metrics. */
 const LABEL_COLUMN =
   /^(?:(?:service|job|instance|pod|node|host|server|app|container|agent|worker|metric|series|kpi)(?:_?(?:name|id))?|__name__|name|measurement|units?|labels|tags|namespace|cluster|region|zone|env|(?:disk_)?device|dev|iface|intr|filesystem|mounted_on|row|_field|_measurement)$/;
+const OUTCOME_COLUMN =
+  /^(?:result|outcome|success|error|err|exception|reason|action|text|description|details?)$/;
+const RECORD_ID = /^[\da-f-]{16,40}$/i;
+const MAX_LABEL_WORDS = 2;
 /** Further columns of text in a table of processes or containers. */
 const DETAIL_COLUMN = /^(?:id|cpu|user|command|cmd|tty|s|stat|pr|start|time\+?)$/;
 const RESOURCE_COLUMN = /cpu|mem|^command$|^metric|^value$/;
@@ -91,8 +105,7 @@ const EXPORT_START =
   /^\s*\{\s*"(?:MetricDataResults|sysstat)"|^METRICDATARESULTS\t|^# hostname;interval;timestamp;|^metric_name,timestamp,metric_value,|^\{"(?:metric":"\w{1,80}",")?type":"Metric","data"/;
 
 /**
- * Whether a file certainly holds metrics or a call graph. A table must have nothing but numbers, times and well-known
- * labels, so that tables of log records or requests stay logs.
+ * Whether a file certainly holds metrics or a call graph. Tables of log records or requests stay logs.
  * @param head the start of the file, as `fileHead` returns it
  */
 export function isMetricsFile(file: Located & { bytes: number }, head: string): boolean {
@@ -103,7 +116,7 @@ export function isMetricsFile(file: Located & { bytes: number }, head: string): 
   const lines = firstLines(Buffer.from(head, 'latin1').toString());
   const isWide =
     head.length >= END_BYTES / 2 && lines.length <= MAX_TITLE_LINES && /^[^{[]{1,200}[,;\t]/.test(head);
-  return !/^\s*[{[]/.test(head) && isNumberTable(isWide ? firstLines(wideHead(file)) : lines);
+  return !/^\s*[{[]/.test(head) && isSeriesTable(isWide ? firstLines(wideHead(file)) : lines);
 }
 
 /** Whether a file is the output of a tool, or JSON, whose rows all are measurements. */
@@ -152,24 +165,47 @@ function wideHead(file: Located): string {
   return tryReading(file, (content) => toUtf8(readHead(content, WIDE_HEAD_BYTES).head).toString()) ?? '';
 }
 
-/** Whether lines are CSV with a header, some numbers, and no other text than well-known labels. */
-function isNumberTable(lines: readonly string[]): boolean {
+/** Whether lines are CSV with a header, times and numbers, and no column of messages or of requests. */
+function isSeriesTable(lines: readonly string[]): boolean {
   const header = findHeader(lines);
   if (header?.names === undefined || header.width < 2 || header.dataLine > MAX_TITLE_LINES + 3) return false;
   // Lines with a time of day above the rows are log records, unless there is just one: the time of the export.
   if (lines.slice(0, header.dataLine - 1).filter((line) => /\d:\d\d:\d/.test(line)).length > 1) return false;
-  const keys = header.names.map(normalKey);
-  if (keys.some((key) => LOG_COLUMN.test(key))) return false;
-  const rows = trimmedRows(lines.slice(header.dataLine - 1), header.delimiter).map(({ cells }) => cells);
-  const isLabel = keys.map((key) => LABEL_COLUMN.test(key));
-  const fitting = rows.filter(
-    (cells) => cells.length === keys.length && cells.every((cell, i) => isLabel[i] || isMeasurement(cell)),
-  );
-  const hasNumbers = rows.some((cells) =>
-    cells.some((cell, i) => isQuantity(cell) && !isLabel[i] && !isTimeName(keys[i] ?? '')),
-  );
+  const all = trimmedRows(lines.slice(header.dataLine - 1), header.delimiter);
+  const rows = all.filter(({ cells }) => cells.length === header.width && !repeatsHeader(cells, header));
   // One row may be a total, be cut off or have a typing error.
-  return hasNumbers && fitting.length >= Math.max(MIN_ROWS, rows.length - 1);
+  if (all.filter(({ cells }) => cells.length !== header.width).length > 1) return false;
+  const columns = header.names.map(
+    (name, i): SampledColumn => ({ name, cells: rows.map(({ cells }) => cells[i] ?? ''), decimal: '.' }),
+  );
+  const { time, others } = findTimeColumn(columns, () => false);
+  const rest = columns.filter((_, i) => !others.has(i));
+  const isLabel = ({ name }: SampledColumn): boolean => LABEL_COLUMN.test(normalKey(name));
+  if (rest.some(isOfRecords) || !rest.some((column) => !isLabel(column) && column.cells.some(isQuantity)))
+    return false;
+  // Rows without times are samples only if nothing but their order tells them apart.
+  return (
+    time !== undefined || (rows.length >= MIN_ROWS && rest.every(({ cells }) => cells.every(isMeasurement)))
+  );
+}
+
+/** Whether a column shows that each row is an event: it has messages, levels, requests, outcomes or ids. */
+function isOfRecords({ name, cells }: SampledColumn): boolean {
+  const key = normalKey(name);
+  const texts = cells.filter((cell) => !isMeasurement(cell));
+  // A request has a status too, but is never `up` or `running`.
+  if (key === 'status' && texts.some(isStateWord)) return false;
+  if (LOG_COLUMN.test(key) || cells.some((cell) => holdsStatus(key, cell) && /status|code/.test(key)))
+    return true;
+  if (LABEL_COLUMN.test(key) || isOwnerKey(name)) return false;
+  if (OUTCOME_COLUMN.test(key) && texts.some((cell) => /^\p{L}/u.test(cell))) return true;
+  // It is empty but for the few rows that failed.
+  if (isErrorName(key) && cells.every(isMissing)) return true;
+  const most = (test: (cell: string) => boolean): boolean => texts.filter(test).length * 2 > cells.length;
+  return (
+    texts.some((cell) => countWords(cell) > MAX_LABEL_WORDS || holdsRequestLine(cell)) ||
+    [holdsLevel, holdsMethod, (cell: string) => RECORD_ID.test(cell)].some(most)
+  );
 }
 
 /** Whether a cell is a number or a time, or stands for a missing one. */

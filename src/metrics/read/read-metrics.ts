@@ -8,7 +8,7 @@ import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { localClock } from '../../logs/times/zones.ts';
 import { SystemMap } from '../../system/map.ts';
 import { findWithMap } from '../../system/objects/load-system.ts';
-import type { Series } from '../series.ts';
+import type { Series, State } from '../series.ts';
 import { assembleSeries } from './assemble.ts';
 import { isCallGraph, readCallGraph } from './call-graph.ts';
 import { readJson } from './json.ts';
@@ -24,6 +24,7 @@ import { readPrometheusText } from './prometheus-text.ts';
 import { Selection } from './selection.ts';
 import { DEFAULT_LIMITS, type Limits, SeriesStore } from './series-store.ts';
 import { JsonDocuments } from './shapes/documents.ts';
+import { StateStore } from './states.ts';
 import { readDelimited } from './tables/delimited.ts';
 import { findLayout, type TableLayout } from './tables/layout.ts';
 import { TableSet } from './tables/table-set.ts';
@@ -55,6 +56,8 @@ export interface MetricsContext extends FindOptions {
 export interface Metrics {
   root: string;
   series: Series[];
+  /** The states that change. */
+  states: State[];
   /** What the state, the labels and any call graph say about the system. */
   map: SystemMap;
   warnings: string[];
@@ -100,6 +103,7 @@ export async function readMetricsFiles(
   const store = new SeriesStore(new Selection(select, keep), limits);
   const load: MetricsLoad = {
     store,
+    states: new StateStore(),
     timezone,
     mayBeMixed,
     signal: context.signal,
@@ -121,8 +125,9 @@ export async function readMetricsFiles(
 
   const misses = store.selection.describeMisses();
   if (misses?.isTotal && !load.isPartial) throw new UserError(misses.message);
-  const series = mapSeries(assembleSeries(store.finish(), load.warn), map);
-  for (const [caller, callee] of load.graphs.flat()) map.addCall(map.nameOf(caller), map.nameOf(callee));
+  const calls = load.graphs.flat();
+  const series = mapSeries(assembleSeries(store.finish(), load.warn), calls, map);
+  const states = load.states.finish(series);
   const warnings = [
     ...(store.isFull ? [describeLimit(limits)] : []),
     ...(misses ? [misses.message] : []),
@@ -131,7 +136,7 @@ export async function readMetricsFiles(
   ];
   if (series.length === 0 && load.graphs.length < Math.max(1, found.files.length))
     throw noSeries(warnings, store.added);
-  return { root: found.root, series, map, warnings, isPartial: load.isPartial || store.isFull };
+  return { root: found.root, series, states, map, warnings, isPartial: load.isPartial || store.isFull };
 }
 
 function oncePerFile(warn: MetricsLoad['warn']): MetricsLoad['warn'] {

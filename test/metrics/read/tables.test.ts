@@ -267,7 +267,7 @@ describe('a long table', () => {
     const rows = lines(8, (i) => `${second(i)},r${i}x,${i < 4 ? 'warmup' : 'steady'},${i}`);
     const { ids, warnings } = await read(`time,request,phase,x\n${rows}`);
     expect(ids).toEqual(['x']);
-    expect(warnings).toEqual([expect.stringContaining("'request', 'phase'")]);
+    expect(warnings).toEqual([expect.stringContaining("label: 'request'")]);
   });
 
   it('is split by a state that tells its rows apart', async () => {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { isSecretField } from '../../../common/safety/mask-secrets.ts';
 import { listFirst } from '../../../common/shorten.ts';
@@ -7,8 +8,9 @@ import { isOwnerKey, normalKey } from '../labels.ts';
 import { quote } from '../metrics-file.ts';
 import { isMissing, NumberReader } from '../numbers.ts';
 import type { ColumnRule } from './conventions.ts';
+import { type Dimension, type Use, usesOf } from './dimensions.ts';
 import type { MetricsHeader } from './header.ts';
-import { findTimeColumn, type SampledColumn, type TimeColumn } from './time-column.ts';
+import { findTimeColumn, type SampledColumn, type TimeColumn, TimeReader } from './time-column.ts';
 
 const VALUE_NAME = /^_?(?:(?:metric|sample)_?)?(?:value|val|reading|wert)$/;
 const METRIC_NAME = /^(?:__name__|_field|(?:metric|series|kpi)(?:_?name)?)$/;
@@ -17,10 +19,9 @@ const WEAK_METRIC_NAME = /^(?:name|_?measurement|measure|variable|counter|sensor
 const MESSAGE_NAME = /^(?:@?message|msg|log|line|content|body|_raw|text_?payload)$/;
 /** Columns of numbers that identify something, if several rows have the same time. */
 const DIMENSION_NAME =
-  /^(?:le|quantile|percentile|shard|partition|port|pid|core|gpu|rank|(?:status_?)?code|status|table|(?:\w{1,30}_)?id)$/;
-/** Columns that describe the moment. As labels they would cut a series in two just when it changes. */
-const STATE_NAME =
-  /^(?:phase|stage|state|status|health|role|leader|version|mode|event|result|ok|success|error)$/;
+  /^(?:le|quantile|percentile|shard|partition|port|pid|core|gpu|(?:status_?)?code|status|table)$/;
+/** Whole numbers under these names are never a measurement. */
+const NUMBERING_NAME = /^(?:(?:\w{1,30}_)?(?:id|rank)|stage|step|iter|iteration)$/;
 const NOTE_NAME = /^(?:notes?|comments?|remarks?|annotations?)$/;
 const MAX_TEXT_COLUMNS = 200;
 const NAMES_SHOWN = 5;
@@ -32,6 +33,10 @@ export interface ColumnRoles {
   readonly time: TimeColumn | undefined;
   readonly values: readonly number[];
   readonly labels: readonly number[];
+  /** The labels without which the others still tell the sampled series apart. */
+  readonly details: readonly number[];
+  /** Text whose changes are followed. A detail may be among them. */
+  readonly states: readonly number[];
   /** In a long table: the columns with the name and the unit of each row's metric. */
   readonly metric: number | undefined;
   readonly unit: number | undefined;
@@ -64,6 +69,7 @@ export function isValueName(name: string): boolean {
 /**
  * Assigns a role to each column from the first rows.
  * @param isNeeded whether the caller asked for the column of this name
+ * @param isOfNode whether the file is named like a node
  * @throws UserError if the table is a log or has no measurements
  */
 export function classifyColumns(
@@ -71,6 +77,7 @@ export function classifyColumns(
   fields: readonly ColumnRule[],
   rows: readonly (readonly string[])[],
   isNeeded: (name: string) => boolean,
+  isOfNode: boolean,
 ): ColumnRoles {
   const samples = sampleColumns(fields, header.delimiter, rows);
   const message = samples.find(({ key, cells }) => MESSAGE_NAME.test(key) && isProse(cells));
@@ -79,10 +86,8 @@ export function classifyColumns(
       `is a log, with messages in the column ${quote(message.name)}. Use analyze_logs for it`,
     );
   const { time, others } = findTimeColumn(samples, isNeeded);
-  const times = rows.map((cells, i) =>
-    time ? `${cells[time.column]} ${cells[time.clockColumn ?? -1]}` : String(i),
-  );
-  const timeCount = new Set(times).size;
+  const times = time && sampledTimes(time, rows, samples[time.column]?.decimal ?? '.');
+  const timeCount = times ? new Set(times).size : rows.length;
   // A long table has its values in one column, so that an empty column is an unused label.
   const isLong =
     samples.some(({ name }) => isValueName(name)) && samples.some(({ key }) => METRIC_NAME.test(key));
@@ -104,6 +109,7 @@ export function classifyColumns(
         isWhole &&
         (time === undefined ? repeats && !isNeeded(name) : timeCount < rows.length || key.endsWith('id'))
       );
+    if (NUMBERING_NAME.test(key) && cells.every((cell) => /^-?\d*$/.test(cell))) return true;
     return DIMENSION_NAME.test(key) && timeCount < rows.length && (repeats || key === 'le');
   };
   const textual = rest.filter(isLabel);
@@ -123,27 +129,64 @@ export function classifyColumns(
     textual.find(({ key }) => METRIC_NAME.test(key)) ??
     textual.find(({ key }) => hasValueColumn && WEAK_METRIC_NAME.test(key));
   const unit = textual.find(({ key }) => /^units?$/.test(key));
-  const candidates = textual.filter(
-    (column) => column !== metric && column !== unit && !NOTE_NAME.test(column.key),
+  const candidates = textual.filter(({ key }) => !NOTE_NAME.test(key));
+  const dimensions = candidates.map(
+    (column): Dimension => ({
+      ...column,
+      isNumeric: column.numbers > column.texts,
+      isRequired: column === metric || column === unit || column.role !== undefined || isNeeded(column.name),
+    }),
   );
-  const optional = candidates.filter(
-    ({ name, role }) => role === undefined && !isOwnerKey(name) && !isNeeded(name),
+  const uses = usesOf(dimensions, times);
+  const having = (...wanted: Use[]): Dimension[] =>
+    dimensions.filter(
+      ({ index }) =>
+        index !== metric?.index && index !== unit?.index && wanted.includes(uses.get(index) ?? 'label'),
+    );
+  const indexes = (columns: readonly { index: number }[]): number[] => columns.map(({ index }) => index);
+  // In a file that is named after its node, a number that stays the same is that of the node.
+  const labels = having('label', 'detail', 'trait').filter(
+    ({ index, isNumeric }) => !(isOfNode && isNumeric && uses.get(index) === 'detail'),
   );
-  const ids = optional.filter(({ cells }) => new Set(cells).size * 2 > rows.length && timeCount >= 3);
-  const dimensions = textual.filter((column) => !ids.includes(column));
-  const ignored = optional.filter(
-    (column) => ids.includes(column) || describesMoment(column, dimensions, times),
-  );
+  const restarts = times && time.form === 'elapsed' && startsOver(times, [...labels, metric ?? []].flat());
   return {
     names: samples.map(({ name }) => name),
-    time,
-    values: values.map(({ index }) => index),
-    labels: candidates.filter((column) => !ignored.includes(column)).map(({ index }) => index),
+    time: restarts ? undefined : time,
+    values: indexes(values),
+    labels: indexes(labels),
+    details: indexes(having('detail', 'trait')),
+    states: restarts ? [] : indexes(having('state', 'trait')),
     metric: metric?.index,
     unit: unit?.index,
     decimals: samples.map(({ decimal }) => decimal),
-    notes: [...describeAmbiguity(values), ...describeIgnored(ignored)],
+    notes: [
+      ...describeAmbiguity(values),
+      ...describeIgnored(having('ignored').filter(({ isNumeric }) => !isNumeric)),
+      ...(restarts
+        ? [`column ${quote(samples[time.column]?.name ?? '')} starts over, so the rows are numbered`]
+        : []),
+    ],
   };
+}
+
+/** Only their order matters here, so the zone does not. */
+function sampledTimes(
+  time: TimeColumn,
+  rows: readonly (readonly string[])[],
+  decimal: DecimalMark,
+): number[] {
+  const reader = new TimeReader(time, { timezone: 'UTC', writtenMs: Date.now(), decimal });
+  return rows.map((cells) => reader.read(cells));
+}
+
+/** Whether elapsed times go back to their start within a series, as those that count from each round of a job do. */
+function startsOver(times: readonly number[], labels: readonly Pick<SampledColumn, 'cells'>[]): boolean {
+  const series = groupBy([...times.keys()], (row) => labels.map(({ cells }) => cells[row]).join('\n'));
+  return [...series.values()].some((rows) => {
+    const own = rows.map((row) => times[row] ?? 0);
+    const falls = own.filter((time, i) => time < (own[i - 1] ?? 0) / 2).length;
+    return falls > 0 && own.filter((time, i) => time > (own[i - 1] ?? Infinity)).length >= 4 * falls;
+  });
 }
 
 function sampleColumns(
@@ -187,21 +230,6 @@ function isRowIndex({ name, cells }: ColumnSample, { names }: MetricsHeader): bo
   return cells.every((cell, i) => cell === '' || Number(cell) === Number(cells[0]) + i);
 }
 
-/** Whether a column is a note or a state that changes within a series, and is not needed to tell rows apart. */
-function describesMoment(
-  column: ColumnSample,
-  textual: readonly ColumnSample[],
-  times: readonly string[],
-): boolean {
-  const isSparse = (column.texts + column.numbers) * 2 < times.length;
-  if (!isSparse && !STATE_NAME.test(column.key)) return false;
-  const others = textual.filter((other) => other !== column && !STATE_NAME.test(other.key));
-  const series = times.map((_, row) => others.map(({ cells }) => cells[row]).join('\n'));
-  const distinct = (part: readonly string[]): number =>
-    new Set(series.map((key, row) => `${key}\n${part[row]}`)).size;
-  return distinct(times) === times.length && distinct(column.cells) > new Set(series).size;
-}
-
 function describeAmbiguity(values: readonly ColumnSample[]): string[] {
   const { ambiguous, decimal, name } = values.find((column) => column.ambiguous !== undefined) ?? {};
   if (ambiguous === undefined || decimal === undefined) return [];
@@ -214,7 +242,7 @@ function describeAmbiguity(values: readonly ColumnSample[]): string[] {
   ];
 }
 
-function describeIgnored(ignored: readonly ColumnSample[]): string[] {
+function describeIgnored(ignored: readonly Dimension[]): string[] {
   if (ignored.length === 0) return [];
   const names = listFirst(ignored, NAMES_SHOWN, ({ name }) => quote(name));
   return [`text that changes within a series was not used as a label: ${names}`];

@@ -1,6 +1,7 @@
 import { UserError } from '../../../common/user-error.ts';
 import { rowSplitter } from '../../../input/tables/rows.ts';
 import type { DateOrder } from '../../../logs/times/numeric-date.ts';
+import { isNodeName } from '../labels.ts';
 import { type MetricsFile, quote } from '../metrics-file.ts';
 import { isQuantity } from '../numbers.ts';
 import { type ColumnRoles, classifyColumns } from './columns.ts';
@@ -102,7 +103,7 @@ export function layoutOf(
   const names = header.names ?? Array.from({ length: header.width }, (_, i) => `column_${i + 1}`);
   const fields = findFields(names, rows, isNeeded);
   const sample = rows.map((cells) => applyFields(fields, cells));
-  const columns = classifyColumns(header, fields, sample, isNeeded);
+  const columns = classifyColumns(header, fields, sample, isNeeded, isNodeName(input.origin.name));
   const timeName = columns.names[columns.time?.column ?? -1] ?? '';
   const timeOptions: TimeOptions = {
     timezone: /(?<![a-z])(?:utc|gmt)(?![a-z+-])/i.test(timeName) ? 'UTC' : input.load.timezone,

@@ -47,6 +47,14 @@ export function findOwnerPrefixes(names: readonly string[]): Map<string, string>
   return new Map(isOwned ? chosen.map(({ name, owner }) => [name, owner]) : []);
 }
 
+/** Whether a file is named after a measure of requests and none of its columns is, so that they say whose it is. */
+export function areOwnersOf(title: string, names: readonly string[]): boolean {
+  return (
+    ['success', 'errors', 'latency'].includes(roleOf(title)) &&
+    names.every((name) => /^[a-z][^:{]*$/i.test(name) && !isQuantityName(name) && !QUALIFIER.test(name))
+  );
+}
+
 function isQuantityName(name: string): boolean {
   return roleOf(name) !== 'other';
 }

@@ -17,9 +17,11 @@ import { parseUnit, splitUnit, unitOfName } from '../units.ts';
 import { type ColumnRoles, isValueName } from './columns.ts';
 import type { MetricsHeader } from './header.ts';
 import type { TableLayout } from './layout.ts';
-import { findOwnerPrefixes } from './owner-prefixes.ts';
+import { areOwnersOf, findOwnerPrefixes } from './owner-prefixes.ts';
 
 const LABEL_LIST_NAME = /^(?:labels|tags|attributes|dimensions)$/;
+/** A table's only detail is part of its ids up to this length. */
+const MAX_DETAIL_CHARS = 40;
 
 /** Derives the series of a cell from the name of its column and the text cells of its row. */
 export class SeriesNames {
@@ -37,6 +39,9 @@ export class SeriesNames {
   readonly #areNodes: boolean;
   /** The owner with which a name starts, if the header as a whole shows it. */
   readonly #prefixes: ReadonlyMap<string, string>;
+
+  /** The labels that ids leave out. */
+  readonly #details: ReadonlySet<string | undefined>;
 
   /** @param title the name of a metric that has no other */
   constructor(
@@ -62,9 +67,13 @@ export class SeriesNames {
     const { metric, values } = columns;
     const isLong = metric !== undefined && values.length === 1;
     const written = isLong ? new Set(sample.map((cells) => cells[metric] ?? '')) : uses;
-    this.#areNodes =
-      (isLong || uses.size > 1) && [...written.keys()].every((name) => isNodeName(splitUnit(name).name));
+    const bare = [...written.keys()].map((name) => splitUnit(name).name);
     const hasOwners = metric !== undefined || columns.labels.length > 0 || context.size > 0;
+    this.#areNodes =
+      (isLong || uses.size > 1) && (bare.every(isNodeName) || (!hasOwners && areOwnersOf(title, bare)));
+    const isBrief = (column: number): boolean => (sample[0]?.[column] ?? '').length <= MAX_DETAIL_CHARS;
+    const isShown = columns.details.length === 1 && columns.details.every(isBrief);
+    this.#details = new Set(isShown ? [] : columns.details.map((column) => columns.names[column]));
     this.#prefixes = findOwnerPrefixes(hasOwners ? [] : [...this.#bareUses.keys()]);
   }
 
@@ -86,7 +95,7 @@ export class SeriesNames {
     const prefixed = start ? { owner: start, metric: name.slice(start.length + 1) } : undefined;
     const owned = prefixed ?? (this.#areNodes ? { owner: name, metric: this.#title } : splitOwner(name));
     const metric = owned?.metric ?? (name || this.#title);
-    const ofRow = this.#labelsOf(cells);
+    const ofRow = this.#labelsOf(cells, this.#columns.labels);
     if (owned !== undefined) {
       const key = this.#areNodes || isNodeName(owned.owner) || isPod(owned.owner) ? 'instance' : 'service';
       ofRow.set(ofRow.has(key) || written.has(key) ? 'component' : key, owned.owner);
@@ -111,7 +120,10 @@ export class SeriesNames {
       metric,
       labels: new Map([...hidden, ...ofRow, ...written]),
       prefix: start ? name.slice(0, start.length + 1) : owner === undefined ? '' : `${owner}:`,
-      shown: new Map([...[...ofRow].filter(([key]) => !isOwnerKey(key)), ...written]),
+      shown: new Map([
+        ...[...ofRow].filter(([key]) => !isOwnerKey(key) && !this.#details.has(key)),
+        ...written,
+      ]),
       kind: this.#fields[column]?.role === 'counter' ? 'counter' : 'unknown',
       unit,
       clock: this.#clock,
@@ -119,9 +131,16 @@ export class SeriesNames {
     };
   }
 
-  #labelsOf(cells: readonly string[]): Map<string, string> {
+  /** The labels that say what has the states of a row. */
+  subjectOf(cells: readonly string[]): Labels {
+    const { labels, details } = this.#columns;
+    const telling = labels.filter((column) => !details.includes(column));
+    return new Map([...this.#context, ...this.#labelsOf(cells, telling)]);
+  }
+
+  #labelsOf(cells: readonly string[], columns: readonly number[]): Map<string, string> {
     const labels = new Map<string, string>();
-    for (const column of this.#columns.labels) {
+    for (const column of columns) {
       const name = this.#columns.names[column] || `column_${column + 1}`;
       const cell = cells[column]?.trim() ?? '';
       const listed = LABEL_LIST_NAME.test(normalKey(name))

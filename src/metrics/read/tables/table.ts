@@ -1,9 +1,11 @@
 import { isDigit } from '../../../common/chars.ts';
+import type { Series } from '../../series.ts';
 import type { Labels } from '../labels.ts';
 import { type MetricsFile, NameCache, quote } from '../metrics-file.ts';
 import { isMissing, NumberReader, plainNumber } from '../numbers.ts';
 import type { Origin } from '../origins.ts';
 import type { Track } from '../series-store.ts';
+import type { StateTrack } from '../states.ts';
 import { baseUnit, convert, type Unit } from '../units.ts';
 import { applyFields } from './conventions.ts';
 import { isSummaryRow, rejoinLabels } from './header.ts';
@@ -30,6 +32,12 @@ interface CellTarget {
   readonly isPlain: boolean;
 }
 
+/** Where the cells of the rows with one combination of labels go. */
+interface RowTarget {
+  readonly values: readonly CellTarget[];
+  readonly states: readonly { readonly column: number; readonly track: StateTrack }[];
+}
+
 /** Turns the rows of one table into points. */
 export class TableReader {
   /** The last line, if it has no line ending. */
@@ -41,7 +49,8 @@ export class TableReader {
   readonly #numbers = new NumberReader();
   readonly #keyColumns: readonly number[];
   /** By the text cells of a row. */
-  readonly #targets = new NameCache<CellTarget[]>();
+  readonly #targets = new NameCache<RowTarget>();
+  readonly #clock: Series['clock'];
   readonly #cellUnits: ReadonlyMap<string, Unit>;
 
   readonly #numberOf: (cells: readonly string[]) => number;
@@ -65,6 +74,7 @@ export class TableReader {
         : time.form === 'elapsed' || time.form === 'stopwatch'
           ? 'elapsed'
           : 'epoch';
+    this.#clock = clock;
     this.#input = input;
     this.#layout = layout;
     this.#names = new SeriesNames(layout, context, clock, input.origin.title);
@@ -95,10 +105,14 @@ export class TableReader {
     else if (line === this.unterminatedLine && cells.length < header.width)
       this.#input.tally('row', 'skipped because the file ends in it', line, cells.join(header.delimiter));
     else {
-      const { store } = this.#input.load;
+      const { store, states } = this.#input.load;
       const row = this.#rewrites ? applyFields(this.#layout.fields, cells) : cells;
-      for (const target of this.#targetsOf(row))
-        store.add(target.track, time, this.#valueOf(row, target, line));
+      const targets = this.#targetsOf(row);
+      for (const target of targets.values) store.add(target.track, time, this.#valueOf(row, target, line));
+      for (const { column, track } of targets.states) {
+        const cell = row[column]?.trim() ?? '';
+        if (cell !== '') states.add(track, cell, time, this.#input, line);
+      }
       store.enforceBudget();
     }
   }
@@ -144,10 +158,27 @@ export class TableReader {
     this.#input.tally('row', `skipped ${reason}`, line, cells.join(header.delimiter));
   }
 
-  #targetsOf(cells: readonly string[]): readonly CellTarget[] {
+  #targetsOf(cells: readonly string[]): RowTarget {
     let key = '';
     for (const column of this.#keyColumns) key += `${cells[column] ?? ''}\n`;
-    return this.#targets.get(key) ?? this.#targets.set(key, this.#openTargets(cells));
+    return (
+      this.#targets.get(key) ??
+      this.#targets.set(key, { values: this.#openTargets(cells), states: this.#openStates(cells) })
+    );
+  }
+
+  #openStates(cells: readonly string[]): RowTarget['states'] {
+    const { states, details, names } = this.#layout.columns;
+    if (states.length === 0) return [];
+    const common = { labels: this.#names.subjectOf(cells), clock: this.#clock, input: this.#input };
+    return states.map((column) => ({
+      column,
+      track: this.#input.load.states.open({
+        ...common,
+        name: names[column] ?? '',
+        isLabel: details.includes(column),
+      }),
+    }));
   }
 
   #openTargets(cells: readonly string[]): CellTarget[] {

@@ -11,7 +11,8 @@ const TIME_NAME =
   /^[_@]?(?:time|timestamp|time_stamp|ts|t|date|datetime|date_time|epoch|unix_?time|zeit|datum|fecha|heure)(?:_?(?:utc|unix|epoch))?(?:_?(?:s|sec|seconds|ms|millis|us|ns|nanos?|min))?$/;
 const TIME_WORD = /time|date|stamp|epoch|(?:^|_)(?:ts|at|when|start|day)(?:_|$)/;
 /** Names that can only mean the position in a run. `time` and `elapsed` may also be what was measured. */
-const OFFSET_NAME = /^(?:t|ts|timestamp|offset|(?:relative|sim|elapsed)_time)(?:_[a-z]{1,7})?$/;
+const OFFSET_NAME =
+  /^(?:t|ts|timestamp|offset|(?:relative|sim|elapsed)_time|(?:start|begin|end)_(?:ts|time))(?:_[a-z]{1,7})?$/;
 const ELAPSED_NAME = /^(?:elapsed|uptime|secs?|seconds?|minutes?|hours?)(?:_[a-z]{1,7})?$/;
 const CLOCK_ONLY = /^\d\d?:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?:\s?[ap]\.?m\.?)?$/i;
 const SHORT_CLOCK = /^\d\d?:\d\d$/;
@@ -107,7 +108,11 @@ export function findTimeColumn(
     named ??
     precise[0] ??
     (date && clock ? { ...date, clockColumn: clock.column } : (date ?? clock ?? found[0]));
-  const others = found.filter(({ form, column }) => form !== 'elapsed' || column === time?.column);
+  const isBound = (column: number): boolean =>
+    /^(?:start|begin|end)_/.test(keyOf(columns[column]?.name ?? ''));
+  const others = found.filter(
+    ({ form, column }) => form !== 'elapsed' || column === time?.column || isBound(column),
+  );
   return { time, others: new Set(others.map(({ column }) => column)) };
 }
 
