@@ -33,6 +33,15 @@ export interface Series {
   readonly thinned?: Thinned | undefined;
   /** Set for a statistic per interval (`p50`, `p95`, `p99` or `mean`) of the histogram or summary named `from`. */
   readonly derived?: { readonly from: string; readonly statistic: string } | undefined;
+  /** Set for the sum of several processes, which does not fall when one of them starts again. */
+  readonly resets?: readonly Reset[] | undefined;
+}
+
+/** A counter that fell back. */
+export interface Reset {
+  readonly time: number;
+  readonly before: number;
+  readonly after: number;
 }
 
 /** What thinning would otherwise lose. */

@@ -1,20 +1,13 @@
 import { countBelow } from '../common/binary-search.ts';
 import { median } from '../common/statistics/quantile.ts';
 import { counterHintOf, meaningOf, type Role, roleOfSeries } from './metric-names.ts';
-import type { Series, Thinned } from './series.ts';
+import type { Reset, Series, Thinned } from './series.ts';
 
 /** Values without missing ones, and their times. */
 export interface Points {
   readonly times: Float64Array;
   readonly values: Float64Array;
   readonly thinned?: Thinned | undefined;
-}
-
-/** A counter that fell back. */
-export interface Reset {
-  readonly time: number;
-  readonly before: number;
-  readonly after: number;
 }
 
 /** A series as it is analyzed: a counter has become its rate per second, or per row if it has no times. */
@@ -92,7 +85,7 @@ const timeUnit = (series: Series): number => (series.clock === 'rows' ? 1 : 1000
 /** The rate over each interval, at its end. The interval of a reset has no known rate and is left out. */
 export function ratesOf({ times, values }: Points, series: Series): Points & { resets: Reset[] } {
   const rates = { times: new Float64Array(values.length), values: new Float64Array(values.length) };
-  const resets: Reset[] = [];
+  const resets = [...(series.resets ?? [])];
   const isDelta = series.kind === 'delta';
   // A delta that was thinned still covers only one of the original intervals.
   const unit = timeUnit(series) * (isDelta && series.thinned ? series.points / values.length : 1);

@@ -40,7 +40,7 @@ function analyze(...workers: ReturnType<typeof worker>[]) {
 const medians = ({ series }) => Object.fromEntries(series.map((row) => [row.series, row.p50]));
 
 describe('processes that share a resource', () => {
-  it('get a series each, for counters, deltas, histograms and gauges', async () => {
+  it('are summed in counters, deltas and histograms, and keep their own gauges', async () => {
     const process = (start: number, n: number) =>
       worker(start, 30, (time, age) => {
         const times = { startTimeUnixNano: nanos(start), timeUnixNano: nanos(time) };
@@ -54,11 +54,29 @@ describe('processes that share a resource', () => {
       });
     const answer = await analyze(process(0, 10), process(0.3, 30));
     expect(answer.verdict).toMatch(/^No anomaly/);
-    for (const metric of ['orders', 'jobs', 'rss', 'wait_mean'])
-      expect(medians(answer)).toMatchObject({
-        [`cart:${metric}{otel.stream="1"}`]: 10,
-        [`cart:${metric}{otel.stream="2"}`]: 30,
-      });
+    expect(medians(answer)).toMatchObject({
+      'cart:orders': 40,
+      'cart:jobs': 40,
+      'cart:wait_count': 2,
+      'cart:wait_mean': 20,
+      'cart:rss{otel.stream="1"}': 10,
+      'cart:rss{otel.stream="2"}': 30,
+    });
+  });
+
+  it.each([0.007, 0.3, 0.5, 0.9])(
+    'have their total rate at each point if they are %d s apart',
+    async (offset) => {
+      const { series } = await analyze(
+        ...[0, 1, 2].map((i) => counting(((i * offset) % 1) + i / 1000, 30, 40)),
+      );
+      expect(series).toMatchObject([{ series: 'cart:orders', p50: 120, max: 120 }]);
+    },
+  );
+
+  it('count from when they join, and until they end', async () => {
+    const { series } = await analyze(counting(0, 60, 10), counting(20.2, 10, 30));
+    expect(series).toMatchObject([{ series: 'cart:orders', p50: 10, max: 40 }]);
   });
 
   it('are left out with a warning if they share their start time too, unlike one that resets once', async () => {
@@ -76,8 +94,10 @@ describe('processes that share a resource', () => {
 
   it('have one reset where one of them restarts', async () => {
     const answer = await analyze(counting(0, 40, 10), counting(0.3, 20, 30), counting(21.1, 19, 30));
-    expect(answer.anomalies).toMatchObject([{ series: 'cart:orders{otel.stream="2"}', change: 'reset' }]);
-    expect(answer.series).toHaveLength(2);
+    expect(answer.anomalies).toContainEqual(
+      expect.objectContaining({ series: 'cart:orders', change: 'reset' }),
+    );
+    expect(medians(answer)).toEqual({ 'cart:orders': 40 });
   });
 
   it('are one series if they follow each other, or if the start time wavers', async () => {

@@ -1,5 +1,6 @@
 import { groupBy } from '../../common/collections.ts';
 import { increment, sumBy } from '../../common/counting.ts';
+import { type Period, spanOf } from '../../common/interval.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { isPod } from '../../system/names.ts';
@@ -11,7 +12,7 @@ import { quote } from './metrics-file.ts';
 import type { Origin } from './origins.ts';
 import { countConflicts, dropRepeats, joinPoints, type SortedPoints, spreadRepeats } from './points.ts';
 import type { Track } from './series-store.ts';
-import { withFirstStreams } from './streams.ts';
+import { sumStreams } from './sum-streams.ts';
 import { baseUnit, convert, type Unit } from './units.ts';
 import { withImpliedZeros } from './zeros.ts';
 
@@ -19,6 +20,8 @@ import { withImpliedZeros } from './zeros.ts';
 const COARSE_SHARE = 0.2;
 /** Two exports of one series agree at nearly all common times; the last point of the earlier one may be incomplete. */
 const AGREEMENT = 0.9;
+/** The share of a file's time that may repeat the end of the one before it. */
+const MAX_OVERLAP = 0.2;
 const NAMES_SHOWN = 3;
 
 interface FinishedTrack extends Track {
@@ -31,12 +34,10 @@ type Warn = (problem: string, file: string) => void;
 /** Turns tracks into series: joins them across files, makes times distinct, summarizes histograms and assigns ids. */
 export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
   warnOfEmptyColumns(tracks, warn);
-  const parts = withDistinctTimes(
-    tracks
-      .filter(({ points }) => points.present > 0)
-      .map((track) => ({ ...track, column: track.points.finish() })),
-    warn,
-  );
+  const finished = tracks
+    .filter(({ points }) => points.present > 0)
+    .map((track) => ({ ...track, column: track.points.finish() }));
+  const parts = withWholeOrigins(withDistinctTimes(finished, warn));
   const nodes = findNodeOrigins(parts);
   const fileNode = ({ origin, owner, identity }: FinishedTrack): string | undefined =>
     nodes.has(origin) && (owner.instance === undefined || identity.clock !== 'epoch')
@@ -48,7 +49,7 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
       ? []
       : join({ ...same[0], unit: units.get(unitKey(same[0])) ?? same[0].unit }, same, fileNode(same[0])),
   );
-  const summarized = summarizeHistograms(withFirstStreams(drafts));
+  const summarized = summarizeHistograms(sumStreams(drafts));
   return toSeries(withImpliedZeros(summarized.filter(({ points }) => points > 0)));
 }
 
@@ -94,6 +95,24 @@ function withDistinctTimes(parts: readonly FinishedTrack[], warn: Warn): Finishe
     ...part,
     column: (coarse.has(part.file) ? spreadRepeats : dropRepeats)(part.column),
   }));
+}
+
+/** Numbered files that follow each other in time are parts of one origin. Those that cover the same time are not. */
+function withWholeOrigins(parts: readonly FinishedTrack[]): FinishedTrack[] {
+  const periodOf = (own: readonly FinishedTrack[]): Period =>
+    spanOf(own.map(({ column: { times } }) => ({ startMs: times[0] ?? 0, endMs: times.at(-1) ?? 0 })));
+  const joined = new Set<Origin | undefined>();
+  for (const [whole, own] of groupBy(parts, ({ origin }) => origin.whole)) {
+    const byOrigin = groupBy(own, ({ origin }) => origin);
+    const periods = [...byOrigin.values()].map(periodOf).sort((a, b) => a.startMs - b.startMs);
+    const follows = ({ startMs, endMs }: Period, i: number): boolean =>
+      (periods[i - 1]?.endMs ?? -Infinity) - startMs < MAX_OVERLAP * (endMs - startMs);
+    const areDated = own.every(({ identity }) => identity.clock === 'epoch');
+    if (byOrigin.size > 1 && areDated && periods.every(follows)) joined.add(whole);
+  }
+  return parts.map((part) =>
+    part.origin.whole && joined.has(part.origin.whole) ? { ...part, origin: part.origin.whole } : part,
+  );
 }
 
 /** The origins that stand for a node each: those that report the same series as another, for the same time. */
@@ -183,7 +202,7 @@ function toSeries(drafts: readonly SeriesDraft[]): Series[] {
   const ids = uniqueIds(drafts);
   let shared: Float64Array = new Float64Array(0);
   return drafts.map((draft) => {
-    const { metric, node, group, kind, file, times, clock, values, points, thinned, derived } = draft;
+    const { metric, node, group, kind, file, times, clock, values, points, thinned, derived, resets } = draft;
     if (times.length !== shared.length || times.some((time, i) => time !== shared[i])) shared = times;
     return {
       id: ids.get(draft) ?? metric,
@@ -200,6 +219,7 @@ function toSeries(drafts: readonly SeriesDraft[]): Series[] {
       points,
       ...(thinned && { thinned }),
       ...(derived && { derived }),
+      ...(resets && !derived && { resets }),
     };
   });
 }

@@ -16,6 +16,8 @@ export interface SeriesIdentity {
   readonly clock: Series['clock'];
   /** For a series from a table: its name as written there. */
   readonly header?: string | undefined;
+  /** Whether the values of several processes add up to that of their service. */
+  readonly isAdditive?: boolean;
 }
 
 /** A complete series that has no id yet. */
@@ -25,4 +27,5 @@ export interface SeriesDraft extends SeriesIdentity, SortedPoints {
   readonly file: string;
   readonly points: number;
   readonly derived?: Series['derived'];
+  readonly resets?: Series['resets'];
 }

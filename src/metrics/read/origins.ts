@@ -2,6 +2,7 @@ import { groupBy } from '../../common/collections.ts';
 import type { LogFile } from '../../logs/event.ts';
 import { epochTextToMs } from '../../logs/times/epoch.ts';
 import { localClock } from '../../logs/times/zones.ts';
+import { isNodeName } from './labels.ts';
 
 /** Files whose names differ only by a time or a sequence number. They continue each other. */
 export interface Origin {
@@ -10,6 +11,8 @@ export interface Origin {
   /** The name of a metric that has no other. */
   readonly title: string;
   readonly files: readonly LogFile[];
+  /** The files whose names differ from these by the last number. Only their times tell whether they are one origin. */
+  readonly whole?: Origin | undefined;
 }
 
 const EXTENSIONS = /(?:\.(?:csv|tsv|txt|prom|om|metrics|json|jsonl|ndjson|out|log|gz|zst|bz2|xz)){1,3}$/i;
@@ -19,6 +22,8 @@ const EPOCH = /(?<!\d)1\d{9}(?:\d{3}){0,3}(?!\d)/;
 const SEQUENCE = /(?<![a-z])(?:scrape|snapshot|snap|sample|dump|part|chunk|page|day|hour|t)[-_ ]?\d+/gi;
 /** Scrapes have no times to tell by, so a bare number is taken for their order. */
 const SCRAPE_SEQUENCE = /(?:^|(?<=\/)|(?<![a-z])(?:metrics?|prom|m|s)[-_.]?|[-_.](?=0\d\d))\d+$/i;
+const ROTATION = /(\.[a-z]{2,7})\.\d{1,4}(?=(?:\.[a-z\d]{2,3})?$)/i;
+const LAST_NUMBER = /[-_. ]\(?\d{1,6}\)?$/;
 const SCRAPE_FILE = /\.(?:prom|om|metrics|txt)(?:\.|$)|^[^.]*$/i;
 /** Words that say nothing about the node or the metric. Grafana appends `data` and the name of a transformation. */
 const FILLER =
@@ -28,7 +33,16 @@ const FILLER =
 export function findOrigins(files: readonly LogFile[]): Origin[] {
   const { compare } = new Intl.Collator('en', { numeric: true });
   const sorted = files.toSorted((a, b) => compare(a.name, b.name));
-  const groups = [...groupBy(sorted, ({ name }) => withoutSequence(name))].map(([path, members]) => {
+  const wholes = originsBy(sorted, withoutLastNumber);
+  const wholeOf = new Map(wholes.flatMap((whole) => whole.files.map((file) => [file, whole])));
+  return originsBy(sorted, withoutSequence).map((origin) => ({
+    ...origin,
+    whole: origin.files[0] && wholeOf.get(origin.files[0]),
+  }));
+}
+
+function originsBy(files: readonly LogFile[], pathOf: (name: string) => string): Origin[] {
+  const groups = [...groupBy(files, ({ name }) => pathOf(name))].map(([path, members]) => {
     const parts = path.split('/').map((part) => tidy(part.replace(FILLER, '')));
     const telling = parts.filter((part) => part !== '');
     return { path, members, title: parts.at(-1) || 'value', short: telling.at(-1) ?? tidy(path), telling };
@@ -51,6 +65,15 @@ function withoutSequence(name: string): string {
     .map((part) => part.replace(DATE_TIME, '').replace(EPOCH, '').replace(SEQUENCE, ''))
     .join('/');
   return SCRAPE_FILE.test(name) ? stem.replace(SCRAPE_SEQUENCE, '') : stem;
+}
+
+/** Without the number of a rotated file, a part or a repeated download. That of a node stays. */
+function withoutLastNumber(name: string): string {
+  const unrotated = name.replace(ROTATION, '$1');
+  const stem = withoutSequence(unrotated);
+  return unrotated !== name || isNodeName(stem.slice(stem.lastIndexOf('/') + 1))
+    ? stem
+    : stem.replace(LAST_NUMBER, '');
 }
 
 function tidy(part: string): string {

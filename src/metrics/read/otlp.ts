@@ -119,7 +119,7 @@ export class OtlpExport implements JsonFormat {
       const key = name + this.#resourceKey + JSON.stringify([...attributes]);
       const series = { key, name, unitText: metric.unit, resource: this.#resource ?? new Map(), attributes };
       const write = (stream: number): void => {
-        const add = this.#adder(series, stream, timeMs);
+        const add = this.#adder(series, stream, timeMs, type);
         if (type === 'gauge' || type === 'sum')
           add('', kind, numberOf(field(point, 'asDouble') ?? field(point, 'asInt')));
         else readDistribution(point, kind, add);
@@ -145,7 +145,12 @@ export class OtlpExport implements JsonFormat {
     return streams;
   }
 
-  #adder({ key, name, unitText, resource, attributes }: ExportedSeries, stream: number, timeMs: number): Add {
+  #adder(
+    { key, name, unitText, resource, attributes }: ExportedSeries,
+    stream: number,
+    timeMs: number,
+    type: (typeof TYPES)[number],
+  ): Add {
     if (stream >= MAX_STREAMS) {
       this.#input.lack(
         `only ${MAX_STREAMS} processes of a series were read; give each a service.instance.id`,
@@ -165,10 +170,10 @@ export class OtlpExport implements JsonFormat {
         const unit = typeof unitText === 'string' && suffix !== '_count' ? parseUnit(unitText) : undefined;
         const shown = new Map(own.filter(([attribute]) => !isOwnerKey(attribute)));
         const prefix = owner === undefined ? '' : `${owner}:`;
-        tracks.set(
-          part,
-          this.#input.open({ metric: name + suffix, labels, prefix, shown, kind, unit, clock: 'epoch' }),
-        );
+        // Quantiles do not add up, and each process has exponential buckets of its own.
+        const isAdditive = type === 'histogram' || (type !== 'gauge' && label === undefined);
+        const names = { metric: name + suffix, labels, prefix, shown };
+        tracks.set(part, this.#input.open({ ...names, kind, unit, clock: 'epoch', isAdditive }));
       }
       const track = tracks.get(part);
       if (track !== undefined) this.#input.load.store.add(track, timeMs, value);

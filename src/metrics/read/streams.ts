@@ -4,9 +4,6 @@
  * each. One that starts after another has ended continues that stream, so a restart stays a reset.
  */
 
-import type { SeriesDraft } from './identity.ts';
-import { formatLabels } from './labels.ts';
-
 /** The label that numbers the streams of a series that has several. */
 export const STREAM = 'otel.stream';
 export const MAX_STREAMS = 1000;
@@ -155,21 +152,4 @@ export class ExportGauges {
     this.#backlog.points -= this.#waiting.length;
     for (const write of this.#waiting.splice(0)) write(stream);
   }
-}
-
-/** Labels the first stream of each series that has others, so that it is not taken for their total. */
-export function withFirstStreams(drafts: readonly SeriesDraft[]): readonly SeriesDraft[] {
-  const keyOf = ({ metric, node, labels }: SeriesDraft): string =>
-    `${node} ${metric}${formatLabels(new Map([...labels].filter(([name]) => name !== STREAM && name !== 'le')))}`;
-  const split = new Set(drafts.filter(({ labels }) => labels.has(STREAM)).map(keyOf));
-  if (split.size === 0) return drafts;
-  return drafts.map((draft) =>
-    draft.labels.has(STREAM) || !split.has(keyOf(draft))
-      ? draft
-      : {
-          ...draft,
-          labels: new Map(draft.labels).set(STREAM, '1'),
-          shown: new Map(draft.shown).set(STREAM, '1'),
-        },
-  );
 }

@@ -51,7 +51,7 @@ export function withImpliedZeros(drafts: readonly SeriesDraft[]): SeriesDraft[] 
   return drafts.map((draft) => filled.get(draft) ?? draft);
 }
 
-function withoutMissing(draft: SeriesDraft): SeriesDraft {
+export function withoutMissing(draft: SeriesDraft): SeriesDraft {
   const keep = (column: Float64Array): Float64Array =>
     column.filter((_, i) => !Number.isNaN(draft.values[i]));
   return draft.values.includes(Number.NaN)
@@ -59,7 +59,8 @@ function withoutMissing(draft: SeriesDraft): SeriesDraft {
     : draft;
 }
 
-function distinctTimes(drafts: readonly SeriesDraft[], nearMs: number): Float64Array {
+/** The times of all drafts, less those that closely follow another. */
+export function distinctTimes(drafts: readonly SeriesDraft[], nearMs: number): Float64Array {
   let last = -Infinity;
   return concatenate(drafts.map(({ times }) => times))
     .sort()
