@@ -25,7 +25,7 @@ function distanceMs({ shown: [first, second] }: Separation): number {
 }
 
 /**
- * One row for each kind, for each value that several kinds have, and for each block of lines. Features that split the
+ * One row for each kind or column of a table, for each value that several kinds have, and for each block of lines. Features that split the
  * units alike are not folded for that, since a cause and the failed assertion do.
  * @param common the kinds that both groups have
  */
@@ -36,7 +36,11 @@ export function fold(all: readonly Separation[], common: readonly ItemKind[]): S
       Number((b.score - a.score).toFixed(6)) || plainness(a) - plainness(b) || distanceMs(a) - distanceMs(b),
   );
   const kept = strongest.filter(({ feature: { type, kinds, focus } }) => {
-    const keys = [...kinds, ...(type === 'value' || type === 'share' ? [foldedLabel(focus)] : [])];
+    const column = kinds[0]?.isTable && focus?.split('=')[0];
+    const keys = [
+      ...(column ? [`${kinds[0]?.owner}\n${column}`] : kinds),
+      ...(type === 'value' || type === 'share' ? [foldedLabel(focus)] : []),
+    ];
     const isNew = !keys.some((key) => used.has(key));
     for (const key of isNew || kinds.length === 1 ? keys : []) used.add(key);
     return isNew;

@@ -63,7 +63,7 @@ export async function readEvents(
     ...(lines.isIncomplete && { isIncomplete: true }),
     warnings: [
       ...lines.warnings,
-      ...(state ?? texts).warnings,
+      ...(state?.warnings ?? []),
       ...oversizedWarnings(file.name, joiner.oversized),
       ...documentWarnings(file.name, context),
       ...ofTimes.warnings,

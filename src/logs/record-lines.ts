@@ -4,7 +4,7 @@ import type { RowJoiner } from '../input/tables/rows.ts';
 import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensDocument } from './formats/records/json-block.ts';
 import type { TableHeader } from './formats/tables/columns.ts';
-import { findHeader, isHeadComplete, unknownTableWarning } from './formats/tables/header.ts';
+import { findHeader, isHeadComplete } from './formats/tables/header.ts';
 import { maskSecretCells, tableRows } from './formats/tables/rows.ts';
 import { isW3cDirective, parseW3cHeader } from './formats/tables/w3c.ts';
 
@@ -26,7 +26,6 @@ const FENCE = /^```[\w-]{0,20}\s*$/;
  * of a row, masks secret columns and pairs, and reverses a file whose newest record comes first.
  */
 export class RecordLines {
-  readonly warnings: string[] = [];
   /** The header that was found at the start of the file. */
   header: TableHeader | undefined;
   readonly #context: FormatContext;
@@ -42,7 +41,7 @@ export class RecordLines {
   /** Whether the text was pasted with the code block around it. */
   #isFenced = false;
 
-  /** @param name the file's name, for warnings and for its extension */
+  /** @param name the file's name, for its extension */
   constructor(context: FormatContext, onText: TextReceiver, newestFirst: boolean, name = 'text') {
     this.#context = context;
     this.#onText = onText;
@@ -104,10 +103,9 @@ export class RecordLines {
       name,
     );
     this.header = header;
-    if (header?.kind === 'unknown') this.warnings.push(unknownTableWarning(name, header));
     for (const [index, text] of head.entries()) {
       const line = index + 1;
-      const isSkipped = header?.kind === 'export' && line <= header.line;
+      const isSkipped = header !== undefined && line <= header.line;
       if (!isSkipped && !this.#pushBody(text, line)) return false;
       if (line === header?.line) this.#startTable(header, text);
     }
@@ -115,7 +113,6 @@ export class RecordLines {
   }
 
   #startTable(header: TableHeader, written: string): void {
-    if (header.kind === 'unknown' && header.secrets.length === 0) return;
     // What only the rows start with is no margin but their first column: a row number, or padding.
     if (this.#withoutMargin(written) === written) this.#context.margin = undefined;
     this.#context.columns = header;

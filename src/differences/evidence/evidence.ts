@@ -59,6 +59,8 @@ export interface ItemKind {
   readonly name: string;
   /** Whether its items are warnings or errors. */
   readonly isProblem: boolean;
+  /** Whether its items are the rows of a table, whose columns say different things. */
+  readonly isTable?: boolean;
   /** What an item is, if not a plain line or a span. A message is one that a tap delivered from the owner. */
   readonly noun?: 'message' | 'warning' | 'error' | undefined;
   /** In the order of their files. */

@@ -45,6 +45,7 @@ export function lineKinds(store: LineStore): ItemKind[] {
             : isProblem(level)
               ? 'error'
               : undefined,
+        isTable: format === 'table',
         items,
         fields: once(() => lineFields(store, items, isRequest)),
       };

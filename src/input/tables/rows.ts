@@ -102,3 +102,17 @@ export function isEmptyRow(row: string): boolean {
 export function isRowCount(line: string): boolean {
   return /^(?:\(\d+ rows?\)\s*$|\d+ rows? in set\b)/.test(line);
 }
+
+const TOTAL = /^(?:grand |sub-?)?totals?(?: \([^()]{1,40}\))?:?$/i;
+const STATISTIC = /^(?:sum|average|avg|mean|median|min(?:imum)?|max(?:imum)?|count|std ?dev):?$/i;
+
+/** Whether a cell says that its row is the sum of others. */
+export function isTotal(cell: string): boolean {
+  return TOTAL.test(cell.trim());
+}
+
+/** Whether the first filled cell of a row announces a total or an average. */
+export function isSummaryRow(cells: readonly string[]): boolean {
+  const first = cells.find((cell) => cell.trim() !== '')?.trim() ?? '';
+  return isTotal(first) || STATISTIC.test(first);
+}

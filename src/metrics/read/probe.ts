@@ -12,6 +12,7 @@ import {
   holdsStatus,
 } from '../../logs/formats/json/content.ts';
 import { END_BYTES, fileTail, tryReading } from '../../logs/formats/probe/file-ends.ts';
+import { messageColumns } from '../../logs/formats/tables/columns.ts';
 import { isCallGraph } from './call-graph.ts';
 import { isOwnerKey, normalKey } from './labels.ts';
 import { isMissing, isQuantity } from './numbers.ts';
@@ -87,10 +88,8 @@ const LOG_COLUMN =
 /** The only columns of text that JSON or the output of a tool may have and still be taken for metrics. */
 const LABEL_COLUMN =
   /^(?:(?:service|job|instance|pod|node|host|server|app|container|agent|worker|metric|series|kpi)(?:_?(?:name|id))?|__name__|name|measurement|units?|labels|tags|namespace|cluster|region|zone|env|(?:disk_)?device|dev|iface|intr|filesystem|mounted_on|row|_field|_measurement)$/;
-const OUTCOME_COLUMN =
-  /^(?:result|outcome|success|error|err|exception|reason|action|text|description|details?)$/;
+const OUTCOME_COLUMN = /^(?:result|outcome|success|error|err|exception|reason|action|details?)$/;
 const RECORD_ID = /^[\da-f-]{16,40}$/i;
-const MAX_LABEL_WORDS = 2;
 /** Further columns of text in a table of processes or containers. */
 const DETAIL_COLUMN = /^(?:id|cpu|user|command|cmd|tty|s|stat|pr|start|time\+?)$/;
 const RESOURCE_COLUMN = /cpu|mem|^command$|^metric|^value$/;
@@ -181,6 +180,7 @@ function isSeriesTable(lines: readonly string[]): boolean {
   const { time, others } = findTimeColumn(columns, () => false);
   const rest = columns.filter((_, i) => !others.has(i));
   const isLabel = ({ name }: SampledColumn): boolean => LABEL_COLUMN.test(normalKey(name));
+  if (messageColumns(header.names.map(normalKey)).length > 0) return false;
   if (rest.some(isOfRecords) || !rest.some((column) => !isLabel(column) && column.cells.some(isQuantity)))
     return false;
   // Rows without times are samples only if nothing but their order tells them apart.
@@ -191,21 +191,27 @@ function isSeriesTable(lines: readonly string[]): boolean {
 
 /** Whether a column shows that each row is an event: it has messages, levels, requests, outcomes or ids. */
 function isOfRecords({ name, cells }: SampledColumn): boolean {
-  const key = normalKey(name);
+  const key = normalKey(name.slice(name.lastIndexOf('.') + 1));
   const texts = cells.filter((cell) => !isMeasurement(cell));
   // A request has a status too, but is never `up` or `running`.
   if (key === 'status' && texts.some(isStateWord)) return false;
-  if (LOG_COLUMN.test(key) || cells.some((cell) => holdsStatus(key, cell) && /status|code/.test(key)))
-    return true;
+  if (LOG_COLUMN.test(key)) return true;
+  if (/status|code/.test(key) && cells.some((cell) => holdsStatus(key, cell))) return true;
   if (LABEL_COLUMN.test(key) || isOwnerKey(name)) return false;
   if (OUTCOME_COLUMN.test(key) && texts.some((cell) => /^\p{L}/u.test(cell))) return true;
   // It is empty but for the few rows that failed.
   if (isErrorName(key) && cells.every(isMissing)) return true;
   const most = (test: (cell: string) => boolean): boolean => texts.filter(test).length * 2 > cells.length;
   return (
-    texts.some((cell) => countWords(cell) > MAX_LABEL_WORDS || holdsRequestLine(cell)) ||
+    texts.some((cell) => isProse(cell) || holdsRequestLine(cell)) ||
     [holdsLevel, holdsMethod, (cell: string) => RECORD_ID.test(cell)].some(most)
   );
+}
+
+/** Names such as `New York` and states such as `link down` have several words too. */
+function isProse(cell: string): boolean {
+  const words = countWords(cell);
+  return words > 0 && / \p{Ll}|[\u3040-\u9fff]/u.test(cell) && (words > 2 || !isStateWord(cell));
 }
 
 /** Whether a cell is a number or a time, or stands for a missing one. */

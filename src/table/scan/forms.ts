@@ -144,7 +144,10 @@ export class Forms {
     const members = new Map<string, string | undefined>();
     for (const { name, value } of eventAttributes(event)) {
       const text = typeof value === 'string' || typeof value === 'boolean' ? String(value) : '';
-      const isCandidate = text !== '' && text.length <= MAX_VALUE_CHARS && Number.isNaN(Number(text));
+      // The rows of a table are of one kind, unless they are events and a plain word says of which.
+      const isData = event.format === 'table' && (event.timeMs === undefined || /\d/.test(text));
+      const isCandidate =
+        !isData && text !== '' && text.length <= MAX_VALUE_CHARS && Number.isNaN(Number(text));
       if (isCandidate && !this.#memberValues.has(name)) this.#memberValues.set(name, new Set());
       if (isCandidate && this.hasFewValues(name)) this.#memberValues.get(name)?.add(text);
       members.set(name, isCandidate && this.hasFewValues(name) ? text : undefined);

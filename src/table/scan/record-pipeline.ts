@@ -87,7 +87,7 @@ export class RecordPipeline {
   }
 
   get warnings(): string[] {
-    return (this.#input.state ?? this.#lines).warnings;
+    return this.#input.state?.warnings ?? [];
   }
 
   /** Whether the file holds settings or state, so that each of its lines must be pushed. */
@@ -140,7 +140,7 @@ export class RecordPipeline {
     };
   }
 
-  /** The header row of a table, even if its rows were read as lines. */
+  /** The header row of a table. */
   get header(): TableHeader | undefined {
     return this.#lines.header;
   }

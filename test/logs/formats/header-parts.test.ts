@@ -85,6 +85,6 @@ describe('a table', () => {
     const headerOf = (last: string) =>
       findHeader(['Level,Date and Time,Source', `Error,20/11/2026 09:05:00,Disk,${last}`], 'System.csv');
     expect(headerOf('The device is not ready.')).toMatchObject({ kind: 'export', message: 3, times: [1] });
-    expect(headerOf('7031')?.kind).toBe('unknown');
+    expect(headerOf('7031')?.kind).toBe('data');
   });
 });

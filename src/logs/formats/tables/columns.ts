@@ -16,10 +16,8 @@ import { isVagueLevel } from '../json/members.ts';
 
 /** The columns of a table. */
 export interface TableHeader {
-  /**
-   * `export`: has a time and a message column. `w3c`: declared by `#Fields`. `unknown`: read as plain text.
-   */
-  kind: 'export' | 'w3c' | 'unknown';
+  /** `export`: has a time and a message column. `w3c`: declared by `#Fields`. `data`: any other table. */
+  kind: 'export' | 'w3c' | 'data';
   /** Line number of the header row. */
   line: number;
   separator: string;
@@ -49,7 +47,7 @@ const MESSAGE_KEYS = [
 const NO_MESSAGE_SEGMENT = /^(?:line|content|body|raw|description|event)$/;
 
 /** The columns that may hold the message, most likely first. A whole name counts before a last segment. */
-function messageColumns(keys: readonly string[]): number[] {
+export function messageColumns(keys: readonly string[]): number[] {
   const segments = keys.map((key) => plainKey(lastSegment(key)));
   const matching = (names: readonly string[], patterns: readonly RegExp[]): number[] =>
     patterns.flatMap((pattern) => [...names.keys()].filter((i) => pattern.test(names[i] ?? '')));
@@ -120,7 +118,7 @@ export function createHeader(
   const hasLevel = roles.some((role) => role?.role === 'level' && !isVagueLevel(role));
   const [level] = hasLevel ? [] : holding((_, value) => holdsLevel(value));
   if (level !== undefined && roles[level] === undefined) keys[level] = 'level';
-  const kind = message >= 0 && times.length > 0 ? 'export' : 'unknown';
+  const kind = message >= 0 && times.length > 0 ? 'export' : 'data';
   const isRequests = target !== undefined;
   return { kind, line, separator, names, keys, message, messages, times, secrets, isRequests };
 }

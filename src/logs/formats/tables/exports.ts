@@ -1,7 +1,7 @@
 import { isObject, type JsonObject } from '../../../common/json.ts';
 import type { Cell } from '../../../input/tables/cells.ts';
 import type { LogEvent } from '../../event.ts';
-import { isErrorName } from '../../fields/attributes.ts';
+import { eventAttributes, isErrorName } from '../../fields/attributes.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { attributesIn, unwrapMember } from '../json/envelopes.ts';
 import { prefixOfContainer } from '../json/keys.ts';
@@ -15,11 +15,11 @@ import { cellsOfRow } from './rows.ts';
  * Undefined for a line that is no row, such as a footer or the rest of an unquoted message.
  */
 export function recordOfRow(row: string, header: TableHeader, context: FormatContext): LogEvent | undefined {
-  if (header.kind !== 'export') return undefined;
   const cells = cellsOfRow(row, header);
   if (cells.length === 1) return undefined;
   const rowMs = timeOfRow(cells, header, context);
   if (rowMs === undefined && cells.length < header.names.length) return undefined;
+  if (header.kind === 'data') return recordOfCells(cells, rowMs, header, context);
   if (header.isRequests === true) {
     const fields = rowLabels(cells, header, -1);
     const request = recordOfMembers(fields, row, context);
@@ -39,6 +39,43 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
   return event.message === '' ? createEvent('export', rest.join('\n'), event) : event;
 }
 
+/** Such a number is written in the same way again, so no digit of a version or an id is lost. */
+const isPlainNumber = (value: unknown): boolean =>
+  Number.isFinite(Number(value)) && String(Number(value)) === value;
+
+/** The record that a JSON logger would have written for the cells of a row, so that both are analyzed alike. */
+function recordOfCells(
+  cells: readonly Cell[],
+  timeMs: number | undefined,
+  header: TableHeader,
+  context: FormatContext,
+): LogEvent {
+  const fields = withNumbers(rowLabels(cells, timeMs === undefined ? { ...header, times: [] } : header, -1));
+  const raw = JSON.stringify(fields);
+  const record = recordOfMembers(fields, raw, context);
+  const own = { raw, rest: undefined, lacksFields: false };
+  // A column such as `name` or `source` is data here, and names no logger.
+  return { ...record, format: 'table', timeMs, component: undefined, own };
+}
+
+function withNumbers(members: JsonObject): JsonObject {
+  for (const key in members) if (isPlainNumber(members[key])) members[key] = Number(members[key]);
+  return members;
+}
+
+/** Columns that a store or a parser adds to its records: `_index`, `logStream`, `LineId`, `resource.type`. */
+const OF_STORE =
+  /^[_@]|^(?:line|record|insert|row)?_?id$|(?:template|stream|log_?group|index|sourcetype)$|\./;
+
+/** The columns that tell what happened, as opposed to who wrote it and where it is stored. */
+function attributesOfRow(labels: JsonObject, outer: EventParts): JsonObject | undefined {
+  const own = eventAttributes({ ...outer, fields: labels, message: '' }).flatMap(({ name, value }) =>
+    OF_STORE.test(name) ? [] : [[name, value]],
+  );
+  const nested = attributesIn(labels, '');
+  return own.length === 0 ? nested : { ...withNumbers(Object.fromEntries(own)), ...nested };
+}
+
 interface RowEnvelope {
   outer: EventParts;
   attributes: JsonObject | undefined;
@@ -56,7 +93,8 @@ function envelopeOfRow(
 ): RowEnvelope {
   const read = (): RowEnvelope => {
     const labels = rowLabels(cells, header, message);
-    return { outer: partsOfEnvelope(labels, context), attributes: attributesIn(labels, '') };
+    const outer = partsOfEnvelope(labels, context);
+    return { outer, attributes: attributesOfRow(labels, outer) };
   };
   const known = knownEnvelopes.get(header) ?? new Map<string, RowEnvelope>();
   if (known.size >= MAX_KNOWN) return read();

@@ -1,4 +1,3 @@
-import { listFirst } from '../../../common/shorten.ts';
 import { splitCells } from '../../../input/tables/cells.ts';
 import { declaredDelimiter, splitHeader } from '../../../input/tables/delimiter.ts';
 import { isEmptyRow } from '../../../input/tables/rows.ts';
@@ -105,13 +104,4 @@ function holdsRecords(lines: readonly string[]): boolean {
     )
     .filter(({ timeMs }) => timeMs !== undefined);
   return timed.length > 1 || timed[0]?.level !== undefined;
-}
-
-const NAMES_SHOWN = 8;
-
-/** The warning for a table of kind `unknown`. */
-export function unknownTableWarning(fileName: string, { names, message, times, line }: TableHeader): string {
-  const missing = [times.length === 0 && 'time', message < 0 && 'message'].filter(Boolean).join(' or ');
-  const columns = listFirst(names, NAMES_SHOWN, (name) => name.slice(0, 30));
-  return `${fileName}: the table header on line ${line} (${columns}) has no known ${missing} column, so its rows were read as plain text; times, nodes and levels may be missing. If it is a log, name its columns timestamp, host, level and message.`;
 }

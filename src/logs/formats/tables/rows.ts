@@ -1,14 +1,36 @@
 import { type Cell, splitCells } from '../../../input/tables/cells.ts';
 import { respellNumber } from '../../../input/tables/numbers.ts';
-import { isEmptyRow, RowJoiner, type RowReceiver } from '../../../input/tables/rows.ts';
+import {
+  isEmptyRow,
+  isRowCount,
+  isSummaryRow,
+  isTotal,
+  RowJoiner,
+  type RowReceiver,
+} from '../../../input/tables/rows.ts';
 import type { TableHeader } from './columns.ts';
 
-/** Joins the lines below a header to rows. Empty rows and repeats of the header are dropped. */
-export function tableRows({ names, separator }: TableHeader, onRow: RowReceiver): RowJoiner {
+/** Only a row with one of these words can be a summary. */
+const SUMMARY_START = /^[\s",;|]{0,200}(?:grand|sub|tot|sum|av|me|mi|ma|count|std)/i;
+
+/** Joins the lines below a header to rows. Empty rows, repeats of the header and totals are dropped. */
+export function tableRows({ names, separator, times }: TableHeader, onRow: RowReceiver): RowJoiner {
+  const valuesOf = (row: string): string[] => splitCells(row, separator).map(({ value }) => value.trim());
   const isHeader = (row: string): boolean =>
     names.every((name) => row.includes(name)) &&
-    splitCells(row, separator).every(({ value }, i) => value === (names[i] ?? ''));
-  return new RowJoiner(separator, (row, line) => isEmptyRow(row) || isHeader(row) || onRow(row, line));
+    valuesOf(row).every((value, i) => value === (names[i] ?? ''));
+  const isSummary = (row: string): boolean => {
+    if (!SUMMARY_START.test(row)) return false;
+    const values = valuesOf(row);
+    if (values.length < 2 || !isSummaryRow(values)) return false;
+    // Without times, `mean` or `count` may be the name of an ordinary row.
+    if (times.length === 0) return values.some((value) => isTotal(value) || value === '');
+    return !times.some((column) => /\d/.test(values[column] ?? '') && !isTotal(values[column] ?? ''));
+  };
+  return new RowJoiner(
+    separator,
+    (row, line) => isEmptyRow(row) || isHeader(row) || isSummary(row) || isRowCount(row) || onRow(row, line),
+  );
 }
 
 /**

@@ -10,8 +10,6 @@ import { isTimeText } from './time-column.ts';
 const HEAD_LINES = 100;
 /** A table of thousands of columns is recognized by its first ones. */
 const HEAD_COLUMNS = 200;
-const SUMMARY =
-  /^(?:(?:grand |sub)?totals?|sum|average|avg|mean|median|min(?:imum)?|max(?:imum)?|count|std ?dev):?$/i;
 
 /** The shape of a table. */
 export interface MetricsHeader {
@@ -32,11 +30,6 @@ type CellKind = 'missing' | 'value' | 'text';
 function kindOf(cell: string): CellKind {
   if (isMissing(cell)) return 'missing';
   return isQuantity(cell) || isTimeText(cell) ? 'value' : 'text';
-}
-
-/** Whether the first filled cell of a row announces a total or an average. */
-export function isSummaryRow(cells: readonly string[]): boolean {
-  return SUMMARY.test(cells.find((cell) => cell.trim() !== '')?.trim() ?? '');
 }
 
 /** Finds the delimiter and the header below any title rows. Undefined if no column holds numbers or times. */

@@ -1,12 +1,12 @@
 import { UserError } from '../../../common/user-error.ts';
-import { rowSplitter } from '../../../input/tables/rows.ts';
+import { isSummaryRow, rowSplitter } from '../../../input/tables/rows.ts';
 import type { DateOrder } from '../../../logs/times/numeric-date.ts';
 import { isNodeName } from '../labels.ts';
 import { type MetricsFile, quote } from '../metrics-file.ts';
 import { isQuantity } from '../numbers.ts';
 import { type ColumnRoles, classifyColumns } from './columns.ts';
 import { applyFields, type ColumnRule, findFields } from './conventions.ts';
-import { findHeader, isSummaryRow, type MetricsHeader, trimmedRows } from './header.ts';
+import { findHeader, type MetricsHeader, trimmedRows } from './header.ts';
 import { DateOrderSurvey, isTimeName, type TimeOptions } from './time-column.ts';
 
 /** The layout is inferred from this much of the start of a file, and at least from a few lines. */

@@ -1,6 +1,7 @@
 import { isDigit } from '../../../common/chars.ts';
+import { isSummaryRow, isTotal } from '../../../input/tables/rows.ts';
 import type { Series } from '../../series.ts';
-import type { Labels } from '../labels.ts';
+import { isOwnerKey, type Labels } from '../labels.ts';
 import { type MetricsFile, NameCache, quote } from '../metrics-file.ts';
 import { isMissing, NumberReader, plainNumber } from '../numbers.ts';
 import type { Origin } from '../origins.ts';
@@ -8,7 +9,7 @@ import type { Track } from '../series-store.ts';
 import type { StateTrack } from '../states.ts';
 import { baseUnit, convert, type Unit } from '../units.ts';
 import { applyFields } from './conventions.ts';
-import { isSummaryRow, rejoinLabels } from './header.ts';
+import { rejoinLabels } from './header.ts';
 import { hasExtraCells, repeatsHeader, type TableLayout } from './layout.ts';
 import { SeriesNames } from './series-names.ts';
 import { TimeReader } from './time-column.ts';
@@ -48,6 +49,7 @@ export class TableReader {
   readonly #times: TimeReader | undefined;
   readonly #numbers = new NumberReader();
   readonly #keyColumns: readonly number[];
+  readonly #ownerColumns: readonly number[];
   /** By the text cells of a row. */
   readonly #targets = new NameCache<RowTarget>();
   readonly #clock: Series['clock'];
@@ -80,6 +82,7 @@ export class TableReader {
     this.#names = new SeriesNames(layout, context, clock, input.origin.title);
     this.#times = time && new TimeReader(time, timeOptions);
     this.#keyColumns = [...labels, metric ?? [], unit ?? []].flat();
+    this.#ownerColumns = labels.filter((column) => isOwnerKey(columns.names[column] ?? ''));
     this.#cellUnits = this.#findCellUnits();
     this.#numberOf = numberOf;
     this.#rewrites = layout.fields.some(({ rewrite }) => rewrite !== undefined);
@@ -95,6 +98,8 @@ export class TableReader {
     const cells = parts.length > header.width ? rejoinLabels(parts, header.delimiter) : parts;
     const time = this.timeOf(cells);
     if (Number.isNaN(time)) this.#skip(cells, line);
+    else if (this.#ownerColumns.some((column) => isTotal(cells[column] ?? '')))
+      this.#input.tally('row', 'skipped as a summary', line, cells.join(header.delimiter));
     else if (hasExtraCells(cells, header))
       this.#input.tally(
         'row',

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { runCommand } from '../../../app/run-command.ts';
 import { diagnoseFiles } from '../../../diagnosis/diagnose-files.ts';
 import { temporaryFolder } from '../../../input/files/temporary-folder.ts';
 import { runQuery } from '../../../table/query/run-query.ts';
@@ -103,16 +104,17 @@ describe('an exported table', () => {
   });
 });
 
-describe('a table whose header is not understood', () => {
+describe('a table without a known column of messages', () => {
   it.each([
-    [
-      'a.txt',
-      `Zeit;Rechner;Meldung\n${at(1)};db1;boom`,
-      'line 1 (Zeit, Rechner, Meldung) has no known message',
-    ],
-    ['a.csv', `Title\ntime,details\n${at(1)},boom`, 'line 2 (time, details) has no known message column'],
-  ])('gives a warning for %s', async (name, text, warning) => {
-    expect((await query(text, undefined, name)).warnings).toContainEqual(expect.stringContaining(warning));
+    ['a.txt', `Zeit;Rechner;Meldung\n${at(1)};db1;boom`, 'meldung'],
+    ['a.csv', `Title\ntime,details\n${at(1)},boom`, 'details'],
+  ])('has a record of named cells for each row of %s', async (name, text, column) => {
+    const answer = await query(text, undefined, name);
+    expect(answer).toMatchObject({ total: 1, records: [{ time: at(1) }] });
+    const cwd = temporaryFolder({ [name]: text });
+    const { stdout } = await runCommand(['query', '.', '--format', 'lines'], { cwd });
+    expect(stdout).toContain(`${column}=boom`);
+    expect(answer.warnings).toBeUndefined();
   });
 
   it.each([
