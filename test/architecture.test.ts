@@ -15,6 +15,7 @@ const LAYERS = {
     ['diagnosis', 'memory'],
     ['differences'],
     ['analyses'],
+    ['telemetry'],
     ['table'],
     ['traces', 'metrics', 'state', 'histories'],
     ['requests'],

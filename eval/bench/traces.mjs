@@ -20,13 +20,12 @@ const { values, positionals } = parseArgs({
 
 /** Runs in the child process: reads one file, reconstructs each trace and prints the cost. */
 async function measure(file) {
-  const { findFiles } = await import('../../dist/logs/find-files.js');
-  const { loadTraces } = await import('../../dist/traces/load-traces.js');
+  const { readTraces } = await import('../../dist/telemetry/trace-input.js');
   const { buildTree, selfUs } = await import('../../dist/traces/tree.js');
   const { criticalPath } = await import('../../dist/traces/critical-path.js');
   const context = { baseFolder: '/' };
   const startMs = performance.now();
-  const { store } = await loadTraces(await findFiles([file], context), context);
+  const [{ store }] = await readTraces({ paths: [file] }, context);
   const readMs = performance.now() - startMs;
   const traces = store.traceNumbers().map((number) => store.getSpans(number));
   const builtMs = performance.now();

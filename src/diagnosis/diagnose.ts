@@ -9,14 +9,15 @@ import { fileVersions } from '../logs/file-versions.ts';
 import type { KnownNormal } from '../logs/templates/fingerprint.ts';
 import { checkTimezone, parseRequestedRange } from '../logs/times/parse-time.ts';
 import { absoluteArguments } from '../logs/times/time-range.ts';
-import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
+import { AttributeTable } from '../requests/attributes.ts';
+import type { TableRequest } from '../table/inputs.ts';
 import { compileNodeFrom } from '../table/nodes/node-from.ts';
-import type { Inputs, TableRequest } from '../table/open-inputs.ts';
-import { withMixedLogs } from '../table/other-telemetry.ts';
 import { rangeInTable } from '../table/query/query-source.ts';
 import { readRequestColumn } from '../table/requests/request-column.ts';
 import { RequestCounts } from '../table/requests/request-counts.ts';
 import { TableAccess } from '../table/table-access.ts';
+import { withShare, withTelemetry } from '../telemetry/telemetry.ts';
+import type { TableContext } from '../telemetry/with-table.ts';
 import { isEmpty } from './answer/calm-verdict.ts';
 import { gapsOf } from './answer/coverage.ts';
 import { buildFields } from './answer/fields.ts';
@@ -66,15 +67,24 @@ export async function diagnose(
   // Checked here, or the error would be blamed on the baseline.
   if (args.node_from !== undefined) await compileNodeFrom(args.node_from);
   const normals = (await context.recallNormals?.()) ?? [];
+  const attributes = new AttributeTable();
   const healthy =
     args.baseline_paths &&
-    (await readBaseline({ ...request, from: { paths: args.baseline_paths } }, context));
+    (await readBaseline({ ...request, from: { paths: args.baseline_paths } }, attributes, context));
   const earlier =
     args.before_paths &&
-    (await readEarlier({ ...request, from: { paths: args.before_paths } }, args, normals, context));
+    (await readEarlier(
+      { ...request, from: { paths: args.before_paths } },
+      args,
+      normals,
+      attributes,
+      context,
+    ));
   // Taken before reading, so that a write during the analysis counts as a change.
   const versions = await fileVersions(paths, context);
-  return withOwnMap(request, context, async (loaded) => {
+  const options = { attributes, baseline: healthy?.run.telemetry };
+  return withTelemetry(request, context, options, async (telemetry) => {
+    const { loaded } = telemetry;
     const { range, warnings } = rangeInTable(requested, loaded, timezone);
     const { sinceMs = -Infinity, untilMs = Infinity } = range;
     const question = {
@@ -82,10 +92,10 @@ export async function diagnose(
       period: { startMs: sinceMs, endMs: untilMs },
       warnings,
       timezone,
-      baseline: healthy?.inputs,
+      baseline: options.baseline,
       baselineRequests: healthy?.requests,
     };
-    const read = await openRun(loaded, context);
+    const read = await openRun(telemetry, context);
     checkAskedTime(read, question);
     const { run, baseline } = await applyNormals(read, normals, healthy && baselineOf(healthy.run, read));
     const observed = await observe(run, question, baseline);
@@ -143,27 +153,15 @@ export async function diagnose(
   });
 }
 
-/** Spans and metrics add to the map of a table. That is undone, since the table is kept and later calls must not differ. */
-function withOwnMap<Result>(
-  request: TableRequest,
-  context: AnalysisContext,
-  use: (loaded: LoadedTable) => Promise<Result>,
-): Promise<Result> {
-  return withTable(request, context, (loaded) => {
-    const restore = loaded.inputs.map.save();
-    return use(loaded).finally(restore);
-  });
-}
-
 async function readBaseline(
   request: TableRequest,
+  attributes: AttributeTable,
   context: AnalysisContext,
-): Promise<{ run: Run; inputs: Inputs; requests: RequestCounts }> {
+): Promise<{ run: Run; requests: RequestCounts }> {
   try {
-    return await withTable(request, context, async (loaded) => {
-      const run = await openRun(loaded, context);
-      const requests = new RequestCounts(loaded, await readRequestColumn(run.access));
-      return { run, inputs: withMixedLogs(loaded), requests };
+    return await withTelemetry(request, context, { attributes }, async (telemetry) => {
+      const run = await openRun(telemetry, context);
+      return { run, requests: new RequestCounts(run.loaded, await readRequestColumn(run.access)) };
     });
   } catch (error) {
     throw error instanceof UserError ? new UserError(`"baseline_paths": ${error.message}`) : error;
@@ -175,13 +173,10 @@ async function readEarlier(
   request: TableRequest,
   { symptom = '' }: AnalyzeArguments,
   normals: readonly KnownNormal[],
+  attributes: AttributeTable,
   context: AnalysisContext,
 ): Promise<Judged> {
-  const { deadlineMs } = context;
-  const half = {
-    ...context,
-    ...(deadlineMs !== undefined && { deadlineMs: (performance.now() + deadlineMs) / 2 }),
-  };
+  const half = withShare(context, 0.5);
   const question = {
     symptom: symptom.trim(),
     period: ALL_TIME,
@@ -190,11 +185,11 @@ async function readEarlier(
     baselineRequests: undefined,
   };
   try {
-    return await withOwnMap(request, half, async (loaded) => {
-      const { run, baseline } = await applyNormals(await openRun(loaded, half), normals, undefined);
+    return await withTelemetry(request, half, { attributes }, async (telemetry) => {
+      const { run, baseline } = await applyNormals(await openRun(telemetry, half), normals, undefined);
       const diagnosis = await observe(run, question, baseline);
       // The comparison reads its records again, in the second half of the time.
-      const access = new TableAccess(loaded, context);
+      const access = new TableAccess(run.loaded, context);
       return { ...diagnosis, run: { ...run, access, context } };
     });
   } catch (error) {
@@ -204,7 +199,7 @@ async function readEarlier(
 
 /** Makes the page of some files and discards it, so that the code is loaded and compiled. Nothing is stored. */
 export function rehearse(paths: readonly string[], context: TableContext): Promise<Page> {
-  return withTable({ from: { paths } }, context, async (loaded) => {
+  return withTelemetry({ from: { paths } }, context, {}, async (telemetry) => {
     const question = {
       symptom: '',
       period: ALL_TIME,
@@ -212,7 +207,7 @@ export function rehearse(paths: readonly string[], context: TableContext): Promi
       baseline: undefined,
       baselineRequests: undefined,
     };
-    const observed = await observe(await openRun(loaded, context), question, undefined);
+    const observed = await observe(await openRun(telemetry, context), question, undefined);
     return buildPage({ ...observed, ...findingsOf(observed) }, { id: undefined, root: '' }, undefined);
   });
 }

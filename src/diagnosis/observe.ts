@@ -38,8 +38,7 @@ import { statementsOf } from './run/statements.ts';
 export async function observe(run: Run, question: Question, baseline: Baseline | undefined): Promise<Judged> {
   const isAsked = ({ period }: { period: Period | undefined }): boolean =>
     period === undefined || overlap(period, question.period);
-  // First, since the spans add to the map that the other facts read.
-  const spans = await readSpans(run, question);
+  const spans = readSpans(run, question);
   const stated = statementsOf(run);
   const injections = injectionsOf(run);
   const { isPreparing } = stagesOf(run);

@@ -62,13 +62,11 @@ async function verifyByLogs(
 ): Promise<Verification> {
   const [old, run] = [earlier.run, later.run];
   const gaps: string[] = [];
-  const evidence = await readEvidence([sideOf(old, old.rows, run), sideOf(run, run.rows, run)], {
-    timezone: later.question.timezone,
-    context: run.context,
-    gaps,
-    warnings: [],
-    runOf: (side) => side,
-  });
+  const evidence = await readEvidence(
+    [sideOf(old, old.rows, run), sideOf(run, run.rows, run)],
+    [old.telemetry, run.telemetry],
+    { context: run.context, gaps, warnings: [] },
+  );
   const injected = injectedTrigger(before);
   // Alone, a disturbance is the fault. Beside work that went wrong it is the trigger, which the test of a fix repeats.
   const [shown = [], shownNow = []] = [earlier, later].map((own) =>

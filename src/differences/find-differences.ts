@@ -7,8 +7,9 @@ import { UserError } from '../common/user-error.ts';
 import { commonFolder } from '../input/files/collect-paths.ts';
 import type { WarningTopic } from '../logs/event.ts';
 import { checkTimezone } from '../logs/times/parse-time.ts';
+import { AttributeTable } from '../requests/attributes.ts';
 import { listFileWarnings } from '../table/file-warnings.ts';
-import { type LoadedTable, type TableContext, withTable } from '../table/load-table.ts';
+import type { LoadedTable } from '../table/load-table.ts';
 import { compileNodeFrom } from '../table/nodes/node-from.ts';
 import {
   folderOfRun,
@@ -20,6 +21,8 @@ import {
 import { FieldCondition } from '../table/query/field-conditions.ts';
 import { MAX_RECORD_CHARS } from '../table/quote-record.ts';
 import { TableAccess } from '../table/table-access.ts';
+import { addSeries, type Telemetry, type Traced, withSpans } from '../telemetry/telemetry.ts';
+import type { TableContext } from '../telemetry/with-table.ts';
 import { buildAnswer } from './answer.ts';
 import type { DifferenceAnswer, DifferenceArguments } from './arguments.ts';
 import { type Comparison, comparePeriods, compareRequests, compareRuns } from './compare.ts';
@@ -39,7 +42,7 @@ export async function findDifferences(
   // Checked here, or the error would be blamed on a side.
   if (args.node_from !== undefined) await compileNodeFrom(args.node_from);
   const given = [args.paths, ...(args.baseline_paths ? [args.baseline_paths] : [])];
-  const tables: LoadedTable[] = [];
+  const [traced, attributes]: [Traced[], AttributeTable] = [[], new AttributeTable()];
   for (const [side, paths] of given.entries()) {
     // The logs of two runs may be equal.
     const request = {
@@ -48,10 +51,13 @@ export async function findDifferences(
       nodeFrom: args.node_from,
       keepsCopies: conditions === undefined,
     };
-    tables.push(
-      await withTable(request, context, async (loaded) => loaded).catch((error) => blame(side, error)),
+    traced.push(
+      await withSpans(request, context, { attributes }, async (input) => input).catch((error) =>
+        blame(side, error),
+      ),
     );
   }
+  const tables = traced.map(({ loaded }) => loaded);
   checkApart(tables);
   const root = commonFolder(tables.map(({ inputs }) => resolve(inputs.root, 'file')));
 
@@ -62,7 +68,10 @@ export async function findDifferences(
   );
   const gaps = tables.flatMap((loaded) => loaded.gaps);
   const warnings = tables.flatMap((loaded) => loaded.inputWarnings);
-  const evidence = await readEvidence(sides, { timezone, context, gaps, warnings, runOf });
+  const inputs: Telemetry[] = [];
+  for (const [side, input] of traced.entries())
+    inputs.push(await addSeries(input, context, { runOf: (file) => runOf(side, file) }));
+  const evidence = await readEvidence(sides, inputs, { context, gaps, warnings });
 
   let comparison: Comparison;
   if (conditions !== undefined) {
@@ -84,12 +93,7 @@ export async function findDifferences(
     if (outside.length > 0)
       warnings.push(`${listAndCount(outside, NAMES_SHOWN)}: in no run's folder, not compared.`);
   }
-  const ofRecords = tables.flatMap(({ inputs, fileWarnings }) =>
-    listFileWarnings(
-      fileWarnings.filter(({ name }) => !inputs.others.some((other) => other.name === name)),
-      IGNORED_TOPICS,
-    ),
-  );
+  const ofRecords = tables.flatMap(({ fileWarnings }) => listFileWarnings(fileWarnings, IGNORED_TOPICS));
   return buildAnswer(
     { root, unit, comparison, gaps: distinct(gaps), warnings: distinct(warnings, ofRecords) },
     args,
@@ -130,7 +134,6 @@ function checkApart([bad, good]: readonly LoadedTable[]): void {
     );
 }
 
-/** The table also has rows for files of spans and metrics if there is no log beside them. */
 function sideOf(
   loaded: LoadedTable,
   root: string,
@@ -138,10 +141,7 @@ function sideOf(
   folderOf: (file: string) => string,
 ): Side {
   const { table, inputs } = loaded;
-  const others = new Set(inputs.others.map(({ name }) => name));
-  const rows = Int32Array.from({ length: table.rows }, (_, row) => row).filter(
-    (row) => others.size === 0 || !others.has(table.fileOf(row).log.name),
-  );
+  const rows = Int32Array.from({ length: table.rows }, (_, row) => row);
   const nodes = table.streams.map(({ file: { log }, given }, i) => {
     const node = loaded.nodes.byStream[i] ?? '';
     return given === undefined ? nodeInRun(node, log.name, folderOf(log.name)) : node;

@@ -38,13 +38,15 @@ export interface FindOptions {
   /** Files beyond this number are left out, and a warning says how many; default 20,000. */
   maxFiles?: number;
   /** `metrics` returns every text file, since scrapes look like copies of each other. */
-  purpose?: 'metrics';
+  purpose?: 'metrics' | undefined;
   /** Whether a file that is equal to another is read too, as the logs of two runs may be. */
   keepsCopies?: boolean | undefined;
   /** Whether paths that hold only skipped or empty files give a result instead of an error. */
   mayBeEmpty?: boolean;
   /** The kind of a file that belongs in `others`. There may then be no log. */
   setApart?: (file: TextFile) => Promise<OtherKind | undefined>;
+  /** Those of the files that were set apart which turn out to be logs. It is called once they have their names. */
+  findLogs?: (others: readonly OtherFile[], hasLogsBeside: boolean) => Promise<ReadonlySet<LogFile>>;
 }
 
 /** Claude Code keeps long tool results, which may be other systems' logs, and notes on subagents beside a session. */
@@ -169,6 +171,15 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   for (const { path } of rooted) reasons.delete(path);
   const { captures, gaps, warnings } = await readCaptures(origins, mayRead);
   const recordingGaps = recordings.flatMap(({ gap }) => gap ?? []);
+  const apart = Array.from(others, ([text, kind]) => {
+    const name = nameOf(text.path);
+    return { text, other: { kind, name, path: text.path, file: asLogFile(text, name) } };
+  });
+  const mixed = await options.findLogs?.(
+    apart.map(({ other }) => other),
+    texts.length > 0,
+  );
+  for (const { text, other } of apart) if (mixed?.has(other.file)) texts.push(text);
   const files = inReadingOrder(texts, nameOf, states);
   joinRepeats(files, recordings);
   const repeats = purpose === 'metrics' ? [] : await countExportedOnce(files, options);
@@ -178,10 +189,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
     gaps: [...gaps, ...recordingGaps],
     recordings,
     files,
-    others: Array.from(others, ([text, kind]) => {
-      const name = nameOf(text.path);
-      return { kind, name, path: text.path, file: asLogFile(text, name) };
-    }),
+    others: apart.flatMap(({ other }) => (mixed?.has(other.file) ? [] : other)),
     skipped: listSkipped(reasons, opener, nameOf),
     unread: problems.unread + collected.leftOut,
     leftOut: collected.leftOut,

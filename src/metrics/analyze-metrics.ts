@@ -1,11 +1,10 @@
-/** The analysis behind `analyze_metrics`: reads the series, runs each step and assembles the answer. */
+/** The analysis behind `analyze_metrics`: runs each step and assembles the answer. */
 
 import { groupBy, maxBy, memoize, soleItem } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { UserError } from '../common/user-error.ts';
-import { checkTimezone } from '../logs/times/parse-time.ts';
 import type { Difference } from '../requests/difference.ts';
 import type { Focus } from '../requests/suspects.ts';
 import { ALARMING, rankSuspects, timeliness } from '../requests/suspects.ts';
@@ -31,12 +30,12 @@ import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, percentilesOf } from './groups.ts';
 import { isOfSdk, measuresHarm } from './metric-names.ts';
 import { anomalyRows, outlierRow } from './metric-rows.ts';
-import { type Metrics, type MetricsContext, readMetrics } from './read/read-metrics.ts';
+import type { Metrics, MetricsContext } from './read/read-metrics.ts';
 import type { Evidence } from './report/figures.ts';
 import { type Curve, findCurves, fitComplexity } from './scaling.ts';
 import type { Series } from './series.ts';
 import { type MetricSignal, type TimeWindow, toSignal, usualInterval } from './signal.ts';
-import { type Check, checkRule, parseRule, type ThresholdRule } from './thresholds.ts';
+import { type Check, checkRule, parseRule } from './thresholds.ts';
 import { writeVerdict } from './verdict.ts';
 
 type MetricsRequest = MetricsArguments & TimeWindow;
@@ -46,30 +45,15 @@ interface Analysis extends FullAnswer {
   readonly table: readonly Difference[];
 }
 
-/** The share of the time budget by which reading must end. */
-const READING_SHARE = 0.8;
 /** However late reading ends, the analysis gets this long. */
 const MIN_ANALYSIS_MS = 500;
 
-/** @throws UserError for unusable arguments or input. */
-export async function analyzeMetrics(request: MetricsRequest, context: MetricsContext): Promise<Analysis> {
-  const timezone = checkTimezone(request.timezone);
-  const rules = (request.thresholds ?? []).map(parseRule);
-  const options = { select: request.series, keep: neededNames(request, rules), timezone };
-  const { deadlineMs } = context;
-  const until = (share: number): MetricsContext =>
-    deadlineMs === undefined
-      ? context
-      : { ...context, deadlineMs: performance.now() + share * (deadlineMs - performance.now()) };
-  const baseline = request.baseline_paths?.length
-    ? await readMetrics(request.baseline_paths, options, until(READING_SHARE / 2))
-    : undefined;
-  const metrics = await readMetrics(request.paths, options, until(READING_SHARE));
-  return analyzeSeries(metrics, baseline, request, context);
-}
-
-function neededNames({ scale_by }: MetricsRequest, rules: readonly ThresholdRule[]): string[] {
-  return [...rules.map(({ name }) => name), ...(scale_by === undefined ? [] : [scale_by])];
+/**
+ * The series that an analysis needs whatever `series` selects.
+ * @throws UserError for a threshold that cannot be read
+ */
+export function neededNames({ scale_by, thresholds = [] }: MetricsArguments): string[] {
+  return [...thresholds.map((rule) => parseRule(rule).name), ...(scale_by === undefined ? [] : [scale_by])];
 }
 
 /** Analyzes series that have been read. */
@@ -110,7 +94,7 @@ export async function analyzeSeries(
   ];
   const [isSelected, isNeeded] = [
     matcherOf(select, namesOf),
-    matcherOf(neededNames(request, rules), namesOf),
+    matcherOf(neededNames(request), namesOf),
   ];
   const signals =
     select.length === 0 ? all : all.filter(({ series }) => isSelected(series) || !isNeeded(series));

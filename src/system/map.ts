@@ -18,7 +18,7 @@ const LOOPBACK = /^(?:localhost|127\.0\.0\.1|::1|0\.0\.0\.0)$/;
 const CLUSTER_DNS = /^(.{1,253}?)\.svc(?:\.|$)/;
 
 /**
- * Objects, spans, metric labels and logs add what they know, in this order. The first statement about a component
+ * Objects, logs, spans and metric labels add what they know, in this order. The first statement about a component
  * stands. An address that two components claim has no name.
  */
 export class SystemMap {
@@ -64,16 +64,16 @@ export class SystemMap {
     link(this.#callers, to, from);
   }
 
-  /** Returns a function that undoes all later additions. */
-  save(): () => void {
-    const restores = [
-      saved(this.#components),
-      saved(this.#owners),
-      ...[this.#addresses, this.#members, this.#callees, this.#callers].map(saved),
-    ];
-    return () => {
-      for (const restore of restores) restore();
-    };
+  /** A map with the same content, to which more can be added. */
+  copy(): SystemMap {
+    const copy = new SystemMap();
+    copyEntries(this.#components, copy.#components);
+    copyEntries(this.#owners, copy.#owners);
+    copyEntries(this.#addresses, copy.#addresses);
+    copyEntries(this.#members, copy.#members);
+    copyEntries(this.#callees, copy.#callees);
+    copyEntries(this.#callers, copy.#callers);
+    return copy;
   }
 
   get(name: string): Component | undefined {
@@ -145,12 +145,8 @@ function parse(address: string): { host: string; key: string } {
   return { host, key: port === undefined ? host : `${host} ${port}` };
 }
 
-function saved<Value>(map: Map<string, Value>): () => void {
-  const copy = structuredClone(map);
-  return () => {
-    map.clear();
-    for (const [key, value] of copy) map.set(key, value);
-  };
+function copyEntries<Value>(from: ReadonlyMap<string, Value>, to: Map<string, Value>): void {
+  for (const [key, value] of structuredClone(from)) to.set(key, value);
 }
 
 function link(links: Map<string, Set<string>>, from: string, to: string): void {

@@ -4,24 +4,16 @@ import { sumBy } from '../common/counting.ts';
 import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { listAndCount } from '../common/shorten.ts';
-import { type FileVersions, fileVersions, hasOnlyGrown } from '../logs/file-versions.ts';
+import type { LogFile } from '../logs/event.ts';
 import { type FileWarnings, listFileWarnings } from './file-warnings.ts';
-import type { KeptTables } from './kept-tables.ts';
+import type { Inputs, TableRequest } from './inputs.ts';
 import { type NodeNames, nameNodes } from './nodes/name-nodes.ts';
-import { compileNodeFrom, NodeFrom } from './nodes/node-from.ts';
-import { type Inputs, openInputs, type TableRequest } from './open-inputs.ts';
+import { type compileNodeFrom, NodeFrom } from './nodes/node-from.ts';
 import { dropCopies } from './record-copies.ts';
 import type { LineScanner } from './scan/line-scanner.ts';
-import { TableScan } from './scan/table-scan.ts';
-import type { Table, TableLimits } from './table.ts';
+import { type ScanOptions, TableScan } from './scan/table-scan.ts';
+import type { Table } from './table.ts';
 import { timeWarnings } from './time-warnings.ts';
-
-export interface TableContext extends RunContext {
-  /** The tables of earlier calls. Without it, each call reads its files. */
-  tables?: KeptTables<TableLoad>;
-  /** For tests: lower limits. */
-  tableLimits?: TableLimits;
-}
 
 export interface LoadedTable {
   table: Table;
@@ -45,105 +37,67 @@ export interface LoadedTable {
 
 const NAMES_SHOWN = 3;
 
-interface TableReading {
-  scan: TableScan;
-  nodeFrom?: NodeFrom | undefined;
-  loaded?: LoadedTable;
+interface ReadingOptions extends ScanOptions, Pick<TableRequest, 'keepsCopies' | 'keepsEveryRecord'> {
+  /** That of `node_from`. */
+  regex: Awaited<ReturnType<typeof compileNodeFrom>> | undefined;
 }
 
-/** The files of a request, and their table as far as it has been read. */
-export class TableLoad {
-  #versions: FileVersions | undefined;
-  #inputs: Inputs | undefined;
-  /** By whether the files of state are read as lines. Without such files, there is one. */
-  readonly #readings = new Map<boolean, TableReading>();
+/** The table of some files, as far as it has been read. */
+export class TableReading {
+  readonly #inputs: Inputs;
+  readonly #options: ReadingOptions;
+  readonly #scan: TableScan;
+  #nodeFrom: NodeFrom | undefined;
+  #loaded: LoadedTable | undefined;
+
+  /** @param files those of the inputs that get rows */
+  constructor(inputs: Inputs, files: readonly LogFile[], options: ReadingOptions) {
+    this.#inputs = inputs;
+    this.#options = options;
+    this.#scan = new TableScan(files, options);
+  }
 
   get bytes(): number {
-    return sumBy(this.#readings.values(), ({ scan }) => scan.table.bytes);
+    return this.#scan.table.bytes;
   }
 
-  /** Reads as far as the time allows: from where the last call stopped, or from the start if the files have changed. */
-  async advance(request: TableRequest, context: TableContext): Promise<LoadedTable> {
-    const regex = request.nodeFrom === undefined ? undefined : await compileNodeFrom(request.nodeFrom);
-    // Taken before reading, so that a write during it counts as a change.
-    const versions = 'paths' in request.from ? await fileVersions(request.from.paths, context) : undefined;
-    if (this.#inputs === undefined || !this.#isCurrent(this.#inputs, versions, request)) {
-      this.#readings.clear();
-      this.#inputs = undefined;
-      this.#inputs = await openInputs(request, context);
-      this.#versions = versions;
-    }
-    const { files } = this.#inputs;
-    const statesAsLines = request.statesAsLines === true && files.some(({ state }) => state);
-    const options = { timezone: request.timezone, statesAsLines, limits: context.tableLimits };
-    const reading = this.#readings.get(statesAsLines) ?? { scan: new TableScan(files, options) };
-    this.#readings.set(statesAsLines, reading);
-    if (reading.loaded?.isUnfinished === false) return reading.loaded;
-    await reading.scan.run(context);
+  get isFinished(): boolean {
+    return this.#loaded?.isUnfinished === false;
+  }
+
+  /** Reads on as far as the time allows. */
+  async advance(context: RunContext): Promise<LoadedTable> {
+    if (this.#loaded?.isUnfinished === false) return this.#loaded;
+    const [scan, { regex }] = [this.#scan, this.#options];
+    await scan.run(context);
     // While the scan goes on, it may add rows and drop streams.
-    const isScanned = reading.scan.unread.length === 0 || reading.scan.isFull;
-    if (isScanned) reading.nodeFrom ??= regex && new NodeFrom(reading.scan.table, regex);
-    const isNamed = regex === undefined || (await reading.nodeFrom?.run(context)) === true;
-    const nodes = nameWriters(this.#inputs, reading, isScanned && isNamed, request);
-    reading.loaded = describe(this.#inputs, reading, nodes, isNamed);
-    return reading.loaded;
+    const isScanned = scan.unread.length === 0 || scan.isFull;
+    if (isScanned) this.#nodeFrom ??= regex && new NodeFrom(scan.table, regex);
+    const isNamed = regex === undefined || (await this.#nodeFrom?.run(context)) === true;
+    const { nodes, map } = this.#nameWriters(isScanned && isNamed);
+    this.#loaded = describe({ ...this.#inputs, map }, scan, this.#nodeFrom, nodes, isNamed);
+    return this.#loaded;
   }
 
-  #isCurrent(inputs: Inputs, now: FileVersions | undefined, { from, mayBeEmpty }: TableRequest): boolean {
-    if (!('paths' in from)) return true;
-    if (now === undefined || this.#versions === undefined || inputs.isLate) return false;
-    // Opening the paths again gives the error that says why there is nothing to read.
-    if (mayBeEmpty !== true && !inputs.files.some(({ bytes }) => bytes > 0) && inputs.others.length === 0)
-      return false;
-    // A log that is being written would never be finished if each call started over.
-    if ([...this.#readings.values()].some(({ loaded }) => loaded?.isUnfinished !== false))
-      return hasOnlyGrown(this.#versions, now);
-    return now.exact !== undefined && now.exact === this.#versions.exact;
+  /** Names the nodes. Once the table is complete, it drops the copies of records, which may leave a file without a node. */
+  #nameWriters(isComplete: boolean): Pick<LoadedTable, 'nodes'> & Pick<Inputs, 'map'> {
+    const [{ table }, { keepsCopies = false, keepsEveryRecord }] = [this.#scan, this.#options];
+    const name = (): Pick<LoadedTable, 'nodes'> & Pick<Inputs, 'map'> => {
+      const map = this.#inputs.map.copy();
+      return { map, nodes: nameNodes(table, map, isComplete ? this.#nodeFrom : undefined) };
+    };
+    const named = name();
+    if (!isComplete || keepsEveryRecord) return named;
+    const notLogs = new Set(this.#inputs.others.map(({ name }) => name));
+    const logs = table.files.filter(({ log }) => !log.state && !notLogs.has(log.name));
+    return dropCopies(table, logs, named.nodes.byStream, keepsCopies) ? name() : named;
   }
-}
-
-/**
- * Calls `use` with the table of a request. Calls for the same table take turns.
- * @throws UserError if a path cannot be used
- */
-export function withTable<Result>(
-  request: TableRequest,
-  context: TableContext,
-  use: (loaded: LoadedTable) => Promise<Result>,
-): Promise<Result> {
-  const { from, timezone, dateOrder, nodeFrom, keepsCopies, keepsEveryRecord } = request;
-  const source = 'paths' in from ? [context.baseFolder, from.paths] : from.id;
-  const run = async (load: TableLoad): Promise<Result> => use(await load.advance(request, context));
-  return (
-    context.tables?.use(
-      JSON.stringify([source, timezone, dateOrder, nodeFrom, keepsCopies, keepsEveryRecord]),
-      () => new TableLoad(),
-      run,
-    ) ?? run(new TableLoad())
-  );
-}
-
-/** Names the nodes. Once the table is complete, it drops the copies of records, which may leave a file without a node. */
-function nameWriters(
-  { map, others }: Inputs,
-  { scan: { table }, nodeFrom }: TableReading,
-  isComplete: boolean,
-  { keepsCopies = false, keepsEveryRecord = false }: TableRequest,
-): NodeNames {
-  if (!isComplete) return nameNodes(table, map);
-  if (keepsEveryRecord) return nameNodes(table, map, nodeFrom);
-  const restoreMap = map.save();
-  const nodes = nameNodes(table, map, nodeFrom);
-  const notLogs = new Set(others.map(({ name }) => name));
-  const logs = table.files.filter(({ log }) => !log.state && !notLogs.has(log.name));
-  if (!dropCopies(table, logs, nodes.byStream, keepsCopies)) return nodes;
-  restoreMap();
-  return nameNodes(table, map, nodeFrom);
 }
 
 function describe(
   inputs: Inputs,
-  { scan, nodeFrom }: TableReading,
+  scan: TableScan,
+  nodeFrom: NodeFrom | undefined,
   nodes: NodeNames,
   isNamed: boolean,
 ): LoadedTable {

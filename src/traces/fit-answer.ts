@@ -104,7 +104,7 @@ function traceSelector(
   const details = key.flatMap((node, at) =>
     detailSpans(tree, [node], annotations, partBytes).rows.map((row) => ({ at, row })),
   );
-  const logs = listLogs(tree, key, loaded.logs.records, maxBytes / LOG_BYTES);
+  const logs = listLogs(tree, key, loaded.records, maxBytes / LOG_BYTES);
   return (select) => {
     const spans = select({
       name: 'spans',

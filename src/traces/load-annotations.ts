@@ -3,10 +3,10 @@ import { sumBy } from '../common/counting.ts';
 import type { JsonObject } from '../common/json.ts';
 import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
-import type { TraceRecord } from './readers/log-records.ts';
 import { readJsonSpans, readSpan, type SpanInspector } from './readers/read-json-spans.ts';
 import { type Annotations, readAnnotations, readResourceAttributes } from './readers/span-annotations.ts';
 import type { Reconstruction } from './reconstruct-traces.ts';
+import type { TraceRecord } from './span.ts';
 import { normalizeId, type Span, type SpanSink } from './span.ts';
 
 /** Bounds the size of a page. */

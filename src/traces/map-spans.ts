@@ -1,4 +1,3 @@
-import { memoize } from '../common/collections.ts';
 import type { SystemMap } from '../system/map.ts';
 import { type Span, UNKNOWN_SERVICE } from './span.ts';
 import type { SpanStore } from './span-store.ts';
@@ -35,7 +34,6 @@ export function mapSpans(store: SpanStore, map: SystemMap): void {
   for (const [i, trace] of store.traceNumbers().entries())
     if (i % stride === 0) addTrace(store.getSpans(trace));
   for (const { service, peer = '' } of unanswered.values()) map.addCall(service, map.nameOf(peer));
-  store.namePeer = memoize((peer: string) => map.nameOf(peer));
 }
 
 function addInstance({ service, details }: Span, map: SystemMap): void {

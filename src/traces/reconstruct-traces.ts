@@ -1,28 +1,21 @@
 import { sumBy } from '../common/counting.ts';
 import type { Omission } from '../common/omission.ts';
 import { counted, countedOf } from '../common/plural.ts';
-import type { RunContext } from '../common/run-context.ts';
 import { UserError } from '../common/user-error.ts';
-import { TemplateMiner } from '../logs/templates/template-miner.ts';
-import { checkTimezone, type TimeRange } from '../logs/times/parse-time.ts';
-import { AttributeTable } from '../requests/attributes.ts';
+import type { TimeRange } from '../logs/times/parse-time.ts';
 import type { SystemMap } from '../system/map.ts';
-import { findWithMap } from '../system/objects/load-system.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { ServiceEdge, ServiceSuspect, TraceAnswer, TraceRow } from './answer-schema.ts';
 import type { TraceArguments } from './arguments.ts';
 import { analyzeExecutions } from './causality/answer.ts';
 import type { CausalOrder } from './causality/causal-order.ts';
-import { addEvents, loadExecutions } from './causality/load-executions.ts';
 import { significantSkew } from './clock-skew.ts';
 import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, formatTimestamp, traceRow } from './describe-trace.ts';
-import { type LoadedTraces, loadTraces } from './load-traces.ts';
-import { mapSpans } from './map-spans.ts';
+import type { LoadedTraces } from './loaded.ts';
 import type { Annotations } from './readers/span-annotations.ts';
 import { ServiceGraph } from './service-graph.ts';
 import { normalizeId, type Span } from './span.ts';
-import { SpanStore } from './span-store.ts';
 import { REQUESTED_TRACE, surveyTraces, type TraceSummary, type TraceSurvey } from './survey.ts';
 import type { TraceSet } from './trace-suspects.ts';
 import { MAX_TESTED_SPANS, traceSuspects } from './trace-suspects.ts';
@@ -55,42 +48,16 @@ export const MIN_TRACES = 3;
  * clocks.
  * @throws UserError for problems that the caller can fix
  */
-export async function reconstructTraces(request: TraceRequest, context: RunContext): Promise<Reconstruction> {
-  const timezone = checkTimezone(request.timezone);
+export function reconstructTraces(
+  loaded: LoadedTraces,
+  baseline: LoadedTraces | undefined,
+  request: TraceRequest,
+): Reconstruction {
   // A diagram needs the service graph, and the top trace if no trace id is given.
   const isDrawn = request.visualize !== 'none' || request.output_path !== undefined;
-  const { found, map } = await findWithMap(request.paths, context);
-  const clocks = await loadExecutions(found.files, request, context.signal);
-  const miner = new TemplateMiner();
   const requestedId = request.trace_id === undefined ? undefined : normalizeId(request.trace_id);
-  const attributes = new AttributeTable();
-  const loaded = await loadTraces(found, context, {
-    store: new SpanStore(requestedId, undefined, attributes),
-    miner,
-    followMessages: request.analyze_flow,
-    collectClocks: request.parser === undefined,
-    skip: clocks.files,
-    timezone,
-  });
-  loaded.warnings.push(...clocks.warnings);
-  mapSpans(loaded.store, map);
-  if (loaded.clocks !== undefined) {
-    const { warnings, ...found } = loaded.clocks.finish();
-    addEvents(clocks.executions, found);
-    loaded.warnings.push(...warnings);
-  }
-  const nothing = loaded.store.added === 0 && clocks.executions.length === 0;
-  if (nothing && (loaded.messages?.size ?? 0) === 0) throw noSpansError(loaded);
-  const baseline =
-    request.baseline_paths === undefined
-      ? undefined
-      : await loadTraces((await findWithMap(request.baseline_paths, context)).found, context, {
-          store: new SpanStore(undefined, undefined, attributes),
-          miner,
-          timezone,
-        });
-  if (baseline) mapSpans(baseline.store, map);
-  context.signal?.throwIfAborted();
+  const { executions, map } = loaded;
+  if (loaded.store.added + executions.length + (loaded.messages?.size ?? 0) === 0) throw noSpansError(loaded);
   const spans = loaded.store.requestedSpans();
   if (requestedId !== undefined && spans.length === 0)
     throw unknownTraceError(request.trace_id ?? '', loaded);
@@ -155,11 +122,10 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
     answer.clock_skew = significantSkew(survey.skew, answer.traces, request.adjust_clock_skew);
   const flows = survey.flows && graph.complete(survey.flows);
   if (request.analyze_flow && flows !== undefined) answer.flows = flows;
-  const causality = clocks.executions.length === 0 ? undefined : analyzeExecutions(clocks.executions);
+  const causality = executions.length === 0 ? undefined : analyzeExecutions(executions);
   if (causality !== undefined) answer.causality = causality.answer;
   const warnings = [
     ...(requestedId === undefined ? treeWarnings : (described?.warnings ?? [])),
-    ...loadWarnings(loaded),
     ...loaded.warnings,
     ...(baseline?.warnings ?? []).map((warning) => `baseline: ${warning}`),
   ];
@@ -194,26 +160,12 @@ function groupTreeWarnings(rows: readonly { row: TraceRow; warnings: readonly st
   );
 }
 
-function loadWarnings(loaded: LoadedTraces): string[] {
-  const { logs, inferredTraces } = loaded;
-  const warnings: string[] = [];
-  if (inferredTraces > 0)
-    warnings.push(
-      `${counted(inferredTraces, 'trace was', 'traces were')} built from log lines with missing parent ids; the call structure was inferred from line order and span timing`,
-    );
-  if (logs.byRequest > 0)
-    warnings.push(
-      `${counted(logs.byRequest, 'log record has', 'log records have')} no trace id; records with the same request or correlation id were grouped into summary trace`,
-    );
-  return warnings;
-}
-
 function loadOmissions(
   loaded: LoadedTraces,
   baseline: LoadedTraces | undefined,
   request: TraceRequest,
 ): Omission[] {
-  const { store, logs, messages, unread } = loaded;
+  const { store, droppedRecords, messages, unread } = loaded;
   const omissions: Omission[] = [];
   if (store.sampling > 1)
     omissions.push({
@@ -221,8 +173,8 @@ function loadOmissions(
     });
   if (store.requestedDropped > 0)
     omissions.push({ what: 'spans of the trace beyond the first million', count: store.requestedDropped });
-  if (logs.dropped > 0)
-    omissions.push({ what: 'log records with trace ids beyond the first 500,000', count: logs.dropped });
+  if (droppedRecords > 0)
+    omissions.push({ what: 'log records with trace ids beyond the first 500,000', count: droppedRecords });
   if (messages !== undefined && messages.dropped > 0)
     omissions.push({
       what: 'records of messages beyond the first 200,000 (not counted in flows)',

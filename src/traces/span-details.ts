@@ -8,9 +8,8 @@ import type { EventRow, LogRow, SpanDetailsRow } from './answer-schema.ts';
 import { criticalTimes } from './critical-path.ts';
 import { type DescribedTrace, formatTimestamp, takeTop } from './describe-trace.ts';
 import { matchLogRecords } from './load-annotations.ts';
-import type { TraceRecord } from './readers/log-records.ts';
 import type { Annotations, Attribute } from './readers/span-annotations.ts';
-import type { Span } from './span.ts';
+import type { Span, TraceRecord } from './span.ts';
 import { hasFailedChild, type SpanNode, type TraceTree } from './tree.ts';
 
 const MAX_KEY_SPANS = 12;

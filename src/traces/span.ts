@@ -205,3 +205,25 @@ function combine(base: Span, part: Span): Span {
     shared: base.shared || part.shared,
   };
 }
+
+/** A log record that belongs to a trace. */
+export interface TraceRecord {
+  /** The trace id, normalized and as logged. */
+  traceId: string;
+  writtenId: string;
+  spanId: string | undefined;
+  parentId: string | undefined;
+  service: string;
+  host: string | undefined;
+  /** Milliseconds since the Unix epoch. NaN if the record has no timestamp. */
+  timeMs: number;
+  /** The logged duration of the work that ended with this record. */
+  durationMs: number | undefined;
+  operation: string | undefined;
+  error: boolean;
+  message: string;
+  /** Its form in the table. */
+  form: number;
+  file: string;
+  line: number;
+}

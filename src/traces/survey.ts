@@ -6,7 +6,7 @@ import { type AgentReport, AgentSurvey } from './agents/survey-agents.ts';
 import type { Flows, SkewRow } from './answer-schema.ts';
 import { SkewMeter } from './clock-skew.ts';
 import { FlowCounter } from './flows.ts';
-import type { LoadedTraces } from './load-traces.ts';
+import type { LoadedTraces } from './loaded.ts';
 import type { ServiceGraph } from './service-graph.ts';
 import { buildTree, durationUs, type TraceTree } from './tree.ts';
 import { UsualWork } from './usual-work.ts';

@@ -11,7 +11,7 @@ import type { LoggedLine } from '../requests/table/steps.ts';
 import type { SystemMap } from '../system/map.ts';
 import type { ServiceSuspect, SkewRow } from './answer-schema.ts';
 import { skewedServices } from './clock-skew.ts';
-import type { LoadedTraces } from './load-traces.ts';
+import type { LoadedTraces } from './loaded.ts';
 import { normalizeId } from './span.ts';
 import { traceOf } from './span-requests.ts';
 import { loadTree } from './survey.ts';
@@ -47,10 +47,12 @@ export function traceSuspects(
       );
     }),
   );
-  const templates = input.loaded.logs.templates();
+  const ids = new Map<string, number>();
   const lines = sets.flatMap(({ loaded }) =>
-    loaded.logs.records.map((record): LoggedLine => {
-      const template = templates.resolve(record.template);
+    loaded.records.map((record): LoggedLine => {
+      const text = loaded.templates[record.form] ?? '';
+      const template = ids.get(text) ?? ids.size;
+      ids.set(text, template);
       const spanId = record.spanId && normalizeId(record.spanId);
       return {
         ...record,
@@ -58,7 +60,7 @@ export function traceSuspects(
         isError: record.error,
         isBaseline: loaded !== input.loaded,
         template,
-        text: templates.text(template),
+        text,
       };
     }),
   );

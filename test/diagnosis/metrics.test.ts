@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { KeptTables } from '../../src/table/kept-tables.ts';
+import { KeptTables } from '../../src/telemetry/kept-tables.ts';
 import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
 
 type Columns = Record<string, (second: number) => number>;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { readEvents } from '../../src/logs/read-events.ts';
-import { withTable } from '../../src/table/load-table.ts';
+import { withTable } from '../../src/telemetry/with-table.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 const WRITTEN = new Date('2026-06-01T00:00:00Z');

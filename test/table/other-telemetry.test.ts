@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { findTelemetry } from '../../src/table/other-telemetry.ts';
+import { findTelemetry } from '../../src/telemetry/classify.ts';
 import { runCommand } from '../app/run-command.ts';
 import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';

@@ -1,5 +1,5 @@
-import { withTable } from '../../src/table/load-table.ts';
 import { FieldAccess } from '../../src/table/query/field-access.ts';
+import { withTable } from '../../src/telemetry/with-table.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 /** The table of some files, and access to its records. */

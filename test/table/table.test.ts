@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { tally } from '../../src/common/collections.ts';
-import { KeptTables } from '../../src/table/kept-tables.ts';
 import { describeKind, kindsOf } from '../../src/table/kinds.ts';
+import { KeptTables } from '../../src/telemetry/kept-tables.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { runQuery } from './query/run-query.ts';
 import { readTable } from './read-table.ts';

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { createAnalysisStore } from '../../src/analyses/analysis-store.ts';
 import { callTool } from '../../src/app/tools/call-tool.ts';
 import { reconstructTraceTool } from '../../src/app/tools/reconstruct-trace.ts';
+import { readTraces } from '../../src/telemetry/trace-input.ts';
 import type { TraceAnswer } from '../../src/traces/answer-schema.ts';
 import { reconstructTraceInput } from '../../src/traces/arguments.ts';
 import {
@@ -52,10 +53,8 @@ export async function reconstruct(
   files: Record<string, unknown>,
   request: Partial<TraceRequest> = {},
 ): Promise<Reconstruction> {
-  return reconstructTraces(
-    { ...reconstructTraceInput.parse({ paths: ['.'] }), ...request },
-    { baseFolder: writeFiles(files) },
-  );
+  const args = { ...reconstructTraceInput.parse({ paths: ['.'] }), ...request };
+  return reconstructTraces(...(await readTraces(args, { baseFolder: writeFiles(files) })), args);
 }
 
 /** The answer of the tool as its caller receives it, checked against the output schema. */

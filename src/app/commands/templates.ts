@@ -3,7 +3,8 @@ import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
 import { checkTimezone } from '../../logs/times/parse-time.ts';
 import { COPY, lineTemplates } from '../../table/line-templates.ts';
-import { noticesOf, withTable } from '../../table/load-table.ts';
+import { noticesOf } from '../../table/load-table.ts';
+import { withTable } from '../../telemetry/with-table.ts';
 import type { CommandInput, CommandSpec, Terminal } from './define-command.ts';
 import { inCommandLineTerms } from './translate.ts';
 
@@ -27,6 +28,7 @@ export const command: CommandSpec = {
     const request = {
       from: { paths: input.positionals },
       statesAsLines: true,
+      othersAsRecords: true,
       keepsEveryRecord: input.flag('jsonl'),
     };
     await withTable(request, { baseFolder: process.cwd() }, async (loaded) => {

@@ -11,8 +11,8 @@ import {
 import { readOutput } from '../../common/safety/output-file.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { KeptAnalysis } from '../../diagnosis/memory/kept-analysis.ts';
-import { KeptTables } from '../../table/kept-tables.ts';
-import type { TableLoad } from '../../table/load-table.ts';
+import { KeptTables } from '../../telemetry/kept-tables.ts';
+import type { TableLoad } from '../../telemetry/with-table.ts';
 import type { listResources } from '../resources/index.ts';
 import { callTool, type ToolOutcome, withFolderErrors } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';

@@ -18,7 +18,8 @@ export const analyzeMetricsTool = defineTool({
     const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
     const { absoluteArguments } = await import('../../logs/times/time-range.ts');
     const { checkOutputPath } = await import('../../common/safety/output-file.ts');
-    const { analyzeMetrics } = await import('../../metrics/analyze-metrics.ts');
+    const { analyzeSeries, neededNames } = await import('../../metrics/analyze-metrics.ts');
+    const { readComparedMetrics } = await import('../../telemetry/metrics-input.ts');
     const { fitAnswer, MAX_LIMIT } = await import('../../metrics/answer.ts');
     const { output_path, limit, max_bytes, ...rest } = args;
     const range = parseTimeRange(args.since, args.until);
@@ -29,7 +30,12 @@ export const analyzeMetricsTool = defineTool({
         parameter: 'output_path',
         endings: ['.md', '.html'],
       }));
-    const found = await analyzeMetrics({ ...args, ...range, limit: path ? MAX_LIMIT : limit }, context);
+    const read = await readComparedMetrics(args, neededNames(args), context);
+    const found = await analyzeSeries(
+      ...read,
+      { ...args, ...range, limit: path ? MAX_LIMIT : limit },
+      context,
+    );
     const call = withoutDefaults(analyzeMetricsInput, { ...rest, ...absoluteArguments(range) });
     if (path) {
       const { writeMetricsReport } = await import('../../metrics/report/write-report.ts');

@@ -32,7 +32,7 @@ export const queryLogsTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { querySource } = await import('../../analyses/queried-table.ts');
-    const { queryLogs } = await import('../../table/query/query-logs.ts');
+    const { queryLogs } = await import('../../analyses/query-logs.ts');
     const clash =
       args.around &&
       Object.keys(withoutDefaults(queryLogsInput, args)).filter((name) => !WITH_AROUND.has(name));

@@ -22,6 +22,7 @@ export const reconstructTraceTool = defineTool({
     const { parseRequestedRange, parseTimeRange } = await import('../../logs/times/parse-time.ts');
     const { absoluteArguments } = await import('../../logs/times/time-range.ts');
     const { reconstructTraces } = await import('../../traces/reconstruct-traces.ts');
+    const { readTraces } = await import('../../telemetry/trace-input.ts');
     const { fitAnswer } = await import('../../traces/fit-answer.ts');
     const { loadAnnotations } = await import('../../traces/load-annotations.ts');
     const { keySpans } = await import('../../traces/span-details.ts');
@@ -29,7 +30,7 @@ export const reconstructTraceTool = defineTool({
     const path = await checkDiagramPath(args, context);
     const range = parseTimeRange(args.since, args.until);
     const { isRelative } = parseRequestedRange(args.since, args.until);
-    const found = await reconstructTraces({ ...args, ...range }, context);
+    const found = reconstructTraces(...(await readTraces(args, context)), { ...args, ...range });
     const diagram = await drawDiagram(found, args, path, context);
     if (diagram !== undefined) found.answer.visualization = diagram;
     if (found.answer.trace !== null && found.described !== undefined) {

@@ -4,7 +4,7 @@ import type { AnalysisStore, AnalyzedFiles } from '../../analyses/analysis-store
 import type { Severity } from '../../catalog/patterns/categories.ts';
 import type { RecalledMemory } from '../../common/answer-fields.ts';
 import type { KnownNormal, Recognition, StoredBaseline } from '../../logs/templates/fingerprint.ts';
-import type { TableContext } from '../../table/load-table.ts';
+import type { TableContext } from '../../telemetry/with-table.ts';
 import type { FindingRow } from '../answer-schema.ts';
 
 export interface KeptAnalysis extends AnalyzedFiles {

@@ -9,7 +9,7 @@ import { absolutePattern } from '../../input/files/collect-paths.ts';
 import { streamName } from '../../input/files/open-inputs.ts';
 import { type FileVersions, fileVersions, stampTails } from '../../logs/file-versions.ts';
 import type { TimeRange } from '../../logs/times/parse-time.ts';
-import type { Inputs } from '../../table/open-inputs.ts';
+import type { Inputs } from '../../table/inputs.ts';
 import type { AnalyzeArguments } from '../arguments.ts';
 
 interface Analyzed {

@@ -1,6 +1,6 @@
 import type { Period } from '../../common/interval.ts';
-import type { Inputs } from '../../table/open-inputs.ts';
 import type { RequestCounts } from '../../table/requests/request-counts.ts';
+import type { Telemetry } from '../../telemetry/telemetry.ts';
 
 /** What the caller asked about. */
 export interface Question {
@@ -11,8 +11,8 @@ export interface Question {
   /** How a time of day was given its date, if there was a choice. */
   readonly warnings?: readonly string[];
   readonly timezone: string | undefined;
-  /** The files of a healthy run. */
-  readonly baseline: Inputs | undefined;
+  /** The input of a healthy run. */
+  readonly baseline: Telemetry | undefined;
   /** The request lines of that run. */
   readonly baselineRequests: RequestCounts | undefined;
 }

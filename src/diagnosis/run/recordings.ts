@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { memoizeWeakly } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
 import type { ProcessState, RecordingState } from '../../input/files/recording-manifest.ts';
-import type { Inputs } from '../../table/open-inputs.ts';
+import type { Inputs } from '../../table/inputs.ts';
 import type { Run } from './run.ts';
 
 /** The recorded commands that failed or were killed, as clauses that follow an article. */

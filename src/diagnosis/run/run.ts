@@ -9,6 +9,7 @@ import type { LoadedTable } from '../../table/load-table.ts';
 import type { Table } from '../../table/table.ts';
 import { TableAccess } from '../../table/table-access.ts';
 import { isXmlReport, withoutMarkup } from '../../table/xml-reports.ts';
+import type { Telemetry } from '../../telemetry/telemetry.ts';
 import { Clock } from './clock.ts';
 import { FormSignals } from './form-signals.ts';
 import { type JudgedKind, judgeKinds } from './judge-kinds.ts';
@@ -37,6 +38,7 @@ export interface Place {
 }
 
 export interface Run {
+  readonly telemetry: Telemetry;
   readonly loaded: LoadedTable;
   readonly table: Table;
   readonly access: TableAccess;
@@ -74,7 +76,8 @@ export interface Run {
 }
 
 /** @throws the reason of the signal when aborted */
-export async function openRun(loaded: LoadedTable, context: RunContext): Promise<Run> {
+export async function openRun(telemetry: Telemetry, context: RunContext): Promise<Run> {
+  const { loaded } = telemetry;
   const { table } = loaded;
   const access = new TableAccess(loaded, context);
   const { rows: logged, aside } = await setAside(loaded, context);
@@ -92,6 +95,7 @@ export async function openRun(loaded: LoadedTable, context: RunContext): Promise
   }));
   const timed = timedRows(table, rows).length;
   return {
+    telemetry,
     loaded,
     table,
     access,

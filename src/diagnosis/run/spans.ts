@@ -1,19 +1,12 @@
-/** Reads the spans among the inputs of a run and of its baseline. A file that cannot be used is a warning. */
+/** The traces of a run and of its baseline. */
 
-import { memoize } from '../../common/collections.ts';
 import { unionOf } from '../../common/interval.ts';
-import { counted } from '../../common/plural.ts';
-import { listAndCount } from '../../common/shorten.ts';
-import { AttributeTable } from '../../requests/attributes.ts';
 import { OperationTable } from '../../requests/operations.ts';
 import type { Trace } from '../../requests/request.ts';
-import type { Inputs } from '../../table/open-inputs.ts';
-import { withMixedLogs } from '../../table/other-telemetry.ts';
+import { gapsOfSpans } from '../../telemetry/spans.ts';
 import { ExampleWeights } from '../../traces/example-weights.ts';
-import { loadTraces } from '../../traces/load-traces.ts';
-import { mapSpans } from '../../traces/map-spans.ts';
 import { traceOf } from '../../traces/span-requests.ts';
-import { SpanStore } from '../../traces/span-store.ts';
+import type { SpanStore } from '../../traces/span-store.ts';
 import { buildTree } from '../../traces/tree.ts';
 import { injectionsOf } from './injections.ts';
 import type { Question } from './question.ts';
@@ -31,46 +24,18 @@ export interface Spans {
   readonly warnings: readonly string[];
 }
 
-/** The most spans kept of a run. Beyond it, whole traces are sampled. */
-const MAX_SPANS = 400_000;
-const NAMES_SHOWN = 3;
-
-/** Adds the services and calls of the spans to the run's map. */
-export async function readSpans(run: Run, { baseline, timezone, period }: Question): Promise<Spans> {
-  const { loaded, context } = run;
-  const inputs = withMixedLogs(loaded);
-  const attributes = new AttributeTable();
-  const [gaps, warnings]: [string[], string[]] = [[], []];
-  const read = async ({ root, others }: Inputs): Promise<SpanStore> => {
-    const store = new SpanStore(undefined, MAX_SPANS, attributes);
-    const files = others.flatMap(({ kind, file }) => (kind === 'spans' ? file : []));
-    if (files.length === 0) return store;
-    const found = await loadTraces({ root, files, warnings: [] }, context, {
-      store,
-      onlySpans: true,
-      timezone,
-    });
-    warnings.push(...found.warnings);
-    mapSpans(store, inputs.map);
-    const damaged = files.length - found.spanFiles.filter(({ isDamaged }) => !isDamaged).length;
-    if (found.unread.length > 0)
-      gaps.push(
-        `the time budget ran out before the spans of ${listAndCount(found.unread, NAMES_SHOWN, ({ name }) => name)} were read`,
-      );
-    else if (damaged > 0)
-      gaps.push(`the spans of ${counted(damaged, 'file')} were not read in full (see warnings)`);
-    return store;
-  };
-  const store = await read(inputs);
-  if (store.sampling > 1) gaps.push(`1 in ${store.sampling} traces was tested, and only those are counted`);
-  const stores = baseline && store.added > 0 ? [store, await read(baseline)] : [store];
+export function readSpans(run: Run, { baseline, period }: Question): Spans {
+  const { telemetry } = run;
+  const { store } = telemetry.spans;
+  const inputs = baseline && store.added > 0 ? [telemetry, baseline] : [telemetry];
+  const gaps = inputs.flatMap(({ spans }) => gapsOfSpans(spans));
+  const warnings = inputs.flatMap(({ spans }) => spans.warnings);
   const operations = new OperationTable();
-  const found = stores.map((own) => {
-    // The other run may have added addresses since these spans were mapped.
-    own.namePeer = memoize((peer: string) => inputs.map.nameOf(peer));
-    const isTeardown = unionOf(teardownsOf(own === store ? inputs : (baseline ?? inputs)));
-    const untilMs = own === store ? period.endMs : Infinity;
-    return tracesOf(own, operations, own !== store, (timeMs) => timeMs <= untilMs && !isTeardown(timeMs));
+  const found = inputs.map((own) => {
+    const isTeardown = unionOf(teardownsOf(own.loaded.inputs));
+    const untilMs = own === telemetry ? period.endMs : Infinity;
+    const counts = (timeMs: number): boolean => timeMs <= untilMs && !isTeardown(timeMs);
+    return tracesOf(own.spans.store, operations, own !== telemetry, counts);
   });
   const count = store.added - (found[0]?.mergedRecords ?? 0);
   // A trace that waited for an injected fault is evidence only if it failed.

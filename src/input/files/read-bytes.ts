@@ -18,6 +18,8 @@ export interface ReadBytesOptions {
   deadlineMs?: number | undefined;
   /** Reading ends without a problem after about this many decompressed bytes. */
   maxBytes?: number;
+  /** The size of the parts in which a plain file is read, for a reader that may need only the first. */
+  chunkBytes?: number;
   /** Called with the number of bytes just taken from the disk (compressed bytes of a compressed file). */
   onBytes?: (bytes: number) => void;
 }
@@ -95,7 +97,7 @@ async function readPlain(
   sink: ChunkSink,
   options: ReadBytesOptions,
 ): Promise<string | undefined> {
-  const buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, content.size));
+  const buffer = Buffer.allocUnsafe(Math.min(options.chunkBytes ?? CHUNK_BYTES, content.size));
   for (let position = 0; position < content.size;) {
     const chunk = await content.read(buffer, position);
     if (chunk.length === 0)

@@ -5,9 +5,7 @@ import { UserError } from '../../common/user-error.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { FindOptions, FoundFiles } from '../../logs/find-files.ts';
 import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
-import { localClock } from '../../logs/times/zones.ts';
 import { SystemMap } from '../../system/map.ts';
-import { findWithMap } from '../../system/objects/load-system.ts';
 import type { Series, State } from '../series.ts';
 import { assembleSeries } from './assemble.ts';
 import { isCallGraph, readCallGraph } from './call-graph.ts';
@@ -67,23 +65,9 @@ export interface Metrics {
 
 /**
  * Reads the series of tables, the output of tools, Prometheus text and JSON exports in bounded memory. A file that
- * cannot be used is a warning.
+ * cannot be used is a warning. Call graphs alone give no series and no error.
  * @throws UserError if no file has a series, or `select` matches none
  */
-export async function readMetrics(
-  paths: readonly string[],
-  options: ReadMetricsOptions,
-  context: MetricsContext,
-): Promise<Metrics> {
-  localClock(options.timezone ?? 'UTC');
-  const { found, map } = await findWithMap(paths, { ...context, purpose: 'metrics' });
-  const metrics = await readMetricsFiles(found, { ...options, map }, context);
-  if (metrics.series.length === 0)
-    throw noSeries(['A call graph has no series. Pass it with the metrics'], 0);
-  return metrics;
-}
-
-/** Like `readMetrics`, for files that were found already. Call graphs alone give no series and no error. */
 export async function readMetricsFiles(
   found: Pick<FoundFiles, 'root' | 'files' | 'warnings'> &
     Partial<Pick<FoundFiles, 'isLate' | 'unread' | 'gaps'>>,

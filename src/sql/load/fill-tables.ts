@@ -1,16 +1,13 @@
-import { distinct } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { takeTurns } from '../../common/take-turns.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { LogFile } from '../../logs/event.ts';
-import type { OtherKind } from '../../logs/find-files.ts';
-import { readMetricsFiles } from '../../metrics/read/read-metrics.ts';
 import type { LoadedTable } from '../../table/load-table.ts';
-import { withMixedLogs } from '../../table/other-telemetry.ts';
 import { streamsNamed } from '../../table/query/filters.ts';
 import { TableAccess } from '../../table/table-access.ts';
-import { loadTraces } from '../../traces/load-traces.ts';
+import { SpanReader } from '../../telemetry/spans.ts';
+import { addSeries, addSpans, filesWith } from '../../telemetry/telemetry.ts';
+import type { LoadedSpans } from '../../traces/loaded.ts';
 import type { TableName } from '../tables.ts';
 import type { Measures } from '../values.ts';
 import { LogRows } from './log-rows.ts';
@@ -40,8 +37,7 @@ export interface TableReport {
 const METRIC_LIMITS = { series: 200_000, points: 10_000_000 };
 
 /**
- * Reads the parts in the writer's scope into the tables. Log files may hold spans and metrics, and span files metrics,
- * so the files of one table are also read for those after it.
+ * Reads the parts in the writer's scope into the tables.
  * @throws UserError if the input is too large for the limits or the time budget
  */
 export async function fillTables(
@@ -49,7 +45,6 @@ export async function fillTables(
   { loaded, timezone, warnings: inputWarnings }: LoadInputs,
   context: RunContext,
 ): Promise<Record<TableName, TableReport>> {
-  const { root, map } = loaded.inputs;
   const { nodes, parts } = writer.scope;
   const late = new UserError(`The input cannot be loaded within the time budget. ${NARROW}`);
   const checkProgress = (): void => {
@@ -66,34 +61,19 @@ export async function fillTables(
     if ((await access.forEach(rows, (row) => logRows.add(row))) < rows.length) throw late;
   }
   checkProgress();
-  const filesOf = (wanted: OtherKind): LogFile[] =>
-    withMixedLogs(loaded).others.flatMap(({ kind, file }) => (kind === wanted ? file : []));
 
   const store = new SpanRows(writer, maskers.spans);
-  const spanFiles = parts.includes('spans') || parts.includes('metrics') ? filesOf('spans') : [];
-  const traces = await loadTraces({ root, files: spanFiles, warnings: [] }, context, {
-    store,
-    onlySpans: true,
-    timezone,
-  });
+  const reader = new SpanReader(store, timezone);
+  if (parts.includes('spans')) await reader.read(filesWith('spans', loaded), context);
+  const traces = reader.finish();
   store.finish();
   checkProgress();
 
-  const files = distinct(
-    filesOf('metrics'),
-    traces.spanFiles.flatMap(({ file, hasMetrics }) => (hasMetrics ? file : [])),
-  );
+  // The spans may name the nodes of the series, and their files may have series too.
+  const traced = parts.includes('metrics') ? await addSpans(loaded, timezone, context, {}) : undefined;
+  const [found] = traced ? (await addSeries(traced, context, { limits: METRIC_LIMITS })).metrics : [];
   const read =
-    files.length === 0 || !parts.includes('metrics')
-      ? undefined
-      : await readMetricsFiles(
-          { root, files, warnings: [] },
-          { timezone, mayBeMixed: true, limits: METRIC_LIMITS, map },
-          context,
-        ).catch((error: unknown) => {
-          if (!(error instanceof UserError)) throw error;
-          return { series: [], warnings: [error.message], isPartial: true };
-        });
+    found instanceof UserError ? { series: [], warnings: [found.message], isPartial: true } : found;
   checkProgress();
   for (const { metric, group, node, labels, unit, times, values, clock, thinned } of read?.series ?? []) {
     if (thinned !== undefined)
@@ -119,11 +99,16 @@ export async function fillTables(
         !writer.foundNodes[table].has(name.toLowerCase()) && !streamsNamed(loaded, [name]).includes(true),
     ),
   });
-  const isDamaged = traces.spanFiles.some(({ isDamaged }) => isDamaged);
+  const isDamaged = (spans: LoadedSpans | undefined): boolean =>
+    spans?.spanFiles.some((file) => file.isDamaged) === true;
   const copies = store.copies > 0 ? [`${counted(store.copies, 'copy', 'copies')} of spans left out.`] : [];
   return {
     logs: report('logs', []),
-    spans: report('spans', [...traces.warnings, ...copies], isDamaged),
-    metrics: report('metrics', [...traces.warnings, ...(read?.warnings ?? [])], isDamaged || read?.isPartial),
+    spans: report('spans', [...traces.warnings, ...copies], isDamaged(traces)),
+    metrics: report(
+      'metrics',
+      [...(traced?.spans.warnings ?? []), ...(read?.warnings ?? [])],
+      isDamaged(traced?.spans) || read?.isPartial,
+    ),
   };
 }

@@ -31,16 +31,14 @@ export class LogRows {
   readonly #streams: ((string | undefined)[] | undefined)[];
 
   constructor(access: TableAccess, writer: TableWriter, masker: ValueMasker) {
-    const { table, nodes, inputs } = access.loaded;
+    const { table, nodes } = access.loaded;
     const isWanted = writer.scope.nodes && streamsNamed(access.loaded, writer.scope.nodes);
-    // These are in the tables of spans and metrics.
-    const others = new Set(inputs.others.map(({ path }) => path));
     this.#access = access;
     this.#writer = writer;
     this.#masker = masker;
     this.#streams = table.streams.map(({ resource, file: { log } }, stream) => {
       const node = nodes.byStream[stream];
-      if (isWanted?.[stream] === false || others.has(log.path)) return undefined;
+      if (isWanted?.[stream] === false) return undefined;
       return [resource?.service ?? node, node, log.name].map((name) => masker.text(name));
     });
   }

@@ -85,7 +85,7 @@ export class SpanRows extends SpanStore {
       this.#writer.checkRoom(++this.#heldRows);
   }
 
-  /** Remembers a span that is none. */
+  /** Whether the span was written before. If not, it is remembered. */
   #isCopy({ traceId, spanId, kind, startUs, durationUs }: Span, service: string): boolean {
     const identity = [normalizeId(traceId), normalizeId(spanId), kind, service].join();
     const isCopy = [startUs, startUs - 1, startUs + 1].some((start) =>

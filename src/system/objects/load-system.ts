@@ -5,8 +5,6 @@ import type { RunContext } from '../../common/run-context.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { emptySnapshot } from '../../input/objects/api-object.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { FindOptions, FoundFiles } from '../../logs/find-files.ts';
-import { findFiles } from '../../logs/find-files.ts';
 import { fileHead } from '../../logs/formats/probe/file-ends.ts';
 import { isFrame } from '../../logs/stack-trace.ts';
 import { readTimeSpans } from '../../logs/times/time-spans.ts';
@@ -162,14 +160,4 @@ export function queriedFiles(logs: readonly LogFile[], { aside }: Pick<LoadedSys
     ),
     ...aside.filter(({ path }) => !paths.has(path)),
   ];
-}
-
-/** Like `findFiles`, for a tool that needs of the state among some paths only the names that it gives. */
-export async function findWithMap(
-  paths: readonly string[],
-  options: FindOptions,
-): Promise<{ found: FoundFiles; map: SystemMap }> {
-  const found = await findFiles(paths, options);
-  const { map, logs, aside } = await loadSystem(found.files, options);
-  return { found: { ...found, files: [...logs, ...aside.filter(({ state }) => !state)] }, map };
 }

@@ -11,7 +11,7 @@ import { fitToSize } from '../../common/size/fit-to-size.ts';
 import { UserError } from '../../common/user-error.ts';
 import { type LogFile, lineNumberAt } from '../../logs/event.ts';
 import { type LineWindow, readLinesAround } from '../../logs/lines-around.ts';
-import type { Inputs } from '../open-inputs.ts';
+import type { Inputs } from '../inputs.ts';
 import type { TableFile } from '../table.ts';
 import type { TableAccess } from '../table-access.ts';
 import type { QueryAnswer, RecordRow } from './answer-schema.ts';

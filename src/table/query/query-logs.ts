@@ -2,11 +2,13 @@
 
 import { DEFAULT_MAX_BYTES, withoutDefaults } from '../../common/arguments.ts';
 import { counted } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
 import { parseRequestedRange, type RequestedRange, type TimeRange } from '../../logs/times/parse-time.ts';
 import { absoluteArguments, cursorSuffix, describeRange, splitCursor } from '../../logs/times/time-range.ts';
+import type { TableRequest } from '../inputs.ts';
 import { OTHER_TEMPLATE } from '../kinds.ts';
-import { type LoadedTable, type TableContext, withTable } from '../load-table.ts';
+import type { LoadedTable } from '../load-table.ts';
 import { noLogsError, otherFileWarnings } from '../other-telemetry.ts';
 import type { QueryAnswer } from './answer-schema.ts';
 import { LINES_BYTES, type QueryArguments, queryLogsInput } from './arguments.ts';
@@ -43,24 +45,30 @@ interface Selection {
   summary: FieldSummary | undefined;
 }
 
+/** The table that a query needs, and how to answer from it. */
+interface QueryPlan {
+  readonly request: TableRequest;
+  answer(loaded: LoadedTable): Promise<QueryAnswer>;
+}
+
 /**
  * Finds records by node, level, time, text, template, trace or field; counts or summarizes them by group; or shows
  * the lines around one. Records are sorted by time.
  * @param defaultFormat for arguments that give none
  * @throws UserError for a problem that the caller can fix.
  */
-export async function queryLogs(
+export async function planQuery(
   source: QuerySource,
   args: QueryArguments,
   defaultFormat: NonNullable<QueryArguments['format']>,
-  context: TableContext,
-): Promise<QueryAnswer> {
+  context: RunContext,
+): Promise<QueryPlan> {
   const query = await parseQuery(args, source.request.timezone, defaultFormat);
   const { around, text, nodes, levels, since, until } = args;
   const mayBeEmpty = around !== undefined || query.grouping?.by === 'file';
   // A plain text search covers every line of a status report, not only those that describe an event.
   const statesAsLines = text !== undefined && (nodes ?? levels ?? since ?? until) === undefined;
-  return withTable({ ...source.request, mayBeEmpty, statesAsLines }, context, (loaded) => {
+  const answer = async (loaded: LoadedTable): Promise<QueryAnswer> => {
     const access = new FieldAccess(loaded, context);
     if (around !== undefined) {
       const changes = source.describeChanges(loaded.inputs.files);
@@ -76,7 +84,8 @@ export async function queryLogs(
     if (!mayBeEmpty && others.length > 0 && !files.some(({ bytes }) => bytes > 0))
       throw noLogsError(others, args.paths ?? []);
     return queryRecords(access, source, query);
-  });
+  };
+  return { request: { ...source.request, mayBeEmpty, statesAsLines, othersAsRecords: true }, answer };
 }
 
 async function parseQuery(

@@ -4,8 +4,8 @@ import type { LogFile } from '../../logs/event.ts';
 import type { RequestedRange, TimeRange } from '../../logs/times/parse-time.ts';
 import { rangeWithin } from '../../logs/times/time-range.ts';
 import { listFileWarnings } from '../file-warnings.ts';
+import type { TableRequest } from '../inputs.ts';
 import { type LoadedTable, noticesOf } from '../load-table.ts';
-import type { TableRequest } from '../open-inputs.ts';
 
 export interface QuerySource {
   request: TableRequest;

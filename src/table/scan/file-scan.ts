@@ -10,10 +10,11 @@ import { encodingOf, type KnownEncoding, LineDecoder, textEnd } from '../../inpu
 import type { FileReport, LogEvent, LogFile } from '../../logs/event.ts';
 import { isJsonRecord, ownLine } from '../../logs/fields/record-values.ts';
 import { isPartialCriLine, oversizedWarnings } from '../../logs/formats/envelopes/partial-lines.ts';
-import type { FormatContext } from '../../logs/formats/format.ts';
+import { type FormatContext, skip } from '../../logs/formats/format.ts';
 import { type LoneRecord, parserState, readAlone } from '../../logs/formats/records/lone-record.ts';
 import { judgeReading } from '../../logs/misreading.ts';
 import { documentWarnings, type TimestampWarnings } from '../../logs/read-events.ts';
+import { holdsSpan } from '../../traces/readers/span-layout.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, TableFile, Writer } from '../table.ts';
 import { type PipelineOptions, RecordPipeline } from './record-pipeline.ts';
@@ -213,6 +214,7 @@ export class FileScan implements LineSource {
 
   #addParsed(event: LogEvent, offset: number): void {
     if (this.file.log.exported?.lines.has(event.line)) return;
+    if (holdsSpan(event)) skip('spans', this.context);
     const form = this.#formOf(event);
     const { timeMs = Number.NaN, line } = event;
     this.#table.add(timeMs, offset, line, form, this.streamOf(event), this.#shortcuts.scanner.values);

@@ -22,7 +22,7 @@ import { Shortcuts } from './shortcuts.ts';
 
 export interface ScanOptions {
   /** The zone of times that have none. By default that of the file, or UTC. */
-  timezone: string | undefined;
+  timezone?: string | undefined;
   statesAsLines: boolean;
   limits?: TableLimits | undefined;
 }

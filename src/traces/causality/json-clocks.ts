@@ -1,7 +1,6 @@
 import { asString, isObject, type JsonObject, parseJson } from '../../common/json.ts';
 import { counted, countedOf, plural } from '../../common/plural.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
-import { resolveService } from '../readers/log-records.ts';
 import { type ClockEvent, dropSnapshots, type Execution, toClock } from './vector-clock.ts';
 
 /** Further records with clocks are only counted. */
@@ -39,7 +38,7 @@ export class JsonClocks {
   #dropped = 0;
   #file = { start: 0, records: 0, attributed: 0, key: '' };
 
-  add(event: LogEvent, file: LogFile): void {
+  add(event: LogEvent, service: string): void {
     const { fields } = event;
     const found = fields && findClock(fields);
     if (fields === undefined || found === undefined) return;
@@ -52,7 +51,7 @@ export class JsonClocks {
     const clock = toClock(found.written);
     if (clock === undefined || !isObject(found.written)) return;
     const members = found.container === fields ? fields : { ...fields, ...found.container };
-    const writer = findHost(members, found.written, resolveService(event, file));
+    const writer = findHost(members, found.written, service);
     if (writer !== undefined) this.#file.attributed += 1;
     const host = writer ?? HOST_KEYS.map((key) => asString(members[key])).find(Boolean);
     const text = asString(members.event) ?? (event.message === event.raw ? '' : event.message);
@@ -67,7 +66,7 @@ export class JsonClocks {
       this.#events.length = start;
       if (/vec|vclock/i.test(key))
         this.#warnings.push(
-          `${file.name}: '${key}' was not read as a vector clock. Expected counters by node, such as {"a":1,"b":2}, and a field such as "node" that names name of them; set "parser" for other formats`,
+          `${file.name}: '${key}' was not read as a vector clock. Expected counters by node, such as {"a":1,"b":2}, and a field such as "node" that names one of them; set "parser" for other formats`,
         );
     }
     this.#file = { start: this.#events.length, records: 0, attributed: 0, key: '' };

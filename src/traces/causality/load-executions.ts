@@ -27,7 +27,7 @@ interface LoadedExecutions {
  */
 export async function loadExecutions(
   files: readonly LogFile[],
-  given: Pick<TraceArguments, 'parser' | 'execution_delimiter'>,
+  given: Partial<Pick<TraceArguments, 'parser' | 'execution_delimiter'>>,
   signal?: AbortSignal,
 ): Promise<LoadedExecutions> {
   const loaded: LoadedExecutions = { executions: [], files: new Set(), warnings: [] };

@@ -12,11 +12,11 @@ import { type Block, type Detail, type PageDocument, section, type Text } from '
 import type { Flows, TraceAnswer, TraceRow } from '../answer-schema.ts';
 import { reconstructTraceInput } from '../arguments.ts';
 import { loadAnnotations, matchLogRecords } from '../load-annotations.ts';
-import type { TraceRecord } from '../readers/log-records.ts';
 import { type Annotations, MAX_EVENTS, type SpanEvent } from '../readers/span-annotations.ts';
 import { MIN_TRACES, type Reconstruction } from '../reconstruct-traces.ts';
 import { label } from '../render/layout.ts';
 import { waterfallChart } from '../render/waterfall.ts';
+import type { TraceRecord } from '../span.ts';
 import { normalizeId, type Span } from '../span.ts';
 import { serviceMap } from './service-map.ts';
 import { type DrawnTrace, formatMs, spanDetails, traceBlocks } from './trace-view.ts';
@@ -43,7 +43,7 @@ export async function buildTracePage(
   await loadAnnotations(found, spans, context);
   const roots = new Map(spans.toReversed().map((span) => [normalizeId(span.traceId), span]));
   const logs = groupBy(
-    matchLogRecords(spans, found.loaded.logs.records),
+    matchLogRecords(spans, found.loaded.records),
     ({ record, span }) => span ?? (record.spanId === undefined ? roots.get(record.traceId) : undefined),
   );
   const bySpan = (span: Span): Annotations | undefined =>

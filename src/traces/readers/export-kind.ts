@@ -7,38 +7,54 @@ import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { detectSpanLayout, isLogDocument, LOG_FIELDS } from './span-layout.ts';
 
 const OTLP_LIST = /"resource_?(logs|spans|metrics)"/gi;
+const OTHER_OTLP_LIST = /"resource_?(?:logs|metrics)"/i;
+/** What shows an export whose first span is too large for the probe. */
+const LIST_OF_SPANS = /"parentObservationId"|"spans"\s{0,8}:\s{0,8}\[|^[\s[]{0,40}\{\s{0,40}"trace_?id"/i;
 /** The start of a line of JSON, of a comment or of a Markdown fence. */
 const NOT_TEXT = /^(?:[\s{}\],"#]|\[\s*(?:[[\]{]|$)|\/\/|```|$)/;
 /** A member of a log record that a console exporter printed on several lines. */
 const PRINTED_LOG_FIELD = /^\s{1,4}"?severity_?text"?:/i;
 const LOG_FIELD = new RegExp(`"(?:${LOG_FIELDS.join('|')})"`);
 
+type SearchOptions = Pick<ReadLinesOptions, 'signal' | 'deadlineMs'>;
+
 /**
- * What a file holds that starts with spans or with OTLP; undefined for other files. It is `logs` if it has a log record
- * anywhere, because collectors and consoles write all signals to one file, and if the deadline ends the search for one.
+ * What a file holds that starts with spans or with OTLP; undefined for other files. Collectors and consoles write all
+ * signals to one file, which is `logs` if it has a log record anywhere. For `spans so far`, `holdsLogs` must tell.
  * @param head the start of the file
  */
 export async function classifyExport(
   file: LogFile,
   head: string,
-  { signal, deadlineMs }: Pick<ReadLinesOptions, 'signal' | 'deadlineMs'>,
-): Promise<'logs' | 'spans' | 'metrics' | undefined> {
+  options: SearchOptions,
+): Promise<'logs' | 'spans' | 'spans so far' | 'metrics' | undefined> {
   if (findSpanHeader(head) !== undefined) return 'spans';
   // Nearly all logs end the test here.
   if (isLogLine(head.split('\n', 1)[0] ?? '')) return undefined;
-  const layout = await detectSpanLayout(file, signal);
-  if (layout === 'unknown' && head.includes('"parentObservationId"')) return 'spans';
-  if (layout === undefined || layout === 'unknown' || layout === 'transcript') return undefined;
-  const kinds = new Set<string>();
+  const layout = await detectSpanLayout(file, options.signal);
+  if (layout === 'unknown') return LIST_OF_SPANS.test(head) ? 'spans' : undefined;
+  if (layout === undefined || layout === 'transcript') return undefined;
+  if (!OTHER_OTLP_LIST.test(head)) return 'spans so far';
+  const signals = await findSignals(file, options);
+  if (signals.has('logs')) return 'logs';
+  return signals.has('metrics') && !signals.has('spans') ? 'metrics' : 'spans';
+}
+
+export async function holdsLogs(file: LogFile, options: SearchOptions): Promise<boolean> {
+  return (await findSignals(file, options)).has('logs');
+}
+
+/** It ends at the first log record. If the deadline ends it, the file is taken to have one. */
+async function findSignals(file: LogFile, { signal, deadlineMs }: SearchOptions): Promise<Set<string>> {
+  const signals = new Set<string>();
   const inspect = (text: string): false | undefined => {
     const lists = [...text.matchAll(OTLP_LIST)];
-    for (const [, kind = ''] of lists) kinds.add(kind.toLowerCase());
-    if (lists.length === 0 && isLogLine(text)) kinds.add('logs');
-    return kinds.has('logs') ? false : undefined;
+    for (const [, kind = ''] of lists) signals.add(kind.toLowerCase());
+    if (lists.length === 0 && isLogLine(text)) signals.add('logs');
+    return signals.has('logs') ? false : undefined;
   };
   await readLines(file, inspect, { deadlineMs, ...(signal && { signal }) });
-  if (kinds.has('logs') || performance.now() > (deadlineMs ?? Infinity)) return 'logs';
-  return kinds.has('metrics') && !kinds.has('spans') ? 'metrics' : 'spans';
+  return performance.now() > (deadlineMs ?? Infinity) ? signals.add('logs') : signals;
 }
 
 function isLogLine(text: string): boolean {

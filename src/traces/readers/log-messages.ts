@@ -1,7 +1,6 @@
 import { append } from '../../common/collections.ts';
 import { asString } from '../../common/json.ts';
-import type { LogEvent, LogFile } from '../../logs/event.ts';
-import { resolveService } from './log-records.ts';
+import type { LogEvent } from '../../logs/event.ts';
 
 /** Records of further messages are only counted. */
 const MAX_MESSAGES = 200_000;
@@ -42,12 +41,11 @@ export class LogMessages {
   readonly #messages = new Map<string, Deliveries>();
 
   /** Ignores records without a message id and a direction. */
-  add(event: LogEvent, file: LogFile): void {
+  add(event: LogEvent, service: string): void {
     const found = event.fields === undefined ? undefined : readMessage(event.fields, event.message);
     if (found === undefined) return;
     const message = this.#getMessage(found.id);
     if (message === undefined) return;
-    const service = resolveService(event, file);
     const timeMs = event.timeMs ?? Number.NaN;
     if (found.sends) {
       message.sender ??= service;

@@ -1,5 +1,6 @@
-import { createSpan, normalizeId, type Span } from '../span.ts';
-import type { TraceRecord } from './log-records.ts';
+import { asNumber, asString } from '../../common/json.ts';
+import { parseDurationMs } from '../../common/quantity.ts';
+import { createSpan, normalizeId, type Span, type TraceRecord } from '../span.ts';
 
 /** The spans of a trace, built from log records. */
 interface LogSpans {
@@ -135,4 +136,40 @@ function toSpan(draft: SpanDraft, spanId: string, parentId: string | undefined):
     message: error?.message,
     fromLog: true,
   });
+}
+
+/** The operation and the duration that the fields of a record state. */
+export function loggedWork(fields: Record<string, unknown>): Pick<TraceRecord, 'durationMs' | 'operation'> {
+  return { durationMs: readDuration(fields), operation: readOperation(fields) };
+}
+
+const DURATION_KEYS: readonly [string, number][] = [
+  ['durationMs', 1],
+  ['duration_ms', 1],
+  ['elapsedMs', 1],
+  ['elapsed_ms', 1],
+  ['latencyMs', 1],
+  ['latency_ms', 1],
+  ['took_ms', 1],
+  ['responseTime', 1],
+  ['duration_us', 1e-3],
+  ['duration_ns', 1e-6],
+];
+
+function readDuration(fields: Record<string, unknown>): number | undefined {
+  for (const [key, factor] of DURATION_KEYS) {
+    const value = asNumber(fields[key]);
+    if (value !== undefined && value >= 0) return value * factor;
+  }
+  const text = fields.duration ?? fields.elapsed ?? fields.latency;
+  return typeof text === 'string' ? parseDurationMs(text) : undefined;
+}
+
+function readOperation(fields: Record<string, unknown>): string | undefined {
+  const path = asString(fields.path ?? fields.route ?? fields.url ?? fields.uri);
+  const method = asString(fields.method);
+  if (path !== undefined) return method === undefined ? path : `${method} ${path}`;
+  return asString(
+    fields.operation ?? fields.span_name ?? fields.spanName ?? fields['span.name'] ?? fields.rpc,
+  );
 }

@@ -1,7 +1,7 @@
 import { asNumber, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
-import { fileHead } from '../../logs/formats/probe/file-ends.ts';
+import { END_BYTES, fileHead } from '../../logs/formats/probe/file-ends.ts';
 import { hasPrintedSpan } from '../../logs/formats/records/printed-span.ts';
 import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
@@ -73,7 +73,7 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
     }
     return true;
   };
-  await readText(file, probe, signal ? { signal } : {});
+  await readText(file, probe, { chunkBytes: END_BYTES, ...(signal && { signal }) });
   if (/^\{\r?\n/.test(start) && hasPrintedSpan(stripEscapes(start))) return 'printed';
   return isUndecided() && depth > 0 ? 'unknown' : layout;
 }
@@ -124,6 +124,11 @@ export function isSpanDocument(value: unknown): boolean {
 export function isSpanLine({ fields, raw, own }: LogEvent): boolean {
   if (fields === undefined || own !== undefined || !raw.startsWith('{')) return false;
   return isSpanDocument(fields);
+}
+
+/** Whether a record is a span, or is followed inside its envelope by the lines of a printed one. */
+export function holdsSpan(event: LogEvent): boolean {
+  return isSpanLine(event) || (event.own?.rest !== undefined && hasPrintedSpan(event.own.rest.join('\n')));
 }
 
 /** Whether an object has fields that occur only in OTLP, Jaeger, Zipkin or console spans. */

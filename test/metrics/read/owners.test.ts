@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isCallGraph } from '../../../src/metrics/read/call-graph.ts';
 import { readMetricsFiles } from '../../../src/metrics/read/read-metrics.ts';
-import { findTelemetry } from '../../../src/table/other-telemetry.ts';
+import { findTelemetry } from '../../../src/telemetry/classify.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { lines, read, second } from './read.ts';
 

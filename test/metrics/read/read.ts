@@ -1,4 +1,4 @@
-import { readMetrics } from '../../../src/metrics/read/read-metrics.ts';
+import { readMetrics } from '../../../src/telemetry/metrics-input.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 export const T0 = Date.UTC(2026, 10, 2, 10);

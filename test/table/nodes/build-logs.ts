@@ -1,4 +1,4 @@
-import { withTable } from '../../../src/table/load-table.ts';
+import { withTable } from '../../../src/telemetry/with-table.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const START_MS = Date.parse('2026-03-02T10:00:00Z');

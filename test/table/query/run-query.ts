@@ -1,8 +1,8 @@
 import { createAnalysisStore } from '../../../src/analyses/analysis-store.ts';
 import { querySource } from '../../../src/analyses/queried-table.ts';
+import { queryLogs } from '../../../src/analyses/query-logs.ts';
 import { dropEmpty } from '../../../src/common/safety/safe-output.ts';
 import { queryLogsInput } from '../../../src/table/query/arguments.ts';
-import { queryLogs } from '../../../src/table/query/query-logs.ts';
 
 /** Queries logs as records. The arguments are not checked, so a test may go below their limits. */
 export async function runQuery(given, context) {

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 import { iso } from '../../../src/common/iso.ts';
-import { KeptTables } from '../../../src/table/kept-tables.ts';
 import type { QueryAnswer } from '../../../src/table/query/answer-schema.ts';
 import type { QueryArguments } from '../../../src/table/query/arguments.ts';
 import { ByteSearch } from '../../../src/table/query/byte-search.ts';
 import { RecordPipeline } from '../../../src/table/scan/record-pipeline.ts';
 import { Shortcuts } from '../../../src/table/scan/shortcuts.ts';
 import { TableScan } from '../../../src/table/scan/table-scan.ts';
+import { KeptTables } from '../../../src/telemetry/kept-tables.ts';
 import { LOGS, PLAIN_LOG, RECORDS, START_MS, STEP_MS, traceAt } from './generated-logs.ts';
 import { runQuery } from './run-query.ts';
 

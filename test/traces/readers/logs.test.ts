@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findTraceIds } from '../../../src/logs/fields/trace-ids.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { resolveService } from '../../../src/traces/readers/log-records.ts';
 import { answerOf } from '../fixtures.ts';
 
 function idsIn(line: string): string | undefined {
@@ -38,7 +37,7 @@ describe('ids in log lines', () => {
     expect(idsIn(line)).toBe(`${TRACE} ${SPAN}`);
   });
 
-  it('are found in the envelope of a record that is JSON itself, with the service that it names', () => {
+  it('are found in the envelope of a record that is JSON itself, with the service that it names', async () => {
     const line = JSON.stringify({
       timestamp: '2026-11-02T10:00:00Z',
       service: 'cart',
@@ -47,9 +46,8 @@ describe('ids in log lines', () => {
       span_id: SPAN,
       message: '{"log":"10:00:00.001 INFO added\\n","stream":"stdout","time":"2026-11-02T10:00:00.001Z"}',
     });
-    const event = eventsOfText(line).events[0];
     expect(idsIn(line)).toBe(`${TRACE} ${SPAN}`);
-    expect(event && resolveService(event, { name: 'all.jsonl' })).toBe('cart');
+    expect((await answerOf({ 'all.jsonl': line })).traces[0].root.service).toBe('cart');
   });
 
   it('are found with the parent', () => {

@@ -2,8 +2,8 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { findFiles } from '../../../src/logs/find-files.ts';
 import { AttributeTable } from '../../../src/requests/attributes.ts';
-import { findTelemetry } from '../../../src/table/other-telemetry.ts';
-import { loadTraces } from '../../../src/traces/load-traces.ts';
+import { findTelemetry } from '../../../src/telemetry/classify.ts';
+import { SpanReader } from '../../../src/telemetry/spans.ts';
 import { SpanStore } from '../../../src/traces/span-store.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { read } from '../../metrics/read/read.ts';
@@ -17,7 +17,9 @@ async function load(content: string | Buffer, timezone?: string) {
   const baseFolder = temporaryFolder({ [Buffer.isBuffer(content) ? 't.csv.gz' : 't.csv']: content });
   const store = new SpanStore(undefined, 100, new AttributeTable());
   const found = await findFiles(['.'], { baseFolder });
-  const { warnings, spanFiles } = await loadTraces(found, {}, { store, timezone });
+  const reader = new SpanReader(store, timezone);
+  await reader.read(found.files, { baseFolder });
+  const { warnings, spanFiles } = reader.finish();
   return { spans: store.traceNumbers().flatMap((number) => store.getSpans(number)), warnings, spanFiles };
 }
 

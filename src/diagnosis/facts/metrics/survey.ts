@@ -1,15 +1,15 @@
-/** Reads the series of a run and of its baseline, and runs the detectors of `analyze_metrics` on them. */
+/** Runs the detectors of `analyze_metrics` on the series of a run and of its baseline. */
 
 import { soleItem } from '../../../common/collections.ts';
 import { contains, type Period, spanOf } from '../../../common/interval.ts';
 import { counted } from '../../../common/plural.ts';
 import { MAX_ANSWER_BYTES } from '../../../common/size/fit-to-size.ts';
 import { UserError } from '../../../common/user-error.ts';
-import type { LogFile } from '../../../logs/event.ts';
 import { analyzeSeries } from '../../../metrics/analyze-metrics.ts';
 import type { Anomaly } from '../../../metrics/detect/anomalies.ts';
-import { type Metrics, readMetricsFiles } from '../../../metrics/read/read-metrics.ts';
+import type { Metrics } from '../../../metrics/read/read-metrics.ts';
 import type { Difference } from '../../../requests/difference.ts';
+import type { Telemetry } from '../../../telemetry/telemetry.ts';
 import type { Coverage } from '../../run/observations.ts';
 import type { Question } from '../../run/question.ts';
 import { teardownsOf } from '../../run/recordings.ts';
@@ -29,32 +29,22 @@ type Surveyed = Coverage & { survey?: MetricSurvey };
 
 /** A file that cannot be used is a warning. There is no survey if no series has a point in the time in question. */
 export async function surveyMetrics(
-  { loaded: { inputs }, context }: Run,
-  { period: asked, timezone }: Question,
-  files: LogFile[],
-  baselineFiles: LogFile[],
+  { telemetry, loaded: { inputs }, context }: Run,
+  { period: asked, baseline }: Question,
 ): Promise<Surveyed> {
   const [gaps, warnings]: [string[], string[]] = [[], []];
-  const read = async (own: LogFile[], what: string): Promise<Metrics | undefined> => {
-    if (own.length === 0) return undefined;
-    try {
-      const options = { timezone, mayBeMixed: true, map: inputs.map };
-      const metrics = await readMetricsFiles(
-        { root: inputs.root, files: own, warnings: [] },
-        options,
-        context,
-      );
-      warnings.push(...metrics.warnings);
-      if (metrics.isPartial) gaps.push(`some ${what} were not read (see warnings)`);
-      return metrics;
-    } catch (error) {
-      if (!(error instanceof UserError)) throw error;
-      warnings.push(error.message);
+  const take = (input: Telemetry | undefined, what: string): Metrics | undefined => {
+    const [read] = input?.metrics ?? [];
+    if (read instanceof UserError) {
+      warnings.push(read.message);
       gaps.push(`the ${what} could not be read (see warnings)`);
       return undefined;
     }
+    warnings.push(...(read?.warnings ?? []));
+    if (read?.isPartial) gaps.push(`some ${what} were not read (see warnings)`);
+    return read;
   };
-  const metrics = await read(files, 'metrics');
+  const metrics = take(telemetry, 'metrics');
   if (metrics === undefined || metrics.series.length === 0) return { gaps, warnings };
   const counts = { series: metrics.series.length };
   const dated = metrics.series.filter(({ clock, times }) => clock === 'epoch' && times.length > 0);
@@ -75,7 +65,7 @@ export async function surveyMetrics(
   };
   const { evidence, table } = await analyzeSeries(
     metrics,
-    await read(baselineFiles, 'metrics of the baseline'),
+    take(baseline, 'metrics of the baseline'),
     { paths: [], limit: 1, max_bytes: MAX_ANSWER_BYTES, ...window },
     context,
   );

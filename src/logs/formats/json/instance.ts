@@ -56,10 +56,15 @@ export function ownInstance(members: Members, object: JsonObject, context: Forma
   if (named !== undefined && METADATA.test(named.name)) return declaredInstance(members, object);
   if ((isAmbiguous && !context.isLabelled) || isTargetHost(named, object)) named = undefined;
   const node = shortName(named);
-  if (node === undefined)
-    return context.namesService || context.isLabelled
-      ? { node: serviceName(members), resource: undefined }
-      : NONE;
+  if (node === undefined) {
+    const service = context.namesService || context.isLabelled ? serviceName(members) : undefined;
+    if (service === undefined) return NONE;
+    const isProgram = PROGRAMS.has(members.service?.name ?? '');
+    return {
+      node: service,
+      resource: isProgram ? undefined : { service, host: undefined, isDeclared: false },
+    };
+  }
   const service =
     context.namesService && !PROGRAMS.has(members.service?.name ?? '') ? serviceName(members) : undefined;
   const isHost = named === members.host;

@@ -108,7 +108,7 @@ const NAMESPACES =
   'log host node kubernetes kubernetes.pod kubernetes.node kubernetes.deployment k8s k8s.node k8s.pod docker container service process server level source logger instance event';
 /** Objects whose members are read as if they were the record's own. */
 const WRAPPERS =
-  'resource resources resourceattributes logattributes labels attributes jsonpayload properties record metadata fields context mdc stream _source time system k8spod';
+  'resource resources resourceattributes logattributes labels attributes jsonpayload properties record metadata dd fields context mdc stream _source time system k8spod';
 /** The prefix that the keys in each of them get. */
 const CONTAINERS = new Map<string, string>([
   ...NAMESPACES.split(' ').map((name) => [name, `${name}.`] as const),

@@ -1,0 +1,170 @@
+/** The one input of all tools: the table, the spans and the series of some paths, and the map that all of them give. */
+
+import { distinct, groupBy, memoize } from '../common/collections.ts';
+import type { RunContext } from '../common/run-context.ts';
+import { UserError } from '../common/user-error.ts';
+import type { LogFile } from '../logs/event.ts';
+import type { OtherKind } from '../logs/find-files.ts';
+import type { Metrics, ReadMetricsOptions } from '../metrics/read/read-metrics.ts';
+import { AttributeTable } from '../requests/attributes.ts';
+import type { TableRequest } from '../table/inputs.ts';
+import type { LoadedTable } from '../table/load-table.ts';
+import type { LoadedSpans } from '../traces/loaded.ts';
+import { mapSpans } from '../traces/map-spans.ts';
+import { SpanStore } from '../traces/span-store.ts';
+import { SpanReader } from './spans.ts';
+import { type TableContext, withTable } from './with-table.ts';
+
+/** An input whose series have not been read. */
+export interface Traced {
+  /** Its map belongs to this call, so that a table which is kept stays as it was. */
+  readonly loaded: LoadedTable;
+  readonly spans: LoadedSpans;
+  readonly timezone: string | undefined;
+}
+
+/** Nothing changes its map. */
+export interface Telemetry extends Traced {
+  /** One for each run that has files of metrics. An error says why they gave no series. */
+  readonly metrics: readonly (Metrics | UserError)[];
+}
+
+export interface SpanOptions {
+  /** Inputs that are compared must share it. */
+  readonly attributes?: AttributeTable;
+  /** In place of a store that samples beyond `MAX_SPANS`. */
+  readonly store?: SpanStore;
+  /** Another run of the same system. It names the addresses of services that no longer report. */
+  readonly baseline?: Traced | undefined;
+  /** Adds spans that no file has, before they are mapped. */
+  readonly deriveSpans?: (loaded: LoadedTable, spans: LoadedSpans) => Promise<void>;
+}
+
+export interface SeriesOptions extends Pick<ReadMetricsOptions, 'select' | 'keep' | 'limits'> {
+  /** The run of a file. Series of the same name in two runs stay apart. */
+  readonly runOf?: (file: string) => unknown;
+  /** Whether the numbers in logs that are tables are series too. */
+  readonly includesLogs?: boolean;
+}
+
+/** The most spans kept of an input. Beyond it, whole traces are sampled. */
+const MAX_SPANS = 400_000;
+/** The share of the time that spans may take while logs are waiting. */
+const EXPORTS_SHARE = 0.6;
+
+/**
+ * Calls `use` with the input of a request. The table is kept between calls; spans and series, which take far more
+ * memory, are not.
+ * @throws UserError if a path cannot be used
+ */
+export function withTelemetry<Result>(
+  request: TableRequest,
+  context: TableContext,
+  options: SpanOptions & SeriesOptions,
+  use: (telemetry: Telemetry) => Promise<Result>,
+): Promise<Result> {
+  const staged = withStagedProgress(context);
+  return withSpans(request, staged, options, async (traced) => use(await addSeries(traced, staged, options)));
+}
+
+/** Like `withTelemetry`, for a caller that must see the files before it can say how to read the series. */
+export function withSpans<Result>(
+  request: TableRequest,
+  context: TableContext,
+  options: SpanOptions,
+  use: (traced: Traced) => Promise<Result>,
+): Promise<Result> {
+  const { timezone } = request;
+  const reader = createReader(timezone, options);
+  return withTable(
+    request,
+    context,
+    async (loaded) => use(await addSpans(loaded, timezone, context, options, reader)),
+    (files, hasLogsBeside) => reader.read(files, hasLogsBeside ? withShare(context, EXPORTS_SHARE) : context),
+  );
+}
+
+export async function addSpans(
+  kept: LoadedTable,
+  timezone: string | undefined,
+  context: RunContext,
+  options: SpanOptions & SeriesOptions,
+  reader: SpanReader = createReader(timezone, options),
+): Promise<Traced> {
+  await reader.read(filesWith('spans', kept), context);
+  const spans = reader.finish();
+  await options.deriveSpans?.(kept, spans);
+  // What is derived from a table is remembered by its identity, so it stays the same if nothing will be added.
+  const hasSeries = options.includesLogs === true || filesWith('metrics', kept).length > 0;
+  if (spans.store.added + spans.spanFiles.length === 0 && !hasSeries)
+    return { loaded: kept, spans, timezone };
+  const map = kept.inputs.map.copy();
+  const stores = [spans.store, ...(options.baseline ? [options.baseline.spans.store] : [])];
+  for (const store of stores) mapSpans(store, map);
+  for (const store of stores) store.namePeer = memoize((peer: string) => map.nameOf(peer));
+  return { loaded: { ...kept, inputs: { ...kept.inputs, map } }, spans, timezone };
+}
+
+/** The readers of metrics are loaded only if there are any. */
+export async function addSeries(
+  traced: Traced,
+  context: RunContext,
+  { runOf, includesLogs, select, keep, limits }: SeriesOptions = {},
+): Promise<Telemetry> {
+  const { loaded, spans, timezone } = traced;
+  const { inputs } = loaded;
+  const amongSpans = spans.spanFiles.flatMap(({ file, hasMetrics }) => (hasMetrics ? file : []));
+  const logs = includesLogs ? inputs.files.filter(({ state }) => !state) : [];
+  const all = [...filesWith('metrics', loaded), ...amongSpans, ...logs];
+  const files = [...new Map(all.map((file) => [file.path, file])).values()];
+  const metrics: (Metrics | UserError)[] = [];
+  for (const own of groupBy(files, ({ name }) => runOf?.(name)).values()) {
+    const { readMetricsFiles } = await import('../metrics/read/read-metrics.ts');
+    const options = { select, keep, limits, timezone, mayBeMixed: true, map: inputs.map };
+    metrics.push(
+      await readMetricsFiles({ root: inputs.root, files: own, warnings: [] }, options, context).catch(
+        (error: unknown) => {
+          if (error instanceof UserError) return error;
+          throw error;
+        },
+      ),
+    );
+  }
+  return { ...traced, metrics };
+}
+
+/** The files that hold a signal: its exports, and the logs in which the scan skipped it. */
+export function filesWith(signal: OtherKind, { inputs, table }: LoadedTable): LogFile[] {
+  const others = new Set(inputs.others.map(({ path }) => path));
+  return distinct(
+    inputs.others.flatMap(({ kind, file }) => (kind === signal ? file : [])),
+    table.files.flatMap(({ log, report }) =>
+      report?.skipped?.has(signal) && !others.has(log.path) ? log : [],
+    ),
+  );
+}
+
+/** A context whose deadline comes after a share of the time that is left. */
+export function withShare<Context extends RunContext>(context: Context, share: number): Context {
+  const [nowMs, { deadlineMs }] = [performance.now(), context];
+  return deadlineMs === undefined
+    ? context
+    : { ...context, deadlineMs: nowMs + share * (deadlineMs - nowMs) };
+}
+
+function createReader(timezone: string | undefined, { store, attributes }: SpanOptions): SpanReader {
+  const kept = store ?? new SpanStore(undefined, MAX_SPANS, attributes ?? new AttributeTable());
+  return new SpanReader(kept, timezone);
+}
+
+/** Each reader counts its own bytes from zero. This adds those of the readers before it. */
+function withStagedProgress(context: TableContext): TableContext {
+  const { onProgress } = context;
+  let [before, lastDone, lastTotal] = [0, 0, 0];
+  const report = (done: number, total: number): void => {
+    if (total !== lastTotal || done < lastDone) before += lastDone;
+    [lastDone, lastTotal] = [done, total];
+    onProgress?.(before + done, before + total);
+  };
+  return onProgress ? { ...context, onProgress: report } : context;
+}
