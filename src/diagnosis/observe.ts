@@ -8,6 +8,7 @@ import { type ChangeContext, changeOf } from './changes/behavior.ts';
 import { type Change, isError } from './changes/change.ts';
 import { findEpisodes } from './changes/episodes.ts';
 import { observeGrowth } from './changes/growth.ts';
+import { loggedPeerRows } from './changes/peers.ts';
 import { observeProject } from './changes/project.ts';
 import { findShifts } from './changes/shifts.ts';
 import { findStops } from './changes/stops.ts';
@@ -17,7 +18,7 @@ import { observeAgents } from './facts/agents.ts';
 import { observeCluster } from './facts/cluster/cluster.ts';
 import { observeMetrics } from './facts/metrics/metrics.ts';
 import { observeProcesses } from './facts/processes.ts';
-import { faultsIn, observeRequests } from './facts/requests.ts';
+import { faultsIn, observeRequests, peerFacts } from './facts/requests.ts';
 import { observeState } from './facts/state/state.ts';
 import { observeTests } from './facts/tests.ts';
 import { observeWork } from './facts/work/work.ts';
@@ -69,6 +70,7 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
     cluster,
     await observeWork(stated, phaseOf),
     observeGrowth(stated),
+    { facts: peerFacts(loggedPeerRows(stated, baseline?.run, requests.hasRoute)) },
     project,
     metrics,
     { facts: [...(await observeDifferences(compared)), ...(baseline?.facts ?? [])] },

@@ -27,9 +27,9 @@ import {
 import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
 import { shapeOf } from './detect/shape.ts';
 import { matcherOf } from './find-series.ts';
-import { findOutliers, groupRows, percentilesOf } from './groups.ts';
+import { findOutliers, groupRows, outlierRow, percentilesOf } from './groups.ts';
 import { isOfSdk, measuresHarm } from './metric-names.ts';
-import { anomalyRows, outlierRow } from './metric-rows.ts';
+import { anomalyRows } from './metric-rows.ts';
 import type { Metrics, MetricsContext } from './read/read-metrics.ts';
 import type { Evidence } from './report/figures.ts';
 import { type Curve, findCurves, fitComplexity } from './scaling.ts';
@@ -152,7 +152,7 @@ export async function analyzeSeries(
   const table =
     anomalies.length + outliers.length === 0
       ? []
-      : [...rows.values(), ...calleeRows(rows, signals, metrics.map), ...outliers.flatMap(outlierRow)];
+      : [...rows.values(), ...calleeRows(rows, signals, metrics.map), ...outliers.map(outlierRow)];
   const suspects = suspectRows(table, signals, metrics.map, focus);
   const notable = [...anomalies, ...outliers].map(({ signal }) => signal);
   const ordered = inOrderOf(notable, subjects);

@@ -1,13 +1,27 @@
 /** Percentiles by series, node and group, and nodes that stand out from their peers. */
 
 import { groupBy } from '../common/collections.ts';
+import { sumBy } from '../common/counting.ts';
+import { limitFor, MIN_FACTOR } from '../common/statistics/change-test.ts';
+import {
+  type Apart,
+  describeApart,
+  findApart,
+  MIN_VALUES,
+  oddName,
+  type Peer,
+} from '../common/statistics/peers.ts';
 import { median, quantileOfSorted } from '../common/statistics/quantile.ts';
-import { concatenate, robustSpread } from '../common/statistics/robust.ts';
+import { concatenate } from '../common/statistics/robust.ts';
+import type { Difference } from '../requests/difference.ts';
+import { familyOfName, groupOfName, isGroupLabel, withoutRelease } from '../requests/peers/names.ts';
+import { isPod } from '../system/names.ts';
 import type { GroupRow, Percentiles } from './answer-schema.ts';
-import { rounded, shortName, unitOf } from './describe.ts';
+import { quantityOf, rounded, shortName, unitOf } from './describe.ts';
 import type { Subject } from './detect/anomalies.ts';
-import type { Series } from './series.ts';
-import { extremesOf, type MetricSignal } from './signal.ts';
+import { fullScaleOf, isHeadroom } from './metric-names.ts';
+import { type Series, serviceOf } from './series.ts';
+import { extremesOf, type MetricSignal, movesOf } from './signal.ts';
 
 /** Percentiles of several series are computed from at most about this many of their values. */
 const MAX_POOLED = 50_000;
@@ -51,16 +65,31 @@ function resample(sorted: Float64Array, count: number): Float64Array {
   return new Float64Array(count).map((_, i) => sorted[Math.floor(((i + 0.5) * sorted.length) / count)] ?? 0);
 }
 
-/** A node whose median is far from those of its peers. */
+/** A node or a group whose median is far from those of its peers. */
 export interface Outlier {
+  /** A series of the one that is farthest. */
   readonly signal: MetricSignal;
-  readonly level: number;
+  /** The level of the nearest of the others. */
   readonly peerLevel: number;
-  readonly peers: number;
+  readonly apart: Apart<SeriesPeer>;
 }
 
-export function describeOutlier({ level, peerLevel, peers }: Outlier): string {
-  return `median ${rounded(level)} against ${rounded(peerLevel)} on its ${peers} peers`;
+interface SeriesPeer extends Peer {
+  readonly signal: MetricSignal;
+}
+
+export function describeOutlier({ signal, apart }: Outlier): string {
+  const unit = unitOf(signal) ?? '';
+  const write = (level: number): string =>
+    `${Number(level.toPrecision(level >= 1_000 ? 12 : 3))}${/^\w/.test(unit) ? ' ' : ''}${unit}`;
+  return describeApart(`median ${measureOf(signal.series)}`, apart, write);
+}
+
+/** The metric, with the labels that all peers share. */
+function measureOf(series: Series): string {
+  if (!Object.keys(series.labels).some(isGroupLabel)) return quantityOf(series);
+  const values = sharedLabels(series).map(([, value]) => value);
+  return shortName(values.length > 0 ? `${series.metric} (${values.join(', ')})` : series.metric);
 }
 
 /** The series of one metric. Values in other units, and the quantiles of a summary, must not be pooled. */
@@ -94,7 +123,7 @@ export function groupRows(subjects: readonly Subject[], outliers: readonly Outli
         name: name && shortName(name),
         series: part.length,
         ...percentilesOf(part),
-        outlier: outlier && describeOutlier(outlier),
+        outlier: outlier && `differs from its peers: ${describeOutlier(outlier)}`,
       });
       // The first few rows of many metrics say more than all rows of one.
       rows.push({ rank: outlier ? -2 : hasOutlier && level === 'overall' ? -1 : order + place, build });
@@ -114,18 +143,18 @@ export function groupRows(subjects: readonly Subject[], outliers: readonly Outli
   return rows.sort((a, b) => a.rank - b.rank).map(({ build }) => build);
 }
 
-const MIN_PEERS = 2;
-/** An outlier's median is at least this many times that of its peers, or that many times smaller. */
-const MIN_RATIO = 1.5;
+/** A smaller difference in a rate of errors or successes is within any budget. */
+const MIN_SHARE_GAP = 0.01;
 
-/** Compares each series with the same series on the other nodes of its group. */
+/** Compares each series with the same series on the other nodes and versions of its service. */
 export function findOutliers(subjects: readonly Subject[]): Outlier[] {
-  const owned = subjects.filter(
-    ({ signal, window }) =>
-      signal.series.node !== undefined && window.values.length > 0 && isComparable(signal),
+  const comparable = subjects.filter(
+    ({ signal, window }) => window.values.length > 0 && isComparable(signal),
   );
-  const families = groupBy(owned, ({ signal }) => `${peerKey(signal.series)} ${unitOf(signal)}`);
-  return [...families.values()].flatMap(outliersAmong);
+  const families = [
+    ...groupBy(comparable, ({ signal }) => `${peerKey(signal.series)} ${unitOf(signal)}`).values(),
+  ].filter(({ length }) => length > 1);
+  return families.flatMap((family) => outlierAmong(family, families.length) ?? []);
 }
 
 /** One reading of a counter shows only how long its process has run, and times have no ratio. */
@@ -135,42 +164,123 @@ const isComparable = ({ series, isRate, meaning }: MetricSignal): boolean =>
 const INSTANCE_LABEL =
   /^(?:node|host|hostname|instance|pod|server|replica|agent|worker|member)(?:[._]?(?:id|name))?$/i;
 
-/** Equal for the same quantity on nodes that do the same work. Different services are not peers. */
-function peerKey({ metric, node = '', group, labels }: Series): string {
-  const entries = Object.entries(labels);
-  const isInstance = entries.some(([name, value]) => value === node && INSTANCE_LABEL.test(name));
-  const stem = node.replace(/\d+/g, '').replace(/[-_. ][a-z]$/i, '');
-  const family = group !== undefined && group !== node ? group : isInstance ? '' : stem;
-  const others = entries.filter(([name, value]) => value !== node && !INSTANCE_LABEL.test(name));
-  return JSON.stringify([metric, family, others.sort()]);
+/** The labels that say what is measured, and not where. */
+function sharedLabels({ node, group, labels }: Series): [string, string][] {
+  return Object.entries(labels).filter(
+    ([name, value]) => value !== node && value !== group && !INSTANCE_LABEL.test(name) && !isGroupLabel(name),
+  );
 }
 
-function outliersAmong(family: readonly Subject[]): Outlier[] {
-  if (new Set(family.map(({ signal }) => signal.series.node)).size <= MIN_PEERS) return [];
-  const members = family.map(({ signal, window: { sorted } }) => {
-    const level = quantileOfSorted(sorted, 0.5);
-    return { signal, level, noise: robustSpread(sorted, level), points: sorted.length };
+/** Equal for the same quantity on nodes that do the same work. Different services are not peers. */
+function peerKey(series: Series): string {
+  const { metric, node = '', group, labels } = series;
+  const isInstance = Object.entries(labels).some(
+    ([name, value]) => value === node && INSTANCE_LABEL.test(name),
+  );
+  const isOfGroup = group !== undefined && group !== node;
+  const family = isOfGroup ? withoutRelease(group) : isInstance && !isPod(node) ? '' : familyOfName(node);
+  return JSON.stringify([metric, family, sharedLabels(series).sort()]);
+}
+
+function outlierAmong(family: readonly Subject[], tried: number): Outlier | undefined {
+  const [{ signal: first } = {}] = family;
+  if (first === undefined) return undefined;
+  const ways = Object.keys(first.series.labels).filter(isGroupLabel);
+  const peers = family.map(({ signal, window }): SeriesPeer => {
+    const { node = '', group = node, labels } = signal.series;
+    const byLabel = ways.map((way) => labels[way] && shortName(`${way}=${labels[way]}`));
+    const byName = withoutRelease(group) === group ? groupOfName(node) : group;
+    return {
+      signal,
+      name: shortName(node),
+      groups: [...byLabel, byName && shortName(byName)],
+      values: window.sorted,
+    };
   });
-  const center = median(members.map(({ level }) => level));
-  const distance = ({ level }: { level: number }): number => Math.abs(level - center);
-  const sorted = members.toSorted((a, b) => distance(a) - distance(b));
-  // The nearer three quarters are the peers, so that a few outliers do not hide each other.
-  const peers = sorted.slice(0, Math.max(MIN_PEERS, Math.floor(0.75 * sorted.length)));
-  const peerLevel = median(peers.map(({ level }) => level));
-  const scatter = peers.reduce((widest, peer) => Math.max(widest, distance(peer)), 0);
-  const noise = median(peers.map((peer) => peer.noise));
-  // Two or three values can agree by chance, and single points say nothing about their own noise.
-  const margin = peers.length < 4 ? 8 : 5;
-  return sorted
-    .slice(peers.length)
-    .filter((member) => {
-      const { level, signal, points } = member;
-      const [low, high] = [Math.abs(level), Math.abs(peerLevel)].sort((a, b) => a - b);
-      const ratio = points < 5 ? 2 * MIN_RATIO : MIN_RATIO;
-      // A flag that is set on one node, such as "is leader", is a role and not a fault.
-      const isFlag = signal.role !== 'success' && distance(member) <= signal.quantum;
-      const isFar = distance(member) > Math.max(margin * scatter, (points < 20 ? 6 : 4) * noise);
-      return isFar && !isFlag && (high ?? 0) >= ratio * (low ?? 0);
-    })
-    .map(({ signal, level }) => ({ signal, level, peerLevel, peers: members.length - 1 }));
+  const highest = peers.reduce((most, { values }) => Math.max(most, values.at(-1) ?? 0), 0);
+  const full =
+    first.role === 'success' || first.role === 'errors' ? fullScaleOf(first.series, highest) : undefined;
+  // A few points say nothing about their own noise, so their level must be several times that of the others.
+  const isBrief = peers.every(({ values }) => values.length < MIN_VALUES);
+  if (!isBrief && full === undefined && family.every(isTally)) return undefined;
+  const origin = first.role === 'success' ? (full ?? 0) : 0;
+  const usual = Math.abs(median(peers.map(({ values }) => median(values))) - origin);
+  const apartAt = (isLow: boolean): Apart<SeriesPeer> | undefined =>
+    findApart(peers, {
+      statistic: 'median',
+      isLow,
+      origin,
+      minGap: Math.max(
+        // A flag that is set on one node, such as "is leader", is a role and not a fault.
+        first.role === 'success' ? 0 : peers.reduce((most, { signal }) => Math.max(most, signal.quantum), 0),
+        MIN_SHARE_GAP * (full ?? 0),
+        isBrief && origin === 0 ? (isLow ? 1 - 1 / MIN_FACTOR : MIN_FACTOR - 1) * usual : 0,
+      ),
+      minEvidence: isBrief ? 0 : limitFor(tried, peers.length),
+    });
+  const isLowWorse = first.role === 'success';
+  const apart = apartAt(isLowWorse) ?? apartAt(!isLowWorse);
+  const signal = apart?.odd[0].members[0]?.signal;
+  // A latency of zero means that there were no requests.
+  if (first.role === 'latency' && apart?.others[0].level === 0) return undefined;
+  return apart && signal && { signal, peerLevel: apart.others[0].level, apart };
+}
+
+/** Whole numbers that never fall are a total or a setting, unless they are declared a gauge or named a latency. */
+function isTally({ signal: { series, isRate, quantum, role }, window }: Subject): boolean {
+  if (isRate || quantum !== 1 || series.kind === 'gauge' || role === 'success') return false;
+  return movesOf(window.values).falls === 0 && !LATENCY.test(series.metric);
+}
+
+const LATENCY = /latency|duration|delay|lag|_ms$|seconds$/i;
+/** They are chosen, not fitted. A `slight` difference is too common in healthy systems for the page of a diagnosis. */
+const HARM = { errors: 0.6, time: 0.3, timeByRatio: 0.15, notable: 0.4, slight: 0.1 };
+/** More slow nodes than this share, or than one, are more likely a role, such as a stage of a pipeline. */
+const MAX_SLOW_SHARE = 0.125;
+/**
+ * Among a few nodes, one differs in some of its many gauges at any time. So a gauge needs this many peers or this ratio,
+ * and a share of a limit must be at least this one.
+ */
+const NOTABLE = { peers: 4, ratio: 10, share: 0.5 };
+
+/** The row of a replica or a version whose level differs from that of its peers all the time. */
+export function outlierRow(outlier: Outlier): Difference {
+  const { signal, peerLevel, apart } = outlier;
+  const { role, series } = signal;
+  const { odd, others } = apart;
+  const [{ level, members }] = odd;
+  const isWorse = role === 'success' ? level < peerLevel : level > peerLevel;
+  const isFew = odd.length <= Math.max(1, MAX_SLOW_SHARE * (odd.length + others.length));
+  const peers = sumBy(others, (other) => other.members.length);
+  const service = shortName(serviceOf(series) ?? '');
+  const name = oddName(apart);
+  const isLabel = members.some(({ groups }) => groups.slice(0, -1).includes(name));
+  const common = {
+    component: isLabel ? service : name,
+    service,
+    period: undefined,
+    file: series.file,
+    line: 1,
+    isOfPeers: true,
+    why: describeOutlier(outlier),
+  };
+  if (isWorse && (role === 'errors' || (role === 'success' && !isHeadroom(series.metric))))
+    return { ...common, measure: 'errors', harm: HARM.errors, scope: 'own' };
+  if (role === 'latency') {
+    const harm = isWorse && isFew ? HARM.time + HARM.timeByRatio * (1 - peerLevel / level) : 0;
+    return { ...common, measure: 'time', harm, scope: 'own' };
+  }
+  const full = role === 'resource' ? fullScaleOf(series, level) : undefined;
+  const isLarge =
+    full === undefined
+      ? peers >= NOTABLE.peers ||
+        ((role === 'resource' || LATENCY.test(series.metric)) && level >= NOTABLE.ratio * peerLevel)
+      : level >= NOTABLE.share * full;
+  const isNotable = isWorse && isFew && (isLarge || role === 'success');
+  return {
+    ...common,
+    measure: 'resource',
+    harm: isNotable ? HARM.notable : HARM.slight,
+    scope: 'circumstance',
+  };
 }

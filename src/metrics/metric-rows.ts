@@ -5,8 +5,6 @@ import { groupBy, memoize } from '../common/collections.ts';
 import type { Difference } from '../requests/difference.ts';
 import { describeWithTime, quantityOf, shortName } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
-import type { Outlier } from './groups.ts';
-import { describeOutlier } from './groups.ts';
 import {
   countsRequests,
   fullScaleOf,
@@ -67,19 +65,6 @@ export function anomalyRows(
       return [[anomaly, { ...placeOf(series), ...reading, harm: reading.harm * kept, period, why }]];
     }),
   );
-}
-
-/** The row of a replica whose level is worse than that of its peers all the time. */
-export function outlierRow(outlier: Outlier): Difference | [] {
-  const { signal, level, peerLevel } = outlier;
-  const { role, series } = signal;
-  const isWorse = role === 'success' ? level < peerLevel : level > peerLevel;
-  const isHarm = isWorse && (role === 'latency' || role === 'errors' || role === 'success');
-  const why = `${nameOf(series)} has ${describeOutlier(outlier)}`;
-  const reading: Impact = isHarm
-    ? { measure: role === 'latency' ? 'time' : 'errors', harm: 0.4, scope: 'own' }
-    : { measure: 'resource', harm: isWorse ? 0.4 : 0.2, scope: 'circumstance' };
-  return { ...placeOf(series), ...reading, period: undefined, why };
 }
 
 function nameOf(series: Series): string {

@@ -57,4 +57,8 @@ export interface Measurement {
 export interface Difference extends Measurement {
   /** One sentence with its numbers, masked. */
   readonly why: string;
+  /** Whether it states one measure for each peer. */
+  readonly isOfPeers?: boolean;
+  /** What the peers were compared on, if it is requests. Not masked. */
+  readonly operation?: string;
 }

@@ -18,6 +18,8 @@ export interface Request {
   readonly outcome: 'ok' | 'rejected' | 'failed';
   /** Why it was not `ok`. Undefined if it only passed on the failure of a request below it. */
   readonly error: string | undefined;
+  /** What a failed span says of its error, wherever that arose. */
+  readonly message?: string | undefined;
   /** The HTTP or gRPC status of its answer, or 0. */
   readonly status: number;
   /** It waited for a connection from a pool, which is no call. */

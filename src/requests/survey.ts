@@ -4,12 +4,10 @@ import { groupBy } from '../common/collections.ts';
 import type { Period } from '../common/interval.ts';
 import { median } from '../common/statistics/quantile.ts';
 import { type BadRequests, findBadRequests } from './bad-requests.ts';
-import { valueInContext } from './context.ts';
-import { inOrder, isServed, type Operation, type Request, type Trace } from './request.ts';
+import { hostFinder, type NodeNamer, nodeNamer } from './peers/nodes.ts';
+import { inOrder, type Operation, type Request, type Trace } from './request.ts';
 import { findRollouts, type Rollout } from './rollouts.ts';
-import { FACTORS, slowFrom, type Usual, usualDurations } from './series.ts';
-import { type Selector, splitByAttributes } from './split.ts';
-import { weightOf } from './weights.ts';
+import { type Usual, usualDurations } from './series.ts';
 
 export interface RequestSurvey {
   readonly requests: readonly Request[];
@@ -22,18 +20,13 @@ export interface RequestSurvey {
   readonly usual: Usual;
   readonly faults: readonly BadRequests[];
   readonly rollouts: readonly Rollout[];
-  readonly laggards: readonly Laggards[];
-}
-
-/** The requests of a service with some attribute, such as an instance or a tenant, that are slow all the time. */
-interface Laggards {
-  readonly slow: readonly Request[];
-  readonly selector: Selector;
+  readonly nodeOf: NodeNamer;
+  /** The name of the host with an IP address, as the spans state it. */
+  hostAt(address: string): string | undefined;
 }
 
 /** A request this many times further from the middle than most has a wrong time. */
 const STRAY_FACTOR = 20;
-const MIN_LAGGING = 20;
 
 /** @param hasTime whether to begin another family of tests */
 export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean = () => true): RequestSurvey {
@@ -46,25 +39,21 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
   );
   for (const own of byOperation.values()) own.sort(inOrder);
   const usual = usualDurations(byOperation);
-  const faults = findBadRequests(byOperation, usual, hasTime);
-  const told = new Set(faults.flatMap(({ origins }) => origins));
   return {
     requests,
     byOperation,
     calls: requests.filter(({ callee }) => callee !== undefined),
     span,
     usual,
-    faults,
+    faults: findBadRequests(byOperation, usual, hasTime),
     rollouts: findRollouts(requests),
-    laggards: findLaggards(
-      requests.filter((request) => !told.has(request) && !request.trace.isBaseline),
-      usual,
-    ),
+    nodeOf: nodeNamer(requests),
+    hostAt: hostFinder(requests),
   };
 }
 
 /** Each process exports its spans in batches, at most this far apart. */
-const EXPORT_LAG_MS = 10_000;
+export const EXPORT_LAG_MS = 10_000;
 
 /** The last traces that lack the spans of a callee which answered. They had not been exported yet. */
 function cutOff(requests: readonly Request[], { endMs }: Period): Set<Trace> {
@@ -79,32 +68,6 @@ function cutOff(requests: readonly Request[], { endMs }: Period): Set<Trace> {
     traced.has(callee) &&
     (outcome !== 'failed' || status >= 400);
   return new Set(requests.filter(isCut).map(({ trace }) => trace));
-}
-
-function findLaggards(requests: readonly Request[], usual: Usual): Laggards[] {
-  const isSlow = ({ ownMs, operation }: Request): boolean =>
-    ownMs > slowFrom(usual(operation).ownMs, FACTORS[1]);
-  const served = requests.filter((request) => isServed(request) && request.outcome !== 'failed');
-  return [...groupBy(served, ({ operation }) => operation.service).values()].flatMap((items) => {
-    const { selectors, selects } = splitByAttributes({
-      items: items.filter(isSlow).length >= MIN_LAGGING ? items : [],
-      usual: undefined,
-      weigh: weightOf,
-      isBad: isSlow,
-      attributesOf: ({ resource, attributes }) =>
-        new Map([...resource, ...attributes].map((attribute) => [attribute.name, attribute])),
-      readValue: valueInContext,
-    });
-    const selector = selectors.at(-1);
-    // Most requests with the attribute are slow, or no other request is.
-    const isLagging =
-      selector &&
-      selectors.length === 1 &&
-      (2 * selector.inside.bad >= selector.inside.all || selector.outside.bad === 0);
-    return isLagging
-      ? { slow: items.filter((request) => isSlow(request) && selects(request)).sort(inOrder), selector }
-      : [];
-  });
 }
 
 function spanOf(times: readonly number[]): Period {

@@ -51,6 +51,7 @@ export function traceOf(
       ownMs: call?.gapMs ?? ownUs(node) / 1000,
       outcome,
       error: outcome !== 'ok' && !node.children.some(isPassedOn) ? errorOf(span, outcome, status) : undefined,
+      message: outcome === 'failed' ? errorOf(span, outcome, status) : undefined,
       status,
       callee,
       isUnanswered: call?.unanswered === true,

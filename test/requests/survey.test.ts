@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { AttributeTable } from '../../src/requests/attributes.ts';
 import { OperationTable } from '../../src/requests/operations.ts';
+import { spanPeerRows } from '../../src/requests/peers/span-peers.ts';
 import type { Request, Trace } from '../../src/requests/request.ts';
 import { surveyRequests } from '../../src/requests/survey.ts';
 import { Random } from './telemetry/simulator.ts';
@@ -74,7 +75,7 @@ const selected = ({ faults }: ReturnType<typeof survey>) =>
 describe('stationary requests', () => {
   it('give no change in 19 of 20 runs', { timeout: 60_000 }, () => {
     const noisy = Array.from({ length: 20 }, (_, seed) => survey(() => {}, seed + 1, 4_000)).filter(
-      ({ faults, rollouts, laggards }) => [faults, rollouts, laggards].flat().length > 0,
+      (found) => [found.faults, found.rollouts, spanPeerRows(found)].flat().length > 0,
     );
     expect(noisy.length).toBeLessThanOrEqual(1);
   });
@@ -150,11 +151,11 @@ describe('a fault', () => {
   });
 
   it('of one pod that fills the whole time is found against its peers', () => {
-    const { faults, laggards } = survey((one) => {
+    const found = survey((one) => {
       if (one.resource['k8s.pod.name'] === 'api-4') one.durationMs *= 10;
     });
-    expect(faults).toEqual([]);
-    expect(laggards).toMatchObject([{ selector: { name: 'k8s.pod.name', values: ['api-4'] } }]);
+    expect(found.faults).toEqual([]);
+    expect(spanPeerRows(found)).toMatchObject([{ component: 'api-4', measure: 'time' }]);
   });
 });
 

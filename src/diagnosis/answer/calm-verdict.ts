@@ -4,11 +4,12 @@ import { distinct, maxBy } from '../../common/collections.ts';
 import { sum, sumBy } from '../../common/counting.ts';
 import { contains } from '../../common/interval.ts';
 import { counted, plural } from '../../common/plural.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
 import { periodOf } from '../../common/time-order.ts';
 import type { Behavior, Change } from '../changes/change.ts';
 import { byStart, isBackground, isComplaint, isError } from '../changes/change.ts';
 import type { Shift } from '../changes/shifts.ts';
-import { isLastingRise } from '../changes/shifts.ts';
+import { isLastingRise, valueWithUnit } from '../changes/shifts.ts';
 import { untilLastRise } from '../changes/totals.ts';
 import { AFTERMATH_MS } from '../faults/causes.ts';
 import type { Judged } from '../faults/judge.ts';
@@ -20,8 +21,7 @@ import { recordsOf } from '../run/omitted.ts';
 import type { Run } from '../run/run.ts';
 import { blindSpotOf, countsOf, describeAmount } from './coverage.ts';
 import type { RowWriter } from './row-writer.ts';
-import { valueWithUnit } from './row-writer.ts';
-import { describeFact } from './sentences/describe-fact.ts';
+import { describeFact, sectionOf } from './sentences/describe-fact.ts';
 import { quoted, SHORT_QUOTE_CHARS } from './sentences/wording.ts';
 import { gravestRow } from './value-split.ts';
 
@@ -34,7 +34,7 @@ const EXCUSES: Partial<Record<Behavior, string>> = {
   injected: 'during an injected fault',
 };
 /** Facts that rule out "No failure", although they may have done no harm. */
-const NOTABLE = ['downtime', 'loss', 'work', 'request-change'] as const;
+const NOTABLE = ['downtime', 'loss', 'work', 'request-change', 'silent-node'] as const;
 
 /** Whether the time in question has nothing that could show a failure. */
 export function isEmpty(judged: Judged): boolean {
@@ -48,6 +48,8 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const { run, question, metrics } = judged;
   const rise = judged.shifts.find(isLastingRise);
   if (rise !== undefined) return [`No error stands out, but ${describeRise(rise, writer)}`];
+  const apart = judged.facts.find((fact) => sectionOf(fact) === 'peers');
+  if (apart !== undefined) return [`No error stands out, but ${describeFact(run, apart).sentence}`];
   const noticed = factsOf(judged, 'downtime', 'leaders').find((fact) => isNoticed(judged, fact));
   if (noticed !== undefined) return [`No error stands out. ${describeFact(run, noticed).sentence}`];
   const amount =
@@ -71,11 +73,13 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const errors = (own: readonly Change[]): string =>
     `${counted(records(own), 'error')} ${plural(records(own), 'occurs', 'occur')}`;
   const chief = maxBy(steady, ({ rows }) => rows.length);
+  const { message } = factsOf(judged, 'failed-spans')[0]?.example ?? {};
+  const spanQuote = message ? `, such as with "${quoteLine(message, SHORT_QUOTE_CHARS)}"` : '';
   const clauses = [
     chief &&
       `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, gravestRow(run, chief), SHORT_QUOTE_CHARS)}`,
     failedSpans > 0 &&
-      `${counted(failedSpans, 'span')} failed${areFailuresUsual ? ', as in the baseline' : ''}`,
+      `${counted(failedSpans, 'span')} failed${areFailuresUsual ? ', as in the baseline' : spanQuote}`,
     excused.length > 0 &&
       `${errors(excused)} ${distinct(excused.map(({ behavior }) => EXCUSES[behavior])).join(' or ')}`,
     steady.length + excused.length === 0 && run.rows.length > 0 && 'no errors',

@@ -15,11 +15,12 @@ import { describeMemory } from './memory-rows.ts';
 import type { PageRow } from './page-rows.ts';
 import { cite } from './row-writer.ts';
 import type { Topic } from './sentences/describe-fact.ts';
-import { describeFact, TOPICS, topicOf } from './sentences/describe-fact.ts';
+import { describeFact, sectionOf, TOPICS } from './sentences/describe-fact.ts';
 import { nameAll } from './sentences/wording.ts';
 
 /** How many rows of a section get room before the records have their turn. */
-const FIRST = { facts: 2, objects: 4, tests: 5, notes: 2 };
+const FIRST = { facts: 2, notes: 2 };
+const FIRST_OF_TOPIC: Partial<Record<Topic, number>> = { objects: 4, tests: 5, spans: 3 };
 const MAX_REASONS = 2;
 
 const UNSEEN_TRIGGER =
@@ -96,12 +97,12 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
 export function factsByTopic({ facts, faults, incident }: Judged): Map<Topic, Fact[]> {
   const harms = new Map(partsOf(faults).map(({ fact, harm }) => [fact, harm]));
   const isNear = ({ period }: Fact): number => Number(coincide(period, incident?.period));
-  const byTopic = groupBy(facts, topicOf);
+  const byTopic = groupBy(facts, sectionOf);
   return new Map(
     TOPICS.flatMap((topic): [Topic, Fact[]][] => {
       const own = byTopic.get(topic);
-      // Objects come in the order of their depth, and leaders and tests in that of time.
-      const isFixed = topic === 'objects' || topic === 'leaders' || topic === 'tests';
+      // Objects come in the order of their depth, leaders and tests in that of time, and spans in that of their news.
+      const isFixed = topic === 'objects' || topic === 'leaders' || topic === 'tests' || topic === 'spans';
       if (!isFixed) own?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0) || isNear(b) - isNear(a));
       return own ? [[topic, own]] : [];
     }),
@@ -110,13 +111,13 @@ export function factsByTopic({ facts, faults, incident }: Judged): Map<Topic, Fa
 
 function factRow(topic: Topic, fact: Fact, order: number, { run, incident }: Diagnosis): PageRow {
   const isEssential =
-    (incident !== undefined || topic === 'processes' || topic === 'tests') &&
-    order < (topic === 'objects' || topic === 'tests' ? FIRST[topic] : FIRST.facts);
+    (incident !== undefined || topic === 'processes' || topic === 'tests' || topic === 'spans') &&
+    order < (FIRST_OF_TOPIC[topic] ?? FIRST.facts);
   return {
     section: topic,
     order,
     isEssential,
-    noun: 'fact',
+    noun: fact.type === 'failed-spans' ? 'span' : 'fact',
     text: () => cite(describeFact(run, fact).row, fact.place),
   };
 }

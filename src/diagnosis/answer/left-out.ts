@@ -31,6 +31,12 @@ interface Source {
   has(row: number): boolean;
 }
 
+const NOUNS: Record<NonNullable<PageRow['noun']>, [singular: string, many?: string]> = {
+  span: ['kind of failed span', 'kinds of failed span'],
+  fact: ['minor observation'],
+  note: ['note'],
+};
+
 export class LeftOut {
   readonly #run: Run;
   readonly #identity: Identity;
@@ -63,10 +69,10 @@ export class LeftOut {
         ? `${counted(own.length, 'kind')} of ${noun} (${counted(records, 'record')})`
         : [];
     });
-    const others = (['fact', 'note'] as const).flatMap((noun) => {
+    const others = (['span', 'fact', 'note'] as const).flatMap((noun) => {
       const missing =
         sumBy(rows, (row) => Number(row.noun === noun)) - sumBy(chosen, (row) => Number(row.noun === noun));
-      return missing > 0 ? counted(missing, noun === 'fact' ? 'minor observation' : noun) : [];
+      return missing > 0 ? counted(missing, ...NOUNS[noun]) : [];
     });
     const lines = this.#describeLines((log) => shown.get(log)?.map(({ row }) => row) ?? []);
     const parts = [...kinds, ...lines, ...others];

@@ -28,7 +28,7 @@ export interface PageRow {
   /** For a fact: whether it gets room before the records. */
   readonly isEssential?: boolean;
   /** What a fact or a note is counted as if it is left out. */
-  readonly noun?: 'fact' | 'note' | undefined;
+  readonly noun?: 'span' | 'fact' | 'note' | undefined;
   /** The kinds whose records it counts. */
   readonly kinds?: readonly KindLog[];
   /** The record that it quotes. */

@@ -105,6 +105,8 @@ const TITLES: Record<Section, string> = {
   objects: 'Objects',
   dumps: 'Dumps',
   agents: 'Agents',
+  spans: 'Failed spans (Nx: spans like this one)',
+  peers: 'Peers',
   requests: 'Requests',
   nodes: 'Nodes',
   leaders: 'Leaders',

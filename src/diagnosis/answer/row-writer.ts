@@ -13,7 +13,7 @@ import { countWords } from '../../table/word-counts.ts';
 import { type Change, firstRow, isBackground } from '../changes/change.ts';
 import type { Fold } from '../changes/folds.ts';
 import type { Precursor } from '../changes/just-before.ts';
-import type { Shift } from '../changes/shifts.ts';
+import { type Shift, valueWithUnit } from '../changes/shifts.ts';
 import type { Stop } from '../changes/stops.ts';
 import { wordsBeyond } from '../changes/wording.ts';
 import type { Clock } from '../run/clock.ts';
@@ -214,7 +214,7 @@ export class RowWriter {
   }
 }
 
-const NOTES: Partial<Record<Change['behavior'], string>> = {
+export const NOTES: Partial<Record<Change['behavior'], string>> = {
   usual: 'also in the baseline',
   'start-up': 'start-up',
   teardown: 'teardown',
@@ -235,11 +235,4 @@ export function cite(text: string, place: Place | undefined): string {
 
 export function count(number: number): string {
   return number.toLocaleString('en-US');
-}
-
-/** A value of a shifted number, with its unit. */
-export function valueWithUnit(value: number, { unit }: Pick<Shift, 'unit'>): string {
-  return unit === 'ms'
-    ? duration(value)
-    : `${Number(value.toPrecision(value >= 1_000 ? 12 : 3))}${unit ? ` ${unit}` : ''}`;
 }

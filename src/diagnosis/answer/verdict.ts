@@ -17,6 +17,7 @@ import { isShownByFact, partsOf } from '../faults/fault.ts';
 import type { Incident } from '../faults/incident.ts';
 import { isPartOf } from '../faults/incident.ts';
 import { describeNormals } from '../memory/normals.ts';
+import { factsOf } from '../observed.ts';
 import { isAboutPeer } from '../run/form-signals.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { failedCommands, repeatedLogs } from '../run/recordings.ts';
@@ -125,16 +126,20 @@ function describeIncident(diagnosis: Diagnosis, incident: Incident, writer: RowW
       : (subject.period?.startMs ?? Infinity);
   // A broken object quotes its own error, and comes first whenever it broke.
   const isObject = (subject: Subject): number => Number('fact' in subject && subject.fact.type === 'object');
+  const hasSpanError = subjects.some((subject) => 'fact' in subject && subject.fact.type === 'failed-spans');
+  const isLast = (subject: Subject): number =>
+    Number(hasSpanError && 'fact' in subject && isSlowness(subject));
   const told = subjects
     .slice(0, fits ? undefined : 2)
-    .sort((a, b) => isObject(b) - isObject(a) || startOf(a) - startOf(b) || 0);
+    .sort((a, b) => isObject(b) - isObject(a) || isLast(a) - isLast(b) || startOf(a) - startOf(b) || 0);
   const isTold = told.some(
     (subject) => 'fact' in subject && suspect?.nodes.includes(subject.fact.nodes[0] ?? ''),
   );
   return [...told.map(describe), ...(suspect && !isTold ? [`First suspect: ${suspect.component}`] : [])];
 }
 
-function subjectsOf({ run, faults, changes, tests }: Diagnosis, incident: Incident): Subject[] {
+function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
+  const { run, faults, changes, tests } = diagnosis;
   const { failure, episode } = incident;
   const own = faults.filter((fault) => isPartOf(incident, fault));
   const requests = own.find(({ fact }) => fact.type === 'requests');
@@ -151,7 +156,14 @@ function subjectsOf({ run, faults, changes, tests }: Diagnosis, incident: Incide
   };
   // A complaint about a peer says less than the fact that it leads to.
   const isAboutFailure = episode !== undefined && run.signals.of(firstRow(episode.lead)).some(isAboutPeer);
+  // A new error of a span is told before any slowness, also if it is of another time.
+  const candidates =
+    failure && isSlowness(failure) ? [...own, ...faults.filter(({ isSteady }) => !isSteady)] : own;
+  const [ofSpans] = factsOf(diagnosis, 'failed-spans').flatMap((error) =>
+    candidates.filter(({ fact }) => fact === error),
+  );
   const subjects = [
+    lead ? undefined : ofSpans,
     own[0] && subjectOf(own[0]),
     ...(isAboutFailure ? [failure, lead] : [lead, failure]),
   ].filter((subject) => subject !== undefined);
@@ -178,6 +190,11 @@ function subjectsOf({ run, faults, changes, tests }: Diagnosis, incident: Incide
     fuller.filter((subject) => !isQuoted(subject)),
     keyOf,
   );
+}
+
+function isSlowness({ fact }: Fault): boolean {
+  if (fact.type === 'requests') return fact.fault.problem === 'slow';
+  return (fact.type === 'peers' || fact.type === 'request-change') && fact.difference.times !== undefined;
 }
 
 /** The sentence about a node's end has the reports about it too, so it replaces theirs. */

@@ -3,6 +3,7 @@
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { firstOfEach, groupBy, maxBy } from '../../common/collections.ts';
 import { sum } from '../../common/counting.ts';
+import { duration } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
 import { isSecretName } from '../../common/safety/mask-secrets.ts';
 import { limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
@@ -87,7 +88,7 @@ export function regularForms(run: Run, maxForms: number = MAX_FORMS): Map<KindLo
 }
 
 /** Whether a label names an amount that rises and falls, such as `heapUsedMB`. */
-function isGauge(label: string): boolean {
+export function isGauge(label: string): boolean {
   const words = label.split(/[^A-Za-z]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
   return words.some((word) => loadCatalog().coordination.qualifiers.gauge?.includes(word));
 }
@@ -220,7 +221,7 @@ function leaps({ table }: Run, rows: readonly number[], msAt: (row: number) => n
 }
 
 /** Whether a number keeps growing in the streams that write it, and is seldom zero. */
-function isCounter(sizes: Float64Array, streams: readonly (number | undefined)[]): boolean {
+export function isCounter(sizes: Float64Array, streams: readonly (number | undefined)[]): boolean {
   const previous = new Map<number | undefined, number>();
   let [rises, falls, zeros] = [0, 0, 0];
   for (const [i, size] of sizes.entries()) {
@@ -233,4 +234,11 @@ function isCounter(sizes: Float64Array, streams: readonly (number | undefined)[]
   return (
     rises >= Math.max(COUNTER.rises, COUNTER.perFall * falls) && zeros < COUNTER.shareAtZero * sizes.length
   );
+}
+
+/** A value of a logged number, with its unit. */
+export function valueWithUnit(value: number, { unit }: Pick<Shift, 'unit'>): string {
+  return unit === 'ms'
+    ? duration(value)
+    : `${Number(value.toPrecision(value >= 1_000 ? 12 : 3))}${unit ? ` ${unit}` : ''}`;
 }

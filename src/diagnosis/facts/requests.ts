@@ -5,15 +5,13 @@ import { sumBy } from '../../common/counting.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import type { Difference } from '../../requests/difference.ts';
 import type { RequestFault } from '../../requests/faults/fault.ts';
-import { harmOf } from '../../requests/faults/fault.ts';
 import { findLineFaults, measurementOfLines } from '../../requests/faults/line-faults.ts';
 import { evenly } from '../../requests/faults/line-sample.ts';
 import type { RequestLines } from '../../requests/faults/request-lines.ts';
 import { findSpanFaults } from '../../requests/faults/span-faults.ts';
-import type { Request, Trace } from '../../requests/request.ts';
-import { inOrder } from '../../requests/request.ts';
+import { linePeerRows } from '../../requests/peers/line-peers.ts';
+import type { Trace } from '../../requests/request.ts';
 import { surveyRequests } from '../../requests/survey.ts';
-import { countOf, hasExamples, isSampled } from '../../requests/weights.ts';
 import { serviceOfNode } from '../../table/requests/request-column.ts';
 import type { Deviation, FactBase, Observations, Phase } from '../run/observations.ts';
 import type { Question } from '../run/question.ts';
@@ -22,6 +20,12 @@ import type { Run } from '../run/run.ts';
 import type { Spans } from '../run/spans.ts';
 import { tracedLines } from '../run/traced-lines.ts';
 import { findEmptyResults } from './empty-results.ts';
+import {
+  type FailedSpansFact,
+  measurementOfSilence,
+  observeSpanErrors,
+  type SilentNodeFact,
+} from './spans.ts';
 
 export type RequestFact = FactBase &
   (
@@ -33,14 +37,10 @@ export type RequestFact = FactBase &
       }
     /** A difference that is no bad request, such as a missing call. */
     | { readonly type: 'request-change'; readonly difference: Difference }
-    /** Failed requests of traces that are too few or too scattered for any test. */
-    | {
-        readonly type: 'failed-traces';
-        readonly first: Request;
-        readonly count: number;
-        readonly all: number;
-        readonly isEstimate: boolean;
-      }
+    /** A node or a group that stands far apart from its peers. */
+    | { readonly type: 'peers'; readonly difference: Difference }
+    | FailedSpansFact
+    | SilentNodeFact
   );
 
 export interface RequestFacts extends Observations<RequestFact> {
@@ -50,6 +50,8 @@ export interface RequestFacts extends Observations<RequestFact> {
   readonly traced: ReadonlySet<string>;
   /** Whether spans of the baseline fail about as often. */
   readonly areFailuresUsual: boolean;
+  /** Whether a row logs a request and its route. */
+  hasRoute(row: number): boolean;
 }
 
 interface Found {
@@ -73,6 +75,7 @@ const GRACE_MS = 3_000;
 const NOTABLE = 0.2;
 /** The phases of this many bad requests decide whether they were to be expected. */
 const PHASES_CHECKED = 50;
+const MAX_PEER_FACTS = 4;
 
 export async function observeRequests(
   run: Run,
@@ -107,6 +110,7 @@ export async function observeRequests(
     warnings: spans.warnings,
     counts: { spans: spans.count, failedSpans },
     traced,
+    hasRoute: (row) => lines?.hasRoute(row) === true,
     areFailuresUsual:
       failedSpans * usual.length <= MIN_FACTOR * failedIn(usual) * own.length && usual.length > 0,
   };
@@ -120,21 +124,28 @@ export function faultsIn(facts: readonly RequestFact[]): RequestFault[] {
   return facts.flatMap((fact) => (fact.type === 'requests' ? fact.fault : []));
 }
 
-async function observeSpans({ run, hasTime }: RequestContext, { traces, store }: Spans): Promise<Found> {
+async function observeSpans(
+  { run, hasTime, phaseOf }: RequestContext,
+  { traces, store }: Spans,
+): Promise<Found> {
   const survey = surveyRequests(traces, hasTime);
-  const { faults, table, further, steady } = findSpanFaults(
-    survey,
-    await tracedLines(run),
-    store.sampling > 1,
-  );
-  const isFailing = faults.some((fault) => fault.problem === 'failed' && harmOf(fault) > 0);
+  const [lines, isSample] = [await tracedLines(run), store.sampling > 1];
+  const { faults, table, further, steady } = findSpanFaults(survey, lines, isSample);
+  const errors = observeSpanErrors({ run, survey, lines, faults, isSample, phaseOf });
   return {
     facts: [
+      ...errors,
       ...faults.map((fault) => factOf(fault)),
       ...changesIn(further, survey.span.endMs),
-      ...(isFailing ? [] : failedTraces(traces, store.sampling > 1)),
+      ...peerFacts(further),
     ],
-    deviations: [...table, ...Array.from(steady, ([fault, row]) => ({ ...row, fact: factOf(fault) }))],
+    deviations: [
+      ...table,
+      ...Array.from(steady, ([fault, row]) => ({ ...row, fact: factOf(fault) })),
+      ...errors.flatMap((fact) =>
+        fact.type === 'silent-node' && fact.isFailing ? { ...measurementOfSilence(fact), fact } : [],
+      ),
+    ],
   };
 }
 
@@ -152,14 +163,18 @@ function observeLines(
     const isExpected = 2 * checked.filter((row) => phaseOf(row) !== undefined).length > checked.length;
     return { fault: { ...counted, baseline }, isExpected };
   });
+  const told = [...known, ...found.map(({ fault }) => fault)];
+  // The spans of a service show the same.
+  const apart = (hasTime() ? linePeerRows(lines, told) : []).filter(({ service }) => !traced.has(service));
+  const deviations = found.flatMap(({ fault, isExpected }) => {
+    const isNews = !traced.has(fault.service) || fault.apart?.role === 'instance';
+    return isNews && !isExpected && fault.component !== ''
+      ? { ...measurementOfLines(lines, fault), fact: factOf(fault) }
+      : [];
+  });
   return {
-    facts: found.map(({ fault, isExpected }) => factOf(fault, isExpected)),
-    deviations: found.flatMap(({ fault, isExpected }) => {
-      const isNews = !traced.has(fault.service) || fault.apart?.role === 'instance';
-      return isNews && !isExpected && fault.component !== ''
-        ? { ...measurementOfLines(lines, fault), fact: factOf(fault) }
-        : [];
-    }),
+    facts: [...found.map(({ fault, isExpected }) => factOf(fault, isExpected)), ...peerFacts(apart)],
+    deviations: [...deviations, ...apart],
   };
 }
 
@@ -174,7 +189,8 @@ function factOf(fault: RequestFault, isExpected = false): RequestFact {
  */
 function changesIn(rows: readonly Difference[], endMs: number): RequestFact[] {
   const notable = rows.filter(
-    ({ harm, scope }) => harm >= NOTABLE && scope !== 'circumstance' && scope !== 'other-end',
+    ({ harm, scope, isOfPeers }) =>
+      harm >= NOTABLE && !isOfPeers && scope !== 'circumstance' && scope !== 'other-end',
   );
   return firstOfEach(notable, ({ why }) => why).map((difference) => {
     const { component, period, file, line } = difference;
@@ -188,31 +204,13 @@ function changesIn(rows: readonly Difference[], endMs: number): RequestFact[] {
   });
 }
 
-/**
- * Nothing if a baseline has failed requests about as often.
- * @param isSample whether only some of the input's traces were read
- */
-function failedTraces(traces: readonly Trace[], isSample: boolean): RequestFact[] {
-  const [own = [], usual = []] = [false, true].map((ofBaseline) =>
-    traces.flatMap(({ requests, isBaseline }) => (isBaseline === ofBaseline && requests[0]) || []),
-  );
-  const [failed = [], usuallyFailed = []] = [own, usual].map((entries) =>
-    entries.filter(({ outcome }) => outcome === 'failed').sort(inOrder),
-  );
-  const [entry] = failed;
-  const [count, all] = [countOf(failed), countOf(own)];
-  if (!entry || count / all <= (MIN_FACTOR * countOf(usuallyFailed)) / countOf(usual)) return [];
-  const first = entry.trace.requests.find(({ outcome, error }) => outcome === 'failed' && error) ?? entry;
-  return [
-    {
-      type: 'failed-traces',
-      first,
-      count,
-      all,
-      isEstimate: isSample || isSampled(own) || hasExamples(own),
-      place: { file: first.file, line: first.line },
-      period: { startMs: entry.timeMs, endMs: (failed.at(-1) ?? entry).timeMs },
-      nodes: [first.operation.service],
-    },
-  ];
+/** @param rows the most harmful first. Only those that compare peers are taken. */
+export function peerFacts(rows: readonly Difference[]): RequestFact[] {
+  return rows
+    .filter(({ isOfPeers }) => isOfPeers)
+    .slice(0, MAX_PEER_FACTS)
+    .map((difference) => {
+      const { component, file, line } = difference;
+      return { type: 'peers', difference, place: { file, line }, period: undefined, nodes: [component] };
+    });
 }

@@ -85,7 +85,7 @@ export function atOrigin(fault: Fault, [origin]: readonly Origin[]): Fault {
 }
 
 /** The facts whose place is found by tracing deviations. */
-export const MEASURED: readonly Fault['fact']['type'][] = ['requests', 'request-change', 'metric'];
+export const MEASURED: readonly Fault['fact']['type'][] = ['requests', 'request-change', 'peers', 'metric'];
 
 /**
  * The components of faults, in their order. One that only follows from an earlier suspect, or calls it, is listed as suffering.

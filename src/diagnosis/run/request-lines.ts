@@ -57,10 +57,10 @@ export async function readRequestLines(
   const byOperation = new Map<Operation, Rows>();
   for (const [operation, index] of indexOf)
     if (lists[index]?.length) byOperation.set(operation, withoutTwins(table, lists[index], kindOf));
-  const field = (name: string): ((row: number) => string | undefined) => {
+  const field = memoize((name: string): ((row: number) => string | undefined) => {
     const values = new FieldColumn(access, name);
     return (row) => values.valueOf(row)?.toString();
-  };
+  });
   const { periods, delays } = injectionsOf(run);
   // How long a request waited for an injected fault says nothing about the system.
   const ownDurationOf = (row: number): number => {
@@ -74,11 +74,24 @@ export async function readRequestLines(
     map: loaded.inputs.map,
     byOperation,
     kindOf,
+    hasRoute: (row) => Boolean(column.kindOf(row)?.route),
     placeOf,
     field,
+    versionReader: (row) => {
+      const version = fieldsIn(run, row).find(({ name }) => roleOf(name) === 'version');
+      return version && field(version.name);
+    },
     traceOf: requestMaker(run, ['request', 'version']),
     serviceOf: (node) => serviceOfNode(loaded, node),
   };
+}
+
+function fieldsIn({ access }: Run, row: number): { name: string; value: unknown }[] {
+  const record = access.record(row);
+  const { event } = record;
+  return event.fields
+    ? eventAttributes(event)
+    : Array.from(record.writtenFields(), ([name, value]) => ({ name, value }));
 }
 
 /** @param roles those of the fields that become attributes */
@@ -95,17 +108,11 @@ export function requestMaker(
   const isAttribute = memoize(
     (name: string) => roles.some((role) => role === roleOf(name)) && !NOT_ATTRIBUTES.test(name),
   );
-  const fieldsOf = (row: number, upstream: string | undefined): Attribute[] => {
-    const record = run.access.record(row);
-    const { event } = record;
-    const fields = event.fields
-      ? eventAttributes(event)
-      : Array.from(record.writtenFields(), ([name, value]) => ({ name, value }));
-    return fields
+  const fieldsOf = (row: number, upstream: string | undefined): Attribute[] =>
+    fieldsIn(run, row)
       .filter(({ name, value }) => isAttribute(name) && value !== upstream)
       .slice(0, MAX_ATTRIBUTES)
       .flatMap(({ name, value }) => table.intern(name, value) ?? []);
-  };
   // A record of a batch is parsed with all others of it, so these are read together, in the order of their files.
   const batched: { row: number; read: () => unknown }[] = [];
   const readBatched = (): void => {

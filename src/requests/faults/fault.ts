@@ -138,8 +138,12 @@ export function harmOf({ problem, before, during, apart, times, baseline }: Requ
     return 0;
   if (problem === 'rejected') return shareOf(apart?.inside ?? during) >= MIN_REJECTED_SHARE ? harm : 0;
   if (times === undefined) return harm;
-  const minDelayMs = times.during >= STEEP_FACTOR * times.before ? MIN_DELAY_MS / 2 : MIN_DELAY_MS;
-  return times.during - times.before >= minDelayMs ? harm * noticeability(times) : 0;
+  return isFelt(times) ? harm * noticeability(times) : 0;
+}
+
+/** Whether a delay is long enough to be a failure. */
+export function isFelt({ before, during }: NonNullable<RequestFault['times']>): boolean {
+  return during - before >= (during >= STEEP_FACTOR * before ? MIN_DELAY_MS / 2 : MIN_DELAY_MS);
 }
 
 /** From 0 to 1: how much users notice that a request takes longer. */

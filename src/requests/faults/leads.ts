@@ -9,7 +9,7 @@ import type { BadRequests } from '../bad-requests.ts';
 import { contextOf, valueInContext } from '../context.ts';
 import type { Request } from '../request.ts';
 import { entryOf, inOrder } from '../request.ts';
-import { FACTORS, MIN_BAD } from '../series.ts';
+import { MIN_BAD } from '../series.ts';
 import type { Selector } from '../split.ts';
 import { splitByAttributes } from '../split.ts';
 import type { RequestSurvey } from '../survey.ts';
@@ -54,19 +54,7 @@ export function findLeads(survey: RequestSurvey): Lead[] {
     const operations = own.map(([, requests]) => requests);
     return [...steadyFailures(operations, told), ...steadyRejections(operations, told)];
   });
-  const lagging = survey.laggards.map(
-    ({ slow, selector }): Lead => ({
-      problem: 'slow',
-      bad: slow,
-      all: [...new Set(slow.map(({ operation }) => operation))]
-        .flatMap((own) => survey.byOperation.get(own) ?? [])
-        .sort(inOrder),
-      onset: undefined,
-      selector,
-      factor: FACTORS[1],
-    }),
-  );
-  return [...begun, ...steady, ...lagging];
+  return [...begun, ...steady];
 }
 
 type Operations = readonly (readonly Request[])[];

@@ -29,11 +29,15 @@ export interface RequestLines {
   /** The name of an operation is its route, and empty if that is unknown. */
   readonly byOperation: ReadonlyMap<Operation, Rows>;
   kindOf(row: number): LineKind;
+  /** False also for a row that logs no request. */
+  hasRoute(row: number): boolean;
   /** NaN if it is unknown. */
   durationOf(row: number): number;
   placeOf(row: number): Pick<Request, 'file' | 'line'>;
   /** Returns a reader of one field of the records. */
   field(name: string): (row: number) => string | undefined;
+  /** Returns a reader of the field that names a release, if this row has one. */
+  versionReader(row: number): ((row: number) => string | undefined) | undefined;
   /** The request of a row, which is a trace by itself. */
   traceOf(row: number, outline: Outline): Trace;
   serviceOf(node: string): string;

@@ -46,7 +46,7 @@ export function findSpanFaults(
     found.some(({ fault, tested }) => (row.fault ? tested === row.fault : isAbout(row, fault)));
   const steady = new Map<RequestFault, Measurement>();
   for (const { fault, tested } of found) {
-    if (tested !== undefined || table.some((row) => isAbout(row, fault))) continue;
+    if (tested !== undefined || table.some((row) => !row.isOfPeers && isAbout(row, fault))) continue;
     const { apart, writer: service } = fault;
     const replica = apart?.role === 'instance' ? soleItem(apart.values) : undefined;
     steady.set(fault, { ...measurementOf(fault), component: replica ?? service, service, scope: 'own' });
@@ -54,7 +54,7 @@ export function findSpanFaults(
   return {
     faults: withoutRepeats(found.map(({ fault }) => fault)),
     table: table.map(fadedIfSlight),
-    further: table.filter((row) => !isTold(row)),
+    further: table.filter((row) => row.isOfPeers || !isTold(row)),
     steady,
   };
 }

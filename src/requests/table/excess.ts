@@ -19,7 +19,7 @@ export interface Excess extends Pick<BadRequests, 'during' | 'usual' | 'selector
   /** The requests that are counted in `during.bad`, or the origins of their faults. */
   readonly origins: readonly Request[];
   /** What `usual` counts. */
-  readonly against: 'before' | 'at other times' | 'in the baseline' | 'other calls' | 'on its peers';
+  readonly against: 'before' | 'at other times' | 'in the baseline';
   /** Absent if it fills the input. */
   readonly period?: Interval;
   /** The log-likelihood ratio over its limit. From 1 on it is significant. */

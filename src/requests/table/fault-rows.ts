@@ -1,39 +1,20 @@
 /** The rows for requests that fail, are slow, make more calls, wait in a queue or come back empty. */
 
-import { distinct, groupBy } from '../../common/collections.ts';
+import { groupBy } from '../../common/collections.ts';
 import { duration } from '../../common/format-numbers.ts';
 import { plural } from '../../common/plural.ts';
 import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
-import { median } from '../../common/statistics/quantile.ts';
 import type { BadRequests } from '../bad-requests.ts';
 import { contextOf, valueInContext } from '../context.ts';
 import type { Difference, Measure } from '../difference.ts';
 import { entryOf, inOrder, type Request, stepsIn } from '../request.ts';
 import type { Amount, RequestProblem } from '../series.ts';
-import {
-  errorTests,
-  FACTORS,
-  isRefusal,
-  kindOf,
-  MIN_BAD,
-  ownTimeTests,
-  slowFrom,
-  wholeSeries,
-} from '../series.ts';
+import { errorTests, isRefusal, kindOf, MIN_BAD, ownTimeTests, wholeSeries } from '../series.ts';
 import { evenSample, shareOf, splitByAttributes } from '../split.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { countOf, largestFirst, medianOf } from '../weights.ts';
-import { blameFor, isAnsweredCall, placeApart, UNDIVIDED } from './blame.ts';
-import {
-  certaintyOf,
-  compare,
-  describeExcess,
-  type Excess,
-  extentOf,
-  findRise,
-  isDuring,
-  quote,
-} from './excess.ts';
+import { blameFor, placeApart, UNDIVIDED } from './blame.ts';
+import { certaintyOf, describeExcess, type Excess, extentOf, findRise, isDuring, quote } from './excess.ts';
 
 /** Bad requests with how sure it is that they are no part of the system's normal. */
 interface CountedFault {
@@ -55,13 +36,7 @@ export function faultRows(survey: RequestSurvey): Difference[] {
     );
   const faults = withHistory(true);
   const told = new Set(faults.flatMap(({ excess }) => excess.origins));
-  const others = [
-    withHistory(false),
-    againstBaseline(survey),
-    steadyErrors(survey, told),
-    steadyTransit(survey),
-    laggards(survey),
-  ];
+  const others = [withHistory(false), againstBaseline(survey), steadyErrors(survey, told)];
   for (const fault of others.flat().sort((a, b) => b.certainty - a.certainty)) {
     const { origins } = fault.excess;
     if (2 * origins.filter((origin) => told.has(origin)).length >= origins.length) continue;
@@ -144,44 +119,6 @@ function steadyErrors({ byOperation, requests }: RequestSurvey, told: ReadonlySe
       counted: items,
       certainty: shareOf(during) * Math.max(0.5, certaintyOf(excess)),
     };
-  });
-}
-
-/** Each comparison with other calls reads them all, and no answer has room for more. */
-const MAX_FAR = 20;
-
-/** Calls that mostly spend far longer in transit than other calls. The baseline is left out, as the fault may predate it. */
-function steadyTransit(survey: RequestSurvey): CountedFault[] {
-  const calls = survey.calls.filter((request) => isAnsweredCall(request) && !request.trace.isBaseline);
-  const byCallee = [...groupBy(calls, ({ callee }) => callee).values()];
-  const transitOf = (some: readonly Request[]): number => medianOf(some, ({ ownMs }) => ownMs);
-  const limitMs = slowFrom(median(byCallee.map(transitOf)), FACTORS[2]);
-  const far = byCallee.filter((own) => transitOf(own) > limitMs).slice(0, MAX_FAR);
-  const isFar = ({ ownMs }: Request): boolean => ownMs > limitMs;
-  return far.flatMap((counted): CountedFault | [] => {
-    const others = calls.filter(({ callee }) => callee !== counted[0]?.callee);
-    const excess = compare([counted, others], isFar, 'other calls', byCallee.length);
-    // A distant callee looks the same.
-    return excess ? { problem: 'slow', excess, counted, certainty: certaintyOf(excess) / 2 } : [];
-  });
-}
-
-/** The instances that are slow all the time, against their peers. */
-function laggards(survey: RequestSurvey): CountedFault[] {
-  return survey.laggards.map(({ slow, selector }) => {
-    const { inside: during, outside: usual } = selector;
-    const counted = distinct(slow.map(({ operation }) => operation)).flatMap(
-      (called) => survey.byOperation.get(called) ?? [],
-    );
-    const excess: Excess = {
-      origins: slow,
-      during,
-      usual,
-      against: 'on its peers',
-      selectors: [selector],
-      margin: 1,
-    };
-    return { problem: 'slow', excess, counted, certainty: certaintyOf(excess) };
   });
 }
 
@@ -290,7 +227,7 @@ function hurtOfDelay(origins: Origins, addedMs: number): number {
 
 function readSlowness(
   origins: Origins,
-  { against, period }: Excess,
+  { period }: Excess,
   { usual, byOperation }: RequestSurvey,
 ): FaultEffect {
   const [{ operation, isPoolWait, callee, isUnanswered, children }] = origins;
@@ -299,9 +236,9 @@ function readSlowness(
     period !== undefined &&
     (byOperation.get(operation)?.[0]?.timeMs ?? 0) >= period.startMs &&
     2 * usual(operation).ownMs > during;
-  const before = against === 'other calls' || isNew ? 0 : usual(operation).ownMs;
+  const before = isNew ? 0 : usual(operation).ownMs;
   const repeats = origins.length / new Set(origins.map(({ trace }) => trace)).size;
-  const amounts = `${duration(during)}${against === 'other calls' ? '' : isNew ? ' (a new call)' : ` (usually ${duration(before)})`}`;
+  const amounts = `${duration(during)}${isNew ? ' (a new call)' : ` (usually ${duration(before)})`}`;
   const common = { hurt: hurtOfDelay(origins, (during - before) * repeats), times: { before, during } };
   if (isPoolWait) return { ...common, measure: 'pool', verb: `wait ${amounts} for its own pool` };
   if (callee !== undefined && !isUnanswered && children.length > 0)

@@ -1,6 +1,7 @@
 /** The rows of the table that requests give. */
 
 import type { Difference } from '../difference.ts';
+import { spanPeerRows } from '../peers/span-peers.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { faultRows } from './fault-rows.ts';
 import { replicaRows } from './replica-rows.ts';
@@ -25,5 +26,10 @@ export function requestTable(survey: RequestSurvey, lines: readonly LoggedLine[]
   const steps = [...missingCallRows(survey, wentWrong), ...statementRows(survey, lines, wentWrong)].map(
     (row): Difference => (released.has(row.service) ? { ...row, scope: 'circumstance' } : row),
   );
-  return [...faultRows(survey).filter((row) => !isRecovery(row)), ...steps, ...replicaRows(survey)];
+  return [
+    ...faultRows(survey).filter((row) => !isRecovery(row)),
+    ...steps,
+    ...replicaRows(survey),
+    ...spanPeerRows(survey),
+  ];
 }

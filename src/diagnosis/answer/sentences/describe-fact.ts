@@ -20,7 +20,8 @@ import {
   describeVacancy,
 } from './nodes.ts';
 import { describeRecords } from './records.ts';
-import { describeFailedTraces, describeRequests } from './requests.ts';
+import { describePeers, describeRequests } from './requests.ts';
+import { describeFailedSpans, describeSilentNode } from './spans.ts';
 import {
   describeAgentWork,
   describeGrowth,
@@ -42,8 +43,10 @@ const TYPES = {
   objects: ['object', 'rollout', 'other-objects'],
   dumps: ['hang', 'threads', 'waiting-threads'],
   agents: ['agent-problem', 'agent-work'],
-  requests: ['requests', 'request-change', 'failed-traces'],
-  nodes: ['downtime', 'clock-offset', 'planned-restarts'],
+  spans: ['failed-spans'],
+  peers: ['peers'],
+  requests: ['requests', 'request-change'],
+  nodes: ['downtime', 'silent-node', 'clock-offset', 'planned-restarts'],
   leaders: ['leaders', 'two-leaders', 'no-leader'],
   links: ['split', 'loss'],
   work: ['work'],
@@ -57,6 +60,11 @@ export const TOPICS: readonly Topic[] = Object.keys(TYPES).filter((name): name i
 /** Undefined for what has no row of its own. */
 export function topicOf({ type }: Fault['fact']): Topic | undefined {
   return TOPICS.find((topic) => TYPES[topic].some((own) => own === type));
+}
+
+/** Like `topicOf`, but all comparisons of peers stand together, whatever their source. */
+export function sectionOf(fact: Fact): Topic | undefined {
+  return fact.type === 'metric' && fact.row.isOfPeers ? 'peers' : topicOf(fact);
 }
 
 const CULPRITS_SHOWN = 5;
@@ -101,8 +109,12 @@ export function describeFact(run: Run, fact: Fault['fact']): Wording {
       return describeRequests(fact.fault, clock);
     case 'request-change':
       return plain(fact.difference.why);
-    case 'failed-traces':
-      return describeFailedTraces(fact, run);
+    case 'peers':
+      return describePeers(fact.difference);
+    case 'failed-spans':
+      return describeFailedSpans(run, fact);
+    case 'silent-node':
+      return describeSilentNode(fact, clock);
     case 'downtime':
       return describeDowntime(run, fact);
     case 'clock-offset':
@@ -124,7 +136,7 @@ export function describeFact(run: Run, fact: Fault['fact']): Wording {
     case 'growth':
       return plain(describeGrowth(fact, clock));
     case 'metric':
-      return describeMetric(fact, clock);
+      return fact.row.isOfPeers ? describePeers(fact.row) : describeMetric(fact, clock);
     case 'metric-step':
       return plain(describeStep(fact));
     case 'bad-requests':

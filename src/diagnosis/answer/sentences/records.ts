@@ -4,10 +4,10 @@ import { counted } from '../../../common/plural.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import type { Rows } from '../../../common/time-order.ts';
 import { periodOf } from '../../../common/time-order.ts';
+import { valueWithUnit } from '../../changes/shifts.ts';
 import type { RecordFact } from '../../faults/fault.ts';
 import type { Run } from '../../run/run.ts';
 import { writersOf } from '../../run/run.ts';
-import { valueWithUnit } from '../row-writer.ts';
 import type { Wording } from './wording.ts';
 import { during, nameAll, quoted, SHORT_QUOTE_CHARS } from './wording.ts';
 

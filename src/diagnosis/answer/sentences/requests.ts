@@ -4,14 +4,11 @@ import { duration } from '../../../common/format-numbers.ts';
 import { counted } from '../../../common/plural.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { listAndCount } from '../../../common/shorten.ts';
+import type { Difference } from '../../../requests/difference.ts';
 import type { RequestFault } from '../../../requests/faults/fault.ts';
-import { nameOf } from '../../../requests/request.ts';
 import type { Selector, Share } from '../../../requests/split.ts';
-import type { FactOf } from '../../observed.ts';
 import type { Clock } from '../../run/clock.ts';
-import type { Run } from '../../run/run.ts';
-import type { Wording } from './wording.ts';
-import { during, plain } from './wording.ts';
+import { plain, type Wording } from './wording.ts';
 
 const NAME_CHARS = 60;
 
@@ -49,12 +46,8 @@ export function describeRequests(fault: RequestFault, clock: Clock): Wording {
   };
 }
 
-export function describeFailedTraces(
-  { first, count, all, period, isEstimate }: FactOf<'failed-traces'>,
-  run: Run,
-): Wording {
-  const sentence = `${isEstimate ? 'about ' : ''}${ratio({ bad: count, all })} traced requests failed${during(run, period)}, ${count > 1 ? 'the first ' : ''}in ${quoteLine(nameOf(first.operation))}`;
-  return plain(first.error ? `${sentence}: "${quoteLine(first.error)}"` : sentence);
+export function describePeers({ component, why }: Difference): Wording {
+  return { sentence: plain(`${component} differs from its peers: ${why}`).sentence, row: why };
 }
 
 function subjectOf({ routes, writer, called }: RequestFault): string {

@@ -39,7 +39,7 @@ export function coincide(a: Period | undefined, b: Period | undefined): boolean 
 export function isConfirmed(failures: readonly Fault[], period: Period | undefined): boolean {
   return failures.some(
     (failure) =>
-      isShownByFact(failure) && failure.fact.type !== 'failed-traces' && coincide(failure.period, period),
+      isShownByFact(failure) && failure.fact.type !== 'failed-spans' && coincide(failure.period, period),
   );
 }
 

@@ -1,16 +1,17 @@
 /** Slow requests, failed calls, alarming metrics, and retries that multiply the load. */
 
-import { distinct } from '../../../common/collections.ts';
+import { distinct, maxBy } from '../../../common/collections.ts';
 import { lengthOf } from '../../../common/interval.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { MIN_FACTOR } from '../../../common/statistics/change-test.ts';
 import { countBefore, mergeRows, periodOf } from '../../../common/time-order.ts';
-import type { RequestFault } from '../../../requests/faults/fault.ts';
 import { harmOf } from '../../../requests/faults/fault.ts';
+import { entryOf } from '../../../requests/request.ts';
 import { firstRow, isBackground } from '../../changes/change.ts';
-import type { Observed } from '../../observed.ts';
+import { SILENT_HARM } from '../../facts/spans.ts';
+import type { FactOf, Observed } from '../../observed.ts';
 import { factsOf } from '../../observed.ts';
-import { nodesOf, type Run } from '../../run/run.ts';
+import { nodesOf, type Place, type Run } from '../../run/run.ts';
 import type { Fault } from '../fault.ts';
 import { faultOf } from '../fault.ts';
 import { aboutRows, fromRows, severityAt } from './from-rows.ts';
@@ -21,7 +22,8 @@ const MIN_RETRIES = 100;
 const BELOW_ERRORS = 0.4;
 /** Requests and objects say more about a failure than a metric does. */
 const MAX_METRIC_HARM = 0.5;
-const FEW_FAILED_HARM = 0.1;
+/** That of a logged error which is new, and of a few failed requests that were always there. */
+const SPAN_HARM = { new: 0.3, steady: 0.1 };
 /** Bad requests that cover this share of the logs were always there. */
 const THROUGHOUT = 0.9;
 
@@ -34,7 +36,7 @@ export function requestFaults(observed: Observed): Fault[] {
   const named = bad
     .filter(({ fault: { problem, called } }) => problem === 'slow' || (problem === 'failed' && called))
     .slice(0, MAX_NAMED);
-  return [
+  const measured = [
     ...bad.map((fact) => {
       const { problem, period, before, during, after, baseline } = fact.fault;
       const nodes = distinct(fact.nodes.map((name) => quoteLine(name)));
@@ -51,27 +53,52 @@ export function requestFaults(observed: Observed): Fault[] {
         isSteady:
           !baseline?.all &&
           (!before || lengthOf(period) >= THROUGHOUT * (run.period ? lengthOf(run.period) : Infinity)),
-        evidence: evidenceOf(run, fact.fault),
+        evidence: [evidenceAt(run, fact.fault.place, fact.fault.routes[0] ?? '')],
         evidenceCount: Math.round(during.bad),
       });
     }),
     ...factsOf(observed, 'request-change').map((fact) =>
       faultOf(fact, { harm: BELOW_ERRORS * fact.difference.harm }),
     ),
-    ...factsOf(observed, 'failed-traces').map((fact) =>
-      faultOf(fact, { harm: FEW_FAILED_HARM, isSteady: true }),
-    ),
+    ...factsOf(observed, 'peers')
+      .filter(({ difference }) => difference.scope !== 'circumstance')
+      .map((fact) => {
+        const { measure, harm, file, line, operation = '' } = fact.difference;
+        return faultOf(fact, {
+          pattern: measure === 'errors' ? undefined : 'latency-spike',
+          harm: BELOW_ERRORS * harm,
+          culprits: fact.nodes,
+          isSteady: true,
+          evidence: [evidenceAt(run, { file, line }, operation)],
+        });
+      }),
+    ...factsOf(observed, 'silent-node')
+      .filter(({ isFailing }) => isFailing)
+      .map((fact) => faultOf(fact, { harm: SILENT_HARM, culprits: fact.nodes })),
     ...factsOf(observed, 'metric')
       .filter((fact) => fact === metrics.failing)
       .map((fact) => faultOf(fact, { harm: Math.min(fact.row.harm, MAX_METRIC_HARM) })),
   ];
+  // The verdict tells a stray error in any case, so it must not move the incident away from a fault of many requests.
+  const most = (maxBy(measured, ({ harm }) => harm)?.harm ?? Infinity) / 2;
+  const errors = factsOf(observed, 'failed-spans').flatMap((fact) => spanFault(fact, most) ?? []);
+  return [...measured, ...errors.slice(0, MAX_NAMED)];
+}
+
+/** Like a logged error, one that spans the input does harm only if requests fail with it. */
+function spanFault(fact: FactOf<'failed-spans'>, maxHarm: number): Fault | undefined {
+  const { behavior, phase, isCounted, isOrigin, spans } = fact;
+  if (behavior === 'usual' || phase !== undefined || isCounted || !isOrigin) return undefined;
+  const isSteady = behavior === 'steady';
+  if (isSteady && spans.every((span) => entryOf(span).outcome !== 'failed')) return undefined;
+  return faultOf(fact, { harm: Math.min(SPAN_HARM[behavior], maxHarm), isSteady });
 }
 
 /** A span is no row of the table, and is cited by its operation. */
-function evidenceOf({ table }: Run, { place, routes }: RequestFault): Fault['evidence'] {
+function evidenceAt({ table }: Run, place: Place, operation: string): Fault['evidence'][number] {
   const file = table.files.find(({ log }) => log.name === place.file);
   const offset = file ? table.line.subarray(file.firstRow, file.endRow).indexOf(place.line) : -1;
-  return [file && offset >= 0 ? file.firstRow + offset : { ...place, text: quoteLine(routes[0] ?? '') }];
+  return file && offset >= 0 ? file.firstRow + offset : { ...place, text: quoteLine(operation) };
 }
 
 /** Retries are a storm if they alone come several times as fast as all that their writers logged before. */

@@ -1,0 +1,177 @@
+/** Decides whether one of several peers stands far apart from the others, and states it. */
+
+import { groupBy } from '../collections.ts';
+import { sumBy } from '../counting.ts';
+import { listAndCount } from '../shorten.ts';
+import { MIN_FACTOR } from './change-test.ts';
+import { median } from './quantile.ts';
+import { concatenate } from './robust.ts';
+import { logLikelihoodRatio } from './significance.ts';
+
+/** The values of one measure on one node. */
+export interface Peer {
+  readonly name: string;
+  /** Its group in each way of dividing the peers, such as by version and by zone. */
+  readonly groups: readonly (string | undefined)[];
+  /** None is NaN. */
+  readonly values: Float64Array;
+}
+
+export interface Scale {
+  /** `share`: each value is 1 for an event, such as a failure, and else 0. */
+  readonly statistic: 'median' | 'share';
+  /** Whether the odd one is looked for below the others. */
+  readonly isLow?: boolean;
+  /** The level from which ratios are taken, such as 100 for a success rate in percent. By default 0. */
+  readonly origin?: number;
+  /** A gap up to this size does not matter, whatever its ratio. */
+  readonly minGap: number;
+  /** The log-likelihood ratio that the odd one's values must reach against those of the others. With 0, one value is enough. */
+  readonly minEvidence: number;
+}
+
+/** A node or a group, with its median or share. */
+export interface Standing<Member extends Peer = Peer> {
+  readonly name: string;
+  readonly level: number;
+  readonly members: readonly Member[];
+  readonly values: Float64Array;
+}
+
+export interface Apart<Member extends Peer = Peer> {
+  /** The farthest first. */
+  readonly odd: readonly [Standing<Member>, ...Standing<Member>[]];
+  /** The nearest to them first. */
+  readonly others: readonly [Standing<Member>, ...Standing<Member>[]];
+}
+
+/** Of two nodes, neither is the odd one. Two groups are compared, since they are meant to be alike. */
+const MIN_PEERS = 3;
+/** Several stand apart together if they are at most this share, so that they do not hide each other. */
+const MAX_ODD_SHARE = 0.25;
+/**
+ * The gap to the nearest of the others must pass one of these bars: as a ratio, and as a multiple of their range. A few
+ * others may agree by chance, so their range says less.
+ */
+const BARS = [
+  { others: 1, ratio: 3, ranges: 2 },
+  { others: 3, ratio: 2, ranges: 2 },
+  { others: 4, ratio: 1.5, ranges: 8 },
+];
+/** A group is not told for what a few of its nodes do. */
+const MIN_SHARE_OF_GROUP = 0.75;
+/** Fewer values may be those of a cold start. */
+export const MIN_VALUES = 5;
+const NAMES_SHOWN = 3;
+const UNIT_CHARS = 20;
+
+/** The group that stands apart from the other groups, or else the nodes that stand apart from the other nodes. */
+export function findApart<Member extends Peer>(
+  peers: readonly Member[],
+  scale: Scale,
+): Apart<Member> | undefined {
+  const measured = peers.filter(({ values }) => values.length > 0);
+  const standingsBy = (nameOf: (peer: Member) => string | undefined): Standing<Member>[] => {
+    const pools = groupBy(measured, nameOf);
+    pools.delete(undefined);
+    return Array.from(pools.size > 1 ? pools : [], ([name = '', members]) => {
+      const values = concatenate(members.map((member) => member.values));
+      return { name, members, values, level: levelOf(values, scale) };
+    });
+  };
+  for (const way of measured[0]?.groups.keys() ?? []) {
+    const groups = standingsBy((peer) => peer.groups[way]);
+    const apart = apartAmong(groups, scale);
+    if (apart) return apart;
+  }
+  const nodes = standingsBy(({ name }) => name);
+  return nodes.length >= MIN_PEERS ? apartAmong(nodes, scale) : undefined;
+}
+
+function levelOf(values: Float64Array, { statistic }: Scale): number {
+  return statistic === 'median' ? median(values) : sumBy(values, (value) => value) / values.length;
+}
+
+function apartAmong<Member extends Peer>(
+  standings: readonly Standing<Member>[],
+  scale: Scale,
+): Apart<Member> | undefined {
+  const sorted = standings.toSorted((a, b) => (scale.isLow ? a.level - b.level : b.level - a.level));
+  const levelAt = (index: number): number => sorted.at(index)?.level ?? Number.NaN;
+  for (let count = Math.max(1, Math.floor(MAX_ODD_SHARE * sorted.length)); count > 0; count--) {
+    if (!isFar([levelAt(count - 1), levelAt(count), levelAt(-1)], sorted.length - count, scale)) continue;
+    const [[first, ...further], [nearest, ...rest]] = [sorted.slice(0, count), sorted.slice(count)];
+    if (first === undefined || nearest === undefined) continue;
+    const apart: Apart<Member> = { odd: [first, ...further], others: [nearest, ...rest] };
+    if (isBeyondChance(apart, scale)) return apart;
+  }
+  return undefined;
+}
+
+function isFar(
+  [level, nearest, farthest]: readonly [number, number, number],
+  others: number,
+  { origin = 0, minGap }: Scale,
+): boolean {
+  const gap = Math.abs(level - nearest);
+  const sizes = [level, nearest].map((value) => Math.abs(value - origin));
+  const passes = (bar: (typeof BARS)[number]): boolean =>
+    others >= bar.others &&
+    Math.max(...sizes) >= bar.ratio * Math.min(...sizes) &&
+    gap >= bar.ranges * Math.abs(nearest - farthest);
+  return gap > minGap && BARS.some(passes);
+}
+
+/**
+ * Whether the single values divide as the levels do. The median of a few values, or of a mix of short and long ones, can
+ * lie anywhere.
+ */
+function isBeyondChance({ odd, others }: Apart, scale: Scale): boolean {
+  const middle = ((odd.at(-1) ?? odd[0]).level + others[0].level) / 2;
+  const isBeyond = (value: number): boolean => (scale.isLow ? value < middle : value > middle);
+  const countIn = ({ values }: Standing): number => sumBy(values, (value) => Number(isBeyond(value)));
+  const [usual, all] = [sumBy(others, countIn), sumBy(others, ({ values }) => values.length)];
+  return odd.every((standing) => {
+    const { members, values } = standing;
+    const beyond = countIn(standing);
+    const alike = members.filter((member) => isBeyond(levelOf(member.values, scale)));
+    return (
+      (scale.minEvidence === 0 || values.length >= MIN_VALUES) &&
+      alike.length >= MIN_SHARE_OF_GROUP * members.length &&
+      beyond / values.length >= (MIN_FACTOR * usual) / all &&
+      logLikelihoodRatio(beyond, values.length, usual, all) >= scale.minEvidence
+    );
+  });
+}
+
+/**
+ * `median receiveBlock: datanode019 13 s; 49 others 2.2 to 4.5 s`
+ * @param write words a level, with its unit
+ */
+export function describeApart(
+  measure: string,
+  { odd, others }: Apart,
+  write: (level: number) => string,
+): string {
+  const levels = [others[0], others.at(-1) ?? others[0]].map(({ level }) => level).sort((a, b) => a - b);
+  const [low = '', high = ''] = levels.map(write);
+  const unit = / \D+$/.exec(high.slice(-UNIT_CHARS))?.[0] ?? '';
+  const start = unit !== '' && low.endsWith(unit) ? low.slice(0, -unit.length) : low;
+  const names =
+    others.length < NAMES_SHOWN ? others.map(nameOf).sort().join(', ') : `${others.length} others`;
+  const ours = listAndCount(odd, NAMES_SHOWN, (standing) => `${nameOf(standing)} ${write(standing.level)}`);
+  return `${measure}: ${ours}; ${names} ${low === high ? high : `${start} to ${high}`}`;
+}
+
+function nameOf({ name, members }: Standing): string {
+  const nodes = new Set(members.map((member) => member.name));
+  if (nodes.size > 1) return `${name} (${nodes.size} nodes)`;
+  const [node = name] = nodes;
+  return name.includes(node) ? name : node.includes(name) ? node : `${name} (${node})`;
+}
+
+/** The one node that stands farthest apart, or else the name of its group. */
+export function oddName({ odd: [{ name, members }] }: Apart): string {
+  const [first] = members;
+  return first && members.every((member) => member.name === first.name) ? first.name : name;
+}

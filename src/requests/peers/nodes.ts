@@ -1,0 +1,60 @@
+/** The nodes that recorded spans, under the names that a reader knows them by. */
+
+import { append, distinct, firstOfEach, groupBy, memoize, soleItem } from '../../common/collections.ts';
+import { once } from '../../common/once.ts';
+import { isOpaqueId } from '../../system/names.ts';
+import { hostOf, instanceOf } from '../context.ts';
+import type { Request } from '../request.ts';
+
+/** Gives the replica that did the work of a request, or its service if that has only one. Not masked. */
+export type NodeNamer = (request: Request) => string;
+
+export function nodeNamer(requests: readonly Request[]): NodeNamer {
+  const replicas = new Map<string, Set<string>>();
+  const services = new Map<string, string[]>();
+  for (const request of requests) {
+    const [{ service }, replica] = [request.operation, replicaOf(request)];
+    const known = replicas.get(service) ?? new Set();
+    if (replica === undefined || known.has(replica)) continue;
+    replicas.set(service, known.add(replica));
+    append(services, replica, service);
+  }
+  return (request) => {
+    const [{ service }, replica] = [request.operation, replicaOf(request)];
+    if (replica === undefined || (replicas.get(service)?.size ?? 0) < 2) return service;
+    // A host may run several services.
+    return soleItem(services.get(replica) ?? []) ? replica : `${service}@${replica}`;
+  };
+}
+
+function replicaOf(request: Request): string | undefined {
+  const instance = instanceOf(request);
+  return instance === undefined || isOpaqueId(instance) ? (hostOf(request) ?? instance) : instance;
+}
+
+/** An address that several hosts state, such as that of a bridge, has no name. */
+export function hostFinder(requests: readonly Request[]): (address: string) => string | undefined {
+  const hosts = once(() => {
+    const processes = firstOfEach(
+      requests.filter(({ trace }) => !trace.isBaseline),
+      ({ resource }) => resource,
+    );
+    return groupBy(processes, ({ resource }) => resource.find(({ name }) => name === 'host.ip')?.value);
+  });
+  return memoize((address: string) => soleItem(distinct(hosts().get(address)?.map(hostOf) ?? [])));
+}
+
+/** The other nodes on whose behalf some requests were made, each the nearest above one of them. */
+export function callersOf(requests: readonly Request[], nodeOf: NodeNamer): string[] {
+  const seen = new Set<Request>();
+  return distinct(
+    requests.flatMap((request) => {
+      const node = nodeOf(request);
+      for (let above = request.parent; above && !seen.has(above); above = above.parent) {
+        if (nodeOf(above) !== node) return nodeOf(above);
+        seen.add(above);
+      }
+      return [];
+    }),
+  );
+}
