@@ -85,16 +85,11 @@ export interface LogFile {
   /** `name` without rotation and compression: `app.log.2.gz`, `app.log.1` and `app.log` are one log, `app.log`. */
   source?: string;
   /**
-   * The lines whose records are also in an OTLP file, and are skipped here. If one instance exported them all,
-   * it is the `writer` of the other records too.
-   */
-  exported?: { lines: ReadonlySet<number>; writer?: Pick<LogEvent, 'node' | 'resource'> } | undefined;
-  /**
    * Set if it holds the state of a cluster. Its records are then its events and journal lines, unless `onlyLogs` is
    * set, and the logs between its sections. Ages count back from `takenMs`.
    */
   state?: { takenMs?: number; onlyLogs?: boolean };
-  /** The lines that belong to thread dumps. `readEvents` skips them. */
+  /** The lines that belong to thread dumps. */
   dumpLines?: ReadonlySet<number>;
   /** The zone of timestamps that have none, if its last write or other logs prove it (`UTC+02:00`). */
   timezone?: string;

@@ -1,4 +1,4 @@
-import { readLines } from '../input/files/read-lines.ts';
+import { type ReadLinesOptions, readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, filePart, fileTail } from './formats/probe/file-ends.ts';
@@ -9,6 +9,7 @@ import { DAY_MS } from './times/calendar.ts';
 import type { FileDateOrders } from './times/numeric-date.ts';
 import { TimestampParser } from './times/timestamp-parser.ts';
 
+export const DEFAULT_ZONE = 'UTC';
 /** Lines that stand in for the head or the tail of a file that cannot be read at an offset. */
 export const END_LINES = 300;
 /** The most that is read in search of a file's first lines. A compressed file may hold gigabytes without one. */
@@ -76,4 +77,17 @@ export async function firstLines(file: LogFile, signal: AbortSignal | undefined)
     ...(signal && { signal }),
   });
   return lines;
+}
+
+/** Whether a file is one long line of JSON, as search results of log stores often are. */
+export async function isDocument(
+  file: LogFile,
+  head: string,
+  { signal, deadlineMs }: ReadLinesOptions,
+): Promise<boolean> {
+  if (!/^\s{0,16}[[{]/.test(head) || head.trimEnd().includes('\n')) return false;
+  let lines = 0;
+  const count = (text: string): false | undefined => (text.trim() !== '' && ++lines > 1 ? false : undefined);
+  const { bytes } = await readLines(file, count, { maxLineBytes: 64, deadlineMs, ...(signal && { signal }) });
+  return lines === 1 && bytes > END_BYTES;
 }

@@ -1,5 +1,4 @@
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { groupBy } from '../common/collections.ts';
 import { counted } from '../common/plural.ts';
 import { GroupedWarnings } from '../common/problems.ts';
 import { listFirst } from '../common/shorten.ts';
@@ -182,7 +181,6 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   for (const { text, other } of apart) if (mixed?.has(other.file)) texts.push(text);
   const files = inReadingOrder(texts, nameOf, states);
   joinRepeats(files, recordings);
-  const repeats = purpose === 'metrics' ? [] : await countExportedOnce(files, options);
   return {
     root,
     captures,
@@ -200,7 +198,6 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
       ...collected.empty,
       ...leftOutWarning(collected, maxFiles),
       ...problems.lines(nameOf),
-      ...repeats,
     ],
   };
 }
@@ -256,18 +253,6 @@ function listSkipped(
       ...(text && { file: asLogFile(text, name) }),
     };
   }).sort((a, b) => (a.path < b.path ? -1 : 1));
-}
-
-const OTLP_START = /^\s{0,16}\{\s{0,16}"resource_?(logs|spans|metrics)"/i;
-
-/** Marks the records that are both in an OTLP file and in another log. Returns warnings. */
-async function countExportedOnce(files: readonly LogFile[], options: FindOptions): Promise<string[]> {
-  const logs = files.filter(({ bytes, state }) => bytes > 0 && state === undefined);
-  if (logs.length < 2) return [];
-  const bySignal = groupBy(logs, (file) => OTLP_START.exec(fileHead(file))?.[1]?.toLowerCase() ?? 'none');
-  const [exports, plain] = [bySignal.get('logs'), bySignal.get('none')];
-  if (exports === undefined || plain === undefined) return [];
-  return (await import('./exported-records.ts')).markExported(exports, plain, options);
 }
 
 function dropMetadata(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {

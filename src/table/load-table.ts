@@ -5,6 +5,7 @@ import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { listAndCount } from '../common/shorten.ts';
 import type { LogFile } from '../logs/event.ts';
+import { dropExported } from './exported-records.ts';
 import { type FileWarnings, listFileWarnings } from './file-warnings.ts';
 import type { Inputs, TableRequest } from './inputs.ts';
 import { type NodeNames, nameNodes } from './nodes/name-nodes.ts';
@@ -42,6 +43,8 @@ interface ReadingOptions extends ScanOptions, Pick<TableRequest, 'keepsCopies' |
   regex: Awaited<ReturnType<typeof compileNodeFrom>> | undefined;
 }
 
+type Named = Pick<LoadedTable, 'nodes'> & Pick<Inputs, 'map' | 'warnings'>;
+
 /** The table of some files, as far as it has been read. */
 export class TableReading {
   readonly #inputs: Inputs;
@@ -74,23 +77,24 @@ export class TableReading {
     const isScanned = scan.unread.length === 0 || scan.isFull;
     if (isScanned) this.#nodeFrom ??= regex && new NodeFrom(scan.table, regex);
     const isNamed = regex === undefined || (await this.#nodeFrom?.run(context)) === true;
-    const { nodes, map } = this.#nameWriters(isScanned && isNamed);
-    this.#loaded = describe({ ...this.#inputs, map }, scan, this.#nodeFrom, nodes, isNamed);
+    const { nodes, map, warnings } = this.#nameWriters(isScanned && isNamed, context);
+    const inputs = { ...this.#inputs, map, warnings: [...this.#inputs.warnings, ...warnings] };
+    this.#loaded = describe(inputs, scan, this.#nodeFrom, nodes, isNamed);
     return this.#loaded;
   }
 
   /** Names the nodes. Once the table is complete, it drops the copies of records, which may leave a file without a node. */
-  #nameWriters(isComplete: boolean): Pick<LoadedTable, 'nodes'> & Pick<Inputs, 'map'> {
+  #nameWriters(isComplete: boolean, context: RunContext): Named {
     const [{ table }, { keepsCopies = false, keepsEveryRecord }] = [this.#scan, this.#options];
-    const name = (): Pick<LoadedTable, 'nodes'> & Pick<Inputs, 'map'> => {
+    const name = (warnings: string[]): Named => {
       const map = this.#inputs.map.copy();
-      return { map, nodes: nameNodes(table, map, isComplete ? this.#nodeFrom : undefined) };
+      return { map, warnings, nodes: nameNodes(table, map, isComplete ? this.#nodeFrom : undefined) };
     };
-    const named = name();
-    if (!isComplete || keepsEveryRecord) return named;
+    if (!isComplete || keepsEveryRecord) return name([]);
     const notLogs = new Set(this.#inputs.others.map(({ name }) => name));
     const logs = table.files.filter(({ log }) => !log.state && !notLogs.has(log.name));
-    return dropCopies(table, logs, named.nodes.byStream, keepsCopies) ? name() : named;
+    const named = name(dropExported(table, logs, context));
+    return dropCopies(table, logs, named.nodes.byStream, keepsCopies) ? name(named.warnings) : named;
   }
 }
 

@@ -162,7 +162,7 @@ export class Table {
     for (const file of this.files) {
       const { firstRow, endRow } = file;
       file.firstRow = this.rows;
-      const lines: number[] = [];
+      const lines = file.copies ?? [];
       for (let row = firstRow; row < endRow; row++) {
         if (isCopy[row] === 1) lines.push(line[row] ?? 0);
         else this.rows++;

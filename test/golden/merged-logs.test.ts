@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../src/logs/read-events.ts';
+import { eventsOfText } from '../../src/logs/text-events.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { type Alarm, alarmsIn, alarmsOf } from './alarms.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { eventsOfText } from '../../src/logs/read-events.ts';
 import { errorLine } from '../../src/logs/stack-trace.ts';
+import { eventsOfText } from '../../src/logs/text-events.ts';
 
 function errorText(...lines: string[]): string | undefined {
   const [event] = eventsOfText(`2026-11-20 10:00:00,000 ${lines.join('\n')}`).events;

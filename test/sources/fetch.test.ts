@@ -14,7 +14,7 @@ import { UserError } from '../../src/common/user-error.ts';
 import { logEntry } from '../../src/input/captures/log-entry.ts';
 import { pruneCaptures } from '../../src/input/captures/retention.ts';
 import { captureSettings } from '../../src/input/captures/settings.ts';
-import { eventsOfText } from '../../src/logs/read-events.ts';
+import { eventsOfText } from '../../src/logs/text-events.ts';
 import { parseSources } from '../../src/sources/config.ts';
 import { KINDS } from '../../src/sources/kinds/index.ts';
 import type { FetchedPage, SourceContext, SourceKind } from '../../src/sources/source.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FORMATS } from '../../src/logs/formats/registry.ts';
-import { readEvents } from '../../src/logs/read-events.ts';
 import { toQuantity } from '../../src/table/query/field-conditions.ts';
 import { withVariants } from '../logs/formats/variants.ts';
+import { parseEveryLine } from './parse-every-line.ts';
 import { readTable } from './read-table.ts';
 
 const SAMPLES = FORMATS.flatMap(({ name, samples }) => samples.map(({ text }) => ({ name, text })));
@@ -21,8 +21,7 @@ async function expectAgreement(text) {
   const [{ log, pipeline }] = table.files;
   // Only the table reverses a file whose newest record comes first.
   if (pipeline.context.isReversed) return read;
-  const events = [];
-  await readEvents(log, (event) => void events.push(event));
+  const events = await parseEveryLine(log);
   const inTable = rows.map((row) => {
     const { level, format } = table.formOf(row);
     const { node, resource, origin, program } = table.streamOf(row);

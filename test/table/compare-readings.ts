@@ -1,10 +1,9 @@
 import { utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import type { LogEvent } from '../../src/logs/event.ts';
-import { readEvents } from '../../src/logs/read-events.ts';
 import { withTable } from '../../src/telemetry/with-table.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { parseEveryLine } from './parse-every-line.ts';
 
 const WRITTEN = new Date('2026-06-01T00:00:00Z');
 
@@ -27,8 +26,7 @@ export function compareReadings(content: string | Uint8Array) {
   utimesSync(join(baseFolder, 'a.log'), WRITTEN, WRITTEN);
   return withTable({ from: { paths: ['a.log'] } }, { baseFolder }, async ({ table }) => {
     const [{ log, report }] = table.files;
-    const records: LogEvent[] = [];
-    await readEvents(log, (event) => void records.push(event));
+    const records = await parseEveryLine(log);
     const rows = Array.from({ length: table.rows }, (_, row) => row);
     expect(
       rows.map(

@@ -1,6 +1,6 @@
 import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
-import { eventsOfText } from '../../logs/read-events.ts';
+import { eventsOfText } from '../../logs/text-events.ts';
 import type { Signal } from '../patterns/names.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 

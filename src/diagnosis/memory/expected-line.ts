@@ -1,8 +1,8 @@
 /** Whether a record is what an entry of a memory's `expected` describes. */
 
-import { eventsOfText } from '../../logs/read-events.ts';
 import { constantWords } from '../../logs/templates/fingerprint.ts';
 import { WILDCARD } from '../../logs/templates/message-form.ts';
+import { eventsOfText } from '../../logs/text-events.ts';
 import type { Kind } from '../../table/kinds.ts';
 import { errorOf } from './templates.ts';
 

@@ -4,7 +4,6 @@ import { readLines } from '../../input/files/read-lines.ts';
 import type { LogFile } from '../event.ts';
 import { createFileContext, END_LINES, latestTimeMs, linesAtEnds } from '../file-context.ts';
 import { recordTimes } from '../formats/probe/tail.ts';
-import { readEvents } from '../read-events.ts';
 import { withoutStrays } from './stray-times.ts';
 
 /** Plain files up to this size are parsed in full, which is exact for any order of records. */
@@ -33,22 +32,12 @@ export async function readTimeSpans(
     signal?.throwIfAborted();
     if (spans.length > 0 && performance.now() > deadlineMs) break;
     const zone = timezone ?? file.timezone ?? 'UTC';
-    const times: number[] = [];
     const plain = linesAtEnds(file);
-    if (plain === undefined || file.bytes > SMALL_BYTES) {
-      const context = createFileContext(file, zone);
-      for (const ms of recordTimes(plain ?? (await decodeEnds(file, options)), context)) times.push(ms);
-    }
-    if (times.length === 0) {
-      await readEvents(
-        file,
-        ({ timeMs, line }) => {
-          if (timeMs !== undefined) times.push(timeMs);
-          return line % 4096 === 0 && performance.now() > deadlineMs ? false : undefined;
-        },
-        { timezone: zone, deadlineMs, ...(signal && { signal }) },
-      );
-    }
+    const isSmall = plain !== undefined && file.bytes <= SMALL_BYTES;
+    const lines = isSmall
+      ? await decodeEnds(file, options, Infinity)
+      : (plain ?? (await decodeEnds(file, options)));
+    const times = recordTimes(lines, createFileContext(file, zone));
     const span = { startMs: Infinity, endMs: -Infinity };
     for (const ms of withoutStrays(times, latestTimeMs(file))) {
       span.startMs = Math.min(span.startMs, ms);
@@ -59,12 +48,16 @@ export async function readTimeSpans(
   return spans;
 }
 
-/** The first and the last lines of a file that can only be read from its start. */
-async function decodeEnds(file: LogFile, { signal, deadlineMs = Infinity }: SpanOptions): Promise<string[]> {
+/** At least so many of the first and of the last lines of a file, which is read from its start. */
+async function decodeEnds(
+  file: LogFile,
+  { signal, deadlineMs = Infinity }: SpanOptions,
+  count: number = END_LINES,
+): Promise<string[]> {
   const lines: string[] = [];
   const keep = (text: string): false | undefined => {
-    if (lines.push(text) < 4 * END_LINES) return undefined;
-    lines.splice(END_LINES, 2 * END_LINES);
+    if (lines.push(text) < 4 * count) return undefined;
+    lines.splice(count, 2 * count);
     return performance.now() > deadlineMs ? false : undefined;
   };
   await readLines(file, keep, { deadlineMs, ...(signal && { signal }) });

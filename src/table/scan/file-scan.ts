@@ -7,13 +7,14 @@ import { MIB } from '../../common/quantity.ts';
 import { fileContent } from '../../input/files/content.ts';
 import { utf8MarkBytes } from '../../input/files/encoding.ts';
 import { encodingOf, type KnownEncoding, LineDecoder, textEnd } from '../../input/files/line-decoder.ts';
+import { isUnterminated } from '../../input/files/line-splitter.ts';
 import type { FileReport, LogEvent, LogFile } from '../../logs/event.ts';
 import { isJsonRecord, ownLine } from '../../logs/fields/record-values.ts';
 import { isPartialCriLine, oversizedWarnings } from '../../logs/formats/envelopes/partial-lines.ts';
 import { type FormatContext, skip } from '../../logs/formats/format.ts';
 import { type LoneRecord, parserState, readAlone } from '../../logs/formats/records/lone-record.ts';
 import { judgeReading } from '../../logs/misreading.ts';
-import { documentWarnings, type TimestampWarnings } from '../../logs/read-events.ts';
+import { documentWarnings, type TimestampWarnings } from '../../logs/reading-warnings.ts';
 import { holdsSpan } from '../../traces/readers/span-layout.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, TableFile, Writer } from '../table.ts';
@@ -84,11 +85,10 @@ export class FileScan implements LineSource {
   push(bytes: Buffer, offset: number): void {
     const table = this.#table;
     const shortcuts = this.#shortcuts;
-    const { pipeline, log } = this.file;
+    const { pipeline } = this.file;
     const encoding = encodingOf(bytes);
     this.#decoder.hasNul = bytes.includes(0);
     const isClean = encoding !== undefined && !this.#decoder.hasNul;
-    const skipped = log.exported?.lines;
     const traces = new TraceFinder(bytes);
     // The last line that took a shortcut: where it starts, the rows before it, and whether it is bare.
     let [lastStart, rowsBefore, wasBare] = [-1, 0, false];
@@ -117,8 +117,7 @@ export class FileScan implements LineSource {
         lastStart = start;
         rowsBefore = table.rows;
         wasBare = isBare;
-        if (skipped?.has(line) !== true)
-          table.add(timeMs, offset + start, line, form, stream, shortcuts.scanner.values);
+        table.add(timeMs, offset + start, line, form, stream, shortcuts.scanner.values);
       } else {
         // This line may continue the one before it, which must then be parsed too.
         if (lastStart >= 0) {
@@ -131,7 +130,7 @@ export class FileScan implements LineSource {
       start = stop + 1;
     }
     if (bytes.at(-1) !== NEWLINE)
-      this.#endsMidLine = bytes.toString('latin1', bytes.lastIndexOf(NEWLINE) + 1).trim() !== '';
+      this.#endsMidLine = isUnterminated(bytes.toString('latin1', bytes.lastIndexOf(NEWLINE) + 1));
     this.file.endOffset = offset + bytes.length;
     if (pipeline.context.isReversed) pipeline.endPart(this.file.endOffset);
     this.file.endRow = table.rows;
@@ -171,7 +170,7 @@ export class FileScan implements LineSource {
   }
 
   streamOf(event: LogEvent): number {
-    const { node, resource, origin, program } = this.#writerOf(event);
+    const { node, resource, origin, program } = event;
     const key = `${node}\0${resource?.service}\0${resource?.host}\0${resource?.isDeclared}\0${origin}\0${program}`;
     let stream = this.#streamsByName.get(key);
     if (stream === undefined) {
@@ -182,15 +181,6 @@ export class FileScan implements LineSource {
       this.#streamsByName.set(key, stream);
     }
     return stream;
-  }
-
-  /** The instance that exported the other records of a file as OTLP wrote the remaining ones too. */
-  #writerOf(event: LogEvent): Writer {
-    const exporter = this.file.log.exported?.writer;
-    const service = event.resource?.service;
-    const isExporter =
-      exporter !== undefined && (service ?? exporter.resource?.service) === exporter.resource?.service;
-    return isExporter ? { ...event, ...exporter } : event;
   }
 
   #parse(
@@ -213,7 +203,6 @@ export class FileScan implements LineSource {
   }
 
   #addParsed(event: LogEvent, offset: number): void {
-    if (this.file.log.exported?.lines.has(event.line)) return;
     if (holdsSpan(event)) skip('spans', this.context);
     const form = this.#formOf(event);
     const { timeMs = Number.NaN, line } = event;

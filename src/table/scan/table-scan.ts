@@ -10,9 +10,9 @@ import { takeTurns } from '../../common/take-turns.ts';
 import type { OpenContent } from '../../input/files/content.ts';
 import { Spool } from '../../input/files/spool.ts';
 import type { LogFile } from '../../logs/event.ts';
-import { createFileContext } from '../../logs/file-context.ts';
+import { createFileContext, DEFAULT_ZONE, isDocument } from '../../logs/file-context.ts';
 import { fileHead } from '../../logs/formats/probe/file-ends.ts';
-import { DEFAULT_ZONE, isDocument, timestampWarnings } from '../../logs/read-events.ts';
+import { timestampWarnings } from '../../logs/reading-warnings.ts';
 import { Table, type TableFile, type TableLimits } from '../table.ts';
 import { placeStrays } from '../time-warnings.ts';
 import { FileScan, MAX_LINE_BYTES } from './file-scan.ts';
@@ -137,9 +137,7 @@ export class TableScan {
   #finish({ scan, problem }: OpenFile): void {
     const { log } = scan.file;
     const { timezone } = this.#options;
-    scan.finish(problem, () =>
-      timestampWarnings(log, log.dates, scan.context, { ...(timezone && { timezone }) }),
-    );
+    scan.finish(problem, () => timestampWarnings(log, scan.context, timezone));
     placeStrays(this.table, scan.file);
   }
 

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { analyzeLogs } from '../../../src/index.ts';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 import { SpanSplitter } from '../../../src/traces/readers/span-splitter.ts';
 import { temporaryFolder } from '../files/temporary-folder.ts';
 

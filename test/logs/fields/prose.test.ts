@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseQuantity } from '../../../src/common/quantity.ts';
 import { RecordValues } from '../../../src/logs/fields/record-values.ts';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 
 function fieldIn(message: string, name: string): unknown {
   const { events } = eventsOfText(`2024-01-15 10:30:45 INFO ${message}`);

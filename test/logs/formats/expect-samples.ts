@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { streamName } from '../../../src/logs/formats/envelopes/origin.ts';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 
 /** Example lines and what must be parsed from their first record. */
 export interface Sample {

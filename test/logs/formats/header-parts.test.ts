@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { respellNumber } from '../../../src/input/tables/numbers.ts';
 import { RecordValues } from '../../../src/logs/fields/record-values.ts';
 import { findHeader } from '../../../src/logs/formats/tables/header.ts';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 import { readFile } from './read-file.ts';
 
 const TIME = '2026-03-01T10:00:00.000Z';

@@ -1,12 +1,12 @@
 import type { FileReport, LogEvent } from '../../../src/logs/event.ts';
 import { findFiles } from '../../../src/logs/find-files.ts';
-import { type ReadEventsOptions, readEvents } from '../../../src/logs/read-events.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { readRecords } from '../read-records.ts';
 
 /** Writes a text to `a.log` and reads its records. */
 export async function readFile(
   text: string,
-  options: ReadEventsOptions = {},
+  options = {},
 ): Promise<{ events: LogEvent[]; report: FileReport }> {
   const baseFolder = temporaryFolder({ 'a.log': text });
   const [file] = (await findFiles(['.'], { baseFolder })).files;
@@ -15,6 +15,6 @@ export async function readFile(
   const collect = (event: LogEvent): void => {
     events.push(event);
   };
-  const report = await readEvents(file, collect, options);
+  const report = await readRecords(file, collect, options);
   return { events, report };
 }

@@ -5,7 +5,7 @@ import { createLineParser } from '../../../src/logs/formats/dispatch.ts';
 import { streamName } from '../../../src/logs/formats/envelopes/origin.ts';
 import { createEvent, type FormatContext, type LogFormat } from '../../../src/logs/formats/format.ts';
 import { FORMATS } from '../../../src/logs/formats/registry.ts';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 
 const NOW_MS = Date.parse('2024-06-01T00:00:00Z');
 

@@ -1,4 +1,4 @@
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 
 /** Verbatim repeats come first, so that the first pass trusts what it has learned when the numbers start to vary. */
 const VERBATIM = 5;

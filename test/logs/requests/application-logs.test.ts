@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { createRequestReader } from '../../../src/logs/requests/request-reader.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 
 // The lines are written for this test, as the frameworks and libraries that are named write them.
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { findLayout } from '../../../src/logs/requests/access-logs.ts';
 import { createRequestReader } from '../../../src/logs/requests/request-reader.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 
 function requestIn(line: string) {
   const [event] = eventsOfText(line).events;

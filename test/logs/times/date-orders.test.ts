@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { findFiles } from '../../../src/logs/find-files.ts';
-import { readEvents } from '../../../src/logs/read-events.ts';
 import { inferDateOrders } from '../../../src/logs/times/date-orders.ts';
 import type { DateOrder } from '../../../src/logs/times/numeric-date.ts';
+import { readRecords } from '../read-records.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'date-order-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -26,7 +26,7 @@ async function read(texts: Record<string, string | Buffer>, given?: DateOrder) {
   const file = files.find(({ name }) => name === Object.keys(texts)[0]);
   if (file === undefined) throw new Error('file not found');
   const dates = new Set<string>();
-  const { warnings } = await readEvents(
+  const { warnings } = await readRecords(
     file,
     ({ timeMs }) => {
       if (timeMs !== undefined) dates.add(new Date(timeMs).toISOString().slice(0, 10));

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findFiles } from '../../../src/logs/find-files.ts';
-import { readEvents } from '../../../src/logs/read-events.ts';
 import { inferTimeZones } from '../../../src/logs/times/time-zones.ts';
+import { readRecords } from '../read-records.ts';
 
 const MINUTE_MS = 60_000;
 const BEGIN_MS = Date.UTC(2026, 10, 22, 16, 32, 5);
@@ -137,7 +137,7 @@ describe('time zones of logs without one', () => {
       (await findFiles([join(folder, 'fits-*.log')], { baseFolder: folder })).files,
     )[1];
     const times: (number | undefined)[] = [];
-    const report = await readEvents(file, ({ timeMs }) => void times.push(timeMs));
+    const report = await readRecords(file, ({ timeMs }) => void times.push(timeMs));
     expect(times[0]).toBe(BEGIN_MS + 60 * MINUTE_MS);
     expect(report.warnings.join()).toContain('read as UTC. As UTC+01:00 they would line up');
   });
@@ -147,7 +147,7 @@ describe('time zones of logs without one', () => {
     const found = await findFiles([join(folder, 'read-*.log')], { baseFolder: folder });
     const file = inferTimeZones(found.files)[1];
     const times: (number | undefined)[] = [];
-    const report = file && (await readEvents(file, ({ timeMs }) => void times.push(timeMs)));
+    const report = file && (await readRecords(file, ({ timeMs }) => void times.push(timeMs)));
     expect(times[0]).toBe(BEGIN_MS);
     expect(report?.warnings.join()).toContain('UTC+05:30');
   });
@@ -179,7 +179,7 @@ describe('a log whose envelopes and records are in different zones', () => {
     const [file] = inferTimeZones((await findFiles([path], { baseFolder: folder })).files);
     if (file === undefined) throw new Error(`${path} was not found`);
     const times: string[] = [];
-    const { warnings } = await readEvents(file, ({ timeMs = 0 }) => {
+    const { warnings } = await readRecords(file, ({ timeMs = 0 }) => {
       times.push(new Date(timeMs).toISOString().slice(11, 23));
     });
     return { times, warnings };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { maskHidden } from '../../../src/common/safety/safe-output.ts';
 import type { FieldValue } from '../../../src/logs/fields/record-values.ts';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 import { FieldCondition } from '../../../src/table/query/field-conditions.ts';
 import { recordRow } from '../../../src/table/query/record-row.ts';
 import { compactText } from '../../../src/table/record-body.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findTraceIds } from '../../../src/logs/fields/trace-ids.ts';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../src/logs/text-events.ts';
 import { answerOf } from '../fixtures.ts';
 
 function idsIn(line: string): string | undefined {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 import { at, compareReadings, logOf } from '../../../table/compare-readings.ts';
 import { readFile } from '../read-file.ts';
 

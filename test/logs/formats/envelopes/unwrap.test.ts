@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 import { diagnoseFiles } from '../../../diagnosis/diagnose-files.ts';
 
 const eventsOf = (...lines: string[]) => eventsOfText(`${lines.join('\n')}\n`).events;

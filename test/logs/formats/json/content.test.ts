@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../../../src/logs/event.ts';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { createFieldReader } from '../../../../src/logs/requests/structured-logs.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 
 const AT = '2024-04-23T10:00:00Z';
 const MS = Date.parse(AT);

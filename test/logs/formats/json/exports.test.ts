@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 import { runCommand } from '../../../app/run-command.ts';
 import { temporaryFolder } from '../../../input/files/temporary-folder.ts';
 import { csv, DOCUMENTS, inPod, jsonLines, OBJECTS, otlp, RECORDS, ROWS } from './exports.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseTruncatedJson } from '../../../../src/logs/formats/json/parse.ts';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 
 describe('truncated JSON', () => {
   it('is closed if it ends inside a string', () => {

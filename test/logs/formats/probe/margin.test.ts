@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 
 const LINES = [
   'Jan 15 10:30:45 web1 shop[7]: cannot write "orders"',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 import { readFile } from '../read-file.ts';
 
 const count = (lines: readonly string[]): number => eventsOfText(`${lines.join('\n')}\n`).events.length;

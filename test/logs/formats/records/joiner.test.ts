@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 
 const HEADER = '2024-01-15 10:30:45,123 ERROR [main] com.example.App: failed';
 const shape = (text: string) =>

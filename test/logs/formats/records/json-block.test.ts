@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 
 describe('objects printed over several lines', () => {
   it('are one record each, at the line of its message, also inside an array', () => {

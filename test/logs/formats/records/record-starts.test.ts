@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 import { at, compareReadings, logOf } from '../../../table/compare-readings.ts';
 
 const FIRST = '2026-03-01 00:00:00,000 INFO started';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 import { runCommand } from '../../../app/run-command.ts';
 import { diagnoseFiles } from '../../../diagnosis/diagnose-files.ts';
 import { temporaryFolder } from '../../../input/files/temporary-folder.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../../../src/logs/event.ts';
-import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { errorLine } from '../../../../src/logs/stack-trace.ts';
+import { eventsOfText } from '../../../../src/logs/text-events.ts';
 import { at, compareReadings, logOf } from '../../../table/compare-readings.ts';
 
 const TITLE = 'Traceback (most recent call last):';

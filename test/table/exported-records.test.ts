@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { findFiles } from '../../src/logs/find-files.ts';
-import { readEvents } from '../../src/logs/read-events.ts';
 import { runCommand } from '../app/run-command.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { readTable } from './read-table.ts';
 
 const TIME_MS = Date.parse('2024-05-01T10:00:00.123Z');
 const TRACE = 'ab'.repeat(16);
@@ -33,10 +32,8 @@ const TEXT = '2024-05-01 10:00:00,123 ERROR save failed\n';
 
 /** The file of each record that is read. */
 async function readAll(logs: Record<string, string>): Promise<string[]> {
-  const { files } = await findFiles(['.'], { baseFolder: temporaryFolder({ 'otlp.jsonl': OTLP, ...logs }) });
-  const names: string[] = [];
-  for (const file of files) await readEvents(file, () => void names.push(file.name));
-  return names;
+  const { table, rows } = await readTable({ 'otlp.jsonl': OTLP, ...logs });
+  return rows.map((row) => table.fileOf(row).log.name);
 }
 
 describe('a record in a log and in OTLP', () => {
@@ -79,7 +76,7 @@ describe('a record in a log and in OTLP', () => {
     const cwd = temporaryFolder({ 'logs.jsonl': OTLP, 'e2e.log': line() + others.join('') });
     const { stdout } = await runCommand(['query', '.', '--group-by', 'node'], { cwd });
     expect(stdout).toContain(`key: cart; count: ${count + 1};`);
-    expect(stdout).toContain('e2e.log: 1 record also arrived as OTLP');
+    expect(stdout).toContain('Counted once: 1 record of e2e.log');
     const around = await runCommand(['query', '.', '--around', 'e2e.log:2'], { cwd });
     expect(around.stdout).toContain('save failed');
   });

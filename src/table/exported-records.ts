@@ -1,14 +1,17 @@
 /** Finds the records of log files that an OpenTelemetry SDK also exported, so that they count once. */
 
 import { partitionPoint } from '../common/binary-search.ts';
+import { groupBy, soleItem } from '../common/collections.ts';
+import { ALL_TIME, contains, type Period, spanOf } from '../common/interval.ts';
 import { membersOf } from '../common/json.ts';
-import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
-import type { LogEvent, LogFile } from './event.ts';
-import { findTraceIds } from './fields/trace-ids.ts';
-import { readEvents } from './read-events.ts';
-import { inferTimeZones } from './times/time-zones.ts';
+import type { LogEvent } from '../logs/event.ts';
+import { findTraceIds } from '../logs/fields/trace-ids.ts';
+import { fileHead } from '../logs/formats/probe/file-ends.ts';
+import { RecordReader } from './record-reader.ts';
+import type { Table, TableFile } from './table.ts';
 
+const OTLP_START = /^\s{0,16}\{\s{0,16}"resource_?(logs|spans|metrics)"/i;
 /** The most records that are held on either side. */
 const MAX_RECORDS = 300_000;
 /** A file is left alone if none of this many records in the time of the exports has an exported message. */
@@ -26,7 +29,8 @@ const COLLECTED = /^\S{19}\.\d{9}Z /;
 /** The most exported records that one record of a file is compared with. */
 const MAX_COMPARED = 64;
 
-interface Copy extends Pick<LogEvent, 'line' | 'pid' | 'node' | 'resource'> {
+interface Copy extends Pick<LogEvent, 'pid' | 'node' | 'resource'> {
+  row: number;
   timeMs: number;
   traceId: string | undefined;
   /** The last line of a record that has several. */
@@ -41,98 +45,94 @@ interface FileRecord extends Copy {
 }
 
 /**
- * Sets `exported` on the files that repeat records of OTLP files. The OTLP copy is the one that stays, because it names
- * the service and the trace. Two records are copies if they have the same message and time, and no different trace,
- * process or host. Each record has at most one copy.
+ * Drops the records of logs that OTLP files repeat. The OTLP copy is the one that stays, because it names the service
+ * and the trace. Two records are copies if they have the same message and time, and no different trace, process or
+ * host. Each record has at most one copy.
  * @returns warnings
  */
-export async function markExported(
-  exports: readonly LogFile[],
-  logs: readonly LogFile[],
-  { signal, deadlineMs = Infinity }: Pick<RunContext, 'signal' | 'deadlineMs'>,
-): Promise<string[]> {
+export function dropExported(
+  table: Table,
+  files: readonly TableFile[],
+  { deadlineMs = Infinity }: RunContext,
+): string[] {
+  const signalOf = ({ log }: TableFile): string =>
+    OTLP_START.exec(fileHead(log))?.[1]?.toLowerCase() ?? 'none';
+  const bySignal = groupBy(files.length > 1 ? files : [], signalOf);
+  const [exports, logs] = [bySignal.get('logs'), bySignal.get('none')];
+  if (exports === undefined || logs === undefined) return [];
   const untilMs = performance.now() + (deadlineMs - performance.now()) * BUDGET_SHARE;
+  const reader = new RecordReader(table);
   let isPartial = false;
   let room = MAX_RECORDS;
-  const read = (file: LogFile, take: (event: LogEvent, timeMs: number) => boolean): Promise<unknown> =>
-    readEvents(
-      file,
-      (event) => {
-        const isOver = room <= 0 || performance.now() > untilMs;
-        isPartial ||= isOver;
-        return isOver || (event.timeMs !== undefined && !take(event, event.timeMs)) ? false : undefined;
-      },
-      { ...(signal && { signal }) },
-    );
+  const read = ({ firstRow, endRow }: TableFile, period: Period, take: (row: number) => boolean): void => {
+    for (let row = firstRow; row < endRow; row++) {
+      if (!contains(period, table.timeOf(row))) continue;
+      const isOver = room <= 0 || performance.now() > untilMs;
+      isPartial ||= isOver;
+      if (isOver || !take(row)) return;
+    }
+  };
 
   const byMessage = new Map<string, Copy[]>();
-  let [startMs, endMs] = [Infinity, -Infinity];
   for (const file of exports)
-    await read(file, (event, timeMs) => {
+    read(file, ALL_TIME, (row) => {
+      const event = reader.event(row);
       const copies = byMessage.get(messageOf(event)) ?? [];
-      if (copies.push(copyOf(event, timeMs)) === 1) byMessage.set(detached(messageOf(event)), copies);
-      [startMs, endMs] = [Math.min(startMs, timeMs), Math.max(endMs, timeMs)];
+      if (copies.push(copyOf(event, row)) === 1) byMessage.set(detached(messageOf(event)), copies);
       room--;
       return true;
     });
   for (const copies of byMessage.values()) copies.sort((a, b) => a.timeMs - b.timeMs);
 
   room = MAX_RECORDS;
-  const zoned = inferTimeZones([...logs, ...exports]);
-  const found: {
-    file: LogFile;
-    candidates: FileRecord[];
-    lines: Set<number>;
-    writers: Map<unknown, Copy>;
-  }[] = [];
-  for (const [i, file] of logs.entries()) {
+  const { startMs, endMs } = spanOf(
+    exports.flatMap(({ firstRow, endRow }) => table.period(firstRow, endRow) ?? []),
+  );
+  const found = logs.map((file) => {
     const candidates: FileRecord[] = [];
     let probed = 0;
-    let previousLine = 0;
-    let isBatched = false;
-    await read(zoned[i] ?? file, (event, timeMs) => {
-      // Records are skipped by their line, so they must not share one.
-      isBatched = event.line === previousLine;
-      previousLine = event.line;
-      if (timeMs < startMs - COARSE_MS || timeMs > endMs + COARSE_MS) return !isBatched;
+    read(file, { startMs: startMs - COARSE_MS, endMs: endMs + COARSE_MS }, (row) => {
+      const event = reader.event(row);
       const exported = byMessage.get(messageOf(event));
       if (exported !== undefined) {
-        const isCoarse = timeMs % 1_000 === 0 || event.own !== undefined || COLLECTED.test(event.raw);
-        candidates.push({ ...copyOf(event, timeMs), exported, toleranceMs: isCoarse ? COARSE_MS : NEAR_MS });
+        const isCoarse =
+          table.timeOf(row) % 1_000 === 0 || event.own !== undefined || COLLECTED.test(event.raw);
+        candidates.push({ ...copyOf(event, row), exported, toleranceMs: isCoarse ? COARSE_MS : NEAR_MS });
         room--;
       }
-      return !isBatched && (candidates.length > 0 || ++probed < PROBED_RECORDS);
+      return candidates.length > 0 || ++probed < PROBED_RECORDS;
     });
-    if (!isBatched) found.push({ file, candidates, lines: new Set(), writers: new Map() });
-  }
+    return { file, candidates, rows: [] as number[], writers: new Map<unknown, Copy>() };
+  });
 
   for (const limitMs of [SAME_MS, NEAR_MS, COARSE_MS])
-    for (const { candidates, lines, writers } of found)
+    for (const { candidates, rows, writers } of found)
       for (const candidate of candidates) {
         const copy = candidate.isPaired ? undefined : findCopy(candidate, limitMs);
         if (copy === undefined) continue;
         copy.isPaired = candidate.isPaired = true;
-        lines.add(candidate.line);
+        rows.push(candidate.row);
         writers.set(copy.node, copy);
       }
 
-  const warnings: string[] = [];
-  for (const { file, lines, writers } of found) {
-    const [writer] = writers.values();
-    if (writer === undefined) continue;
-    const { node } = writer;
-    const resource: LogEvent['resource'] = writer.resource && { ...writer.resource, isFromExport: true };
-    file.exported = {
-      lines,
-      ...(writers.size === 1 && node !== undefined && { writer: { node, resource } }),
-    };
-    warnings.push(`${file.name}: ${counted(lines.size, 'record')} also arrived as OTLP, counted once.`);
+  for (const { file, writers } of found) {
+    const writer = soleItem([...writers.values()]);
+    if (writer?.node !== undefined) adoptWriter(table, file, writer);
   }
-  if (isPartial)
-    warnings.push(
-      'The OTLP logs were only partly compared with the other logs, so a record that is in both may count twice. Pass only one of them.',
-    );
-  return warnings;
+  const copies = new Set(found.flatMap(({ rows }) => rows));
+  if (copies.size > 0) table.dropCopies(copies);
+  return isPartial
+    ? [
+        'The OTLP logs were only partly compared with the other logs, so a record that is in both may count twice. Pass only one of them.',
+      ]
+    : [];
+}
+
+/** The instance that exported some records of a file wrote the remaining ones too, unless they name another service. */
+function adoptWriter({ streams }: Table, file: TableFile, { node, resource }: Copy): void {
+  for (const [i, stream] of streams.entries())
+    if (stream.file === file && (stream.resource?.service ?? resource?.service) === resource?.service)
+      streams[i] = { ...stream, node, resource: resource && { ...resource, isFromExport: true } };
 }
 
 function messageOf({ message }: LogEvent): string {
@@ -144,8 +144,8 @@ function detached(text: string): string {
   return Buffer.from(text).toString();
 }
 
-function copyOf(event: LogEvent, timeMs: number): Copy {
-  const { line, pid, node, resource, message } = event;
+function copyOf(event: LogEvent, row: number): Copy {
+  const { timeMs = Number.NaN, pid, node, resource, message } = event;
   const stack = membersOf(event.envelope?.attributes)['exception.stacktrace'];
   const text = (
     typeof stack === 'string' ? `\n${stack}` : [message, ...((event.own ?? event).rest ?? [])].join('\n')
@@ -153,7 +153,7 @@ function copyOf(event: LogEvent, timeMs: number): Copy {
   const ending = text.includes('\n') ? detached(text.slice(text.lastIndexOf('\n')).trim()) : undefined;
   const ids = findTraceIds(event);
   const traceId = ids?.isRequest === false ? detached(ids.traceId) : undefined;
-  return { line, pid, node, resource, timeMs, traceId, ending, isPaired: false };
+  return { row, pid, node, resource, timeMs, traceId, ending, isPaired: false };
 }
 
 /** The earliest unpaired copy of a record. */

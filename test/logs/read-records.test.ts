@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { LogEvent, LogFile } from '../../src/logs/event.ts';
-import { eventsOfText, readEvents } from '../../src/logs/read-events.ts';
+import { eventsOfText } from '../../src/logs/text-events.ts';
+import { readRecords } from './read-records.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'read-events-'));
+const folder = mkdtempSync(join(tmpdir(), 'read-records-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function fileOf(name: string, text: string, modified?: string): LogFile {
@@ -18,13 +19,13 @@ function fileOf(name: string, text: string, modified?: string): LogFile {
 
 async function timesOf(file: LogFile): Promise<(string | undefined)[]> {
   const times: (string | undefined)[] = [];
-  await readEvents(file, (event: LogEvent) => {
+  await readRecords(file, (event: LogEvent) => {
     times.push(event.timeMs === undefined ? undefined : new Date(event.timeMs).toISOString());
   });
   return times;
 }
 
-describe('readEvents', () => {
+describe('the records of a file', () => {
   it.each([
     ['the dated lines beside them, whenever the file was copied', '07:03:00', '2026-11-20'],
     ['a dated line that is hours before them', '01:00:00', '2026-11-20'],
@@ -65,7 +66,7 @@ describe('readEvents', () => {
   it('uses an ambiguous key as the log stream only if the first record has it', async () => {
     const nodesOf = async (lines: string[]) => {
       const nodes: (string | undefined)[] = [];
-      await readEvents(fileOf('desk.log', `${lines.join('\n')}\n`), ({ node }) => {
+      await readRecords(fileOf('desk.log', `${lines.join('\n')}\n`), ({ node }) => {
         nodes.push(node);
       });
       return nodes;
@@ -81,21 +82,12 @@ describe('readEvents', () => {
   it('gives the records of a file, as those of the same text', async () => {
     const text = '2024-01-15T10:30:45Z INFO a.b.C: one\n  more\n2024-01-15T10:30:46Z WARN a.b.C: two\n';
     const events: LogEvent[] = [];
-    const report = await readEvents(fileOf('plain.log', text), (event) => {
+    const report = await readRecords(fileOf('plain.log', text), (event) => {
       events.push(event);
     });
     expect(events).toEqual(eventsOfText(text).events);
     expect(report).toMatchObject({ lines: 3, events: 2, unparsed: 0, bytes: text.length, warnings: [] });
-    expect([...report.formats]).toEqual([['text', 3]]);
-  });
-
-  it('stops when the receiver returns false', async () => {
-    let visited = 0;
-    await readEvents(fileOf('stop.log', '2024-01-15T10:30:45Z INFO a.b.C: x\n'.repeat(100)), () => {
-      visited++;
-      return visited === 3 ? false : undefined;
-    });
-    expect(visited).toBe(3);
+    expect([...report.formats]).toEqual([['text', 2]]);
   });
 
   it.each([
@@ -106,22 +98,17 @@ describe('readEvents', () => {
     ['one\n\0\0', false],
     ['', false],
   ])('reports whether %j ends mid-line', async (text, expected) => {
-    expect((await readEvents(fileOf('end.log', text), () => {})).endsMidLine).toBe(expected);
-  });
-
-  it('does not report a mid-line end when reading stopped early', async () => {
-    const file = fileOf('early.log', `${'2024-01-15T10:30:45Z INFO a.b.C: x\n'.repeat(9)}2024-01`);
-    expect((await readEvents(file, () => false)).endsMidLine).toBe(false);
+    expect((await readRecords(fileOf('end.log', text), () => {})).endsMidLine).toBe(expected);
   });
 
   it('yields no records for an empty file', async () => {
-    const report = await readEvents(fileOf('empty.log', ''), () => {});
+    const report = await readRecords(fileOf('empty.log', ''), () => {});
     expect(report).toMatchObject({ lines: 0, events: 0, unparsed: 0 });
   });
 
   it('warns once that times have no zone and no year', async () => {
     const text = 'Jan 15 10:30:45 web1 app[1]: x\n'.repeat(3);
-    const { warnings } = await readEvents(fileOf('bare.log', text), () => {});
+    const { warnings } = await readRecords(fileOf('bare.log', text), () => {});
     expect(warnings).toHaveLength(2);
     expect(warnings.join(' ')).toMatch(/bare\.log.*no time zone.*UTC.*timezone.*bare\.log.*no year/);
   });
