@@ -130,7 +130,9 @@ export class FileScan implements LineSource {
       start = stop + 1;
     }
     if (bytes.at(-1) !== NEWLINE)
-      this.#endsMidLine = isUnterminated(bytes.toString('latin1', bytes.lastIndexOf(NEWLINE) + 1));
+      this.#endsMidLine = isUnterminated(
+        bytes.toString('latin1', bytes.lastIndexOf(NEWLINE) + 1).replaceAll('\0', ''),
+      );
     this.file.endOffset = offset + bytes.length;
     if (pipeline.context.isReversed) pipeline.endPart(this.file.endOffset);
     this.file.endRow = table.rows;

@@ -4,6 +4,7 @@ import { membersOf, parseJson } from '../../common/json.ts';
 import { type ReadLinesOptions, readLines } from '../../input/files/read-lines.ts';
 import type { LogFile } from '../../logs/event.ts';
 import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
+import { chromeLayoutOf } from './chrome-events.ts';
 import { detectSpanLayout, isLogDocument, LOG_FIELDS } from './span-layout.ts';
 
 const OTLP_LIST = /"resource_?(logs|spans|metrics)"/gi;
@@ -28,7 +29,7 @@ export async function classifyExport(
   head: string,
   options: SearchOptions,
 ): Promise<'logs' | 'spans' | 'spans so far' | 'metrics' | undefined> {
-  if (findSpanHeader(head) !== undefined) return 'spans';
+  if ((findSpanHeader(head) ?? chromeLayoutOf(head)) !== undefined) return 'spans';
   // Nearly all logs end the test here.
   if (isLogLine(head.split('\n', 1)[0] ?? '')) return undefined;
   const layout = await detectSpanLayout(file, options.signal);

@@ -10,6 +10,7 @@ import { isTraceHeader, langfuseTraceName } from '../agents/exports.ts';
 import { type ListPage, readListPage } from '../agents/langfuse-pages.ts';
 import { readStep } from '../agents/step.ts';
 import type { ServiceName, Span, SpanRecord, SpanSink } from '../span.ts';
+import { ChromeEvents, isChromeSpan, readChromeSpan } from './chrome-events.ts';
 import { consoleSpanToOtlp } from './console-spans.ts';
 import { isJaegerSpan, readJaegerSpan, readProcesses } from './jaeger.ts';
 import { isOtlpSpan, readOtlpSpan, readResource } from './otlp.ts';
@@ -66,7 +67,7 @@ const MAX_MESSAGE_CHARS = 200;
 
 /**
  * Streams the spans of a file into the sink. Reads OTLP, Jaeger and Zipkin exports, as one document or JSON
- * lines, console output and tables. Memory holds one span and its envelope. Invalid parts cause warnings, and the rest
+ * lines, console output, tables and Chrome's events. Memory holds one span and its envelope. Invalid parts cause warnings, and the rest
  * is read.
  */
 export async function readJsonSpans(
@@ -95,11 +96,12 @@ export async function readJsonSpans(
   /** A download from Langfuse lists each observation twice. */
   const observations = new Set<string>();
   const { inspector } = options;
+  const chrome = layout === 'traceEvents' || layout === 'events' ? new ChromeEvents(file.name) : undefined;
 
   const addSpan = (given: unknown, line = layout === 'printed' ? printedLine : splitter.line): void => {
     if (isTraceHeader(given)) return;
-    const value =
-      consoleSpanToOtlp(membersOf(given)) ?? table.convertObject(membersOf(given)) ?? membersOf(given);
+    const own = membersOf(given);
+    const value = chrome ? own : (consoleSpanToOtlp(own) ?? table.convertObject(own) ?? own);
     const record = { file: file.name, line, value };
     const found = readSpan(record, onUnit);
     if (found === undefined) {
@@ -131,13 +133,15 @@ export async function readJsonSpans(
     }
   };
   const endDocument = (document: JsonObject, hadSpans: boolean): void => {
-    if (isPartialTrace(document)) partial ??= asString(document.message) ?? '';
+    if (chrome) chrome.close(document);
+    else if (isPartialTrace(document)) partial ??= asString(document.message) ?? '';
     else if (hadSpans) report.hasLogs ||= isLogDocument(document);
     else addDocument(document);
   };
   const splitter: SpanSplitter = new SpanSplitter(
     {
-      element: layout === 'bare' ? addDocument : (value) => addSpan(value),
+      element: (value) =>
+        chrome ? chrome.add(value, splitter.line) : layout === 'bare' ? addDocument(value) : addSpan(value),
       open: () => {
         depth += 1;
         return sink.open();
@@ -151,7 +155,7 @@ export async function readJsonSpans(
         inspector?.close(document, depth === 0);
       },
     },
-    layout === 'bare',
+    layout === 'bare' || layout === 'events',
   );
   const printed = new PrintedObjects((text) => {
     const isSpan = hasPrintedSpan(text);
@@ -182,14 +186,16 @@ export async function readJsonSpans(
   report.hasLogs ||= printed.hasOtherLines;
   const warn = (message: string): void => void report.warnings.push(`${file.name}: ${message}`);
   if (problem !== undefined) warn(problem);
-  const rows = table.end();
+  const rows = chrome?.end(addSpan) ?? table.end();
+  // A bare list of Chrome's events needs no closing bracket.
+  const truncated = splitter.truncated && layout !== 'events';
   rows.problems.forEach(warn);
   if (partial !== undefined)
     warn(
       `Tempo marked the trace PARTIAL, so spans are missing${partial && `: ${quoteLine(partial, MAX_MESSAGE_CHARS)}`}`,
     );
   if (layout !== 'in-log') {
-    const { broken, truncated } = splitter;
+    const { broken } = splitter;
     if (truncated && options.shouldStop?.() !== true)
       warn('the JSON is truncated; the part before the truncation was read');
     if (broken > 0) warn(`${counted(broken, 'part is', 'parts are')} not valid JSON (skipped)`);
@@ -200,7 +206,7 @@ export async function readJsonSpans(
     problem !== undefined ||
     partial !== undefined ||
     rows.isDamaged ||
-    (layout !== 'in-log' && (splitter.truncated || splitter.broken > 0));
+    (layout !== 'in-log' && (truncated || splitter.broken > 0));
   if (unknown > 0)
     warn(
       `${layout === 'table' ? counted(unknown, 'row has', 'rows have') : counted(unknown, 'span list entry has', 'span list entries have')} no trace id or span id (skipped)`,
@@ -232,6 +238,7 @@ function readByFormat(
   value: JsonObject,
   onUnit: (unit: string) => void,
 ): { span: Span | undefined; format: string } | undefined {
+  if (isChromeSpan(value)) return { span: readChromeSpan(value), format: 'chrome' };
   if (isJaegerSpan(value)) return { span: readJaegerSpan(value, onUnit), format: 'jaeger' };
   if (isZipkinSpan(value)) return { span: readZipkinSpan(value, onUnit), format: 'zipkin' };
   if (isOtlpSpan(value)) return { span: readOtlpSpan(value, onUnit), format: 'otlp' };

@@ -6,6 +6,7 @@ import { hasPrintedSpan } from '../../logs/formats/records/printed-span.ts';
 import { findSpanHeader } from '../../logs/formats/tables/span-columns.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
 import { isTranscriptHead } from '../agents/transcript-head.ts';
+import { chromeLayoutOf } from './chrome-events.ts';
 import { isConsoleSpan } from './console-spans.ts';
 import { flatSpanOf } from './flat-spans.ts';
 import { isJaegerSpan } from './jaeger.ts';
@@ -16,10 +17,19 @@ import { isZipkinSpan } from './zipkin.ts';
  * Where the spans of a file are: `nested` in lists named `spans`, `bare` as documents or elements of the outermost
  * lists, `in-log` on some lines of a log, `printed` by a console exporter on several lines each, or rows of a `table`.
  * `unknown` is a document that did not end within the probe. A `transcript` and an `mcp-log` have messages, from
- * which spans are built.
+ * which spans are built. Chrome's events are in a list named `traceEvents`, or bare `events`.
  */
 export type SpanLayout =
-  'nested' | 'bare' | 'in-log' | 'printed' | 'table' | 'unknown' | 'transcript' | 'mcp-log';
+  | 'nested'
+  | 'bare'
+  | 'in-log'
+  | 'printed'
+  | 'table'
+  | 'unknown'
+  | 'transcript'
+  | 'mcp-log'
+  | 'traceEvents'
+  | 'events';
 
 /** A file is a log if the documents in this many bytes are something other than spans. */
 const HEAD_BYTES = 64 * 1024;
@@ -38,7 +48,8 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
   const head = fileHead(file);
   if (isTranscriptHead(head)) return 'transcript';
   if (findSpanHeader(head) !== undefined) return 'table';
-  let layout: SpanLayout | undefined;
+  let layout: SpanLayout | undefined = chromeLayoutOf(head);
+  if (layout !== undefined) return layout;
   let documents = 0;
   let depth = 0;
   const splitter = new SpanSplitter(

@@ -36,11 +36,12 @@ interface OpenValue {
 const MAX_ELEMENT_BYTES = 8 * 1024 * 1024;
 /** A document with more text around its spans is not a trace export. */
 const MAX_ENVELOPE_CHARS = 64 * 1024 * 1024;
+const SPAN_LISTS = new Set(['spans', 'observations', 'traceEvents']);
 const KEPT_RESOURCES = { count: 1_000, chars: 8_192 };
 
 /**
  * Extracts spans from JSON while holding only one span and the envelope around the spans. Spans are the elements of
- * arrays named `spans` or `observations`; with `bare`, they are the top-level documents and array elements.
+ * the arrays in `SPAN_LISTS`; with `bare`, they are the top-level documents and array elements.
  */
 export class SpanSplitter implements JsonVisitor<OpenValue> {
   /** Lines, documents and spans that could not be read. */
@@ -89,7 +90,7 @@ export class SpanSplitter implements JsonVisitor<OpenValue> {
   enter(parent: OpenValue, key: string, isArray: boolean): OpenValue | undefined {
     this.#isResource = key === 'resource' && !isArray;
     if (this.#isResource || (parent.isSpanList && !isArray)) return undefined;
-    const isSpanList = isArray && (parent.isSpanList || key === 'spans' || key === 'observations');
+    const isSpanList = isArray && (parent.isSpanList || SPAN_LISTS.has(key));
     const part = this.#createPart(parent, key, isArray ? [] : {}, isSpanList);
     this.#grow(key.length + 2);
     return part;
