@@ -28,13 +28,15 @@ import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
 import { shapeOf } from './detect/shape.ts';
 import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, outlierRow, percentilesOf } from './groups.ts';
-import { isOfSdk, measuresHarm } from './metric-names.ts';
+import { fullScaleOf, isHeadroom, isOfSdk, measuresHarm } from './metric-names.ts';
 import { anomalyRows } from './metric-rows.ts';
 import type { Metrics, MetricsContext } from './read/read-metrics.ts';
+import { Selection } from './read/selection.ts';
 import type { Evidence } from './report/figures.ts';
 import { type Curve, findCurves, fitComplexity } from './scaling.ts';
 import type { Series } from './series.ts';
-import { type MetricSignal, type TimeWindow, toSignal, usualInterval } from './signal.ts';
+import { extremesOf, type MetricSignal, type TimeWindow, toSignal, usualInterval } from './signal.ts';
+import { describeStates, findStateChanges, type StateChange, stateRow } from './state-changes.ts';
 import { type Check, checkRule, parseRule } from './thresholds.ts';
 import { writeVerdict } from './verdict.ts';
 
@@ -43,6 +45,7 @@ type MetricsRequest = MetricsArguments & TimeWindow;
 interface Analysis extends FullAnswer {
   readonly evidence: Evidence;
   readonly table: readonly Difference[];
+  readonly states: readonly StateChange[];
 }
 
 /** However late reading ends, the analysis gets this long. */
@@ -119,13 +122,15 @@ export async function analyzeSeries(
   const subjects: Subject[] = [];
   const changes: Anomaly[] = [];
   const interruptions: Anomaly[] = [];
+  // The few rates of failure do not have to outweigh the noise of all other series.
+  const rates = Math.max(1, signals.filter(isRateOfFailure).length);
   for (const signal of signals) {
     if (!(await hasTime())) break;
     const time = signal.series.clock === 'epoch' ? request : {};
     const subject = toSubject(signal, time, references.get(signal));
     subjects.push(subject);
     if (!looksForChanges || isOfSdk(signal.series)) continue;
-    const change = findLevelChange(subject, signals.length);
+    const change = findLevelChange(subject, isRateOfFailure(signal) ? rates : signals.length);
     // A search of the whole series always finds something that is nearly significant.
     if (change && (change.isSignificant || subject.baseline)) changes.push(change);
     interruptions.push(
@@ -153,7 +158,12 @@ export async function analyzeSeries(
     anomalies.length + outliers.length === 0
       ? []
       : [...rows.values(), ...calleeRows(rows, signals, metrics.map), ...outliers.map(outlierRow)];
-  const suspects = suspectRows(table, signals, metrics.map, focus);
+  const selection = new Selection(select);
+  const states = findStateChanges(
+    metrics.states.filter(({ name, node }) => selection.accepts([name, `${node}:${name}`], '', new Map())),
+    request,
+  );
+  const suspects = suspectRows([...table, ...states.map(stateRow)], signals, metrics.map, focus);
   const notable = [...anomalies, ...outliers].map(({ signal }) => signal);
   const ordered = inOrderOf(notable, subjects);
   const groups = groupRows(ordered, outliers);
@@ -173,6 +183,7 @@ export async function analyzeSeries(
       thresholds,
       scaling,
       suspects,
+      states,
       anomalies,
       nearest: maxBy(found, ({ score }) => score),
       outliers,
@@ -186,6 +197,12 @@ export async function analyzeSeries(
     thresholds: thresholds.toSorted((a, b) => Number(a.holds) - Number(b.holds)),
     scaling,
     suspects,
+    states: states.slice(0, MAX_LIMIT).map((change) => ({
+      subject: change.subject || undefined,
+      change: describeStates(change),
+      file: change.first.file,
+      line: change.first.line,
+    })),
     anomalies: anomalies.slice(0, MAX_LIMIT).map(toAnomalyRow),
     correlations: findCorrelations(anomalies),
     groups: groups.slice(0, limit).map((build) => build()),
@@ -202,7 +219,13 @@ export async function analyzeSeries(
   return {
     answer,
     table,
-    totals: { anomalies: anomalies.length, groups: groups.length, series: subjects.length },
+    states,
+    totals: {
+      states: states.length,
+      anomalies: anomalies.length,
+      groups: groups.length,
+      series: subjects.length,
+    },
     evidence: {
       time: request,
       scaleBy,
@@ -257,6 +280,14 @@ function suspectRows(
         .map(({ why }) => why)
         .join('; '),
     }));
+}
+
+/** Whether a series is a share of requests that succeed or fail, and ever moves. */
+function isRateOfFailure(signal: MetricSignal): boolean {
+  const { role, series } = signal;
+  if (role !== 'errors' && (role !== 'success' || isHeadroom(series.metric))) return false;
+  const { min, max } = extremesOf(signal);
+  return min < max && fullScaleOf(series, max) !== undefined;
 }
 
 function steepness({ best_fit, candidates = [] }: ScalingRow): number {

@@ -48,6 +48,7 @@ export const analyzeMetricsOutput = z.object({
     }),
   }),
   suspects: table({ service: string, score: number, why: string }),
+  states: table({ subject: optionalString, change: string, file: string, line: number }),
   anomalies: table({
     series: string,
     node: optionalString,

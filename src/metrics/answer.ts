@@ -11,6 +11,7 @@ const WEIGHTS = {
   thresholds: 40,
   warnings: 8,
   scaling: 6,
+  states: 4,
   anomalies: 4,
   suspects: 3,
   correlations: 1,

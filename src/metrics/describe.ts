@@ -20,7 +20,7 @@ export const twoDecimals = (value: number): number => Math.round(value * 100) / 
 export const shortName = (name: string): string => truncateText(name, 200);
 
 /** ISO 8601, or `+12.5s` since the start, or `row 7` of the data. */
-export function formatTime(time: number, { clock }: Series): string {
+export function formatTime(time: number, { clock }: Pick<Series, 'clock'>): string {
   if (clock === 'rows') return `row ${time}`;
   const date = new Date(time);
   return clock === 'elapsed' || Number.isNaN(date.getTime())
@@ -90,7 +90,8 @@ export function describeWithTime(anomaly: Anomaly, name: string = anomaly.signal
 
 const VERBS = { step: ['rose', 'fell'], spike: ['spiked', 'dipped'], trend: ['grew', 'declined'] };
 
-function describeChange({ signal, change, end, period, before, during = before }: Anomaly): string {
+function describeChange(anomaly: Anomaly): string {
+  const { signal, change, end, period, affected, before, during = before } = anomaly;
   if (change === 'gap') return end === undefined ? 'stopped reporting' : 'has no data';
   const { series } = signal;
   const named = series.unit ?? unitOfName(series.metric)?.name;
@@ -103,7 +104,9 @@ function describeChange({ signal, change, end, period, before, during = before }
     return `is held at a limit of ${to}${during > 1.05 * before ? ` (up from ${from})` : ''}`;
   if (change === 'trend' && every) return `climbs from ${from} to ${to} and resets${every}`;
   const extent = signal.meaning ? every && `, one${every}` : describeRatio(before, during);
-  return `${VERBS[change][during > before ? 0 : 1]} from ${from} to ${to}${extent}`;
+  const share =
+    affected && change === 'step' ? `, the median of ${affected[0]} of ${affected[1]} points` : '';
+  return `${VERBS[change][during > before ? 0 : 1]} from ${from} to ${to}${extent}${share}`;
 }
 
 const SCALES: Readonly<Record<string, readonly string[]>> = {

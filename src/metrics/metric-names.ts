@@ -24,11 +24,13 @@ const ROLES: readonly (readonly [Role, RegExp])[] = [
       'cpu mem memory heap rss swap disk diskio fs filesystem iowait gc throttled thread goroutine fd socket connection conn pool queue backlog listener util utilization',
     ),
   ],
+  ['other', anyWord('interval uptime since')],
+  ['traffic', / (?:data|bit) ?rate /],
   ['latency', anyWord('lag ms p50 p90 p95 p99 time wait')],
   [
     'traffic',
     anyWord(
-      'request req rps qps tps op throughput workload load traffic network net rx tx sent received receive transmit packet message call syscall',
+      'request req rps qps tps bps pps op throughput workload load traffic network net rx tx sent received receive transmit packet message call syscall',
     ),
   ],
 ];
@@ -152,6 +154,14 @@ export function counterHintOf(metric: string): 'likely' | 'possible' | undefined
   if (words.includes(' total ') || POSITION.test(words)) return 'likely';
   return EVENTS.test(words) ? 'possible' : undefined;
 }
+
+const SINCE = anyWord('uptime time since last elapsed second tick');
+/** These keep the pace of the clock just when something is stuck. */
+const STUCK = anyWord('lag delay behind oldest age wait latency success');
+
+/** Whether a name may be that of the time since a start or another ordinary event. */
+export const isTimeSince = (metric: string): boolean =>
+  SINCE.test(wordsOf(metric)) && !STUCK.test(wordsOf(metric));
 
 const OUTGOING = anyWord('client outbound outgoing upstream egress');
 

@@ -24,9 +24,11 @@ import { extremesOf, usualInterval } from './signal.ts';
 type Impact = Pick<Difference, 'measure' | 'harm' | 'scope' | 'times'>;
 
 /** What a row keeps of its harm. They are chosen, not fitted. */
-const KEPT = { insignificant: 0.5, old: 0.5, onePoint: 0.3, ofMachine: 0.3 };
+const KEPT = { insignificant: 0.5, old: 0.5, onePoint: 0.3, oneCount: 0.3, ofMachine: 0.3 };
 /** From this share of its limit on, a resource is short. */
 const NEAR_LIMIT = 0.8;
+/** Below this share of its limit, a resource counts less the further it is from it. */
+const NOTICEABLE_USE = 0.25;
 /** From this share of throttled time on, requests wait for the CPU. */
 const MIN_THROTTLED = 0.2;
 /** A delay is half as harmful at this length as a long one of the same factor. */
@@ -58,6 +60,7 @@ export function anomalyRows(
         (isSignificant ? 1 : KEPT.insignificant / Math.sqrt(1 + precedents)) *
         (isOld || isFromStart ? KEPT.old : 1) *
         (end === start ? KEPT.onePoint : 1) *
+        (isOneCount(anomaly) ? KEPT.oneCount : 1) *
         (isOfMachine(series.metric) && series.group !== undefined ? KEPT.ofMachine : 1);
       // A point reports the interval before it.
       const period = { startMs: start - (usualInterval(times) || 0), endMs: end };
@@ -65,6 +68,17 @@ export function anomalyRows(
       return [[anomaly, { ...placeOf(series), ...reading, harm: reading.harm * kept, period, why }]];
     }),
   );
+}
+
+/** Whether a count moved by the least that it can. For `up`, ready replicas or restarts, that is all it takes. */
+function isOneCount({
+  signal: { quantum, role, meaning, series },
+  change,
+  before,
+  during,
+}: Anomaly): boolean {
+  const isCount = role !== 'success' && !meaning && change !== 'saturation' && !fullScaleOf(series, 1);
+  return isCount && during !== undefined && Math.abs(during - before) < 1.5 * quantum;
 }
 
 function nameOf(series: Series): string {
@@ -78,7 +92,7 @@ function placeOf(series: Series): Pick<Difference, 'component' | 'service' | 'fi
 
 /**
  * What a latency or a success rate does to all requests of its service, against the most that this metric does anywhere.
- * Where no series counts requests, all services weigh the same.
+ * Where no series counts requests, all services weigh the same. A change of traffic is set against the busiest series.
  */
 function reaches(
   anomalies: readonly Anomaly[],
@@ -96,8 +110,17 @@ function reaches(
     (during - before) * rateOf(signal.series.node);
   const byMetric = groupBy(anomalies, ({ signal }) => signal.series.metric);
   const most = memoize((metric: string) => Math.max(...(byMetric.get(metric) ?? []).map(addedBy)));
+  const traffic = groupBy(
+    signals.filter(({ role }) => role === 'traffic'),
+    ({ series }) => series.metric,
+  );
+  const peakOf = memoize((metric: string) =>
+    (traffic.get(metric) ?? []).reduce((peak, signal) => Math.max(peak, extremesOf(signal).max), 0),
+  );
   return (anomaly) => {
-    const { role, series } = anomaly.signal;
+    const { signal, before, during = before } = anomaly;
+    const { role, series } = signal;
+    if (role === 'traffic') return (Math.abs(during - before) / peakOf(series.metric) || 0) ** (1 / 4);
     const share =
       role === 'latency'
         ? addedBy(anomaly) / most(series.metric)
@@ -135,12 +158,9 @@ function read(anomaly: Anomaly, reach: number): Impact | undefined {
   if (change === 'reset') return { measure: 'resource', harm: score, scope: 'circumstance' };
   const [low = 0, high = 0] = [Math.abs(before), Math.abs(during)].sort((a, b) => a - b);
   const growth = change === 'saturation' ? Math.max(0.5, 1 - low / high) : 1 - low / high;
-  if (role === 'other' || role === 'traffic')
-    return {
-      measure: role === 'other' ? 'resource' : 'traffic',
-      harm: (score * growth) / 3,
-      scope: 'circumstance',
-    };
+  if (role === 'traffic')
+    return { measure: 'traffic', harm: (score * growth * reach) / 1.5, scope: 'circumstance' };
+  if (role === 'other') return { measure: 'resource', harm: (score * growth) / 3, scope: 'circumstance' };
   if ((during > before || change === 'saturation') === (role === 'success')) return undefined;
   const full = fullScaleOf(series, extremesOf(signal).max);
   const unit = knownUnit(series.unit ?? unitOfName(series.metric)?.name ?? '');
@@ -182,5 +202,6 @@ function readResource(
   if (kind === 'other' && change === 'saturation') return short(score);
   const isHeap = kind === 'memory' && HEAP.test([series.metric, ...Object.keys(series.labels)].join());
   if (isHeap && (change !== 'trend' || isHeadroom(series.metric))) return undefined;
-  return { measure: 'resource', harm: (score * Math.sqrt(growth)) / 1.5, scope: 'circumstance' };
+  const use = isShare ? Math.min(1, during / (NOTICEABLE_USE * full)) : 1;
+  return { measure: 'resource', harm: (score * Math.sqrt(growth * use)) / 1.5, scope: 'circumstance' };
 }

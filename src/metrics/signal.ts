@@ -1,6 +1,7 @@
 import { countBelow } from '../common/binary-search.ts';
+import { sumBy } from '../common/counting.ts';
 import { median } from '../common/statistics/quantile.ts';
-import { counterHintOf, meaningOf, type Role, roleOfSeries } from './metric-names.ts';
+import { counterHintOf, isTimeSince, meaningOf, type Role, roleOfSeries } from './metric-names.ts';
 import type { Reset, Series, Thinned } from './series.ts';
 
 /** Values without missing ones, and their times. */
@@ -35,7 +36,8 @@ export function toSignal(series: Series, infersCounters = true): MetricSignal {
   const recorded = finitePoints(series);
   const isCounter =
     series.kind === 'counter' ||
-    (infersCounters && series.kind === 'unknown' && isEvidentCounter(series.metric, recorded.values));
+    (infersCounters && series.kind === 'unknown' && isEvidentCounter(series.metric, recorded.values)) ||
+    isUptime(series, recorded);
   const meaning = meaningOf(series, recorded.values);
   const common = { series, role: roleOfSeries(series), meaning, recorded };
   const quantum = recorded.values.every(Number.isInteger) ? 1 : 0;
@@ -68,6 +70,26 @@ function isEvidentCounter(metric: string, values: Float64Array): boolean {
     return false;
   const { rises, falls } = movesOf(values);
   return rises >= (hint === 'likely' ? 3 : MAX_CHANCE_RISES) && rises >= 4 * falls;
+}
+
+/** The units in which uptimes are counted, in milliseconds. SNMP counts hundredths of a second. */
+const TICKS = [1000, 10, 1];
+/** An uptime keeps the pace of the clock to within this share, over at least this many points. */
+const PACE = { tolerance: 0.05, points: 8 };
+
+/** Whether a series is the time since some event: it keeps the pace of the clock, but for one reset. */
+function isUptime({ metric, clock, kind }: Series, { times, values }: Points): boolean {
+  if (clock === 'rows' || kind === 'delta' || values.length < PACE.points) return false;
+  const { rises, falls } = movesOf(values);
+  if (falls > 1 || rises < (values.length - 1 - falls) * (1 - PACE.tolerance) || !isTimeSince(metric))
+    return false;
+  const steps = [...values.keys()].filter((i) => (values[i] ?? 0) >= (values[i - 1] ?? Infinity));
+  const paces = [steps.slice(0, steps.length >> 1), steps.slice(steps.length >> 1)].map((half) => {
+    const gain = (column: Float64Array): number =>
+      sumBy(half, (i) => (column[i] ?? 0) - (column[i - 1] ?? 0));
+    return gain(times) / gain(values);
+  });
+  return TICKS.some((ms) => paces.every((pace) => Math.abs(pace / ms - 1) <= PACE.tolerance));
 }
 
 /** How often a value is above and below the previous one. */

@@ -5,8 +5,10 @@ import type { MetricsAnswer, ScalingRow, SuspectRow, ThresholdRow } from './answ
 import { describeWithTime, formatTime, shortName } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { describeOutlier, type Outlier } from './groups.ts';
+import { describeStateChange, type StateChange } from './state-changes.ts';
 
 export interface VerdictFacts extends Pick<MetricsAnswer, 'thresholds' | 'scaling' | 'suspects'> {
+  readonly states: readonly StateChange[];
   /** The most important first. */
   readonly anomalies: readonly Anomaly[];
   /** The change with the most weight, even if noise could explain it. */
@@ -27,11 +29,13 @@ const WEAK_EVIDENCE = 'Metrics alone are weak evidence';
 const WORTH_MENTIONING = 0.55;
 
 export function writeVerdict(findings: VerdictFacts): string {
-  const { partial, thresholds, scaling } = findings;
+  const { partial, thresholds, scaling, states } = findings;
   const sentences = [
     partial && `Partial result: ${partial}.`,
     thresholds.length > 0 && describeThresholds(thresholds),
     scaling.length > 0 && describeScaling(scaling),
+    states[0] &&
+      `${counted(states.length, 'state')} changed${states.length > 1 ? ', such as' : ':'} ${describeStateChange(states[0])}.`,
     describeChanges(findings),
   ];
   return sentences.filter(Boolean).join(' ');

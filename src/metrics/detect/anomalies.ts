@@ -53,6 +53,8 @@ export interface Anomaly {
   readonly values?: readonly number[];
   /** The number of resets, or of missing points. */
   readonly count?: number;
+  /** Set if it comes and goes: the number of points that left the usual level, and of all during it. */
+  readonly affected?: readonly [some: number, all: number] | undefined;
   /** The other series with the same gap or reset. */
   readonly sharedWith?: readonly MetricSignal[];
   /** Its row in the table, if it can do harm. */
@@ -166,7 +168,7 @@ function sensitivityOf(signal: MetricSignal, tried: number): Sensitivity {
     full !== undefined && level > 0.9 * full && level <= full
       ? Math.max(full - level, 0.02 * full)
       : Math.abs(level);
-  return { tried, quantum: signal.quantum, magnitude };
+  return { tried, quantum: signal.quantum, magnitude, worse: full === undefined ? 1 : -1 };
 }
 
 function spanOf({ times }: Points, from: number, to: number): Pick<Anomaly, 'start' | 'end'> {
@@ -206,6 +208,7 @@ function findShift(
   const isTrend = isGradual(own, before) && (lasts || !isShort);
   const change = isTrend ? 'trend' : own.length === 1 || (isShort && !lasts) ? 'spike' : 'step';
   const { min, max } = extremesOf({ times: window.times, values: own });
+  const [points, count = points] = [(lasts ? values.length : to) - from, episode.count];
   const score = scoreOf(episode, spread, sensitivity);
   // The series may have drifted between the baseline files and the window, as far as it does within them.
   const levels = reference && baseline ? blockMedians(baseline, Math.min(offset, DRIFT_BLOCKS)) : [0];
@@ -219,6 +222,7 @@ function findShift(
     score: (score * (own.length === 1 ? 0.8 : 1)) / Math.sqrt(1 + precedents),
     isSignificant: episode.isSignificant && !isDrift,
     precedents,
+    affected: count < points ? [count, points] : undefined,
   };
 }
 

@@ -20,6 +20,8 @@ export interface LevelChange extends IndexRange {
   readonly isSignificant: boolean;
   /** How often the series does something similar at other times. */
   readonly precedents: number;
+  /** Set if only some of its points left the usual level: how many. `during` is their median. */
+  readonly count?: number;
 }
 
 /** What a change must exceed. */
@@ -30,6 +32,8 @@ export interface Sensitivity {
   readonly quantum: number;
   /** The size against which a change from `level` is large or small. */
   readonly magnitude: (level: number) => number;
+  /** The direction in which the series gets worse: -1 for a success rate, else 1. */
+  readonly worse: 1 | -1;
 }
 
 export const MIN_BASELINE_POINTS = 3;
@@ -197,7 +201,7 @@ function scoreAmong(
   return shiftScore(without(sizes, removed), { from: from - moved, to: to - moved }, noise);
 }
 
-/** For a series that mostly stands at one value, such as an error count: where it exceeds that value more often. */
+/** For a series that mostly stands at one value, such as an error count: where it is worse than that more often. */
 function testRate(
   values: Float64Array,
   baselineLength: number,
@@ -208,7 +212,8 @@ function testRate(
   if (2 * usual.filter((value) => value === before).length <= usual.length) return undefined;
   const events: number[] = [];
   for (const [i, value] of values.entries())
-    if (value > before && isLarge(before, value, sensitivity)) events.push(i);
+    if (Math.sign(value - before) === sensitivity.worse && isLarge(before, value, sensitivity))
+      events.push(i);
   const rises = findShareRises(events, values.length, sensitivity.tried).map((rise) =>
     rise.events.filter((i) => i >= baselineLength),
   );
@@ -216,7 +221,7 @@ function testRate(
   if (own.length < MIN_BASELINE_POINTS) return undefined;
   const [from, to] = [own[0] ?? 0, (own.at(-1) ?? 0) + 1];
   const during = median(own.map((i) => values[i] ?? 0));
-  return { from, to, before, during, isSignificant: true, precedents: rises.length - 1 };
+  return { from, to, before, during, isSignificant: true, precedents: rises.length - 1, count: own.length };
 }
 
 /** A ramp is sought in the medians of at most this many blocks, and spans at least that many. */

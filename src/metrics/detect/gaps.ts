@@ -15,6 +15,8 @@ export interface Gap {
 
 const MIN_MISSING = 3;
 const MIN_POINTS = 4;
+/** Points that are much closer together than the gap is long are a burst of events, and follow no schedule. */
+const MAX_MISSING_PER_POINT = 1000;
 
 /**
  * The longest gap in the window, unless the series skips points so often that chance or a schedule explains it.
@@ -40,6 +42,7 @@ export function findGap(
     ({ missing }) => missing,
   );
   if (longest === undefined || longest.missing < MIN_MISSING) return undefined;
+  if (longest.missing > MAX_MISSING_PER_POINT * times.length) return undefined;
   const others = gaps.filter((gap) => gap !== longest);
   if (others.filter(({ missing }) => missing > longest.missing / 2).length >= 3) return undefined;
   const skipped = others.reduce((sum, { missing }) => sum + Math.min(missing, longest.missing / 2), 0);

@@ -15,6 +15,7 @@ export function tablesOf(answer: MetricsAnswer): AnswerTable[] {
     ['Thresholds', answer.thresholds],
     ['Scaling', answer.scaling],
     ['Suspects', answer.suspects],
+    ['States', answer.states],
     ['Anomalies', answer.anomalies],
     ['Correlations', answer.correlations],
     ['Groups', answer.groups],

@@ -9,6 +9,7 @@ import type { ProcessState } from '../../../input/files/recording-manifest.ts';
 import { describeEnding } from '../../../input/files/recording-manifest.ts';
 import { describeAnomaly, formatTime, shortName } from '../../../metrics/describe.ts';
 import type { Anomaly } from '../../../metrics/detect/anomalies.ts';
+import { describeStateChange } from '../../../metrics/state-changes.ts';
 import type { AgentReport } from '../../../traces/agents/survey-agents.ts';
 import type { GrowthFact } from '../../changes/growth.ts';
 import type { AnomalyFact } from '../../facts/metrics/anomalies.ts';
@@ -19,7 +20,11 @@ import { plain } from './wording.ts';
 
 const NAMES_SHOWN = 10;
 
-export function describeMetric({ row: { component, why }, anomaly }: AnomalyFact, clock: Clock): Wording {
+export function describeMetric(
+  { row: { component, why }, anomaly, state }: AnomalyFact,
+  clock: Clock,
+): Wording {
+  if (state) return plain(describeStateChange(state, (timeMs) => clock.at(timeMs)));
   const text = anomaly ? describeChange(anomaly, clock) : why;
   if (text.startsWith(component)) return plain(text);
   return { sentence: `On ${component}, ${text}`, row: `${component}: ${text}` };

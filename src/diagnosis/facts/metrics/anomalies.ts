@@ -1,8 +1,10 @@
-/** Chooses the anomalies of metrics that matter. */
+/** Chooses the changes of state and the anomalies of metrics that matter. */
 
 import { distinct, firstOfEach } from '../../../common/collections.ts';
 import type { Period } from '../../../common/interval.ts';
+import { counted } from '../../../common/plural.ts';
 import type { Anomaly } from '../../../metrics/detect/anomalies.ts';
+import { type StateChange, stateRow } from '../../../metrics/state-changes.ts';
 import type { Difference } from '../../../requests/difference.ts';
 import { ALARMING, rankSuspects, type Suspect } from '../../../requests/suspects.ts';
 import type { Deviation, FactBase, Observations } from '../../run/observations.ts';
@@ -14,6 +16,10 @@ const BESIDE_SPANS = 0.3;
 /** An anomaly with less harm is not told, unless it is one of errors. */
 const MIN_HARM = 0.25;
 const MAX_FACTS = 5;
+/** This many changes of state come before the anomalies, and at most that many are told. */
+const STATES = { first: 3, most: 20 };
+/** What requests feel comes first, then how many there are, and last what they use. */
+const LATER: Partial<Record<Difference['measure'], number>> = { traffic: 1, resource: 2 };
 const FAILURES: readonly Difference['measure'][] = ['errors', 'time', 'transit', 'saturation'];
 
 export interface AnomalyFact extends FactBase {
@@ -21,6 +27,7 @@ export interface AnomalyFact extends FactBase {
   readonly row: Difference;
   /** Undefined for a change that noise can explain, and for a replica that differs from its peers all the time. */
   readonly anomaly: Anomaly | undefined;
+  readonly state?: StateChange;
 }
 
 export interface Anomalies extends Observations<AnomalyFact> {
@@ -33,19 +40,47 @@ export interface Anomalies extends Observations<AnomalyFact> {
 
 /** @param traced the services that have spans */
 export function chooseAnomalies(run: Run, survey: MetricSurvey, traced: ReadonlySet<string>): Anomalies {
-  const all = factsOf(survey, traced);
-  const rows = all.map(({ row }) => row);
-  const suspects = rankSuspects(rows, run.loaded.inputs.map, { endMs: survey.period?.endMs ?? Infinity });
-  const facts = choose(all, suspects);
+  const [states, measured] = [survey.states.map(stateFact), factsOf(survey, traced)];
+  // Traffic follows a fault wherever that is, so it points to nobody.
+  const blamed = [...states, ...measured].filter(({ row }) => row.measure !== 'traffic' && row.harm > 0);
+  const suspects = rankSuspects(
+    blamed.map(({ row }) => row),
+    run.loaded.inputs.map,
+    { endMs: survey.period?.endMs ?? Infinity },
+  );
   const isAlarming = (suspects[0]?.score ?? 0) >= ALARMING;
+  const facts = states
+    .slice(0, STATES.most)
+    .toSpliced(STATES.first, 0, ...choose(measured, suspects, isAlarming));
+  const isFailure = ({ row, state }: AnomalyFact): boolean =>
+    state ? row.harm > 0 : FAILURES.includes(row.measure);
+  const untold = states.length - STATES.most;
   return {
     facts,
-    failing: facts.find(({ row }) => isAlarming && FAILURES.includes(row.measure)),
-    doubtful: facts.find(({ row, anomaly }) => anomaly?.change === 'step' || row.measure === 'errors'),
+    failing: facts.find((fact) => isAlarming && isFailure(fact)),
+    doubtful: facts.find(
+      ({ row, anomaly, state }) => anomaly?.change === 'step' || row.measure === 'errors' || state?.harm,
+    ),
     // Elapsed times and row numbers cannot be compared with the times of other sources.
-    deviations: all
+    deviations: blamed
       .filter(({ row }) => row.service !== '')
       .map((fact) => ({ ...fact.row, period: survey.period && fact.row.period, fact })),
+    warnings:
+      untold > 0 ? [`${counted(untold, 'more state')} changed. Use analyze_metrics to list them.`] : [],
+  };
+}
+
+function stateFact(state: StateChange): AnomalyFact {
+  const { node, first, states } = state;
+  const [{ clock, values }] = states;
+  return {
+    type: 'metric',
+    row: stateRow(state),
+    anomaly: undefined,
+    state,
+    place: { file: first.file, line: first.line },
+    period: clock === 'epoch' ? { startMs: first.time, endMs: values.at(-1)?.time ?? first.time } : undefined,
+    nodes: node === undefined ? [] : [node],
   };
 }
 
@@ -66,14 +101,24 @@ function factsOf({ table, anomalies }: MetricSurvey, traced: ReadonlySet<string>
   });
 }
 
-/** The reasons of the first suspect, then the first reason of each other, then the anomalies in their own order. */
-function choose(all: readonly AnomalyFact[], suspects: readonly Suspect[]): AnomalyFact[] {
+/**
+ * The reasons of the first suspect if it is alarming. Then, by what they measure, the first reason of each other suspect
+ * and the remaining anomalies.
+ */
+function choose(
+  all: readonly AnomalyFact[],
+  suspects: readonly Suspect[],
+  isAlarming: boolean,
+): AnomalyFact[] {
   const byRow = new Map(all.map((fact) => [fact.row, fact]));
-  const reasons = [...(suspects[0]?.reasons ?? []), ...suspects.map(({ reasons: [first] }) => first)];
-  const ranked = distinct(
-    reasons.flatMap((row) => byRow.get(row) ?? []),
-    all,
-  );
+  const among = (rows: readonly Difference[]): AnomalyFact[] => rows.flatMap((row) => byRow.get(row) ?? []);
+  const ofFirst = among(suspects[0]?.reasons ?? []);
+  const others = distinct(
+    ofFirst,
+    among(suspects.map(({ reasons: [first] }) => first)),
+    all.toSorted((a, b) => b.row.harm - a.row.harm),
+  ).sort((a, b) => (LATER[a.row.measure] ?? 0) - (LATER[b.row.measure] ?? 0));
+  const ranked = distinct(isAlarming ? ofFirst : [], others);
   const notable = ranked.filter(({ row, anomaly }) =>
     anomaly ? row.harm >= MIN_HARM || row.measure === 'errors' : row.harm >= MIN_HARM && !row.period,
   );
@@ -81,9 +126,9 @@ function choose(all: readonly AnomalyFact[], suspects: readonly Suspect[]): Anom
   return firstOfEach(notable, ({ row }) => `${row.service}\n${row.measure}`).slice(0, MAX_FACTS);
 }
 
-/** Spans show better than metrics how their service is doing, and a change of traffic only misleads. */
+/** Spans show better than metrics how their service is doing, and how much it has to do. */
 function harmOf({ measure, scope, service, harm }: Difference, traced: ReadonlySet<string>): number {
-  if (measure === 'traffic') return 0;
+  if (measure === 'traffic' && traced.size > 0) return 0;
   if (traced.size === 0 || scope === 'circumstance' || measure === 'uptime') return harm;
   return traced.has(service) ? 0 : harm * BESIDE_SPANS;
 }

@@ -35,6 +35,7 @@ export async function observeMetrics(
     ...coverage,
     ...tested,
     ...steps,
+    warnings: [...(coverage.warnings ?? []), ...(tested.warnings ?? [])],
     period: survey.period,
     facts: [...tested.facts, ...steps.facts],
   };

@@ -8,6 +8,7 @@ import { UserError } from '../../../common/user-error.ts';
 import { analyzeSeries } from '../../../metrics/analyze-metrics.ts';
 import type { Anomaly } from '../../../metrics/detect/anomalies.ts';
 import type { Metrics } from '../../../metrics/read/read-metrics.ts';
+import type { StateChange } from '../../../metrics/state-changes.ts';
 import type { Difference } from '../../../requests/difference.ts';
 import type { Telemetry } from '../../../telemetry/telemetry.ts';
 import type { Coverage } from '../../run/observations.ts';
@@ -21,6 +22,7 @@ export interface MetricSurvey {
   readonly anomalies: readonly Anomaly[];
   /** The rows of the anomalies, of smaller changes, and of replicas that differ from their peers. */
   readonly table: readonly Difference[];
+  readonly states: readonly StateChange[];
   /** What the series with dates cover. */
   readonly period: Period | undefined;
 }
@@ -63,7 +65,7 @@ export async function surveyMetrics(
     sinceMs: dated.length > 0 && Number.isFinite(asked.startMs) ? asked.startMs : undefined,
     untilMs: dated.length > 0 && Number.isFinite(endMs) ? endMs : undefined,
   };
-  const { evidence, table } = await analyzeSeries(
+  const { evidence, table, states } = await analyzeSeries(
     metrics,
     take(baseline, 'metrics of the baseline'),
     { paths: [], limit: 1, max_bytes: MAX_ANSWER_BYTES, ...window },
@@ -74,7 +76,7 @@ export async function surveyMetrics(
   const periods = dated.map(({ times }) => ({ startMs: times[0] ?? 0, endMs: times.at(-1) ?? 0 }));
   const period = periods.length > 0 ? spanOf(periods) : undefined;
   return {
-    survey: { series: metrics.series, anomalies: evidence.anomalies, table, period },
+    survey: { series: metrics.series, anomalies: evidence.anomalies, table, states, period },
     gaps,
     warnings,
     counts,

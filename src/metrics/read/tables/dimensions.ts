@@ -66,7 +66,7 @@ export function usesOf(
   let series = rows.map(() => 0);
   for (const column of inOrderOfTrial(columns)) {
     const { index, name, cells, isRequired, values } = column;
-    const isRowId = values * 2 > rows.length && timeCount >= 3;
+    const isRowId = values * 2 > rows.length && timeCount >= 3 && !column.key.endsWith('name');
     const movement = movementOf(cells, rows, series, times);
     const use = isRequired || isOwnerKey(name) ? 'label' : useOf(column, movement, isRowId, !times);
     uses.set(index, use);
