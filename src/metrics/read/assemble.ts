@@ -66,9 +66,11 @@ function commonUnits(parts: readonly FinishedTrack[]): Map<string, Unit> {
 }
 
 function warnOfEmptyColumns(tracks: readonly Track[], warn: Warn): void {
+  // Beside several labels, an empty column is more likely one more label.
   const byHeader = groupBy(tracks, ({ identity }) => identity.header);
   const empty = [...byHeader].flatMap(([header, same]) =>
-    header === undefined || same.some(({ points }) => points.present > 0)
+    header === undefined ||
+    same.some(({ points, identity }) => points.present > 0 || identity.labels.size > 2)
       ? []
       : { header, file: same[0]?.file ?? '' },
   );

@@ -203,8 +203,8 @@ function isOfRecords({ name, cells }: SampledColumn): boolean {
   if (isErrorName(key) && cells.every(isMissing)) return true;
   const most = (test: (cell: string) => boolean): boolean => texts.filter(test).length * 2 > cells.length;
   return (
-    texts.some((cell) => isProse(cell) || holdsRequestLine(cell)) ||
-    [holdsLevel, holdsMethod, (cell: string) => RECORD_ID.test(cell)].some(most)
+    texts.some((cell) => (isProse(cell) && countWords(cell) > 2) || holdsRequestLine(cell)) ||
+    [isProse, holdsLevel, holdsMethod, (cell: string) => RECORD_ID.test(cell)].some(most)
   );
 }
 
