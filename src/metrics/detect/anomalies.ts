@@ -100,6 +100,9 @@ export function findLevelChange(subject: Subject, tried: number): Anomaly | unde
   const { signal, window, baseline, reference } = subject;
   if (window.values.length === 0 || signal.meaning === 'timestamp') return undefined;
   if (signal.meaning === 'restarts') return findRestarts(subject);
+  // Most series of a device never move. One may stand at its limit, though.
+  const isFlat = !baseline && !window.thinned && window.sorted[0] === window.sorted.at(-1);
+  if (isFlat && findSaturation(signal, window, undefined) === undefined) return undefined;
   const sensitivity = sensitivityOf(signal, tried);
   const history = reference ? window : pointsWithin(signal, { untilMs: window.times.at(-1) });
   const sawtooth = findSawtooth(history);

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../common/collections.ts';
+import { groupBy, tally } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { isSecretField } from '../../../common/safety/mask-secrets.ts';
 import { listFirst } from '../../../common/shorten.ts';
@@ -200,10 +200,10 @@ function sampleColumns(
     const marks = { '.': 0, ',': 0, either: 0 };
     let [numbers, texts] = [0, 0];
     let ambiguous: string | undefined;
-    for (const cell of cells) {
-      if (reader.read(cell, '.') === undefined) texts += Number(!isMissing(cell));
-      else numbers++;
-      if (reader.mark !== undefined) marks[reader.mark]++;
+    for (const [cell, count] of tally(cells)) {
+      if (reader.read(cell, '.') !== undefined) numbers += count;
+      else if (!isMissing(cell)) texts += count;
+      if (reader.mark !== undefined) marks[reader.mark] += count;
       if (reader.mark === 'either') ambiguous ??= cell;
     }
     const lean = numbers > texts ? marks[','] - marks['.'] : 0;

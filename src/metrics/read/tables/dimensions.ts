@@ -12,8 +12,12 @@ const STATE_NAME =
 const STATE_WORD =
   /(?:^|[-_ ])(?:true|false|yes|no|on|off|up|down|(?:in)?active|(?:un)?healthy|ready|running|o(?:n|ff)line|(?:en|dis)abled)$/i;
 const IDENTITY_NAME = /(?:name|[_/]id|^id|address|path)$/;
-/** These number the rows or the rounds of a series, unless rows of one time differ in them. */
-const SERIAL_NAME = /(?:^|_)(?:id|step|iter|iteration)$/;
+/** These number the rounds of a job. */
+const ROUND_NAME = /^(?:step|iter|iteration)$/;
+/** These number what passes through, such as batches, unless they stay. */
+const SERIAL_NAME = /(?:^|(?<!sensor|device|gpu|cpu|core|disk|shard|partition|port|rank|tenant)_)id$/;
+/** The share of the times at which the id of something that stays is there. */
+const STANDING = 0.6;
 const MAX_STATES = 12;
 /** The share of a series' rows at which a column may differ from the row before and still be a state. */
 const MAX_SWITCHING = { ofState: 0.75, ofOther: 0.25 };
@@ -65,10 +69,11 @@ export function usesOf(
   const uses = new Map<number, Use>();
   let series = rows.map(() => 0);
   for (const column of inOrderOfTrial(columns)) {
-    const { index, name, cells, isRequired, values } = column;
-    const isRowId = values * 2 > rows.length && timeCount >= 3 && !column.key.endsWith('name');
+    const { index, name, cells, isRequired } = column;
     const movement = movementOf(cells, rows, series, times);
-    const use = isRequired || isOwnerKey(name) ? 'label' : useOf(column, movement, isRowId, !times);
+    const isIgnored = numbersRows(column, movement, timeCount);
+    const use =
+      isRequired || isOwnerKey(name) ? 'label' : isIgnored ? 'ignored' : useOf(column, movement, !times);
     uses.set(index, use);
     if (use === 'label') series = split(series, cells);
   }
@@ -92,15 +97,25 @@ function inOrderOfTrial(columns: readonly Dimension[]): Candidate[] {
     .sort((a, b) => rank(a) - rank(b) || b.values - a.values || isName(b) - isName(a));
 }
 
+/** Whether a column numbers rows or rounds. As a label it would give a series for each. */
+function numbersRows(
+  { key, cells, values, isNumeric }: Candidate,
+  { switches }: Movement,
+  timeCount: number,
+): boolean {
+  const rowsPerValue = cells.length / values;
+  if (rowsPerValue < 2 && timeCount >= 3 && !key.endsWith('name')) return true;
+  if (!isNumeric || switches === 0) return false;
+  const isStanding = timeCount < cells.length && rowsPerValue > timeCount * STANDING;
+  return ROUND_NAME.test(key) || (SERIAL_NAME.test(key) && !isStanding);
+}
+
 function useOf(
   { key, cells, values, isNumeric, seemsState }: Candidate,
   { series, pairs, switches, clashes }: Movement,
-  isRowId: boolean,
   isUndated: boolean,
 ): Use {
-  if (isRowId) return 'ignored';
   if (clashes > MIN_CLASHING * pairs) return 'label';
-  if (isNumeric && SERIAL_NAME.test(key) && switches > 0) return 'ignored';
   if (values > 1 && cells.filter(isMissing).length * 2 > cells.length && switches > 0) return 'ignored';
   if (seemsState && !isUndated) return switches > MAX_SWITCHING.ofState * pairs ? 'label' : 'state';
   const isIdentity = isNumeric || isUndated || IDENTITY_NAME.test(key) || values > MAX_STATES;

@@ -54,6 +54,7 @@ export function trimmedRows(lines: readonly string[], delimiter: string): SplitR
 
 /** Joins the parts of an unquoted `metric{a="1",b="2"}`. */
 export function rejoinLabels(parts: readonly string[], delimiter: string): string[] {
+  if (!parts.some((part) => part.includes('{'))) return [...parts];
   const cells: string[] = [];
   let open = -1;
   for (const part of parts) {
@@ -94,7 +95,15 @@ function readHeader(rows: readonly SplitRow[], delimiter: string): MetricsHeader
     const cells = rows[i]?.cells ?? [];
     const isUnits = best >= 0 && best === i - 1 && isUnitRow(cells);
     const isLast = !kinds.slice(i + 1).some((row) => row.includes('value'));
-    if (names > 0 && names >= countIn(best, 'text') && !isUnits && !isLast && !cells.some(isTimeText))
+    const isRepeat = cells.join() === rows[best]?.cells.join();
+    if (
+      names > 0 &&
+      !isRepeat &&
+      names >= countIn(best, 'text') &&
+      !isUnits &&
+      !isLast &&
+      !cells.some(isTimeText)
+    )
       best = i;
   }
   const row = rows[best];
