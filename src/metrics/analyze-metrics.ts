@@ -35,7 +35,14 @@ import { Selection } from './read/selection.ts';
 import type { Evidence } from './report/figures.ts';
 import { type Curve, findCurves, fitComplexity } from './scaling.ts';
 import type { Series } from './series.ts';
-import { extremesOf, type MetricSignal, type TimeWindow, toSignal, usualInterval } from './signal.ts';
+import {
+  extremesOf,
+  type MetricSignal,
+  type TimeWindow,
+  toSignal,
+  toSignals,
+  usualInterval,
+} from './signal.ts';
 import { describeStates, findStateChanges, type StateChange, stateRow } from './state-changes.ts';
 import { type Check, checkRule, parseRule } from './thresholds.ts';
 import { writeVerdict } from './verdict.ts';
@@ -80,9 +87,7 @@ export async function analyzeSeries(
   warnings.push(...checkWindow(metrics.series, request), ...describeThinning(metrics.series));
 
   const rules = (request.thresholds ?? []).map(parseRule);
-  const all = metrics.series.map((series) =>
-    toSignal(series, scaleBy === undefined || series.clock !== 'rows'),
-  );
+  const all = toSignals(metrics.series, ({ clock }) => scaleBy === undefined || clock !== 'rows');
   const thresholds: ThresholdRow[] = [];
   const checks: Check[][] = [];
   for (const rule of rules) {
@@ -95,10 +100,7 @@ export async function analyzeSeries(
     series.id,
     series.derived?.from ?? series.metric,
   ];
-  const [isSelected, isNeeded] = [
-    matcherOf(select, namesOf),
-    matcherOf(neededNames(request), namesOf),
-  ];
+  const [isSelected, isNeeded] = [matcherOf(select, namesOf), matcherOf(neededNames(request), namesOf)];
   const signals =
     select.length === 0 ? all : all.filter(({ series }) => isSelected(series) || !isNeeded(series));
   const selected = new Set(signals);

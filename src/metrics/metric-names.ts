@@ -155,7 +155,7 @@ export function counterHintOf(metric: string): 'likely' | 'possible' | undefined
   return EVENTS.test(words) ? 'possible' : undefined;
 }
 
-const SINCE = anyWord('uptime time since last elapsed second tick');
+const SINCE = anyWord('uptime time since elapsed second tick');
 /** These keep the pace of the clock just when something is stuck. */
 const STUCK = anyWord('lag delay behind oldest age wait latency success');
 

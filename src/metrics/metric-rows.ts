@@ -12,6 +12,7 @@ import {
   isOfMachine,
   isOfRejections,
   isOutgoing,
+  isTimeSince,
   resourceOf,
   tailOf,
 } from './metric-names.ts';
@@ -24,7 +25,7 @@ import { extremesOf, usualInterval } from './signal.ts';
 type Impact = Pick<Difference, 'measure' | 'harm' | 'scope' | 'times'>;
 
 /** What a row keeps of its harm. They are chosen, not fitted. */
-const KEPT = { insignificant: 0.5, old: 0.5, onePoint: 0.3, oneCount: 0.3, ofMachine: 0.3 };
+const KEPT = { insignificant: 0.5, old: 0.5, onePoint: 0.3, oneCount: 0.3, uptime: 0.1, ofMachine: 0.3 };
 /** From this share of its limit on, a resource is short. */
 const NEAR_LIMIT = 0.8;
 /** Below this share of its limit, a resource counts less the further it is from it. */
@@ -61,6 +62,9 @@ export function anomalyRows(
         (isOld || isFromStart ? KEPT.old : 1) *
         (end === start ? KEPT.onePoint : 1) *
         (isOneCount(anomaly) ? KEPT.oneCount : 1) *
+        (signal.role === 'other' && change !== 'reset' && change !== 'gap' && isTimeSince(series.metric)
+          ? KEPT.uptime
+          : 1) *
         (isOfMachine(series.metric) && series.group !== undefined ? KEPT.ofMachine : 1);
       // A point reports the interval before it.
       const period = { startMs: start - (usualInterval(times) || 0), endMs: end };
@@ -202,6 +206,6 @@ function readResource(
   if (kind === 'other' && change === 'saturation') return short(score);
   const isHeap = kind === 'memory' && HEAP.test([series.metric, ...Object.keys(series.labels)].join());
   if (isHeap && (change !== 'trend' || isHeadroom(series.metric))) return undefined;
-  const use = isShare ? Math.min(1, during / (NOTICEABLE_USE * full)) : 1;
-  return { measure: 'resource', harm: (score * Math.sqrt(growth * use)) / 1.5, scope: 'circumstance' };
+  const use = isShare ? Math.min(1, Math.abs(during) / (NOTICEABLE_USE * full)) ** (1 / 4) : 1;
+  return { measure: 'resource', harm: (score * Math.sqrt(growth) * use) / 1.5, scope: 'circumstance' };
 }

@@ -47,6 +47,23 @@ export function toSignal(series: Series, infersCounters = true): MetricSignal {
   return { ...common, ...ratesOf(recorded, series), isRate: true, quantum: perInterval };
 }
 
+/** A total that stands still, as on an idle port, is known for a counter only by the other series of its metric. */
+export function toSignals(
+  all: readonly Series[],
+  infersCounters: (series: Series) => boolean,
+): MetricSignal[] {
+  const signals = all.map((series) => toSignal(series, infersCounters(series)));
+  const counters = new Set(
+    signals.flatMap(({ isRate, series }) => (isRate && series.kind === 'unknown' ? series.metric : [])),
+  );
+  return signals.map((signal) => {
+    const { series, isRate, values } = signal;
+    const isIdle =
+      !isRate && series.kind === 'unknown' && counters.has(series.metric) && movesOf(values).falls === 0;
+    return isIdle ? { ...toSignal({ ...series, kind: 'counter' }), series } : signal;
+  });
+}
+
 function finitePoints({ times, values, thinned }: Series): Points {
   if (values.every(Number.isFinite)) return { times, values, thinned };
   const keep = (column: Float64Array): Float64Array => column.filter((_, i) => Number.isFinite(values[i]));

@@ -97,10 +97,36 @@ describe('the rows about metrics', () => {
     );
   });
 
+  it('tell the traffic of a busy port, whatever total an idle one stands at', async () => {
+    const rowAt = (i, port) => `${iso(i)},sw1,p${port},${port ? 9e14 : 1e6 * Math.min(i, 40)}`;
+    const files = { 'm.csv': `time,switch,port,bytes_sent\n${lines(120, (n) => rowAt(n >> 1, n % 2))}` };
+    expect(metricRows(await run(files, 'analyze', '.'))).toEqual([
+      expect.stringMatching(/^sw1: bytes_sent \(p0\) fell from .+ to 0/),
+    ]);
+  });
+
   it('tell a lag that keeps the pace of the clock', async () => {
     const files = { 'm.csv': table('node,seconds_behind', (i) => `n1,${90 + 10 * i}`) };
     expect((await run(files, 'metrics', '.', '--json')).anomalies).toMatchObject([{ change: 'trend' }]);
   });
+});
+
+it('gives the whole period of logs, spans and series as read', async () => {
+  const span = {
+    traceId: 'a1',
+    id: 'b1',
+    name: 'get',
+    timestamp: second(90) * 1e6,
+    duration: 5,
+    localEndpoint: { serviceName: 'api' },
+  };
+  const files = {
+    'api.log': lines(3, (i) => `${iso(10 + i)} INFO request done`),
+    'm.csv': table('cpu', () => 5),
+    'spans.json': JSON.stringify([span]),
+  };
+  expect(await run(files, 'analyze', '.')).toContain(', 2026-11-02 10:00:00 to 10:15:00 UTC: ');
+  expect((await run(files, 'analyze', '.', '--json')).summary).toMatchObject({ start: iso(0), end: iso(90) });
 });
 
 describe('a table without times', () => {

@@ -35,6 +35,7 @@ export function series(id, values, fields = {}) {
 export const metricsOf = (all, isPartial = false) => ({
   root: '/data',
   series: all,
+  states: [],
   warnings: [],
   isPartial,
   map: new SystemMap(),

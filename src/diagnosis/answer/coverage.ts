@@ -2,6 +2,7 @@
 
 import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { type Period, spanOf } from '../../common/interval.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
@@ -102,9 +103,16 @@ export function describeAmount(diagnosis: Judged, rows = diagnosis.run.rows): st
   return parts.filter((part) => !part.startsWith('0 ')).join(', ') || '0 records';
 }
 
+/** From the first to the last time of the records, the spans and the series. */
+export function periodRead({ run, metrics }: Judged): Period | undefined {
+  const periods = [run.period ?? [], run.telemetry.spans.store.period(), metrics.period ?? []].flat();
+  return periods.length > 0 ? spanOf(periods) : undefined;
+}
+
 /** `Read 7,385 records, 2026-11-03 14:00:00 to 14:06:30 UTC: api.log, db-1.log` */
 export function describeReading(diagnosis: Judged): string {
-  const { period, table, loaded, clock } = diagnosis.run;
+  const { table, loaded, clock } = diagnosis.run;
+  const period = periodRead(diagnosis);
   const names = distinct(
     table.files.map(({ log }) => log.name),
     loaded.inputs.others.map(({ name }) => name),

@@ -54,7 +54,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     byRelevance(diagnosis, changes.filter(keep), interest);
   const background = ranked((change) => isBackground(change) && isComplaint(change));
   const { rows: changeRows, total } = changeRowsOf(diagnosis, writer, ranked);
-  const { formats = [], nodes = [], ...summary } = summaryOf(run);
+  const { formats = [], nodes = [], ...summary } = summaryOf(diagnosis);
   const maxNames = Math.floor(maxBytes / BYTES_PER_NAME);
   const cutNames = new Set<string>();
   const few = (names: readonly string[]): string[] => {

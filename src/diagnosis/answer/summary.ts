@@ -6,12 +6,15 @@ import type { Period } from '../../common/interval.ts';
 import { formatTime } from '../../common/iso.ts';
 import type { Level } from '../../logs/event.ts';
 import type { Summary } from '../answer-schema.ts';
+import type { Judged } from '../faults/judge.ts';
 import { allRecords } from '../run/omitted.ts';
 import type { NodeLog, Run } from '../run/run.ts';
+import { periodRead } from './coverage.ts';
 
 const MAX_FILES_OF_NODE = 3;
 
-export function summaryOf(run: Run): Summary {
+export function summaryOf(judged: Judged): Summary {
+  const { run } = judged;
   const reports = run.table.files.flatMap(({ report }) => report ?? []);
   const formats = groupBy(
     reports.flatMap((report) => [...report.formats]),
@@ -25,7 +28,7 @@ export function summaryOf(run: Run): Summary {
     bytes: sumBy(reports, ({ bytes }) => bytes),
     events: allRecords(run),
     unparsed_lines: sumBy(reports, ({ unparsed }) => unparsed),
-    ...timesOf(run.period),
+    ...timesOf(periodRead(judged)),
     formats: Array.from(formats, ([format, own]) => ({
       format,
       files: own.length,

@@ -202,9 +202,11 @@ function isOfRecords({ name, cells }: SampledColumn): boolean {
   // It is empty but for the few rows that failed.
   if (isErrorName(key) && cells.every(isMissing)) return true;
   const most = (test: (cell: string) => boolean): boolean => texts.filter(test).length * 2 > cells.length;
+  // One short phrase, such as `no parent`, may be a label.
+  if (most(isProse) && new Set(texts.filter(isProse)).size > 1) return true;
   return (
     texts.some((cell) => (isProse(cell) && countWords(cell) > 2) || holdsRequestLine(cell)) ||
-    [isProse, holdsLevel, holdsMethod, (cell: string) => RECORD_ID.test(cell)].some(most)
+    [holdsLevel, holdsMethod, (cell: string) => RECORD_ID.test(cell)].some(most)
   );
 }
 

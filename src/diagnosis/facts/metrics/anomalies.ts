@@ -58,9 +58,7 @@ export function chooseAnomalies(run: Run, survey: MetricSurvey, traced: Readonly
   return {
     facts,
     failing: facts.find((fact) => isAlarming && isFailure(fact)),
-    doubtful: facts.find(
-      ({ row, anomaly, state }) => anomaly?.change === 'step' || row.measure === 'errors' || state?.harm,
-    ),
+    doubtful: facts.find(mayHaveHarmed),
     // Elapsed times and row numbers cannot be compared with the times of other sources.
     deviations: blamed
       .filter(({ row }) => row.service !== '')
@@ -68,6 +66,12 @@ export function chooseAnomalies(run: Run, survey: MetricSurvey, traced: Readonly
     warnings:
       untold > 0 ? [`${counted(untold, 'more state')} changed. Use analyze_metrics to list them.`] : [],
   };
+}
+
+function mayHaveHarmed({ row, anomaly, state }: AnomalyFact): boolean {
+  if (state) return row.harm > 0;
+  const isMoreTraffic = row.measure === 'traffic' && (anomaly?.during ?? 0) > (anomaly?.before ?? 0);
+  return row.measure === 'errors' || (anomaly?.change === 'step' && !isMoreTraffic);
 }
 
 function stateFact(state: StateChange): AnomalyFact {
