@@ -144,6 +144,14 @@ function isBeyondChance({ odd, others }: Apart, scale: Scale): boolean {
   });
 }
 
+/** For values without a size, such as hashes: the only peer whose value differs, if all others agree. */
+export function oddOne<Item>(peers: readonly Item[], valueIn: (peer: Item) => unknown): Item | undefined {
+  const groups = [...groupBy(peers, valueIn).values()];
+  return groups.length === 2 && peers.length >= MIN_PEERS
+    ? groups.find(({ length }) => length === 1)?.[0]
+    : undefined;
+}
+
 /**
  * `median receiveBlock: datanode019 13 s; 49 others 2.2 to 4.5 s`
  * @param write words a level, with its unit

@@ -110,7 +110,9 @@ export function factsByTopic({ facts, faults, incident }: Judged): Map<Topic, Fa
 }
 
 function factRow(topic: Topic, fact: Fact, order: number, { run, incident }: Diagnosis): PageRow {
+  const isRoutine = fact.type === 'failed-spans' && fact.behavior !== 'new' && order > 0;
   const isEssential =
+    !isRoutine &&
     (incident !== undefined || topic === 'processes' || topic === 'tests' || topic === 'spans') &&
     order < (FIRST_OF_TOPIC[topic] ?? FIRST.facts);
   return {

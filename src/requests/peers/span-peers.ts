@@ -11,6 +11,9 @@ import { callersOf, type NodeNamer } from './nodes.ts';
 import type { Comparison, RequestReader, Worker } from './peer-rows.ts';
 import { peerRows } from './peer-rows.ts';
 
+/** A healthy link to another region may take nearly this long. */
+const MIN_TRANSIT_MS = 100;
+
 /** A node that stands apart in the baseline too is left out. So are examples, whose medians are not those of all spans. */
 export function spanPeerRows({ requests, faults, nodeOf }: RequestSurvey): Difference[] {
   if (hasExamples(requests) || isSampled(requests)) return [];
@@ -84,7 +87,7 @@ function transitRows(calls: readonly Request[], reader: RequestReader<Request>):
     durationOf: ({ ownMs }) => ownMs,
     hasFailed: () => false,
   })
-    .filter(({ scope }) => scope !== 'circumstance')
+    .filter(({ scope, times }) => scope !== 'circumstance' && times && times.during >= MIN_TRANSIT_MS)
     .map((row) => ({ ...row, measure: 'transit', scope: 'own', harm: row.harm / 2 }));
 }
 

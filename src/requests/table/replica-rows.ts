@@ -1,6 +1,7 @@
 /** The rows for replicas that report another value than their peers. */
 
 import { distinct, firstOfEach, groupBy, soleItem } from '../../common/collections.ts';
+import { oddOne } from '../../common/statistics/peers.ts';
 import { instanceOf } from '../context.ts';
 import type { Difference } from '../difference.ts';
 import type { Request } from '../request.ts';
@@ -37,11 +38,12 @@ export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
           startMs: served.find((request) => (read(request) ?? first) !== first)?.timeMs ?? 0,
           endMs: undefined,
         };
+        const odd = oddOne([...latest.keys()], (i) => latest[i]);
         return replicas.flatMap(({ instance, own }, i): Difference | [] => {
-          const others = distinct(latest.toSpliced(i, 1));
+          const theirValue = latest[i === 0 ? 1 : 0];
           const { file = '', line = 0 } = own.at(-1) ?? {};
-          if (others.includes(latest[i])) return [];
-          const [ours, theirs] = [latest[i], others[0]].map((value) => quote(`${name}=${value}`));
+          if (replicas.length > 2 ? i !== odd : latest[i] === theirValue) return [];
+          const [ours, theirs] = [latest[i], theirValue].map((value) => quote(`${name}=${value}`));
           // Of two that differ, the one that missed a change is the likelier one.
           const why = `it ${latest[i] === first ? 'still ' : ''}reports ${ours}, its peers ${theirs}`;
           return {

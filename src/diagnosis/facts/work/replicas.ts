@@ -1,6 +1,7 @@
 /** Replicas whose reports of their state differ: at the same version, or for good after they had agreed. */
 
 import { append, groupBy, maxBy } from '../../../common/collections.ts';
+import { oddOne } from '../../../common/statistics/peers.ts';
 import { countBefore, mergeRows, type Rows, timedRows } from '../../../common/time-order.ts';
 import { isClockName, isGaugeName, roleOfField } from '../../../logs/fields/names.ts';
 import type { Run } from '../../run/run.ts';
@@ -152,12 +153,4 @@ function latestByNode(run: Run, rows: readonly number[]): number[] {
   const latest = new Map(rows.map((row) => [run.nodeOf(row).name, row]));
   latest.delete(undefined);
   return [...latest.values()];
-}
-
-/** The only report that differs, if at least two others agree. */
-function oddOne(reports: readonly number[], valueIn: (row: number) => number): number | undefined {
-  const groups = [...groupBy(reports, valueIn).values()];
-  return groups.length === 2 && reports.length > 2
-    ? groups.find(({ length }) => length === 1)?.[0]
-    : undefined;
 }
