@@ -274,7 +274,7 @@ export function outlierRow(outlier: Outlier): Difference {
   const isLarge =
     full === undefined
       ? peers >= NOTABLE.peers ||
-        ((role === 'resource' || LATENCY.test(series.metric)) && level >= NOTABLE.ratio * peerLevel)
+        ((role === 'resource' || LATENCY.test(series.metric)) && level >= NOTABLE.ratio * (peerLevel || 1))
       : level >= NOTABLE.share * full;
   const isNotable = isWorse && isFew && (isLarge || role === 'success');
   return {

@@ -4,7 +4,7 @@ import { append, groupBy } from '../common/collections.ts';
 import { lengthOf } from '../common/interval.ts';
 import { MIN_FACTOR } from '../common/statistics/change-test.ts';
 import { shapeOf } from '../logs/templates/shape.ts';
-import { addressesIn, joinHostPort } from '../system/address.ts';
+import { type AddressMention, addressesIn, joinHostPort } from '../system/address.ts';
 import { familyOfName } from './peers/names.ts';
 import { inOrder, type Request } from './request.ts';
 import type { RequestSurvey } from './survey.ts';
@@ -29,7 +29,8 @@ const ONLY_STATUS =
   /^(?:error|failed|failure|true)?$|^(?:\w{1,20}:? ){0,8}5\d\d$|^(?:(?:http )?\d{1,3}:? )?(?:internal(?: server)?(?: error)?|bad gateway|(?:service )?unavailable|gateway time-?out|unknown)$/i;
 /** Errors span the input if they cover this share of it, and chance would put them so close together this often. */
 const STEADY = { share: 0.2, chance: 0.01 };
-const MAX_COMPARED_CHARS = 500;
+const MAX_COMPARED_CHARS = 600;
+const BEFORE_ADDRESS = /(?<=[a-z])(?=(?:\d{1,3}\.){3}\d{1,3}:\d)/g;
 
 /** The new before the steady, origins before their echoes, and then the most frequent and the deepest. */
 export function findFailedSpans({ requests, span }: RequestSurvey): FailedSpans[] {
@@ -94,9 +95,14 @@ function repeats({ message = '' }: Request, { message: below = '' }: Request): b
   return theirs.includes(ours) || (!ONLY_STATUS.test(theirs) && ours.includes(theirs));
 }
 
+/** The addresses in a message, also one with a port that lacks the space before it. */
+export function addressesOf(message: string): AddressMention[] {
+  return addressesIn(message.slice(0, MAX_COMPARED_CHARS).replace(BEFORE_ADDRESS, ' '));
+}
+
 /** What a failed span called, or else the first address in its message. */
 export function peerNamedBy({ callee, message = '' }: Request): string | undefined {
-  const [address] = callee === undefined ? addressesIn(message.slice(0, MAX_COMPARED_CHARS)) : [];
+  const [address] = callee === undefined ? addressesOf(message) : [];
   if (address === undefined) return callee;
   return address.port === undefined ? address.host : joinHostPort(address.host, address.port);
 }

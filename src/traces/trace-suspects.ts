@@ -2,6 +2,8 @@
 
 import type { Difference } from '../requests/difference.ts';
 import { OperationTable } from '../requests/operations.ts';
+import { silenceRow } from '../requests/peers/silence-rows.ts';
+import { findSilentNodes } from '../requests/peers/silent-nodes.ts';
 import type { Trace } from '../requests/request.ts';
 import { evenSample } from '../requests/split.ts';
 import { surveyRequests } from '../requests/survey.ts';
@@ -30,6 +32,8 @@ export const MAX_TESTED_SPANS = 250_000;
 const MAX_SUSPECTS = 8;
 const MAX_REASONS = 2;
 const SKEW_HARM = 0.4;
+/** If more clocks are off, none of them is the odd one. */
+const MAX_SKEWED = 3;
 
 export function traceSuspects(
   input: TraceSet,
@@ -77,7 +81,14 @@ export function traceSuspects(
       line: 0,
     }),
   );
-  return rankSuspects([...requestTable(survey, lines), ...skewed], map, survey.span)
+  // A sample of the traces shows no absence.
+  const silent = input.spans > MAX_TESTED_SPANS ? [] : findSilentNodes(survey);
+  const rows = [
+    ...requestTable(survey, lines),
+    ...silent.filter(({ failures }) => failures.length > 0).map(silenceRow),
+    ...(skewed.length <= MAX_SKEWED ? skewed : []),
+  ];
+  return rankSuspects(rows, map, survey.span)
     .slice(0, MAX_SUSPECTS)
     .map(({ service, score, reasons }) => ({
       service,

@@ -117,7 +117,7 @@ describe('a node without spans', () => {
   it('has a row if it is called and never reports, unlike its peers', async () => {
     const { page } = await diagnose(90, (i) => toShard(i % 3, i % 3 === 2 ? { parts: [] } : {}));
     expect(page).toContain(
-      'shard-2 has no spans, and 30 spans call it from 14:00:02 to 14:01:29 (none failed)',
+      'shard-2 has no spans, and 30 spans name it as the peer from 14:00:02 to 14:01:29 (none failed)',
     );
   });
 
@@ -126,7 +126,7 @@ describe('a node without spans', () => {
     const { verdict, suspects } = await diagnose(200, (i) =>
       span('writer', 'upload', KIND.internal, {
         parts: [
-          ...(i % 20 === 3 ? [send({ error: 'no route to 10.2.0.9:7000' })] : []),
+          ...(i % 20 === 3 ? [send({ error: `no route to${i % 40 === 3 ? ' ' : ''}10.2.0.9:7000` })] : []),
           send({ parts: [span(`store${i % 4}`, 'put', KIND.internal)] }),
         ],
       }),

@@ -62,7 +62,7 @@ const BARS = [
 const MIN_SHARE_OF_GROUP = 0.75;
 /** Fewer values may be those of a cold start. */
 export const MIN_VALUES = 5;
-const NAMES_SHOWN = 3;
+const [ODD_SHOWN, OTHERS_NAMED] = [8, 2];
 const UNIT_CHARS = 20;
 
 /** The group that stands apart from the other groups, or else the nodes that stand apart from the other nodes. */
@@ -166,8 +166,8 @@ export function describeApart(
   const unit = / \D+$/.exec(high.slice(-UNIT_CHARS))?.[0] ?? '';
   const start = unit !== '' && low.endsWith(unit) ? low.slice(0, -unit.length) : low;
   const names =
-    others.length < NAMES_SHOWN ? others.map(nameOf).sort().join(', ') : `${others.length} others`;
-  const ours = listAndCount(odd, NAMES_SHOWN, (standing) => `${nameOf(standing)} ${write(standing.level)}`);
+    others.length <= OTHERS_NAMED ? others.map(nameOf).sort().join(', ') : `${others.length} others`;
+  const ours = listAndCount(odd, ODD_SHOWN, (standing) => `${nameOf(standing)} ${write(standing.level)}`);
   return `${measure}: ${ours}; ${names} ${low === high ? high : `${start} to ${high}`}`;
 }
 

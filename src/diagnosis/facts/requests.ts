@@ -10,6 +10,7 @@ import { evenly } from '../../requests/faults/line-sample.ts';
 import type { RequestLines } from '../../requests/faults/request-lines.ts';
 import { findSpanFaults } from '../../requests/faults/span-faults.ts';
 import { linePeerRows } from '../../requests/peers/line-peers.ts';
+import { silenceRow } from '../../requests/peers/silence-rows.ts';
 import type { Trace } from '../../requests/request.ts';
 import { surveyRequests } from '../../requests/survey.ts';
 import { serviceOfNode } from '../../table/requests/request-column.ts';
@@ -20,12 +21,7 @@ import type { Run } from '../run/run.ts';
 import type { Spans } from '../run/spans.ts';
 import { tracedLines } from '../run/traced-lines.ts';
 import { findEmptyResults } from './empty-results.ts';
-import {
-  type FailedSpansFact,
-  measurementOfSilence,
-  observeSpanErrors,
-  type SilentNodeFact,
-} from './spans.ts';
+import { type FailedSpansFact, observeSpanErrors, type SilentNodeFact } from './spans.ts';
 
 export type RequestFact = FactBase &
   (
@@ -143,7 +139,7 @@ async function observeSpans(
       ...table,
       ...Array.from(steady, ([fault, row]) => ({ ...row, fact: factOf(fault) })),
       ...errors.flatMap((fact) =>
-        fact.type === 'silent-node' && fact.isFailing ? { ...measurementOfSilence(fact), fact } : [],
+        fact.type === 'silent-node' && fact.isFailing ? { ...silenceRow(fact), fact } : [],
       ),
     ],
   };

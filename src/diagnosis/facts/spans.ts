@@ -3,7 +3,6 @@
 import { distinct, memoize } from '../../common/collections.ts';
 import { once } from '../../common/once.ts';
 import { countBefore } from '../../common/time-order.ts';
-import type { Measurement } from '../../requests/difference.ts';
 import { type FailedSpans, findFailedSpans } from '../../requests/failed-spans.ts';
 import { harmOf, type RequestFault } from '../../requests/faults/fault.ts';
 import { familyOfName } from '../../requests/peers/names.ts';
@@ -34,8 +33,6 @@ export interface FailedSpansFact extends FactBase, Omit<FailedSpans, 'passedTo'>
 
 export interface SilentNodeFact extends FactBase, SilentNode {
   readonly type: 'silent-node';
-  /** The start of the last span of any node. */
-  readonly endMs: number;
   /** Whether errors that are not to be expected point to it. */
   readonly isFailing: boolean;
 }
@@ -55,8 +52,6 @@ const MAX_COMPARED = { spans: 100, lines: 500, chars: 300 };
 const MAX_SILENT = 5;
 /** A span has the phase of a line of its service that is this close. */
 const NEAR_MS = 2_000;
-/** Its absence and the errors are two sources that agree. */
-export const SILENT_HARM = 0.35;
 
 export function observeSpanErrors(context: SpanContext): (FailedSpansFact | SilentNodeFact)[] {
   const { run, survey, lines, faults, isSample } = context;
@@ -103,13 +98,11 @@ export function observeSpanErrors(context: SpanContext): (FailedSpansFact | Sile
   const silent = (isSample ? [] : findSilentNodes(survey))
     .slice(0, MAX_SILENT)
     .map((found): SilentNodeFact => {
-      const { node, spans, calls, failures } = found;
+      const { node, spans, calls, failures, endMs } = found;
       const { file = '', line = 0, timeMs = 0 } = spans.at(-1) ?? calls[0] ?? {};
-      const { endMs } = survey.span;
       return {
         ...found,
         type: 'silent-node',
-        endMs,
         isFailing: failures.some((failure) => !excused.has(failure)),
         place: { file, line },
         period: { startMs: timeMs, endMs },
@@ -118,12 +111,6 @@ export function observeSpanErrors(context: SpanContext): (FailedSpansFact | Sile
     });
   const isLogged = loggedTest(run, hasErrorLine);
   return [...kinds.filter((kind, i) => i >= MAX_COMPARED.spans || !isLogged(kind)), ...silent];
-}
-
-/** The row for the ranking. */
-export function measurementOfSilence(fact: SilentNodeFact): Measurement {
-  const { node, service, period, place = { file: '', line: 0 } } = fact;
-  return { measure: 'uptime', component: node, service, harm: SILENT_HARM, scope: 'own', period, ...place };
 }
 
 /** The phase in which the logs of their service are at the first and the last of some spans. */

@@ -9,6 +9,9 @@ import { familyOfName } from './names.ts';
 import type { Comparison, Worker } from './peer-rows.ts';
 import { peerRows } from './peer-rows.ts';
 
+/** The version of a line may take a parse, so it is read from no more lines than this. */
+const MAX_VERSIONED = 50_000;
+
 /** @param faults those that are told already */
 export function linePeerRows(lines: RequestLines, faults: readonly RequestFault[]): Difference[] {
   const { table, map, kindOf, serviceOf } = lines;
@@ -19,6 +22,12 @@ export function linePeerRows(lines: RequestLines, faults: readonly RequestFault[
     }),
   );
   const nameOf = memoize((upstream: string) => map.nameOf(upstream));
+  let unread = MAX_VERSIONED;
+  const versionsIn = (rows: readonly number[]): ReturnType<RequestLines['versionReader']> => {
+    const read = rows.length <= unread ? lines.versionReader(rows[0] ?? 0) : undefined;
+    if (read !== undefined) unread -= rows.length;
+    return read;
+  };
   const routes = groupBy(lines.byOperation, ([{ name }, [row = 0]]) => {
     const { writer, called = '' } = kindOf(row);
     return [familyOfName(writer), familyOfName(called), name].join('\n');
@@ -27,7 +36,7 @@ export function linePeerRows(lines: RequestLines, faults: readonly RequestFault[
     const [operation, items] = [own[0]?.[0].name ?? '', own.flatMap(([, rows]) => Array.from(rows))];
     // Without a route, nothing shows that the requests are alike.
     if (operation === '') return [];
-    const versionOf = lines.versionReader(items[0] ?? 0);
+    const versionOf = versionsIn(items);
     const byNode = (row: number): Worker | undefined => {
       const { node } = kindOf(row);
       return node === undefined ? undefined : workers(node)(versionOf?.(row));

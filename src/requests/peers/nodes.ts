@@ -10,16 +10,21 @@ import type { Request } from '../request.ts';
 export type NodeNamer = (request: Request) => string;
 
 export function nodeNamer(requests: readonly Request[]): NodeNamer {
-  const replicas = new Map<string, Set<string>>();
-  const services = new Map<string, string[]>();
-  for (const request of requests) {
-    const [{ service }, replica] = [request.operation, replicaOf(request)];
-    const known = replicas.get(service) ?? new Set();
-    if (replica === undefined || known.has(replica)) continue;
-    replicas.set(service, known.add(replica));
-    append(services, replica, service);
-  }
+  // Reading the attributes of request lines takes a parse, so it waits until a name is needed.
+  const index = once(() => {
+    const replicas = new Map<string, Set<string>>();
+    const services = new Map<string, string[]>();
+    for (const request of requests) {
+      const [{ service }, replica] = [request.operation, replicaOf(request)];
+      const known = replicas.get(service) ?? new Set();
+      if (replica === undefined || known.has(replica)) continue;
+      replicas.set(service, known.add(replica));
+      append(services, replica, service);
+    }
+    return { replicas, services };
+  });
   return (request) => {
+    const { replicas, services } = index();
     const [{ service }, replica] = [request.operation, replicaOf(request)];
     if (replica === undefined || (replicas.get(service)?.size ?? 0) < 2) return service;
     // A host may run several services.

@@ -35,7 +35,7 @@ export interface RequestReader<Item> {
   placeOf(item: Item): Pick<Request, 'file' | 'line'>;
   /** Whether the odd ones' requests differ for a known reason, which makes the comparison idle. */
   isExplained?(odd: readonly Item[], others: readonly Item[]): boolean;
-  /** Whether they belong to a fault with an onset, which has a row in the ranking already. */
+  /** Whether a fault with an onset explains them, so that their difference counts against nobody. */
   isOfFault(odd: readonly Item[]): boolean;
 }
 

@@ -24,7 +24,11 @@ export interface SilentNode {
   readonly failures: readonly Request[];
   /** The number of later spans on each node that does the same work. */
   readonly peers: readonly number[];
+  /** The start of the last span of any node. */
+  readonly endMs: number;
 }
+
+type Silence = Omit<SilentNode, 'endMs'>;
 
 /** The spans of one node. */
 interface Reporter {
@@ -59,8 +63,8 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
     const host = hostAt(hostOf(peer)) ?? hostOf(peer);
     return names.get(peer.toLowerCase()) ?? names.get(host.toLowerCase()) ?? peer;
   });
-  const isCall = ({ isUnanswered, outcome, error }: Request): boolean =>
-    isUnanswered || (outcome === 'failed' && error !== undefined);
+  const isCall = ({ isUnanswered, outcome, error, callee }: Request): boolean =>
+    isUnanswered || (outcome === 'failed' && (error !== undefined || callee === undefined));
   const calls = groupBy(own.filter(isCall), (call) => {
     const peer = peerNamedBy(call);
     return peer && resolve(peer);
@@ -81,12 +85,14 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
       return stopOf(reporter, family, calls.get(reporter.node) ?? [], entries) ?? [];
     });
   const isExpected = expectsSpans(survey, families);
-  const absent = [...calls].flatMap(([node, all]): SilentNode | [] =>
+  const absent = [...calls].flatMap(([node, all]): Silence | [] =>
     node === undefined || names.has(node.toLowerCase()) || all.length < MIN_BAD || !isExpected(node, all)
       ? []
       : { node, service: node, spans: [], calls: all, failures: all.filter(isFailed), peers: [] },
   );
-  return [...stopped, ...absent].sort((a, b) => b.failures.length - a.failures.length);
+  return [...stopped, ...absent]
+    .map((silence) => ({ ...silence, endMs: survey.span.endMs }))
+    .sort((a, b) => b.failures.length - a.failures.length);
 }
 
 const isFailed = ({ outcome }: Request): boolean => outcome === 'failed';
@@ -115,7 +121,7 @@ function stopOf(
   family: readonly Reporter[],
   allCalls: readonly Request[],
   entries: Float64Array,
-): SilentNode | undefined {
+): Silence | undefined {
   const { node, service, spans, times, visits, endMs } = reporter;
   const [firstMs = 0, lastMs = 0] = [times[0], times.at(-1)];
   const after = (some: Float64Array, timeMs: number): number => some.length - countBelow(some, timeMs + 1e-3);

@@ -17,15 +17,16 @@ const MIN_TRANSIT_MS = 100;
 /** A node that stands apart in the baseline too is left out. So are examples, whose medians are not those of all spans. */
 export function spanPeerRows({ requests, faults, nodeOf }: RequestSurvey): Difference[] {
   if (hasExamples(requests) || isSampled(requests)) return [];
-  const faulty = new Set(
-    faults.flatMap(({ hasHistory, origins }) => (hasHistory ? origins.map(({ trace }) => trace) : [])),
+  const waiting = waitingFor(
+    faults.flatMap(({ hasHistory, origins }) => (hasHistory ? origins : [])),
+    nodeOf,
   );
   const reader: RequestReader<Request> = {
     durationOf: ({ durationMs }) => durationMs,
     hasFailed: ({ outcome }) => outcome === 'failed',
     placeOf: ({ file, line }) => ({ file, line }),
     isExplained: (odd, others) => isAbove(odd, others, nodeOf),
-    isOfFault: (odd) => 2 * odd.filter(({ trace }) => faulty.has(trace)).length > odd.length,
+    isOfFault: (odd) => 2 * odd.filter((request) => waiting.has(request)).length > odd.length,
   };
   const [own = [], usual = []] = [false, true].map((isBaseline) => {
     const some = requests.filter(({ trace }) => trace.isBaseline === isBaseline);
@@ -35,6 +36,17 @@ export function spanPeerRows({ requests, faults, nodeOf }: RequestSurvey): Diffe
   const known = new Set(usual.map(keyOf));
   const calls = requests.filter((request) => request.callee !== undefined && !request.trace.isBaseline);
   return [...own.filter((row) => !known.has(keyOf(row))), ...transitRows(calls, reader)];
+}
+
+/** The requests of other nodes that wait for some requests. */
+function waitingFor(origins: readonly Request[], nodeOf: NodeNamer): Set<Request> {
+  const [seen, waiting] = [new Set<Request>(), new Set<Request>()];
+  for (const origin of origins)
+    for (let above = origin.parent; above && !seen.has(above); above = above.parent) {
+      seen.add(above);
+      if (nodeOf(above) !== nodeOf(origin)) waiting.add(above);
+    }
+  return waiting;
 }
 
 function byNode(requests: readonly Request[], nodeOf: NodeNamer): Comparison<Request>[] {

@@ -3,6 +3,7 @@
 import { counted } from '../../../common/plural.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { listAndCount } from '../../../common/shorten.ts';
+import { describeSilentNode } from '../../../requests/peers/silence-rows.ts';
 import { countStates, describeGroup } from '../../../system/dumps/hangs.ts';
 import { describeObject } from '../../../system/objects/find-problems.ts';
 import type { BaselineFact } from '../../changes/baseline.ts';
@@ -21,7 +22,7 @@ import {
 } from './nodes.ts';
 import { describeRecords } from './records.ts';
 import { describePeers, describeRequests } from './requests.ts';
-import { describeFailedSpans, describeSilentNode } from './spans.ts';
+import { describeFailedSpans } from './spans.ts';
 import {
   describeAgentWork,
   describeGrowth,
@@ -114,7 +115,7 @@ export function describeFact(run: Run, fact: Fault['fact']): Wording {
     case 'failed-spans':
       return describeFailedSpans(run, fact);
     case 'silent-node':
-      return describeSilentNode(fact, clock);
+      return plain(describeSilentNode(fact, (timeMs) => clock.at(timeMs)));
     case 'downtime':
       return describeDowntime(run, fact);
     case 'clock-offset':
