@@ -12,6 +12,7 @@ import type { LoadedTable } from '../table/load-table.ts';
 import type { LoadedSpans } from '../traces/loaded.ts';
 import { mapSpans } from '../traces/map-spans.ts';
 import { SpanStore } from '../traces/span-store.ts';
+import { nodeNamer, withNodeNames } from './node-names.ts';
 import { SpanReader } from './spans.ts';
 import { type TableContext, withTable } from './with-table.ts';
 
@@ -117,18 +118,18 @@ export async function addSeries(
   const logs = includesLogs ? inputs.files.filter(({ state }) => !state) : [];
   const all = [...filesWith('metrics', loaded), ...amongSpans, ...logs];
   const files = [...new Map(all.map((file) => [file.path, file])).values()];
+  const nameNode = nodeNamer(loaded);
   const metrics: (Metrics | UserError)[] = [];
   for (const own of groupBy(files, ({ name }) => runOf?.(name)).values()) {
     const { readMetricsFiles } = await import('../metrics/read/read-metrics.ts');
     const options = { select, keep, limits, timezone, mayBeMixed: true, map: inputs.map };
-    metrics.push(
-      await readMetricsFiles({ root: inputs.root, files: own, warnings: [] }, options, context).catch(
-        (error: unknown) => {
-          if (error instanceof UserError) return error;
-          throw error;
-        },
-      ),
-    );
+    try {
+      const read = await readMetricsFiles({ root: inputs.root, files: own, warnings: [] }, options, context);
+      metrics.push({ ...read, series: withNodeNames(read.series, nameNode) });
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      metrics.push(error);
+    }
   }
   return { ...traced, metrics };
 }

@@ -1,4 +1,5 @@
 import { membersOf, objectsIn } from '../../common/json.ts';
+import type { NodeNamer } from '../../telemetry/node-names.ts';
 import {
   normalizeId,
   type ServiceName,
@@ -18,6 +19,7 @@ export class SpanRows extends SpanStore {
   copies = 0;
   readonly #writer: TableWriter;
   readonly #masker: ValueMasker;
+  readonly #nameNode: NodeNamer;
   #heldRows = 0;
   readonly #steps = new StepRows();
   /** The duration of each span that was written, by its identity and start. */
@@ -25,8 +27,9 @@ export class SpanRows extends SpanStore {
   /** The spans whose service is named by an enclosing object that has not ended yet. */
   readonly #waiting: { span: Span; members: string }[] = [];
 
-  constructor(writer: TableWriter, masker: ValueMasker) {
+  constructor(writer: TableWriter, masker: ValueMasker, nameNode: NodeNamer) {
     super();
+    this.#nameNode = nameNode;
     this.#writer = writer;
     this.#masker = masker;
   }
@@ -81,7 +84,10 @@ export class SpanRows extends SpanStore {
     const isInRange = this.#writer.hasTime(span.startUs / 1000);
     if (!this.#steps.add({ span: owned, members: isInRange ? members : '' }))
       this.#write(span, owner, members);
-    else if (isInRange && this.#writer.hasNode('spans', owner.service, owned.host))
+    else if (
+      isInRange &&
+      this.#writer.hasNode('spans', owner.service, this.#nameNode(owner.service, owned.host))
+    )
       this.#writer.checkRoom(++this.#heldRows);
   }
 
@@ -96,7 +102,7 @@ export class SpanRows extends SpanStore {
   }
 
   #write(span: Span, owner: ServiceName, members: string): void {
-    const node = owner.host ?? span.host ?? owner.service;
+    const node = this.#nameNode(owner.service, owner.host ?? span.host);
     if (!this.#writer.hasNode('spans', owner.service, node)) return;
     if (!span.isPartial && this.#isCopy(span, owner.service)) {
       this.copies++;

@@ -1,0 +1,29 @@
+/** Gives the instances that export spans and series the names that they have in the logs. */
+
+import { append, distinct, memoize, soleItem } from '../common/collections.ts';
+import type { Series } from '../metrics/series.ts';
+import type { LoadedTable } from '../table/load-table.ts';
+
+/** @param place the pod, instance or host that an export names beside its service */
+export type NodeNamer = (service: string, place: string | undefined) => string;
+
+/** An instance that has no log is named after its place, or else its service. */
+export function nodeNamer({ table, nodes }: LoadedTable): NodeNamer {
+  const byInstance = new Map<string, string[]>();
+  for (const [i, { node, resource }] of table.streams.entries()) {
+    const name = nodes.byStream[i];
+    if (name === undefined || resource?.service === undefined) continue;
+    for (const place of [node, resource.host]) append(byInstance, `${resource.service}\n${place}`, name);
+  }
+  const named = memoize((key: string) => soleItem(distinct(byInstance.get(key) ?? [])));
+  return (service, place) =>
+    named(`${service}\n${place ?? service}`) ?? named(`${service}\n${service}@${place}`) ?? place ?? service;
+}
+
+export function withNodeNames(all: readonly Series[], nameNode: NodeNamer): Series[] {
+  return all.map((series) => {
+    const { group, node } = series;
+    const name = group === undefined ? node : nameNode(group, node === group ? undefined : node);
+    return name === node ? series : { ...series, node: name };
+  });
+}
