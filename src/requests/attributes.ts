@@ -1,5 +1,6 @@
 /** The attributes of requests. Each pair of a name and a value exists once, so it can be compared and counted by identity. */
 
+import { isReplicaKey } from '../common/writer-keys.ts';
 import { isErrorName, isTraceName } from '../logs/fields/attributes.ts';
 import { roleOfField } from '../logs/fields/names.ts';
 import { maskPath, maskStatement } from './mask-targets.ts';
@@ -24,7 +25,6 @@ const MAX_CHARS = 300;
 
 const VERSION =
   /^(?:service\.version|(?:app[._]?)?version|release|build(?:[._]id)?|git[._](?:sha|commit)|container\.image\.tags?)$/i;
-const INSTANCE = /^(?:k8s\.pod\.name|service\.instance\.id|pod|instance|hostname)$/i;
 const STATUS = /(?:^|[._])(?:status(?:[._]?code)?|outcome|success|response[._]code)$|^otel\.status/i;
 const RESPONSE = /^bytes$|bytes[._]?(?:sent|out|written)$|(?:^|[._])res(?:ponse)?[._]/i;
 
@@ -86,7 +86,7 @@ export function isOutcome({ role }: Pick<Attribute, 'role'>): boolean {
 export function roleOf(name: string, isResource = false): AttributeRole | undefined {
   if (name.length > MAX_CHARS || isTraceName(name) || INCIDENTAL.test(name)) return undefined;
   if (VERSION.test(name)) return 'version';
-  if (INSTANCE.test(name)) return 'instance';
+  if (isReplicaKey(name)) return 'instance';
   if (isResource) return 'platform';
   if (SIZE.test(name)) return 'size';
   return isErrorName(name) ||

@@ -4,6 +4,7 @@ import { firstOfEach, groupBy } from '../common/collections.ts';
 import { highestFirst } from '../common/counting.ts';
 import { truncateText } from '../common/shorten.ts';
 import { leadingRows } from '../common/size/choose-rows.ts';
+import { DECLARED_PLACES } from '../common/writer-keys.ts';
 import type { EventRow, LogRow, SpanDetailsRow } from './answer-schema.ts';
 import { criticalTimes } from './critical-path.ts';
 import { type DescribedTrace, formatTimestamp, takeTop } from './describe-trace.ts';
@@ -50,7 +51,7 @@ const REDUNDANT =
   /^(?:span\.kind$|service\.name$|internal\.span\.|otel\.|telemetry\.|sampler\.|thread\.id$|tool\.call\.digest$)/;
 const OUTCOME = /error|exception|status/i;
 /** The attributes that identify a process, best first. */
-const IDENTITY = ['service.version', 'service.instance.id', 'k8s.pod.name', 'host.name', 'hostname'];
+const IDENTITY = ['service.version', ...DECLARED_PLACES.map(({ name }) => name)];
 
 /**
  * The details of some spans in tree order, and the number of attributes and events that had no room. Nothing is

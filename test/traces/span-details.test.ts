@@ -78,10 +78,10 @@ describe('the details of a trace', () => {
     expect(data.trace.span_details.map(({ attributes, resource }) => [attributes, resource])).toEqual([
       [
         { tenant: 'acme', code: '200' },
-        { 'service.version': '2.1', 'service.instance.id': 'web-1' },
+        { 'service.version': '2.1', 'k8s.pod.name': 'web-1' },
       ],
       [{ code: '500' }, undefined],
-      [{ code: '200' }, { 'service.instance.id': 'web-2' }],
+      [{ code: '200' }, { 'k8s.pod.name': 'web-2' }],
     ]);
   });
 

@@ -1,9 +1,9 @@
 import { parseDurationMs } from '../../common/quantity.ts';
+import { plainKey } from '../../common/writer-keys.ts';
 import type { LogEvent } from '../event.ts';
 import { flattenFields, pathOf } from '../fields/attributes.ts';
 import { getField } from '../fields/get-field.ts';
 import { holdsMethod, holdsRequestLine, holdsStatus, holdsTarget } from '../formats/json/content.ts';
-import { plainKey } from '../formats/json/keys.ts';
 import {
   failureFromFlags,
   failureFromStatus,

@@ -1,21 +1,9 @@
 /** Labels, and how names and labels say whose a series is. */
 
+import { writerKey, writersIn } from '../../common/writer-keys.ts';
+
 export type Labels = ReadonlyMap<string, string>;
 
-/** Labels that name an instance, the most specific first. */
-const NODE_KEYS = [
-  /^(?:k8s_|kubernetes_)?pod(?:_?name)?$/,
-  /^(?:agent|worker|replica|member|broker|producer|router|switch)(?:_?(?:name|id))?$/,
-  /^node(?:_?(?:name|id))?$/,
-  /^(?:service_)?instance(?:_?(?:name|id))?$/,
-  /^(?:host|server|machine|k8s_node)(?:_?(?:name|id))?$/,
-];
-const GROUP_KEYS = [
-  /^(?:service|svc)(?:_?name)?$/,
-  /^(?:app|application)(?:_?name)?$/,
-  /^job$/,
-  /^(?:component|deployment|container)(?:_?name)?$/,
-];
 /** A number or a UUID names an instance only if nothing else does. */
 const OPAQUE = /^(?:\d+|[\da-f]{8}-[\da-f-]{27})$/;
 /** A pod of a Kubernetes deployment. Its two suffixes never have vowels. */
@@ -26,17 +14,9 @@ export function normalKey(name: string): string {
   return name.toLowerCase().replace(/[\s.-]+/g, '_');
 }
 
-const OWNER_KEYS = [...NODE_KEYS, ...GROUP_KEYS];
-
-/** The position in `OWNER_KEYS` of the pattern that a name matches, or -1. */
-function ownerRank(name: string): number {
-  const key = normalKey(name);
-  return OWNER_KEYS.findIndex((pattern) => pattern.test(key));
-}
-
 /** Whether a label or column of this name says whose a series is. */
 export function isOwnerKey(name: string): boolean {
-  return ownerRank(name) >= 0;
+  return writerKey(name) !== undefined;
 }
 
 export interface Owner {
@@ -45,14 +25,16 @@ export interface Owner {
 }
 
 export function ownerOf(labels: Labels): Owner {
-  const names = [...labels.keys()].filter(isOwnerKey).sort((a, b) => ownerRank(a) - ownerRank(b));
-  const valuesOf = (ofNodes: boolean): string[] =>
-    names
-      .filter((name) => ownerRank(name) < NODE_KEYS.length === ofNodes)
-      .map((name) => labels.get(name) ?? '');
-  const instances = valuesOf(true);
-  const instance = instances.find((value) => !OPAQUE.test(value)) ?? instances[0];
-  return { instance, group: valuesOf(false)[0] ?? DEPLOYMENT_POD.exec(instance ?? '')?.[1] };
+  const writers = writersIn(labels);
+  const [service, container] = ['service', 'container'].map(
+    (wanted) => writers.find(({ kind }) => kind === wanted)?.value,
+  );
+  const places = writers.flatMap(({ kind, value }) =>
+    kind === 'service' || kind === 'container' ? [] : value,
+  );
+  // A container stands for the service, unless that has a label of its own.
+  const instance = places.find((value) => !OPAQUE.test(value)) ?? (service && container) ?? places[0];
+  return { instance, group: service ?? container ?? DEPLOYMENT_POD.exec(instance ?? '')?.[1] };
 }
 
 /** `{a="1",b="2"}` in the order of the names; empty without labels. */

@@ -85,9 +85,9 @@ const MAX_TITLE_LINES = 8;
 /** Columns of logs, requests and spans. Their values may well be numbers. */
 const LOG_COLUMN =
   /^(?:@?message|msg|log|line|content|level|severity|priority|event(?:_?(?:id|code))?|(?:http_|response_?)?(?:status|code)(?:_?code)?|exit_?code|errno|error_?code|(?:trace|span|request)_?id|(?:src|dst)_?port)$/;
-/** The only columns of text that JSON or the output of a tool may have and still be taken for metrics. */
+/** Besides those of a writer, the only columns of text that JSON or the output of a tool may have and still be taken for metrics. */
 const LABEL_COLUMN =
-  /^(?:(?:service|job|instance|pod|node|host|server|app|container|agent|worker|metric|series|kpi)(?:_?(?:name|id))?|__name__|name|measurement|units?|labels|tags|namespace|cluster|region|zone|env|(?:disk_)?device|dev|iface|intr|filesystem|mounted_on|row|_field|_measurement)$/;
+  /^(?:(?:metric|series|kpi)(?:_?(?:name|id))?|__name__|name|measurement|units?|labels|tags|namespace|cluster|region|zone|env|(?:disk_)?device|dev|iface|intr|filesystem|mounted_on|row|_field|_measurement)$/;
 const OUTCOME_COLUMN = /^(?:result|outcome|success|error|err|exception|reason|action|details?)$/;
 const RECORD_ID = /^[\da-f-]{16,40}$/i;
 /** Further columns of text in a table of processes or containers. */
@@ -156,7 +156,12 @@ function isMeasurementRow({ table, time, cells }: Preview['rows'][number]): bool
   if (table.isHeadless && keys.includes('instance') && cells.some((cell) => /^\d+$/.test(cell))) return false;
   return cells.every((cell, i) => {
     const key = keys[i] ?? '';
-    return isMeasurement(cell) || LABEL_COLUMN.test(key) || (hasResources && DETAIL_COLUMN.test(key));
+    return (
+      isMeasurement(cell) ||
+      LABEL_COLUMN.test(key) ||
+      isOwnerKey(key) ||
+      (hasResources && DETAIL_COLUMN.test(key))
+    );
   });
 }
 

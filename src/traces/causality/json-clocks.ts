@@ -1,5 +1,6 @@
 import { asString, isObject, type JsonObject, parseJson } from '../../common/json.ts';
 import { counted, countedOf, plural } from '../../common/plural.ts';
+import { writerKey } from '../../common/writer-keys.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { type ClockEvent, dropSnapshots, type Execution, toClock } from './vector-clock.ts';
 
@@ -10,8 +11,8 @@ const CLOCK_KEY =
   /^(?:(?:vector|vec|v|logical)?[_. -]?clock|vc|version[_. -]?vector|vector[_. -]?time(?:stamp)?)$/i;
 /** Fields that name the host of a record, most specific first. */
 const HOST_KEYS = ['host', 'node', 'pid', 'process'];
-const HOST_KEY =
-  /host|node|process|pid|agent|actor|replica|instance|server|service|site|member|worker|^(?:id|name|self)$/i;
+/** Those that name no writer elsewhere, but do if their value is an entry of the clock. */
+const PROCESS_KEY = /process|pid|site|^(?:id|name|self)$/i;
 /** Fields that name the other end of a message. */
 const PEER_KEY =
   /^(?:from|to|src|dst)(?![a-z])|^(?:From|To)(?![a-z])|[Pp]eer|[Rr]emote|[Ss]ender|[Rr]eceiver|[Tt]arget|[Dd]est|[Ll]eader/;
@@ -116,7 +117,7 @@ function findHost(members: JsonObject, clock: JsonObject, service: string): stri
     .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
   const key =
     HOST_KEYS.find((name) => keys.includes(name)) ??
-    keys.find((name) => HOST_KEY.test(name)) ??
+    keys.find((name) => writerKey(name) !== undefined || PROCESS_KEY.test(name)) ??
     (isEntry(service) || keys.length > 1 ? undefined : keys[0]);
   if (key !== undefined) return asString(members[key]);
   return isEntry(service) ? service : undefined;

@@ -151,12 +151,12 @@ export function isChromeSpan(value: JsonObject): boolean {
 
 export function readChromeSpan(value: JsonObject): Span {
   const { error, message } = readAttributes(value.attributes);
-  const { service = '', instance } = readAttributes(membersOf(value.resource).attributes);
+  const { service = '', host } = readAttributes(membersOf(value.resource).attributes);
   const startUs = Math.round(Number(value.ts));
   return createSpan(String(value.traceId), String(value.spanId), {
     parentId: asString(value.parentId),
     service,
-    host: instance === service ? undefined : instance,
+    host: host === service ? undefined : host,
     operation: asString(value.name) ?? '',
     startUs,
     durationUs: Math.round(Number(value.ts) + Number(value.dur)) - startUs,

@@ -1,6 +1,7 @@
 import { decodeBase64Id } from '../../common/base64.ts';
 import { memoizeWeakly } from '../../common/collections.ts';
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
+import { DECLARED_PLACES } from '../../common/writer-keys.ts';
 import { workloadOf } from '../../system/names.ts';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
 import { detectOtherUnit, nanosToMicros, parseSpanKind, peerOf, readAttributes } from './span-fields.ts';
@@ -67,11 +68,13 @@ export function readResource(resource: unknown): ServiceName | undefined {
 }
 
 const namesOf = memoizeWeakly(({ attributes }: JsonObject): ServiceName[] => {
-  const { service, instance, host } = readAttributes(attributes);
+  const { service, host, hostRank } = readAttributes(attributes);
   if (service === undefined) return [];
+  const kind = DECLARED_PLACES[hostRank]?.kind;
+  const instance = kind === 'pod' || kind === 'instance' ? host : undefined;
   // The SDKs' default is the same for all programs of a language.
   const name = service.startsWith('unknown_service') ? workloadOf(instance ?? service) : service;
-  return [{ service: name, host: instance ?? host, attributes }];
+  return [{ service: name, host, attributes }];
 });
 
 function exceptionMessage(events: unknown): string | undefined {

@@ -1,4 +1,5 @@
 import { asNumber, asString, isObject, type JsonObject } from '../../common/json.ts';
+import { DECLARED_PLACES } from '../../common/writer-keys.ts';
 import type { Attribute, AttributeTable } from '../../requests/attributes.ts';
 import { GRPC_SERVER_ERRORS, grpcCodeOf, RPC_STATUS_NAMES } from '../../requests/rpc-status.ts';
 import { joinHostPort } from '../../system/address.ts';
@@ -16,9 +17,9 @@ interface KnownAttributes {
   software: string | undefined;
   /** The server of the call, by the current conventions; by the old ones the far and the near end. */
   addresses: Partial<Record<`${CallEnd}${'Host' | 'Port'}` | 'url', string | undefined>>;
+  /** The most specific place where it ran, and the position of its key. Generated ids come after all names, that of a host first. */
   host: string | undefined;
-  /** Its pod, or else a `service.instance.id` that is a name and no generated id. */
-  instance: string | undefined;
+  hostRank: number;
   service: string | undefined;
   kind: SpanKind | undefined;
 }
@@ -30,13 +31,13 @@ export const noAttributes = (): KnownAttributes => ({
   software: undefined,
   addresses: {},
   host: undefined,
-  instance: undefined,
+  hostRank: Infinity,
   service: undefined,
   kind: undefined,
 });
 
 /** The attributes whose first value counts, in OpenTelemetry's old and new conventions and in OpenTracing. */
-const TEXTS = new Map<string, 'message' | 'software' | 'host'>([
+const TEXTS = new Map<string, 'message' | 'software'>([
   ['otel.status_description', 'message'],
   ['error.message', 'message'],
   ['exception.message', 'message'],
@@ -44,12 +45,9 @@ const TEXTS = new Map<string, 'message' | 'software' | 'host'>([
   ['db.system', 'software'],
   ['db.system.name', 'software'],
   ['messaging.system', 'software'],
-  ['host.name', 'host'],
-  ['k8s.pod.name', 'host'],
-  ['service.instance.id', 'host'],
-  ['hostname', 'host'],
-  ['ip', 'host'],
 ]);
+/** Jaeger's clients report an `ip`. */
+const PLACES = new Map([...DECLARED_PLACES.map(({ name }) => name), 'ip'].map((name, rank) => [name, rank]));
 const ADDRESSES = new Map<string, keyof KnownAttributes['addresses']>([
   ['server.address', 'serverHost'],
   ['server.port', 'serverPort'],
@@ -65,17 +63,23 @@ const ADDRESSES = new Map<string, keyof KnownAttributes['addresses']>([
 function readAttribute(known: KnownAttributes, key: string, value: unknown): void {
   const text = TEXTS.get(key);
   const address = ADDRESSES.get(key);
+  const place = PLACES.get(key);
+  if (place !== undefined) readPlace(known, asString(value), place);
   if (text !== undefined) known[text] ??= asString(value);
   if (address !== undefined) known.addresses[address] ??= asString(value);
   else if (key === 'peer.service' || key === 'service.peer.name') known.peer = asString(value) ?? known.peer;
   else if (key === 'service.name') known.service = asString(value);
   else if (key === 'span.kind') known.kind = parseSpanKind(value);
-  else if (key === 'k8s.pod.name') known.instance = asString(value);
-  else if (key === 'service.instance.id' && !isOpaqueId(String(value))) known.instance ??= asString(value);
   else if (marksError(key, value)) {
     known.error = true;
     if (key === 'error' && typeof value === 'string' && value !== 'true') known.message ??= value;
   }
+}
+
+function readPlace(known: KnownAttributes, name: string | undefined, position: number): void {
+  if (name === undefined) return;
+  const rank = isOpaqueId(name) ? PLACES.size * 2 - position : position;
+  if (rank < known.hostRank) [known.host, known.hostRank] = [name, rank];
 }
 
 function marksError(key: string, value: unknown): boolean {

@@ -1,3 +1,5 @@
+import { plainKey, WRITER_KEYS } from '../../../common/writer-keys.ts';
+
 /** The meanings that a member of a structured record can have. */
 const ROLES = ['time', 'level', 'message', 'node', 'service', 'component', 'pid'] as const;
 
@@ -18,47 +20,35 @@ export interface KeyRole {
   name: string;
 }
 
-/** The keys of each role in lower case, most reliable first. */
-const KEYS: Record<MemberRole, string> = {
+/** The keys of the roles that name no writer, in lower case, most reliable first. */
+const KEYS: Record<Exclude<MemberRole, 'node' | 'service'>, string> = {
   time: '__realtime_timestamp @t @timestamp $date timestamp time ts t datetime date_time date eventtime event_time logtime log_time asctime timeunixnano observedtimestamp timestampms time_local time_iso8601 start_time starttime startutc startlocal _time syslog_timestamp time_stamp systemtime created lasttimestamp firsttimestamp creationtimestamp __timestamp__ log.time @time instant observedtimeunixnano',
   level:
     'log.level severity_text severitytext level severity @l loglevel log_level @level levelname level_name lvl lev priority prio levelvalue level_value levelno severitynumber severity_number s loglevelname syslog_severity error_severity type_level status_level severitylevel sev l status type',
   message:
     'message msg short_message @m @mt renderedmessage @message text textpayload body event.original log messagetemplate event log_message logmessage @message formatted_message _raw log_line statement summary errormessage m error err exception reason description eventname operationname line content',
-  node: 'k8s.pod.name kubernetes.pod.name kubernetes.pod_name kubernetes_pod_name pod.name host.name hostname host.hostname pod_name podname node.name node_name nodename instance pod host k8s.node.name kubernetes.node.name kubernetes.host machinename machine_name machine computername computer syslog_hostname _hostname source_host hostid host_name server.name server_name servername source.host roleinstance cloud_roleinstance approleinstance compute.googleapis.com/resource_name instance.name instance_id instanceid instance.id service.instance.id logstreamname log_stream logstream node nodeid node_id node.id container_name container.name containername docker.container_name k8s.container.name kubernetes.container_name container container_id container.id member server replica dyno broker',
-  service:
-    'service.name service service_name servicename app app_name appname application applicationname application_name app.name cloud_rolename approlename program process_name syslog_identifier kubernetes.labels.app app.kubernetes.io/name k8s.deployment.name kubernetes.deployment.name k8s.statefulset.name k8s.daemonset.name',
   component:
     'logger log.logger logger_name loggername logger.name component source.component caller name module category c sourcecontext channel target subsystem class source logname unit facility @logger @module @caller scope src file',
   pid: 'pid process.pid process_id processid _pid procid process.id',
 };
 
-const NODE_KINDS: readonly [Slot, RegExp][] = [
-  ['pod', /pod/],
-  ['container', /container(?:.?name)?$/],
-  ['host', /host|computer|machine.?name|s\.node\.name|resource_name|instance\.name/],
-];
-
-/** A key without its case style: `podName`, `pod_name`, `Pod Name` and `@pod.name` are all `podname`. */
-export function plainKey(key: string): string {
-  return key.toLowerCase().replace(/[\s_.@-]/g, '');
-}
-
 const BY_KEY = new Map<string, KeyRole>();
 const BY_PLAIN_KEY = new Map<string, KeyRole>();
 for (const role of ROLES)
-  for (const [rank, name] of KEYS[role].split(' ').entries()) {
-    const kind = role === 'node' ? NODE_KINDS.find(([, pattern]) => pattern.test(name))?.[0] : undefined;
-    const found = { role, slot: SLOTS.indexOf(kind ?? role), rank, name };
+  for (const [rank, { name, kind }] of keysOf(role).entries()) {
+    const found = { role, slot: SLOTS.indexOf(SLOTS.find((slot) => slot === kind) ?? role), rank, name };
     if (!BY_KEY.has(name)) BY_KEY.set(name, found);
     if (!BY_PLAIN_KEY.has(plainKey(name))) BY_PLAIN_KEY.set(plainKey(name), found);
   }
 
-/**
- * Keys that name the subject of a record as often as its writer: `machine=press-2`. `node` and `instance`
- * usually name the writer.
- */
-const AMBIGUOUS = new Set('machine member server replica broker'.split(' '));
+function keysOf(role: MemberRole): readonly { name: string; kind?: string }[] {
+  if (role !== 'node' && role !== 'service') return KEYS[role].split(' ').map((name) => ({ name }));
+  return WRITER_KEYS.filter(
+    ({ kind, caveat }) => caveat !== 'label' && (kind === 'service') === (role === 'service'),
+  );
+}
+
+const AMBIGUOUS = new Set(WRITER_KEYS.flatMap(({ name, caveat }) => (caveat === 'ambiguous' ? name : [])));
 
 /** Whether a node key may name another node than the writer. So may any key in a spelling that no logger is known to use. */
 export function isAmbiguousNode(key: string): boolean {

@@ -1,6 +1,7 @@
 import { maxBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
 import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
+import { plainKey } from '../../../common/writer-keys.ts';
 import { isErrorName } from '../../fields/attributes.ts';
 import {
   countWords,
@@ -11,7 +12,7 @@ import {
   holdsTime,
   recencyOf,
 } from '../json/content.ts';
-import { plainKey, roleOfKey } from '../json/keys.ts';
+import { roleOfKey } from '../json/keys.ts';
 import { isVagueLevel } from '../json/members.ts';
 
 /** The columns of a table. */
