@@ -47,7 +47,11 @@ export async function readEvidence(
   if (evidence.lines.sides.some(({ requests }) => !requests.isComplete))
     options.gaps.push('the time budget ran out before all request lines were read');
   if (series.every(({ length }) => length === 0)) return evidence;
-  const { metricKinds } = await import('./evidence/metrics.ts');
+  const { metricKinds, stateWarnings } = await import('./evidence/metrics.ts');
+  const states = inputs.map(({ metrics }) =>
+    metrics.flatMap((read) => (read instanceof UserError ? [] : read.states)),
+  );
+  options.warnings.push(...stateWarnings(states));
   return { ...evidence, kinds: [...evidence.kinds, ...metricKinds(series)] };
 }
 

@@ -50,7 +50,7 @@ export function toSignal(series: Series, infersCounters = true): MetricSignal {
 /** A total that stands still, as on an idle port, is known for a counter only by the other series of its metric. */
 export function toSignals(
   all: readonly Series[],
-  infersCounters: (series: Series) => boolean,
+  infersCounters: (series: Series) => boolean = () => true,
 ): MetricSignal[] {
   const signals = all.map((series) => toSignal(series, infersCounters(series)));
   const counters = new Set(

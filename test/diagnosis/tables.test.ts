@@ -42,6 +42,13 @@ describe('a state', () => {
     expect([suspects[0].service, summary.series]).toEqual(['sw2', 4]);
   });
 
+  it('is told beside the differences of two runs', async () => {
+    const files = { 'bad/a.csv': FILES['a.csv'], 'good/a.csv': ports('sw1', until(60, '')) };
+    expect((await run(files, 'diff', 'bad', '--baseline', 'good', '--json')).warnings).toEqual([
+      `States are not compared. In the input: sw1 p1: link up, then down at ${iso(30)}.`,
+    ]);
+  });
+
   it('that is down throughout is no change', async () => {
     const page = await run({ 'a.csv': ports('sw1', until(60, '')) }, 'analyze', '.');
     expect(page).toMatch(/^No failure found in 2 metric series\.\nRead [^\n]+\n$/);

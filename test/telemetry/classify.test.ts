@@ -59,6 +59,10 @@ describe('a file', () => {
     ['a table of states', table('time,node,term,role', () => 'n1,4,leader')],
     ['a table with any labels', table('time,Producer,fan-tray,rpm', (i) => `sw1,Rear Left,${i}`)],
     ['a table with a status', table('time,port,status,rx', (i) => `eth0,link down,${i}`)],
+    [
+      'a table of counts by outcome',
+      `time,kind,count\n${lines(8, (i) => `${second(i >> 1)},${i % 2 ? 'ok' : 'error'},7`)}`,
+    ],
     ['a table of operations', 'op,start_ts,duration\nsend,0.1,0.2\nrecv,0.3,0.1\n'],
     ['one row with a time of Go', 'Time,Latency\n2026-11-02 10:00:00.42 +0000 UTC m=+16.39,5\n'],
     ['a benchmark', 'agents,latency_ms\n2,5\n4,9\n'],
@@ -80,6 +84,10 @@ describe('a file', () => {
     ['a table with levels', table('time,kind,pid', () => 'WARN,7')],
     ['a table of outcomes', table('time,user,result,ms', () => 'ann,denied,7')],
     ['a table with an empty column for errors', table('time,op,ms,error', () => 'put,7,')],
+    [
+      'a table with a late failure',
+      `time,op,verdict,ms\n${lines(99, (i) => `${second(i)},put,${i < 90 ? 'fine' : 'error'},7`)}`,
+    ],
     ['a table with ids', table('time,order,ms', (i) => `4bf92f3577b34da6a3ce929d0e0e473${i},7`)],
     ['a table without times', 'host,arch,ms\na,arm,5\nb,x86,9\n'],
     ['a table of status codes', table('time,status,bytes', () => '500,12')],

@@ -4,11 +4,13 @@ import { partitionPoint } from '../../common/binary-search.ts';
 import { groupBy, memoize } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import { concatenate } from '../../common/statistics/robust.ts';
 import { quantityOf, rounded } from '../../metrics/describe.ts';
 import { isOfSdk } from '../../metrics/metric-names.ts';
-import { type Series, serviceOf } from '../../metrics/series.ts';
-import { toSignal } from '../../metrics/signal.ts';
+import { type Series, type State, serviceOf } from '../../metrics/series.ts';
+import { toSignals } from '../../metrics/signal.ts';
+import { describeStateChange, findStateChanges } from '../../metrics/state-changes.ts';
 import { baseName } from '../../system/names.ts';
 import type { ItemKind, SourceFile, Store } from './evidence.ts';
 import { withoutIncidentals } from './fields.ts';
@@ -21,9 +23,8 @@ import { QUOTE_CHARS } from './line-store.ts';
 export function metricKinds(sides: readonly (readonly Series[])[]): ItemKind[] {
   const signals = sides.flatMap((series, side) => {
     const fileOf = memoize((name: string): SourceFile => ({ side, name }));
-    return series
-      .filter((own) => !isOfSdk(own))
-      .map((own) => ({ ...toSignal(own), file: fileOf(own.file), first: 0 }));
+    const signals = toSignals(series.filter((own) => !isOfSdk(own)));
+    return signals.map((signal) => ({ ...signal, file: fileOf(signal.series.file), first: 0 }));
   });
   let points = 0;
   for (const signal of signals) [signal.first, points] = [points, points + signal.values.length];
@@ -62,5 +63,21 @@ export function metricKinds(sides: readonly (readonly Series[])[]): ItemKind[] {
       items: own.flatMap(({ first, values: { length } }) => Array.from({ length }, (_, i) => first + i)),
       fields: () => [{ ...field, amount: { unit: '' }, labels: new Map() }],
     };
+  });
+}
+
+const STATES_SHOWN = 3;
+
+/**
+ * A change of state happens once, so no test can weigh it. This tells those of each side that has any.
+ * @param sides the states of each side
+ */
+export function stateWarnings(sides: readonly (readonly State[])[]): string[] {
+  return sides.flatMap((states, side) => {
+    const changes = findStateChanges(states, {});
+    const listed = listAndCount(changes, STATES_SHOWN, (change) => describeStateChange(change));
+    return changes.length > 0
+      ? `States are not compared. In the ${side > 0 ? 'baseline' : 'input'}: ${listed}.`
+      : [];
   });
 }

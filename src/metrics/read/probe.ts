@@ -17,12 +17,14 @@ import { isCallGraph } from './call-graph.ts';
 import { isOwnerKey, normalKey } from './labels.ts';
 import { isMissing, isQuantity } from './numbers.ts';
 import { Preview } from './preview.ts';
-import { isStateWord } from './tables/dimensions.ts';
+import { isStateName, isStateWord } from './tables/dimensions.ts';
 import { findHeader, trimmedRows } from './tables/header.ts';
 import { repeatsHeader } from './tables/layout.ts';
 import { findTimeColumn, isTimeText, type SampledColumn } from './tables/time-column.ts';
 
 const LINES = 40;
+/** The first message or failure of a table may come late. */
+const TABLE_LINES = 400;
 const METADATA =
   /^# ?(?:HELP [a-zA-Z_:"]|TYPE \S+ (?:counter|gauge|histogram|summary|untyped|unknown|info|stateset)\b)/;
 const SERIES = /^(?:[a-zA-Z_:][\w:.]*(?: ?\{|$)|\{")/;
@@ -68,13 +70,13 @@ function isSample(line: string): boolean {
 }
 
 /** The first lines that are complete and not empty. */
-function firstLines(head: string): string[] {
-  const lines = head.split('\n', LINES * 2);
-  if (lines.length > 1 && lines.length < LINES * 2 && head.length >= END_BYTES / 2) lines.pop();
+function firstLines(head: string, count: number = LINES): string[] {
+  const lines = head.split('\n', count * 2);
+  if (lines.length > 1 && lines.length < count * 2 && head.length >= END_BYTES / 2) lines.pop();
   return lines
     .map((line) => line.replace(/\r$/, ''))
     .filter((line) => line.trim() !== '')
-    .slice(0, LINES);
+    .slice(0, count);
 }
 
 /** Enough for the header and a few rows of a table with thousands of columns. */
@@ -89,6 +91,8 @@ const LOG_COLUMN =
 const LABEL_COLUMN =
   /^(?:(?:metric|series|kpi)(?:_?(?:name|id))?|__name__|name|measurement|units?|labels|tags|namespace|cluster|region|zone|env|(?:disk_)?device|dev|iface|intr|filesystem|mounted_on|row|_field|_measurement)$/;
 const OUTCOME_COLUMN = /^(?:result|outcome|success|error|err|exception|reason|action|details?)$/;
+const OUTCOME_WORD =
+  /^(?:ok|success|succeeded|passed|error|fail(?:ed|ure)?|timeout|denied|refused|rejected)$/i;
 const RECORD_ID = /^[\da-f-]{16,40}$/i;
 /** Further columns of text in a table of processes or containers. */
 const DETAIL_COLUMN = /^(?:id|cpu|user|command|cmd|tty|s|stat|pr|start|time\+?)$/;
@@ -112,7 +116,7 @@ export function isMetricsFile(file: Located & { bytes: number }, head: string): 
   // Most logs end the test here.
   if (head.split('\n', 2).filter((line) => CLOCK_NEAR_START.test(line)).length === 2) return false;
   if (metricsFormat(head) !== undefined || isCallGraph(head)) return true;
-  const lines = firstLines(Buffer.from(head, 'latin1').toString());
+  const lines = firstLines(Buffer.from(head, 'latin1').toString(), TABLE_LINES);
   const isWide =
     head.length >= END_BYTES / 2 && lines.length <= MAX_TITLE_LINES && /^[^{[]{1,200}[,;\t]/.test(head);
   return !/^\s*[{[]/.test(head) && isSeriesTable(isWide ? firstLines(wideHead(file)) : lines);
@@ -177,8 +181,9 @@ function isSeriesTable(lines: readonly string[]): boolean {
   if (lines.slice(0, header.dataLine - 1).filter((line) => /\d:\d\d:\d/.test(line)).length > 1) return false;
   const all = trimmedRows(lines.slice(header.dataLine - 1), header.delimiter);
   const rows = all.filter(({ cells }) => cells.length === header.width && !repeatsHeader(cells, header));
-  // One row may be a total, be cut off or have a typing error.
-  if (all.filter(({ cells }) => cells.length !== header.width).length > 1) return false;
+  // A few rows may be totals, be cut off or have typing errors.
+  if (all.filter(({ cells }) => cells.length !== header.width).length > Math.ceil(all.length / LINES))
+    return false;
   const columns = header.names.map(
     (name, i): SampledColumn => ({ name, cells: rows.map(({ cells }) => cells[i] ?? ''), decimal: '.' }),
   );
@@ -188,6 +193,9 @@ function isSeriesTable(lines: readonly string[]): boolean {
   if (messageColumns(header.names.map(normalKey)).length > 0) return false;
   if (rest.some(isOfRecords) || !rest.some((column) => !isLabel(column) && column.cells.some(isQuantity)))
     return false;
+  // Samples share their times. Rows that each have their own and say how they ended are events.
+  const moments = new Set(columns[time?.column ?? -1]?.cells);
+  if (moments.size * 2 > rows.length && rest.some(hasOutcomes)) return false;
   // Rows without times are samples only if nothing but their order tells them apart.
   return (
     time !== undefined || (rows.length >= MIN_ROWS && rest.every(({ cells }) => cells.every(isMeasurement)))
@@ -213,6 +221,11 @@ function isOfRecords({ name, cells }: SampledColumn): boolean {
     texts.some((cell) => (isProse(cell) && countWords(cell) > 2) || holdsRequestLine(cell)) ||
     [holdsLevel, holdsMethod, (cell: string) => RECORD_ID.test(cell)].some(most)
   );
+}
+
+function hasOutcomes({ name, cells }: SampledColumn): boolean {
+  const key = normalKey(name);
+  return !isStateName(key) && !LABEL_COLUMN.test(key) && cells.some((cell) => OUTCOME_WORD.test(cell));
 }
 
 /** Names such as `New York` and states such as `link down` have several words too. */

@@ -69,7 +69,9 @@ export class StateStore {
       if (values.length < 2) return [];
       const { instance, group } = ownerOf(labels);
       const node = instance ?? group ?? nodeOfFile.get(input.file.name);
-      const of = [...labels].flatMap(([key, value]) => (isOwnerKey(key) ? [] : value));
+      const of = [...labels].flatMap(([key, value]) =>
+        isOwnerKey(key) ? [] : /^\d+$/.test(value) ? `${key} ${value}` : value,
+      );
       return { name, node, of, clock, values };
     });
   }

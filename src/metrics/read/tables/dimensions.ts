@@ -55,6 +55,8 @@ interface Movement {
   clashes: number;
 }
 
+export const isStateName = (key: string): boolean => STATE_NAME.test(key);
+
 /** Whether a cell says how something stands, as `up` and `im-state-down` do. */
 export const isStateWord = (cell: string): boolean => STATE_WORD.test(cell);
 
