@@ -56,6 +56,7 @@ export interface State {
   /** The name of the column. */
   readonly name: string;
   readonly node: string | undefined;
+  readonly group: string | undefined;
   /** The other labels that say what has the state, such as the name of an interface. */
   readonly of: readonly string[];
   readonly clock: Series['clock'];

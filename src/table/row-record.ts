@@ -76,9 +76,8 @@ export class RowRecord {
   }
 }
 
-/** The non-empty cells of a record by column name. The header row and the title rows above it have none. */
+/** The non-empty cells of a record by column name. */
 function namedCells(event: LogEvent, header: TableHeader): Record<string, string> {
-  if (event.line <= header.line) return {};
   const cells = cellsOfRow(firstRow(event, header), header);
   return Object.fromEntries(
     header.names.flatMap((name, i) => (name && cells[i]?.value ? [[name, cells[i].value]] : [])),

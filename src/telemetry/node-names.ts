@@ -20,7 +20,10 @@ export function nodeNamer({ table, nodes }: LoadedTable): NodeNamer {
     named(`${service}\n${place ?? service}`) ?? named(`${service}\n${service}@${place}`) ?? place ?? service;
 }
 
-export function withNodeNames(all: readonly Series[], nameNode: NodeNamer): Series[] {
+export function withNodeNames<Named extends Pick<Series, 'node' | 'group'>>(
+  all: readonly Named[],
+  nameNode: NodeNamer,
+): Named[] {
   return all.map((series) => {
     const { group, node } = series;
     const name = group === undefined ? node : nameNode(group, node === group ? undefined : node);

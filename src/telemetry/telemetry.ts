@@ -125,7 +125,11 @@ export async function addSeries(
     const options = { select, keep, limits, timezone, mayBeMixed: true, map: inputs.map };
     try {
       const read = await readMetricsFiles({ root: inputs.root, files: own, warnings: [] }, options, context);
-      metrics.push({ ...read, series: withNodeNames(read.series, nameNode) });
+      metrics.push({
+        ...read,
+        series: withNodeNames(read.series, nameNode),
+        states: withNodeNames(read.states, nameNode),
+      });
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       metrics.push(error);

@@ -95,7 +95,7 @@ const OUTCOME_WORD =
   /^(?:ok|success|succeeded|passed|error|fail(?:ed|ure)?|timeout|denied|refused|rejected)$/i;
 const RECORD_ID = /^[\da-f-]{16,40}$/i;
 /** Further columns of text in a table of processes or containers. */
-const DETAIL_COLUMN = /^(?:id|cpu|user|command|cmd|tty|s|stat|pr|start|time\+?)$/;
+const DETAIL_COLUMN = /^(?:(?:container_)?id|cpu|user|command|cmd|tty|s|stat|pr|start|time\+?)$/;
 const RESOURCE_COLUMN = /cpu|mem|^command$|^metric|^value$/;
 /** The `message` of an envelope may just confirm the request. */
 const LOG_MEMBER =
@@ -141,6 +141,8 @@ function hasOnlyMeasurements(file: Located & { bytes: number }, head: string): b
   );
 }
 
+const isLabelName = (name: string): boolean => LABEL_COLUMN.test(normalKey(name)) || isOwnerKey(name);
+
 /** Whether a line has a time and words. */
 function isLogRecord(line: string): boolean {
   return /\d:\d\d:\d/.test(line) && / [a-z]{2,20} [a-z]{2}/i.test(line);
@@ -160,12 +162,7 @@ function isMeasurementRow({ table, time, cells }: Preview['rows'][number]): bool
   if (table.isHeadless && keys.includes('instance') && cells.some((cell) => /^\d+$/.test(cell))) return false;
   return cells.every((cell, i) => {
     const key = keys[i] ?? '';
-    return (
-      isMeasurement(cell) ||
-      LABEL_COLUMN.test(key) ||
-      isOwnerKey(key) ||
-      (hasResources && DETAIL_COLUMN.test(key))
-    );
+    return isMeasurement(cell) || isLabelName(key) || (hasResources && DETAIL_COLUMN.test(key));
   });
 }
 
@@ -189,9 +186,11 @@ function isSeriesTable(lines: readonly string[]): boolean {
   );
   const { time, others } = findTimeColumn(columns, () => false);
   const rest = columns.filter((_, i) => !others.has(i));
-  const isLabel = ({ name }: SampledColumn): boolean => LABEL_COLUMN.test(normalKey(name));
   if (messageColumns(header.names.map(normalKey)).length > 0) return false;
-  if (rest.some(isOfRecords) || !rest.some((column) => !isLabel(column) && column.cells.some(isQuantity)))
+  if (
+    rest.some(isOfRecords) ||
+    !rest.some((column) => !isLabelName(column.name) && column.cells.some(isQuantity))
+  )
     return false;
   // Samples share their times. Rows that each have their own and say how they ended are events.
   const moments = new Set(columns[time?.column ?? -1]?.cells);
@@ -210,7 +209,7 @@ function isOfRecords({ name, cells }: SampledColumn): boolean {
   if (key === 'status' && texts.some(isStateWord)) return false;
   if (LOG_COLUMN.test(key)) return true;
   if (/status|code/.test(key) && cells.some((cell) => holdsStatus(key, cell))) return true;
-  if (LABEL_COLUMN.test(key) || isOwnerKey(name)) return false;
+  if (isLabelName(name)) return false;
   if (OUTCOME_COLUMN.test(key) && texts.some((cell) => /^\p{L}/u.test(cell))) return true;
   // It is empty but for the few rows that failed.
   if (isErrorName(key) && cells.every(isMissing)) return true;
@@ -224,8 +223,7 @@ function isOfRecords({ name, cells }: SampledColumn): boolean {
 }
 
 function hasOutcomes({ name, cells }: SampledColumn): boolean {
-  const key = normalKey(name);
-  return !isStateName(key) && !LABEL_COLUMN.test(key) && cells.some((cell) => OUTCOME_WORD.test(cell));
+  return !isStateName(normalKey(name)) && !isLabelName(name) && cells.some((cell) => OUTCOME_WORD.test(cell));
 }
 
 /** Names such as `New York` and states such as `link down` have several words too. */

@@ -72,7 +72,7 @@ export class StateStore {
       const of = [...labels].flatMap(([key, value]) =>
         isOwnerKey(key) ? [] : /^\d+$/.test(value) ? `${key} ${value}` : value,
       );
-      return { name, node, of, clock, values };
+      return { name, node, group, of, clock, values };
     });
   }
 }
