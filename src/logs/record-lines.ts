@@ -4,7 +4,7 @@ import type { RowJoiner } from '../input/tables/rows.ts';
 import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensDocument } from './formats/records/json-block.ts';
 import type { TableHeader } from './formats/tables/columns.ts';
-import { findHeader, isHeadComplete } from './formats/tables/header.ts';
+import { findHeader, isHeadComplete, TABLE_FILE } from './formats/tables/header.ts';
 import { maskSecretCells, tableRows } from './formats/tables/rows.ts';
 import { isW3cDirective, parseW3cHeader } from './formats/tables/w3c.ts';
 
@@ -103,9 +103,11 @@ export class RecordLines {
       name,
     );
     this.header = header;
+    // Above a table that a program printed, there is its other output and no title.
+    const hasTitle = header?.kind === 'export' || TABLE_FILE.test(name);
     for (const [index, text] of head.entries()) {
       const line = index + 1;
-      const isSkipped = header !== undefined && line <= header.line;
+      const isSkipped = header !== undefined && (hasTitle ? line <= header.line : line === header.line);
       if (!isSkipped && !this.#pushBody(text, line)) return false;
       if (line === header?.line) this.#startTable(header, text);
     }

@@ -161,6 +161,21 @@ describe('a table without times', () => {
     ]);
   });
 
+  it('takes no row of words for its header', async () => {
+    const rows = 'Variable_name\tValue\nmode\tfast\nreport_password\tYy8hunterXy7\nversion\t8.0.36\n';
+    const answer = await run({ 'a.tsv': rows }, 'query', '.', '--format', 'lines', '--json');
+    expect(answer.total).toBe(3);
+    expect(JSON.stringify(answer)).not.toMatch(/hunter/i);
+  });
+
+  it('hides neither the output of a program around it nor the cells beyond its header', async () => {
+    const files = {
+      'run.log': 'ERROR no config\nname\tcount\tsize\na\t1\t2\nb\t3\t4\nc\t5\t6\nd\t7\t8\tsurplus\n',
+    };
+    expect(await run(files, 'query', '.', '--text', 'config')).toContain('no config');
+    expect(await run(files, 'query', '.', '--text', 'surplus')).toContain('surplus');
+  });
+
   it('keeps a row that is named like a statistic', async () => {
     expect((await run({ 'a.csv': 'name,ms\nmean,4\nmax,9\n' }, 'query', '.', '--json')).total).toBe(2);
   });

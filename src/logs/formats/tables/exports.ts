@@ -4,7 +4,7 @@ import type { LogEvent } from '../../event.ts';
 import { eventAttributes, isErrorName } from '../../fields/attributes.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { attributesIn, unwrapMember } from '../json/envelopes.ts';
-import { prefixOfContainer } from '../json/keys.ts';
+import { prefixOfContainer, roleOfKey } from '../json/keys.ts';
 import { parseJsonLine } from '../json/parse.ts';
 import { partsOfEnvelope, recordOfMembers, timeOfValue } from '../json/record.ts';
 import type { TableHeader } from './columns.ts';
@@ -19,7 +19,8 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
   if (cells.length === 1) return undefined;
   const rowMs = timeOfRow(cells, header, context);
   if (rowMs === undefined && cells.length < header.names.length) return undefined;
-  if (header.kind === 'data') return recordOfCells(cells, rowMs, header, context);
+  if (header.kind === 'data')
+    return cells.length > header.names.length ? undefined : recordOfCells(cells, rowMs, header, context);
   if (header.isRequests === true) {
     const fields = rowLabels(cells, header, -1);
     const request = recordOfMembers(fields, row, context);
@@ -70,7 +71,7 @@ const OF_STORE =
 /** The columns that tell what happened, as opposed to who wrote it and where it is stored. */
 function attributesOfRow(labels: JsonObject, outer: EventParts): JsonObject | undefined {
   const own = eventAttributes({ ...outer, fields: labels, message: '' }).flatMap(({ name, value }) =>
-    OF_STORE.test(name) ? [] : [[name, value]],
+    OF_STORE.test(name) || (roleOfKey(name) && outer.node?.includes(String(value))) ? [] : [[name, value]],
   );
   const nested = attributesIn(labels, '');
   return own.length === 0 ? nested : { ...withNumbers(Object.fromEntries(own)), ...nested };

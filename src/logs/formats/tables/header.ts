@@ -15,7 +15,7 @@ const MAX_HEADER_CHARS = 16_384;
 /** A clock, a key with a value, or a JSON object: none occurs in a header row. */
 const DATA = /\d:\d|=|: |^\{/;
 const NAME = /^(?![\d+-])[^\n]{0,120}$/;
-const TABLE_FILE = /\.[ct]sv(?:\.|$)/i;
+export const TABLE_FILE = /\.[ct]sv(?:\.|$)/i;
 
 /**
  * Whether the first lines of a file are enough for `findHeader`. Most logs are recognized by their first
@@ -34,9 +34,15 @@ export function findHeader(lines: readonly string[], fileName: string): TableHea
   const declared = declaredDelimiter(lines[0] ?? '');
   const candidates = lines.flatMap((text, index) => parseHeader(text, declared, index + 1) ?? []);
   const isTableFile = TABLE_FILE.test(fileName);
+  // Below a line of as many names, it is a row of words.
+  const isTopmost = ({ names, line }: TableHeader): boolean =>
+    !candidates.some((above) => above.line < line && above.names.length === names.length);
   const header =
     candidates.find(({ kind }) => kind === 'export') ??
-    candidates.find((each) => (isTableFile || hasPlainNames(each)) && fitsRows(each, lines.slice(each.line)));
+    candidates.find(
+      (each) =>
+        (isTableFile || hasPlainNames(each)) && isTopmost(each) && fitsRows(each, lines.slice(each.line)),
+    );
   if (header !== undefined)
     return holdsRecords(lines.slice(0, header.line - 1)) ? undefined : withContent(header, lines);
   const first = isTableFile ? candidates.find(({ line }) => line === 1) : undefined;
