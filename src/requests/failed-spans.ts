@@ -100,8 +100,15 @@ export function addressesOf(message: string): AddressMention[] {
   return addressesIn(message.slice(0, MAX_COMPARED_CHARS).replace(BEFORE_ADDRESS, ' '));
 }
 
-/** What a failed span called, or else the first address in its message. */
-export function peerNamedBy({ callee, message = '' }: Request): string | undefined {
+/** The callee of a span, unless that answered well and in time, or else the first address in its message. */
+export function peerNamedBy({
+  callee: called,
+  children,
+  durationMs,
+  message = '',
+}: Request): string | undefined {
+  const isAnswered = children.some((child) => child.outcome === 'ok' && child.durationMs < durationMs);
+  const callee = isAnswered ? undefined : called;
   const [address] = callee === undefined ? addressesOf(message) : [];
   if (address === undefined) return callee;
   return address.port === undefined ? address.host : joinHostPort(address.host, address.port);

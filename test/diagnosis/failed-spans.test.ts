@@ -135,9 +135,27 @@ describe('a node without spans', () => {
     expect(suspects?.[0]?.component).toBe('10.2.0.9:7000');
   });
 
+  it('is no news for an outside server that only failed calls name', async () => {
+    const { page } = await diagnose(120, (_, isLate) =>
+      span(
+        'mailer',
+        'send',
+        KIND.client,
+        isLate ? { error: 'refused', attributes: { 'server.address': 'smtp' } } : {},
+      ),
+    );
+    expect(page).toContain('error mailer send to smtp: refused');
+    expect(page).not.toContain('has no spans');
+  });
+
   it.each([
     ['a database', () => withQuery()],
     ['a replica that another replaces', (i: number) => toShard(i < 120 ? i % 3 : 1 + (i % 3))],
+    [
+      'spans that name no replica',
+      (i: number) =>
+        serve('api', '/a', i % 3 || i > 90 ? { resource: { 'k8s.pod.name': `api-${i % 2}` } } : {}),
+    ],
     ['a job that ends', (i: number) => (i < 40 && i % 2 ? span('migrate', 'step', KIND.internal) : shop())],
   ])('is no news for %s', async (_, rootOf) => {
     expect((await diagnose(240, rootOf)).page).toMatch(/^No failure found[^\n]*\nRead/);

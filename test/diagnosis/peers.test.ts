@@ -50,6 +50,16 @@ describe('the spans of peers', () => {
   });
 
   it.each([
+    [
+      'spans that name no replica',
+      (i: number) =>
+        span(
+          'store',
+          'put',
+          KIND.server,
+          i % 4 ? { resource: { 'k8s.pod.name': `store-${i % 4}` } } : { ms: 900 },
+        ),
+    ],
     ['two nodes', (i: number) => store(i % 2, i % 2 ? 3_000 : 100)],
     ['nodes that all differ', (i: number) => store(i % 6, 100 * 1.7 ** (i % 6))],
     ['a node with two requests', (i: number) => (i % 90 === 7 ? store(9, 3_000) : store(i % 3, 100))],

@@ -32,6 +32,14 @@ export function nodeNamer(requests: readonly Request[]): NodeNamer {
   };
 }
 
+/** Tells whether a name is that of a service with replicas. A span under that name may be of any of them. */
+export function unplacedTest(requests: readonly Request[], nodeOf: NodeNamer): (name: string) => boolean {
+  const replicated = new Set<string>();
+  for (const request of requests)
+    if (nodeOf(request) !== request.operation.service) replicated.add(request.operation.service);
+  return (name) => replicated.has(name);
+}
+
 function replicaOf(request: Request): string | undefined {
   const instance = instanceOf(request);
   return instance === undefined || isOpaqueId(instance) ? (hostOf(request) ?? instance) : instance;

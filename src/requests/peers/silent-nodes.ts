@@ -10,7 +10,7 @@ import { MIN_BAD } from '../series.ts';
 import { EXPORT_LAG_MS, type RequestSurvey } from '../survey.ts';
 import { hasExamples, isSampled } from '../weights.ts';
 import { familyOfName } from './names.ts';
-import type { NodeNamer } from './nodes.ts';
+import { type NodeNamer, unplacedTest } from './nodes.ts';
 
 export interface SilentNode {
   /** Not masked. */
@@ -55,7 +55,10 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
   const { requests, nodeOf, hostAt } = survey;
   if (hasExamples(requests) || isSampled(requests)) return [];
   const own = requests.filter(({ trace }) => !trace.isBaseline).sort(inOrder);
-  const reporters = Array.from(groupBy(own, nodeOf), ([node, spans]) => reporterOf(node, spans, nodeOf));
+  const isOfAny = unplacedTest(own, nodeOf);
+  const reporters = [...groupBy(own, nodeOf)].flatMap(([node, spans]) =>
+    isOfAny(node) ? [] : reporterOf(node, spans, nodeOf),
+  );
   const names = new Map(
     reporters.flatMap(({ node, service }) => [service, node].map((name) => [name.toLowerCase(), name])),
   );
@@ -161,12 +164,20 @@ function expectsSpans(
   const answered = new Set(
     requests.flatMap((request) => (request.parent && isServed(request) ? request.parent.operation.name : [])),
   );
+  const untraced = new Set(
+    requests.flatMap(({ outcome, children, operation }) =>
+      outcome === 'ok' && children.length === 0 ? operation : [],
+    ),
+  );
   return (callee, calls) => {
     if (calls.some(({ attributes }) => attributes.some(({ name }) => STORAGE.test(name)))) return false;
     const family = familyOfName(callee);
     if (usual.has(callee) || (family !== '' && families.has(family))) return true;
-    // An address in a message is a callee only if that operation makes calls.
-    const isCall = calls.some((call) => call.callee !== undefined || answered.has(call.operation.name));
+    // An operation that succeeds without a span below it calls something that has none.
+    const isCall = calls.some(
+      (call) =>
+        answered.has(call.operation.name) || (call.callee !== undefined && !untraced.has(call.operation)),
+    );
     return isCall && calls.every((call) => isFailed(call) && !(call.status >= 400));
   };
 }

@@ -7,7 +7,7 @@ import type { RequestSurvey } from '../survey.ts';
 import { isAnsweredCall } from '../table/blame.ts';
 import { hasExamples, isSampled } from '../weights.ts';
 import { familyOfName } from './names.ts';
-import { callersOf, type NodeNamer } from './nodes.ts';
+import { callersOf, type NodeNamer, unplacedTest } from './nodes.ts';
 import type { Comparison, RequestReader, Worker } from './peer-rows.ts';
 import { peerRows } from './peer-rows.ts';
 
@@ -52,8 +52,10 @@ function waitingFor(origins: readonly Request[], nodeOf: NodeNamer): Set<Request
 function byNode(requests: readonly Request[], nodeOf: NodeNamer): Comparison<Request>[] {
   const familyOf = memoize(familyOfName);
   const workers = memoize((_labels: Request['resource']) => new Map<string, Worker>());
-  const workerOf = (request: Request): Worker => {
+  const isOfAny = unplacedTest(requests, nodeOf);
+  const workerOf = (request: Request): Worker | undefined => {
     const [name, known] = [nodeOf(request), workers(request.resource)];
+    if (isOfAny(name)) return undefined;
     const worker = known.get(name) ?? { name, service: request.operation.service, labels: request.resource };
     known.set(name, worker);
     return worker;

@@ -21,14 +21,14 @@ const named = (name: string): string => quoteLine(name, NAME_CHARS);
 /** The row is laid out like that of a log line: `14:02:12-14:02:14 9x error api GET /cart to db-1: timed out`. */
 export function describeFailedSpans(run: Run, fact: FailedSpansFact): Wording {
   const { spans, example, nodes, passedTo, behavior, phase, traces, isEstimate } = fact;
-  const { message = '', operation, callee } = example;
+  const { message = '', operation } = example;
+  const callee = peerNamedBy(example) === example.callee ? example.callee : undefined;
   const period = { startMs: spans[0].timeMs, endMs: (spans.at(-1) ?? example).timeMs };
   const about = isEstimate ? 'about ' : '';
   const service = soleItem(distinct(spans.map((span) => span.operation.service)));
-  const who =
-    nodes.length > NAMES_SHOWN
-      ? `${nodes.length} nodes${service ? ` of ${named(service)}` : ''}`
-      : nodes.map(named).join(', ');
+  const names = listAndCount(nodes, NAMES_SHOWN, named);
+  const isCounted = nodes.length > NAMES_SHOWN || (nodes.length > 1 && names.length > NAME_CHARS);
+  const who = isCounted ? `${nodes.length} nodes${service ? ` of ${named(service)}` : ''}` : names;
   const peers = largestFirst(spans, peerNamedBy).flatMap(([peer, own]) => (peer ? { peer, own } : []));
   const isToOne = peers.length === 1 && callee !== undefined && peers[0]?.own.length === spans.length;
   const what =
@@ -49,7 +49,7 @@ export function describeFailedSpans(run: Run, fact: FailedSpansFact): Wording {
     run.clock.span(period),
     countOf(spans) > 1 && `${about}${count(countOf(spans))}x`,
     note && `(${note})`,
-    `error ${nodes.length > NAMES_SHOWN ? 'on ' : ''}${who} ${what}`,
+    `error ${isCounted ? 'on ' : ''}${who} ${what}`,
   ];
   const ofPeers =
     (peers.length > 1 || (callee !== undefined && !isToOne)) &&
