@@ -38,6 +38,16 @@ describe('the spans of peers', () => {
     expect(byName.page).toContain('median GET /items: cart-v2 (2 nodes) 936 ms; cart-v1 (2 nodes) 21 ms');
   });
 
+  it('compare the tenants of one operation', async () => {
+    const { page } = await ofSpans(120, (i) =>
+      serve('cart', '/items', {
+        ms: i % 5 ? 20 : 900,
+        attributes: { 'app.tenant': i % 5 ? 'small' : 'large' },
+      }),
+    );
+    expect(page).toContain('app.tenant=large (cart) 900 ms; app.tenant=small (cart) 21 ms');
+  });
+
   it('compare the servers that one operation calls, and shares of failures', async () => {
     const read = (i: number, more: object) =>
       serve('api', '/user', {

@@ -77,10 +77,7 @@ export async function readRequestLines(
     hasRoute: (row) => Boolean(column.kindOf(row)?.route),
     placeOf,
     field,
-    versionReader: (row) => {
-      const version = fieldsIn(run, row).find(({ name }) => roleOf(name) === 'version');
-      return version && field(version.name);
-    },
+    fieldNames: (row) => fieldsIn(run, row).map(({ name }) => name),
     traceOf: requestMaker(run, ['request', 'version']),
     serviceOf: (node) => serviceOfNode(loaded, node),
   };

@@ -36,8 +36,8 @@ export interface RequestLines {
   placeOf(row: number): Pick<Request, 'file' | 'line'>;
   /** Returns a reader of one field of the records. */
   field(name: string): (row: number) => string | undefined;
-  /** Returns a reader of the field that names a release, if this row has one. */
-  versionReader(row: number): ((row: number) => string | undefined) | undefined;
+  /** The names of the fields of a row. */
+  fieldNames(row: number): string[];
   /** The request of a row, which is a trace by itself. */
   traceOf(row: number, outline: Outline): Trace;
   serviceOf(node: string): string;

@@ -7,9 +7,9 @@ import { baseName, isPod, workloadOf } from '../../system/names.ts';
 const RELEASE = /[-_.](?:v\d{1,4}(?:[-.]\d{1,4}){0,2}|canary|stable|baseline|blue|green|old|new)$/i;
 const ORDINAL = /-\d{1,4}$/;
 const POD_ID_CHARS = '-x2k4q'.length;
-/** The labels that divide the nodes of a service into groups which should behave alike. */
+/** The labels that divide the nodes or the requests of a service into groups which should behave alike. */
 const GROUP_LABEL =
-  /(?:^|[._/])(?:version|release|revision|track|variant|colou?r|image(?:[._]tags?)?|zone|az|region|rack|datacenter|dc)$/i;
+  /(?:^|[._/])(?:version|release|revision|track|variant|colou?r|image(?:[._]tags?)?|zone|az|region|rack|datacenter|dc|tenant(?:[._]?id)?)$/i;
 
 /** The part of a node's name that its group shares: `cart-v2` for `cart-v2-69b7767d-2tm5h`, `api-eu` for `api-eu-3`. */
 export function groupOfName(name: string): string | undefined {

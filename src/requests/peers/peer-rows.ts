@@ -13,7 +13,7 @@ import type { Request } from '../request.ts';
 import { quote } from '../table/excess.ts';
 import { groupOfName, isGroupLabel } from './names.ts';
 
-/** The node that did some work, with the labels of its process. */
+/** The node that did some work, with the labels of its process and of the request. */
 export interface Worker {
   readonly name: string;
   readonly service: string;

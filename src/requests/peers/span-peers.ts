@@ -6,7 +6,7 @@ import type { Request } from '../request.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { isAnsweredCall } from '../table/blame.ts';
 import { hasExamples, isSampled } from '../weights.ts';
-import { familyOfName } from './names.ts';
+import { familyOfName, isGroupLabel } from './names.ts';
 import { callersOf, type NodeNamer, unplacedTest } from './nodes.ts';
 import type { Comparison, RequestReader, Worker } from './peer-rows.ts';
 import { peerRows } from './peer-rows.ts';
@@ -52,12 +52,19 @@ function waitingFor(origins: readonly Request[], nodeOf: NodeNamer): Set<Request
 function byNode(requests: readonly Request[], nodeOf: NodeNamer): Comparison<Request>[] {
   const familyOf = memoize(familyOfName);
   const workers = memoize((_labels: Request['resource']) => new Map<string, Worker>());
+  const divides = memoize(isGroupLabel);
   const isOfAny = unplacedTest(requests, nodeOf);
   const workerOf = (request: Request): Worker | undefined => {
     const [name, known] = [nodeOf(request), workers(request.resource)];
     if (isOfAny(name)) return undefined;
-    const worker = known.get(name) ?? { name, service: request.operation.service, labels: request.resource };
-    known.set(name, worker);
+    const own = request.attributes.filter((attribute) => divides(attribute.name));
+    const key = own.reduce((text, label) => `${text}\n${label.name}=${label.value}`, name);
+    const worker = known.get(key) ?? {
+      name,
+      service: request.operation.service,
+      labels: [...request.resource, ...own],
+    };
+    known.set(key, worker);
     return worker;
   };
   const families = groupBy(requests, ({ operation }) => `${familyOf(operation.service)}\n${operation.name}`);
