@@ -6,7 +6,7 @@ import { MIN_FACTOR } from '../common/statistics/change-test.ts';
 import { shapeOf } from '../logs/templates/shape.ts';
 import { type AddressMention, addressesIn, joinHostPort } from '../system/address.ts';
 import { familyOfName } from './peers/names.ts';
-import { inOrder, type Request } from './request.ts';
+import { inOrder, nameOf, type Request } from './request.ts';
 import type { RequestSurvey } from './survey.ts';
 import { countOf, largestFirst } from './weights.ts';
 
@@ -27,6 +27,8 @@ export interface FailedSpans {
 /** A message that says only that something below has failed. */
 const ONLY_STATUS =
   /^(?:error|failed|failure|true)?$|^(?:\w{1,20}:? ){0,8}5\d\d$|^(?:(?:http )?\d{1,3}:? )?(?:internal(?: server)?(?: error)?|bad gateway|(?:service )?unavailable|gateway time-?out|unknown)$/i;
+/** With the names of the child, these words say no more: `call to rates failed`. */
+const FILLERS = 'a an the to from in with call request rpc returned failed failure error upstream'.split(' ');
 /** Errors span the input if they cover this share of it, and chance would put them so close together this often. */
 const STEADY = { share: 0.2, chance: 0.01 };
 const MAX_COMPARED_CHARS = 600;
@@ -89,10 +91,15 @@ function kindOfSpan({ operation: { service, name }, status, message = '' }: Requ
 }
 
 /** Whether the message of a span adds nothing to that of its failed child. */
-function repeats({ message = '' }: Request, { message: below = '' }: Request): boolean {
+function repeats({ message = '' }: Request, { message: below = '', operation }: Request): boolean {
   const [ours = '', theirs = ''] = [message, below].map((text) => text.slice(0, MAX_COMPARED_CHARS));
-  if (ONLY_STATUS.test(ours)) return true;
+  const known = new Set([...FILLERS, ...wordsIn(nameOf(operation))]);
+  if (ONLY_STATUS.test(ours) || wordsIn(ours).every((word) => known.has(word))) return true;
   return theirs.includes(ours) || (!ONLY_STATUS.test(theirs) && ours.includes(theirs));
+}
+
+function wordsIn(text: string): string[] {
+  return text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
 }
 
 /** The addresses in a message, also one with a port that lacks the space before it. */

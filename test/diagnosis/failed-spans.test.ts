@@ -50,6 +50,7 @@ describe('a span with an error', () => {
     expect(passed.trim().split('\n')).toEqual([
       expect.stringMatching(/: deadlock \(passed up to web; 1 of 60 traced requests failed with it\)/),
     ]);
+    expect((await diagnose(60, failing('call failed'))).page).not.toContain('call failed');
     const reworded = sectionOf((await diagnose(60, failing('cart 17 was lost'))).page, 'Failed spans');
     expect(reworded).toMatch(/: deadlock .*\n.* error web GET \/cart: cart 17 was lost/);
   });

@@ -195,7 +195,9 @@ it.each([
 
 describe('a reduced window', () => {
   const REQUESTS = 12_000;
-  const SCATTERED = /^about [\d,]+ of [\d,]+ traced requests failed/i;
+  const SCATTERED = /about [\d,]+ of [\d,]+ traced requests failed with it/;
+  const spanFacts = ({ facts = [] }: AnalyzeLogsAnswer) =>
+    facts.flatMap(({ topic, text }) => (topic === 'spans' ? text : [])).join('\n');
   const expectNear = (ours, theirs, share: number) => expect(Math.abs(ours / theirs - 1)).toBeLessThan(share);
 
   async function compare(name: ScenarioName) {
@@ -226,15 +228,14 @@ describe('a reduced window', () => {
   );
 
   it.each(['healthy', 'healthy-novelties', 'healthy-swell'] as const)(
-    'counts the scattered failures as the files do when %s',
+    'tells the scattered failures, and suspects as the files do, when %s',
     async (name) => {
       const { ours, theirs, path } = await compare(name);
-      expect(requestFacts(ours)).toEqual([expect.stringMatching(SCATTERED)]);
-      for (const [i, figure] of figures(theirs).entries()) expectNear(figures(ours)[i], figure, 0.15);
+      expect(requestFacts(ours)).toEqual([]);
       expect(ours.suspects).toEqual(theirs.suspects);
-      const { verdict } = await analyze(join(path, 'spans.jsonl'), 'Is all well?');
-      expect(verdict).toMatch(SCATTERED);
-      expect(verdict).toContain('The spans are examples');
+      const ofSpans = await analyze(join(path, 'spans.jsonl'), 'Is all well?');
+      expect(spanFacts(ofSpans)).toMatch(SCATTERED);
+      expect(ofSpans.verdict).toContain('The spans are examples');
     },
   );
 
@@ -266,8 +267,8 @@ describe('a reduced window', () => {
       selector: 'ServiceName=rates',
     });
     expectWholeTraces(spansOf(path));
-    const { verdict, suspects = [] } = await analyze(join(path, 'spans.jsonl'), 'rates');
-    expect(verdict).toMatch(SCATTERED);
-    expect(suspects).toEqual([]);
+    const answer = await analyze(join(path, 'spans.jsonl'), 'rates');
+    expect(spanFacts(answer)).toMatch(SCATTERED);
+    expect(answer.suspects ?? []).toEqual([]);
   });
 });

@@ -61,7 +61,7 @@ const BARS = [
 /** A group is not told for what a few of its nodes do. */
 const MIN_SHARE_OF_GROUP = 0.75;
 /** Fewer values may be those of a cold start. */
-export const MIN_VALUES = 5;
+export const MIN_VALUES = 4;
 const [ODD_SHOWN, OTHERS_NAMED] = [8, 2];
 const UNIT_CHARS = 20;
 
