@@ -12,7 +12,7 @@ import { promisify } from 'node:util';
 import { Client, credentials } from '@grpc/grpc-js';
 import { OTLPTraceExporter as JsonExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import { OTLPTraceExporter as ProtobufExporter } from '@opentelemetry/exporter-trace-otlp-proto';
-import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
+import { BatchSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace';
 
 const BATCH_SPANS = 512;
 const CHECKPOINTS = [500, 2_000];
@@ -27,7 +27,7 @@ async function captureBatch(Exporter) {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const exporter = new Exporter({ url: `http://127.0.0.1:${server.address().port}/v1/traces` });
-  const provider = new BasicTracerProvider({ spanProcessors: [new BatchSpanProcessor(exporter)] });
+  const provider = new TracerProvider({ spanProcessors: [new BatchSpanProcessor({ exporter })] });
   for (let i = 0; i < BATCH_SPANS; i++) {
     const attributes = {
       'http.request.method': 'GET',

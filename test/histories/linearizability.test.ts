@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { HistoryArguments } from '../../src/histories/arguments.ts';
 import { checkText, sequential } from './check-text.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { UserError } from '../../src/common/user-error.ts';
 import { parseHistory } from '../../src/histories/read/parse.ts';

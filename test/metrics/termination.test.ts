@@ -1,5 +1,5 @@
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findLevelChange, toSubject } from '../../src/metrics/detect/anomalies.ts';
 import { toSignal } from '../../src/metrics/signal.ts';

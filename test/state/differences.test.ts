@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { OrderedMembers } from '../../src/state/members.ts';
 import { share } from '../../src/state/share.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FORMATS } from '../../src/logs/formats/registry.ts';
 import { toQuantity } from '../../src/table/query/field-conditions.ts';

@@ -2,7 +2,7 @@
 // shortcut that was learned from the first line of their form, so that line often has the least telling values.
 import { utimesSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { queryLogs } from '../../src/index.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';

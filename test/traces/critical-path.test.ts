@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { criticalPath, findBottlenecks } from '../../src/traces/critical-path.ts';
 import { buildTree, type TraceTree } from '../../src/traces/tree.ts';

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { BUSY_TIMEOUT_MS, type Connection, type Driver, type SqlParameters } from './driver.ts';
 
-/** The part of `node:sqlite` that is used, as of Node 22.16. The types of Node 20 do not include the module. */
+/** The part of `node:sqlite` that is used, as of Node 22.16. */
 interface NodeSqlite {
   DatabaseSync: new (
     path: string,
@@ -34,7 +34,7 @@ interface NativeDatabase {
 
 /** The driver on Node's built-in SQLite. Throws if this Node does not have the module. */
 export function nodeSqlite(): Driver {
-  const builtIn = withoutWarnings(() => process.getBuiltinModule('node:sqlite'));
+  const builtIn = withoutWarnings((): object | undefined => process.getBuiltinModule('node:sqlite'));
   if (!isNodeSqlite(builtIn)) throw new Error('not available in this Node');
   const open = (name: string, readOnly: boolean, unsafe: boolean): NativeDatabase =>
     new builtIn.DatabaseSync(name, { readOnly, timeout: BUSY_TIMEOUT_MS, defensive: !unsafe });

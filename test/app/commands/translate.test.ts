@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { command as query } from '../../../src/app/commands/query.ts';
 import { suggestedCommand } from '../../../src/app/commands/run-tool.ts';

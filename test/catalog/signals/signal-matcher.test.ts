@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonicalText } from '../../../src/catalog/patterns/phrase.ts';
 import type { SignalMatch } from '../../../src/catalog/signals/signal.ts';

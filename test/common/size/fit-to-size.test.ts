@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Omission } from '../../../src/common/omission.ts';
 import { dropEmpty, jsonBytes, sanitize } from '../../../src/common/safety/safe-output.ts';

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dissect } from '../../../src/experiments/taps/protocols/dissect.ts';
 import { MAX_MESSAGE_BYTES } from '../../../src/experiments/taps/protocols/dissector.ts';

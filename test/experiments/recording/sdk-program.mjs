@@ -3,7 +3,7 @@
 import { resourceFromAttributes } from '@opentelemetry/resources';
 import { BatchLogRecordProcessor, LoggerProvider } from '@opentelemetry/sdk-logs';
 import { MeterProvider, PeriodicExportingMetricReader } from '@opentelemetry/sdk-metrics';
-import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
+import { BatchSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace';
 
 const [encoding, ending] = process.argv.slice(2);
 const [{ OTLPTraceExporter }, { OTLPLogExporter }, { OTLPMetricExporter }] = await Promise.all(
@@ -26,9 +26,9 @@ const [{ OTLPTraceExporter }, { OTLPLogExporter }, { OTLPMetricExporter }] = awa
   }[encoding](),
 );
 const resource = resourceFromAttributes({ 'service.name': 'stock' });
-const traces = new BasicTracerProvider({
+const traces = new TracerProvider({
   resource,
-  spanProcessors: [new BatchSpanProcessor(new OTLPTraceExporter())],
+  spanProcessors: [new BatchSpanProcessor({ exporter: new OTLPTraceExporter() })],
 });
 const logs = new LoggerProvider({
   resource,

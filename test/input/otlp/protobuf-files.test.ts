@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readLines } from '../../../src/input/files/read-lines.ts';
 import { isOtlpProtobuf } from '../../../src/input/otlp/framing.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findDelimiter, splitHeader } from '../../../src/input/tables/delimiter.ts';
 import { rowSplitter } from '../../../src/input/tables/rows.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { mergeForms } from '../../../src/logs/templates/merge-forms.ts';
 import { formOf } from '../../../src/logs/templates/message-form.ts';

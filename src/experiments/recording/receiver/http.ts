@@ -1,6 +1,6 @@
 /** OTLP over HTTP: JSON or protobuf, with or without gzip. */
 
-import { finished, type Readable, type Writable } from 'node:stream';
+import { finished, type Readable } from 'node:stream';
 import { encodeStatus } from '../../../input/otlp/protobuf.ts';
 import { SIGNALS } from '../../../input/otlp/schema.ts';
 import { type ExportRequest, mediaType, type Protocol } from './protocol.ts';
@@ -45,7 +45,7 @@ export const HTTP: Protocol = {
     const { status = 200, message } = refusal ?? {};
     const isJson = mediaType(request) !== PROTOBUF_TYPE;
     const body = isJson ? JSON.stringify({ message }) : message === undefined ? '' : encodeStatus(message);
-    const writable: Writable = response.writeHead(status, {
+    const writable = response.writeHead(status, {
       'content-type': isJson ? JSON_TYPE : PROTOBUF_TYPE,
       'content-length': Buffer.byteLength(body),
       ...EXTRA_HEADERS[status],

@@ -1,12 +1,17 @@
 /** What differs between OTLP over HTTP and over gRPC. */
 
-import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2';
+import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
+import type { Http2ServerRequest } from 'node:http2';
+import type { Writable } from 'node:stream';
 import type { OtlpSignal } from '../../../input/otlp/schema.ts';
 import type { Refusal } from './refusal.ts';
 
 export type ExportRequest = IncomingMessage | Http2ServerRequest;
-export type ExportResponse = ServerResponse | Http2ServerResponse;
+/** What the responses of HTTP/1 and HTTP/2 have in common. */
+export type ExportResponse = {
+  writeHead(status: number, headers: OutgoingHttpHeaders): Writable;
+  addTrailers(trailers: OutgoingHttpHeaders): void;
+} & Writable;
 
 /** An export as it was sent. */
 export interface Payload {

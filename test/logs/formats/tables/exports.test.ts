@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/text-events.ts';
 import { runCommand } from '../../../app/run-command.ts';
