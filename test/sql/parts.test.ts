@@ -1,7 +1,7 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { partsFor } from '../../src/sql/load/parts.ts';
+import { keysIn, partsFor } from '../../src/sql/load/parts.ts';
 import { RecordPipeline } from '../../src/table/scan/record-pipeline.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { ask, at, jsonLines, otlpExport, rowsOf, threeSignals } from './fixtures.ts';
@@ -26,8 +26,8 @@ describe('the text of logs', () => {
   it.each([
     'SELECT Message FROM logs',
     'SELECT 1 FROM logs WHERE "component" = 1',
-    "SELECT l.'trace_id' FROM logs l",
-    'SELECT 1 FROM logs JOIN spans USING (attrs)',
+    "SELECT l.'message' FROM logs l",
+    'SELECT 1 FROM logs a JOIN logs b USING (message)',
     'SELECT * FROM logs',
     'SELECT DISTINCT*/* all */FROM[logs]',
     'SELECT l.*, 1 FROM logs l',
@@ -71,6 +71,79 @@ describe('the text of logs', () => {
   });
 });
 
+describe('an attribute that a query names', () => {
+  it.each([
+    ["SELECT attr(attrs, 'a'), ATTR( l.attrs,'b.c' ), attr(attrs, 'a') FROM logs l", ['a', 'b.c']],
+    ['SELECT message FROM logs', []],
+    ["SELECT attr(attrs, 'a'), attrs FROM logs", undefined],
+    ["SELECT attr(attrs, 'a' || 'b') FROM logs", undefined],
+    ["SELECT attr(attrs, 'it''s') FROM logs", undefined],
+    ['SELECT attr(attrs, node) FROM spans', undefined],
+    ["SELECT * FROM logs WHERE attr(attrs, 'a')", undefined],
+  ])('is all that is loaded for %s', (sql, keys) => {
+    expect(keysIn(partsFor(sql))).toEqual(keys);
+  });
+
+  const VALUES = ['7', '1.10', '1.5', '007', '-3', '12ms', 'eu', 'ab12', '欧', '亚', '', 'true', 'done'];
+  const LITERALS = ['7', '1.10', '-3', '1e3', '12345678901234567890', 'null', 'false', '[1,2]', '{"x":1}'];
+  const lines = (values: string[], line: (value: string, time: string) => string): string =>
+    Array.from({ length: 400 }, (_, i) => `${line(values[i % values.length], at(i))}\n`).join('');
+
+  it.each([
+    [
+      'JSON strings',
+      ['v', 'n.v'],
+      lines(VALUES, (v, t) => `{"time":"${t}","msg":"done","v":"${v}","n":{"v":"${v}"}}`),
+    ],
+    ['JSON literals', ['v'], lines(LITERALS, (v, t) => `{"time":"${t}","msg":"done p99=3","v":${v}}`)],
+    ['pairs', ['v', 'n.v'], lines(VALUES, (v, t) => `${t} INFO done v=${v} n.v="${v} x" p99=${v}`)],
+    ['JSON after a header', ['v'], lines(VALUES, (v, t) => `${t} INFO done {"v":"${v}"}`)],
+    [
+      'requests',
+      ['status'],
+      lines(['200', '503', '7'], (v, t) => `${t} INFO "GET /a/${v} HTTP/1.1" ${v} 12`),
+    ],
+    ['a table', ['v'], `time,message,v\n${lines(VALUES, (v, t) => `${t},done,${v}`)}`],
+    [
+      'pairs that are secret by their name',
+      ['value'],
+      lines(
+        ['color', 'DB_PASSWORD'],
+        (v, t) => `{"time":"${t}","msg":"set","name":"${v}","value":"${SECRET}"}`,
+      ),
+    ],
+    [
+      'secrets among ids',
+      ['v', 'password'],
+      lines(
+        ['ab12', 'ab13', `ghp_${'a1B2'.repeat(9)}`],
+        (v, t) => `{"time":"${t}","msg":"done","v":"${v}","password":"${SECRET}"}`,
+      ),
+    ],
+    [
+      'cards among numbers',
+      ['v'],
+      lines(['4111111111111112', '4111111111111111'], (v, t) => `${t} INFO paid v=${v}`),
+    ],
+  ])('has the values of a full load, in %s', async (_, keys, text) => {
+    const folder = temporaryFolder({ 'a.log': text });
+    const select = (suffix: string) => {
+      const values = keys.map((key) => `quote(attr(attrs, '${key}'${suffix}))`).join(' || ');
+      return rowsOf(folder, `SELECT hex(${values}), count(*), sum(line) FROM logs GROUP BY 1`);
+    };
+    expect(await select('')).toEqual(await select(" || ''"));
+  });
+
+  it('is read without parsing each record', async () => {
+    const records = Array.from({ length: 2000 }, (_, i) => ({ time: at(i), msg: 'done', took: i / 8 }));
+    const folder = temporaryFolder({ 'a.log': jsonLines(records) });
+    const parse = vi.spyOn(RecordPipeline.prototype, 'parseAgain');
+    onTestFinished(() => parse.mockRestore());
+    expect(await rowsOf(folder, "SELECT sum(attr(attrs, 'took')) FROM logs")).toEqual([[249_875]]);
+    expect(parse.mock.calls.length).toBeLessThan(100);
+  });
+});
+
 describe('a load', () => {
   it('serves queries that need less, and no others', async () => {
     const folder = await settled(threeSignals());
@@ -78,9 +151,10 @@ describe('a load', () => {
       [BY_LEVEL, true],
       ['SELECT max(time) FROM logs', false],
       ['SELECT message FROM logs', true],
-      ['SELECT template FROM logs', false],
+      ['SELECT component FROM logs', false],
       ['SELECT name FROM spans', true],
       ['SELECT attrs FROM spans', true],
+      ["SELECT attr(attrs, 'http.route') FROM spans", false],
       [BY_LEVEL, false],
       [undefined, true],
       ['SELECT * FROM logs, spans, metrics', false],
@@ -96,7 +170,7 @@ describe('a load', () => {
       expect([await count('logs'), await count('spans')]).toEqual([[[9]], [[4]]]);
       expect(await count('logs', 300)).toEqual([[9]]);
       await expect(count('logs, spans')).rejects.toThrow('too large');
-      await expect(count("logs WHERE message > ''", 300)).rejects.toThrow('too large');
+      await expect(count('logs WHERE message > attrs', 300)).rejects.toThrow('too large');
     }
   });
 

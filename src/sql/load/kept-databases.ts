@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { LRUCache } from 'lru-cache';
 import type { LoadedDatabase } from './load-database.ts';
-import type { LoadPart } from './parts.ts';
+import { hasPart, type LoadPart } from './parts.ts';
 
 /** The number of requests whose databases are kept. */
 const MAX_KEPT = 3;
@@ -58,7 +58,7 @@ export async function withDatabase<Result>(
 }
 
 function covers({ version, parts }: DatabaseRequest, other: DatabaseRequest): boolean {
-  return version === other.version && other.parts.every((part) => parts.includes(part));
+  return version === other.version && other.parts.every((part) => hasPart(parts, part));
 }
 
 function forget(entries: Set<KeptDatabase>, isObsolete: (entry: KeptDatabase) => boolean): void {

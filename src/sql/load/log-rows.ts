@@ -1,10 +1,5 @@
 import { cleanText } from '../../common/safety/clean-text.ts';
-import {
-  isMaskedByContext,
-  maskFields,
-  maskRewritten,
-  maskSecrets,
-} from '../../common/safety/mask-secrets.ts';
+import { isMaskedByContext, maskFields, maskRewritten } from '../../common/safety/mask-secrets.ts';
 import { mapStrings } from '../../common/safety/safe-output.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { LogEvent } from '../../logs/event.ts';
@@ -16,17 +11,23 @@ import { streamsNamed } from '../../table/query/filters.ts';
 import type { RowRecord } from '../../table/row-record.ts';
 import type { TableAccess } from '../../table/table-access.ts';
 import { typed } from '../values.ts';
+import { NamedAttributes } from './named-attributes.ts';
+import { keysIn } from './parts.ts';
 import type { TableWriter } from './table-writer.ts';
 import type { ValueMasker } from './value-masker.ts';
 
 /** A longer record may have been truncated, or be one of a batch. */
 const MAX_PLAIN_CHARS = 4000;
 
-/** Turns the rows of the table into those of `logs`. A record is parsed only if its text is loaded. */
+/** Turns the rows of the table into those of `logs`. A record is parsed only if what is loaded needs that. */
 export class LogRows {
   readonly #access: TableAccess;
   readonly #writer: TableWriter;
   readonly #masker: ValueMasker;
+  readonly #wanted: { hasText: boolean; hasTraceIds: boolean };
+  /** Undefined if all attributes are loaded. */
+  readonly #keys: readonly string[] | undefined;
+  readonly #named: NamedAttributes | undefined;
   /** For each stream its masked service, node and file; undefined if its rows are not loaded. */
   readonly #streams: ((string | undefined)[] | undefined)[];
 
@@ -36,6 +37,12 @@ export class LogRows {
     this.#access = access;
     this.#writer = writer;
     this.#masker = masker;
+    const { parts } = writer.scope;
+    const keys = keysIn(parts);
+    this.#wanted = { hasText: parts.includes('log text'), hasTraceIds: parts.includes('log trace ids') };
+    this.#keys = keys;
+    const read = (record: RowRecord) => (isUnwrapped(record) ? attributesOf(record, keys) : undefined);
+    this.#named = keys?.length ? new NamedAttributes(access, keys, read) : undefined;
     this.#streams = table.streams.map(({ resource, file: { log } }, stream) => {
       const node = nodes.byStream[stream];
       if (isWanted?.[stream] === false) return undefined;
@@ -54,21 +61,27 @@ export class LogRows {
     const [service, node, file] = this.#streams[table.stream[row] ?? 0] ?? [];
     const { id, level } = table.formOf(row);
     const timeMs = table.timeOf(row);
-    const record = this.#writer.scope.parts.includes('log text') ? this.#access.record(row) : undefined;
-    const text = record && maskedText(record.event, this.#masker);
-    const traceId = record && findTraceIds(record.event)?.traceId;
-    const component = record?.event.component;
+    const { hasText, hasTraceIds } = this.#wanted;
+    const hasAttributes = this.#keys?.length !== 0;
+    const named = hasText || hasTraceIds ? undefined : this.#named?.of(row, this.#isPlain);
+    const isParsed = hasText || hasTraceIds || (hasAttributes && named === undefined);
+    const record = isParsed ? this.#access.record(row) : undefined;
+    const text = record && maskedText(record.event, this.#masker, this.#access.mask);
+    const traceId = hasTraceIds && record ? findTraceIds(record.event)?.traceId : undefined;
+    const component = hasText ? record?.event.component : undefined;
+    const attributes =
+      hasAttributes && record && text ? this.#attributes(record, text) : named && this.#measure(named);
     this.#writer.add('logs', Number.isNaN(timeMs) ? undefined : timeMs, [
       service,
       node,
       level,
       component && text?.safe(component),
-      text?.message,
+      hasText ? text?.message() : undefined,
       id,
       traceId && text?.safe(traceId),
       file,
       table.line[row],
-      record && text && this.#attributes(record, text),
+      attributes && JSON.stringify(attributes),
     ]);
   }
 
@@ -79,11 +92,18 @@ export class LogRows {
       : [];
   }
 
-  #attributes(record: RowRecord, { isPlain, hasSecret }: MaskedText): string {
-    const isVerbatim = isPlain && record.event.envelope === undefined && record.header === undefined;
-    const attributes = attributesOf(record);
+  readonly #isPlain = (lines: string): boolean => isPlainText(lines) && this.#access.mask(lines) === lines;
+
+  #attributes(record: RowRecord, { isPlain, hasSecret }: MaskedText): Record<string, unknown> {
+    const attributes = this.#measure(attributesOf(record, this.#keys));
+    return isPlain && isUnwrapped(record)
+      ? attributes
+      : this.#mask(attributes, hasSecret ? record : undefined);
+  }
+
+  #measure(attributes: Record<string, unknown>): Record<string, unknown> {
     for (const key in attributes) this.#masker.measures.add(key, attributes[key]);
-    return JSON.stringify(isVerbatim ? attributes : this.#mask(attributes, hasSecret ? record : undefined));
+    return attributes;
   }
 
   /** @param record given if its lines hold a secret, which may be recognizable only there */
@@ -114,32 +134,50 @@ function maskedIn(record: RowRecord, value: unknown): unknown {
 
 type MaskedText = ReturnType<typeof maskedText>;
 
+/** Whether the parts of some lines without a secret are stored as they are written. */
+function isPlainText(lines: string): boolean {
+  return lines.length < MAX_PLAIN_CHARS && !lines.includes('\\') && cleanText(lines) === lines;
+}
+
+/** The values of an envelope or a table have names that are not beside them in the line. */
+function isUnwrapped({ event, header }: RowRecord): boolean {
+  return event.envelope === undefined && header === undefined;
+}
+
 /** The masked message of a record, and `safe`, which masks any other part of it. */
-function maskedText(event: LogEvent, masker: ValueMasker) {
+function maskedText(event: LogEvent, masker: ValueMasker, mask: (lines: string) => string) {
   const { raw, rest = [] } = event.own ?? event;
   const lines = rest.length === 0 ? raw : [raw, ...rest].join('\n');
-  const clean = cleanText(lines);
-  const hasSecret = maskSecrets(clean) !== clean;
+  const hasSecret = mask(lines) !== lines;
   // The parts of such a record are verbatim parts of lines without a secret, so they need no masking of their own.
-  const isPlain = !hasSecret && clean === lines && lines.length < MAX_PLAIN_CHARS && !lines.includes('\\');
+  const isPlain = !hasSecret && isPlainText(lines);
   const safe = (text: string): string => {
     if (isPlain && lines.includes(text)) return text;
     if (!hasSecret) return masker.text(text);
     return isMaskedByContext(text, lines) ? REDACTED : masker.text(maskRewritten(text, lines));
   };
   const isContinued = rest.length > 0 && !isJsonRecord(event);
-  const message = safe(isContinued ? [event.message, ...rest].join('\n') : event.message);
+  const message = (): string => safe(isContinued ? [event.message, ...rest].join('\n') : event.message);
   return { message, safe, isPlain, hasSecret };
 }
 
-/** The named values of a record, except those that are columns. */
-function attributesOf(record: RowRecord): Record<string, unknown> {
+/**
+ * The named values of a record, except those that are columns.
+ * @param keys those that are wanted, if not all are
+ */
+function attributesOf(record: RowRecord, keys: readonly string[] | undefined): Record<string, unknown> {
   const { fields, message, own, pid } = record.event;
   const { time, level } = fields === undefined ? {} : findMembers(fields);
   const attributes: Record<string, unknown> = Object.create(null);
   for (const [name, value] of record.writtenFields())
-    if (value !== message && value !== own?.raw && name !== time?.key && name !== level?.key)
+    if (
+      keys?.includes(name) !== false &&
+      value !== message &&
+      value !== own?.raw &&
+      name !== time?.key &&
+      name !== level?.key
+    )
       attributes[name] = typeof value === 'string' ? typed(value) : value;
-  if (pid !== undefined) attributes.pid ??= pid;
+  if (pid !== undefined && keys?.includes('pid') !== false) attributes.pid ??= pid;
   return attributes;
 }

@@ -9,6 +9,7 @@ import {
 } from '../../traces/span.ts';
 import { SpanStore } from '../../traces/span-store.ts';
 import { isSameTime } from '../../traces/tree.ts';
+import { keysIn } from './parts.ts';
 import { StepRows } from './step-rows.ts';
 import type { TableWriter } from './table-writer.ts';
 import type { ValueMasker } from './value-masker.ts';
@@ -20,6 +21,7 @@ export class SpanRows extends SpanStore {
   readonly #writer: TableWriter;
   readonly #masker: ValueMasker;
   readonly #nameNode: NodeNamer;
+  readonly #keys: readonly string[] | undefined;
   #heldRows = 0;
   readonly #steps = new StepRows();
   /** The duration of each span that was written, by its identity and start. */
@@ -30,6 +32,7 @@ export class SpanRows extends SpanStore {
   constructor(writer: TableWriter, masker: ValueMasker, nameNode: NodeNamer) {
     super();
     this.#nameNode = nameNode;
+    this.#keys = keysIn(writer.scope.parts);
     this.#writer = writer;
     this.#masker = masker;
   }
@@ -76,7 +79,7 @@ export class SpanRows extends SpanStore {
   }
 
   #members(lists: readonly unknown[]): string {
-    return this.#writer.scope.parts.includes('span attributes') ? this.#masker.members(lists) : '';
+    return this.#keys?.length === 0 ? '' : this.#masker.members(lists, this.#keys);
   }
 
   #accept(span: Span, owner: ServiceName, members: string): void {

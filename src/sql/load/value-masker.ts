@@ -36,12 +36,16 @@ export class ValueMasker {
     });
   }
 
-  /** Lists of attributes in any span format, or plain objects, as the members of a JSON object without its braces. */
-  members(lists: readonly unknown[]): string {
+  /**
+   * Lists of attributes in any span format, or plain objects, as the members of a JSON object without its braces.
+   * @param keys those that are wanted, if not all are
+   */
+  members(lists: readonly unknown[], keys?: readonly string[]): string {
     const members: Record<string, unknown> = Object.create(null);
     for (const list of lists) {
       const own: Record<string, unknown> = Object.create(null);
       for (const [given, text] of flatten(list)) {
+        if (keys?.includes(given) === false) continue;
         const [key, value] = [this.text(given), typed(this.attribute(given, text))];
         this.measures.add(key, value);
         own[key] = key in own ? [own[key], value].flat() : value;
