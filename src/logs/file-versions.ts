@@ -80,9 +80,12 @@ function tailAt(file: Located, end: number): string | undefined {
   );
 }
 
-function digestVersions({ candidates, leftOut, empty }: Collected, problems: GroupedWarnings): FileVersions {
+function digestVersions(
+  { candidates, isOverLimit, empty }: Collected,
+  problems: GroupedWarnings,
+): FileVersions {
   const stable = createHash('sha256');
-  const exact = createHash('sha256').update(JSON.stringify([leftOut, empty, problems.lines(String)]));
+  const exact = createHash('sha256').update(JSON.stringify([isOverLimit, empty, problems.lines(String)]));
   const stamps = new Map<string, FileStamp>();
   let isSettled = true;
   for (const { path, realPath } of [...candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1))) {

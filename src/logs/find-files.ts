@@ -5,7 +5,7 @@ import { listFirst } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { findCaptureFolders, isCaptureMetadata } from '../input/files/capture-layout.ts';
 import type { Capture } from '../input/files/capture-manifest.ts';
-import { BEYOND_LIMIT, type Collected, collectPaths, commonFolder } from '../input/files/collect-paths.ts';
+import { type Collected, collectPaths, commonFolder } from '../input/files/collect-paths.ts';
 import { readNodePaths } from '../input/files/node-paths.ts';
 import { InputOpener, streamName, type TextFile } from '../input/files/open-inputs.ts';
 import {
@@ -34,7 +34,7 @@ export interface FindOptions {
   signal?: AbortSignal;
   /** `performance.now()` value at which the caller has to answer; unpacking stops well before it. */
   deadlineMs?: number;
-  /** Files beyond this number are left out, and a warning says how many; default 20,000. */
+  /** More files than this are refused; default 20,000. */
   maxFiles?: number;
   /** `metrics` returns every text file, since scrapes look like copies of each other. */
   purpose?: 'metrics' | undefined;
@@ -92,10 +92,8 @@ export interface FoundFiles {
   /** The recordings that the files belong to. */
   recordings: RecordingState[];
   warnings: string[];
-  /** The number of possible logs that were left out: unreadable, not allowed, or beyond the limit. */
+  /** The number of possible logs that were left out: unreadable or not allowed. */
   unread: number;
-  /** How many of those are beyond the limit on files. */
-  leftOut: number;
   /** Whether the time budget left a file unopened or an archive partly unpacked. */
   isLate: boolean;
 }
@@ -104,7 +102,7 @@ export interface FoundFiles {
  * Finds the logs under paths: files, folders (recursively), globs, archives and paths into them, pasted text and pipes
  * (`-`, `/dev/stdin`, `/dev/fd/N`). Binary files are skipped. Configuration, notes, copies, unreadable archives and
  * links out of the allowed folders are skipped with a warning. A file reached in two ways is returned once.
- * @throws UserError if a path is missing or outside the allowed folders, or if nothing can be read
+ * @throws UserError if a path is missing or outside the allowed folders, if there are too many files, or if nothing can be read
  */
 export async function findFiles(paths: readonly string[], options: FindOptions): Promise<FoundFiles> {
   if (paths.length === 0) throw new UserError('No paths given. Pass at least one file, folder or glob.');
@@ -113,16 +111,14 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const problems = new GroupedWarnings();
   const onDisk = paths.filter((path) => !streams.has(path));
   const collected = await collectPaths(onDisk, { baseFolder, mayRead, signal, maxFiles, problems });
+  if (collected.isOverLimit) throw tooManyFiles(maxFiles);
   const nowMs = performance.now();
   const deadlineMs = nowMs + ((options.deadlineMs ?? Infinity) - nowMs) * UNPACKING_SHARE;
   const opener = new InputOpener({ mayRead, signal, deadlineMs, problems });
   for (const candidate of [...collected.candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1)))
     await opener.addFile(candidate);
   for (const [path, name] of streams) await opener.addStream(path, name);
-  for (const { path } of opener.texts.splice(maxFiles)) {
-    collected.leftOut++;
-    problems.addQuietly(BEYOND_LIMIT, path);
-  }
+  if (opener.texts.length > maxFiles) throw tooManyFiles(maxFiles);
 
   const inputs = dropMetadata(opener.texts, problems);
   const others = new Map<TextFile, OtherKind>();
@@ -189,14 +185,12 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
     files,
     others: apart.flatMap(({ other }) => (mixed?.has(other.file) ? [] : other)),
     skipped: listSkipped(reasons, opener, nameOf),
-    unread: problems.unread + collected.leftOut,
-    leftOut: collected.leftOut,
+    unread: problems.unread,
     isLate: opener.isLate,
     warnings: [
       ...warnings,
       ...recordingGaps.map((gap) => `Incomplete input: ${gap}.`),
       ...collected.empty,
-      ...leftOutWarning(collected, maxFiles),
       ...problems.lines(nameOf),
     ],
   };
@@ -375,11 +369,10 @@ function nameUnder(root: string, path: string): string {
   return name.startsWith('..') ? path : name.replaceAll(sep, '/');
 }
 
-function leftOutWarning({ leftOut }: Collected, maxFiles: number): string[] {
-  if (leftOut === 0) return [];
-  return [
-    `More than ${counted(maxFiles, 'file')}: at least ${counted(leftOut, 'was', 'were')} skipped. Narrow the paths to read them.`,
-  ];
+function tooManyFiles(maxFiles: number): UserError {
+  return new UserError(
+    `The paths hold more than ${counted(maxFiles, 'file')}, which is the limit. Narrow them with a folder or a glob.`,
+  );
 }
 
 function nothingToRead(

@@ -20,15 +20,17 @@ const ACCESS_LOG_FORMATS: ReadonlySet<string> = new Set(['access-log', 'aws-alb'
 const MIN_COPY_CHARS = 20;
 const EXCEPTION_BEFORE = /[\w.$]{1,100}(?:Error|Exception): $/;
 const MAX_CLASS_CHARS = 112;
+/** Far more than any quote shows. Masking a line of many megabytes takes seconds. */
+const MAX_MASKED_CHARS = 100_000;
 
 /** The text of a record without its header and trace ids, masked and shortened. */
 export function compactText(event: LogEvent, maxChars: number = MAX_QUOTE_CHARS): string {
-  const line = ownLine(event);
-  // What was read as the end of the header may be the key of a secret: `INFO password: ...`.
-  return quoteLine(
-    isMaskedByContext(event.message, line) ? line : maskRewritten(recordBody(event), line),
-    maxChars,
+  const line = ownLine(event).slice(0, 2 * MAX_MASKED_CHARS);
+  const [message = '', body = ''] = [event.message, recordBody(event)].map((text) =>
+    text.slice(0, MAX_MASKED_CHARS),
   );
+  // What was read as the end of the header may be the key of a secret: `INFO password: ...`.
+  return quoteLine(isMaskedByContext(message, line) ? line : maskRewritten(body, line), maxChars);
 }
 
 /** Like `compactText`, but whole and not masked. */

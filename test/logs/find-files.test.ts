@@ -299,12 +299,13 @@ describe('findFiles', () => {
     expect(await errorOf(folder, ['b.log'])).toContain('permission denied');
   });
 
-  it('stops at a limit and says how many files were left out', async () => {
+  it('refuses more files than the limit', async () => {
     const folder = temporaryFolder();
     for (let i = 0; i < 30; i++) writeFileSync(join(folder, `${i}.log`), 'x');
-    const found = await findFiles(['.'], { baseFolder: folder, maxFiles: 10 });
-    expect(found.files.length).toBe(10);
-    expect(found.warnings).toEqual([expect.stringContaining('at least 20 were skipped')]);
+    await expect(findFiles(['.'], { baseFolder: folder, maxFiles: 29 })).rejects.toThrow(
+      'more than 29 files',
+    );
+    expect((await findFiles(['.'], { baseFolder: folder, maxFiles: 30 })).files.length).toBe(30);
   });
 
   it('stops when aborted', async () => {

@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { tally } from '../../src/common/collections.ts';
 import { describeKind, kindsOf } from '../../src/table/kinds.ts';
+import { TABLE_LIMITS } from '../../src/table/table.ts';
 import { KeptTables } from '../../src/telemetry/kept-tables.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { runQuery } from './query/run-query.ts';
@@ -174,5 +175,24 @@ describe('the kept tables', () => {
   it('take at most a gibibyte, except for the last', async () => {
     expect(await keptAfter([1, 2 ** 29, 2 ** 29])).toEqual([false, true, true]);
     expect(await keptAfter([1, 2 ** 31])).toEqual([false, true]);
+  });
+});
+
+describe('an input beyond the limit on records', () => {
+  const line = '2026-01-01T00:00:00Z INFO started and then ran for a while\n';
+  const read = (files) => readTable(files, { tableLimits: { ...TABLE_LIMITS, rows: 50_000 } });
+
+  it.each([
+    ['one file', { 'a.log': line.repeat(50_001) }],
+    ['several', Object.fromEntries([1, 2, 3, 4].map((i) => [`n${i}.log`, line.repeat(13_000)]))],
+  ])('is refused before it is read, in %s', async (_, files) => {
+    await expect(read(files)).rejects.toThrow('more than 50,000 records');
+  });
+
+  it('is not mistaken for one that only begins with short lines', async () => {
+    const { table } = await read({
+      'a.log': line.repeat(20_000) + line.replace('\n', `${' and on'.repeat(60)}\n`).repeat(9_000),
+    });
+    expect(table.rows).toBe(29_000);
   });
 });

@@ -44,16 +44,13 @@ export interface Collected {
   candidates: Map<string, Candidate>;
   /** The other paths that lead to a candidate, each with its real path. */
   aliases: Map<string, string>;
-  /** The number of files found beyond the limit. Counting stops at `MAX_LEFT_OUT`. */
-  leftOut: number;
+  /** Whether there are more files than the limit, so that the search was ended. */
+  isOverLimit: boolean;
   /** A message for each path that led to no file. */
   empty: string[];
 }
 
-export const BEYOND_LIMIT = 'beyond the limit on files';
 const MAX_PATH_CHARS = 4096;
-/** Files counted beyond the limit before the walk gives up. */
-const MAX_LEFT_OUT = 200_000;
 const MAX_NAMES_READ = 2000;
 const NAMES_SHOWN = 5;
 
@@ -62,13 +59,13 @@ const NAMES_SHOWN = 5;
  * @throws UserError for a path that is missing or outside the allowed folders
  */
 export async function collectPaths(paths: readonly string[], options: CollectOptions): Promise<Collected> {
-  const collected: Collected = { candidates: new Map(), aliases: new Map(), leftOut: 0, empty: [] };
+  const collected: Collected = { candidates: new Map(), aliases: new Map(), isOverLimit: false, empty: [] };
   for (const given of paths) {
     let found = 0;
     for await (const candidate of expandPath(given, options)) {
       found++;
       addCandidate(collected, candidate, options);
-      if (collected.leftOut > MAX_LEFT_OUT) return collected;
+      if (collected.isOverLimit) return collected;
     }
     if (found === 0) collected.empty.push(await emptyMessage(given, options));
   }
@@ -84,10 +81,7 @@ function addCandidate(collected: Collected, candidate: Candidate, options: Colle
   const known = collected.candidates.get(realPath);
   if (known === undefined) {
     if (collected.candidates.size < options.maxFiles) collected.candidates.set(realPath, candidate);
-    else {
-      collected.leftOut++;
-      options.problems.addQuietly(BEYOND_LIMIT, path);
-    }
+    else collected.isOverLimit = true;
     return;
   }
   const better = !known.link === !link ? path < known.path : !link;

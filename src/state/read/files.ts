@@ -51,7 +51,7 @@ export async function findSnapshots(paths: readonly string[], context: RunContex
     problems,
   });
   const opener = new InputOpener({ mayRead, signal, deadlineMs, problems });
-  if (collected.leftOut === 0)
+  if (!collected.isOverLimit)
     for (const candidate of collected.candidates.values()) await opener.addFile(candidate);
   for (const path of new Set(paths)) {
     const stream = streamName(path);
@@ -60,7 +60,7 @@ export async function findSnapshots(paths: readonly string[], context: RunContex
       throw new UserError('Standard input and pipes can be read only on the command line. Pass files.');
     await opener.addStream(path, stream);
   }
-  if (collected.leftOut > 0 || opener.texts.length > MAX_FILES)
+  if (collected.isOverLimit || opener.texts.length > MAX_FILES)
     throw new UserError(`"paths" selects more than ${MAX_FILES} files. Pass one snapshot for each node.`);
 
   const candidates = [...collected.candidates.values()].map(({ path }) => path);

@@ -3,10 +3,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { NEWLINE } from '../../common/chars.ts';
 import { sumBy } from '../../common/counting.ts';
+import { counted } from '../../common/plural.ts';
 import { errorReason } from '../../common/problems.ts';
 import { MIB } from '../../common/quantity.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { takeTurns } from '../../common/take-turns.ts';
+import { UserError } from '../../common/user-error.ts';
 import type { OpenContent } from '../../input/files/content.ts';
 import { Spool } from '../../input/files/spool.ts';
 import type { LogFile } from '../../logs/event.ts';
@@ -16,6 +18,7 @@ import { timestampWarnings } from '../../logs/reading-warnings.ts';
 import { Table, type TableFile, type TableLimits } from '../table.ts';
 import { placeStrays } from '../time-warnings.ts';
 import { FileScan, MAX_LINE_BYTES } from './file-scan.ts';
+import { hasMoreLines } from './line-count.ts';
 import type { LineScanner } from './line-scanner.ts';
 import { isPlain, spoolText } from './plain-text.ts';
 import { Shortcuts } from './shortcuts.ts';
@@ -43,6 +46,8 @@ const CHUNK_BYTES = MIB;
 /** A file is newest first if its times step back at least this often, and this many times as often as forward. */
 const MIN_STEPS_BACK = 2;
 const BACK_PER_FORWARD = 4;
+/** Fewer say too little about the rest. */
+const MIN_PROJECTED_ROWS = 10_000;
 const POLL_MS = 50;
 
 export class TableScan {
@@ -53,6 +58,7 @@ export class TableScan {
   readonly #spool = new Spool();
   readonly #totalBytes: number;
   #doneBytes = 0;
+  #isCounted = false;
   #open: OpenFile | undefined;
   #buffer: Buffer = Buffer.alloc(0);
 
@@ -78,7 +84,10 @@ export class TableScan {
     return this.table.rows >= this.table.limits.rows && this.unread.length > 0;
   }
 
-  /** Reads on, at least one chunk, until all is read, the table is full or the deadline has passed. Calls must not overlap. */
+  /**
+   * Reads on, at least one chunk, until all is read, the table is full or the deadline has passed. Calls must not overlap.
+   * @throws UserError if the table is certain to become full
+   */
   async run(context: RunContext): Promise<void> {
     const { signal, deadlineMs = Infinity, onProgress } = context;
     do {
@@ -89,12 +98,27 @@ export class TableScan {
       if (this.#open === undefined && log !== undefined) this.#open = await this.#start(log, false, context);
       if (this.#open === undefined) break;
       const share = await this.#step(this.#open, context);
-      onProgress?.(
-        Math.round(this.#doneBytes + share * (this.#open?.scan.file.log.bytes ?? 0)),
-        this.#totalBytes,
-      );
+      const doneBytes = Math.round(this.#doneBytes + share * (this.#open?.scan.file.log.bytes ?? 0));
+      onProgress?.(doneBytes, this.#totalBytes);
+      await this.#checkSize(doneBytes, context);
     } while (performance.now() <= deadlineMs);
     this.#buffer = Buffer.alloc(0);
+  }
+
+  /**
+   * Once the records so far suggest that the input has too many, its lines are counted.
+   * @throws UserError if they confirm it
+   */
+  async #checkSize(doneBytes: number, context: RunContext): Promise<void> {
+    const { rows, limits, files } = this.table;
+    if (this.#isCounted || rows < MIN_PROJECTED_ROWS || rows >= limits.rows) return;
+    if (rows * this.#totalBytes <= limits.rows * doneBytes) return;
+    const lines = sumBy(files, ({ report }) => report?.lines ?? this.#open?.scan.lines ?? 0);
+    if (await hasMoreLines(this.#logs, (limits.rows * lines) / rows, context))
+      throw new UserError(
+        `The logs have more than ${counted(limits.rows, 'record')}, which is the limit. Pass fewer files, or a part of them.`,
+      );
+    this.#isCounted = true;
   }
 
   async #start(log: LogFile, isReversed: boolean, { signal }: RunContext): Promise<OpenFile> {
