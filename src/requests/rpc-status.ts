@@ -14,6 +14,7 @@ export const RPC_STATUS_NAMES: readonly string[] = [
   'rpc.status_code',
   'rpc.connect_rpc.error_code',
   'grpc.status',
+  'grpc.status_code',
   'grpc.code',
 ];
 /** Prometheus writes underscores for dots. */

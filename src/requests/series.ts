@@ -126,8 +126,10 @@ export function ownTimeTests(requests: readonly Request[], usual: Usual): Test[]
   let slow = requests;
   return FACTORS.map((factor) => {
     slow = slow.filter(
-      ({ outcome, ownMs, operation }) =>
-        outcome !== 'failed' && ownMs > slowFrom(usual(operation).ownMs, factor),
+      // A call whose callee has no span counts all its time as its own.
+      ({ outcome, ownMs, operation, isUnanswered }) =>
+        outcome !== 'failed' &&
+        ownMs > slowFrom(usual(operation)[isUnanswered ? 'durationMs' : 'ownMs'], factor),
     );
     return { problem: 'slow', factor, originOf: among(slow) };
   });

@@ -162,3 +162,79 @@ describe('a node without spans', () => {
     expect((await diagnose(240, rootOf)).page).toMatch(/^No failure found[^\n]*\nRead/);
   });
 });
+
+describe('the row of a failed span', () => {
+  const failing = (more: object) => (i: number) => serve('api', '/a', i === 9 ? more : {});
+
+  it.each([
+    [{ error: 'tenant_7', attributes: { 'exception.type': 'KeyError' } }, 'GET /a: KeyError: tenant_7'],
+    [
+      { error: 'IOException: full', attributes: { 'exception.type': 'java.io.IOException' } },
+      'GET /a: IOException: full',
+    ],
+    [{ error: '', attributes: { 'rpc.grpc.status_code': 15 } }, 'GET /a: gRPC status 15'],
+    [
+      { parts: [query('api', '', { error: 'sealed', attributes: { 'network.peer.address': '10.2.3.4' } })] },
+      'to 10.2.3.4: sealed',
+    ],
+    [
+      { parts: [call('api', serve('shelf', '/b'), { name: 'lookup', error: 'bad checksum' })] },
+      'lookup to shelf: bad checksum',
+    ],
+  ])('has its type, status or peer: %j', async (more, row) => {
+    expect(sectionOf((await diagnose(30, failing(more))).page, 'Failed spans')).toContain(row);
+  });
+
+  it.each([{ status: 404 }, { attributes: { 'grpc.status_code': 'NOT_FOUND' } }])(
+    'is a count for the rejection %j',
+    async (more) => {
+      const { verdict } = await diagnose(30, failing({ error: 'missing', ...more }));
+      expect(verdict).toBe('No failure found in 30 spans. 1 span has a 4xx status or its gRPC equal.');
+    },
+  );
+
+  it('blames no single peer if the calls to all of them fail', async () => {
+    const { suspects = [], page } = await diagnose(200, (i, isLate) =>
+      query('api', '', {
+        error: isLate ? 'reset' : undefined,
+        attributes: { 'server.address': `db${i % 4}` },
+      }),
+    );
+    expect(suspects.map(({ component }) => component)).toEqual(['api']);
+    expect(page).toContain('100 of 100 api pg.query:SELECT requests fail calling db0, db1, db2 and 1 more');
+  });
+});
+
+describe('nodes whose spans end', () => {
+  it.each([4, 5])('each have a row if two of %i stop together', async (nodes) => {
+    const { page } = await diagnose(600, (i, isLate) =>
+      span(`kv${isLate ? 2 + (i % (nodes - 2)) : i % nodes}`, 'get', KIND.server),
+    );
+    expect(sectionOf(page, 'Nodes').match(/^kv\d/gm)?.sort()).toEqual(['kv0', 'kv1']);
+  });
+
+  it('make no call slow that takes as long as before', async () => {
+    const { verdict, page } = await diagnose(400, (i, isLate) => {
+      const shelf = serve(`shelf-${i % 4}`, '/b', { ms: 400 });
+      return call('api', shelf, { name: 'lookup', ...(isLate && i % 4 === 3 && { parts: [], ms: 401 }) });
+    });
+    expect(verdict).toMatch(/^No incident in [\d,]+ spans\. Unusual: shelf-3 has 50 spans/);
+    expect(page).not.toMatch(/slow|spend/);
+  });
+
+  it('include one that hangs in a span', async () => {
+    const steps = (rank: number) =>
+      Array.from({ length: rank === 2 ? 15 : 30 }, (_, i) => ({
+        ph: rank === 2 && i === 14 ? 'B' : 'X',
+        ...(!(rank === 2 && i === 14) && { dur: 400_000 }),
+        name: 'allreduce',
+        pid: 1,
+        tid: 1,
+        ts: 1.79e15 + i * 500_000,
+      }));
+    const { verdict } = await diagnoseFiles(
+      Object.fromEntries([0, 1, 2, 3].map((rank) => [`rank${rank}.json`, JSON.stringify(steps(rank))])),
+    );
+    expect(verdict).toContain('rank2 has 15 spans, the last at 14:13:27 (allreduce, which never ended)');
+  });
+});

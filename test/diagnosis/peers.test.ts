@@ -26,6 +26,16 @@ describe('the spans of peers', () => {
     expect(page).toMatch(/median put: store1 3\.1 s, store0 3 s; 8 others 100 to 108 ms/);
   });
 
+  it.each([
+    [5, 2, 1_000, true],
+    [7, 3, 1_000, true],
+    [5, 2, 400, false],
+    [4, 2, 1_000, false],
+  ])('of which there are %i state %i with %i ms against 100: %s', async (nodes, slow, ms, isStated) => {
+    const { page } = await ofSpans(30 * nodes, (i) => store(i % nodes, i % nodes < slow ? ms : 100));
+    expect(page.includes('\nPeers\n')).toBe(isStated);
+  });
+
   it('compare two versions, by a label or by the names of pods', async () => {
     const version = (i: number) => (i % 4 === 0 ? 'v2' : 'v1');
     const cart = (i: number, resource: object) =>

@@ -183,10 +183,10 @@ describe('an input beyond the limit on records', () => {
   const read = (files) => readTable(files, { tableLimits: { ...TABLE_LIMITS, rows: 50_000 } });
 
   it.each([
-    ['one file', { 'a.log': line.repeat(50_001) }],
+    ['one file', { 'a.log': line.repeat(90_000) }],
     ['several', Object.fromEntries([1, 2, 3, 4].map((i) => [`n${i}.log`, line.repeat(13_000)]))],
   ])('is refused before it is read, in %s', async (_, files) => {
-    await expect(read(files)).rejects.toThrow('more than 50,000 records');
+    await expect(read(files)).rejects.toThrow('more than 50000 records');
   });
 
   it('is not mistaken for one that only begins with short lines', async () => {

@@ -47,8 +47,12 @@ export interface Apart<Member extends Peer = Peer> {
 
 /** Of two nodes, neither is the odd one. Two groups are compared, since they are meant to be alike. */
 const MIN_PEERS = 3;
-/** Several stand apart together if they are at most this share, so that they do not hide each other. */
+/**
+ * Several stand apart together if they are at most this share, so that they do not hide each other. A larger minority
+ * may have another role, so its ratio must be one that roles seldom give.
+ */
 const MAX_ODD_SHARE = 0.25;
+const LARGE_MINORITY_RATIO = 8;
 /**
  * The gap to the nearest of the others must pass one of these bars: as a ratio, and as a multiple of their range. A few
  * others may agree by chance, so their range says less.
@@ -98,8 +102,10 @@ function apartAmong<Member extends Peer>(
 ): Apart<Member> | undefined {
   const sorted = standings.toSorted((a, b) => (scale.isLow ? a.level - b.level : b.level - a.level));
   const levelAt = (index: number): number => sorted.at(index)?.level ?? Number.NaN;
-  for (let count = Math.max(1, Math.floor(MAX_ODD_SHARE * sorted.length)); count > 0; count--) {
-    if (!isFar([levelAt(count - 1), levelAt(count), levelAt(-1)], sorted.length - count, scale)) continue;
+  for (let count = Math.max(1, Math.ceil(sorted.length / 2) - 1); count > 0; count--) {
+    const minRatio = count > Math.max(1, MAX_ODD_SHARE * sorted.length) ? LARGE_MINORITY_RATIO : 1;
+    if (!isFar([levelAt(count - 1), levelAt(count), levelAt(-1)], sorted.length - count, minRatio, scale))
+      continue;
     const [[first, ...further], [nearest, ...rest]] = [sorted.slice(0, count), sorted.slice(count)];
     if (first === undefined || nearest === undefined) continue;
     const apart: Apart<Member> = { odd: [first, ...further], others: [nearest, ...rest] };
@@ -111,13 +117,14 @@ function apartAmong<Member extends Peer>(
 function isFar(
   [level, nearest, farthest]: readonly [number, number, number],
   others: number,
+  minRatio: number,
   { origin = 0, minGap }: Scale,
 ): boolean {
   const gap = Math.abs(level - nearest);
   const sizes = [level, nearest].map((value) => Math.abs(value - origin));
   const passes = (bar: (typeof BARS)[number]): boolean =>
     others >= bar.others &&
-    Math.max(...sizes) >= bar.ratio * Math.min(...sizes) &&
+    Math.max(...sizes) >= Math.max(minRatio, bar.ratio) * Math.min(...sizes) &&
     gap >= bar.ranges * Math.abs(nearest - farthest);
   return gap > minGap && BARS.some(passes);
 }
@@ -163,7 +170,7 @@ export function describeApart(
 ): string {
   const levels = [others[0], others.at(-1) ?? others[0]].map(({ level }) => level).sort((a, b) => a - b);
   const [low = '', high = ''] = levels.map(write);
-  const unit = / \D+$/.exec(high.slice(-UNIT_CHARS))?.[0] ?? '';
+  const unit = / \D{1,20}$/.exec(high.slice(-UNIT_CHARS))?.[0] ?? '';
   const start = unit !== '' && low.endsWith(unit) ? low.slice(0, -unit.length) : low;
   const names =
     others.length <= OTHERS_NAMED ? others.map(nameOf).sort().join(', ') : `${others.length} others`;

@@ -65,10 +65,17 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
     complaints.filter((own) => isError(own) && own.behavior in EXCUSES === isExcused),
   );
   const { failedSpans = 0 } = countsOf(judged);
-  const { areFailuresUsual } = judged.requests;
+  const { areFailuresUsual, rejectedSpans } = judged.requests;
   const notable = factsOf(judged, ...NOTABLE).slice(0, 1);
+  const rejections =
+    rejectedSpans > 0
+      ? [`${counted(rejectedSpans, 'span has', 'spans have')} a 4xx status or its gRPC equal`]
+      : [];
   if (complaints.length + failedSpans + notable.length === 0)
-    return [`No failure found in ${amount}${run.rows.length > 0 ? ': no errors or warnings' : ''}`];
+    return [
+      `No failure found in ${amount}${run.rows.length > 0 ? ': no errors or warnings' : ''}`,
+      ...rejections,
+    ];
   const records = (own: readonly Change[]): number => sumBy(own, ({ rows }) => recordsOf(run, rows));
   const errors = (own: readonly Change[]): string =>
     `${counted(records(own), 'error')} ${plural(records(own), 'occurs', 'occur')}`;
@@ -89,8 +96,9 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
         complaints.filter((own) => !isError(own)),
       ),
   ];
+  const told = clauses.filter(Boolean).join('; ');
   return [
-    `${chief || (failedSpans > 0 && !areFailuresUsual) ? 'No change' : 'No incident'} in ${amount}: ${clauses.filter(Boolean).join('; ')}`,
+    `${chief || (failedSpans > 0 && !areFailuresUsual) ? 'No change' : 'No incident'} in ${amount}${told && `: ${told}`}`,
     ...notable.map((fact) => `Unusual: ${describeFact(run, fact).sentence}`),
   ];
 }

@@ -20,6 +20,9 @@ const MIN_COUNT_GAP = 10;
 /** What piles up on a node that cannot keep up. */
 const BACKLOG = /lag|behind|backlog|queue|pending|waiting|in.?flight/i;
 
+/** Words before a duration that do not name it. */
+const NO_NAME = /^(?:in|after|for|of|took)$/i;
+
 /**
  * The durations and gauges that one node logs far higher than its peers do in the same kind of line, unless it does so
  * in the baseline too.
@@ -82,7 +85,11 @@ function compare(
   if (nearest.members.some(({ values }) => isCounter(values, []))) return undefined;
   const row = odd.members.flatMap(({ rows }) => rows).find((own) => numberAt(own) === odd.level) ?? 0;
   const component = oddName(apart);
-  const levels = describeApart(`median ${quoteLine(label)}`, apart, (level) => valueWithUnit(level, series));
+  const levels = describeApart(
+    `median ${unit === 'ms' && NO_NAME.test(label) ? 'duration' : quoteLine(label)}`,
+    apart,
+    (level) => valueWithUnit(level, series),
+  );
   return {
     measure: unit === 'ms' ? 'time' : 'resource',
     component,

@@ -46,6 +46,8 @@ export interface RequestFacts extends Observations<RequestFact> {
   readonly traced: ReadonlySet<string>;
   /** Whether spans of the baseline fail about as often. */
   readonly areFailuresUsual: boolean;
+  /** The number of spans with a 4xx status or its gRPC equal. */
+  readonly rejectedSpans: number;
   /** Whether a row logs a request and its route. */
   hasRoute(row: number): boolean;
 }
@@ -97,7 +99,7 @@ export async function observeRequests(
   const ofLines = lines ? observeLines(context, lines, faultsIn(ofSpans.facts)) : NOTHING;
   const empty = lines ? findEmptyResults(run, hasTime) : [];
   const usual = spans.traces.filter(({ isBaseline }) => isBaseline);
-  const failedSpans = failedIn(own);
+  const failedSpans = countWith('failed', own);
   return {
     facts: [...ofSpans.facts, ...ofLines.facts, ...changesIn(empty, run.period?.endMs ?? 0)],
     ofSpans: ofSpans.deviations,
@@ -105,15 +107,16 @@ export async function observeRequests(
     gaps: [...gaps],
     warnings: spans.warnings,
     counts: { spans: spans.count, failedSpans },
+    rejectedSpans: countWith('rejected', own),
     traced,
     hasRoute: (row) => lines?.hasRoute(row) === true,
     areFailuresUsual:
-      failedSpans * usual.length <= MIN_FACTOR * failedIn(usual) * own.length && usual.length > 0,
+      failedSpans * usual.length <= MIN_FACTOR * countWith('failed', usual) * own.length && usual.length > 0,
   };
 }
 
-function failedIn(traces: readonly Trace[]): number {
-  return sumBy(traces, ({ requests }) => sumBy(requests, ({ outcome }) => Number(outcome === 'failed')));
+function countWith(wanted: 'failed' | 'rejected', traces: readonly Trace[]): number {
+  return sumBy(traces, ({ requests }) => sumBy(requests, ({ outcome }) => Number(outcome === wanted)));
 }
 
 export function faultsIn(facts: readonly RequestFact[]): RequestFault[] {

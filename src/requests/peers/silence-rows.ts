@@ -6,7 +6,7 @@ import { counted } from '../../common/plural.ts';
 import type { Difference } from '../difference.ts';
 import type { Request } from '../request.ts';
 import { quote } from '../table/excess.ts';
-import type { SilentNode } from './silent-nodes.ts';
+import { type SilentNode, unendedSpan } from './silent-nodes.ts';
 
 type TimeWriter = (timeMs: number) => string;
 
@@ -44,8 +44,9 @@ export function describeSilentNode({ node, spans, calls, peers, endMs }: SilentN
     peers.length > 0
       ? `${counted(peers.length, 'peer has', 'peers have')} ${range.join(' to ')} after it`
       : `those of others go on until ${at(endMs)}`;
+  const unended = unendedSpan(spans) ? ` (${quote(last.operation.name)}, which never ended)` : '';
   const called = calls.length > 0 ? `; ${describeCalls(calls, at)}` : '';
-  return `${quote(node)} has ${counted(spans.length, 'span')}, the last at ${at(last.timeMs)}; ${others}${called}`;
+  return `${quote(node)} has ${counted(spans.length, 'span')}, the last at ${at(last.timeMs)}${unended}; ${others}${called}`;
 }
 
 function describeCalls(calls: readonly Request[], at: TimeWriter): string {

@@ -43,8 +43,8 @@ interface Reporter {
 
 /** A node is missed once this many requests were to be expected, after this many times its longest earlier pause. */
 const MISSED = { requests: 10, pauses: 4 };
-/** Three in four of its peers must have had that many. */
-const QUIETEST_PEERS = 0.25;
+/** Half of its peers must have had that many. The others may have stopped with it. */
+const QUIETEST_PEERS = 0.5;
 /** A new replica that starts later than this before the end of another may have replaced it. */
 const HANDOVER_MS = 60_000;
 const MAX_EXAMINED = 50;
@@ -76,8 +76,9 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
   const entries = Float64Array.from(own.flatMap(({ parent, timeMs }) => (parent ? [] : timeMs)));
   const stopped = reporters
     .filter(
-      ({ visits, endMs }) =>
-        survey.span.endMs - endMs > Math.max(EXPORT_LAG_MS, MISSED.pauses * longestPause(visits)),
+      ({ spans, visits, endMs }) =>
+        survey.span.endMs - endMs >
+        Math.max(unendedSpan(spans) ? 0 : EXPORT_LAG_MS, MISSED.pauses * longestPause(visits)),
     )
     .sort(
       (a, b) => Number(hasFailed(b.spans)) - Number(hasFailed(a.spans)) || b.spans.length - a.spans.length,
@@ -96,6 +97,12 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
   return [...stopped, ...absent]
     .map((silence) => ({ ...silence, endMs: survey.span.endMs }))
     .sort((a, b) => b.failures.length - a.failures.length);
+}
+
+/** The last of a node's spans, if it never ended. No export that is still to come explains the silence after it. */
+export function unendedSpan(spans: readonly Request[]): Request | undefined {
+  const last = spans.at(-1);
+  return last && Number.isNaN(last.durationMs) ? last : undefined;
 }
 
 const isFailed = ({ outcome }: Request): boolean => outcome === 'failed';

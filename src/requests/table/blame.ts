@@ -1,8 +1,9 @@
 /** Divides the blame for bad requests between their service and the one that they call. */
 
 import { distinct, firstOfEach, groupBy, maxBy, soleItem, tally } from '../../common/collections.ts';
-import { sumBy } from '../../common/counting.ts';
+import { highestFirst, sumBy } from '../../common/counting.ts';
 import { contains } from '../../common/interval.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import { limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { logLikelihoodRatio } from '../../common/statistics/significance.ts';
@@ -25,7 +26,15 @@ export interface Blame {
 
 /** The part of a weight that goes to the less likely end of a call. */
 const OTHER_END = 0.4;
+const CALLEES_SHOWN = 3;
 export const UNDIVIDED: Blame = { own: 1, note: '' };
+
+/** What goes wrong with several callees has the caller in common. Undefined if nearly all calls go to one. */
+export function blameForSeveral(bad: readonly Request[]): Blame | undefined {
+  const callees = highestFirst(tally(bad.flatMap(({ callee }) => callee ?? [])));
+  if ((callees[0]?.[1] ?? 0) >= NEARLY_ALL * sumBy(callees, ([, count]) => count)) return undefined;
+  return { own: 1, note: ` calling ${listAndCount(callees, CALLEES_SHOWN, ([name]) => quote(name))}` };
+}
 
 /** @param bad requests of one operation, in order, with the same callee */
 export function blameFor(
@@ -117,7 +126,7 @@ function calleeOdds(bad: readonly [Request, ...Request[]], calls: readonly Reque
   return likeness(incoming) / likeness(outgoing);
 }
 
-/** An instance has a fault alone if it takes part in this share of the bad requests. */
+/** An instance or a callee has a fault alone if it takes part in this share of the bad requests. */
 const NEARLY_ALL = 0.9;
 const MAX_COMPARED = { requests: 1_000, spans: 200 };
 

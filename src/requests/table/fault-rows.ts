@@ -13,7 +13,7 @@ import { errorTests, isRefusal, kindOf, MIN_BAD, ownTimeTests, wholeSeries } fro
 import { evenSample, shareOf, splitByAttributes } from '../split.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { countOf, largestFirst, medianOf } from '../weights.ts';
-import { blameFor, placeApart, UNDIVIDED } from './blame.ts';
+import { blameFor, blameForSeveral, placeApart, UNDIVIDED } from './blame.ts';
 import { certaintyOf, describeExcess, type Excess, extentOf, findRise, isDuring, quote } from './excess.ts';
 
 /** Bad requests with how sure it is that they are no part of the system's normal. */
@@ -145,7 +145,10 @@ function rowsOf(fault: CountedFault, survey: RequestSurvey): Difference[] {
   if (example === undefined) return [];
   const origins: Origins = [example, ...alike];
   const { operation, error, file, line } = example;
-  const { own, callee, note } = tested?.amount ? UNDIVIDED : blameFor(origins, problem, survey);
+  const ofOperation = excess.origins.filter((request) => request.operation === operation);
+  const { own, callee, note } = tested?.amount
+    ? UNDIVIDED
+    : (blameForSeveral(ofOperation) ?? blameFor(origins, problem, survey));
   const {
     measure,
     verb,

@@ -51,6 +51,8 @@ const PLACES = new Map([...DECLARED_PLACES.map(({ name }) => name), 'ip'].map((n
 const ADDRESSES = new Map<string, keyof KnownAttributes['addresses']>([
   ['server.address', 'serverHost'],
   ['server.port', 'serverPort'],
+  ['network.peer.address', 'farHost'],
+  ['network.peer.port', 'farPort'],
   ['net.peer.name', 'farHost'],
   ['net.peer.ip', 'farHost'],
   ['net.peer.port', 'farPort'],

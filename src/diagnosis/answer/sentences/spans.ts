@@ -5,7 +5,7 @@ import { counted } from '../../../common/plural.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { listAndCount } from '../../../common/shorten.ts';
 import { addressesOf, peerNamedBy } from '../../../requests/failed-spans.ts';
-import { entryOf } from '../../../requests/request.ts';
+import { entryOf, type Request } from '../../../requests/request.ts';
 import { countOf, largestFirst } from '../../../requests/weights.ts';
 import type { FailedSpansFact } from '../../facts/spans.ts';
 import type { Run } from '../../run/run.ts';
@@ -17,19 +17,20 @@ const NAME_CHARS = 80;
 const MESSAGE_CHARS = 600;
 
 const named = (name: string): string => quoteLine(name, NAME_CHARS);
+const peerOf = (span: Request): string | undefined => peerNamedBy(span) ?? span.callee;
 
 /** The row is laid out like that of a log line: `14:02:12-14:02:14 9x error api GET /cart to db-1: timed out`. */
 export function describeFailedSpans(run: Run, fact: FailedSpansFact): Wording {
   const { spans, example, nodes, passedTo, behavior, phase, traces, isEstimate } = fact;
-  const { message = '', operation } = example;
-  const callee = peerNamedBy(example) === example.callee ? example.callee : undefined;
+  const [message, { operation }] = [messageOf(example), example];
+  const callee = peerOf(example) === example.callee ? example.callee : undefined;
   const period = { startMs: spans[0].timeMs, endMs: (spans.at(-1) ?? example).timeMs };
   const about = isEstimate ? 'about ' : '';
   const service = soleItem(distinct(spans.map((span) => span.operation.service)));
   const names = listAndCount(nodes, NAMES_SHOWN, named);
   const isCounted = nodes.length > NAMES_SHOWN || (nodes.length > 1 && names.length > NAME_CHARS);
   const who = isCounted ? `${nodes.length} nodes${service ? ` of ${named(service)}` : ''}` : names;
-  const peers = largestFirst(spans, peerNamedBy).flatMap(([peer, own]) => (peer ? { peer, own } : []));
+  const peers = largestFirst(spans, peerOf).flatMap(([peer, own]) => (peer ? { peer, own } : []));
   const isToOne = peers.length === 1 && callee !== undefined && peers[0]?.own.length === spans.length;
   const what =
     named(operation.name) + (isToOne && !operation.name.includes(callee) ? ` to ${named(callee)}` : '');
@@ -62,6 +63,14 @@ export function describeFailedSpans(run: Run, fact: FailedSpansFact): Wording {
     sentence: `${what} on ${who} failed${often} ${run.clock.during(period)}${how}${aside(aliasesIn(run, short, fact))}`,
     row: `${head.filter(Boolean).join(' ')}: ${quote || 'no message'}${aside(aliasesIn(run, quote, fact), ofPeers, above, share)}`,
   };
+}
+
+/** With the type of its exception, or else its gRPC status. */
+function messageOf({ message = '', status, attributes }: Request): string {
+  const type = attributes.find(({ name }) => name === 'exception.type')?.value;
+  if (message === '') return status > 0 && status < 100 ? `gRPC status ${status}` : '';
+  const isSaid = type === undefined || message.includes(type.slice(type.lastIndexOf('.') + 1));
+  return isSaid ? message : `${type}: ${message}`;
 }
 
 /** `10.0.0.2 is db-2` */
