@@ -80,6 +80,14 @@ export class RecordReader {
     return this.#linesOf(this.#table.fileOf(row), this.blockOf(row), 1)[0] ?? '';
   }
 
+  /** The lines of a row's record. It is parsed only if it shares its block, or other records interrupt it. */
+  linesOf(row: number): Pick<LogEvent, 'raw' | 'rest'> {
+    const [file, block] = [this.#table.fileOf(row), this.blockOf(row)];
+    if (block.endRow > block.firstRow + 1 || file.pipeline.endAt(block.offset) > 0) return this.event(row);
+    const [raw = '', ...rest] = this.#linesOf(file, block);
+    return { raw, rest };
+  }
+
   /** The record that a line of a row's file would be in that row's place. */
   parseInstead(row: number, line: string): LogEvent | undefined {
     const file = this.#table.fileOf(row);

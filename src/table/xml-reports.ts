@@ -28,7 +28,7 @@ export function isXmlReport(table: Table, file: TableFile): boolean {
 }
 
 /** Whether a record of a report has nothing that a test printed or threw. */
-export function isMarkup({ raw, rest = [] }: LogEvent): boolean {
+export function isMarkup({ raw, rest = [] }: Pick<LogEvent, 'raw' | 'rest'>): boolean {
   const text = [raw, ...rest].join('\n');
   return raw.trimStart().startsWith('<') && !(EMBEDDING.test(text) && textOf(text) !== '');
 }

@@ -1,7 +1,7 @@
 /** Numbers in regular lines that are several times larger or smaller for a time. */
 
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
-import { firstOfEach, groupBy, maxBy } from '../../common/collections.ts';
+import { firstOfEach, groupBy, maxBy, memoize, memoizeWeakly } from '../../common/collections.ts';
 import { sum } from '../../common/counting.ts';
 import { duration } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
@@ -18,6 +18,7 @@ import {
   timedRows,
 } from '../../common/time-order.ts';
 import { type Measure, namedSlots } from '../../table/named-slots.ts';
+import type { TableAccess } from '../../table/table-access.ts';
 import { unbiasedRows } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import type { ChangeContext } from './behavior.ts';
@@ -110,7 +111,7 @@ function sizeOf({ before, during }: Shift): number {
 }
 
 /** The first number of each name in a row. After mere words, one without a unit is mostly a name: `task 120`. */
-function labeledNumbers({ access }: Run, row: number): LabeledNumber[] {
+function labeledNumbers(access: TableAccess, row: number): LabeledNumber[] {
   const numbers = namedSlots(access, row).flatMap(({ name, position, measure, isKeyed, isInBody }) =>
     measure && isInBody && name !== '' && (isKeyed || measure.unit !== '') && !isSecretName(name)
       ? { ...measure, position, label: name }
@@ -119,6 +120,11 @@ function labeledNumbers({ access }: Run, row: number): LabeledNumber[] {
   return firstOfEach(numbers, ({ label }) => label);
 }
 
+/** Several stages ask for the same rows. */
+const numbersByRow = memoizeWeakly((access: TableAccess) =>
+  memoize((row: number) => labeledNumbers(access, row)),
+);
+
 /** Each labeled number of some forms, with the rows of those that have it. */
 export function numbersOf(
   run: Run,
@@ -126,7 +132,7 @@ export function numbersOf(
 ): (Omit<LoggedNumbers, 'rows'> & { lists: Rows[] })[] {
   const { table } = run;
   const numbers = forms.flatMap((rows) =>
-    labeledNumbers(run, rows[0] ?? 0).map((number) => ({ ...number, rows })),
+    numbersByRow(run.access)(rows[0] ?? 0).map((number) => ({ ...number, rows })),
   );
   return [...groupBy(numbers, ({ label, unit }) => `${label} ${unit}`).values()].flatMap((own) => {
     const byForm = new Map(own.map((number) => [table.form[number.rows[0] ?? 0], number]));

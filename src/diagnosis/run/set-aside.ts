@@ -40,7 +40,8 @@ export async function setAside(
     const isMixed = own.state !== undefined || own.dumpLines !== undefined;
     const isReport = isXmlReport(table, file);
     for (let row = firstRow; row < endRow; row++)
-      if (isReport ? !isMarkup(reader.event(row)) : !isMixed || isOfLog(table, row, own)) rows[count++] = row;
+      if (isReport ? !isMarkup(reader.linesOf(row)) : !isMixed || isOfLog(table, row, own))
+        rows[count++] = row;
   }
   // A report that embeds no text is no empty input, so its first record stands for it.
   const report = count === 0 && table.files.find((file) => isXmlReport(table, file));

@@ -13,6 +13,8 @@ import { fixedZone, roundToZoneOffset } from './zones.ts';
 
 /** Zones are not inferred for more files: each must be sampled, and so many are unlikely to be of one incident. */
 const MAX_FILES = 200;
+/** So many lines at each end show whether a file states its zone. */
+const PROBED_LINES = 8;
 /** The number of lines sampled at the start of a file, enough to get past a start-up banner. */
 const SAMPLE_LINES = 50;
 const NEAR_MS = 60_000;
@@ -37,7 +39,7 @@ interface LogPeriod {
  * log has too. A log that merely starts or ends a zone offset away from the others gets a `fittingZone`, and stays put.
  */
 export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
-  if (files.length > MAX_FILES) return [...files];
+  if (files.length > MAX_FILES || files.every(statesZone)) return [...files];
   const periods = files.flatMap((file) => readPeriod(file) ?? []);
   const reference = referencePeriods(periods, overlaps);
   const atEnd = offsetsFromEnds(periods);
@@ -55,6 +57,13 @@ export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
     if (proven !== undefined) return { ...file, timezone: fixedZone(proven) };
     return fitting === undefined ? file : { ...file, fittingZone: fixedZone(fitting) };
   });
+}
+
+/** Whether the first and the last records of a file have times with a zone. */
+function statesZone(file: LogFile): boolean {
+  const context = utcContext(file);
+  const ends = [fileHead(file).split('\n', PROBED_LINES), fileTail(file).split('\n').slice(-PROBED_LINES)];
+  return ends.every((lines) => timedRecords(lines, context).length > 0) && !context.time.sawZoneless;
 }
 
 /** By log: the UTC offset of the times inside envelopes that state their zone. */
