@@ -28,6 +28,7 @@ import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
 import { shapeOf } from './detect/shape.ts';
 import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, outlierRow, percentilesOf } from './groups.ts';
+import { lastingFailures } from './lasting-failures.ts';
 import { fullScaleOf, isHeadroom, isOfSdk, measuresHarm } from './metric-names.ts';
 import { anomalyRows } from './metric-rows.ts';
 import type { Metrics, MetricsContext } from './read/read-metrics.ts';
@@ -156,17 +157,29 @@ export async function analyzeSeries(
     anomaly.isSignificant ? { ...anomaly, values: shapeOf(anomaly, request), row: rows.get(anomaly) } : [],
   );
   const outliers = looksForChanges ? findOutliers(tested) : [];
+  const notable = [...anomalies, ...outliers].map(({ signal }) => signal);
+  const odd = outliers
+    .filter((outlier) => outlierRow(outlier).measure === 'errors')
+    .flatMap(({ apart }) => apart.odd.flatMap(({ members }) => members));
+  const told = new Set(
+    [...anomalies.filter(({ row }) => row?.measure === 'errors'), ...odd].map(({ signal }) => signal),
+  );
+  const lasting = looksForChanges ? lastingFailures(tested, told) : [];
   const table =
-    anomalies.length + outliers.length === 0
-      ? []
-      : [...rows.values(), ...calleeRows(rows, signals, metrics.map), ...outliers.map(outlierRow)];
+    notable.length === 0
+      ? lasting
+      : [
+          ...rows.values(),
+          ...calleeRows(rows, signals, metrics.map),
+          ...outliers.map(outlierRow),
+          ...lasting,
+        ];
   const selection = new Selection(select);
   const states = findStateChanges(
     metrics.states.filter(({ name, node }) => selection.accepts([name, `${node}:${name}`], '', new Map())),
     request,
   );
   const suspects = suspectRows([...table, ...states.map(stateRow)], signals, metrics.map, focus);
-  const notable = [...anomalies, ...outliers].map(({ signal }) => signal);
   const ordered = inOrderOf(notable, subjects);
   const groups = groupRows(ordered, outliers);
 
@@ -189,6 +202,7 @@ export async function analyzeSeries(
       anomalies,
       nearest: maxBy(found, ({ score }) => score),
       outliers,
+      lasting,
       searched,
       tooShort,
       ofSdk: looksForChanges ? subjects.length - tested.length : 0,

@@ -19,7 +19,7 @@ import { isPod } from '../system/names.ts';
 import type { GroupRow, Percentiles } from './answer-schema.ts';
 import { quantityOf, rounded, shortName, unitOf } from './describe.ts';
 import type { Subject } from './detect/anomalies.ts';
-import { fullScaleOf, isHeadroom } from './metric-names.ts';
+import { countsRequests, fullScaleOf, isHeadroom } from './metric-names.ts';
 import { type Series, serviceOf } from './series.ts';
 import { extremesOf, type MetricSignal, movesOf } from './signal.ts';
 
@@ -243,6 +243,9 @@ const MAX_SLOW_SHARE = 0.125;
  */
 const NOTABLE = { peers: 4, ratio: 10, share: 0.5 };
 
+/** A node that serves next to nothing is told if its peers serve at least this many requests. */
+const MIN_SERVED = 1;
+
 /** The row of a replica or a version whose level differs from that of its peers all the time. */
 export function outlierRow(outlier: Outlier): Difference {
   const { signal, peerLevel, apart } = outlier;
@@ -270,6 +273,14 @@ export function outlierRow(outlier: Outlier): Difference {
     const harm = isWorse && isFew ? HARM.time + HARM.timeByRatio * (1 - peerLevel / level) : 0;
     return { ...common, measure: 'time', harm, scope: 'own' };
   }
+  if (
+    role === 'traffic' &&
+    countsRequests(series.metric) &&
+    isFew &&
+    level * NOTABLE.ratio <= peerLevel &&
+    peerLevel >= MIN_SERVED
+  )
+    return { ...common, measure: 'traffic', harm: HARM.notable, scope: 'circumstance' };
   const full = role === 'resource' ? fullScaleOf(series, level) : undefined;
   const isLarge =
     full === undefined

@@ -18,7 +18,7 @@ import {
 } from './metric-names.ts';
 import { knownUnit, unitOfName } from './read/units.ts';
 import type { Series } from './series.ts';
-import { serviceOf } from './series.ts';
+import { fileAt, serviceOf } from './series.ts';
 import type { MetricSignal } from './signal.ts';
 import { extremesOf, usualInterval } from './signal.ts';
 
@@ -69,7 +69,19 @@ export function anomalyRows(
       // A point reports the interval before it.
       const period = { startMs: start - (usualInterval(times) || 0), endMs: end };
       const why = describeWithTime(anomaly, nameOf(series));
-      return [[anomaly, { ...placeOf(series), ...reading, harm: reading.harm * kept, period, why }]];
+      return [
+        [
+          anomaly,
+          {
+            ...placeOf(series),
+            file: fileAt(series, start),
+            ...reading,
+            harm: reading.harm * kept,
+            period,
+            why,
+          },
+        ],
+      ];
     }),
   );
 }
@@ -89,7 +101,7 @@ function nameOf(series: Series): string {
   return `${quantityOf(series)}${series.node === serviceOf(series) ? '' : ` on ${series.node}`}`;
 }
 
-function placeOf(series: Series): Pick<Difference, 'component' | 'service' | 'file' | 'line'> {
+export function placeOf(series: Series): Pick<Difference, 'component' | 'service' | 'file' | 'line'> {
   const [component = '', service = ''] = [series.node ?? series.group, serviceOf(series)];
   return { component: shortName(component), service: shortName(service), file: series.file, line: 1 };
 }

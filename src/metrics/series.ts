@@ -16,6 +16,8 @@ export interface Series {
   readonly unit: string | undefined;
   /** Relative to the root. */
   readonly file: string;
+  /** Set if several files hold its points. */
+  readonly parts?: readonly Part[] | undefined;
   /**
    * Ascending and distinct. Epoch milliseconds, or milliseconds since the start if `clock` is `elapsed`, or row numbers
    * if it is `rows`. Series of one table may share the array.
@@ -37,6 +39,12 @@ export interface Series {
   readonly resets?: readonly Reset[] | undefined;
 }
 
+/** A file with some of the points of a series, and the time of its first. */
+export interface Part {
+  readonly file: string;
+  start: number;
+}
+
 /** A counter that fell back. */
 export interface Reset {
   readonly time: number;
@@ -51,7 +59,7 @@ export interface Thinned {
   readonly max: Float64Array;
 }
 
-/** A column of text that changes within a series. */
+/** A column of text that changes within a series, or tells of a failure. */
 export interface State {
   /** The name of the column. */
   readonly name: string;
@@ -60,7 +68,11 @@ export interface State {
   /** The other labels that say what has the state, such as the name of an interface. */
   readonly of: readonly string[];
   readonly clock: Series['clock'];
-  /** At least two, in time order. Each differs from the one before. */
+  /** `report`: each value is a cell with the text of an error. `lasting`: its only value is a word of failure. */
+  readonly kind?: 'report' | 'lasting';
+  /** For a lasting one: the value on each node where it is sound. */
+  readonly peers?: readonly string[];
+  /** In time order. Without a `kind` there are at least two, and each differs from the one before. */
   readonly values: readonly StateValue[];
 }
 
@@ -70,6 +82,11 @@ export interface StateValue {
   readonly time: number;
   readonly file: string;
   readonly line: number;
+}
+
+/** The file that holds the point of a time. */
+export function fileAt({ file, parts }: Series, time: number): string {
+  return parts?.findLast(({ start }) => start <= time)?.file ?? file;
 }
 
 /** The service that a series belongs to, or else its node. */

@@ -1,22 +1,19 @@
-/** The changes of state in the time in question, one for each thing that has states, the gravest first. */
+/** The changes of state in the time in question, one for each thing that has states, and the cells that tell of a failure. */
 
 import { distinct, firstOfEach, groupBy } from '../common/collections.ts';
 import { counted } from '../common/plural.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
+import { listAndCount } from '../common/shorten.ts';
 import type { Difference } from '../requests/difference.ts';
 import { formatTime } from './describe.ts';
-import { roleOf } from './metric-names.ts';
+import { HARM, harmOfValue } from './read/state-words.ts';
 import type { State, StateValue } from './series.ts';
 import type { TimeWindow } from './signal.ts';
 
-/** Somebody turned it off. That is more likely a cause than what other things report about it. */
-const TURNED_OFF = /(?<![a-z])(?:admin[a-z]{0,10}[-_ ]?down|disabled|shut[-_ ]?down)$/i;
-const BROKEN =
-  /(?<![a-z])(?:down|fail(?:ed|ing|ure)?|err(?:or)?|dead|lost|offline|degraded|critical|red|disconnected|not[-_ ]?ready|un(?:healthy|reachable|available))$|^crash/i;
-const HARM = { turnedOff: 0.7, broken: 0.5 };
 /** What some devices put before each value of an enumeration: `im-state-` in `im-state-up`. */
 const VALUE_PREFIX = /^.{0,60}(?:state|status)[-_](?=.)/i;
 const MAX_CHARS = 80;
+const MAX_REPORT_CHARS = 200;
 /** More changes of one column are only counted, and more columns of one thing left out. */
 const SHOWN = { changes: 3, columns: 3 };
 
@@ -26,7 +23,7 @@ export interface StateChange {
   readonly subject: string;
   /** The gravest first. Of the columns that change alike, only the one with the shortest name. */
   readonly states: readonly [State, ...State[]];
-  /** The first change of the first state. */
+  /** The first change of the first state, or the first cell of a failure. */
   readonly first: StateValue;
   /** Undefined if the first state is not back at a sound value. */
   readonly end: number | undefined;
@@ -34,9 +31,26 @@ export interface StateChange {
   readonly harm: number;
 }
 
+/** The gravest first. */
 export function findStateChanges(all: readonly State[], window: TimeWindow): StateChange[] {
-  const changing = all.map((state) => within(state, window)).filter(({ values }) => values.length > 1);
-  const subjects = groupBy(changing, ({ node, of }) => distinct([node ?? [], of].flat()).join(' '));
+  const asked = all.map((state) => within(state, window));
+  const subjectOf = ({ node, of }: State): string => distinct([node ?? [], of].flat()).join(' ');
+  const subjects = groupBy(
+    asked.filter(({ kind, values }) => !kind && values.length > 1),
+    subjectOf,
+  );
+  const failures = asked.flatMap((state): StateChange | [] => {
+    const {
+      node,
+      kind,
+      values: [first],
+    } = state;
+    const end = kind === 'report' ? state.values.at(-1)?.time : undefined;
+    const subject = quoteLine(subjectOf(state));
+    return kind && first
+      ? { node, subject, states: [state], first, end, harm: HARM[kind === 'report' ? 'report' : 'broken'] }
+      : [];
+  });
   return [...subjects]
     .flatMap(([subject, own]): StateChange | [] => {
       own.sort((a, b) => harmOf(b) - harmOf(a) || a.name.length - b.name.length);
@@ -49,6 +63,7 @@ export function findStateChanges(all: readonly State[], window: TimeWindow): Sta
       const states = [state, ...others] as const;
       return { node: state.node, subject: quoteLine(subject), states, first, end, harm: harmOf(state) };
     })
+    .concat(failures)
     .sort((a, b) => b.harm - a.harm || a.first.time - b.first.time);
 }
 
@@ -56,7 +71,9 @@ export function findStateChanges(all: readonly State[], window: TimeWindow): Sta
 function within(state: State, { sinceMs = -Infinity, untilMs = Infinity }: TimeWindow): State {
   if (state.clock !== 'epoch') return state;
   const values = state.values.filter(
-    ({ time }, i) => time <= untilMs && (state.values[i + 1]?.time ?? Infinity) >= sinceMs,
+    ({ time }, i) =>
+      time <= untilMs &&
+      (state.kind === 'report' ? time : (state.values[i + 1]?.time ?? Infinity)) >= sinceMs,
   );
   return { ...state, values };
 }
@@ -65,12 +82,6 @@ function within(state: State, { sinceMs = -Infinity, untilMs = Infinity }: TimeW
 function harmOf({ name, values }: State): number {
   const harms = values.map(({ value }) => harmOfValue(name, value));
   return harms.reduce((most, harm, i) => (harms[i - 1] === 0 ? Math.max(most, harm) : most), 0);
-}
-
-function harmOfValue(name: string, value: string): number {
-  if (/^(?:false|no)$/i.test(value)) return roleOf(name) === 'success' ? HARM.broken : 0;
-  if (/^(?:true|yes)$/i.test(value)) return roleOf(name) === 'errors' ? HARM.broken : 0;
-  return TURNED_OFF.test(value) ? HARM.turnedOff : BROKEN.test(value) ? HARM.broken : 0;
 }
 
 /**
@@ -88,12 +99,28 @@ export function describeStates({ states }: StateChange, at?: (timeMs: number) =>
     const wordOf = ({ value }: StateValue): string => quoteLine(value.replace(VALUE_PREFIX, ''), MAX_CHARS);
     const when = ({ time }: StateValue): string =>
       at && state.clock === 'epoch' ? at(time) : formatTime(time, state);
+    const [first, last] = [state.values[0], state.values.at(-1)];
+    if (first && last && state.kind === 'report') {
+      const [count, isVaried] = [state.values.length, state.values.some((own) => own.value !== first.value)];
+      const times = count > 1 ? `${count} times from ${when(first)} to` : 'at';
+      return `${quoteLine(name)} ${isVaried ? 'like ' : ''}"${quoteLine(first.value, MAX_REPORT_CHARS)}" ${times} ${when(last)}`;
+    }
+    if (first && state.kind === 'lasting') {
+      const { peers = [] } = state;
+      const words = listAndCount(distinct(peers), SHOWN.changes, (value) => wordOf({ ...first, value }));
+      const others = peers.length > 0 ? `, against ${words} on ${counted(peers.length, 'other node')}` : '';
+      return `${quoteLine(name)} ${wordOf(first)} from its first value at ${when(first)}${others}`;
+    }
     const steps = state.values.map((own, step) =>
       step === 0 ? wordOf(own) : `${wordOf(own)} at ${when(own)}`,
     );
     const further = steps.length - 1 - SHOWN.changes;
     const rest = further > 0 ? `, and ${counted(further, 'more change')}, last to ${steps.at(-1)}` : '';
-    return `${quoteLine(name)} ${steps.slice(0, SHOWN.changes + 1).join(', then ')}${rest}`;
+    const failures = firstOfEach(state.values, ({ value }) => value)
+      .filter((own) => harmOfValue(state.name, own.value) > 0 && own.value !== last?.value)
+      .filter((own) => !state.values.slice(0, SHOWN.changes + 1).includes(own));
+    const between = listAndCount(failures, SHOWN.changes, (own) => `${wordOf(own)} at ${when(own)}`);
+    return `${quoteLine(name)} ${steps.slice(0, SHOWN.changes + 1).join(', then ')}${rest}${failures.length > 0 ? ` (in between ${between})` : ''}`;
   };
   const further = states.length - SHOWN.columns;
   const rest = further > 0 ? [`${counted(further, 'more column')} changed`] : [];
@@ -108,7 +135,7 @@ export function describeStateChange(change: StateChange, at?: (timeMs: number) =
 export function stateRow(change: StateChange): Difference {
   const { node = '', first, end, harm } = change;
   return {
-    measure: 'uptime',
+    measure: change.states[0].kind === 'report' ? 'errors' : 'uptime',
     component: node,
     service: node,
     harm,

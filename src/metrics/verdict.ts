@@ -1,6 +1,7 @@
 /** The opening sentences of an answer. */
 
 import { counted, countedOf } from '../common/plural.ts';
+import type { Difference } from '../requests/difference.ts';
 import type { MetricsAnswer, ScalingRow, SuspectRow, ThresholdRow } from './answer-schema.ts';
 import { describeWithTime, formatTime, shortName } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
@@ -14,6 +15,8 @@ export interface VerdictFacts extends Pick<MetricsAnswer, 'thresholds' | 'scalin
   /** The change with the most weight, even if noise could explain it. */
   readonly nearest: Anomaly | undefined;
   readonly outliers: readonly Outlier[];
+  /** The requests that fail from the first point on. */
+  readonly lasting: readonly Difference[];
   /** The number of series that were searched for changes, and of those that are too short for that. */
   readonly searched: number;
   readonly tooShort: number;
@@ -29,13 +32,22 @@ const WEAK_EVIDENCE = 'Metrics alone are weak evidence';
 const WORTH_MENTIONING = 0.55;
 
 export function writeVerdict(findings: VerdictFacts): string {
-  const { partial, thresholds, scaling, states } = findings;
+  const {
+    partial,
+    thresholds,
+    scaling,
+    lasting: [lasting],
+  } = findings;
+  const states = findings.states.filter(({ states: [{ kind }] }) => !kind);
+  const failure = findings.states.find(({ states: [{ kind }] }) => kind);
   const sentences = [
     partial && `Partial result: ${partial}.`,
     thresholds.length > 0 && describeThresholds(thresholds),
     scaling.length > 0 && describeScaling(scaling),
     states[0] &&
       `${counted(states.length, 'state')} changed${states.length > 1 ? ', such as' : ':'} ${describeStateChange(states[0])}.`,
+    failure && `${describeStateChange(failure)}.`,
+    lasting && `${lasting.component && `On ${lasting.component}, `}${lasting.why}.`,
     describeChanges(findings),
   ];
   return sentences.filter(Boolean).join(' ');
@@ -66,6 +78,7 @@ function describeChanges({
   anomalies,
   nearest,
   outliers,
+  lasting,
   suspects,
   searched,
   tooShort,
@@ -95,7 +108,7 @@ function describeChanges({
   if (searched === 0) return short;
   const scope = partial ? ' so far' : '';
   return [
-    `No anomaly in ${counted(searched, 'series', 'series')}${scope}.`,
+    `No ${lasting.length > 0 ? 'change' : 'anomaly'} in ${counted(searched, 'series', 'series')}${scope}.`,
     nearest !== undefined && nearest.score >= WORTH_MENTIONING
       ? `The nearest to one: ${describeWithTime(nearest)}.`
       : '',

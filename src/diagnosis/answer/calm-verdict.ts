@@ -66,7 +66,7 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   );
   const { failedSpans = 0 } = countsOf(judged);
   const { areFailuresUsual, rejectedSpans } = judged.requests;
-  const notable = factsOf(judged, ...NOTABLE).slice(0, 1);
+  const notable = [...factsOf(judged, ...NOTABLE), metrics.doubtful ?? []].flat().slice(0, 1);
   const rejections =
     rejectedSpans > 0
       ? [`${counted(rejectedSpans, 'span has', 'spans have')} a 4xx status or its gRPC equal`]

@@ -132,6 +132,11 @@ export function describeReason(run: Run, reason: Suspect['reasons'][number]): st
 
 function describeSuspect({ component, reasons, suffering, place }: Suspect, { run }: Diagnosis): string {
   const affected = suffering.length > 0 ? [`affects ${nameAll(suffering)}`] : [];
-  const clauses = reasons.slice(0, MAX_REASONS).map((reason) => describeReason(run, reason));
+  // The row begins with the name, so a clause that does so too goes on from there.
+  const withoutName = (clause: string): string =>
+    clause.startsWith(component)
+      ? (/^:? (?!and |to |\W)(.+)/s.exec(clause.slice(component.length))?.[1] ?? clause)
+      : clause;
+  const clauses = reasons.slice(0, MAX_REASONS).map((reason) => withoutName(describeReason(run, reason)));
   return cite(`${component}: ${distinct(clauses, affected).join('; ')}`, place);
 }

@@ -43,9 +43,11 @@ export class LeftOut {
   readonly #textOf: (row: PageRow) => string;
   readonly #complaints: readonly Change[];
   readonly #sources: readonly Source[];
+  readonly #series: number;
 
-  constructor({ run, changes }: Diagnosis, identity: Identity, textOf: (row: PageRow) => string) {
+  constructor({ run, changes, metrics }: Diagnosis, identity: Identity, textOf: (row: PageRow) => string) {
     this.#run = run;
+    this.#series = metrics.untold ?? 0;
     this.#identity = identity;
     this.#textOf = textOf;
     this.#complaints = changes.filter(isComplaint);
@@ -75,7 +77,8 @@ export class LeftOut {
       return missing > 0 ? counted(missing, ...NOUNS[noun]) : [];
     });
     const lines = this.#describeLines((log) => shown.get(log)?.map(({ row }) => row) ?? []);
-    const parts = [...kinds, ...lines, ...others];
+    const series = this.#series > 0 ? [`${this.#series} series that changed (see analyze_metrics)`] : [];
+    const parts = [...kinds, ...lines, ...others, ...series];
     if (parts.length === 0) return [];
     const call = listKinds(omitted, this.#identity);
     const needsRoom = others.length > 0 || (kinds.length > 0 && !call);

@@ -1,7 +1,10 @@
 /** Lines, spans and points of metrics as one model: numbered items, sorted into kinds, with fields. */
 
+import { distinct } from '../../common/collections.ts';
 import type { Quantity } from '../../common/quantity.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { FieldValue } from '../../logs/fields/record-values.ts';
+import { baseName } from '../../system/names.ts';
 import type { TableAccess } from '../../table/table-access.ts';
 
 /** The files of one of the two groups, or of both if a condition tells the groups apart. */
@@ -50,11 +53,25 @@ export interface RequestView {
   field(name: string, isNumeric: boolean): (item: number) => FieldValue | undefined;
 }
 
+/** What is left of `h0` and `h1` without their numbers names nothing. */
+const MAX_STEM_CHARS = 2;
+
+/** `h0`, `h0 or h1` or `one of h0 to h5`. Undefined if the owner can be called by its own name. */
+export function nameOfOwner(owner: string, nodes: readonly string[]): string | undefined {
+  if (owner === '' || owner.length > MAX_STEM_CHARS || nodes.includes(owner)) return undefined;
+  const own = distinct(nodes.filter((node) => baseName(node) === owner));
+  own.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const name = own.length > 2 ? `one of ${own[0]} to ${own.at(-1)}` : own.join(' or ');
+  return quoteLine(name) || undefined;
+}
+
 /** One kind of line, one operation or one metric, of one service. */
 export interface ItemKind {
   readonly store: Store;
   /** The service, or empty. */
   readonly owner: string;
+  /** What a sentence calls the owner, if that is no name by itself. */
+  readonly ownerName?: string | undefined;
   /** The route, the operation, the metric or the test. Empty for other lines, which only a quote describes. */
   readonly name: string;
   /** Whether its items are warnings or errors. */

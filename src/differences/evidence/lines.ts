@@ -7,7 +7,7 @@ import { isProblem } from '../../logs/event.ts';
 import { isWire } from '../../logs/formats/wire.ts';
 import { baseName } from '../../system/names.ts';
 import { commonKindsOf } from '../../table/kinds.ts';
-import type { ItemKind } from './evidence.ts';
+import { type ItemKind, nameOfOwner } from './evidence.ts';
 import { lineFields } from './line-fields.ts';
 import { itemOf, type LineStore, rowOf } from './line-store.ts';
 
@@ -28,6 +28,12 @@ export function lineKinds(store: LineStore): ItemKind[] {
       append(lists[table.stream[row] ?? 0] ?? listsOf(''), key, itemOf(row, i));
     }
   }
+  const nameOf = memoize((owner: string) =>
+    nameOfOwner(
+      owner,
+      sides.flatMap(({ nodes }) => nodes),
+    ),
+  );
   return distinct(...owners).flatMap((owner) =>
     Array.from(listsOf(owner), ([key, items]): ItemKind => {
       const [first = 0] = items;
@@ -36,6 +42,7 @@ export function lineKinds(store: LineStore): ItemKind[] {
       return {
         store,
         owner,
+        ownerName: nameOf(owner),
         name: isRequest ? quoteLine(key) : '',
         isProblem: !isRequest && (isProblem(level) || exception !== undefined),
         noun: isWire({ format })

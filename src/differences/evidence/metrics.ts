@@ -12,7 +12,7 @@ import { type Series, type State, serviceOf } from '../../metrics/series.ts';
 import { toSignals } from '../../metrics/signal.ts';
 import { describeStateChange, findStateChanges } from '../../metrics/state-changes.ts';
 import { baseName } from '../../system/names.ts';
-import type { ItemKind, SourceFile, Store } from './evidence.ts';
+import { type ItemKind, nameOfOwner, type SourceFile, type Store } from './evidence.ts';
 import { withoutIncidentals } from './fields.ts';
 import { QUOTE_CHARS } from './line-store.ts';
 
@@ -58,6 +58,10 @@ export function metricKinds(sides: readonly (readonly Series[])[]): ItemKind[] {
     return {
       store,
       owner,
+      ownerName: nameOfOwner(
+        owner,
+        own.map(({ series }) => serviceOf(series) ?? ''),
+      ),
       name,
       isProblem: false,
       items: own.flatMap(({ first, values: { length } }) => Array.from({ length }, (_, i) => first + i)),

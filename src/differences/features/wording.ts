@@ -3,9 +3,9 @@
 import type { ItemKind } from '../evidence/evidence.ts';
 
 /** `api logs`, `api sends` or `api records`. */
-export function actorOf({ store, owner, noun }: ItemKind): string {
+export function actorOf({ store, owner, ownerName = owner, noun }: ItemKind): string {
   if (owner === '') return store.noun === 'line' ? 'the log has' : 'the traces have';
-  return `${owner} ${noun === 'message' ? 'sends' : store.noun === 'line' ? 'logs' : 'records'}`;
+  return `${ownerName} ${noun === 'message' ? 'sends' : store.noun === 'line' ? 'logs' : 'records'}`;
 }
 
 /**
@@ -30,7 +30,9 @@ export function presenceOf(kind: ItemKind, isThere: boolean = true): string {
 export function subjectOf(kind: ItemKind, determiner: string = 'the', isPlural: boolean = true): string {
   const isMetric = kind.store.noun === 'metric';
   const subject = isMetric ? kind.name : nounOf(kind, determiner, isPlural);
-  return kind.owner === '' ? subject : `${subject} ${isMetric ? 'of' : 'from'} ${kind.owner}`;
+  return kind.owner === ''
+    ? subject
+    : `${subject} ${isMetric ? 'of' : 'from'} ${kind.ownerName ?? kind.owner}`;
 }
 
 /** One of two quoted items: `api logs the first line`. A message has the time of its delivery. */

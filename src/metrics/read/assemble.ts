@@ -75,7 +75,7 @@ function warnOfEmptyColumns(tracks: readonly Track[], warn: Warn): void {
       : { header, file: same[0]?.file ?? '' },
   );
   for (const [file, columns] of groupBy(empty, ({ file }) => file)) {
-    warn(`no values under ${listAndCount(columns, NAMES_SHOWN, ({ header }) => quote(header))}`, file);
+    warn(`no numbers under ${listAndCount(columns, NAMES_SHOWN, ({ header }) => quote(header))}`, file);
   }
 }
 
@@ -170,33 +170,21 @@ function join(
   const points = column.thinned
     ? sumBy(parts, (part) => part.points.present)
     : column.values.reduce((present, value) => present + Number(!Number.isNaN(value)), 0);
+  const files = parts.flatMap((part) => part.parts).sort((a, b) => a.start - b.start);
+  const common = { ...identity, ...column, unit, file, points, parts: files.length > 1 ? files : undefined };
   // A pod may have several files, such as one for each kind of call. No pod has an underscore in its name.
   const [pod = '', ...rest] = fileNode?.split('_') ?? [];
   if (rest.length > 0 && owner.instance === undefined && isPod(pod)) {
     const part = ['part', rest.join('_')] as const;
     const labels = new Map([...identity.labels, ['pod', pod], part]);
     const names = { prefix: `${pod}:${identity.prefix}`, shown: new Map([...identity.shown, part]) };
-    return {
-      ...identity,
-      ...column,
-      ...names,
-      labels,
-      node: pod,
-      group: ownerOf(labels).group,
-      unit,
-      file,
-      points,
-    };
+    return { ...common, ...names, labels, node: pod, group: ownerOf(labels).group };
   }
   return {
-    ...identity,
-    ...column,
+    ...common,
     prefix: fileNode === undefined ? identity.prefix : `${fileNode}:${identity.prefix}`,
     node: fileNode !== undefined && owner.instance === undefined ? fileNode : (owner.instance ?? owner.group),
     group: owner.group,
-    unit,
-    file,
-    points,
   };
 }
 
@@ -219,6 +207,7 @@ function toSeries(drafts: readonly SeriesDraft[]): Series[] {
       clock,
       values,
       points,
+      ...(draft.parts && { parts: draft.parts }),
       ...(thinned && { thinned }),
       ...(derived && { derived }),
       ...(resets && !derived && { resets }),

@@ -25,6 +25,7 @@ export interface SeriesDraft extends SeriesIdentity, SortedPoints {
   readonly node: string | undefined;
   readonly group: string | undefined;
   readonly file: string;
+  readonly parts?: Series['parts'];
   readonly points: number;
   readonly derived?: Series['derived'];
   readonly resets?: Series['resets'];

@@ -187,18 +187,30 @@ function isSeriesTable(lines: readonly string[]): boolean {
   const { time, others } = findTimeColumn(columns, () => false);
   const rest = columns.filter((_, i) => !others.has(i));
   if (messageColumns(header.names.map(normalKey)).length > 0) return false;
+  const moments = new Set(columns[time?.column ?? -1]?.cells);
+  const areShared = moments.size * 2 <= rows.length;
+  // Samples stay samples if a few have the text of an error.
+  const isSampled = time !== undefined && (areShared || haveOnePace([...moments]));
+  const telling = rest.filter(
+    ({ name, cells }) => !(isSampled && isErrorName(normalKey(name)) && cells.filter(isMissing).length * 2 > cells.length),
+  );
   if (
-    rest.some(isOfRecords) ||
+    telling.some(isOfRecords) ||
     !rest.some((column) => !isLabelName(column.name) && column.cells.some(isQuantity))
   )
     return false;
   // Samples share their times. Rows that each have their own and say how they ended are events.
-  const moments = new Set(columns[time?.column ?? -1]?.cells);
-  if (moments.size * 2 > rows.length && rest.some(hasOutcomes)) return false;
+  if (!areShared && telling.some(hasOutcomes)) return false;
   // Rows without times are samples only if nothing but their order tells them apart.
   return (
     time !== undefined || (rows.length >= MIN_ROWS && rest.every(({ cells }) => cells.every(isMeasurement)))
   );
+}
+
+function haveOnePace(cells: readonly string[]): boolean {
+  const times = cells.map((cell) => Number(cell) || Date.parse(cell));
+  const steps = times.slice(1).map((time, i) => time - (times[i] ?? 0));
+  return steps.length > MIN_ROWS && steps.every((step) => step === steps[0]);
 }
 
 /** Whether a column shows that each row is an event: it has messages, levels, requests, outcomes or ids. */

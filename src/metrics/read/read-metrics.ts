@@ -54,7 +54,7 @@ export interface MetricsContext extends FindOptions {
 export interface Metrics {
   root: string;
   series: Series[];
-  /** The states that change. */
+  /** The states that change or fail. */
   states: State[];
   /** What the state, the labels and any call graph say about the system. */
   map: SystemMap;

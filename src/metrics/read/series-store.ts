@@ -1,4 +1,4 @@
-import type { Series } from '../series.ts';
+import type { Part, Series } from '../series.ts';
 import { histogramPart, STATISTICS } from './histograms.ts';
 import type { SeriesIdentity } from './identity.ts';
 import { formatLabels, type Owner, ownerOf } from './labels.ts';
@@ -25,6 +25,8 @@ export interface Track {
   readonly owner: Owner;
   readonly origin: Origin;
   readonly file: string;
+  /** The last is the file that is being read. */
+  readonly parts: Part[];
   readonly points: PointBuffer;
   /** Starts as that of the identity. The cells of a table may supply it later. */
   unit: SeriesIdentity['unit'];
@@ -54,6 +56,8 @@ export class SeriesStore {
     const key = `${clock} ${metric}${formatLabels(labels)}`;
     const ownKey = `${origin.files[0]?.name}\n${key}`;
     const known = this.#tracks.get(key) ?? this.#tracks.get(ownKey);
+    const part = { file, start: Infinity };
+    if (known !== undefined && known.parts.at(-1)?.file !== file) known.parts.push(part);
     if (known !== undefined) return known;
     if (!this.selection.selectsAll && !this.#isSelected(identity, origin)) return undefined;
     if (this.#tracks.size >= this.limits.series) {
@@ -63,13 +67,24 @@ export class SeriesStore {
     // A copy, since a slice of the input would keep its whole chunk in memory.
     const copy = structuredClone(identity);
     const owner = ownerOf(copy.labels);
-    const track = { identity: copy, key, owner, origin, file, points: new PointBuffer(), unit: copy.unit };
+    const track = {
+      identity: copy,
+      key,
+      owner,
+      origin,
+      file,
+      parts: [part],
+      points: new PointBuffer(),
+      unit: copy.unit,
+    };
     this.#tracks.set(isShared(owner, clock) ? key : ownKey, track);
     return track;
   }
 
   add(track: Track, time: number, value: number): void {
     track.points.add(time, value);
+    const part = track.parts.at(-1);
+    if (part !== undefined && time < part.start) part.start = time;
     this.added++;
     this.#held++;
   }

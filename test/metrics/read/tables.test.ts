@@ -68,7 +68,7 @@ describe('the layout of a table', () => {
       'time,x,y,note\n1793613600,1,,"ok, so far\nso good"\n1793613610,2,,ok\n',
     );
     expect(ids).toEqual(['x']);
-    expect(warnings).toEqual(["m.csv: no values under 'y'"]);
+    expect(warnings).toEqual(["m.csv: no numbers under 'y'"]);
   });
 
   it('keeps columns apart that have the same name', async () => {

@@ -15,6 +15,8 @@ import type { MetricSurvey } from './survey.ts';
 const BESIDE_SPANS = 0.3;
 /** An anomaly with less harm is not told, unless it is one of errors. */
 const MIN_HARM = 0.25;
+/** Beside a failure, a change of latency or traffic is told from this harm on. */
+const MIN_HARM_BESIDE = 0.15;
 const MAX_FACTS = 5;
 /** This many changes of state come before the anomalies, and at most that many are told. */
 const STATES = { first: 3, most: 20 };
@@ -32,10 +34,12 @@ export interface AnomalyFact extends FactBase {
 
 export interface Anomalies extends Observations<AnomalyFact> {
   readonly deviations: readonly Deviation<AnomalyFact>[];
-  /** The first of the facts that shows harm, if the metrics are alarming. */
+  /** The first of the facts that shows harm, if the metrics are alarming, or else the first text of an error. */
   readonly failing: AnomalyFact | undefined;
   /** One that rules out an all-clear, although it may have done no harm. */
   readonly doubtful: AnomalyFact | undefined;
+  /** The number of series that changed and have no fact, if others have. */
+  readonly untold: number;
 }
 
 /** @param traced the services that have spans */
@@ -55,23 +59,29 @@ export function chooseAnomalies(run: Run, survey: MetricSurvey, traced: Readonly
   const isFailure = ({ row, state }: AnomalyFact): boolean =>
     state ? row.harm > 0 : FAILURES.includes(row.measure);
   const untold = states.length - STATES.most;
+  const told = facts.filter(({ anomaly }) => anomaly).map(({ anomaly }) => anomaly?.signal);
+  const changed = new Set(survey.anomalies.map(({ signal }) => signal));
   return {
     facts,
-    failing: facts.find((fact) => isAlarming && isFailure(fact)),
+    failing: facts.find((fact) => isAlarming && isFailure(fact) && !isReport(fact)) ?? facts.find(isReport),
     doubtful: facts.find(mayHaveHarmed),
+    untold: told.length > 0 ? changed.size - new Set(told).size : 0,
     // Elapsed times and row numbers cannot be compared with the times of other sources.
     deviations: blamed
       .filter(({ row }) => row.service !== '')
       .map((fact) => ({ ...fact.row, period: survey.period && fact.row.period, fact })),
     warnings:
-      untold > 0 ? [`${counted(untold, 'more state')} changed. Use analyze_metrics to list them.`] : [],
+      untold > 0
+        ? [`${counted(untold, 'more state')} changed or failed. Use analyze_metrics to list them.`]
+        : [],
   };
 }
 
-function mayHaveHarmed({ row, anomaly, state }: AnomalyFact): boolean {
-  if (state) return row.harm > 0;
-  const isMoreTraffic = row.measure === 'traffic' && (anomaly?.during ?? 0) > (anomaly?.before ?? 0);
-  return row.measure === 'errors' || (anomaly?.change === 'step' && !isMoreTraffic);
+const isReport = ({ state }: AnomalyFact): boolean => state?.states[0].kind === 'report';
+
+/** All but a rise of traffic. */
+function mayHaveHarmed({ row, anomaly }: AnomalyFact): boolean {
+  return row.measure !== 'traffic' || (anomaly?.during ?? 0) <= (anomaly?.before ?? 0);
 }
 
 function stateFact(state: StateChange): AnomalyFact {
@@ -123,8 +133,10 @@ function choose(
     all.toSorted((a, b) => b.row.harm - a.row.harm),
   ).sort((a, b) => (LATER[a.row.measure] ?? 0) - (LATER[b.row.measure] ?? 0));
   const ranked = distinct(isAlarming ? ofFirst : [], others);
+  const minHarm = ({ measure }: Difference): number =>
+    isAlarming && (measure === 'time' || measure === 'traffic') ? MIN_HARM_BESIDE : MIN_HARM;
   const notable = ranked.filter(({ row, anomaly }) =>
-    anomaly ? row.harm >= MIN_HARM || row.measure === 'errors' : row.harm >= MIN_HARM && !row.period,
+    anomaly ? row.harm >= minHarm(row) || row.measure === 'errors' : row.harm >= MIN_HARM && !row.period,
   );
   // The instances and the percentiles of a service tell the same.
   return firstOfEach(notable, ({ row }) => `${row.service}\n${row.measure}`).slice(0, MAX_FACTS);

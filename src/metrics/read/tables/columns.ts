@@ -37,6 +37,8 @@ export interface ColumnRoles {
   readonly details: readonly number[];
   /** Text whose changes are followed. A detail may be among them. */
   readonly states: readonly number[];
+  /** Text that is neither a label nor a state, such as a note. */
+  readonly texts: readonly number[];
   /** In a long table: the columns with the name and the unit of each row's metric. */
   readonly metric: number | undefined;
   readonly unit: number | undefined;
@@ -149,13 +151,19 @@ export function classifyColumns(
     ({ index, isNumeric }) => !(isOfNode && isNumeric && uses.get(index) === 'detail'),
   );
   const restarts = times && time.form === 'elapsed' && startsOver(times, [...labels, metric ?? []].flat());
+  const states = restarts ? [] : having('state', 'trait');
+  const used = new Set(indexes([...labels, ...states, metric ?? [], unit ?? []].flat()));
+  const unused = samples.filter(
+    (column) => column.role === undefined && isUnused(column) && !isSecret(column),
+  );
   return {
     names: samples.map(({ name }) => name),
     time: restarts ? undefined : time,
     values: indexes(values),
     labels: indexes(labels),
     details: indexes(having('detail', 'trait')),
-    states: restarts ? [] : indexes(having('state', 'trait')),
+    states: indexes(states),
+    texts: indexes([...textual, ...unused]).filter((index) => !used.has(index)),
     metric: metric?.index,
     unit: unit?.index,
     decimals: samples.map(({ decimal }) => decimal),

@@ -6,6 +6,7 @@ import { type MetricsFile, NameCache, quote } from '../metrics-file.ts';
 import { isMissing, NumberReader, plainNumber } from '../numbers.ts';
 import type { Origin } from '../origins.ts';
 import type { Track } from '../series-store.ts';
+import { isErrorText, reportsFailure } from '../state-words.ts';
 import type { StateTrack } from '../states.ts';
 import { baseUnit, convert, type Unit } from '../units.ts';
 import { applyFields } from './conventions.ts';
@@ -37,6 +38,8 @@ interface CellTarget {
 interface RowTarget {
   readonly values: readonly CellTarget[];
   readonly states: readonly { readonly column: number; readonly track: StateTrack }[];
+  /** The columns that may hold the text of an error, besides those of numbers. */
+  readonly texts: readonly number[];
 }
 
 /** Turns the rows of one table into points. */
@@ -113,7 +116,12 @@ export class TableReader {
       const { store, states } = this.#input.load;
       const row = this.#rewrites ? applyFields(this.#layout.fields, cells) : cells;
       const targets = this.#targetsOf(row);
-      for (const target of targets.values) store.add(target.track, time, this.#valueOf(row, target, line));
+      for (const target of targets.values) {
+        const value = this.#valueOf(row, target, line);
+        store.add(target.track, time, value);
+        if (Number.isNaN(value)) this.#report(row, target.column, time, line);
+      }
+      for (const column of targets.texts) this.#report(row, column, time, line);
       for (const { column, track } of targets.states) {
         const cell = row[column]?.trim() ?? '';
         if (cell !== '') states.add(track, cell, time, this.#input, line);
@@ -142,6 +150,15 @@ export class TableReader {
     for (const note of notes) this.#input.warn(note);
   }
 
+  /** Keeps a cell that reports a failure. */
+  #report(cells: readonly string[], column: number, time: number, line: number): void {
+    const [name = '', cell = ''] = [this.#layout.columns.names[column], cells[column]?.trim()];
+    if (!reportsFailure(name, cell)) return;
+    const labels = new Map([...this.#names.subjectOf(cells)].filter(([, value]) => value !== cell));
+    const identity = { name, labels, clock: this.#clock, input: this.#input, isLabel: false };
+    this.#input.load.states.report(identity, cell, time, line);
+  }
+
   /** NaN for a row without numbers, and for a total. */
   #rowNumber(cells: readonly string[]): number {
     const { columns, header } = this.#layout;
@@ -168,8 +185,20 @@ export class TableReader {
     for (const column of this.#keyColumns) key += `${cells[column] ?? ''}\n`;
     return (
       this.#targets.get(key) ??
-      this.#targets.set(key, { values: this.#openTargets(cells), states: this.#openStates(cells) })
+      this.#targets.set(key, {
+        values: this.#openTargets(cells),
+        states: this.#openStates(cells),
+        texts: this.#textsOf(cells),
+      })
     );
+  }
+
+  /** A label of a word or two, such as `timeout`, only says what a series counts. */
+  #textsOf(cells: readonly string[]): number[] {
+    const { texts, labels, states, names } = this.#layout.columns;
+    const isSentence = (column: number, cell = cells[column]?.trim() ?? ''): boolean =>
+      cell.split(' ', 3).length > 2 && isErrorText(names[column] ?? '', cell);
+    return [...texts, ...labels.filter((column) => !states.includes(column) && isSentence(column))];
   }
 
   #openStates(cells: readonly string[]): RowTarget['states'] {
