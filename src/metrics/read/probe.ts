@@ -190,9 +190,12 @@ function isSeriesTable(lines: readonly string[]): boolean {
   const moments = new Set(columns[time?.column ?? -1]?.cells);
   const areShared = moments.size * 2 <= rows.length;
   // Samples stay samples if a few have the text of an error.
-  const isSampled = time !== undefined && (areShared || haveOnePace([...moments]));
+  const isPlain = ({ name, cells }: SampledColumn): boolean =>
+    isLabelName(name) || isErrorName(normalKey(name)) || cells.every(isMeasurement);
+  const isSampled = time !== undefined && (areShared || (rest.every(isPlain) && haveOnePace([...moments])));
   const telling = rest.filter(
-    ({ name, cells }) => !(isSampled && isErrorName(normalKey(name)) && cells.filter(isMissing).length * 2 > cells.length),
+    ({ name, cells }) =>
+      !(isSampled && isErrorName(normalKey(name)) && cells.filter(isMissing).length * 2 > cells.length),
   );
   if (
     telling.some(isOfRecords) ||
