@@ -205,6 +205,9 @@ function outlierAmong(family: readonly Subject[], tried: number): Outlier | unde
   if (!isBrief && full === undefined && family.every(isTally)) return undefined;
   const origin = first.role === 'success' ? (full ?? 0) : 0;
   const usual = Math.abs(median(peers.map(({ values }) => median(values))) - origin);
+  // The zeros of sound peers are whole numbers, but count nothing if another has fractions.
+  const isErrorShare =
+    first.role === 'errors' && peers.some(({ signal }) => !signal.isRate && signal.quantum === 0);
   const apartAt = (isLow: boolean): Apart<SeriesPeer> | undefined =>
     findApart(peers, {
       statistic: 'median',
@@ -212,7 +215,11 @@ function outlierAmong(family: readonly Subject[], tried: number): Outlier | unde
       origin,
       minGap: Math.max(
         // A flag that is set on one node, such as "is leader", is a role and not a fault.
-        first.role === 'success' ? 0 : peers.reduce((most, { signal }) => Math.max(most, signal.quantum), 0),
+        first.role === 'success'
+          ? 0
+          : isErrorShare
+            ? MIN_SHARE_GAP
+            : peers.reduce((most, { signal }) => Math.max(most, signal.quantum), 0),
         MIN_SHARE_GAP * (full ?? 0),
         isBrief && origin === 0 ? (isLow ? 1 - 1 / MIN_FACTOR : MIN_FACTOR - 1) * usual : 0,
       ),

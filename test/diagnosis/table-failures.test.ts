@@ -126,6 +126,15 @@ describe('what is bad from its first sample', () => {
   });
 
   it.each([
+    ['error_rate', 0.55, 0, /differs from its peers: median error_rate: w[12] /],
+    ['latency_ms', 90, 30, QUIET],
+    ['error_rate', 0.002, 0, QUIET],
+  ])('is a %s of %d on two of five nodes, against %d', async (column, odd, usual, verdict) => {
+    const rowOf = (i, host) => noisy(host === 1 || host === 2 ? odd : usual, i);
+    expect(await analyze(table(column, rowOf, { hosts: 5 }))).toMatch(verdict);
+  });
+
+  it.each([
     [0, /^No error stands out, but w1 differs from its peers: median requests_per_second: w1 0/],
     [20, /w1 differs from its peers/],
     [400, QUIET],
