@@ -3,7 +3,7 @@
 /** From the most specific to the least. A member has a role in a cluster, such as a replica. */
 const KINDS = ['pod', 'member', 'node', 'instance', 'host', 'container', 'service'] as const;
 
-export type WriterKind = (typeof KINDS)[number];
+type WriterKind = (typeof KINDS)[number];
 
 /**
  * In a log record, a key that is `ambiguous` names its subject as often as its writer (`machine=press-2`), and one that

@@ -5,10 +5,10 @@ import type { Series } from '../metrics/series.ts';
 import type { LoadedTable } from '../table/load-table.ts';
 
 /** @param place the pod, instance or host that an export names beside its service */
-export type NodeNamer = (service: string, place: string | undefined) => string;
+export type InstanceNamer = (service: string, place: string | undefined) => string;
 
 /** An instance that has no log is named after its place, or else its service. */
-export function nodeNamer({ table, nodes }: LoadedTable): NodeNamer {
+export function instanceNamer({ table, nodes }: LoadedTable): InstanceNamer {
   const byInstance = new Map<string, string[]>();
   for (const [i, { node, resource }] of table.streams.entries()) {
     const name = nodes.byStream[i];
@@ -22,7 +22,7 @@ export function nodeNamer({ table, nodes }: LoadedTable): NodeNamer {
 
 export function withNodeNames<Named extends Pick<Series, 'node' | 'group'>>(
   all: readonly Named[],
-  nameNode: NodeNamer,
+  nameNode: InstanceNamer,
 ): Named[] {
   return all.map((series) => {
     const { group, node } = series;

@@ -12,7 +12,7 @@ import type { LoadedTable } from '../table/load-table.ts';
 import type { LoadedSpans } from '../traces/loaded.ts';
 import { mapSpans } from '../traces/map-spans.ts';
 import { SpanStore } from '../traces/span-store.ts';
-import { nodeNamer, withNodeNames } from './node-names.ts';
+import { instanceNamer, withNodeNames } from './node-names.ts';
 import { SpanReader } from './spans.ts';
 import { type TableContext, withTable } from './with-table.ts';
 
@@ -118,7 +118,7 @@ export async function addSeries(
   const logs = includesLogs ? inputs.files.filter(({ state }) => !state) : [];
   const all = [...filesWith('metrics', loaded), ...amongSpans, ...logs];
   const files = [...new Map(all.map((file) => [file.path, file])).values()];
-  const nameNode = nodeNamer(loaded);
+  const nameNode = instanceNamer(loaded);
   const metrics: (Metrics | UserError)[] = [];
   for (const own of groupBy(files, ({ name }) => runOf?.(name)).values()) {
     const { readMetricsFiles } = await import('../metrics/read/read-metrics.ts');

@@ -180,7 +180,7 @@ export class SpanStore implements SpanSink {
 }
 
 /** The copy of a text that is in a pool. */
-export function intern(pool: Map<string, string>, text: string): string {
+function intern(pool: Map<string, string>, text: string): string {
   const known = pool.get(text);
   if (known === undefined) pool.set(text, text);
   return known ?? text;

@@ -31,7 +31,7 @@ export interface Scale {
 }
 
 /** A node or a group, with its median or share. */
-export interface Standing<Member extends Peer = Peer> {
+interface Standing<Member extends Peer = Peer> {
   readonly name: string;
   readonly level: number;
   readonly members: readonly Member[];

@@ -43,7 +43,7 @@ export interface Run {
   readonly table: Table;
   readonly access: TableAccess;
   readonly context: RunContext;
-  /** The records of logs. The table also has the lines of dumps, objects and metrics, which are left out. */
+  /** The records of logs. The table also has the lines of dumps and objects, which are left out. */
   readonly rows: Rows;
   /** Set for one of several runs in an input: the streams of its rows. */
   readonly streams?: ReadonlySet<number>;

@@ -1,4 +1,4 @@
-/** Separates the records of logs from the rows that only queries read: the lines of dumps, objects, spans and metrics. */
+/** Separates the records of logs from the rows that only queries read: the lines of dumps and objects. */
 
 import type { RunContext } from '../../common/run-context.ts';
 import type { LogFile } from '../../logs/event.ts';

@@ -16,16 +16,7 @@ interface TestEvidence {
 
 export async function readTests(sides: readonly Side[]): Promise<TestEvidence> {
   const read: FoundTests[] = [];
-  for (const { access } of sides) {
-    const { table, inputs } = access.loaded;
-    const others = new Set(inputs.others.map(({ name }) => name));
-    read.push(
-      await readTestResults(
-        access,
-        table.files.filter(({ log }) => !others.has(log.name)),
-      ),
-    );
-  }
+  for (const { access } of sides) read.push(await readTestResults(access, access.loaded.table.files));
   const failures = read.flatMap(({ found }, side) =>
     found.flatMap(({ file, results }) => {
       const source = { side, name: file.log.name };

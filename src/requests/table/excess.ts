@@ -29,7 +29,7 @@ export interface Excess extends Pick<BadRequests, 'during' | 'usual' | 'selector
 export type IsBad = (request: Request) => boolean;
 
 /** Compares the bad share of some requests with that of others. The spans of one trace are one event. */
-export function compare(
+function compare(
   [ours, others]: readonly [readonly Request[], readonly Request[]],
   isBad: IsBad,
   against: Excess['against'],

@@ -5,7 +5,7 @@ import { UserError } from '../../common/user-error.ts';
 import type { LoadedTable } from '../../table/load-table.ts';
 import { streamsNamed } from '../../table/query/filters.ts';
 import { TableAccess } from '../../table/table-access.ts';
-import { nodeNamer } from '../../telemetry/node-names.ts';
+import { instanceNamer } from '../../telemetry/node-names.ts';
 import { SpanReader } from '../../telemetry/spans.ts';
 import { addSeries, addSpans, filesWith } from '../../telemetry/telemetry.ts';
 import type { LoadedSpans } from '../../traces/loaded.ts';
@@ -63,7 +63,7 @@ export async function fillTables(
   }
   checkProgress();
 
-  const store = new SpanRows(writer, maskers.spans, nodeNamer(loaded));
+  const store = new SpanRows(writer, maskers.spans, instanceNamer(loaded));
   const reader = new SpanReader(store, timezone);
   if (parts.includes('spans')) await reader.read(filesWith('spans', loaded), context);
   const traces = reader.finish();

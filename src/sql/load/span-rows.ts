@@ -1,5 +1,5 @@
 import { membersOf, objectsIn } from '../../common/json.ts';
-import type { NodeNamer } from '../../telemetry/node-names.ts';
+import type { InstanceNamer } from '../../telemetry/node-names.ts';
 import {
   normalizeId,
   type ServiceName,
@@ -20,7 +20,7 @@ export class SpanRows extends SpanStore {
   copies = 0;
   readonly #writer: TableWriter;
   readonly #masker: ValueMasker;
-  readonly #nameNode: NodeNamer;
+  readonly #nameNode: InstanceNamer;
   readonly #keys: readonly string[] | undefined;
   #heldRows = 0;
   readonly #steps = new StepRows();
@@ -29,7 +29,7 @@ export class SpanRows extends SpanStore {
   /** The spans whose service is named by an enclosing object that has not ended yet. */
   readonly #waiting: { span: Span; members: string }[] = [];
 
-  constructor(writer: TableWriter, masker: ValueMasker, nameNode: NodeNamer) {
+  constructor(writer: TableWriter, masker: ValueMasker, nameNode: InstanceNamer) {
     super();
     this.#nameNode = nameNode;
     this.#keys = keysIn(writer.scope.parts);

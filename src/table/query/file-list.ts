@@ -4,10 +4,10 @@ import { highestFirst } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { LoadedTable } from '../load-table.ts';
-import { READERS } from '../other-telemetry.ts';
 import type { TableFile } from '../table.ts';
 import type { GroupRow } from './answer-schema.ts';
 import type { RecordGroups } from './record-groups.ts';
+import { READERS } from './referrals.ts';
 
 const FORMATS_SHOWN = 3;
 

@@ -9,7 +9,6 @@ import { absoluteArguments, cursorSuffix, describeRange, splitCursor } from '../
 import type { TableRequest } from '../inputs.ts';
 import { OTHER_TEMPLATE } from '../kinds.ts';
 import type { LoadedTable } from '../load-table.ts';
-import { noLogsError, otherFileWarnings } from '../other-telemetry.ts';
 import type { QueryAnswer } from './answer-schema.ts';
 import { LINES_BYTES, type QueryArguments, queryLogsInput } from './arguments.ts';
 import { queryAround } from './around.ts';
@@ -23,6 +22,7 @@ import { fitPage, type Page } from './fit-answer.ts';
 import { addSummary, groupsPage, linesPage, NO_PAGE, recordsPage, sortByTime } from './pages.ts';
 import { describeInput, type QuerySource, rangeInTable } from './query-source.ts';
 import { type Grouping, MAX_GROUPS, parseGrouping, RecordGroups } from './record-groups.ts';
+import { noLogsError, otherFileWarnings } from './referrals.ts';
 
 /** The arguments, checked before any file is read. */
 interface Query {

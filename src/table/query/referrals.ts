@@ -1,10 +1,10 @@
 /** Refers queries for logs to the tools of spans and metrics. */
 
-import { groupBy } from '../common/collections.ts';
-import { plural } from '../common/plural.ts';
-import { listAndCount } from '../common/shorten.ts';
-import { UserError } from '../common/user-error.ts';
-import type { OtherFile, OtherKind } from '../logs/find-files.ts';
+import { groupBy } from '../../common/collections.ts';
+import { plural } from '../../common/plural.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import { UserError } from '../../common/user-error.ts';
+import type { OtherFile, OtherKind } from '../../logs/find-files.ts';
 
 const NAMES_SHOWN = 3;
 /** The most files that a suggested call lists. With more, it repeats the caller's paths, which may include logs. */
