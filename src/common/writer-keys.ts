@@ -75,9 +75,10 @@ export function writerKey(name: string): WriterKey | undefined {
   return key?.caveat === 'record' ? undefined : key;
 }
 
-/** Whether a key names where a service runs. */
+/** Whether a key names where a service runs. A container may be the service itself. */
 export function isPlaceKey(name: string): boolean {
-  return (writerKey(name)?.kind ?? 'service') !== 'service';
+  const { kind = 'service' } = writerKey(name) ?? {};
+  return kind !== 'service' && kind !== 'container';
 }
 
 /** The values of the keys that name a writer: the most specific first, and of those the most reliable. */

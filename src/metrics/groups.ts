@@ -13,6 +13,7 @@ import {
 } from '../common/statistics/peers.ts';
 import { median, quantileOfSorted } from '../common/statistics/quantile.ts';
 import { concatenate } from '../common/statistics/robust.ts';
+import { isPlaceKey } from '../common/writer-keys.ts';
 import type { Difference } from '../requests/difference.ts';
 import { familyOfName, groupOfName, isGroupLabel, withoutRelease } from '../requests/peers/names.ts';
 import { isPod } from '../system/names.ts';
@@ -161,22 +162,17 @@ export function findOutliers(subjects: readonly Subject[]): Outlier[] {
 const isComparable = ({ series, isRate, meaning }: MetricSignal): boolean =>
   !meaning && (isRate || series.kind !== 'counter');
 
-const INSTANCE_LABEL =
-  /^(?:node|host|hostname|instance|pod|server|replica|agent|worker|member)(?:[._]?(?:id|name))?$/i;
-
 /** The labels that say what is measured, and not where. */
 function sharedLabels({ node, group, labels }: Series): [string, string][] {
   return Object.entries(labels).filter(
-    ([name, value]) => value !== node && value !== group && !INSTANCE_LABEL.test(name) && !isGroupLabel(name),
+    ([name, value]) => value !== node && value !== group && !isPlaceKey(name) && !isGroupLabel(name),
   );
 }
 
 /** Equal for the same quantity on nodes that do the same work. Different services are not peers. */
 function peerKey(series: Series): string {
   const { metric, node = '', group, labels } = series;
-  const isInstance = Object.entries(labels).some(
-    ([name, value]) => value === node && INSTANCE_LABEL.test(name),
-  );
+  const isInstance = Object.entries(labels).some(([name, value]) => value === node && isPlaceKey(name));
   const isOfGroup = group !== undefined && group !== node;
   const family = isOfGroup ? withoutRelease(group) : isInstance && !isPod(node) ? '' : familyOfName(node);
   return JSON.stringify([metric, family, sharedLabels(series).sort()]);
@@ -244,6 +240,7 @@ const LATENCY = /latency|duration|delay|lag|_ms$|seconds$/i;
 const HARM = { errors: 0.6, time: 0.3, timeByRatio: 0.15, notable: 0.4, slight: 0.1 };
 /** More slow nodes than this share, or than one, are more likely a role, such as a stage of a pipeline. */
 const MAX_SLOW_SHARE = 0.125;
+const OF_REQUESTS = /latency|request|response/i;
 /**
  * Among a few nodes, one differs in some of its many gauges at any time. So a gauge needs this many peers or this ratio,
  * and a share of a limit must be at least this one.
@@ -276,6 +273,9 @@ export function outlierRow(outlier: Outlier): Difference {
   };
   if (isWorse && (role === 'errors' || (role === 'success' && !isHeadroom(series.metric))))
     return { ...common, measure: 'errors', harm: HARM.errors, scope: 'own' };
+  // Many slow ones may be waiting for the others, so they are only stated. In a job, they may be one of its stages.
+  if (role === 'latency' && isWorse && !isFew && OF_REQUESTS.test(series.metric))
+    return { ...common, measure: 'time', harm: HARM.notable, scope: 'circumstance' };
   if (role === 'latency') {
     const harm = isWorse && isFew ? HARM.time + HARM.timeByRatio * (1 - peerLevel / level) : 0;
     return { ...common, measure: 'time', harm, scope: 'own' };

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runCommand } from '../app/run-command.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { lines, second } from '../metrics/read/read.ts';
+import { diagnoseFiles } from './diagnose-files.ts';
 
 const run = async (files, ...args) => (await runCommand(args, { cwd: temporaryFolder(files) })).stdout;
 const analyze = (text, name = 'm.csv') => run({ [name]: text }, 'analyze', '.');
@@ -182,4 +183,33 @@ it.each([
   const rowOf = (n) => `${stem}${n % 6},${n % 6 === 2 ? 'hdd' : 'ssd'},${(n % 6 === 2 ? 900 : 20) + n}`;
   const files = { 'b.csv': `host,disk,latency_ms\n${lines(60, rowOf)}` };
   expect(await run(files, 'diff', '.', '--where', 'latency_ms>500')).toContain(`First: ${actor} a line`);
+});
+
+describe('records that have neither a level nor a message', () => {
+  const timeOf = (i) => new Date(Date.UTC(2026, 10, 2) + i * 1_000 + ((i * i) % 700)).toISOString();
+  const rows = (row) => Array.from({ length: 200 }, (_, i) => `${row(i)}\n`).join('');
+  const writers = {
+    'ops.csv': (error) =>
+      `time,op,latency_ms,error\n${rows((i) => `${timeOf(i)},${i % 3 ? 'get' : 'put'},${i % 9},${error(i)}`)}`,
+    'ops.jsonl': (error) => rows((i) => JSON.stringify({ time: timeOf(i), op: 'get', err: error(i) })),
+  };
+
+  it.each(Object.entries(writers))('show the text of an error in %s', async (name, write) => {
+    const { page } = await diagnoseFiles({ [name]: write((i) => (i === 120 ? 'timeout' : '')) });
+    expect(page).toMatch(/timeout.* {2}ops\.\w+:12[12]\n/);
+  });
+
+  it.each(Object.entries(writers))('have no error where %s says that there is none', async (name, write) => {
+    expect((await diagnoseFiles({ [name]: write(() => 'none') })).page).not.toContain('Errors and warnings');
+  });
+});
+
+it('states two slow nodes among five series', async () => {
+  const row = (i) =>
+    `${1_790_000_000 + Math.floor(i / 5) * 10},w${i % 5},${(i % 5 < 2 ? 3_000 : 30) + (i % 7)}\n`;
+  const { page, verdict } = await diagnoseFiles({
+    'm.csv': `time,host,latency_ms\n${Array.from({ length: 200 }, (_, i) => row(i)).join('')}`,
+  });
+  expect(page).toMatch(/median latency_ms: w[01] 3\d+ ms, w[01] 3\d+ ms; 3 others/);
+  expect(verdict).not.toMatch(/^No failure/);
 });

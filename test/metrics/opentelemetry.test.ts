@@ -130,3 +130,31 @@ describe('a counter that leaps', () => {
     expect(verdict.includes('First suspect: cart')).toBe(isSuspect);
   });
 });
+
+describe('a histogram', () => {
+  const histogram = (seconds: number, observedUntil: number) =>
+    worker(0, seconds, (time, age) => {
+      const count = Math.min(age, observedUntil);
+      const point = {
+        startTimeUnixNano: nanos(0),
+        timeUnixNano: nanos(time),
+        count,
+        sum: count,
+        explicitBounds: [5],
+        bucketCounts: [count, 0],
+      };
+      return [{ name: 'task.runtime', histogram: { aggregationTemporality: 2, dataPoints: [point] } }];
+    });
+  const gapsOf = async (...workers) =>
+    ((await analyze(...workers)).anomalies ?? []).filter(({ change }) => change === 'gap');
+
+  it('has not stopped reporting if it only observes nothing', async () => {
+    expect(await gapsOf(histogram(60, 40), counting(0, 60, 2))).toEqual([]);
+  });
+
+  it('has if its points end', async () => {
+    expect(await gapsOf(histogram(40, 40), counting(0, 60, 2))).toMatchObject([
+      { series: expect.stringContaining('task.runtime') },
+    ]);
+  });
+});

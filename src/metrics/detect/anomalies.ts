@@ -290,7 +290,9 @@ export function findInterruptions(
   const { recorded, series } = signal;
   const common = { signal, isSignificant: true };
   const found: Anomaly[] = [];
-  const gap = series.clock === 'rows' ? undefined : findGap(recorded.times, dataEnd, time, tried);
+  // A quantile or a mean has no value while nothing is observed. Its count shows whether it is still reported.
+  const gap =
+    series.clock === 'rows' || series.derived ? undefined : findGap(recorded.times, dataEnd, time, tried);
   if (gap !== undefined) {
     const { start, end, missing } = gap;
     const before = signal.values[Math.max(0, countBelow(signal.times, start) - 1)] ?? Number.NaN;

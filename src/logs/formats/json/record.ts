@@ -21,7 +21,7 @@ export function recordOfMembers(
   const time = members.time ?? (context.json && nestedTime(object));
   return createEvent(detectDialect(members, object), message, {
     timeMs: findTime(time, object, context),
-    level: levelOfMembers(members, object) ?? levelOfMessage(message),
+    level: levelOfMembers(members, object) ?? levelOfMessage(message) ?? levelOfKey(members),
     node: node ?? (members.component?.value === 'raft' ? raftMember(message) : undefined),
     resource,
     component: textOf(members.component),
@@ -47,6 +47,15 @@ export function partsOfEnvelope(
     pid: parsePid(members.pid?.value),
     fields: object,
   };
+}
+
+const ERROR_KEY = /^(?:err(?:or)?|errormessage|exception)$/;
+const NO_ERROR = /^(?:|-|0|ok|no|nil|<nil>|null|none|false|success|n\/a)$/i;
+
+/** A record whose only text is under a key such as `error` is an error. */
+function levelOfKey({ message }: Members): 'error' | undefined {
+  const isError = message && ERROR_KEY.test(message.name) && typeof message.value === 'string';
+  return isError && !NO_ERROR.test(String(message.value)) ? 'error' : undefined;
 }
 
 function parsePid(value: unknown): number | undefined {
