@@ -169,12 +169,19 @@ function sharedLabels({ node, group, labels }: Series): [string, string][] {
   );
 }
 
+/** Such a name states a role: `leaf4` is no peer of `spine1`. */
+const NUMBERED = /^[a-z][a-z_-]{0,60}\d{1,3}$/i;
+
 /** Equal for the same quantity on nodes that do the same work. Different services are not peers. */
 function peerKey(series: Series): string {
   const { metric, node = '', group, labels } = series;
   const isInstance = Object.entries(labels).some(([name, value]) => value === node && isPlaceKey(name));
   const isOfGroup = group !== undefined && group !== node;
-  const family = isOfGroup ? withoutRelease(group) : isInstance && !isPod(node) ? '' : familyOfName(node);
+  const family = isOfGroup
+    ? withoutRelease(group)
+    : isInstance && !isPod(node) && !NUMBERED.test(node)
+      ? ''
+      : familyOfName(node);
   return JSON.stringify([metric, family, sharedLabels(series).sort()]);
 }
 

@@ -14,9 +14,9 @@ describe('binary search', () => {
       }
   });
 
-  it('counts the smaller values, also among equal ones', () => {
+  it('counts the smaller values, also among equal ones', async () => {
     const small = fc.integer({ min: -5, max: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(small), small, (values, value) => {
         expect(countBelow(Float64Array.from(values).sort(), value)).toBe(
           values.filter((one) => one < value).length,

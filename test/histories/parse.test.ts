@@ -145,8 +145,8 @@ function write(
 }
 
 describe('reading a history', () => {
-  it('gives the same events in every form', () => {
-    fc.assert(
+  it('gives the same events in every form', async () => {
+    await fc.assert(
       fc.property(events, form, (history, chosen) => {
         const read = parseHistory(write(history, chosen));
         expect(read.events).toMatchObject(

@@ -139,7 +139,7 @@ describe('the records of a file', () => {
     expect(report.warnings.join()).not.toContain('no year');
   });
 
-  it('yields records for any text without throwing', () => {
+  it('yields records for any text without throwing', async () => {
     const piece = fc.oneof(
       fc.string({ maxLength: 40 }),
       fc.constantFrom(
@@ -158,7 +158,7 @@ describe('the records of a file', () => {
         '\t',
       ),
     );
-    void fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 12 }), (parts) => {
         const { events, report } = eventsOfText(parts.join(' '));
         expect(report.events).toBe(events.length);

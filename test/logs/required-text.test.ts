@@ -27,14 +27,14 @@ describe('requiredTexts', () => {
     expect(partsOf(source)).toEqual(parts);
   });
 
-  it('are in every text that matches', () => {
+  it('are in every text that matches', async () => {
     const tokens = 'a a b b 1 . \\. | | ( (?: ) ) (?s) * + ? {0} {1,} { } [ ] [^a] \\x61 \\141 \\d ^ $'.split(
       ' ',
     );
     const text = (units: string[]): fc.Arbitrary<string> =>
       fc.string({ unit: fc.constantFrom(...units), maxLength: 7, size: 'max' });
     const lines = fc.array(text(['a', 'b', '1', '.', '{', ']']), { minLength: 20, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(text(tokens), lines, (source, some) => {
         const regex = compiled(source);
         const hasParts = (line: string): boolean =>

@@ -36,7 +36,7 @@ it('ends on plateaus that lie on both sides of the baseline', () => {
   expect(() => detect('heap_bytes', values, baseline, undefined)).not.toThrow();
 });
 
-it('ends on any series, with a change that lies within it', () => {
+it('ends on any series, with a change that lies within it', async () => {
   const level = fc.oneof(
     { arbitrary: fc.integer({ min: -5, max: 300 }), weight: 12 },
     { arbitrary: fc.double(), weight: 1 },
@@ -49,7 +49,7 @@ it('ends on any series, with a change that lies within it', () => {
     .map(([parts, repeats]) => generate(repeats, () => parts).flat(2));
   const name = fc.constantFrom('heap_bytes', 'requests_total', 'success_percent', 'restarts');
   const optional = (arbitrary) => fc.option(arbitrary, { nil: undefined, freq: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(name, values, optional(values), optional(fc.nat(60)), (metric, points, baseline, since) => {
       const { start = timeOf(0), end = start } = detect(metric, points, baseline, since) ?? {};
       expect(start).toBeGreaterThanOrEqual(timeOf(0));

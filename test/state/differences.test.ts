@@ -87,11 +87,11 @@ describe('values', () => {
     }
   });
 
-  it('makes trees identical exactly if they are equal, and changes none', () => {
+  it('makes trees identical exactly if they are equal, and changes none', async () => {
     const entries = (value) => fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c'), value), { maxLength: 3 });
     const leaf = fc.constantFrom(1, 2, null);
     const inner = fc.oneof(leaf, fc.array(leaf, { maxLength: 2 }), entries(leaf).map(Object.fromEntries));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(entries(inner), { minLength: 2, maxLength: 8 }), (all) => {
         const trees = all.map((members) => new LargeMapping(new OrderedMembers(structuredClone(members))));
         const texts = trees.map(canonicalText);

@@ -125,14 +125,14 @@ describe('the critical path', () => {
     expect(pathOf({ id: 'a', at: 5, for: 0 })).toEqual([]);
   });
 
-  it("sums to the root's duration without overlap, whatever the trace", () => {
+  it("sums to the root's duration without overlap, whatever the trace", async () => {
     const anySpan = fc.record({
       parent: fc.nat(),
       at: fc.integer({ min: -50, max: 150 }),
       us: fc.integer({ min: 0, max: 120 }),
       kind: fc.constantFrom('internal', 'client', 'consumer'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anySpan, { maxLength: 40 }), (drawn) => {
         const spans = drawn.map(({ parent, at, us, kind }, i) =>
           span({ id: `n${i + 1}`, parent: `n${parent % (i + 1)}`, at, for: us, kind: kind as 'client' }),
@@ -210,7 +210,7 @@ describe('bottlenecks', () => {
     expect(bottlenecks(tree)[0]).toBe(`op call: 9 0.9 ${saves}`);
   });
 
-  it('save what a brute-force replay of the trace saves', () => {
+  it('save what a brute-force replay of the trace saves', async () => {
     const anySpan = fc.record({
       parent: fc.nat(),
       at: fc.integer({ min: -10, max: 100 }),
@@ -218,7 +218,7 @@ describe('bottlenecks', () => {
       operation: fc.constantFrom('a', 'b', 'c'),
       follows: fc.constantFrom(false, false, false, true),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anySpan, { maxLength: 14 }), (drawn) => {
         const root = { id: 'n0', at: 0, for: 100, operation: 'a', follows: false, parent: undefined };
         const spans = [

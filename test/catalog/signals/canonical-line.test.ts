@@ -27,8 +27,8 @@ it('ends with a zero, also after a longer line', () => {
   expect(line.codes[3]).toBe(0);
 });
 
-it('maps each position back to the original line', () => {
-  fc.assert(
+it('maps each position back to the original line', async () => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^[aB \t"\\n]{0,40}$/), (text) => {
       const read = canonical(text);
       for (let place = 0; place < read.length; place++) {

@@ -24,9 +24,9 @@ describe('search', () => {
     expect(found(['leader lost'], 'eader lost')).toEqual([]);
   });
 
-  it('agrees with a naive search, longest word first and equal words in order', () => {
+  it('agrees with a naive search, longest word first and equal words in order', async () => {
     const word = fc.stringMatching(/^[abß€]{3,12}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 12 }), fc.array(word, { maxLength: 6 }), (words, others) => {
         const text = [...words, ...others].reverse().join('');
         const longestFirst = [...words].sort((a, b) => b.length - a.length);

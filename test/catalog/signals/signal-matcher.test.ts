@@ -137,9 +137,9 @@ describe('match', () => {
   });
 });
 
-it('finds exactly the words that a plain search finds', () => {
+it('finds exactly the words that a plain search finds', async () => {
   const letters = fc.stringMatching(/^[ab ]{3,6}$/).filter((text) => text.trim().length >= 3);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.uniqueArray(letters, { minLength: 1, maxLength: 8 }),
       fc.stringMatching(/^[abc ]{0,30}$/),

@@ -24,8 +24,8 @@ describe('escapeMarkdown', () => {
     },
   );
 
-  it('can be undone, and leaves no markup unescaped', () => {
-    fc.assert(
+  it('can be undone, and leaves no markup unescaped', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...'a1 .\\`*_[]<>|~&#:/-') }), (text) => {
         const escaped = escapeMarkdown(text);
         expect(escaped.replace(/\\(.)/g, '$1')).toBe(text);

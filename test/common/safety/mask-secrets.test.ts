@@ -153,7 +153,7 @@ describe('maskSecrets', () => {
     expect(leaks.filter((line) => !/""|\\r/.test(line))).toEqual([]);
   });
 
-  it('changes nothing when applied twice', () => {
+  it('changes nothing when applied twice', async () => {
     const lines = [...LEAKS.map(([, line]) => line), ...SECRET_LINES.map(withSecrets)];
     for (const line of lines) expect(maskSecrets(maskSecrets(line))).toBe(maskSecrets(line));
     const part = fc.constantFrom(
@@ -162,7 +162,7 @@ describe('maskSecrets', () => {
       ),
       ...[' ', 'Bearer ', 'AUTH ', 'mysql -p', 'curl -u ', '--password ', 'Cookie: ', 'IDENTIFIED BY '],
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { maxLength: 16, size: 'max' }), (parts) => {
         const once = maskSecrets(parts.join(''));
         expect(maskSecrets(once)).toBe(once);

@@ -46,11 +46,11 @@ describe('sanitize', () => {
     });
   });
 
-  it('leaves a visible name without control or bidirectional characters', () => {
+  it('leaves a visible name without control or bidirectional characters', async () => {
     const unit = fc.constantFrom(
       ...'a[]m0;\\\n\r\t\0\u0007\u001b\u0085\u009b\u061c\u200f\u2028\u202e\u2066\uffff',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit, minLength: 1 }), (node) => {
         const safe = sanitize({ node });
         expect(safe.node).toMatch(/^[^\p{Cc}\p{Cf}\p{Zl}\uffff]+$/u);

@@ -14,14 +14,14 @@ describe.each(Object.entries(SAMPLES))('%s', (_, { turns, lines }) => {
     expect(transcript(turns)).toEqual(lines);
   });
 
-  it('is worded the same in any chunks', () => {
+  it('is worded the same in any chunks', async () => {
     const property = fc.property(chunkSizes, (sizes) => {
       expect(transcript(split(turns, sizes))).toEqual(lines);
     });
-    fc.assert(property, { seed: SEED, examples: [[[1]]] });
+    await fc.assert(property, { seed: SEED, examples: [[[1]]] });
   });
 
-  it('can be damaged or followed by random bytes without an exception', () => {
+  it('can be damaged or followed by random bytes without an exception', async () => {
     const changes = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat(255)), { maxLength: 4 });
     const property = fc.property(changes, fc.uint8Array(), chunkSizes, (edits, noise, sizes) => {
       const damaged = turns.map(([side, bytes]): Turn => [side, Buffer.from(bytes)]);
@@ -32,7 +32,7 @@ describe.each(Object.entries(SAMPLES))('%s', (_, { turns, lines }) => {
       damaged.push(client(Buffer.from(noise)), server(Buffer.from(noise)));
       expect(() => transcript(split(damaged, sizes))).not.toThrow();
     });
-    fc.assert(property, { seed: SEED, numRuns: 200 });
+    await fc.assert(property, { seed: SEED, numRuns: 200 });
   });
 });
 
@@ -51,14 +51,14 @@ it.each([
 });
 
 describe('chunks', () => {
-  it('are made of random bytes without an exception', () => {
+  it('are made of random bytes without an exception', async () => {
     const turns = fc.array(fc.tuple(fc.boolean(), fc.uint8Array({ size: 'medium' })));
     const property = fc.property(turns, (all) => {
       expect(() =>
         transcript(all.map(([isClient, bytes]) => (isClient ? client : server)(Buffer.from(bytes)))),
       ).not.toThrow();
     });
-    fc.assert(property, { seed: SEED, numRuns: 500 });
+    await fc.assert(property, { seed: SEED, numRuns: 500 });
   });
 
   it.each<[string, Turn[], string[]]>([

@@ -26,8 +26,8 @@ const line = fc
   .map((text) => text.replace(/^[\0\ufeff]+|[\r\n]/g, ''));
 
 describe('LineSplitter', () => {
-  it('gives the same lines for any chunk boundaries', () => {
-    fc.assert(
+  it('gives the same lines for any chunk boundaries', async () => {
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 20 }), sizes, fc.boolean(), (lines, pieces, ended) => {
         const text = lines.join('\n') + (ended && lines.length > 0 ? '\n' : '');
         const wanted = ended ? lines : lines.slice(0, lines.at(-1) === '' ? -1 : undefined);
@@ -37,8 +37,8 @@ describe('LineSplitter', () => {
     );
   });
 
-  it('never gives more than the limit, whatever the bytes', () => {
-    fc.assert(
+  it('never gives more than the limit, whatever the bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), sizes, (bytes, pieces) => {
         const { texts, splitter } = split(Buffer.from(bytes), pieces, 16);
         expect(texts.every((text) => text.length <= 16)).toBe(true);

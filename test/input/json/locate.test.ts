@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { locateElements, splitObjects } from '../../../src/input/json/locate.ts';
 
-it('locates the elements of an array, also behind text that is not ASCII', () => {
+it('locates the elements of an array, also behind text that is not ASCII', async () => {
   const elements = fc.array(fc.jsonValue({ maxDepth: 2, stringUnit: 'grapheme' }), { maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(elements, fc.constantFrom(0, 2), (list, indent) => {
       const text = JSON.stringify({ größe: ['日本😀', { list }], other: [1] }, null, indent);
       const root = JSON.parse(text);

@@ -80,8 +80,8 @@ describe('valid JSON', () => {
     });
   });
 
-  it('is read as JSON.parse reads it', () => {
-    fc.assert(
+  it('is read as JSON.parse reads it', async () => {
+    await fc.assert(
       fc.property(json, (text) => {
         expect(JSON.stringify(rebuild(text))).toBe(
           JSON.stringify({ documents: [JSON.parse(text)], faults: 0 }),
@@ -122,7 +122,7 @@ describe('damaged JSON', () => {
     expect(read(text)).toMatchObject({ plain, faults });
   });
 
-  it('has a fault exactly if JSON.parse rejects it', () => {
+  it('has a fault exactly if JSON.parse rejects it', async () => {
     const isValid = (text) => {
       try {
         return JSON.parse(text) !== undefined;
@@ -130,7 +130,7 @@ describe('damaged JSON', () => {
         return false;
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(damaged, (text) => {
         const { documents, faults } = rebuild(text);
         expect(faults === 0 && documents.length === 1).toBe(isValid(text));
@@ -176,8 +176,8 @@ describe('damaged JSON', () => {
     expect(read(text).plain).toEqual([1, 2]);
   });
 
-  it('is read the same way wherever the chunks end', () => {
-    fc.assert(
+  it('is read the same way wherever the chunks end', async () => {
+    await fc.assert(
       fc.property(damaged, json, fc.integer({ min: 1, max: 9 }), (first, second, size) => {
         const options = { enters: /^(\/[^/]*){1,2}$/ };
         expect(read(`${first}\n${second}`, { ...options, size })).toEqual(

@@ -89,9 +89,9 @@ describe('decodeExport', () => {
     expect(decodeExport(exportOf([field(5, value)]), 'logs').damage).toContain('nested');
   });
 
-  it('returns for any changed byte', () => {
+  it('returns for any changed byte', async () => {
     const whole = Buffer.concat(TWO);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length - 1), fc.nat(255), (at, byte) => {
         expect(decodeExport(Buffer.from(whole).fill(byte, at, at + 1), 'traces').request).toBeDefined();
       }),

@@ -12,11 +12,11 @@ describe('rowSplitter', () => {
     expect(split).toEqual([...'abcde'].map((cell, i) => [i + 1, `${i + 1}`, cell]));
   });
 
-  it('splits rows as they were written', () => {
+  it('splits rows as they were written', async () => {
     const table = fc.array(fc.array(fc.stringMatching(/^[a1,"\n]{0,4}$/), { minLength: 2 }), {
       minLength: 1,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(table, fc.boolean(), (rows, quotes) => {
         const split = [];
         const splitter = rowSplitter(',', (cells) => split.push(cells));

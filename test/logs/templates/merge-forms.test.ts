@@ -105,10 +105,10 @@ describe('mergeForms', () => {
     expect(merged(['leader lost', 'leader lost again'])).toEqual(['leader lost', 'leader lost again']);
   });
 
-  it('gives each form to one template, whatever the order', () => {
+  it('gives each form to one template, whatever the order', async () => {
     const word = fc.constantFrom('leader', 'lost', 'user', 'a1', '=', ...NAMES.slice(0, 6));
     const form = fc.array(word, { minLength: 1, maxLength: 5 }).map((words) => words.join(' '));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(form, { maxLength: 60 }), (messages) => {
         const members = mergeForms(messages.map((message) => formOf(message).tokens)).flatMap(
           (one) => one.members,

@@ -67,12 +67,12 @@ describe('formOf', () => {
     expect(tokens.at(-1)).toBe(WILDCARD);
   });
 
-  it('does not change with the digits of a message', () => {
+  it('does not change with the digits of a message', async () => {
     const piece = fc.oneof(
       fc.constantFrom('vote', 'ba', ' ', ':', ': ', '[', ']', '=', '-', '/', '.', '<'),
       fc.nat().map(String),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), fc.integer({ min: 0, max: 9 }), (pieces, digit) => {
         const message = pieces.join('');
         expect(masked(message.replace(/\d/g, String(digit)))).toBe(masked(message));
@@ -80,8 +80,8 @@ describe('formOf', () => {
     );
   });
 
-  it('gives equal text only for equal tokens, and loses no character but white space and values', () => {
-    fc.assert(
+  it('gives equal text only for equal tokens, and loses no character but white space and values', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom(...'ab1 =:,.()[]<>/"-'.split('')), maxLength: 60 }),
         (message) => {

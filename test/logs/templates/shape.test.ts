@@ -28,8 +28,8 @@ describe('shapeOf', () => {
     expect(shapeOf(one)).not.toBe(shapeOf(other));
   });
 
-  it('is an integer that a Map can hold exactly', () => {
-    fc.assert(
+  it('is an integer that a Map can hold exactly', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary-ascii' }), (text) => {
         const shape = shapeOf(text);
         expect(Number.isSafeInteger(shape) && shape >= 0).toBe(true);
@@ -37,12 +37,12 @@ describe('shapeOf', () => {
     );
   });
 
-  it('does not change with the digits of a line', () => {
+  it('does not change with the digits of a line', async () => {
     const piece = fc.oneof(
       fc.constantFrom('vote', 'from', ' ', ': ', '[', ']', '=', '-'),
       fc.nat().map(String),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), fc.integer({ min: 1, max: 9 }), (pieces, digit) => {
         const text = pieces.join('');
         expect(shapeOf(text.replace(/\d/g, String(digit)))).toBe(shapeOf(text));

@@ -84,16 +84,16 @@ describe('TemplateMiner', () => {
     expect(minerOf(['', ' ']).templates()).toMatchObject([{ text: '', count: 2 }]);
   });
 
-  it('finds the same templates in whatever order the messages come', () => {
-    fc.assert(
+  it('finds the same templates in whatever order the messages come', async () => {
+    await fc.assert(
       fc.property(messages, (lines) => {
         expect(countsOf(minerOf(lines.toReversed()))).toEqual(countsOf(minerOf(lines)));
       }),
     );
   });
 
-  it('gives each message a template that it matches', () => {
-    fc.assert(
+  it('gives each message a template that it matches', async () => {
+    await fc.assert(
       fc.property(messages, (lines) => {
         const miner = new TemplateMiner();
         const ids = lines.map((line) => miner.add(line).id);
@@ -122,8 +122,8 @@ describe('TemplateMiner', () => {
       },
     );
 
-    it('stays within the limit and loses no count', () => {
-      fc.assert(
+    it('stays within the limit and loses no count', async () => {
+      await fc.assert(
         fc.property(random, (lines) => {
           const miner = new TemplateMiner(20);
           for (const line of lines) miner.add(line);
@@ -135,8 +135,8 @@ describe('TemplateMiner', () => {
       );
     });
 
-    it('resolves every id that it ever gave', () => {
-      fc.assert(
+    it('resolves every id that it ever gave', async () => {
+      await fc.assert(
         fc.property(random, (lines) => {
           const miner = new TemplateMiner(20);
           const given = lines.map((line) => miner.add(line));

@@ -65,12 +65,12 @@ describe('properties of the time reader', () => {
     .map((seconds) => new Date(seconds * 1000));
   const locales = 'en-US en-GB en-CA en-AU de de-AT fr es es-MX es-CO it pt-BR pt-PT nl pl sv da nb fi is';
 
-  it.each(locales.split(' '))('reads what Intl prints for %s as the same instant', (locale) => {
+  it.each(locales.split(' '))('reads what Intl prints for %s as the same instant', async (locale) => {
     const formats = (['short', 'medium', 'long', 'full'] as const).map(
       (dateStyle) => new Intl.DateTimeFormat(locale, { dateStyle, timeStyle: 'medium', timeZone: 'UTC' }),
     );
     const order = locale === 'en-US' ? 'month-first' : 'day-first';
-    fc.assert(
+    await fc.assert(
       fc.property(instants, (date) => {
         const texts = formats.map((format) => format.format(date));
         for (const text of [...texts, ...texts.map((each) => each.toUpperCase())])
@@ -80,14 +80,14 @@ describe('properties of the time reader', () => {
     );
   });
 
-  it('never throws, and gives a finite time that ends within the text', () => {
+  it('never throws, and gives a finite time that ends within the text', async () => {
     const pieces = [...'0123456789-/.:, TZ+\u202f\u00a0ä\0', '03', '11', '2026', '13:00:04', '03/11/26 '];
     const words = ['Nov', 'März', 'mar.', 'Tue', ' de ', 'den ', 'p.m.', 'AM', 'GMT', ' kl. ', '\ud800'];
     const texts = fc
       .array(fc.constantFrom(...pieces, ...words), { maxLength: 14 })
       .map((parts) => parts.join(''));
     const time = parser();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(texts, fc.string({ unit: 'binary' })), (text) => {
         for (let at = 0; at <= text.length; at++) {
           if (!time.readAt(text, at)) continue;

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { NumberReader, plainNumber } from '../../../src/metrics/read/numbers.ts';
 
 describe('plainNumber', () => {
-  it('reads numbers as Number does', () => {
+  it('reads numbers as Number does', async () => {
     const decimal = fc.stringMatching(/^-?\d{1,12}(\.\d{1,9})?(e-?\d)?$/);
-    fc.assert(fc.property(decimal, (text) => Object.is(plainNumber(text), Number(text))));
+    await fc.assert(fc.property(decimal, (text) => Object.is(plainNumber(text), Number(text))));
     for (const text of ['', '-', '.', '1.2.3', '1x']) expect(plainNumber(text)).toBeNaN();
   });
 });

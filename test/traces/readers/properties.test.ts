@@ -124,7 +124,7 @@ describe('any input', { timeout: TIMEOUT_MS }, () => {
     (piece) => readOrRefuse(piece.repeat(20_000)),
   );
 
-  it('is split the same way regardless of chunk boundaries', () => {
+  it('is split the same way regardless of chunk boundaries', async () => {
     const split = (bytes: Buffer, bare: boolean, sizes: readonly number[]): unknown[] => {
       const found: unknown[] = [];
       const receiver = {
@@ -141,7 +141,7 @@ describe('any input', { timeout: TIMEOUT_MS }, () => {
       splitter.end();
       return [found, splitter.broken, splitter.truncated];
     };
-    fc.assert(
+    await fc.assert(
       fc.property(damaged, fc.boolean(), fc.array(fc.nat(40)), (text, bare, sizes) => {
         const bytes = Buffer.from(text);
         expect(split(bytes, bare, sizes)).toEqual(split(bytes, bare, [bytes.length]));

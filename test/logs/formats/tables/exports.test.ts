@@ -157,7 +157,7 @@ describe('properties of the table reader', () => {
   const RUNS = { seed: 74_021, numRuns: 400 };
   const SEPARATORS = [',', ';', '\t', '|'];
 
-  it('never throws, and numbers its records in order', () => {
+  it('never throws, and numbers its records in order', async () => {
     const piece = fc.constantFrom(
       ...SEPARATORS,
       '"',
@@ -177,7 +177,7 @@ describe('properties of the table reader', () => {
       'sep=;\na;b;pwd\n',
       '#Fields: date time cs(Cookie)\n',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(header, fc.array(piece, { maxLength: 80, size: 'max' }), (first, pieces) => {
         const { events, report } = eventsOfText(first + pieces.join(''));
         const lines = events.map(({ line }) => line);
@@ -193,7 +193,7 @@ describe('properties of the table reader', () => {
     expect(events.at(-1)?.message).toBe('last');
   });
 
-  it('gives the same records for harmless changes of form', () => {
+  it('gives the same records for harmless changes of form', async () => {
     const word = fc.constantFrom('disk', 'a,b', 'c;d', 'e|f', 'say "hi"', 'é', 'g\th', 'two\nlines');
     const row = fc.tuple(
       fc.nat(59).map(at),
@@ -213,7 +213,7 @@ describe('properties of the table reader', () => {
       hasEmptyRows: fc.boolean(),
       endsWithSeparator: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, { minLength: 1, maxLength: 5 }), form, (rows, style) => {
         const { separator, padding } = style;
         const cellOf = (text = ''): string =>
