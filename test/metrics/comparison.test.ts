@@ -67,6 +67,16 @@ describe('peers', () => {
   it.each([
     ['different services', named(['cart', 'search', 'billing'], [10, 10.5, 80])],
     ['two nodes', named(['db-1', 'db-2'], [10, 80])],
+    [
+      'hosts whose names state different roles',
+      ['spine1', 'spine2', 'leaf4'].map((node, i) =>
+        series(
+          `${node}:latency_ms`,
+          noisy(() => [10, 10.5, 80][i]),
+          { labels: { host: node } },
+        ),
+      ),
+    ],
     ['nodes that all differ', named(['n1', 'n2', 'n3', 'n4'], [10, 20, 35, 60])],
     [
       'a leader',

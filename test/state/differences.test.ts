@@ -75,7 +75,7 @@ describe('values', () => {
         fc.array(fc.constantFrom('x', 'y', {}), { maxLength: 2 }),
       ),
     }));
-    for (const [base, ...changes] of fc.sample(fc.array(tree, { minLength: 3, maxLength: 3 }), {
+    for (const [base, ...changes] of await fc.sample(fc.array(tree, { minLength: 3, maxLength: 3 }), {
       numRuns: 60,
       seed: 1,
     })) {

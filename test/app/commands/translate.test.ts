@@ -80,7 +80,7 @@ describe('a suggested call', () => {
 
   it('passes any value through the shell and the option parser unchanged', async () => {
     const unit = fc.constantFrom(...'ah- \'"`$();&|<>*?~#!\\={}é', '--json', '$(echo no)');
-    const values = fc.sample(fc.string({ unit, minLength: 1 }), { seed: 1, numRuns: 300 });
+    const values = await fc.sample(fc.string({ unit, minLength: 1 }), { seed: 1, numRuns: 300 });
     const received = runInShell(
       values.map((value) =>
         commandOf('query_logs', {
