@@ -10,6 +10,7 @@ import { type OpenContent, readPart } from '../input/files/content.ts';
 import { encodingOf, LineDecoder } from '../input/files/line-decoder.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { createEvent, type FormatContext } from '../logs/formats/format.ts';
+import { recordBytes } from './kept-records.ts';
 import { MAX_LINE_BYTES } from './scan/file-scan.ts';
 import type { Table, TableFile } from './table.ts';
 
@@ -27,7 +28,8 @@ const NEAR_BYTES = 4 * 1024;
 /** The text of the blocks with several records that stay parsed. Time order alternates between the blocks of all files. */
 const [MAX_PARSED_BYTES, LASTING_BYTES] = [40 * MIB, 28 * MIB];
 
-const MAX_PICKED = 2_000;
+/** The memory for the first records that are asked for. Several stages ask for the same few. */
+const MAX_PICKED_BYTES = 16 * MIB;
 
 interface OpenText {
   context: FormatContext;
@@ -46,8 +48,8 @@ export class RecordReader {
   /** By first row, the oldest first. */
   readonly #parsed = new Map<number, { events: (LogEvent | undefined)[]; bytes: number }>();
   #parsedBytes = 0;
-  /** The first records that were asked for from such blocks. Several stages ask for the same few of each form. */
   readonly #picked = new Map<number, LogEvent>();
+  #pickedBytes = 0;
   #open: { file: TableFile; content: OpenContent } | undefined;
   #last: { row: number; event: LogEvent } | undefined;
 
@@ -64,20 +66,23 @@ export class RecordReader {
     const table = this.#table;
     const { level, format } = table.formOf(row);
     const { node, resource, origin, program } = table.streamOf(row);
-    const block = this.blockOf(row);
-    const event =
-      this.#picked.get(row) ?? this.#parse(block)[row - block.firstRow] ?? this.#unparsed(row, format);
-    if (block.endRow > block.firstRow + 1 && this.#picked.size < MAX_PICKED) this.#picked.set(row, event);
+    const event = table.kept.eventOf(row) ?? this.#picked.get(row) ?? this.#read(row, format);
     const timeMs = table.fileOf(row).strays?.get(row)?.timeMs ?? table.timeOf(row);
     event.timeMs = Number.isNaN(timeMs) ? undefined : timeMs;
-    Object.assign(event, { level, node, resource, origin, program });
+    event.line = table.line[row] ?? 0;
+    event.level = level;
+    event.node = node;
+    event.resource = resource;
+    event.origin = origin;
+    event.program = program;
     this.#last = { row, event };
     return event;
   }
 
   /** The first line of a row's block, which is the whole record if its form `isScanned`. */
   firstLine(row: number): string {
-    return this.#linesOf(this.#table.fileOf(row), this.blockOf(row), 1)[0] ?? '';
+    const known = this.#table.formOf(row).isScanned ? this.#table.kept.eventOf(row) : undefined;
+    return known?.raw ?? this.#linesOf(this.#table.fileOf(row), this.blockOf(row), 1)[0] ?? '';
   }
 
   /** The lines of a row's record. It is parsed only if it shares its block, or other records interrupt it. */
@@ -144,6 +149,29 @@ export class RecordReader {
     this.#open = undefined;
   }
 
+  #read(row: number, format: string): LogEvent {
+    const event = this.#parsePart(row) ?? this.#parseInBlock(row) ?? this.#unparsed(row, format);
+    if (this.#pickedBytes < MAX_PICKED_BYTES) {
+      this.#picked.set(row, event);
+      this.#pickedBytes += recordBytes(event);
+    }
+    return event;
+  }
+
+  /** The record of a row from a batch, without the others of it. */
+  #parsePart(row: number): LogEvent | undefined {
+    const part = this.#table.kept.partOf(row);
+    if (part === undefined) return undefined;
+    const file = this.#table.fileOf(row);
+    const text = this.#window(file, part.offset, part.offset + part.bytes).toString();
+    return file.pipeline.parsePart(text, part.reader, this.#table.offset[row] ?? 0, this.#textOf(file).context);
+  }
+
+  #parseInBlock(row: number): LogEvent | undefined {
+    const block = this.blockOf(row);
+    return this.#parse(block)[row - block.firstRow];
+  }
+
   /** The record of each row of a block. */
   #parse(block: Block): (LogEvent | undefined)[] {
     const { firstRow, endRow, offset, endOffset } = block;
@@ -193,7 +221,8 @@ export class RecordReader {
     return { ...createEvent(format, raw, {}), raw, line: this.#table.line[row] ?? 0 };
   }
 
-  #linesOf(file: TableFile, { offset, endOffset }: Block, most: number = Infinity): string[] {
+  /** Some bytes of a file's text. It reads ahead if they follow the last ones closely. */
+  #window(file: TableFile, offset: number, endOffset: number): Buffer {
     const text = this.#textOf(file);
     if (offset < text.windowOffset || endOffset > text.windowOffset + text.window.length) {
       const isNext =
@@ -201,7 +230,11 @@ export class RecordReader {
       text.window = this.bytesAt(file, offset, Math.max(isNext ? WINDOW_BYTES : 0, endOffset - offset));
       text.windowOffset = offset;
     }
-    const bytes = text.window.subarray(offset - text.windowOffset, endOffset - text.windowOffset);
+    return text.window.subarray(offset - text.windowOffset, endOffset - text.windowOffset);
+  }
+
+  #linesOf(file: TableFile, { offset, endOffset }: Block, most: number = Infinity): string[] {
+    const bytes = this.#window(file, offset, endOffset);
     const encoding = encodingOf(bytes);
     this.#decoder.hasNul = bytes.includes(0);
     const lines: string[] = [];

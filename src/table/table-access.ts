@@ -1,5 +1,6 @@
 /** What one call uses to get from the rows of a table to their records and fields. */
 
+import { memoizeWeakly } from '../common/collections.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import type { LogEvent } from '../logs/event.ts';
@@ -41,6 +42,11 @@ export class TableAccess {
 
   /** A line or a value with its secrets masked. It is fast enough for every row. */
   readonly mask = (text: string): string => this.#masker.mask(text);
+
+  /** A row of the same form that need not be parsed, or else the row itself. It speaks for the wording, never for values. */
+  sampleOf(row: number): number {
+    return samplesOf(this.loaded).get(this.loaded.table.form[row] ?? 0) ?? row;
+  }
 
   record(row: number): RowRecord {
     return this.#recordOf(row, this.reader.event(row));
@@ -130,6 +136,13 @@ export class TableAccess {
     return found;
   }
 }
+
+/** By form, a row whose record the scan has kept. */
+const samplesOf = memoizeWeakly(({ table }: LoadedTable) => {
+  const samples = new Map<number, number>();
+  for (const row of table.kept.rows) if (!samples.has(table.form[row] ?? 0)) samples.set(table.form[row] ?? 0, row);
+  return samples;
+});
 
 function otherDigit(digit: string): string {
   return digit === '1' ? '2' : '1';

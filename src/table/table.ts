@@ -3,6 +3,7 @@
 import type { Period } from '../common/interval.ts';
 import type { Content } from '../input/files/content.ts';
 import type { FileReport, Level, LogEvent, LogFile, StrayTime } from '../logs/event.ts';
+import { KeptRecords } from './kept-records.ts';
 import type { RecordPipeline } from './scan/record-pipeline.ts';
 
 export interface TableLimits {
@@ -112,6 +113,7 @@ export class Table {
   readonly forms: Form[] = [];
   readonly streams: Stream[] = [];
   readonly files: TableFile[] = [];
+  readonly kept = new KeptRecords();
   readonly limits: TableLimits;
   #valueCount = 0;
 
@@ -150,6 +152,7 @@ export class Table {
   truncate(rows: number): void {
     if (rows >= this.rows) return;
     this.#valueCount = this.valuesAt[rows] ?? 0;
+    this.kept.remove(rows, this.rows);
     this.rows = rows;
   }
 
@@ -158,6 +161,7 @@ export class Table {
     const { time, offset, line, form, stream, valuesAt } = this;
     const isCopy = new Uint8Array(this.rows);
     for (const row of copies) isCopy[row] = 1;
+    this.kept.drop(isCopy);
     this.rows = 0;
     for (const file of this.files) {
       const { firstRow, endRow } = file;
@@ -221,9 +225,8 @@ export class Table {
 
   /** About how much memory it takes. */
   get bytes(): number {
-    return (
-      this.rows * ROW_BYTES + this.#valueCount * 8 + (this.forms.length + this.streams.length) * ENTRY_BYTES
-    );
+    const entries = this.forms.length + this.streams.length;
+    return this.rows * ROW_BYTES + this.#valueCount * 8 + entries * ENTRY_BYTES + this.kept.bytes;
   }
 
   #growRows(): void {

@@ -31,13 +31,18 @@ export function splitObjects(text: string): string[] {
   return parts;
 }
 
+interface ElementRange extends TextRange {
+  /** Its start in the text as UTF-8. */
+  readonly byte: number;
+}
+
 /** An object or array that is being read. */
 interface OpenValue {
   readonly parsed: unknown;
   /** The number of its members so far. */
   count: number;
   /** Set for a wanted array. */
-  readonly ranges?: TextRange[];
+  readonly ranges?: ElementRange[];
 }
 
 /** Finds the elements of some arrays in the valid JSON that they were parsed from. */
@@ -45,9 +50,9 @@ export function locateElements(
   text: string,
   root: unknown,
   arrays: ReadonlySet<unknown>,
-): Map<unknown, TextRange[]> {
+): Map<unknown, ElementRange[]> {
   const bytes = Buffer.from(text);
-  const found = new Map<unknown, TextRange[]>();
+  const found = new Map<unknown, ElementRange[]>();
   const passed = { bytes: 0, chars: 0 };
   /** The offset of the current value in characters, where the reader counts bytes. */
   const offset = (): number => {
@@ -65,7 +70,7 @@ export function locateElements(
           ? parent.parsed[parent.count++]
           : membersOf(parent.parsed)[key];
         if (!arrays.has(parsed)) return { parsed, count: 0 };
-        const ranges: TextRange[] = [];
+        const ranges: ElementRange[] = [];
         found.set(parsed, ranges);
         return { parsed, count: 0, ranges };
       },
@@ -74,7 +79,7 @@ export function locateElements(
         if (parent.ranges === undefined) return;
         const start = offset();
         const end = text[start] === '"' ? endOfString(text, start) : start + String(written).length;
-        parent.ranges.push({ start, end });
+        parent.ranges.push({ start, end, byte: reader.offset });
       },
       leave: () => {},
       fault: () => {},

@@ -54,6 +54,8 @@ export interface FormatContext {
   isAfterBar?: boolean;
   /** The labels of the last line of `logcli` with their padding, and its time. */
   lastLabels?: { padded: string; timeMs: number };
+  /** The line being parsed and its offset in the file, if it may be a batch and the file has it exactly so. */
+  batch?: { text: string; offset: number } | undefined;
   /** The file or host that the latest section heading named. */
   heading?: string;
   /** Whether the file's first structured record names its node. Undefined until that record is read. */
@@ -102,6 +104,7 @@ export function createEvent(format: string, message: string, parts: EventParts):
     fields: parts.fields,
     envelope: undefined,
     format,
+    part: undefined,
   };
 }
 

@@ -118,6 +118,7 @@ export class FileScan implements LineSource {
         rowsBefore = table.rows;
         wasBare = isBare;
         table.add(timeMs, offset + start, line, form, stream, shortcuts.scanner.values);
+        if (shortcuts.learned !== undefined) table.kept.add(rowsBefore, shortcuts.learned, true);
       } else {
         // This line may continue the one before it, which must then be parsed too.
         if (lastStart >= 0) {
@@ -127,6 +128,7 @@ export class FileScan implements LineSource {
         this.#parse(bytes, start, stop, offset, line, encoding);
         lastStart = -1;
       }
+      shortcuts.learned = undefined;
       start = stop + 1;
     }
     if (bytes.at(-1) !== NEWLINE)
@@ -194,7 +196,8 @@ export class FileScan implements LineSource {
     encoding: KnownEncoding,
   ): void {
     const { context } = this;
-    this.file.pipeline.push(this.#decoder.decode(bytes, start, stop, line, encoding), line, offset + start);
+    const text = this.#decoder.decode(bytes, start, stop, line, encoding);
+    this.file.pipeline.push(text, line, offset + start, encoding !== undefined && !this.#decoder.hasNul);
     const state =
       this.file.pipeline.needsAllLines || this.file.pipeline.isHolding ? undefined : parserState(context);
     if (context.labels?.size !== this.#trial?.labels?.size && context.labels !== undefined)
@@ -206,9 +209,12 @@ export class FileScan implements LineSource {
 
   #addParsed(event: LogEvent, offset: number): void {
     if (holdsSpan(event)) skip('spans', this.context);
+    const table = this.#table;
+    const forms = table.forms.length;
     const form = this.#formOf(event);
     const { timeMs = Number.NaN, line } = event;
-    this.#table.add(timeMs, offset, line, form, this.streamOf(event), this.#shortcuts.scanner.values);
+    table.add(timeMs, offset, line, form, this.streamOf(event), this.#shortcuts.scanner.values);
+    table.kept.add(table.rows - 1, event, form.id >= forms);
   }
 
   /** Scans the text of a parsed record, for its form and its values. */

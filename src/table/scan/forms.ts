@@ -59,6 +59,10 @@ export class Forms {
     this.#scanner = scanner;
   }
 
+  get count(): number {
+    return this.#table.forms.length;
+  }
+
   /** Whether the limit on forms has been reached. */
   get isFull(): boolean {
     return this.#table.forms.length >= this.#table.limits.forms;

@@ -1,11 +1,13 @@
 /** Runs the parsers over the lines of one file, and remembers what it takes to parse any of its records again. */
 
 import { partitionPoint } from '../../common/binary-search.ts';
+import { parseJson } from '../../common/json.ts';
 import { MIB } from '../../common/quantity.ts';
 import { SettingLines } from '../../common/safety/mask-settings.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
-import type { LogEvent, LogFile } from '../../logs/event.ts';
+import type { ElementReader, LogEvent, LogFile } from '../../logs/event.ts';
 import type { FormatContext } from '../../logs/formats/format.ts';
+import { parseJsonLine } from '../../logs/formats/json/parse.ts';
 import { createRecordJoiner, type RecordJoiner } from '../../logs/formats/records/joiner.ts';
 import type { TableHeader } from '../../logs/formats/tables/columns.ts';
 import { RecordLines } from '../../logs/record-lines.ts';
@@ -44,6 +46,9 @@ const DROPPED_LINES = 4_096;
 /** A file is reversed in parts of this size, since their lines are held in memory. */
 const REVERSED_BYTES = 8 * MIB;
 
+/** A shorter line is parsed whole in about the time of one record. */
+const MIN_BATCH_CHARS = 1_000;
+
 export class RecordPipeline {
   readonly context: FormatContext;
   readonly joiner: RecordJoiner;
@@ -69,6 +74,8 @@ export class RecordPipeline {
   readonly #history: Learned[] = [];
   /** The lines with a secret that only an earlier line reveals. */
   readonly #masked = new Map<number, string>();
+  /** The lines that may be batches, as the file has them, until the joiner gets them. */
+  readonly #batches = new Map<number, { text: string; offset: number }>();
 
   constructor(file: LogFile, context: FormatContext, options: PipelineOptions, onRecord: RecordReceiver) {
     this.#file = file;
@@ -95,8 +102,13 @@ export class RecordPipeline {
     return this.#file.state !== undefined || this.#settingsMask !== undefined;
   }
 
-  /** Takes a line. Lines may be left out after `endsHere`. */
-  push(text: string, line: number, offset: number): void {
+  /**
+   * Takes a line. Lines may be left out after `endsHere`.
+   * @param isExact whether its text as UTF-8 is what the file has at the offset
+   */
+  push(text: string, line: number, offset: number, isExact: boolean): void {
+    const mayBeBatch = text.length >= MIN_BATCH_CHARS && '{['.includes(text.charAt(0));
+    if (isExact && mayBeBatch && this.context.columns === undefined) this.#batches.set(line, { text, offset });
     if (line !== this.#firstLine + this.#offsets.length) [this.#firstLine, this.#offsets] = [line, []];
     this.#offsets.push(offset);
     this.#lines.push(this.#settingsMask?.(text) ?? this.#input.mask(text), line);
@@ -126,6 +138,7 @@ export class RecordPipeline {
     this.#firstLine += this.#offsets.length;
     this.#offsets = [];
     this.#enclosing.clear();
+    this.#batches.clear();
   }
 
   /** A context for parsing lines of this file out of order. */
@@ -134,6 +147,7 @@ export class RecordPipeline {
     const { timezone } = this.#options;
     return {
       ...this.context,
+      batch: undefined,
       time: new TimestampParser({ timezone, latestMs: time.latestMs, dateOrders: this.#file.dates }),
       labels: new Set(labels),
       selfTimed: new Set(selfTimed),
@@ -167,11 +181,7 @@ export class RecordPipeline {
     isOneRecord: boolean,
   ): LogEvent[] {
     const events: LogEvent[] = [];
-    const learned = this.#learnedAt(offset);
-    context.columns = learned?.columns;
-    for (const name of ['labels', 'selfTimed'] as const)
-      if (context[name]?.size !== learned?.[name])
-        context[name] = new Set([...(this.context[name] ?? [])].slice(0, learned?.[name]));
+    this.#restore(context, offset);
     const joiner = createRecordJoiner(context, (event) => void events.push(event), isOneRecord);
     const input = inputOf(this.#file, joiner, this.#options);
     const reader = this.#lines.resume(context, (text, line) =>
@@ -184,9 +194,30 @@ export class RecordPipeline {
     return events;
   }
 
-  #learnedAt(offset: number): Learned | undefined {
+  /**
+   * Parses one element of the batch at an offset again. Undefined if it is no longer there.
+   * @param context from `newContext`
+   */
+  parsePart(text: string, reader: ElementReader, offset: number, context: FormatContext): LogEvent | undefined {
+    const element = text.startsWith('"') ? parseJson(text) : parseJsonLine(text, context);
+    if (element === undefined) return undefined;
+    this.#restore(context, offset);
+    const record = reader.read(element, text, context);
+    record.raw = text;
+    const joiner = createRecordJoiner(context, () => {});
+    joiner.pushBatch([record], 0);
+    joiner.end();
+    return record;
+  }
+
+  /** Gives a context what the parsers knew at an offset. */
+  #restore(context: FormatContext, offset: number): void {
     const history = this.#history;
-    return history[partitionPoint(history.length, (i) => (history[i]?.offset ?? 0) <= offset) - 1];
+    const learned = history[partitionPoint(history.length, (i) => (history[i]?.offset ?? 0) <= offset) - 1];
+    context.columns = learned?.columns;
+    for (const name of ['labels', 'selfTimed'] as const)
+      if (context[name]?.size !== learned?.[name])
+        context[name] = new Set([...(this.context[name] ?? [])].slice(0, learned?.[name]));
   }
 
   #deliver(text: string, line: number): boolean {
@@ -204,7 +235,11 @@ export class RecordPipeline {
     const isNew = (labels !== last?.labels || selfTimed !== last.selfTimed) && from !== last?.offset;
     if (isNew || columns !== last?.columns) this.#history.push({ offset: from, columns, labels, selfTimed });
     if (columns === undefined && text.includes(REDACTED)) this.#masked.set(line, text);
-    return this.#input.push(text, line);
+    this.context.batch = this.#batches.get(line);
+    this.#batches.delete(line);
+    const isOpen = this.#input.push(text, line);
+    this.context.batch = undefined;
+    return isOpen;
   }
 
   #offsetOf({ line, rest, own, restLines }: LogEvent): number {

@@ -63,6 +63,8 @@ export class Shortcuts {
   timeMs = Number.NaN;
   stream = 0;
   isBare = false;
+  /** The record of a line that `read` had to parse for its form. The caller clears it. */
+  learned: LogEvent | undefined;
   /** False for lines that must always be parsed. */
   readonly #byHash = new HashMap<Shortcut | false>();
   readonly #variants = new HashMap<Variant>();
@@ -103,7 +105,9 @@ export class Shortcuts {
     if (known !== undefined) return known;
     const event = this.#parse(source)?.event;
     if (event === undefined) return undefined;
+    const count = this.forms.count;
     const form = this.forms.formOf(event, true, () => shortcut.time);
+    if (form.id >= count) this.learned = event;
     const variant = { form, writerPattern: this.#writerPattern(event, shortcut.writerSlots) };
     if (this.#variants.size < MAX_CACHED) this.#variants.add(hash, variant);
     // A member that proves to have many values no longer selects a form.
@@ -140,6 +144,7 @@ export class Shortcuts {
     const time = this.#timePlace(event, source);
     if (time === undefined && event.timeMs !== undefined) return undefined;
     const form = this.forms.formOf(event, true, () => time);
+    this.learned = event;
     const slots = form.slots.map(({ index }) => index);
     const writerSlots = this.#writerSlots(event, slots);
     const keySlots = [

@@ -29,11 +29,11 @@ export function entriesOfObject(
   // An indented object is a part of the document.
   const fillsFile = (context.json === 'document' || context.isDocument === true) && text.startsWith('{');
   const batches = members.time === undefined ? listsOfOtlp(object, context) : undefined;
-  if (batches !== undefined) return locate(batches, object, text);
+  if (batches !== undefined) return locate(batches, object, text, context);
   const lists =
-    listsInObject(object, members, context) ??
-    (fillsFile ? listsInDocument(object, members, context) : undefined);
-  return lists && [...headOf(object, lists, text, context), ...locate(lists, object, text)];
+    listsInObject(object, members) ??
+    (fillsFile ? listsInDocument(object, members) : undefined);
+  return lists && [...headOf(object, lists, text, context), ...locate(lists, object, text, context)];
 }
 
 /** What stands beside the lists is a record too, unless it only labels them, as the envelope of an export does. */
@@ -82,18 +82,29 @@ export function entriesOfArray(
   context: FormatContext,
 ): DocumentEntry[] {
   const batches = objectsIn(array).flatMap((request) => listsOfOtlp(request, context) ?? []);
-  return locate(batches.length > 0 ? batches : listsInArray(array, context), array, text);
+  return locate(batches.length > 0 ? batches : listsInArray(array), array, text, context);
 }
 
-function locate(lists: readonly RecordList[], root: unknown, document: string): DocumentEntry[] {
+function locate(
+  lists: readonly RecordList[],
+  root: unknown,
+  document: string,
+  context: FormatContext,
+): DocumentEntry[] {
   const ranges = locateElements(document, root, new Set(lists.map(({ elements }) => elements)));
-  const entries = lists.flatMap(({ elements, read }) => {
+  const batch = context.batch?.text === document ? context.batch : undefined;
+  const entries = lists.flatMap(({ elements, reader }) => {
     const own = ranges.get(elements) ?? [];
     return elements.map((element, i) => {
-      const { start, end } = own[i] ?? { start: 0, end: 0 };
+      const { start, end, byte } = own[i] ?? { start: 0, end: 0, byte: 0 };
       // The concatenation makes a copy. A slice would keep the whole document in memory.
       const text = ` ${document.slice(start, end)}`.trim();
-      return { start, text, read: () => read(element, text) };
+      const read = (): LogEvent => {
+        const record = reader.read(element, text, context);
+        if (batch !== undefined) record.part = { offset: batch.offset + byte, bytes: Buffer.byteLength(text), reader };
+        return record;
+      };
+      return { start, text, read };
     });
   });
   return entries.sort((a, b) => a.start - b.start);

@@ -1,8 +1,8 @@
 // Finds the records in a JSON document by their shape, whatever the names around them.
 import { maxBy } from '../../../common/collections.ts';
 import { asString, elementsOf, isObject, type JsonObject, membersOf } from '../../../common/json.ts';
-import type { LogEvent } from '../../event.ts';
-import type { FormatContext } from '../format.ts';
+import { once } from '../../../common/once.ts';
+import type { ElementReader } from '../../event.ts';
 import { proseIn, requestIn } from './content.ts';
 import { hasOwnLevel, nestedRecord, recordOfObject, unwrapMember } from './envelopes.ts';
 import { roleOfKey } from './keys.ts';
@@ -12,8 +12,7 @@ import { partsOfEnvelope } from './record.ts';
 /** An array of records in a document. */
 export interface RecordList {
   elements: readonly unknown[];
-  /** `text` is the element as written. */
-  read(element: unknown, text: string): LogEvent;
+  reader: ElementReader;
 }
 
 const MAX_DEPTH = 8;
@@ -26,10 +25,9 @@ const MIN_INSIDE_RECORD = 3;
 export function listsInObject(
   object: JsonObject,
   members: Members,
-  context: FormatContext,
 ): RecordList[] | undefined {
   if (members.time !== undefined && hasOwnLevel(members)) return undefined;
-  const lists = search(object, {}, 0, context);
+  const lists = search(object, {}, 0);
   const minimum = members.time !== undefined && members.message !== undefined ? MIN_INSIDE_RECORD : 1;
   return lists.some(({ elements }) => elements.length >= minimum) ? lists : undefined;
 }
@@ -38,10 +36,9 @@ export function listsInObject(
 export function listsInDocument(
   object: JsonObject,
   members: Members,
-  context: FormatContext,
 ): RecordList[] | undefined {
   if (members.time !== undefined && hasOwnLevel(members)) return undefined;
-  const longest = longestList(object, {}, 0, context);
+  const longest = longestList(object, {}, 0);
   const minimum = (members.time ?? members.level ?? members.message) === undefined ? 1 : MIN_INSIDE_RECORD;
   return longest !== undefined && longest.elements.length >= minimum ? [longest] : undefined;
 }
@@ -51,13 +48,12 @@ function longestList(
   object: JsonObject,
   above: JsonObject,
   depth: number,
-  context: FormatContext,
 ): RecordList | undefined {
   const shared = { ...above, ...labelsOf(object, depth) };
   const lists = Object.values(object).flatMap((value) => {
     if (!holdsArray(value, depth)) return [];
-    if (isObject(value)) return longestList(value, shared, depth + 1, context) ?? [];
-    return isListOfObjects(value) ? listOf(value, shared, [], context) : [];
+    if (isObject(value)) return longestList(value, shared, depth + 1) ?? [];
+    return isListOfObjects(value) ? listOf(value, shared, []) : [];
   });
   return maxBy(lists, ({ elements }) => elements.length);
 }
@@ -67,12 +63,12 @@ function isListOfObjects(value: unknown): value is JsonObject[] {
 }
 
 /** The lists of records in an array, which may be the array itself. */
-export function listsInArray(array: readonly unknown[], context: FormatContext): RecordList[] {
-  const lists = searchArray(array, undefined, [], 0, context);
-  return lists.length === 0 && isListOfObjects(array) ? [listOf(array, undefined, [], context)] : lists;
+export function listsInArray(array: readonly unknown[]): RecordList[] {
+  const lists = searchArray(array, undefined, [], 0);
+  return lists.length === 0 && isListOfObjects(array) ? [listOf(array, undefined, [])] : lists;
 }
 
-function search(object: JsonObject, above: JsonObject, depth: number, context: FormatContext): RecordList[] {
+function search(object: JsonObject, above: JsonObject, depth: number): RecordList[] {
   let lists: RecordList[] = [];
   let shared: JsonObject | undefined;
   for (const key in object) {
@@ -80,8 +76,8 @@ function search(object: JsonObject, above: JsonObject, depth: number, context: F
     if (!holdsArray(value, depth)) continue;
     shared ??= { ...above, ...labelsOf(object, depth) };
     const found = isObject(value)
-      ? search(value, shared, depth + 1, context)
-      : searchArray(elementsOf(value), shared, columnsOf(object), depth, context);
+      ? search(value, shared, depth + 1)
+      : searchArray(elementsOf(value), shared, columnsOf(object), depth);
     if (found.length > 0) lists = lists.concat(found);
   }
   return lists;
@@ -92,14 +88,13 @@ function searchArray(
   shared: JsonObject | undefined,
   columns: readonly string[],
   depth: number,
-  context: FormatContext,
 ): RecordList[] {
   const sample = array.slice(0, SAMPLED);
   const records = sample.filter((element) => isRecord(element, columns)).length;
   if (records > 0 && (2 * records >= sample.length || typeof sample[0] === 'string'))
-    return [listOf(array, shared, columns, context)];
+    return [listOf(array, shared, columns)];
   return array.flatMap((element) =>
-    isObject(element) ? search(element, shared ?? {}, depth + 1, context) : [],
+    isObject(element) ? search(element, shared ?? {}, depth + 1) : [],
   );
 }
 
@@ -171,11 +166,14 @@ function listOf(
   elements: readonly unknown[],
   shared: JsonObject | undefined,
   columns: readonly string[],
-  context: FormatContext,
 ): RecordList {
+  return { elements, reader: readerOf(shared, columns) };
+}
+
+function readerOf(shared: JsonObject | undefined, columns: readonly string[]): ElementReader {
   return {
-    elements,
-    read(element, text) {
+    key: once(() => JSON.stringify({ shared, columns })),
+    read(element, text, context) {
       const object = toObject(element, columns);
       if (object === undefined)
         return unwrapMember(

@@ -8,7 +8,8 @@ import {
   membersOf,
   objectsIn,
 } from '../../../common/json.ts';
-import type { LogEvent } from '../../event.ts';
+import { once } from '../../../common/once.ts';
+import type { ElementReader, LogEvent } from '../../event.ts';
 import { type EventParts, type FormatContext, skip } from '../format.ts';
 import { levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
 import { recordOfBody, unwrapMember } from './envelopes.ts';
@@ -30,10 +31,16 @@ export function listsOfOtlp(request: JsonObject, context: FormatContext): Record
     const resource = partsOfEnvelope(plainAttributes(membersOf(logs.resource).attributes), context);
     return objectsIn(logs.scopeLogs ?? logs.scope_logs ?? logs.instrumentationLibraryLogs).map((scope) => ({
       elements: elementsOf(scope.logRecords ?? scope.log_records ?? scope.logs),
-      read: (record) =>
-        recordOfOtlp(membersOf(record), resource, asString(membersOf(scope.scope).name), context),
+      reader: readerOf(resource, asString(membersOf(scope.scope).name)),
     }));
   });
+}
+
+function readerOf(resource: EventParts, scope: string | undefined): ElementReader {
+  return {
+    key: once(() => JSON.stringify([resource.fields, scope])),
+    read: (record, _text, context) => recordOfOtlp(membersOf(record), resource, scope, context),
+  };
 }
 
 const OTHER_EXPORT = /^\{ ?"resource(?:(Spans|_spans)|Metrics|_metrics)": ?\[/;

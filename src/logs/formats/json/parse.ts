@@ -19,14 +19,19 @@ export function parseJsonLine(text: string, context?: FormatContext): unknown {
 
 /** Replaces what lies deeper than some levels. @returns whether there was anything */
 function prune(value: unknown, levels: number): boolean {
-  if (!isObject(value) && !Array.isArray(value)) return false;
   let isPruned = false;
-  for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) {
-    const inner: unknown = Reflect.get(value, key);
-    if (typeof inner !== 'object' || inner === null) continue;
-    if (levels === 1) Reflect.set(value, key, '…');
-    isPruned = levels === 1 || prune(inner, levels - 1) || isPruned;
-  }
+  if (Array.isArray(value))
+    for (let i = 0; i < value.length; i++) {
+      if (typeof value[i] !== 'object' || value[i] === null) continue;
+      if (levels === 1) value[i] = '…';
+      isPruned = levels === 1 || prune(value[i], levels - 1) || isPruned;
+    }
+  else if (isObject(value))
+    for (const key in value) {
+      if (typeof value[key] !== 'object' || value[key] === null) continue;
+      if (levels === 1) value[key] = '…';
+      isPruned = levels === 1 || prune(value[key], levels - 1) || isPruned;
+    }
   return isPruned;
 }
 

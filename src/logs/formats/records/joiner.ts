@@ -59,6 +59,8 @@ export interface RecordJoiner {
    * @param isNextBare whether that line has no header of its own inside its envelope
    */
   endsHere(isNextBare?: boolean): boolean;
+  /** Takes the records of a batch that were read from a line. */
+  pushBatch(records: LogEvent[], line: number): void;
   /** Emits a complete record that was parsed elsewhere. */
   add(event: LogEvent): void;
   /** Whether lines are held back, so that the next one cannot be parsed without them. */
@@ -105,6 +107,7 @@ export function createRecordJoiner(
   const joiner: RecordJoiner = {
     push,
     endsHere,
+    pushBatch: (records, line) => void pushFound(records, '', line),
     add,
     isHolding,
     isInterleaved: () => writers.hasSeveralWriters,
