@@ -93,3 +93,13 @@ export function soleItem<T>(items: readonly T[]): T | undefined {
 export function pick<T, Key extends keyof T>(from: T, keys: readonly Key[]): Pick<T, Key> {
   return Object.fromEntries(keys.map((key) => [key, from[key]])) as Pick<T, Key>;
 }
+
+/** A number for each item. `Float64Array.from` goes through an iterator, and takes several times as long. */
+export function numbersFrom<Item>(
+  items: ArrayLike<Item>,
+  numberOf: (item: Item, index: number) => number,
+): Float64Array {
+  const numbers = new Float64Array(items.length);
+  for (let i = 0; i < numbers.length; i++) numbers[i] = numberOf(items[i] as Item, i);
+  return numbers;
+}

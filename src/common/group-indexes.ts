@@ -8,11 +8,10 @@ export interface GroupedIndexes {
 /**
  * Groups indexes with a counting sort, which makes no object for a group.
  * @param groupOf the group of each index: less than `groups`, and negative for none
+ * @param items what to list in place of each index
  */
-export function groupIndexes(groupOf: Int32Array, groups: number): GroupedIndexes {
-  const starts = new Int32Array(groups + 1);
-  for (const group of groupOf) if (group >= 0) starts[group + 1] = (starts[group + 1] ?? 0) + 1;
-  for (let i = 1; i <= groups; i++) starts[i] = (starts[i] ?? 0) + (starts[i - 1] ?? 0);
+export function groupIndexes(groupOf: Int32Array, groups: number, items?: Int32Array): GroupedIndexes {
+  const starts = startsOf(groupOf, groups);
   const next = starts.slice();
   const members = new Int32Array(starts[groups] ?? 0);
   for (let index = 0; index < groupOf.length; index++) {
@@ -20,7 +19,17 @@ export function groupIndexes(groupOf: Int32Array, groups: number): GroupedIndexe
     if (group < 0) continue;
     const at = next[group] ?? 0;
     next[group] = at + 1;
-    members[at] = index;
+    members[at] = items === undefined ? index : (items[index] ?? 0);
   }
   return { starts, members };
+}
+
+function startsOf(groupOf: Int32Array, groups: number): Int32Array {
+  const starts = new Int32Array(groups + 1);
+  for (let index = 0; index < groupOf.length; index++) {
+    const after = (groupOf[index] ?? -1) + 1;
+    if (after > 0) starts[after] = (starts[after] ?? 0) + 1;
+  }
+  for (let i = 1; i <= groups; i++) starts[i] = (starts[i] ?? 0) + (starts[i - 1] ?? 0);
+  return starts;
 }

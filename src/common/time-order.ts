@@ -13,13 +13,35 @@ export interface Times {
 /** Row numbers in time order. A list may share its memory with others, so it must not be changed. */
 export type Rows = Int32Array;
 
-/** Sorts rows by time. The lists of a table consist of a few sorted stretches, which the sort of arrays merges quickly. */
+/** Sorts rows by time. The lists of a table consist of a few sorted stretches, which are merged in pairs. */
 export function inTimeOrder({ time }: Times, rows: Int32Array): Rows {
-  const keyOf = (row: number): number => time[row] || (time[row] === 0 ? 0 : Number.MAX_VALUE);
-  const compare = (a: number, b: number): number => keyOf(a) - keyOf(b) || a - b;
-  for (let i = 1; i < rows.length; i++)
-    if (compare(rows[i - 1] ?? 0, rows[i] ?? 0) > 0) return Int32Array.from(Array.from(rows).sort(compare));
-  return rows;
+  let starts = [0];
+  for (let i = 1; i < rows.length; i++) if (isBefore(time, rows[i] ?? 0, rows[i - 1] ?? 0)) starts.push(i);
+  if (starts.length === 1) return rows;
+  let [from, to] = [rows.slice(), new Int32Array(rows.length)];
+  while (starts.length > 1) {
+    for (let i = 0; i < starts.length; i += 2)
+      merge(time, from, to, starts[i] ?? 0, starts[i + 1] ?? rows.length, starts[i + 2] ?? rows.length);
+    [from, to, starts] = [to, from, starts.filter((_, i) => i % 2 === 0)];
+  }
+  return from;
+}
+
+function isBefore(time: Float64Array, row: number, other: number): boolean {
+  const timeMs = time[row] ?? Number.NaN;
+  const otherMs = time[other] ?? Number.NaN;
+  if (timeMs < otherMs || timeMs > otherMs) return timeMs < otherMs;
+  return Number.isNaN(timeMs) === Number.isNaN(otherMs) ? row < other : Number.isNaN(otherMs);
+}
+
+/** Merges the sorted stretches before and after `middle`. */
+function merge(time: Float64Array, from: Rows, to: Rows, start: number, middle: number, end: number): void {
+  let left = start;
+  let right = middle;
+  for (let at = start; at < end; at++) {
+    const isRight = left === middle || (right < end && isBefore(time, from[right] ?? 0, from[left] ?? 0));
+    to[at] = from[isRight ? right++ : left++] ?? 0;
+  }
 }
 
 /** The rows of several lists as one. */
@@ -40,17 +62,27 @@ export function mergeRows(table: Times, lists: readonly Rows[]): Rows {
  * @param groupOf the group of each value of the column, less than `groups`
  */
 export function splitRows(rows: Rows, column: Uint32Array, groupOf: Int32Array, groups: number): Rows[] {
-  const { starts, members } = groupIndexes(
-    rows.map((row) => groupOf[column[row] ?? 0] ?? -1),
-    groups,
-  );
-  for (let i = 0; i < members.length; i++) members[i] = rows[members[i] ?? 0] ?? 0;
+  const { starts, members } = groupIndexes(groupsOfRows(rows, column, groupOf), groups, rows);
   return Array.from({ length: groups }, (_, group) => members.subarray(starts[group], starts[group + 1]));
+}
+
+function groupsOfRows(rows: Rows, column: Uint32Array, groupOf: Int32Array): Int32Array {
+  const groups = new Int32Array(rows.length);
+  for (let i = 0; i < rows.length; i++) groups[i] = groupOf[column[rows[i] ?? 0] ?? 0] ?? -1;
+  return groups;
+}
+
+/** The index of the first row from `from` on that no other follows within a time. That is at the latest the last row. */
+export function nextPause({ time }: Times, rows: Rows, from: number, leastMs: number): number {
+  let at = from;
+  while (at + 1 < rows.length && (time[rows[at + 1] ?? 0] ?? 0) - (time[rows[at] ?? 0] ?? 0) < leastMs) at++;
+  return at;
 }
 
 /** The number of rows before a time, which is the index of the first one from that time on. */
 export function countBefore(table: Times, rows: Rows, timeMs: number): number {
-  return partitionPoint(rows.length, (i) => table.timeOf(rows[i] ?? 0) < timeMs);
+  const { time } = table;
+  return partitionPoint(rows.length, (i) => (time[rows[i] ?? 0] ?? Number.NaN) < timeMs);
 }
 
 /** The rows from the start of a period to its end, both included. */
@@ -61,7 +93,9 @@ export function rowsWithin(table: Times, rows: Rows, { startMs, endMs }: Period)
 
 /** The rows that have a time. */
 export function timedRows(table: Times, rows: Rows): Rows {
-  return rows.subarray(0, countBefore(table, rows, Infinity));
+  return Number.isNaN(table.timeOf(rows.at(-1) ?? 0))
+    ? rows.subarray(0, countBefore(table, rows, Infinity))
+    : rows;
 }
 
 /** The first and the last time. Undefined if no row has one. */

@@ -59,6 +59,11 @@ export class HashMap<Value> {
     return this.#values.length;
   }
 
+  /** In the order in which they were added. */
+  get values(): readonly Value[] {
+    return this.#values;
+  }
+
   get({ low, high }: Hash): Value | undefined {
     const position = this.#cells[this.#find(low, high) + 2] ?? 0;
     return position === 0 ? undefined : this.#values[position - 1];

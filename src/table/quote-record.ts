@@ -1,6 +1,7 @@
 /** The text of a record for an answer: masked, without its header, and whole if it is not too long. */
 
 import { isWordedAsFailure } from '../catalog/signals/failure-words.ts';
+import { memoizeWeakly } from '../common/collections.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { truncateText } from '../common/shorten.ts';
 import { isProblem, type LogEvent, lineNumberAt } from '../logs/event.ts';
@@ -78,7 +79,10 @@ export function unquotedFailures(event: LogEvent, quote: string): FailureLine[] 
   return others.filter(({ text }) => !includesText(quote, quoteLine(text, MAX_READ_CHARS)));
 }
 
-function partsOf(event: LogEvent): Parts {
+/** A record is quoted again for each length that a page tries. */
+const partsOf = memoizeWeakly(readParts);
+
+function readParts(event: LogEvent): Parts {
   const trace = parseStackTrace(event);
   const failure = failureOf(event);
   const [exception = '', cause = '', inner = ''] = [

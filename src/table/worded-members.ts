@@ -30,7 +30,8 @@ export function findWordedMembers(access: TableAccess, rowsByForm: readonly Rows
   const found = new Set<number>();
   /** By the hash of a value, whether it is worded as a failure. Forms share most of their values, such as hosts. */
   const known = new Map<number, boolean>();
-  const isId = memoize((name: string) => wordsOfName(name).at(-1) === 'id');
+  const { withProse } = scanner.json;
+  const mayBeProse = memoize((name: string) => withProse.has(name) && wordsOfName(name).at(-1) !== 'id');
   let reads = 0;
   const learn = (row: number, members: readonly Member[]): Member[] => {
     access.scanAgain(row);
@@ -50,7 +51,9 @@ export function findWordedMembers(access: TableAccess, rowsByForm: readonly Rows
     const form = table.forms[table.form[rows[0] ?? -1] ?? -1];
     if (form === undefined || form.isWorded) continue;
     let members = form.slots.flatMap(({ member, isNumber, index }, position): Member | [] =>
-      member === undefined || isNumber || isId(member) ? [] : { position, index, values: 0, hasProse: false },
+      member === undefined || isNumber || !mayBeProse(member)
+        ? []
+        : { position, index, values: 0, hasProse: false },
     );
     for (let i = 0; i < rows.length && members.length > 0; i++) {
       const row = rows[i] ?? 0;

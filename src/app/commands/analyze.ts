@@ -25,7 +25,12 @@ export const command: CommandSpec = {
   async run(input, terminal) {
     const failOn = severityRank(input.text('fail-on'));
     const analyses = createAnalysisStore<KeptAnalysis>();
-    const args = { ...readArguments(analyzeLogsTool, input), paths: logPaths(input) };
+    // The fields are built only if they are printed.
+    const args = {
+      ...(!input.flag('json') && { format: 'text' }),
+      ...readArguments(analyzeLogsTool, input),
+      paths: logPaths(input),
+    };
     const answer = await runTool(analyzeLogsTool, args, input, terminal, { analyses });
     if (answer === undefined) return 2;
     if (failOn < 0) return 0;

@@ -1,5 +1,6 @@
 import { decodeBase64Text } from '../base64.ts';
 import { isObject, membersOf } from '../json.ts';
+import { detach } from '../shorten.ts';
 import type { TextRange } from '../text-range.ts';
 import { cleanText } from './clean-text.ts';
 import { findCardNumbers, isCardField } from './secrets/cards.ts';
@@ -103,6 +104,12 @@ const COLOR = /(?:(?:\u001b|\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033|␛)\[|\u009b)
 /** A mask changes the context of its neighbors, so masking is repeated until nothing changes. */
 const MAX_PASSES = 6;
 
+/** In characters. The stages of an answer, and each attempt to fit it, mask the same texts. */
+const MAX_REMEMBERED = { each: 10_000, all: 2_000_000 };
+const ENTRY_CHARS = 50;
+const remembered = new Map<string, string>();
+let rememberedChars = 0;
+
 /**
  * Replaces passwords, tokens, keys and card numbers with `[REDACTED]` and keeps the key before them. Identifiers that an
  * investigation needs (trace ids, UUIDs, commit hashes, fencing tokens) stay. Color codes are ignored: a text with a
@@ -111,6 +118,20 @@ const MAX_PASSES = 6;
  * and linear in the length of the text.
  */
 export function maskSecrets(text: string): string {
+  if (text.length > MAX_REMEMBERED.each) return maskAnew(text);
+  let masked = remembered.get(text);
+  if (masked === undefined) {
+    if (rememberedChars > MAX_REMEMBERED.all) remembered.clear();
+    rememberedChars = (remembered.size === 0 ? 0 : rememberedChars) + text.length + ENTRY_CHARS;
+    // A slice would keep its whole line in memory.
+    const own = detach(text);
+    masked = maskAnew(own);
+    remembered.set(own, masked);
+  }
+  return masked;
+}
+
+function maskAnew(text: string): string {
   const plain = text.replace(COLOR, '');
   let masked = plain;
   for (let pass = 0; pass < MAX_PASSES; pass++) {

@@ -92,6 +92,13 @@ export function findApart<Member extends Peer>(
   return nodes.length >= MIN_PEERS ? apartAmong(nodes, scale) : undefined;
 }
 
+/** The values that a peer may have. */
+export function finiteOf(values: Float64Array): Float64Array {
+  for (let i = 0; i < values.length; i++)
+    if (!Number.isFinite(values[i])) return values.filter(Number.isFinite);
+  return values;
+}
+
 function levelOf(values: Float64Array, { statistic }: Scale): number {
   return statistic === 'median' ? median(values) : sumBy(values, (value) => value) / values.length;
 }

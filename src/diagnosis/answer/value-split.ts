@@ -1,7 +1,7 @@
 /** For complaints that differ in a count, a code or a duration: which of them to quote, and how that value divides. */
 
 import { type Outcome, WEIGHTS } from '../../catalog/signals/outcomes.ts';
-import { distinct, maxBy, memoize, memoizeWeakly } from '../../common/collections.ts';
+import { distinct, maxBy, memoize, memoizeWeakly, numbersFrom } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { duration } from '../../common/format-numbers.ts';
 import { median } from '../../common/statistics/quantile.ts';
@@ -89,7 +89,7 @@ function* columnsOf(run: Run, { decidedBy, variants, gravity, kind, rows }: Kind
     variants.map((variant) => variant.rows),
   )) {
     if (unit !== 'ms') continue;
-    const sizes = Float64Array.from(mergeRows(run.table, lists), numberAt);
+    const sizes = numbersFrom(mergeRows(run.table, lists), numberAt);
     const usualMs = Math.min(sizes[0] ?? 0, median(sizes.slice()));
     if (!sizes.some((ms) => ms >= Math.max(LONG.ms, LONG.factor * usualMs))) continue;
     const valueAt = (row: number): Value => ({ row, weight: WEIGHTS.setback, size: numberAt(row) });

@@ -31,9 +31,10 @@ const MIN_RISE_BYTES = 32 * 2 ** 20;
 
 export function observeGrowth(run: Run): Observations<GrowthFact> {
   const found = [...regularForms(run)]
-    .filter(([{ rows }]) => MENTIONS_MEMORY.test(ownLine(run.access.reader.event(rows[0] ?? 0))))
-    .flatMap(([log, forms]) => seriesOf(run, log, forms))
-    .filter(isMemoryInUse)
+    .filter(([{ rows }]) =>
+      MENTIONS_MEMORY.test(ownLine(run.access.reader.event(run.access.sampleOf(rows[0] ?? 0)))),
+    )
+    .flatMap(([log, forms]) => seriesOf(run, log, forms, isMemoryInUse))
     .flatMap((series) =>
       [...groupBy(series.rows, run.nodeOf).values()].flatMap(
         (rows) => growthOf(run, series, Int32Array.from(rows)) ?? [],
@@ -42,7 +43,7 @@ export function observeGrowth(run: Run): Observations<GrowthFact> {
   return { facts: firstOfEach(found, ({ rows }) => run.nodeOf(rows[0] ?? 0)) };
 }
 
-function isMemoryInUse({ label }: LoggedNumbers): boolean {
+function isMemoryInUse({ label }: Pick<LoggedNumbers, 'label'>): boolean {
   const words = wordsOfName(label);
   return words.some((word) => MEMORY.includes(word)) && !words.some((word) => NOT_IN_USE.includes(word));
 }

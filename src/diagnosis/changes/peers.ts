@@ -1,9 +1,9 @@
 /** Compares the numbers that nodes of one kind log in the same line. */
 
-import { firstOfEach, groupBy, memoize } from '../../common/collections.ts';
+import { firstOfEach, groupBy, memoize, numbersFrom } from '../../common/collections.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { limitFor } from '../../common/statistics/change-test.ts';
-import { describeApart, findApart, oddName, type Scale } from '../../common/statistics/peers.ts';
+import { describeApart, findApart, finiteOf, oddName, type Scale } from '../../common/statistics/peers.ts';
 import type { Difference } from '../../requests/difference.ts';
 import { familyOfName, groupOfName } from '../../requests/peers/names.ts';
 import { MIN_GAP } from '../../requests/peers/peer-rows.ts';
@@ -45,13 +45,16 @@ function loggedApart(run: Run, isRequest: (row: number) => boolean): Difference[
   const names = run.nodes.flatMap(({ name }) => name ?? []);
   // Reduced logs favor the unusual lines.
   if (new Set(names.map(familyOf)).size === names.length || run.omitted.records > 0) return [];
+  const isLevel = memoize((label: string) => isGauge(label) || BACKLOG.test(label));
   const numbers = [...regularForms(run)]
     .filter(([{ rows }]) => rows.some((row) => run.nodeOf(row) !== run.nodeOf(rows[0] ?? 0)))
-    .flatMap(([log, forms]) => seriesOf(run, log, forms))
-    .filter(({ label, unit }) => unit === 'ms' || isGauge(label) || BACKLOG.test(label))
+    .flatMap(([log, forms]) =>
+      seriesOf(run, log, forms, ({ label, unit }) => unit === 'ms' || isLevel(label)),
+    )
     .filter(({ unit, rows }) => unit !== 'ms' || !isRequest(rows[0] ?? 0));
+  const [{ stream }, { byStream }] = [run.table, run.loaded.nodes];
   return numbers.flatMap((series) => {
-    const logs = [...groupBy(series.rows, (row) => run.nodeOf(row).name)].flatMap(([name, rows]) =>
+    const logs = [...groupBy(series.rows, (row) => byStream[stream[row] ?? 0])].flatMap(([name, rows]) =>
       name === undefined ? [] : { name, rows },
     );
     return [...groupBy(logs, ({ name }) => familyOf(name)).values()].flatMap(
@@ -71,7 +74,7 @@ function compare(
     name,
     rows,
     groups: [groupOfName(name)],
-    values: Float64Array.from(rows, numberAt).filter(Number.isFinite),
+    values: finiteOf(numbersFrom(rows, numberAt)),
   }));
   const scale: Scale = {
     statistic: 'median',

@@ -1,7 +1,14 @@
 /** Numbers in regular lines that are several times larger or smaller for a time. */
 
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
-import { firstOfEach, groupBy, maxBy, memoize, memoizeWeakly } from '../../common/collections.ts';
+import {
+  firstOfEach,
+  groupBy,
+  maxBy,
+  memoize,
+  memoizeWeakly,
+  numbersFrom,
+} from '../../common/collections.ts';
 import { sum } from '../../common/counting.ts';
 import { duration } from '../../common/format-numbers.ts';
 import type { Period } from '../../common/interval.ts';
@@ -132,13 +139,17 @@ export function numbersOf(
 ): (Omit<LoggedNumbers, 'rows'> & { lists: Rows[] })[] {
   const { table } = run;
   const numbers = forms.flatMap((rows) =>
-    numbersByRow(run.access)(rows[0] ?? 0).map((number) => ({ ...number, rows })),
+    numbersByRow(run.access)(run.access.sampleOf(rows[0] ?? 0)).map((number) => ({ ...number, rows })),
   );
   return [...groupBy(numbers, ({ label, unit }) => `${label} ${unit}`).values()].flatMap((own) => {
     const byForm = new Map(own.map((number) => [table.form[number.rows[0] ?? 0], number]));
     const numberAt = (row: number): number => {
-      const { position = 0, factors = [] } = byForm.get(table.form[row]) ?? {};
-      return factors.reduce((total, factor, i) => total + factor * table.valueAt(row, position + i), 0);
+      const number = byForm.get(table.form[row]);
+      if (number === undefined) return 0;
+      const { position, factors } = number;
+      let total = 0;
+      for (let i = 0; i < factors.length; i++) total += (factors[i] ?? 0) * table.valueAt(row, position + i);
+      return total;
     };
     return own[0]
       ? { label: own[0].label, unit: own[0].unit, lists: own.map(({ rows }) => rows), numberAt }
@@ -146,16 +157,24 @@ export function numbersOf(
   });
 }
 
-export function seriesOf(run: Run, log: KindLog, forms: readonly Rows[]): LoggedNumbers[] {
-  return numbersOf(run, forms).flatMap(({ lists, ...number }) => {
-    const isWhole = sum(lists.map(({ length }) => length)) === log.rows.length;
-    const rows = unbiasedRows(
-      run,
-      log,
-      timedRows(run.table, isWhole ? log.rows : mergeRows(run.table, lists)),
-    );
-    return rows.length >= MIN_RECORDS ? { ...number, rows } : [];
-  });
+/** @param isWanted spares merging the rows of the other numbers */
+export function seriesOf(
+  run: Run,
+  log: KindLog,
+  forms: readonly Rows[],
+  isWanted: (number: Pick<LabeledNumber, 'label' | 'unit'>) => boolean = () => true,
+): LoggedNumbers[] {
+  return numbersOf(run, forms)
+    .filter(isWanted)
+    .flatMap(({ lists, ...number }) => {
+      const isWhole = sum(lists.map(({ length }) => length)) === log.rows.length;
+      const rows = unbiasedRows(
+        run,
+        log,
+        timedRows(run.table, isWhole ? log.rows : mergeRows(run.table, lists)),
+      );
+      return rows.length >= MIN_RECORDS ? { ...number, rows } : [];
+    });
 }
 
 function shiftOf(
@@ -177,7 +196,7 @@ function shiftOf(
   const start = countBefore(table, series.rows, period.startMs);
   const [earlier, later] = [series.rows.subarray(0, start), series.rows.subarray(start + rows.length)];
   if (earlier.length < MIN_SIDE || rows.length < MIN_SIDE) return undefined;
-  const medianOf = (own: Rows): number => median(Float64Array.from(own, series.numberAt));
+  const medianOf = (own: Rows): number => median(numbersFrom(own, series.numberAt));
   const [before, during] = [medianOf(earlier), medianOf(rows)];
   if (Math.abs(Math.log((during + 1) / (before + 1))) < Math.log(MIN_FACTOR)) return undefined;
   const typicalRow = maxBy(rows, (row) => -Math.abs(series.numberAt(row) - during)) ?? 0;
@@ -192,19 +211,19 @@ function oddBuckets(
   tried: number,
 ): { from: number; to: number } | undefined {
   const stride = Math.ceil(rows.length / TESTED_RECORDS);
-  const tested = Array.from({ length: Math.ceil(rows.length / stride) }, (_, i) => rows[i * stride] ?? 0);
-  const sizes = Float64Array.from(tested, (row) => Math.log1p(Math.abs(numberAt(row))));
-  const streams = tested.map((row) => run.table.stream[row]);
-  if (isCounter(sizes, streams) && !isGauge(label) && !(unit === 'ms' && leaps(run, tested, numberAt)))
-    return undefined;
+  const tested: number[] = [];
+  for (let i = 0; i < rows.length; i += stride) tested.push(rows[i] ?? 0);
+  const sizes = numbersFrom(tested, (row) => Math.log1p(Math.abs(numberAt(row))));
   const buckets = tested.map((row) => axis.bucketAt(run.table.timeOf(row)));
   const cuts = buckets.flatMap((bucket, i) => (bucket === buckets[i + 1] ? [] : i + 1));
   const interval = oddInterval(sizes, cuts);
   if (interval === undefined) return undefined;
   const score = shiftScore(sizes, interval, { minVariance: MIN_VARIANCE, isCorrelated: false });
-  return score >= limitFor(tried, cuts.length)
-    ? { from: buckets[interval.from] ?? 0, to: (buckets[interval.to - 1] ?? 0) + 1 }
-    : undefined;
+  if (!(score >= limitFor(tried, cuts.length))) return undefined;
+  const streams = tested.map((row) => run.table.stream[row]);
+  if (isCounter(sizes, streams) && !isGauge(label) && !(unit === 'ms' && leaps(run, tested, numberAt)))
+    return undefined;
+  return { from: buckets[interval.from] ?? 0, to: (buckets[interval.to - 1] ?? 0) + 1 };
 }
 
 /**

@@ -2,10 +2,10 @@
 
 import { groupBy, soleItem } from '../../common/collections.ts';
 import type { Period } from '../../common/interval.ts';
-import { countBefore, type Rows, rowsWithin, timedRows } from '../../common/time-order.ts';
+import { countBefore, nextPause, type Rows, rowsWithin, timedRows } from '../../common/time-order.ts';
 import { COMPLAINT } from '../run/gravity.ts';
 import type { KindLog } from '../run/run.ts';
-import { BUCKETS } from './axis.ts';
+import { type Axis, BUCKETS } from './axis.ts';
 import type { ChangeContext } from './behavior.ts';
 
 export interface Stop {
@@ -43,7 +43,8 @@ function stopOfOne(context: ChangeContext, log: KindLog): Stop | undefined {
   if (
     run.omitted.records > 0 ||
     run.nodes.length < MIN_WRITERS ||
-    log.rows.length < MIN_WRITERS * MIN_RECORDS
+    log.rows.length < MIN_WRITERS * MIN_RECORDS ||
+    !hasPausingStream(context, log.rows)
   )
     return undefined;
   const lists = [...groupBy(log.rows, (row) => run.table.stream[row]).values()].map((own) =>
@@ -66,10 +67,36 @@ function stopOfOne(context: ChangeContext, log: KindLog): Stop | undefined {
     : undefined;
 }
 
+/** Whether any stream has enough records before a long enough pause. Most kinds have none, and need no list for each. */
+function hasPausingStream({ run, axis }: ChangeContext, all: Rows): boolean {
+  const { time, stream: streams } = run.table;
+  const rows = timedRows(run.table, all);
+  const leastMs = leastPauseMs(axis);
+  const seen = new Map<number, { count: number; lastMs: number; row: number }>();
+  for (let i = 0; i < rows.length; i++) {
+    const row = rows[i] ?? 0;
+    const timeMs = time[row] ?? 0;
+    const own = seen.get(streams[row] ?? 0);
+    if (own === undefined) seen.set(streams[row] ?? 0, { count: 1, lastMs: timeMs, row });
+    else if (own.count++ >= MIN_RECORDS && timeMs - own.lastMs >= leastMs) return true;
+    else own.lastMs = timeMs;
+  }
+  return [...seen.values()].some(
+    ({ count, lastMs, row }) =>
+      count >= MIN_RECORDS && (run.nodeOf(row).period?.endMs ?? 0) - lastMs >= leastMs,
+  );
+}
+
+function leastPauseMs(axis: Axis): number {
+  return MIN_SHARE * BUCKETS * axis.widthMs;
+}
+
 function stopOf({ run, axis, phaseOf }: ChangeContext, log: KindLog, all: Rows): Stop | undefined {
   const { table } = run;
   const rows = timedRows(table, all);
   const endMs = run.nodeOf(rows.at(-1) ?? 0).period?.endMs ?? 0;
+  const isSteady = nextPause(table, rows, 0, leastPauseMs(axis)) >= rows.length - 1;
+  if (isSteady && endMs - table.timeOf(rows.at(-1) ?? 0) < leastPauseMs(axis)) return undefined;
   let [at, longest, second] = [0, 0, 0];
   for (let i = 0; i < rows.length; i++) {
     const fromMs = table.timeOf(rows[i] ?? 0);
@@ -86,7 +113,7 @@ function stopOf({ run, axis, phaseOf }: ChangeContext, log: KindLog, all: Rows):
   const isUnusual =
     at + 1 >= MIN_RECORDS &&
     longest >= MIN_FACTOR * second &&
-    Math.min(longest, regularMs) >= MIN_SHARE * BUCKETS * axis.widthMs &&
+    Math.min(longest, regularMs) >= leastPauseMs(axis) &&
     (at * longest) / regularMs >= MIN_RECORDS;
   if (!isUnusual || (!hasResumed && !run.isWhole)) return undefined;
   // A node that is silent altogether is a fact about the node.

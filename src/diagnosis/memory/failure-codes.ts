@@ -1,8 +1,10 @@
 /** The numbers that are part of a failure: exit codes, signals, error numbers and statuses. Templates leave them out. */
 
-import { distinct } from '../../common/collections.ts';
+import { distinct, memoize } from '../../common/collections.ts';
+import type { LogEvent } from '../../logs/event.ts';
 import { MAX_CODES } from '../../logs/templates/fingerprint.ts';
 import { quoteRecord } from '../../table/quote-record.ts';
+import { recordBody } from '../../table/record-body.ts';
 import type { Change } from '../changes/change.ts';
 import type { Run } from '../run/run.ts';
 
@@ -32,6 +34,8 @@ const COMPARED = new RegExp(
 const WHOLE_STATUS = new RegExp(`^${STATUS}$`);
 const ANY_NAME = new RegExp(`${NAME}\\b`, 'i');
 const NAME_CHARS = 40;
+const ANY_STATUS = '500';
+const MAX_READ_CHARS = 100_000;
 
 /** The codes in a text, in their order. */
 export function failureCodes(text: string): string[] {
@@ -45,6 +49,13 @@ export function failureCodes(text: string): string[] {
   return distinct(matches.flatMap((match) => match.slice(1).filter(Boolean))).slice(0, MAX_CODES_IN_RECORD);
 }
 
+/** Whether a record has a code, or would have one with other numbers. It spares quoting the records of most forms. */
+function mayHaveCodes(event: LogEvent): boolean {
+  if (event.rest !== undefined) return true;
+  const text = recordBody(event).slice(0, MAX_READ_CHARS);
+  return [text, text.replace(/\d+/g, ANY_STATUS)].some((own) => failureCodes(own).length > 0);
+}
+
 /** The codes that the records of one line have, each entry those of a record: `137`, `200 503`. */
 export function codesOfChanges({ access }: Run, changes: readonly Change[]): string[] {
   const rows = changes.slice(0, SAMPLES).flatMap((change) => {
@@ -54,6 +65,9 @@ export function codesOfChanges({ access }: Run, changes: readonly Change[]): str
       (_, i) => change.rows[Math.floor((i * change.rows.length) / count)] ?? 0,
     );
   });
-  const codes = distinct(rows.map((row) => failureCodes(quoteRecord(access.reader.event(row))).join(' ')));
+  const hasCodes = memoize((sample: number) => mayHaveCodes(access.reader.event(sample)));
+  const codesOf = (row: number): string =>
+    hasCodes(access.sampleOf(row)) ? failureCodes(quoteRecord(access.reader.event(row))).join(' ') : '';
+  const codes = distinct(rows.map(codesOf));
   return codes.length > MAX_CODES ? [] : codes.filter(Boolean).sort();
 }

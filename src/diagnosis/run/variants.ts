@@ -77,7 +77,11 @@ export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[
   await access.forEach(firstRows, (row) => {
     const { id } = table.formOf(row);
     const rows = rowsByForm[id] ?? new Int32Array();
-    const first = read(access, row, rows.length > 1);
+    const sample = table.formOf(row).isScanned ? access.sampleOf(row) : row;
+    const usual = read(access, sample, rows.length > 1);
+    // Any record speaks for a form in which no value decides.
+    const isAlike = sample === row || (usual.outcomes.length === 0 && !usual.isTimed);
+    const first = isAlike ? usual : read(access, row, rows.length > 1);
     variants[id] = { ...first, rows };
     if (rows.length > 1 && first.deciders?.length !== 0) readings.set(id, first);
   });

@@ -87,11 +87,23 @@ const BARE_MS = { responseflags: 1, downstreamstatus: 1e-6, bytesread: 1_000, co
 
 /** Creates a reader for structured records with these fields; undefined if they do not describe a request. */
 export function createFieldReader(fields: Record<string, unknown>): FieldReader | undefined {
+  if (!mayBeRequest(fields, 1)) return undefined;
   const paths = indexFields(fields);
   const readDurationMs = createDurationReader(paths, fields);
   return paths.has('grpccode')
     ? createGrpcReader(paths, readDurationMs)
     : createHttpReader(paths, fields, readDurationMs);
+}
+
+const REQUEST_KEY = /(?:status|code|method)[\s_.@-]{0,8}$/i;
+
+/** Whether some field could be a status or a method. Most records have none, and need no index. */
+function mayBeRequest(fields: object, depth: number): boolean {
+  return Object.entries(fields).some(([key, value]: [string, unknown]) =>
+    typeof value === 'object' && value !== null
+      ? depth < MAX_DEPTH && mayBeRequest(value, depth + 1)
+      : REQUEST_KEY.test(key) || holdsMethod(value) || holdsRequestLine(value),
+  );
 }
 
 type DurationReader = ((event: Fielded) => number | undefined) | undefined;

@@ -1,11 +1,11 @@
 /** The rows for nodes, servers and versions whose requests take far longer, or fail far more often, than their peers'. */
 
-import { append, distinct, groupBy, memoize } from '../../common/collections.ts';
+import { append, distinct, groupBy, memoize, numbersFrom } from '../../common/collections.ts';
 import { duration, percent } from '../../common/format-numbers.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { limitFor } from '../../common/statistics/change-test.ts';
 import type { Apart, Peer, Scale } from '../../common/statistics/peers.ts';
-import { describeApart, findApart, oddName } from '../../common/statistics/peers.ts';
+import { describeApart, findApart, finiteOf, oddName } from '../../common/statistics/peers.ts';
 import type { Attribute } from '../attributes.ts';
 import type { Difference } from '../difference.ts';
 import { isFelt, noticeability } from '../faults/fault.ts';
@@ -69,7 +69,7 @@ export function peerRows<Item>(
         measure === 'time' ? reader.durationOf(item) : Number(reader.hasFailed(item));
       const peers = members.map((member) => ({
         ...member,
-        values: Float64Array.from(member.items, read).filter(Number.isFinite),
+        values: finiteOf(numbersFrom(member.items, read)),
       }));
       const apart = findApart(peers, scale);
       return (apart && rowOf(measure, operation, apart, reader)) ?? [];

@@ -69,11 +69,12 @@ export function createFormOpener(access: TableAccess): (row: number) => FormRead
   for (const [form, family] of families.entries()) increment(sizes, family, counts[form] ?? 0);
   /** The reader of each family's first form, or false if its members have no word of a request. */
   const models = new Map<string | undefined, FormReader | false>();
-  return (row) => {
-    const { id, isScanned, isOverflow, message, members } = table.formOf(row);
+  return (first) => {
+    const { id, isScanned, isOverflow, message, members } = table.formOf(first);
     const family = families[id];
     const model = models.get(family);
     if (isOverflow || (model === false && !members && !REQUEST_WORDS.test(message))) return undefined;
+    const row = access.sampleOf(first);
     const adapted = model ? model.adaptedTo(row) : undefined;
     if (adapted !== undefined) return adapted;
     const hasWords =

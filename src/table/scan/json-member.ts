@@ -23,6 +23,8 @@ export class JsonMember {
   /** Whether it may name the writer of its record. */
   readonly isWriter: boolean;
   readonly keyHash: number;
+  /** Whether any of its values has had a space. */
+  hasProse = false;
   /** The member that followed it last. */
   next: JsonMember | undefined = undefined;
 
@@ -45,6 +47,11 @@ export class JsonMembers {
   readonly root = new JsonMember(0, 0);
   readonly #known = new HashMap<JsonMember>();
   readonly #hash = new Hash();
+
+  /** The names of the members that have had a value with a space. */
+  get withProse(): Set<string | undefined> {
+    return new Set(this.#known.values.flatMap(({ name, hasProse }) => (hasProse ? [name] : [])));
+  }
 
   /** The member of an object whose key is in `[start, end)`. */
   find(parent: JsonMember, keyHash: number, bytes: Buffer, start: number, end: number): JsonMember {

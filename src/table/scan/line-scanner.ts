@@ -70,7 +70,7 @@ export class LineScanner {
   bytes: Buffer = Buffer.alloc(0);
   start = 0;
   end = 0;
-  readonly #json = new JsonMembers();
+  readonly json = new JsonMembers();
   readonly #key = new Hash();
   /** By the hash of a word, whether a status may follow it. */
   readonly #statusWords = new Map<number, boolean>();
@@ -159,7 +159,7 @@ export class LineScanner {
   /** Scans the JSON object that starts at a position, and returns its end. */
   #object(from: number): number {
     const { bytes, end, hash } = this;
-    let parent: JsonMember | undefined = this.#json.root;
+    let parent: JsonMember | undefined = this.json.root;
     let previous = parent;
     let at = from + 1;
     while (at < end) {
@@ -177,7 +177,7 @@ export class LineScanner {
       // Most objects have their keys in the order of the last one that had the previous key.
       let member: JsonMember | undefined = previous.next;
       if (member?.keyHash !== key || member.parent !== parent)
-        member = this.#json.find(parent, key, bytes, keyStart, at);
+        member = this.json.find(parent, key, bytes, keyStart, at);
       previous = previous.next = member;
       hash.low = Math.imul(hash.low ^ member.id, PRIME);
       hash.high = (Math.imul(hash.high, 31) + member.id) | 0;
@@ -200,6 +200,7 @@ export class LineScanner {
     let at = start;
     for (let code = bytes[at] ?? 0; code !== QUOTE && at < end; code = bytes[++at] ?? 0) {
       if (code === BACKSLASH) code = bytes[++at] ?? 0;
+      else if (code === SPACE) member.hasProse = true;
       word = Math.imul(word ^ code, PRIME);
       check = ((check << 5) - check + code) | 0;
     }
@@ -239,6 +240,7 @@ export class LineScanner {
       check = ((check << 5) - check + code) | 0;
       if (code === QUOTE) isInString = !isInString;
       else if (code === BACKSLASH) at++;
+      else if (code === SPACE) member.hasProse = true;
       else if (!isInString) depth += code === OPEN_BRACKET ? 1 : code === CLOSE_BRACKET ? -1 : 0;
     } while (depth > 0 && at < end);
     this.#addSlot(start, at, word, check, member, false);

@@ -1,7 +1,7 @@
 /** Finds where a node that used to log regularly logged nothing. */
 
 import { lengthOf, type Period } from '../../../common/interval.ts';
-import { countBefore, rowsWithin } from '../../../common/time-order.ts';
+import { countBefore, nextPause, rowsWithin } from '../../../common/time-order.ts';
 import type { Run } from '../../run/run.ts';
 import type { Lifetime } from './lifetimes.ts';
 import type { Phases } from './phases.ts';
@@ -47,6 +47,7 @@ export function findSilences(run: Run, lifetime: Lifetime, phases: Phases): Sile
   const isOpen = next === undefined && end === undefined && run.isWhole;
   const silences: Silence[] = [];
   for (let at = 0; at < rows.length && silences.length <= MAX_SILENCES; at++) {
+    at = nextPause(table, rows, at, MIN_SILENCE_MS);
     const row = rows[at] ?? 0;
     const isFinal = at === rows.length - 1;
     const startMs = table.timeOf(row);

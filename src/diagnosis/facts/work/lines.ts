@@ -87,7 +87,7 @@ export class Lines {
 
   #learn(row: number): void {
     const { message, members } = this.run.table.formOf(row);
-    const fields = fieldsOf(this.run, row, this.#nameOf);
+    const fields = fieldsOf(this.run, this.run.access.sampleOf(row), this.#nameOf);
     const isEvent = (name: string): boolean =>
       means(this.#nameOf(name), 'event') && !means(this.#nameOf(name), 'id', 'former');
     const stated = [...(members ?? [])].flatMap(([name, value]) => (isEvent(name) && value) || []);
