@@ -1,22 +1,76 @@
 // The last step of the build: makes the files of dist/ that the package ships. The rest of dist/, one module per
 // source file, serves the tests and the evaluation scripts.
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { build } from 'rolldown';
 
-// Bundled, because Node takes a quarter of a second to load the modules of an analysis one by one. Chunks are one
-// folder deep, like `src/common/package-files.ts`, which locates the package's files relative to itself.
+/** The libraries that most commands load. They are part of the script, so that their compiled code is stored too. */
+const INCLUDED = /^(?:zod|commander|lru-cache|luxon|js-yaml|fzstd|stemmer)$/;
+const LAZY = '\0lazy:';
+
+const isPackage = (id, importer) => importer !== undefined && /^(?:node:|@?[a-z][\w.-]*(?:\/|$))/.test(id);
+
+const compiledCatalog = {
+  name: 'compiled-catalog',
+  load: (id) => (id.endsWith('source-reader.ts') ? 'export const sourceReader = undefined;' : undefined),
+};
+
+/** A script would require all packages at its top. This way each is loaded with the first module that imports it. */
+const lazyPackages = {
+  name: 'lazy-packages',
+  resolveId(id, importer) {
+    if (!isPackage(id, importer) || INCLUDED.test(id)) return undefined;
+    return importer.startsWith(LAZY) ? { id, external: true } : LAZY + id;
+  },
+  load: (id) => (id.startsWith(LAZY) ? `module.exports = require('${id.slice(LAZY.length)}');` : undefined),
+};
+
+// The library and the entry points. Chunks are one folder deep, like `src/common/package-files.ts`, which locates the
+// package's files relative to itself.
 await build({
   input: {
     cli: 'src/cli.ts',
     index: 'src/index.ts',
-    'chunks/service-worker': 'src/app/service/worker.ts',
+    'chunks/service-worker': 'src/app/launch/worker.ts',
     'chunks/sql-process': 'src/sql/run/sql-process.ts',
   },
   platform: 'node',
-  external: (id, importer, isResolved) => importer !== undefined && !isResolved && !id.startsWith('.'),
+  external: isPackage,
+  plugins: [compiledCatalog],
   output: { dir: 'dist', chunkFileNames: 'chunks/[name].js', comments: false },
 });
+
+// The command line and the server, as the one script that `src/app/launch/script.ts` loads.
+const {
+  output: [program],
+} = await build({
+  input: 'src/app/launch/program.ts',
+  platform: 'node',
+  write: false,
+  plugins: [compiledCatalog, lazyPackages],
+  output: { format: 'cjs', strict: true, codeSplitting: false, comments: false },
+});
+writeFileSync('dist/chunks/program.cjs', withLicenses(program.code, program.modules));
+writeFileSync('dist/chunks/program.cjs.cache', '');
+const home = mkdtempSync(join(tmpdir(), 'dsdebug-build-'));
+try {
+  execFileSync(process.execPath, ['dist/app/launch/compile-program.js'], {
+    env: { ...process.env, DSDEBUG_CACHE: home, DSDEBUG_DB: join(home, 'memory.db') },
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
+} finally {
+  rmSync(home, { recursive: true, force: true });
+}
 
 // The scripts of the HTML pages, each with the parts of the chart libraries that it uses, and their licenses.
 mkdirSync('dist/browser', { recursive: true });
@@ -35,9 +89,13 @@ for (const name of readdirSync('src/pages/browser/pages')) {
     /(?![\n\t])[\p{Cc}\p{Cf}]/gu,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
-  const script = `${visible}/*\n${licenses(Object.keys(modules)).replaceAll('*/', '* /')}\n*/`;
+  const script = withLicenses(visible, modules);
   if (/<\/script|<!--/i.test(script)) throw new Error(`${name} cannot be put into a script element`);
   writeFileSync(join('dist/browser', name.replace(/\.ts$/, '.js')), script);
+}
+
+function withLicenses(code, modules) {
+  return `${code}/*\n${licenses(Object.keys(modules)).replaceAll('*/', '* /')}\n*/`;
 }
 
 /** The license of each package that some modules are from. Packages with the same terms share them. */

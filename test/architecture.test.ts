@@ -25,7 +25,7 @@ const LAYERS = {
     ['input'],
     ['common'],
   ],
-  app: [['commands', 'library'], ['server.ts'], ['service'], ['tools', 'resources', 'prompts']],
+  app: [['launch'], ['commands', 'library'], ['server.ts'], ['service'], ['tools', 'resources', 'prompts']],
   diagnosis: [
     ['restore-analysis.ts'],
     ['diagnose.ts'],
@@ -58,7 +58,9 @@ const LAYERS = {
 const ENTRY_POINTS = [
   'cli.ts',
   'index.ts',
-  'app/service/worker.ts',
+  'app/launch/program.ts',
+  'app/launch/worker.ts',
+  'app/launch/compile-program.ts',
   'sql/run/sql-process.ts',
   'catalog/patterns/compile-catalog.ts',
 ];

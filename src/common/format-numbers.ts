@@ -4,6 +4,11 @@ function twoDigits(value: number): number {
   return value >= 100 ? Math.round(value) : Number(value.toPrecision(2));
 }
 
+/** A whole number as `12,345`. The first call of `toLocaleString` takes 10 ms. */
+export function grouped(count: number): string {
+  return String(count).replace(/\B(?=(?:\d{3}){1,7}$)/g, ',');
+}
+
 /** `0.4%`, `38%`. Only the whole is `100%`. */
 export function percent(share: number): string {
   return `${share < 1 ? Math.min(99, twoDigits(100 * share)) : twoDigits(100 * share)}%`;

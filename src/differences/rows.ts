@@ -1,7 +1,7 @@
 /** Words a separation as a row. Its two figures are counted over all units of the groups. */
 
 import { posix } from 'node:path';
-import { duration, percent } from '../common/format-numbers.ts';
+import { duration, grouped, percent } from '../common/format-numbers.ts';
 import { counted } from '../common/plural.ts';
 import { median } from '../common/statistics/quantile.ts';
 import type { Example, Side } from './evidence/evidence.ts';
@@ -41,7 +41,7 @@ export function showing(
 }
 
 export function share(count: number, of: number): string {
-  return `${count.toLocaleString('en-US')} of ${of.toLocaleString('en-US')}`;
+  return `${grouped(count)} of ${grouped(of)}`;
 }
 
 /** `3 of 3` against `0 of 37`: the units of which the row is true, among those to which it applies. */

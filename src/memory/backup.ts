@@ -44,7 +44,7 @@ type Write = (text: string) => void | Promise<void>;
  * @param replaced the lines of the file that the export is to replace
  */
 export async function exportMemories(write: Write, replaced?: AsyncIterable<string>): Promise<ExportResult> {
-  const location = await storeLocation();
+  const location = storeLocation();
   if (!existsSync(location.path)) {
     throw new UserError(
       `There is no memory at ${location.path}, so nothing was exported. If it is stored elsewhere, set DSDEBUG_DB to that file.`,

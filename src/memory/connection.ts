@@ -40,7 +40,7 @@ export async function readMemory<T>(
   work: (store: Store) => T,
   quietly = false,
 ): Promise<MemoryUse<T> | undefined> {
-  const location = chosenLocation.getStore() ?? (await storeLocation());
+  const location = chosenLocation.getStore() ?? storeLocation();
   const hasShared = (): boolean =>
     projectFolders({ baseFolder: '', roots: currentRoots() }, 'memory').length > 0;
   return existsSync(location.path) || hasShared() ? run(location, work, quietly) : undefined;
@@ -51,7 +51,7 @@ export async function readMemory<T>(
  * Throws a `UserError` for a full disk, a read-only file, and the errors of reading.
  */
 export async function changeMemory<T>(work: (store: Store) => T): Promise<MemoryUse<T>> {
-  const location = chosenLocation.getStore() ?? (await storeLocation());
+  const location = chosenLocation.getStore() ?? storeLocation();
   return run(location, (store) => requireWritable(store).db.transaction(() => work(store)));
 }
 

@@ -23,7 +23,7 @@ export interface MemoryCheck {
  * recovery advice. A damaged file is not changed.
  */
 export async function checkMemory(): Promise<MemoryCheck[]> {
-  const { path } = await storeLocation();
+  const { path } = storeLocation();
   const checks: MemoryCheck[] = [];
   try {
     const driver = await loadDriver();

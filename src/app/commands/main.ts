@@ -1,3 +1,4 @@
+import { cleanUpOnSignals } from '../../common/safety/output-file.ts';
 import { sanitizeLine, sanitizeLines } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { CommandGroup, CommandSpec, Terminal } from './define-command.ts';
@@ -30,6 +31,16 @@ const terminal: Terminal = {
   color: process.stdout.isTTY === true && !process.env.NO_COLOR && process.env.TERM !== 'dumb',
   progress: process.stderr.isTTY === true,
 };
+
+/** Like `main`, for a process that does nothing else. */
+export function runAsProcess(argv: readonly string[]): Promise<number> {
+  // A closed pipe (`| head`) is not an error, and does not hide the status of a `--fail-on` flag.
+  process.stdout.on('error', (error: NodeJS.ErrnoException) =>
+    process.exit(error.code === 'EPIPE' ? (process.exitCode ?? 0) : 2),
+  );
+  cleanUpOnSignals();
+  return main(argv);
+}
 
 /** Runs a command line, without the program's name, on the standard streams. Returns the exit status. */
 export async function main(argv: readonly string[]): Promise<number> {

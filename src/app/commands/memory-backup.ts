@@ -52,7 +52,7 @@ const DATABASE_SUFFIXES = ['', '-wal', '-shm', '-journal'];
  * leaves an existing file as it was, unless the export is complete and on disk.
  */
 async function exportToFile(path: string, terminal: Terminal): Promise<number> {
-  const { path: database } = await storeLocation();
+  const { path: database } = storeLocation();
   const name = path === '-' ? 'standard output' : path;
   try {
     const result = await writeExport(path, name, database);

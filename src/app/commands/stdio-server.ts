@@ -24,7 +24,7 @@ const SHUTDOWN_GRACE_MS = 1500;
 /** A script calls at once and gains nothing from a warm-up. A model takes seconds to make its first call. */
 const WARM_UP_DELAY_MS = 500;
 
-/** The bundle of `src/app/service/worker.ts`. */
+/** The bundle of `src/app/launch/worker.ts`. */
 const WORKER_ENTRY = builtFile('chunks/service-worker.js');
 
 /**

@@ -158,7 +158,7 @@ const openOptions = z.strictObject({ path: z.string().min(1).optional() });
 /** Opens a debugging memory. The first write creates the file and its folder; until then the memory is empty. */
 export async function openMemory(options?: OpenMemoryOptions): Promise<Memory> {
   const { path } = parseOptions(openOptions, options);
-  const location = path === undefined ? await storeLocation() : { path: resolve(path), isDefault: false };
+  const location = path === undefined ? storeLocation() : { path: resolve(path), isDefault: false };
   const { closeMemory, withMemoryAt } = await import('../../memory/connection.ts');
   const running = new Set<Promise<unknown>>();
   let isClosed = false;

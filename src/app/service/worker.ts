@@ -1,4 +1,4 @@
-// The entry point of the server's worker thread.
+// What the server's worker thread runs.
 import { parentPort, workerData } from 'node:worker_threads';
 import { log } from '../tools/logger.ts';
 import { answerCalls } from './answer-calls.ts';

@@ -1,12 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { builtFile, packageFile } from '../../common/package-files.ts';
 import { type Catalog, catalogFromJson } from './catalog.ts';
+import { sourceReader } from './source-reader.ts';
 
 const compiled = builtFile('catalogue.json');
 const sources = packageFile('patterns');
-/** Only a run from source needs the YAML parser. The built program starts without it. */
-const fromSources = existsSync(compiled) ? undefined : await import('./read-catalog.ts');
 
 let loaded: Catalog | undefined;
 
@@ -16,8 +15,8 @@ let loaded: Catalog | undefined;
  */
 export function loadCatalog(): Catalog {
   loaded ??=
-    fromSources === undefined
+    sourceReader === undefined
       ? catalogFromJson(readFileSync(compiled, 'utf8'))
-      : fromSources.readCatalog(fileURLToPath(sources));
+      : sourceReader.readCatalog(fileURLToPath(sources));
   return loaded;
 }

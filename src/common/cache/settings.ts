@@ -1,13 +1,8 @@
 import { resolve } from 'node:path';
 import { MIB } from '../quantity.ts';
+import { userFolders } from '../user-folders.ts';
 
 const DEFAULT_LIMIT_BYTES = 2048 * MIB;
-
-// The module throws while it loads if the user has no home folder.
-const envPaths = await import('env-paths').then(
-  (module) => module.default,
-  () => undefined,
-);
 
 /** Where the cache is and how large it may grow. */
 export interface CacheSettings {
@@ -21,7 +16,7 @@ export interface CacheSettings {
 
 /** `DSDEBUG_CACHE`, else the user's cache folder, and `DSDEBUG_CACHE_MB`. */
 export function cacheSettings(): CacheSettings {
-  const given = process.env.DSDEBUG_CACHE?.trim() || envPaths?.('dsdebug', { suffix: '' }).cache;
+  const given = process.env.DSDEBUG_CACHE?.trim() || defaultFolder();
   const folder = given && resolve(given);
   const limit = process.env.DSDEBUG_CACHE_MB?.trim() ?? '';
   if (limit === '') return { folder, limitBytes: DEFAULT_LIMIT_BYTES };
@@ -32,4 +27,12 @@ export function cacheSettings(): CacheSettings {
     limitBytes: DEFAULT_LIMIT_BYTES,
     problem: `DSDEBUG_CACHE_MB is "${limit.slice(0, 40)}" and is ignored. Set it to a number of MiB, or to 0 to store nothing`,
   };
+}
+
+function defaultFolder(): string | undefined {
+  try {
+    return userFolders().cache;
+  } catch {
+    return undefined;
+  }
 }

@@ -1,7 +1,7 @@
 /** The rows of the page that quote records. Each takes its count, times and nodes from one list of records alone. */
 
 import { distinct } from '../../common/collections.ts';
-import { duration } from '../../common/format-numbers.ts';
+import { duration, grouped } from '../../common/format-numbers.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { mergeRows, periodOf, type Rows } from '../../common/time-order.ts';
@@ -234,5 +234,5 @@ export function cite(text: string, place: Place | undefined): string {
 }
 
 export function count(number: number): string {
-  return number.toLocaleString('en-US');
+  return grouped(number);
 }

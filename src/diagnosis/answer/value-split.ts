@@ -3,7 +3,7 @@
 import { type Outcome, WEIGHTS } from '../../catalog/signals/outcomes.ts';
 import { distinct, maxBy, memoize, memoizeWeakly, numbersFrom } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import { duration } from '../../common/format-numbers.ts';
+import { duration, grouped } from '../../common/format-numbers.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { mergeRows, type Rows } from '../../common/time-order.ts';
 import type { Change } from '../changes/change.ts';
@@ -120,11 +120,11 @@ function describeBands(run: Run, name: string, bands: readonly Band[]): string |
     const since = weight > WEIGHTS.fine && bands.length > 1 && !Number.isNaN(timeMs);
     const values = low.size === high.size ? quote(low) : `${quote(low)} to ${quote(high)}`;
     const when = since ? ` ${records > 1 ? 'from' : 'at'} ${run.clock.at(timeMs)}` : '';
-    return `${values} in ${records.toLocaleString('en-US')}${when}`;
+    return `${values} in ${grouped(records)}${when}`;
   });
   const others = sumBy(bands, (band) => (shown.includes(band) ? 0 : band.records));
   const label = run.access.record(first.firstRow).quote('', name, VALUE_CHARS);
-  return `${label}: ${[...parts, ...(others > 0 ? [`others in ${others.toLocaleString('en-US')}`] : [])].join(', ')}`;
+  return `${label}: ${[...parts, ...(others > 0 ? [`others in ${grouped(others)}`] : [])].join(', ')}`;
 }
 
 /** The most frequent harmless value first, and the gravest last. */

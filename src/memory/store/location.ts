@@ -1,4 +1,5 @@
 import { join, resolve } from 'node:path';
+import { userFolders } from '../../common/user-folders.ts';
 
 /** The location of the database file. */
 export interface StoreLocation {
@@ -8,11 +9,10 @@ export interface StoreLocation {
 }
 
 /** `DSDEBUG_DB`, else `memory.db` in the user's data folder (XDG on Linux, Library on macOS, AppData on Windows). */
-export async function storeLocation(
+export function storeLocation(
   env: Readonly<Record<string, string | undefined>> = process.env,
-): Promise<StoreLocation> {
+): StoreLocation {
   const given = env.DSDEBUG_DB?.trim() ?? '';
   if (given !== '') return { path: resolve(given), isDefault: false };
-  const { default: envPaths } = await import('env-paths');
-  return { path: join(envPaths('dsdebug', { suffix: '' }).data, 'memory.db'), isDefault: true };
+  return { path: join(userFolders().data, 'memory.db'), isDefault: true };
 }

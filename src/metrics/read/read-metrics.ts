@@ -1,4 +1,5 @@
 import { sumBy } from '../../common/counting.ts';
+import { grouped } from '../../common/format-numbers.ts';
 import { counted } from '../../common/plural.ts';
 import { GroupedWarnings } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
@@ -230,7 +231,7 @@ async function readJsonRows(input: MetricsFile, head: string): Promise<void> {
 }
 
 function describeLimit({ series }: Limits): string {
-  return `Only the first ${series.toLocaleString('en-US')} series were read; each bucket of a histogram counts as one. Choose others with "series".`;
+  return `Only the first ${grouped(series)} series were read; each bucket of a histogram counts as one. Choose others with "series".`;
 }
 
 function noSeries(warnings: readonly string[], points: number): UserError {

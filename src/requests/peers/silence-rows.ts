@@ -1,7 +1,7 @@
 /** States what was seen of a node whose spans are missing. */
 
 import { distinct } from '../../common/collections.ts';
-import { clock } from '../../common/format-numbers.ts';
+import { clock, grouped } from '../../common/format-numbers.ts';
 import { counted } from '../../common/plural.ts';
 import type { Difference } from '../difference.ts';
 import type { Request } from '../request.ts';
@@ -39,7 +39,7 @@ export function describeSilentNode({ node, spans, calls, peers, endMs }: SilentN
     return `${quote(node)} has no spans, and ${describeCalls(calls, at)}${example}`;
   }
   const sorted = peers.toSorted((a, b) => a - b);
-  const range = distinct([sorted[0], sorted.at(-1)]).map((count = 0) => count.toLocaleString('en-US'));
+  const range = distinct([sorted[0], sorted.at(-1)]).map((count = 0) => grouped(count));
   const others =
     peers.length > 0
       ? `${counted(peers.length, 'peer has', 'peers have')} ${range.join(' to ')} after it`

@@ -1,3 +1,4 @@
+import { grouped } from '../../common/format-numbers.ts';
 import { formatTime } from '../../common/iso.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { TimeRange } from '../../logs/times/parse-time.ts';
@@ -107,7 +108,7 @@ export class TableWriter {
     const { maxRows, maxChars } = this.#limits;
     if (logs + spans + metrics + waitingRows > maxRows || this.#chars > maxChars)
       this.#failure ??= new UserError(
-        `The input is too large for SQL: the tables hold up to ${maxRows.toLocaleString('en-US')} rows and ${maxChars / 1e6} MB of text. ${NARROW}`,
+        `The input is too large for SQL: the tables hold up to ${grouped(maxRows)} rows and ${maxChars / 1e6} MB of text. ${NARROW}`,
       );
     if (this.#failure !== undefined) throw this.#failure;
   }

@@ -45,8 +45,8 @@ function damage(path: string, from = 0.3): void {
 
 describe('the database location', () => {
   it('is DSDEBUG_DB, else in the data folder of the user', async () => {
-    expect(await storeLocation({ DSDEBUG_DB: '/x/y.db' })).toEqual({ path: '/x/y.db', isDefault: false });
-    const { path, isDefault } = await storeLocation({ DSDEBUG_DB: ' ' });
+    expect(storeLocation({ DSDEBUG_DB: '/x/y.db' })).toEqual({ path: '/x/y.db', isDefault: false });
+    const { path, isDefault } = storeLocation({ DSDEBUG_DB: ' ' });
     expect(path).toMatch(/dsdebug.*memory\.db$/);
     expect(isDefault).toBe(true);
   });

@@ -1,9 +1,9 @@
 /** A recorder on the command line: its messages, its line of progress, and the signals that interrupt it. */
 
+import { collectEarly } from '../../../common/tune-engine.ts';
 import type { ProcessOutcomes } from '../../../experiments/recording/folder.ts';
 import { Recorder, type RecordingSettings } from '../../../experiments/recording/recorder.ts';
 import type { Terminal } from '../define-command.ts';
-import { collectEarly } from '../tune-engine.ts';
 import { StatusLine } from './status-line.ts';
 
 const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'];

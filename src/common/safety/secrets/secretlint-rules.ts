@@ -23,21 +23,13 @@ const FILE_RULE = '@secretlint/secretlint-rule-gcp';
 
 let scan: ((content: string) => TextRange[]) | undefined;
 
-/** Node 21 and 22 before 22.12 cannot `require` an ES module, so there the rules are loaded at start-up. */
-const CAN_LOAD_ON_DEMAND = Reflect.get(process.features, 'require_module') === true;
-if (!CAN_LOAD_ON_DEMAND)
-  void import('@secretlint/secretlint-rule-preset-recommend').then((preset) => {
-    scan = createScanner(preset);
-  });
-
 /**
  * Finds the tokens that secretlint's recommended rules know. The first call loads them, which takes about 25 ms.
  * The caller must bound the length of `word`: the expressions of the rules are not known to be linear.
  */
 export function scanWithSecretlint(word: string): TextRange[] {
-  if (CAN_LOAD_ON_DEMAND)
-    scan ??= createScanner(createRequire(import.meta.url)('@secretlint/secretlint-rule-preset-recommend'));
-  return scan?.(word) ?? [];
+  scan ??= createScanner(createRequire(import.meta.url)('@secretlint/secretlint-rule-preset-recommend'));
+  return scan(word);
 }
 
 function createScanner({ rules }: Preset): (content: string) => TextRange[] {

@@ -1,6 +1,6 @@
 /** Words the requests that failed, were rejected or were slow. */
 
-import { duration } from '../../../common/format-numbers.ts';
+import { duration, grouped } from '../../../common/format-numbers.ts';
 import { counted } from '../../../common/plural.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import { listAndCount } from '../../../common/shorten.ts';
@@ -76,5 +76,5 @@ function describeApart({ name, values, range, inside, outside }: Selector): stri
 }
 
 function ratio({ bad, all }: Share): string {
-  return [bad, all].map((count) => Math.round(count).toLocaleString('en-US')).join(' of ');
+  return [bad, all].map((count) => grouped(Math.round(count))).join(' of ');
 }

@@ -1,6 +1,7 @@
 /** The sentences about tests and jobs. */
 
 import { testKey } from '../../../catalog/tests/results.ts';
+import { grouped } from '../../../common/format-numbers.ts';
 import { counted } from '../../../common/plural.ts';
 import { quoteLine } from '../../../common/safety/quote-line.ts';
 import type { FailedTest, TestTotals } from '../../facts/tests.ts';
@@ -34,7 +35,7 @@ export function describeTotals({ runner, counts, files, isComplete }: TestTotals
   const list = (noun: string, parts: Record<string, number>): string | [] => {
     const shown = Object.entries(parts).filter(([, count]) => count > 0);
     const items = shown.map(([outcome, count], i) =>
-      i === 0 ? `${counted(count, noun)} ${outcome}` : `${count.toLocaleString('en-US')} ${outcome}`,
+      i === 0 ? `${counted(count, noun)} ${outcome}` : `${grouped(count)} ${outcome}`,
     );
     return items.join(', ') || [];
   };

@@ -2,6 +2,7 @@
 
 import { gunzipSync } from 'node:zlib';
 import { groupBy } from '../../../common/collections.ts';
+import { grouped } from '../../../common/format-numbers.ts';
 import { elementsOf, isObject, type JsonObject, membersOf } from '../../../common/json.ts';
 import { errorCode, errorMessage } from '../../../common/problems.ts';
 import { MIB } from '../../../common/quantity.ts';
@@ -14,7 +15,7 @@ import { MAX_BODY_BYTES, Refusal, tooLarge } from './refusal.ts';
 const MAX_LINE_BYTES = 64 * MIB;
 /** The limit on the objects of an export. An empty one takes two bytes in a body, and about a hundred in memory. */
 export const MAX_OBJECTS = 1_000_000;
-const TOO_MANY = `${MAX_OBJECTS.toLocaleString('en-US')} objects`;
+const TOO_MANY = `${grouped(MAX_OBJECTS)} objects`;
 const [QUOTE, BACKSLASH, BRACE, BRACKET] = Buffer.from('"\\{[');
 
 /** An export as a line of JSON, without its line feed, and its number of spans, log records or metrics. */

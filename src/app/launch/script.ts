@@ -1,0 +1,35 @@
+/**
+ * Loads the built program. As one script with V8's compiled code beside it, a small analysis takes two thirds of the time
+ * that it does as modules. Node's own cache has only the code that runs at the top of a module.
+ */
+
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { Script } from 'node:vm';
+import { builtFile } from '../../common/package-files.ts';
+import type * as Program from './program.ts';
+
+const SCRIPT = fileURLToPath(builtFile('chunks/program.cjs'));
+const COMPILED = `${SCRIPT}.cache`;
+
+interface LoadedProgram {
+  program: typeof Program;
+  /** Stores the code that has been compiled so far. */
+  saveCompiled(): void;
+}
+
+/** V8 ignores the compiled code if it is from another version or other flags, and then compiles the script. */
+export function loadProgram(): LoadedProgram {
+  const source = `(function (exports, require, __filename) {${readFileSync(SCRIPT, 'utf8')}\n})`;
+  const script = new Script(source, { filename: SCRIPT, cachedData: readFileSync(COMPILED) });
+  const program = {} as typeof Program;
+  script.runInThisContext()(program, createRequire(SCRIPT), SCRIPT);
+  return {
+    program,
+    saveCompiled() {
+      writeFileSync(`${COMPILED}.new`, script.createCachedData());
+      renameSync(`${COMPILED}.new`, COMPILED);
+    },
+  };
+}

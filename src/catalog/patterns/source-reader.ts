@@ -1,0 +1,7 @@
+import { existsSync } from 'node:fs';
+import { builtFile } from '../../common/package-files.ts';
+
+/** Only a run from source needs the YAML parser. The bundles replace this module, and start without it. */
+export const sourceReader = existsSync(builtFile('catalogue.json'))
+  ? undefined
+  : await import('./read-catalog.ts');
