@@ -1,5 +1,4 @@
 import type { Content } from '../input/files/content.ts';
-import type { FormatContext } from './formats/format.ts';
 import type { DateOrder, FileDateOrders } from './times/numeric-date.ts';
 
 /** Severity of a record, lowest first. `log`, `notice` and `information` count as `info`; `critical`, `panic`, `emerg` and `alert` as `fatal`. */
@@ -45,23 +44,6 @@ export interface LogEvent {
   envelope?: Record<string, unknown> | undefined;
   /** Name of the format that parsed the record, e.g. `zap-json`, `log4j`, `unknown`. */
   format: string;
-  /** Set while a record from a batch is scanned. */
-  part?: BatchPart | undefined;
-}
-
-/** Reads the elements of a list of records. It holds what they share, and none of them. */
-export interface ElementReader {
-  /** Equal for readers that read alike. */
-  key(): string;
-  /** `text` is the element as written. */
-  read(element: unknown, text: string, context: FormatContext): LogEvent;
-}
-
-/** Where a file has an element of a batch, which can be parsed on its own. */
-export interface BatchPart {
-  readonly offset: number;
-  readonly bytes: number;
-  readonly reader: ElementReader;
 }
 
 /** The service that an instance belongs to, and the machine that it runs on. */
@@ -160,7 +142,7 @@ export interface FileReport {
 }
 
 /** What a warning about a file says, where some answers say that in their own words or have no use for it. */
-export type WarningTopic = 'assumed-zone' | 'plain-lines' | 'no-times';
+export type WarningTopic = 'assumed-zone' | 'fitting-zone' | 'plain-lines' | 'no-times';
 
 /** Whether a level is a warning or worse. */
 export function isProblem(level: Level | undefined): boolean {

@@ -62,7 +62,7 @@ export function timeWarnings(
         ? `${reading}. As ${fittingZone} they would line up with the other logs; set "timezone" if that is their zone.`
         : `${reading}; set "timezone" if they are local time.`;
     warnings.push(warning);
-    if ((inferredZone ?? fittingZone) === undefined) topics.set(warning, 'assumed-zone');
+    if (inferredZone === undefined) topics.set(warning, fittingZone ? 'fitting-zone' : 'assumed-zone');
   }
   if (sawYearless)
     warnings.push(

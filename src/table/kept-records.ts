@@ -2,7 +2,8 @@
 
 import { sumBy } from '../common/counting.ts';
 import { MIB } from '../common/quantity.ts';
-import type { BatchPart, ElementReader, LogEvent } from '../logs/event.ts';
+import type { LogEvent } from '../logs/event.ts';
+import type { BatchPart, ElementReader } from '../logs/formats/format.ts';
 
 /** The memory for the first record of each form, which every stage asks for, and as much again for the others. */
 const BUDGET_BYTES = 24 * MIB;
@@ -36,12 +37,10 @@ export class KeptRecords {
   }
 
   /** Keeps a record if there is room, and its place if it is from a batch. */
-  add(row: number, event: LogEvent, isFirstOfForm: boolean): void {
-    const { part } = event;
-    const isPlaced = part !== undefined && event.rest === undefined && this.#addPart(row, part);
+  add(row: number, event: LogEvent, isFirstOfForm: boolean, part?: BatchPart): void {
+    const isPlaced = part !== undefined && this.#addPart(row, part);
     const budget = isFirstOfForm ? 'first' : 'other';
     if ((isPlaced && !isFirstOfForm) || this.#spent[budget] >= BUDGET_BYTES) return;
-    if (part !== undefined) event.part = undefined;
     const bytes = recordBytes(event);
     if (bytes > BUDGET_BYTES) return;
     this.#spent[budget] += bytes;

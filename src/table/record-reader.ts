@@ -31,6 +31,9 @@ const [MAX_PARSED_BYTES, LASTING_BYTES] = [40 * MIB, 28 * MIB];
 /** The memory for the first records that are asked for. Several stages ask for the same few. */
 const MAX_PICKED_BYTES = 16 * MIB;
 
+/** Node raises the limit of a process to the hard one, which is some thousands at least. */
+const MAX_OPEN_FILES = 128;
+
 interface OpenText {
   context: FormatContext;
   window: Buffer;
@@ -50,7 +53,7 @@ export class RecordReader {
   #parsedBytes = 0;
   readonly #picked = new Map<number, LogEvent>();
   #pickedBytes = 0;
-  #open: { file: TableFile; content: OpenContent } | undefined;
+  readonly #open = new Map<TableFile, OpenContent>();
   #last: { row: number; event: LogEvent } | undefined;
 
   constructor(table: Table) {
@@ -134,19 +137,20 @@ export class RecordReader {
     }
   }
 
-  /** Opening costs more than reading a record, so the last file stays open until the caller next waits. */
+  /** Opening costs more than reading a record, so the files stay open until the caller next waits. */
   #contentOf(file: TableFile): OpenContent {
-    if (this.#open?.file === file) return this.#open.content;
-    if (this.#open === undefined) queueMicrotask(() => this.#close());
-    this.#close();
-    const content = file.text.open();
-    this.#open = { file, content };
+    let content = this.#open.get(file);
+    if (content !== undefined) return content;
+    if (this.#open.size === 0) queueMicrotask(() => this.#close());
+    else if (this.#open.size >= MAX_OPEN_FILES) this.#close();
+    content = file.text.open();
+    this.#open.set(file, content);
     return content;
   }
 
   #close(): void {
-    this.#open?.content.close();
-    this.#open = undefined;
+    for (const content of this.#open.values()) content.close();
+    this.#open.clear();
   }
 
   #read(row: number, format: string): LogEvent {
@@ -164,7 +168,12 @@ export class RecordReader {
     if (part === undefined) return undefined;
     const file = this.#table.fileOf(row);
     const text = this.#window(file, part.offset, part.offset + part.bytes).toString();
-    return file.pipeline.parsePart(text, part.reader, this.#table.offset[row] ?? 0, this.#textOf(file).context);
+    return file.pipeline.parsePart(
+      text,
+      part.reader,
+      this.#table.offset[row] ?? 0,
+      this.#textOf(file).context,
+    );
   }
 
   #parseInBlock(row: number): LogEvent | undefined {

@@ -124,7 +124,7 @@ export function describeReading(diagnosis: Judged): string {
   );
   const isOneDay = start.slice(0, 10) === end.slice(0, 10);
   const isZoneAssumed = loaded.fileWarnings.some(({ warnings }) =>
-    warnings.some(({ topic }) => topic === 'assumed-zone'),
+    warnings.some(({ topic }) => topic === 'assumed-zone' || topic === 'fitting-zone'),
   );
   const zone = isZoneAssumed ? 'UTC (assumed)' : 'UTC';
   const times = isOneDay

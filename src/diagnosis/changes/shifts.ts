@@ -214,6 +214,8 @@ function oddBuckets(
   const tested: number[] = [];
   for (let i = 0; i < rows.length; i += stride) tested.push(rows[i] ?? 0);
   const sizes = numbersFrom(tested, (row) => Math.log1p(Math.abs(numberAt(row))));
+  // Most numbers never leave a narrow range, in which no median can move far enough.
+  if (Math.max(...sizes) - Math.min(...sizes) < Math.log(MIN_FACTOR) / 2) return undefined;
   const buckets = tested.map((row) => axis.bucketAt(run.table.timeOf(row)));
   const cuts = buckets.flatMap((bucket, i) => (bucket === buckets[i + 1] ? [] : i + 1));
   const interval = oddInterval(sizes, cuts);

@@ -75,11 +75,11 @@ export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[
   // In the order of the files, so that each part of them is read once.
   const firstRows = rowsByForm.flatMap((own) => own[0] ?? []).sort((a, b) => a - b);
   await access.forEach(firstRows, (row) => {
-    const { id } = table.formOf(row);
+    const { id, isScanned, isWorded } = table.formOf(row);
     const rows = rowsByForm[id] ?? new Int32Array();
-    const sample = table.formOf(row).isScanned ? access.sampleOf(row) : row;
+    const sample = isScanned && !isWorded ? access.sampleOf(row) : row;
     const usual = read(access, sample, rows.length > 1);
-    // Any record speaks for a form in which no value decides.
+    // Any record speaks for an ordinary form in which no value decides.
     const isAlike = sample === row || (usual.outcomes.length === 0 && !usual.isTimed);
     const first = isAlike ? usual : read(access, row, rows.length > 1);
     variants[id] = { ...first, rows };

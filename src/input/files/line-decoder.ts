@@ -2,6 +2,7 @@ import { isAscii, isUtf8 } from 'node:buffer';
 import { CARRIAGE_RETURN } from '../../common/chars.ts';
 import { hasUtf16Line } from './encoding.ts';
 
+/** No more than this is read of a line beyond any limit. */
 const DEFAULT_MAX_LINE_BYTES = 64 * 1024;
 /** One line of JSON may hold a batch of records, or the entire response of a log store. */
 const MAX_JSON_LINE_BYTES = 64 * 1024 * 1024;
@@ -54,7 +55,7 @@ export class LineDecoder {
     if (end - start > this.maxLineBytes) {
       const limit = this.lineLimit(bytes, start);
       if (end - start > limit) {
-        end = characterBoundary(bytes, start, start + limit);
+        end = characterBoundary(bytes, start, start + Math.min(limit, DEFAULT_MAX_LINE_BYTES));
         this.#tally(limit > this.maxLineBytes ? 'truncatedJson' : 'truncated', line);
       }
     }
@@ -70,8 +71,8 @@ export class LineDecoder {
   /** The warnings about the lines so far. Each starts with the file's name. */
   warnings(name: string): string[] {
     const descriptions: Record<LineProblem, string> = {
-      truncated: `truncated at ${this.maxLineBytes} bytes`,
-      truncatedJson: `truncated at ${this.maxJsonLineBytes} bytes; the affected JSON records are lost`,
+      truncated: this.#cutAt(this.maxLineBytes),
+      truncatedJson: `${this.#cutAt(this.maxJsonLineBytes)}; the affected JSON records are lost`,
       invalid: 'not valid UTF-8, so some characters show as \ufffd; save or convert the file as UTF-8',
       utf16: 'UTF-16 in a file that is read as UTF-8, and left out; save the file in one encoding',
       holed:
@@ -81,6 +82,12 @@ export class LineDecoder {
       const lines = count === 1 ? `line ${first} is` : `${count} lines (first: line ${first}) are`;
       return `${name}: ${lines} ${descriptions[problem]}`;
     });
+  }
+
+  #cutAt(limit: number): string {
+    return limit > DEFAULT_MAX_LINE_BYTES
+      ? `longer than ${limit} bytes, and truncated at ${DEFAULT_MAX_LINE_BYTES}`
+      : `truncated at ${limit} bytes`;
   }
 
   #tally(problem: LineProblem, line: number): void {

@@ -45,6 +45,9 @@ const CONTEXTS: readonly RegExp[] = [
   /\[(?:[\w.-]{0,80},\s?)?([0-9a-f]{16,32}),\s?([0-9a-f]{16})(?:,|\])/i,
 ];
 
+/** Each of them has this. */
+const ANY_CONTEXT = /[0-9a-f]{15}[-:,]|Root=|TID:/i;
+
 type FoundIds = Partial<Record<IdRole, string>>;
 
 /** The ids of a record, from its fields or else from its text. Undefined if it belongs to no trace. */
@@ -97,6 +100,7 @@ function recordId(found: FoundIds, role: IdRole, given: string): void {
 
 /** Extracts the ids of a propagation context. Returns false if the text has none. */
 function recordContext(found: FoundIds, text: string): boolean {
+  if (!ANY_CONTEXT.test(text)) return false;
   for (const context of CONTEXTS) {
     const match = context.exec(text);
     if (match === null) continue;

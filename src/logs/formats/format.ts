@@ -54,14 +54,32 @@ export interface FormatContext {
   isAfterBar?: boolean;
   /** The labels of the last line of `logcli` with their padding, and its time. */
   lastLabels?: { padded: string; timeMs: number };
-  /** The line being parsed and its offset in the file, if it may be a batch and the file has it exactly so. */
-  batch?: { text: string; offset: number } | undefined;
+  /**
+   * The line being parsed and its offset in the file, if it may be a batch and the file has it exactly so.
+   * `parts` gets the places of its records.
+   */
+  batch?: { text: string; offset: number; parts: WeakMap<LogEvent, BatchPart> } | undefined;
   /** The file or host that the latest section heading named. */
   heading?: string;
   /** Whether the file's first structured record names its node. Undefined until that record is read. */
   isLabelled?: boolean;
   /** Whether that record names a service. If not, a later `service` field is a component. */
   namesService?: boolean;
+}
+
+/** Reads the elements of a list of records. It holds what they share, and none of them. */
+export interface ElementReader {
+  /** Equal for readers that read alike. */
+  key(): string;
+  /** `text` is the element as written. */
+  read(element: unknown, text: string, context: FormatContext): LogEvent;
+}
+
+/** Where a file has an element of a batch, which can be parsed on its own. */
+export interface BatchPart {
+  readonly offset: number;
+  readonly bytes: number;
+  readonly reader: ElementReader;
 }
 
 /** Notes that a file has telemetry that is not read as a log. */
@@ -104,7 +122,6 @@ export function createEvent(format: string, message: string, parts: EventParts):
     fields: parts.fields,
     envelope: undefined,
     format,
-    part: undefined,
   };
 }
 

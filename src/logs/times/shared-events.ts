@@ -13,11 +13,12 @@ const WORD = /[\w-]{1,64}/g;
 const RANDOM_ID = /^(?=.{12})(?=.{0,63}\d[a-z])(?=.{0,63}[a-z]\d)/i;
 
 export class SampledEvents {
-  readonly #records: readonly SampledRecord[];
+  readonly #sample: () => readonly SampledRecord[];
   #index: { mentions: Map<string, number>; wordings: Set<string> } | undefined;
 
-  constructor(records: readonly SampledRecord[]) {
-    this.#records = records;
+  /** @param sample called if the log is compared with another */
+  constructor(sample: () => readonly SampledRecord[]) {
+    this.#sample = sample;
   }
 
   /** A whole zone offset, or 0. Undefined unless most of the ids that both have agree on it. */
@@ -43,7 +44,7 @@ export class SampledEvents {
   #read(): { mentions: Map<string, number>; wordings: Set<string> } {
     if (this.#index) return this.#index;
     const index = { mentions: new Map<string, number>(), wordings: new Set<string>() };
-    for (const { timeMs, event } of this.#records) {
+    for (const { timeMs, event } of this.#sample()) {
       const words = event.raw.slice(0, READ_CHARS).match(WORD) ?? [];
       for (const [i, word] of words.entries()) {
         const id = /[a-z]/i.test(word) ? word : `${words[i - 1]} ${word}`;

@@ -3,7 +3,13 @@ import type { LogFile } from '../event.ts';
 import { latestTimeMs } from '../file-context.ts';
 import type { FormatContext } from '../formats/format.ts';
 import { END_BYTES, fileHead, fileTail, tryReading } from '../formats/probe/file-ends.ts';
-import { adoptYear, detectMargin, inferYear, timedRecords } from '../formats/probe/tail.ts';
+import {
+  adoptYear,
+  detectMargin,
+  inferYear,
+  type SampledRecord,
+  timedRecords,
+} from '../formats/probe/tail.ts';
 import { readLine } from '../formats/registry.ts';
 import { DAY_MS } from './calendar.ts';
 import { SampledEvents } from './shared-events.ts';
@@ -39,8 +45,10 @@ interface LogPeriod {
  * log has too. A log that merely starts or ends a zone offset away from the others gets a `fittingZone`, and stays put.
  */
 export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
-  if (files.length > MAX_FILES || files.every(statesZone)) return [...files];
-  const periods = files.flatMap((file) => readPeriod(file) ?? []);
+  if (files.length > MAX_FILES) return [...files];
+  const stated = files.map(statedPeriod);
+  if (!stated.includes(undefined)) return [...files];
+  const periods = files.flatMap((file, i) => stated[i] ?? readPeriod(file) ?? []);
   const reference = referencePeriods(periods, overlaps);
   const atEnd = offsetsFromEnds(periods);
   const revealed = offsetsFromEnvelopes(files, periods);
@@ -59,11 +67,17 @@ export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
   });
 }
 
-/** Whether the first and the last records of a file have times with a zone. */
-function statesZone(file: LogFile): boolean {
+/** The period of a file whose first and last records have times with a zone. It is sampled only if another log needs that. */
+function statedPeriod(file: LogFile): LogPeriod | undefined {
   const context = utcContext(file);
-  const ends = [fileHead(file).split('\n', PROBED_LINES), fileTail(file).split('\n').slice(-PROBED_LINES)];
-  return ends.every((lines) => timedRecords(lines, context).length > 0) && !context.time.sawZoneless;
+  const head = timedRecords(fileHead(file).split('\n', PROBED_LINES), context);
+  if (head.length === 0 || context.time.sawZoneless) return undefined;
+  const tail = timedRecords(fileTail(file).split('\n').slice(-PROBED_LINES), context);
+  const times = timesOf(file, [head, tail]);
+  const [firstMs] = times;
+  if (tail.length === 0 || firstMs === undefined || context.time.sawZoneless) return undefined;
+  const events = new SampledEvents(() => sampleEnds(file, utcContext(file)).flat());
+  return { file, firstMs, lastMs: Math.max(...times), zoneless: false, events };
 }
 
 /** By log: the UTC offset of the times inside envelopes that state their zone. */
@@ -94,24 +108,33 @@ function utcContext(file: LogFile): FormatContext {
   };
 }
 
-function readPeriod(file: LogFile): LogPeriod | undefined {
+/** The records at the start and at the end of a file. None of a compressed one. */
+function sampleEnds(file: LogFile, context: FormatContext): SampledRecord[][] {
   const tail = fileTail(file);
-  if (tail === '') return undefined;
-  const context = utcContext(file);
+  if (tail === '') return [];
   context.margin = detectMargin(tail, context);
   inferYear(tail, context);
   adoptYear(fileHead(file), tail, context);
   const ends = file.bytes <= END_BYTES ? [tail] : [fileHead(file), tail.slice(tail.indexOf('\n') + 1)];
-  const samples = ends.map((text) => timedRecords(text.split('\n'), context));
-  const times = samples.flatMap((own) =>
+  return ends.map((text) => timedRecords(text.split('\n'), context));
+}
+
+function timesOf(file: LogFile, samples: readonly SampledRecord[][]): number[] {
+  return samples.flatMap((own) =>
     withoutStrays(
       own.map(({ timeMs }) => timeMs),
       latestTimeMs(file),
     ),
   );
+}
+
+function readPeriod(file: LogFile): LogPeriod | undefined {
+  const context = utcContext(file);
+  const samples = sampleEnds(file, context);
+  const times = timesOf(file, samples);
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
-  const events = new SampledEvents(samples.flat());
+  const events = new SampledEvents(() => samples.flat());
   const period = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless, events };
   const [envelopeOffset, ...others] = context.envelopesAhead ?? [];
   if (!period.zoneless || others.length > 0) return period;

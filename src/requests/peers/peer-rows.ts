@@ -44,6 +44,13 @@ interface Member<Item> extends Peer {
   readonly items: readonly Item[];
 }
 
+/** Every operation of a node asks for the same. */
+interface Names {
+  quote(text: string): string;
+  groupOf(name: string): string | undefined;
+  divides(label: string): boolean;
+}
+
 /** A smaller difference is jitter, or within the error budget. */
 export const MIN_GAP = { time: 20, errors: 0.05 };
 /** The harm of the longest delay, and of a node on which every request fails. They are chosen, not fitted. */
@@ -55,8 +62,9 @@ export function peerRows<Item>(
   comparisons: readonly Comparison<Item>[],
   reader: RequestReader<Item>,
 ): Difference[] {
+  const names = { quote: memoize(quote), groupOf: memoize(groupOfName), divides: memoize(isGroupLabel) };
   const divided = comparisons
-    .map((comparison) => ({ operation: comparison.operation, members: membersOf(comparison) }))
+    .map((comparison) => ({ operation: comparison.operation, members: membersOf(comparison, names) }))
     .filter(({ members }) => members.length > 1);
   const found = divided.flatMap(({ operation, members }) =>
     (['errors', 'time'] as const).flatMap((measure) => {
@@ -78,21 +86,23 @@ export function peerRows<Item>(
   found.sort((a, b) => b.harm - a.harm);
   return [...groupBy(found, ({ measure, component }) => `${measure} ${component}`).values()].flatMap(
     ([first, ...further]) => {
-      const names = distinct(further.map(({ operation = '' }) => quote(operation)));
-      const also = names.length > 0 ? ` (likewise ${listAndCount(names, OPERATIONS_SHOWN)})` : '';
+      const others = distinct(further.map(({ operation = '' }) => quote(operation)));
+      const also = others.length > 0 ? ` (likewise ${listAndCount(others, OPERATIONS_SHOWN)})` : '';
       return first ? { ...first, why: first.why + also } : [];
     },
   );
 }
 
 /** A node that was upgraded in place is one member for each of its versions. */
-function membersOf<Item>({ items, workerOf }: Comparison<Item>): Omit<Member<Item>, 'values'>[] {
+function membersOf<Item>(
+  { items, workerOf }: Comparison<Item>,
+  names: Names,
+): Omit<Member<Item>, 'values'>[] {
   const byWorker = groupBy(items, workerOf);
-  const dividing = memoize(isGroupLabel);
   const alike = new Map<string, { worker: Worker; items: Item[] }[]>();
   for (const [whole, own] of byWorker) {
     if (whole === undefined) continue;
-    const worker = { ...whole, labels: whole.labels.filter(({ name }) => dividing(name)) };
+    const worker = { ...whole, labels: whole.labels.filter(({ name }) => names.divides(name)) };
     append(alike, [worker.name, ...worker.labels.map(({ value }) => value)].join('\n'), {
       worker,
       items: own,
@@ -105,14 +115,14 @@ function membersOf<Item>({ items, workerOf }: Comparison<Item>): Omit<Member<Ite
     const [{ worker } = {}] = parts;
     if (worker === undefined) return [];
     const { name, service, labels } = worker;
-    const group = groupOfName(name);
+    const group = names.groupOf(name);
     const byLabel = ways.map((way) => labels.find((label) => label.name === way));
     return {
-      name: quote(name),
+      name: names.quote(name),
       service,
       groups: [
-        ...byLabel.map((label) => label && quote(`${label.name}=${label.value}`)),
-        group && quote(group),
+        ...byLabel.map((label) => label && names.quote(`${label.name}=${label.value}`)),
+        group && names.quote(group),
       ],
       items: parts.flatMap((part) => part.items),
     };

@@ -18,6 +18,7 @@ import { documentWarnings, type TimestampWarnings } from '../../logs/reading-war
 import { holdsSpan } from '../../traces/readers/span-layout.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, TableFile, Writer } from '../table.ts';
+import type { FormOrigin } from './forms.ts';
 import { type PipelineOptions, RecordPipeline } from './record-pipeline.ts';
 import type { LineSource, Shortcuts } from './shortcuts.ts';
 import { TraceFinder } from './trace-finder.ts';
@@ -211,20 +212,24 @@ export class FileScan implements LineSource {
     if (holdsSpan(event)) skip('spans', this.context);
     const table = this.#table;
     const forms = table.forms.length;
-    const form = this.#formOf(event);
+    const { parts } = this.file.pipeline;
+    // The lines after a batch may have joined its last record.
+    const part = event.rest === undefined ? parts.get(event) : undefined;
+    parts.delete(event);
+    const form = this.#formOf(event, part === undefined ? 'parsed' : 'batched');
     const { timeMs = Number.NaN, line } = event;
     table.add(timeMs, offset, line, form, this.streamOf(event), this.#shortcuts.scanner.values);
-    table.kept.add(table.rows - 1, event, form.id >= forms);
+    table.kept.add(table.rows - 1, event, form.id >= forms, part);
   }
 
   /** Scans the text of a parsed record, for its form and its values. */
-  #formOf(event: LogEvent): Form {
+  #formOf(event: LogEvent, origin: FormOrigin): Form {
     const { scanner, forms, times } = this.#shortcuts;
     const length = scratch.write(scannedText(event));
     scanner.scan(scratch, 0, length, 0);
     if (forms.learnTextMembers(event)) scanner.scan(scratch, 0, length, 0);
     const { timeMs } = event;
-    return forms.formOf(event, false, () =>
+    return forms.formOf(event, origin, () =>
       timeMs === undefined ? undefined : times.find(timeMs, this.trial.time)[0],
     );
   }

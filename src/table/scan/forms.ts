@@ -42,11 +42,17 @@ export interface SlotRange {
   last: number;
 }
 
+/** How a record is read: from its slots alone, as an element of a batch, or by the parsers with the lines around it. */
+export type FormOrigin = 'scanned' | 'batched' | 'parsed';
+
 export class Forms {
   readonly #table: Table;
   readonly #scanner: LineScanner;
   readonly #known = new HashMap<Form>();
   readonly #hash = new Hash();
+  /** The forms of the records from batches that their line determines, by that line. */
+  readonly #ofWholeLines = new HashMap<Form>();
+  readonly #lineHash = new Hash();
   /** The hashes of the lines whose members `learnTextMembers` has seen. */
   readonly #examined = new HashMap<true>();
   /** Thousands of forms share a few dozen lists of slots. */
@@ -72,17 +78,35 @@ export class Forms {
    * The form of a record whose line has just been scanned.
    * @param findTime called for a new form
    */
-  formOf(event: LogEvent, isScanned: boolean, findTime: () => SlotRange | undefined): Form {
+  formOf(event: LogEvent, origin: FormOrigin, findTime: () => SlotRange | undefined): Form {
+    const isScanned = origin === 'scanned';
     const { level, format } = event;
     const status = [requestStatus(event) ?? 0, isWire(event) ? 0 : this.#scanner.status].find(isFailure);
     const members = hasNoMessage(event) ? this.#membersOf(event) : undefined;
     const hash = this.#hash.start(this.#scanner.hash.low, this.#scanner.hash.high);
     hash.addText(`${level} ${format}`).addInt(status ?? 0);
     for (const value of members?.values() ?? []) hash.addText(value ?? '');
+    if (!isScanned) hash.addNumber(members ? 0 : shapeOf(event.message));
+    const isWhole = origin === 'batched' && this.#hasScannedAll(event);
+    const lineHash = isWhole ? this.#lineHash.start(hash.low, hash.high) : undefined;
+    const alike = lineHash && this.#ofWholeLines.get(lineHash);
+    if (alike !== undefined) return alike;
+    const form = this.#formWith(event, { isScanned, status, members }, findTime);
+    return lineHash === undefined || this.isFull ? form : this.#ofWholeLines.add(lineHash, form);
+  }
+
+  /** The form of a record whose line is in `#hash`. */
+  #formWith(
+    event: LogEvent,
+    { isScanned, status, members }: Pick<Form, 'isScanned' | 'status' | 'members'>,
+    findTime: () => SlotRange | undefined,
+  ): Form {
+    const { level, format } = event;
+    const hash = this.#hash;
     // The line alone does not determine a record that has further lines, or that is part of a document.
     let failure = isScanned ? undefined : failuresOf(event);
     if (failure !== undefined) {
-      hash.addNumber(members ? 0 : shapeOf(event.message)).addInt(Number(event.rest !== undefined));
+      hash.addInt(Number(event.rest !== undefined));
       for (const line of [failure.exception ?? '', failure.cause ?? ''])
         hash.addText(EXCEPTION_NAME.exec(line)?.[0] ?? '').addNumber(shapeOf(line));
       hash.addNumber(shapeOf(failure.inner ?? ''));
@@ -142,6 +166,12 @@ export class Forms {
       member.isText = isChanged = true;
     }
     return isChanged;
+  }
+
+  /** Whether the scanner has seen all words of a record's message and errors, so that they are in its hash. */
+  #hasScannedAll(event: LogEvent): boolean {
+    const { lostMember, end } = this.#scanner;
+    return !lostMember && end >= ownLine(event).length && end < MAX_MESSAGE_CHARS;
   }
 
   #membersOf(event: LogEvent): Map<string, string | undefined> {
@@ -233,7 +263,7 @@ function fixedTextsOf(event: LogEvent): string[] {
   ];
 }
 
-function isPlainJson(event: LogEvent): boolean {
+export function isPlainJson(event: LogEvent): boolean {
   return event.own === undefined && event.raw.startsWith('{') && isJsonRecord(event);
 }
 

@@ -5,8 +5,8 @@ import { parseJson } from '../../common/json.ts';
 import { MIB } from '../../common/quantity.ts';
 import { SettingLines } from '../../common/safety/mask-settings.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
-import type { ElementReader, LogEvent, LogFile } from '../../logs/event.ts';
-import type { FormatContext } from '../../logs/formats/format.ts';
+import type { LogEvent, LogFile } from '../../logs/event.ts';
+import type { BatchPart, ElementReader, FormatContext } from '../../logs/formats/format.ts';
 import { parseJsonLine } from '../../logs/formats/json/parse.ts';
 import { createRecordJoiner, type RecordJoiner } from '../../logs/formats/records/joiner.ts';
 import type { TableHeader } from '../../logs/formats/tables/columns.ts';
@@ -54,6 +54,8 @@ export class RecordPipeline {
   readonly joiner: RecordJoiner;
   /** Whether a record has lines that only make sense from top to bottom: a JSON document, or a bare stack trace. */
   isTopDown = false;
+  /** Where the records of batches are in the file. */
+  readonly parts = new WeakMap<LogEvent, BatchPart>();
   readonly #file: LogFile;
   readonly #options: PipelineOptions;
   readonly #lines: RecordLines;
@@ -75,7 +77,7 @@ export class RecordPipeline {
   /** The lines with a secret that only an earlier line reveals. */
   readonly #masked = new Map<number, string>();
   /** The lines that may be batches, as the file has them, until the joiner gets them. */
-  readonly #batches = new Map<number, { text: string; offset: number }>();
+  readonly #batches = new Map<number, FormatContext['batch']>();
 
   constructor(file: LogFile, context: FormatContext, options: PipelineOptions, onRecord: RecordReceiver) {
     this.#file = file;
@@ -108,7 +110,8 @@ export class RecordPipeline {
    */
   push(text: string, line: number, offset: number, isExact: boolean): void {
     const mayBeBatch = text.length >= MIN_BATCH_CHARS && '{['.includes(text.charAt(0));
-    if (isExact && mayBeBatch && this.context.columns === undefined) this.#batches.set(line, { text, offset });
+    if (isExact && mayBeBatch && this.context.columns === undefined)
+      this.#batches.set(line, { text, offset, parts: this.parts });
     if (line !== this.#firstLine + this.#offsets.length) [this.#firstLine, this.#offsets] = [line, []];
     this.#offsets.push(offset);
     this.#lines.push(this.#settingsMask?.(text) ?? this.#input.mask(text), line);
@@ -198,7 +201,12 @@ export class RecordPipeline {
    * Parses one element of the batch at an offset again. Undefined if it is no longer there.
    * @param context from `newContext`
    */
-  parsePart(text: string, reader: ElementReader, offset: number, context: FormatContext): LogEvent | undefined {
+  parsePart(
+    text: string,
+    reader: ElementReader,
+    offset: number,
+    context: FormatContext,
+  ): LogEvent | undefined {
     const element = text.startsWith('"') ? parseJson(text) : parseJsonLine(text, context);
     if (element === undefined) return undefined;
     this.#restore(context, offset);

@@ -11,7 +11,8 @@ import { levelOfWord } from '../../logs/formats/text/levels.ts';
 import { isWire } from '../../logs/formats/wire.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, Writer } from '../table.ts';
-import { Forms, requestStatus } from './forms.ts';
+import { Forms, isPlainJson, requestStatus } from './forms.ts';
+import { JsonLayouts } from './json-layouts.ts';
 import { LineScanner } from './line-scanner.ts';
 import { LineTimes, type TimePlace } from './line-time.ts';
 
@@ -67,6 +68,7 @@ export class Shortcuts {
   learned: LogEvent | undefined;
   /** False for lines that must always be parsed. */
   readonly #byHash = new HashMap<Shortcut | false>();
+  readonly #layouts = new JsonLayouts(this.scanner, this.times);
   readonly #variants = new HashMap<Variant>();
   readonly #hash = new Hash();
 
@@ -106,7 +108,7 @@ export class Shortcuts {
     const event = this.#parse(source)?.event;
     if (event === undefined) return undefined;
     const count = this.forms.count;
-    const form = this.forms.formOf(event, true, () => shortcut.time);
+    const form = this.forms.formOf(event, 'scanned', () => shortcut.time);
     if (form.id >= count) this.learned = event;
     const variant = { form, writerPattern: this.#writerPattern(event, shortcut.writerSlots) };
     if (this.#variants.size < MAX_CACHED) this.#variants.add(hash, variant);
@@ -141,9 +143,13 @@ export class Shortcuts {
     const { members, ends, slots: count, end } = this.scanner;
     // A JSON value that was cut takes in the end of the line, which says how a request ended.
     if (isWire(event) && members[count - 1] !== undefined && (ends[count - 1] ?? 0) >= end) return undefined;
-    const time = this.#timePlace(event, source);
+    const findTime = (): TimePlace | undefined => this.#timePlace(event, source);
+    const time =
+      event.timeMs !== undefined && isPlainJson(event)
+        ? this.#layouts.placeOf(event.timeMs, source.trial.time, findTime)
+        : findTime();
     if (time === undefined && event.timeMs !== undefined) return undefined;
-    const form = this.forms.formOf(event, true, () => time);
+    const form = this.forms.formOf(event, 'scanned', () => time);
     this.learned = event;
     const slots = form.slots.map(({ index }) => index);
     const writerSlots = this.#writerSlots(event, slots);

@@ -39,7 +39,19 @@ interface OpenFile {
   /** Set once its text is being unpacked or converted. */
   spooling?: Promise<void> | undefined;
   isSpooled?: true;
+  /** It stays open from chunk to chunk, but not between calls. */
+  content?: OpenContent | undefined;
   problem?: string | undefined;
+}
+
+/** Whole lines of a file. */
+interface Chunk {
+  bytes: Buffer;
+  /** Where the next lines start, and where the file ends. */
+  next: number;
+  size: number;
+  /** Whether the file ended earlier than that. */
+  isShort?: boolean;
 }
 
 const CHUNK_BYTES = MIB;
@@ -89,6 +101,15 @@ export class TableScan {
    * @throws UserError if the table is certain to become full
    */
   async run(context: RunContext): Promise<void> {
+    try {
+      await this.#readOn(context);
+    } finally {
+      if (this.#open !== undefined) close(this.#open);
+      this.#buffer = Buffer.alloc(0);
+    }
+  }
+
+  async #readOn(context: RunContext): Promise<void> {
     const { signal, deadlineMs = Infinity, onProgress } = context;
     do {
       await takeTurns();
@@ -102,7 +123,6 @@ export class TableScan {
       onProgress?.(doneBytes, this.#totalBytes);
       await this.#checkSize(doneBytes, context);
     } while (performance.now() <= deadlineMs);
-    this.#buffer = Buffer.alloc(0);
   }
 
   /**
@@ -142,6 +162,7 @@ export class TableScan {
     }
     const chunk = this.#read(open);
     if (chunk !== undefined && offset === 0 && !open.isSpooled && !isPlain(chunk.bytes)) {
+      close(open);
       this.#startSpooling(open, context);
       return 0;
     }
@@ -158,7 +179,9 @@ export class TableScan {
     return open.offset / (chunk?.size || 1);
   }
 
-  #finish({ scan, problem }: OpenFile): void {
+  #finish(open: OpenFile): void {
+    close(open);
+    const { scan, problem } = open;
     const { log } = scan.file;
     const { timezone } = this.#options;
     scan.finish(problem, () => timestampWarnings(log, scan.context, timezone));
@@ -182,34 +205,30 @@ export class TableScan {
   }
 
   /** The next whole lines of a file. Undefined if there are none, or if it cannot be read, which sets `problem`. */
-  #read(open: OpenFile): { bytes: Buffer; next: number; size: number } | undefined {
+  #read(open: OpenFile): Chunk | undefined {
     const { text, log } = open.scan.file;
-    let content: OpenContent | undefined;
     try {
-      content = text.open();
+      open.content ??= text.open();
+      const { content } = open;
       // What is appended meanwhile is left for a later table, so that the pass ends.
       const size = open.isSpooled ? content.size : log.bytes;
-      if (content.size < size)
+      const chunk = this.#readLines(content, open.offset, Math.min(size, content.size));
+      if (content.size < size || chunk?.isShort)
         open.problem = 'shrank while it was being read (rotated or truncated); the available part was read';
-      return this.#readLines(content, open.offset, Math.min(size, content.size));
+      return chunk;
     } catch (error) {
       open.problem = `could not be read${open.offset > 0 ? ' completely' : ''}: ${errorReason(error)}`;
       return undefined;
-    } finally {
-      content?.close();
     }
   }
 
-  #readLines(
-    content: OpenContent,
-    offset: number,
-    size: number,
-  ): { bytes: Buffer; next: number; size: number } | undefined {
+  #readLines(content: OpenContent, offset: number, size: number): Chunk | undefined {
     for (let length = CHUNK_BYTES; offset < size; length = Math.min(length * 4, MAX_LINE_BYTES + 1)) {
       const wanted = Math.min(length, size - offset);
       if (this.#buffer.length < wanted) this.#buffer = Buffer.allocUnsafe(Math.max(wanted, CHUNK_BYTES));
       const bytes = content.readSync(this.#buffer.subarray(0, wanted), offset);
-      if (bytes.length < wanted || offset + wanted === size) return { bytes, next: size, size };
+      const isShort = bytes.length < wanted;
+      if (isShort || offset + wanted === size) return { bytes, next: size, size, isShort };
       const end = bytes.lastIndexOf(NEWLINE) + 1;
       if (end > 0) return { bytes: bytes.subarray(0, end), next: offset + end, size };
       if ((offset === 0 && !isPlain(bytes)) || length > MAX_LINE_BYTES)
@@ -238,6 +257,7 @@ export class TableScan {
       if (file.report !== undefined) this.#open = undefined;
       return;
     }
+    close(open);
     table.truncate(file.firstRow);
     table.streams.length = open.streamsBefore;
     table.files.pop();
@@ -246,6 +266,11 @@ export class TableScan {
     scan.file.text = file.text;
     this.#open = { ...open, scan, offset: 0 };
   }
+}
+
+function close(open: OpenFile): void {
+  open.content?.close();
+  open.content = undefined;
 }
 
 /** The offset after the next line feed. */

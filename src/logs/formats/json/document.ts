@@ -30,9 +30,7 @@ export function entriesOfObject(
   const fillsFile = (context.json === 'document' || context.isDocument === true) && text.startsWith('{');
   const batches = members.time === undefined ? listsOfOtlp(object, context) : undefined;
   if (batches !== undefined) return locate(batches, object, text, context);
-  const lists =
-    listsInObject(object, members) ??
-    (fillsFile ? listsInDocument(object, members) : undefined);
+  const lists = listsInObject(object, members) ?? (fillsFile ? listsInDocument(object, members) : undefined);
   return lists && [...headOf(object, lists, text, context), ...locate(lists, object, text, context)];
 }
 
@@ -101,7 +99,7 @@ function locate(
       const text = ` ${document.slice(start, end)}`.trim();
       const read = (): LogEvent => {
         const record = reader.read(element, text, context);
-        if (batch !== undefined) record.part = { offset: batch.offset + byte, bytes: Buffer.byteLength(text), reader };
+        batch?.parts.set(record, { offset: batch.offset + byte, bytes: Buffer.byteLength(text), reader });
         return record;
       };
       return { start, text, read };

@@ -2,7 +2,7 @@
 import { maxBy } from '../../../common/collections.ts';
 import { asString, elementsOf, isObject, type JsonObject, membersOf } from '../../../common/json.ts';
 import { once } from '../../../common/once.ts';
-import type { ElementReader } from '../../event.ts';
+import type { ElementReader } from '../format.ts';
 import { proseIn, requestIn } from './content.ts';
 import { hasOwnLevel, nestedRecord, recordOfObject, unwrapMember } from './envelopes.ts';
 import { roleOfKey } from './keys.ts';
@@ -22,10 +22,7 @@ const SAMPLED = 8;
 const MIN_INSIDE_RECORD = 3;
 
 /** The lists of records in an object. Undefined if it has none, or is a record itself. */
-export function listsInObject(
-  object: JsonObject,
-  members: Members,
-): RecordList[] | undefined {
+export function listsInObject(object: JsonObject, members: Members): RecordList[] | undefined {
   if (members.time !== undefined && hasOwnLevel(members)) return undefined;
   const lists = search(object, {}, 0);
   const minimum = members.time !== undefined && members.message !== undefined ? MIN_INSIDE_RECORD : 1;
@@ -33,10 +30,7 @@ export function listsInObject(
 }
 
 /** The records of an object that fills its file and has no list that looks like a log. */
-export function listsInDocument(
-  object: JsonObject,
-  members: Members,
-): RecordList[] | undefined {
+export function listsInDocument(object: JsonObject, members: Members): RecordList[] | undefined {
   if (members.time !== undefined && hasOwnLevel(members)) return undefined;
   const longest = longestList(object, {}, 0);
   const minimum = (members.time ?? members.level ?? members.message) === undefined ? 1 : MIN_INSIDE_RECORD;
@@ -44,11 +38,7 @@ export function listsInDocument(
 }
 
 /** The longest list of objects that is in no other list. */
-function longestList(
-  object: JsonObject,
-  above: JsonObject,
-  depth: number,
-): RecordList | undefined {
+function longestList(object: JsonObject, above: JsonObject, depth: number): RecordList | undefined {
   const shared = { ...above, ...labelsOf(object, depth) };
   const lists = Object.values(object).flatMap((value) => {
     if (!holdsArray(value, depth)) return [];
@@ -93,9 +83,7 @@ function searchArray(
   const records = sample.filter((element) => isRecord(element, columns)).length;
   if (records > 0 && (2 * records >= sample.length || typeof sample[0] === 'string'))
     return [listOf(array, shared, columns)];
-  return array.flatMap((element) =>
-    isObject(element) ? search(element, shared ?? {}, depth + 1) : [],
-  );
+  return array.flatMap((element) => (isObject(element) ? search(element, shared ?? {}, depth + 1) : []));
 }
 
 function holdsArray(value: unknown, depth: number): boolean {

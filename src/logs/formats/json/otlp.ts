@@ -9,8 +9,8 @@ import {
   objectsIn,
 } from '../../../common/json.ts';
 import { once } from '../../../common/once.ts';
-import type { ElementReader, LogEvent } from '../../event.ts';
-import { type EventParts, type FormatContext, skip } from '../format.ts';
+import type { LogEvent } from '../../event.ts';
+import { type ElementReader, type EventParts, type FormatContext, skip } from '../format.ts';
 import { levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
 import { recordOfBody, unwrapMember } from './envelopes.ts';
 import type { RecordList } from './lists.ts';
