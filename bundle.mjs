@@ -58,10 +58,14 @@ const {
   platform: 'node',
   write: false,
   plugins: [compiledCatalog, lazyPackages],
-  output: { format: 'cjs', strict: true, codeSplitting: false, comments: false },
+  output: { format: 'cjs', strict: true, charset: 'ascii', codeSplitting: false, comments: false },
 });
-writeFileSync('dist/chunks/program.cjs', withLicenses(program.code, program.modules));
-writeFileSync('dist/chunks/program.cjs.cache', '');
+// One other character would double the memory that the text takes in each thread.
+if (/[^\0-\x7f]/.test(program.code))
+  throw new Error('write \\u escapes in String.raw: the script must be ASCII');
+const wrapped = `(function (exports, require, __filename) {${program.code}\n});\n`;
+writeFileSync('dist/chunks/program.js', withLicenses(wrapped, program.modules));
+writeFileSync('dist/chunks/program.js.cache', '');
 const home = mkdtempSync(join(tmpdir(), 'dsdebug-build-'));
 try {
   execFileSync(process.execPath, ['dist/app/launch/compile-program.js'], {

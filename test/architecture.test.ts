@@ -77,11 +77,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
     'only catalog sources, snapshots, objects and kubeconfigs are YAML',
   ],
   [/^better-sqlite3$/, /^memory\/store\//, 'the drivers are behind one interface'],
-  [
-    /^env-paths$/,
-    /^(memory\/store|common\/cache)\//,
-    'only the store and the cache use the folders of the user',
-  ],
+  [/^env-paths$/, /^common\/user-folders\.ts$/, 'the folders of the user are found in one place'],
   [
     /^(minimatch|fzstd|xxhash-wasm|unbzip2-stream\/.*|xz-decompress|yauzl|tar\/.*)$/,
     /^input\/files\//,

@@ -1,8 +1,6 @@
 /** The 64-bit keys by which forms, streams and repeats are looked up without building strings. */
 
-import { extendHash } from '../common/hash.ts';
-
-const GOLDEN_RATIO = 0x9e3779b1;
+import { extendHash, GOLDEN_RATIO } from '../common/hash.ts';
 
 const double = new Float64Array(1);
 const halves = new Int32Array(double.buffer);

@@ -140,7 +140,8 @@ export class TableAccess {
 /** By form, a row whose record the scan has kept. */
 const samplesOf = memoizeWeakly(({ table }: LoadedTable) => {
   const samples = new Map<number, number>();
-  for (const row of table.kept.rows) if (!samples.has(table.form[row] ?? 0)) samples.set(table.form[row] ?? 0, row);
+  for (const row of table.kept.rows)
+    if (!samples.has(table.form[row] ?? 0)) samples.set(table.form[row] ?? 0, row);
   return samples;
 });
 

@@ -67,7 +67,9 @@ describe('the text of logs', () => {
     expect(await rowsOf(folder, sql)).toEqual([['job <*> done', 2000, 2000, at(1999)]]);
     expect(parse.mock.calls.length).toBe(0);
     expect(await rowsOf(folder, 'SELECT count(DISTINCT message) FROM logs')).toEqual([[2000]]);
-    expect(parse.mock.calls.length).toBe(2000);
+    // The scan keeps the first records, which it had to parse.
+    expect(parse.mock.calls.length).toBeGreaterThan(1900);
+    expect(parse.mock.calls.length).toBeLessThan(2000);
   });
 });
 

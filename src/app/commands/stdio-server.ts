@@ -24,6 +24,9 @@ const SHUTDOWN_GRACE_MS = 1500;
 /** A script calls at once and gains nothing from a warm-up. A model takes seconds to make its first call. */
 const WARM_UP_DELAY_MS = 500;
 
+/** V8 would let the young generation grow to several times this size, which takes 50 MB more and is no faster. */
+const WORKER_LIMITS = { maxYoungGenerationSizeMb: 24 };
+
 /** The bundle of `src/app/launch/worker.ts`. */
 const WORKER_ENTRY = builtFile('chunks/service-worker.js');
 
@@ -96,7 +99,11 @@ async function allowCaptures({ folders }: AllowedFolders): Promise<void> {
 
 /** Starts the thread that runs the tools. What it prints goes to stderr, since stdout carries the protocol. */
 function startWorker(allowed: AllowedFolders, sources: readonly SourceConfig[]): Worker {
-  const worker = new Worker(WORKER_ENTRY, { workerData: { allowed, sources }, stdout: true });
+  const worker = new Worker(WORKER_ENTRY, {
+    workerData: { allowed, sources },
+    stdout: true,
+    resourceLimits: WORKER_LIMITS,
+  });
   worker.stdout.on('data', (chunk: Buffer) => process.stderr.write(chunk));
   return worker;
 }

@@ -10,7 +10,7 @@ import { Script } from 'node:vm';
 import { builtFile } from '../../common/package-files.ts';
 import type * as Program from './program.ts';
 
-const SCRIPT = fileURLToPath(builtFile('chunks/program.cjs'));
+const SCRIPT = fileURLToPath(builtFile('chunks/program.js'));
 const COMPILED = `${SCRIPT}.cache`;
 
 interface LoadedProgram {
@@ -21,7 +21,7 @@ interface LoadedProgram {
 
 /** V8 ignores the compiled code if it is from another version or other flags, and then compiles the script. */
 export function loadProgram(): LoadedProgram {
-  const source = `(function (exports, require, __filename) {${readFileSync(SCRIPT, 'utf8')}\n})`;
+  const source = readFileSync(SCRIPT, 'latin1');
   const script = new Script(source, { filename: SCRIPT, cachedData: readFileSync(COMPILED) });
   const program = {} as typeof Program;
   script.runInThisContext()(program, createRequire(SCRIPT), SCRIPT);

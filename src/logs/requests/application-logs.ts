@@ -3,7 +3,7 @@ import { METHOD, type RequestLayout } from './served-request.ts';
 
 const STATUS = String.raw`(?<status>[1-5]\d\d)`;
 /** A duration with its unit; Go writes a long one in parts (`1m2.5s`). */
-const TOOK = String.raw`(?<took>(?:\d{1,3}m)?\d{1,9}(?:\.\d{1,9})? ?(?:[mnuµμ]?s|msecs))\b`;
+const TOOK = String.raw`(?<took>(?:\d{1,3}m)?\d{1,9}(?:\.\d{1,9})? ?(?:[mnu\u00b5\u03bc]?s|msecs))\b`;
 
 /** Served requests as web frameworks log them. Groups: `status`, a duration (`took` or `ms`), or both. */
 const FRAMEWORK_LINES = [

@@ -7,7 +7,7 @@ const FRACTION = String.raw`(?:[.,](\d{1,9})\d{0,20}|:(\d{1,3})(?![\d:]))?`;
 /** `AM`, `pm`, `a.m.` or `p. m.` */
 const MERIDIEM = String.raw`(?:[ \xa0\u202f]?([ap])(?:m|\.[ \xa0\u202f]?m(?:\.|(?!\.)))(?![a-z\d]))?`;
 /** What stands between a date and its time of day, in several languages: `4 mars 2026 à 13:05:06`. */
-const GAP = String.raw`[ ,:_T\t-] {0,3}(?::|-- |(?:at|um|à|a las?|alle(?: ore)?|às|om|kl\.?|klo) )?`;
+const GAP = String.raw`[ ,:_T\t-] {0,3}(?::|-- |(?:at|um|\u00e0|a las?|alle(?: ore)?|\u00e0s|om|kl\.?|klo) )?`;
 /** Dots separate a time in Danish and Finnish. With a fourth number it could be an IP address. */
 const NOT_AN_ADDRESS = String.raw`(?=\d\d?:|(?<=-)|\d\d?\.\d\d\.\d\d(?!\.?\d))`;
 

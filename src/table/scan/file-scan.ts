@@ -84,6 +84,19 @@ export class FileScan implements LineSource {
 
   /** Takes whole lines that start at an offset. Only the last line of the file may lack its line feed. */
   push(bytes: Buffer, offset: number): void {
+    this.#addLines(bytes, offset);
+    const { file } = this;
+    if (bytes.at(-1) !== NEWLINE)
+      this.#endsMidLine = isUnterminated(
+        bytes.toString('latin1', bytes.lastIndexOf(NEWLINE) + 1).replaceAll('\0', ''),
+      );
+    file.endOffset = offset + bytes.length;
+    if (this.context.isReversed) file.pipeline.endPart(file.endOffset);
+    file.endRow = this.#table.rows;
+  }
+
+  /** Nothing follows the loop, since V8 would discard its compiled code there after each chunk. */
+  #addLines(bytes: Buffer, offset: number): void {
     const table = this.#table;
     const shortcuts = this.#shortcuts;
     const { pipeline } = this.file;
@@ -132,13 +145,6 @@ export class FileScan implements LineSource {
       shortcuts.learned = undefined;
       start = stop + 1;
     }
-    if (bytes.at(-1) !== NEWLINE)
-      this.#endsMidLine = isUnterminated(
-        bytes.toString('latin1', bytes.lastIndexOf(NEWLINE) + 1).replaceAll('\0', ''),
-      );
-    this.file.endOffset = offset + bytes.length;
-    if (pipeline.context.isReversed) pipeline.endPart(this.file.endOffset);
-    this.file.endRow = table.rows;
   }
 
   /**

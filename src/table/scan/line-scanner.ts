@@ -1,22 +1,37 @@
 /** The only code that touches every byte. It reduces a line to the hash of its form and the values of its variable words. */
 
+import {
+  BACKSLASH,
+  CLOSE_BRACE,
+  CLOSE_BRACKET,
+  COLON,
+  DOT,
+  OPEN_BRACE,
+  OPEN_BRACKET,
+  QUOTE,
+  SPACE,
+} from '../../common/chars.ts';
+import { GOLDEN_RATIO, FNV_PRIME as PRIME } from '../../common/hash.ts';
 import { Hash } from '../hashing.ts';
 import { parseAmount } from './amounts.ts';
 import { type JsonMember, JsonMembers } from './json-member.ts';
+import {
+  AMOUNT,
+  DIGIT,
+  DURATION,
+  EMPTY,
+  EQUALS,
+  ESCAPE,
+  ID,
+  JOINER,
+  LETTER,
+  LIST,
+  MAX_DIGITS,
+  MAX_SLOTS,
+  NUMBER,
+  ZERO,
+} from './scan-codes.ts';
 
-/** The variable words after this many are hashed into the last slot. */
-const MAX_SLOTS = 48;
-
-// The steps of `Hash` are written out in the loops below, where V8 would not inline the calls, and imported constants
-// would be looked up for each byte. With `extendHash`, a query that counts records takes 1.1 times as long.
-const [PRIME, GOLDEN_RATIO] = [0x01000193, 0x9e3779b1];
-const [ESCAPE, SPACE, QUOTE, DOT, ZERO, COLON, EQUALS] = [27, 32, 34, 46, 48, 58, 61];
-const [OPEN_BRACKET, BACKSLASH, CLOSE_BRACKET, LETTER_U, OPEN_BRACE, CLOSE_BRACE] = [
-  91, 92, 93, 117, 123, 125,
-];
-
-/** Classes of bytes, as bits. A joiner is part of a word only between its letters and digits. */
-const [JOINER, LETTER, DIGIT] = [1, 2, 4];
 const CLASSES = Uint8Array.from({ length: 256 }, (_, code) => {
   const character = String.fromCharCode(code);
   if (/\d/.test(character)) return DIGIT;
@@ -24,10 +39,6 @@ const CLASSES = Uint8Array.from({ length: 256 }, (_, code) => {
   return /[._-]/.test(character) ? JOINER : 0;
 });
 
-/** What a slot adds to the form in place of its text. A number adds the hash of its unit too. */
-const [NUMBER, ID, EMPTY, LIST, AMOUNT, DURATION] = [0x101, 0x102, 0x103, 0x104, 0x105, 0x106];
-/** A double holds this many digits exactly. A longer number is an id. */
-const MAX_DIGITS = 15;
 const POWERS_OF_TEN = Float64Array.from({ length: MAX_DIGITS + 1 }, (_, power) => 10 ** power);
 /** The last letters of units: `ms`, `KiB`, `5m`, `2h`. */
 const UNIT_ENDINGS = Uint8Array.from({ length: 256 }, (_, code) =>
@@ -41,6 +52,7 @@ const TIME_UNIT_STARTS = Uint8Array.from({ length: 256 }, (_, code) =>
 /** A longer whole part is that of a time since the epoch. */
 const MAX_WHOLE_DIGITS = 8;
 const LETTER_P = 80;
+const LETTER_U = 117;
 /** A short word of a capital and digits is a code, whose letter may be a level: `E0102`, `W1201`. */
 const MAX_CODE_BYTES = 9;
 /** No numeric level has more digits. */
@@ -50,7 +62,8 @@ const MAX_STATUS_WORDS = 10_000;
 
 /**
  * A word with a digit is variable, and so is the value of a JSON member other than the message, the level and the
- * error. After `scan`, the fields describe the line until the next call.
+ * error. After `scan`, the fields describe the line until the next call. The steps of `Hash` are written out in the
+ * loops, where V8 would not inline the calls.
  */
 export class LineScanner {
   readonly hash = new Hash();

@@ -55,6 +55,8 @@ interface Chunk {
 }
 
 const CHUNK_BYTES = MIB;
+/** Lines this short take seconds for each chunk, so that limits would be noticed late. They get smaller chunks. */
+const DENSE = { lineBytes: 8, probedLines: 64, chunkBytes: 64 * 1024 };
 /** A file is newest first if its times step back at least this often, and this many times as often as forward. */
 const MIN_STEPS_BACK = 2;
 const BACK_PER_FORWARD = 4;
@@ -228,6 +230,9 @@ export class TableScan {
       if (this.#buffer.length < wanted) this.#buffer = Buffer.allocUnsafe(Math.max(wanted, CHUNK_BYTES));
       const bytes = content.readSync(this.#buffer.subarray(0, wanted), offset);
       const isShort = bytes.length < wanted;
+      const denseEnd =
+        wanted > DENSE.chunkBytes && isDense(bytes) ? bytes.lastIndexOf(NEWLINE, DENSE.chunkBytes) + 1 : 0;
+      if (denseEnd > 0) return { bytes: bytes.subarray(0, denseEnd), next: offset + denseEnd, size };
       if (isShort || offset + wanted === size) return { bytes, next: size, size, isShort };
       const end = bytes.lastIndexOf(NEWLINE) + 1;
       if (end > 0) return { bytes: bytes.subarray(0, end), next: offset + end, size };
@@ -266,6 +271,11 @@ export class TableScan {
     scan.file.text = file.text;
     this.#open = { ...open, scan, offset: 0 };
   }
+}
+
+function isDense(bytes: Buffer): boolean {
+  const start = bytes.subarray(0, DENSE.lineBytes * DENSE.probedLines);
+  return start.filter((byte) => byte === NEWLINE).length >= DENSE.probedLines;
 }
 
 function close(open: OpenFile): void {

@@ -274,7 +274,9 @@ describe('long lines of JSON', () => {
   it('make the result partial where they exceed 64 MiB', async () => {
     const { warnings, isIncomplete } = await read(`{"message":"${'x'.repeat(64 * 2 ** 20)}"}\nlast\n`);
     expect(warnings).toEqual([
-      expect.stringMatching(/line 1 is truncated at 67108864 bytes; the affected JSON records are lost/),
+      expect.stringMatching(
+        /line 1 is longer than 67108864 bytes, and truncated at 65536; the affected JSON records are lost/,
+      ),
     ]);
     expect(isIncomplete).toBe(true);
   });

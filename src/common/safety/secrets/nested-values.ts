@@ -11,7 +11,7 @@ const HOLDER_WORDS =
 const HOLDER_NAME = new RegExp(`(?:${HOLDER_WORDS})$`, 'i');
 /** A name before a list or an object, as JSON, Python, Ruby, Go and Java print them. */
 const HOLDER = new RegExp(
-  String.raw`(${HOLDER_WORDS})(?:\\{0,7}["'])? ?(?:=>|[:=])\s{0,3}(?:&?[A-Z][\w.]{0,60}|map)?(?=[[{(])(?!\[[A-Z]{0,8}…)`,
+  String.raw`(${HOLDER_WORDS})(?:\\{0,7}["'])? ?(?:=>|[:=])\s{0,3}(?:&?[A-Z][\w.]{0,60}|map)?(?=[[{(])(?!\[[A-Z]{0,8}\u2026)`,
   'gi',
 );
 /** An object that is printed with its type: `Credentials{`, `ApiKey(`, `Secret {`. A method begins in lower case. */

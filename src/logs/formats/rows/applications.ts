@@ -123,7 +123,7 @@ export const APPLICATION_ROWS: readonly FormatRow[] = [
     name: 'cockroach',
     beforeTime: /(?<level>[IWEF])(?=\d{4}(?:\d\d){0,2} )/y,
     pattern: new RegExp(
-      String.raw`${GLOG_SOURCE} {1,8}(?:⋮ {0,8})?\[(?=[^\]]{1,200}\])(?:(?:[^\]]{0,200}?,)??(?<node>n\d{1,9})(?=[,\]]))?[^\]]{0,200}\] *(?:\d+ +)?`,
+      String.raw`${GLOG_SOURCE} {1,8}(?:\u22ee {0,8})?\[(?=[^\]]{1,200}\])(?:(?:[^\]]{0,200}?,)??(?<node>n\d{1,9})(?=[,\]]))?[^\]]{0,200}\] *(?:\d+ +)?`,
       'y',
     ),
     samples: [
