@@ -1,14 +1,11 @@
 // Times each tool over MCP, on the command line and in the library, on a small and a large input of a job queue.
 // Usage: node eval/bench/interfaces.mjs [TOOL...]. Each figure is the CPU time of one call in a new process. Over MCP
 // and in the library it is without the start of that process. The child process of SQL is counted only on the command line.
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { CLI } from './mcp-client.mjs';
-import { measureCommand } from './measure-command.mjs';
-import { withServer } from './measure-server.mjs';
 import { createRandom } from './random.mjs';
+import { INTERFACES, inLibrary, timeCall } from './time-call.mjs';
 
 const START_MS = Date.UTC(2026, 5, 3, 9);
 const SIZES = { small: 200, large: 100_000 };
@@ -112,18 +109,6 @@ function callsIn(folder, excerpt) {
   };
 }
 
-const LIBRARY = JSON.stringify(new URL('../../dist/index.js', import.meta.url).href);
-const inLibrary = (script, ...args) =>
-  execFileSync(
-    process.execPath,
-    ['--input-type=module', '-e', `const library = await import(${LIBRARY}); ${script}`, ...args],
-    { encoding: 'utf8' },
-  );
-const CALL = `const [name, args] = process.argv.slice(1);
-  const before = process.cpuUsage();
-  await (library[name] ? library : await library.openMemory())[name](JSON.parse(args));
-  const { user, system } = process.cpuUsage(before);
-  process.stdout.write(String((user + system) / 1e6));`;
 const FILL = `const memory = await library.openMemory();
   for (let i = 0; i < process.argv[1]; i++)
     await memory.create({ type: 'episodic', content: 'Cause: queue q' + (i % 53) + ' lost lease ' + i + ' in a failover. Fix: raise timeout t' + (i % 17) });`;
@@ -135,26 +120,19 @@ for (const jobs of Object.values(SIZES)) {
   try {
     const excerpt = writeInputs(folder, jobs);
     writeFileSync(join(folder, 'excerpt.log'), excerpt);
-    for (const [tool, [name, args, words]] of Object.entries(callsIn(folder, excerpt))) {
+    for (const [tool, call] of Object.entries(callsIn(folder, excerpt))) {
       if (wanted.length > 0 && !wanted.includes(tool)) continue;
       // Only the memory's own tools get a filled store.
       process.env.DSDEBUG_DB = join(folder, tool.startsWith('memory') ? 'filled.db' : 'empty.db');
       if (tool === 'memory_search') inLibrary(FILL, String(jobs / 100));
-      const overMcp = await withServer([CLI, 'serve', folder], {}, ({ call }) => call(tool, args));
-      const costs = [
-        overMcp.cpuS,
-        measureCommand([process.execPath, CLI, ...words]).cpuS,
-        Number(inLibrary(CALL, name, JSON.stringify(args))),
-      ];
+      const costs = await timeCall(folder, tool, call);
       rows.set(tool, [...(rows.get(tool) ?? []), ...costs]);
     }
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
-const heads = Object.keys(SIZES).flatMap((size) =>
-  ['MCP', 'command', 'library'].map((way) => `${size}: ${way}`),
-);
+const heads = Object.keys(SIZES).flatMap((size) => INTERFACES.map((way) => `${size}: ${way}`));
 process.stdout.write(`| tool | ${heads.join(' | ')} |\n|---|${'---:|'.repeat(heads.length)}\n`);
 for (const [tool, costs] of rows)
   process.stdout.write(`| \`${tool}\` | ${costs.map((seconds) => seconds.toFixed(2)).join(' | ')} |\n`);

@@ -12,7 +12,15 @@ import { OTLP_FOLDERS } from './generate-otlp.mjs';
 import { CLI } from './mcp-client.mjs';
 import { canMeasureMemory } from './measure-command.mjs';
 import { withServer } from './measure-server.mjs';
-import { ABSENT_TEXT, duckDbRows, lnavRows, parseLoopRow, ripgrepRows } from './peers.mjs';
+import {
+  ABSENT_TEXT,
+  duckDbLineRows,
+  duckDbMessageRows,
+  errorPipelineRows,
+  lnavRows,
+  parseLoopRow,
+  ripgrepRows,
+} from './peers.mjs';
 import { medianCost, renderTable } from './table.mjs';
 
 const DEFAULT_MIB = 200;
@@ -203,7 +211,10 @@ async function run(mib, isOnlyOtlp) {
       rows.push(
         ...ripgrepRows(jsonFile, 'JSON'),
         ...lnavRows(textFile, 'text', work),
-        ...duckDbRows(jsonFile, textFile),
+        ...errorPipelineRows(jsonFile, 'JSON'),
+        ...errorPipelineRows(textFile, 'text'),
+        ...duckDbMessageRows(jsonFile),
+        ...duckDbLineRows([textFile], 'text'),
         ...(await dsdebugRows(logs, work)),
       );
     rows.push(...(await otlpRows(logs, work)));

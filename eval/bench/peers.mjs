@@ -50,11 +50,21 @@ export function ripgrepRows(file, kind) {
   });
 }
 
+/** What people type first: the lines that look like errors, without their numbers, counted. */
+export function errorPipelineRows(path, kind) {
+  const script = `rg --no-config -zIi 'error|fatal|exception' "$1" | rg --no-config --passthru -r '*' '(?-u)\\w*\\d\\w*' |
+    sort | uniq -c | sort -rn | wc -l`;
+  return peerRows('ripgrep', 'rg', 'brew install ripgrep, or apt install ripgrep', () => {
+    const cost = measure(['sh', '-c', script, 'sh', path]);
+    return [{ task: `count errors with sort and uniq, ${kind}`, ...cost, result: `${cost.output} groups` }];
+  });
+}
+
 /** lnav indexes the file and counts its records by level. It keeps its settings in `home`. */
 export function lnavRows(file, kind, home) {
   return peerRows('lnav', 'lnav', 'brew install lnav, or apt install lnav', () => {
     const sql = ';SELECT sum(records) FROM (SELECT count(*) AS records FROM all_logs GROUP BY log_level)';
-    const command = ['env', `HOME=${home}`, `XDG_CONFIG_HOME=${home}`, 'lnav', '-n', '-c', sql, file];
+    const command = ['env', `HOME=${home}`, `XDG_CONFIG_HOME=${home}`, 'lnav', '-n', '-r', '-c', sql, file];
     const cost = measure(command, 0, 1);
     return [
       { task: `count by level, ${kind}`, ...cost, result: `${/\d*$/.exec(cost.output)[0] || 0} records` },
@@ -62,24 +72,36 @@ export function lnavRows(file, kind, home) {
   });
 }
 
-/** DuckDB gets each message of the JSON file and each line of the text file, and masks the words with digits. */
-export function duckDbRows(jsonFile, textFile) {
-  const quoted = (path) => `'${path.replaceAll("'", "''")}'`;
-  const sources = {
-    JSON: `SELECT coalesce(msg, message) AS line
-      FROM read_ndjson(${quoted(jsonFile)}, columns = {msg: 'VARCHAR', message: 'VARCHAR'})`,
-    text: `FROM read_csv(${quoted(textFile)}, columns = {line: 'VARCHAR'}, auto_detect = false, header = false,
-      delim = '\x01', quote = '', escape = '')`,
-  };
-  return peerRows('DuckDB', 'duckdb', 'brew install duckdb, or conda install -c conda-forge duckdb-cli', () =>
-    Object.entries(sources).map(([kind, source]) => {
+const quoted = (path) => `'${path.replaceAll("'", "''")}'`;
+
+/** DuckDB groups the `line` of a query's rows, with the words that have digits masked. */
+function duckDbRows(source, kind) {
+  return peerRows(
+    'DuckDB',
+    'duckdb',
+    'brew install duckdb, or conda install -c conda-forge duckdb-cli',
+    () => {
       const sql = `SET autoinstall_known_extensions = false;
-        SELECT count(*), sum(records) FROM (
-          SELECT regexp_replace(line, '\\w*\\d\\w*', '<*>', 'g') AS template, count(*) AS records
-          FROM (${source}) GROUP BY template)`;
+      SELECT count(*), sum(records) FROM (
+        SELECT regexp_replace(line, '\\w*\\d\\w*', '<*>', 'g') AS template, count(*) AS records
+        FROM (${source}) GROUP BY template)`;
       const cost = measure(['duckdb', '-init', '/dev/null', '-csv', '-noheader', '-c', sql]);
       const [groups, lines] = cost.output.split(',');
-      return { task: `group by template, ${kind}`, ...cost, result: `${lines} lines in ${groups} groups` };
-    }),
+      return [{ task: `group by template, ${kind}`, ...cost, result: `${lines} lines in ${groups} groups` }];
+    },
   );
+}
+
+export function duckDbMessageRows(jsonFile) {
+  const columns = "{msg: 'VARCHAR', message: 'VARCHAR'}";
+  return duckDbRows(
+    `SELECT coalesce(msg, message) AS line FROM read_ndjson(${quoted(jsonFile)}, columns = ${columns})`,
+    'JSON',
+  );
+}
+
+export function duckDbLineRows(files, kind) {
+  const source = `FROM read_csv([${files.map(quoted)}], columns = {line: 'VARCHAR'}, auto_detect = false, header = false,
+    delim = '\x01', quote = '', escape = '', strict_mode = false, ignore_errors = true)`;
+  return duckDbRows(source, kind);
 }
