@@ -54,7 +54,7 @@ const LAYERS = {
   catalog: [['project'], ['matching', 'tests'], ['signals'], ['patterns']],
   input: [['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
 };
-/** The entry points: the command line, the library, worker threads, the SQL process, and the build step that compiles the catalog. */
+/** The entry points: the command line, the library, worker threads, the SQL process, and the steps of the build. */
 const ENTRY_POINTS = [
   'cli.ts',
   'index.ts',
@@ -63,6 +63,7 @@ const ENTRY_POINTS = [
   'app/launch/compile-program.ts',
   'sql/run/sql-process.ts',
   'catalog/patterns/compile-catalog.ts',
+  'catalog/matching/compile-terms.ts',
 ];
 /** Restricted imports: the module, the files that may import it, and the reason. */
 const RESTRICTED: readonly [RegExp, RegExp, string][] = [

@@ -1,5 +1,5 @@
 import { append, tally } from '../../common/collections.ts';
-import { increment } from '../../common/counting.ts';
+import { increment, sum } from '../../common/counting.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import { readText } from './read-text.ts';
 import { stem, type Vocabulary } from './vocabulary.ts';
@@ -12,6 +12,16 @@ const BRIEF_TEXT = 60;
 /** Units of information per nat, for the catalog's descriptions and for its sample user reports (`accounts`). */
 const DESCRIPTION_WEIGHT = 2.2;
 const ACCOUNT_WEIGHT = 1.3;
+
+/** How often each term occurs in the texts of a pattern, or of an ordinary subject. */
+interface SubjectTerms {
+  id: string;
+  terms: string[];
+  counts: number[];
+}
+
+/** Plain data, so that the build can store it. */
+export type TermCounts = Record<'descriptions' | 'accounts', SubjectTerms[]>;
 
 interface WordCounts {
   counts: ReadonlyMap<string, number>;
@@ -27,26 +37,10 @@ export class WordFit {
   readonly #descriptions: WordModel;
   readonly #accounts: WordModel;
 
-  constructor({ patterns, ordinary }: Pick<Catalog, 'patterns' | 'ordinary'>, vocabulary: Vocabulary) {
+  constructor({ descriptions, accounts }: TermCounts, vocabulary: Vocabulary) {
     this.#vocabulary = vocabulary;
-    const distinctions = new Map<string, string[]>();
-    for (const { confusable } of patterns.values())
-      for (const { pattern, tell } of confusable) append(distinctions, pattern, tell);
-    const descriptions = new Map<string, readonly string[]>();
-    const accounts = new Map<string, readonly string[]>();
-    for (const [id, entry] of patterns) {
-      const { title, summary, aliases, symptoms, expects, collect, mitigations, verify, incidents } = entry;
-      const sentences = [title, summary, ...aliases, ...symptoms, ...expects, ...collect, ...mitigations];
-      const titles = incidents.map((incident) => incident.title);
-      descriptions.set(id, [...sentences, ...verify, ...titles, ...(distinctions.get(id) ?? [])]);
-      accounts.set(id, entry.accounts);
-    }
-    for (const { id, summary, symptoms, accounts: own } of ordinary) {
-      descriptions.set(id, [summary, ...symptoms]);
-      accounts.set(id, own);
-    }
-    this.#descriptions = new WordModel(descriptions, DESCRIPTION_SMOOTHING, vocabulary);
-    this.#accounts = new WordModel(accounts, ACCOUNT_SMOOTHING, vocabulary);
+    this.#descriptions = new WordModel(descriptions, DESCRIPTION_SMOOTHING);
+    this.#accounts = new WordModel(accounts, ACCOUNT_SMOOTHING);
   }
 
   /** Each subject's fit relative to the best one, in units of information: 0 or less. */
@@ -71,9 +65,13 @@ class WordModel {
 
   readonly #smoothing: number;
 
-  constructor(texts: ReadonlyMap<string, readonly string[]>, smoothing: number, vocabulary: Vocabulary) {
+  constructor(subjects: readonly SubjectTerms[], smoothing: number) {
     this.#smoothing = smoothing;
-    for (const [id, own] of texts) this.#patterns.set(id, countWords(own, vocabulary));
+    for (const { id, terms, counts } of subjects)
+      this.#patterns.set(id, {
+        counts: new Map(terms.map((term, i) => [term, counts[i] ?? 0])),
+        total: sum(counts),
+      });
     for (const { counts, total } of this.#patterns.values()) {
       for (const [word, count] of counts) {
         const share = count / total / this.#patterns.size;
@@ -94,18 +92,41 @@ class WordModel {
     }
     const fits = new Map<string, number>();
     for (const [id, { counts, total }] of this.#patterns) {
-      let sum = 0;
+      let nats = 0;
       for (const [word, share] of known)
-        sum += Math.log(((counts.get(word) ?? 0) / share + this.#smoothing) / (total + this.#smoothing));
-      fits.set(id, sum / Math.sqrt(BRIEF_TEXT + known.length));
+        nats += Math.log(((counts.get(word) ?? 0) / share + this.#smoothing) / (total + this.#smoothing));
+      fits.set(id, nats / Math.sqrt(BRIEF_TEXT + known.length));
     }
     return fits;
   }
 }
 
-function countWords(texts: readonly string[], vocabulary: Vocabulary): WordCounts {
-  const words = texts.flatMap((text) => [...extractTerms(text, vocabulary)]);
-  return { counts: tally(words), total: words.length };
+/** Reads all texts of a catalog, which takes about a second. */
+export function countTerms(
+  { patterns, ordinary }: Pick<Catalog, 'patterns' | 'ordinary'>,
+  vocabulary: Vocabulary,
+): TermCounts {
+  const distinctions = new Map<string, string[]>();
+  for (const { confusable } of patterns.values())
+    for (const { pattern, tell } of confusable) append(distinctions, pattern, tell);
+  const descriptions = new Map<string, readonly string[]>();
+  const accounts = new Map<string, readonly string[]>();
+  for (const [id, entry] of patterns) {
+    const { title, summary, aliases, symptoms, expects, collect, mitigations, verify, incidents } = entry;
+    const sentences = [title, summary, ...aliases, ...symptoms, ...expects, ...collect, ...mitigations];
+    const titles = incidents.map((incident) => incident.title);
+    descriptions.set(id, [...sentences, ...verify, ...titles, ...(distinctions.get(id) ?? [])]);
+    accounts.set(id, entry.accounts);
+  }
+  for (const { id, summary, symptoms, accounts: own } of ordinary) {
+    descriptions.set(id, [summary, ...symptoms]);
+    accounts.set(id, own);
+  }
+  const count = ([id, texts]: [string, readonly string[]]): SubjectTerms => {
+    const counts = tally(texts.flatMap((text) => [...extractTerms(text, vocabulary)]));
+    return { id, terms: [...counts.keys()], counts: [...counts.values()] };
+  };
+  return { descriptions: Array.from(descriptions, count), accounts: Array.from(accounts, count) };
 }
 
 /** The distinct stems and concepts of a text, and the bigrams of each. */

@@ -13,6 +13,8 @@ function readXml(text: string, context: FormatContext): ReadResult {
   if (name === undefined) return undefined;
   if (/^(?:log4j:)?event$/i.test(name) && head.includes('<System>')) return readWindowsEvent(head, context);
   const fields = attributesIn(head);
+  // A record needs a time, and a level or a text that states one.
+  if (Object.keys(fields).length < 2) return undefined;
   const event = recordOfMembers(fields, text, context);
   if (event.timeMs === undefined || event.level === undefined) return undefined;
   if (!name.startsWith('log4j:'))
