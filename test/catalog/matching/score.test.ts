@@ -9,7 +9,7 @@ import type { SignalHit } from '../../../src/catalog/matching/read-log.ts';
 import { scorePatterns } from '../../../src/catalog/matching/score.ts';
 import { sequenceEvidence } from '../../../src/catalog/matching/sequences.ts';
 import { Vocabulary } from '../../../src/catalog/matching/vocabulary.ts';
-import { WordFit } from '../../../src/catalog/matching/word-fit.ts';
+import { countTerms, WordFit } from '../../../src/catalog/matching/word-fit.ts';
 import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 
 const catalog = readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url)));
@@ -137,7 +137,8 @@ describe('sequenceEvidence', () => {
   });
 });
 
-const words = new WordFit(catalog, new Vocabulary(catalog.words));
+const vocabulary = new Vocabulary(catalog.words);
+const words = new WordFit(countTerms(catalog, vocabulary), vocabulary);
 const bestOf = (text: string) =>
   [...words.fit(text)].filter(([, fit]) => fit === 0).map(([subject]) => subject);
 
