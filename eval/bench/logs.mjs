@@ -76,13 +76,12 @@ function withDsdebug(logs, home, use) {
   return withServer([CLI, 'serve', logs], env, use);
 }
 
-/** Names the first suspect, and says what is wrong with the analysis. */
-function checkAnalysis({ suspects: [first] = [], summary }, unit, count, culprit) {
+/** Says whether an analysis read everything and blames the culprit. Logs alone give no suspect, so their verdict must name it. */
+function checkAnalysis({ verdict, suspects: [first] = [], summary }, unit, count, culprit) {
   if (summary[unit] !== count)
     return { isWrong: true, result: `WRONG: read ${summary[unit]} of ${count} ${unit}` };
-  const suspect = first?.component ?? 'no suspect';
-  const isWrong = suspect !== culprit;
-  return { isWrong, result: `${suspect}: ${isWrong ? `WRONG, the fault is on ${culprit}` : 'correct'}` };
+  const isWrong = first === undefined ? !verdict.includes(culprit) : first.component !== culprit;
+  return { isWrong, result: isWrong ? `WRONG, the fault is on ${culprit}` : `${culprit}: correct` };
 }
 
 async function dsdebugRows(logs, work) {
