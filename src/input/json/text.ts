@@ -34,6 +34,15 @@ export function quoteNonFinite(text: string): string {
   return replaceOutsideStrings(text, NOT_FINITE, (word) => `"${word}"`);
 }
 
+const HAS_LONG_ID = /[iI][dD]" ?: ?-?\d{16}/;
+const LONG_ID = /(?<=[iI][dD]" ?: ?)-?\d{16,40}(?![\w.])/g;
+
+/** Turns ids that are integers beyond 2^53 into strings. Parsing would round them, and neighbors would become one. */
+export function quoteLongIds(text: string): string {
+  if (!HAS_LONG_ID.test(text)) return text;
+  return replaceOutsideStrings(text, LONG_ID, (id) => (Number.isSafeInteger(Number(id)) ? id : `"${id}"`));
+}
+
 const ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})?/g;
 
 /** Repairs strings that were written without escaping: a control character becomes a space, a stray backslash stays. */

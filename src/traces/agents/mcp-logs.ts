@@ -2,6 +2,7 @@
 
 import { append } from '../../common/collections.ts';
 import { asString, membersOf, parseJson } from '../../common/json.ts';
+import { quoteLongIds } from '../../input/json/text.ts';
 import { readMcpLine } from '../../logs/formats/mcp.ts';
 import {
   abandonCall,
@@ -47,7 +48,7 @@ export class McpLogReader implements ConversationReader {
       connection = undefined;
     }
     if (sender === undefined) return true;
-    const body = membersOf(parseJson(payload));
+    const body = membersOf(parseJson(quoteLongIds(payload)));
     const params = membersOf(body.params);
     const id = asString(body.id ?? params.requestId) ?? ID.exec(payload)?.slice(1).find(Boolean);
     const call = connection?.open.get(id);

@@ -26,12 +26,14 @@ function converterOf(value: JsonObject): ((span: JsonObject) => JsonObject) | un
     : agentConverterOf(value);
 }
 
-/** Libraries that serialize the SDK's objects themselves give ids and times as integers. Parsing rounds those. */
+/** Libraries that serialize the SDK's objects themselves give ids and times as integers. */
 function fromPython(span: JsonObject): JsonObject {
-  const id = (value: unknown): string | undefined =>
-    typeof value === 'number' && Number.isInteger(value)
-      ? BigInt(value).toString(16)
-      : asString(value)?.replace(/^0x/, '');
+  const id = (value: unknown): string | undefined => {
+    const text = asString(value);
+    // A long integer arrives as its digits. Hexadecimal ids without `0x` have exactly 16 or 32.
+    const isInteger = Number.isSafeInteger(value) || /^(?:\d{17,31}|\d{33,39})$/.test(text ?? '');
+    return text !== undefined && isInteger ? BigInt(text).toString(16) : text?.replace(/^0x/, '');
+  };
   const ids = ({ context }: JsonObject): JsonObject => ({
     traceId: id(membersOf(context).trace_id),
     spanId: id(membersOf(context).span_id),

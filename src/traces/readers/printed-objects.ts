@@ -1,6 +1,7 @@
 /** Finds the objects that programs print on several lines among their other output. */
 
 import { parseJson } from '../../common/json.ts';
+import { quoteLongIds } from '../../input/json/text.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
 
 const MAX_BLOCK_LINES = 20_000;
@@ -46,7 +47,7 @@ export class PrintedObjects {
 
 /** Parses JSON or the output of Node's `util.inspect`. Undefined if it is neither. */
 export function parsePrinted(text: string): unknown {
-  return parseJson(text) ?? parseJson(inspectedToJson(text));
+  return parseJson(quoteLongIds(text)) ?? parseJson(quoteLongIds(inspectedToJson(text)));
 }
 
 /** A quote or punctuation; a note such as `[Object]` or `... 20 more items`; a word or a number. */

@@ -1,7 +1,7 @@
 import { isObject, type JsonObject, parseJson } from '../../common/json.ts';
 import { JsonReader } from '../../input/json/reader.ts';
 import { parseWord } from '../../input/json/scan.ts';
-import { quoteNonFinite, repairStrings } from '../../input/json/text.ts';
+import { quoteLongIds, quoteNonFinite, repairStrings } from '../../input/json/text.ts';
 import type { JsonFault, JsonVisitor } from '../../input/json/visitor.ts';
 import { SIGNAL_OF_LIST } from '../../input/otlp/schema.ts';
 
@@ -179,7 +179,8 @@ export class SpanSplitter implements JsonVisitor<OpenValue> {
 /** A span is not given up for a flaw in one attribute. */
 function parseValue(text: string): unknown {
   if (!text.startsWith('{')) return parseWord(text);
-  return parseJson(text) ?? parseJson(quoteNonFinite(repairStrings(text)));
+  const exact = quoteLongIds(text);
+  return parseJson(exact) ?? parseJson(quoteNonFinite(repairStrings(exact)));
 }
 
 function addMember({ content }: OpenValue, key: string, value: unknown): void {

@@ -1,5 +1,5 @@
 import { isObject, parseJson } from '../../../common/json.ts';
-import { quoteNonFinite, replaceOutsideStrings } from '../../../input/json/text.ts';
+import { quoteLongIds, quoteNonFinite, replaceOutsideStrings } from '../../../input/json/text.ts';
 import type { FormatContext } from '../format.ts';
 
 /** All code that walks a record may recurse this deep. */
@@ -12,7 +12,7 @@ export const MAX_NESTING = 100;
 export function parseJsonLine(text: string, context?: FormatContext): unknown {
   const trimmed = text.trimEnd();
   const json = trimmed.endsWith(',') ? trimmed.slice(0, -1).trimEnd() : trimmed;
-  const value = json.endsWith('}') || json.endsWith(']') ? parseJson(json) : undefined;
+  const value = json.endsWith('}') || json.endsWith(']') ? parseJson(quoteLongIds(json)) : undefined;
   if (json.length > 2 * MAX_NESTING && prune(value, MAX_NESTING)) context?.losses?.add('nesting');
   return value;
 }
