@@ -25,7 +25,7 @@ const answer = step(
   ['provoke', ...system, '--out', 'search', '--fails-with', 'was done 2 times', '--report', 'race.html'],
   { status: 1 },
 );
-const [, fault] = /--fault '(.*)'/.exec(answer);
+const [, fault] = /--fault ['"](.*)['"]/.exec(answer);
 const [, broken] = /^Recorded in (.*)/m.exec(answer);
 step(
   'The fix makes the claim conditional. The same fault again:',

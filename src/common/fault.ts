@@ -42,8 +42,13 @@ export type Fault = z.infer<typeof faultSchema>;
 
 /** A fault as YAML on one line, which `--fault` takes. */
 export function formatFault(fault: Fault): string {
+  // The shells of Windows do not agree on how to pass a double quote on.
+  const quote = (value: unknown): string =>
+    process.platform === 'win32' && typeof value === 'string' && !/\p{Cc}/u.test(value)
+      ? `'${value.replaceAll("'", "''")}'`
+      : JSON.stringify(value);
   const members = Object.entries(fault).map(
-    ([key, value]) => `${key}: ${key === 'action' ? value : JSON.stringify(value)}`,
+    ([key, value]) => `${key}: ${key === 'action' ? value : quote(value)}`,
   );
   return `{${members.join(', ')}}`;
 }

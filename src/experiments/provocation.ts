@@ -3,6 +3,7 @@
 import { ACTIONS, type Action, type Fault, formatFault, isDelay } from '../common/fault.ts';
 import { shellQuote } from '../common/safety/command-line.ts';
 import { UserError } from '../common/user-error.ts';
+import { isPossible, NO_PAUSE } from './faults/check.ts';
 import type { Recorder } from './recording/recorder.ts';
 import { Runs } from './runs.ts';
 import { answerOf, type SearchAnswer } from './search/answer.ts';
@@ -30,10 +31,11 @@ export interface ProvokeSettings extends Budget {
 export function chooseActions(system: System, given: readonly Action[] | undefined): readonly Action[] {
   if (system.command.length === 0)
     throw new UserError('a search needs a test that passes: "command" in the system file, or -- COMMAND...');
-  const isPossible = (action: Action): boolean => action !== 'pause' || process.platform !== 'win32';
-  const actions = given ?? system.actions ?? ACTIONS.filter(isDelay).filter(isPossible);
-  if (!actions.every(isPossible))
-    throw new UserError('Windows has no signal that stops a process, so leave pause out of the actions.');
+  const wanted = given ?? system.actions ?? ACTIONS.filter(isDelay);
+  const actions = wanted.filter(isPossible);
+  // A system file may be shared with other machines, so it only loses the action.
+  if (actions.length < wanted.length && (given !== undefined || actions.length === 0))
+    throw new UserError(`${NO_PAUSE}. Choose other actions, such as isolate.`);
   return actions;
 }
 

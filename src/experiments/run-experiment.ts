@@ -8,6 +8,7 @@ import type { RunContext } from '../common/run-context.ts';
 import { HOW_TO_ALLOW } from '../common/safety/allowed-paths.ts';
 import { UserError } from '../common/user-error.ts';
 import type { ExperimentAnswer, ExperimentArguments } from './arguments.ts';
+import { isPossible } from './faults/check.ts';
 import { type Job, startJob } from './job.ts';
 import type { NamedSystem } from './named-systems.ts';
 import { checkSystem, type System } from './system.ts';
@@ -109,7 +110,7 @@ function listSystems(systems: readonly NamedSystem[]): ExperimentAnswer {
             name: named.name,
             file: named.file,
             services: named.system.services.map(({ name, tap }) => (tap ? `${name} (tapped)` : name)),
-            actions: allowedActions(named.system),
+            actions: allowedActions(named.system).filter(isPossible),
           },
     ),
   };

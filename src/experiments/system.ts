@@ -9,6 +9,7 @@ import { errorReason } from '../common/problems.ts';
 import { UserError } from '../common/user-error.ts';
 import { MAX_SECONDS } from './arguments.ts';
 import { checkFault } from './faults/check.ts';
+import { checkShellLine } from './machine/shell.ts';
 import { WIRE_LOG } from './taps/wire-log.ts';
 
 export const MAX_PORT = 65_535;
@@ -128,14 +129,17 @@ export function readSystemFile(path: string): System {
 }
 
 /** @throws UserError if the parts of a system do not fit together */
-export async function checkSystem({ services, faults }: System): Promise<void> {
+export async function checkSystem(system: System): Promise<void> {
+  const { services, faults } = system;
+  if (typeof system.command === 'string') checkShellLine('"command"', system.command, system.folder);
   const names = new Set(services.some(({ tap }) => tap) ? [WIRE_LOG] : []);
   const tapPorts = services.flatMap(({ tap }) => tap?.port ?? []);
-  for (const { name, command, ready, tap } of services) {
+  for (const { name, command, folder, ready, tap } of services) {
     const refuse = (problem: string): UserError => new UserError(`service ${name}: ${problem}`);
     // Names that differ only in case would share a file.
     if (names.has(name.toLowerCase())) throw refuse('another log has that name. Choose another.');
     names.add(name.toLowerCase());
+    if (command !== undefined) checkShellLine(`service ${name}`, command, folder);
     if (command === undefined && tap?.toPort === undefined)
       throw refuse('"run" is missing. Give it a command, or tap a running server with "PORT:TO_PORT".');
     if (command === undefined && typeof ready === 'string')

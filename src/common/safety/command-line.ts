@@ -2,6 +2,7 @@
 
 import { isObject } from '../json.ts';
 import { PLAIN_STYLE, type SuggestedCall } from './markup.ts';
+import { quoteFor } from './shell-syntax.ts';
 
 /** An option of a command, with its help text. */
 export interface OptionSpec {
@@ -69,7 +70,7 @@ export function inPlainTerms(text: string): string {
 }
 
 /**
- * A suggested call as a POSIX shell command. An analysis id is replaced by the paths that were read, if they are
+ * A suggested call as a shell command. An analysis id is replaced by the paths that were read, if they are
  * known, because rebuilding the analysis takes longer than most queries.
  * @param flags those of the tool that is called
  */
@@ -123,6 +124,7 @@ function toStrings(value: unknown): string[] {
   return [value ?? []].flat().map(String);
 }
 
+/** A word for this machine's shell. */
 export function shellQuote(word: string): string {
-  return /^[\w./:,@%+-][\w./:,@%+=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  return quoteFor(process.platform, word);
 }

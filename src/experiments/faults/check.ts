@@ -1,8 +1,15 @@
 /** Whether a fault can fire in a system, and at which messages. */
 
-import { type Fault, hitsProcess } from '../../common/fault.ts';
+import { type Action, type Fault, hitsProcess } from '../../common/fault.ts';
 import { UserError } from '../../common/user-error.ts';
 import { isRegex, textSearch } from '../../logs/text-search.ts';
+
+export const NO_PAUSE = 'pause is not possible on Windows, which has no signal that stops a process';
+
+/** Whether this machine can do an action. */
+export function isPossible(action: Action): boolean {
+  return action !== 'pause' || process.platform !== 'win32';
+}
 
 /** The test of a fault's `on`. Case counts. @throws UserError if it is a bad regular expression */
 export async function matcherOf({ on }: Fault): Promise<(text: string) => boolean> {
@@ -16,14 +23,11 @@ export async function checkFault(
 ): Promise<void> {
   const { action, on, target } = fault;
   const refuse = (problem: string): UserError => new UserError(`the ${action} on "${on}": ${problem}`);
+  if (!isPossible(action)) throw refuse(`${NO_PAUSE}. Try isolate.`);
   await matcherOf(fault);
   const needsTap = !hitsProcess(action) || action === 'isolate' || fault.reply || fault.to !== undefined;
   if (needsTap && services.every(({ tap }) => tap === undefined))
     throw refuse('it needs messages, but no service has a "tap". Add one, or pass --tap NAME=PORT.');
-  if (action === 'pause' && process.platform === 'win32')
-    throw refuse(
-      '"action" cannot be pause on Windows, which has no signal that stops a process. Try isolate.',
-    );
   if (!hitsProcess(action)) return;
   const names = services
     .filter(({ command }) => command !== undefined || action === 'isolate')

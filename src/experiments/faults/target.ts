@@ -7,7 +7,7 @@ export interface Target {
   suspend(): () => void;
   /** Holds its tapped traffic. @returns a function that ends this */
   disconnect(): () => void;
-  /** Ends its processes at once with SIGKILL, and resolves when they are gone. */
+  /** Ends its processes at once, and resolves when they are gone. */
   crash(): Promise<void>;
   /** Starts it after a crash, and resolves when it is ready or has failed. */
   recover(): Promise<void>;

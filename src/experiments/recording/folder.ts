@@ -1,8 +1,10 @@
 import { closeSync, ftruncateSync, mkdirSync, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { errorReason } from '../../common/problems.ts';
+import { errorCode, errorReason } from '../../common/problems.ts';
 import { maskArguments, maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { RECORDING_MANIFEST, type RecordingManifest } from '../../input/files/recording-manifest.ts';
+
+const RENAME = { tries: 40, waitMs: 50 };
 
 /** What the manifest says about the processes. */
 export type ProcessOutcomes = Omit<
@@ -65,7 +67,7 @@ export class RecordingFolder {
   moveTo(path: string): void {
     this.#attempt(path, () => {
       mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-      renameSync(this.#path, path);
+      rename(this.#path, path);
       this.#path = path;
     });
   }
@@ -131,4 +133,16 @@ export class RecordingFolder {
       return problem;
     }
   }
+}
+
+/** Windows cannot rename a folder while a program, such as a virus scanner, has one of its files open. */
+function rename(from: string, to: string): void {
+  for (let left = process.platform === 'win32' ? RENAME.tries : 0; ; left--)
+    try {
+      renameSync(from, to);
+      return;
+    } catch (error) {
+      if (left === 0 || !['EPERM', 'EBUSY', 'EACCES'].includes(errorCode(error) ?? '')) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RENAME.waitMs);
+    }
 }

@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { parse } from 'node:path';
 import type { Fault } from '../../common/fault.ts';
 import { errorReason } from '../../common/problems.ts';
-import { programName, UNNAMED } from '../../input/files/program-name.ts';
+import { programName, UNNAMED, wordsOf } from '../../input/files/program-name.ts';
 import type { Ending, FaultRecord } from '../../input/files/recording-manifest.ts';
 import { Injector } from '../faults/injector.ts';
 import type { System } from '../system.ts';
@@ -101,7 +101,7 @@ export class Recorder {
     });
     const unique = uniqueNames(services.flatMap(({ name, tap }) => (tap ? [name, WIRE_LOG] : name)));
     this.#followed = follow.map((path) => new FollowedFile(path, unique(parse(path).name), this.folders));
-    const words = typeof command === 'string' ? command.split(/\s+/) : command;
+    const words = typeof command === 'string' ? wordsOf(command) : command;
     this.#log = new OutputLog(this.folders, unique(programName(words)), words, (line) => {
       this.#isReplayed ||= isReplayedResult(line);
       this.#injector?.onLine(this.#log.name, line);

@@ -5,6 +5,7 @@ import { errorMessage } from '../../common/problems.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { UserError } from '../../common/user-error.ts';
+import { wordsOf } from '../../input/files/program-name.ts';
 import { describeEnding, type Ending, type ServiceRecord } from '../../input/files/recording-manifest.ts';
 import type { Target } from '../faults/target.ts';
 import type { ServiceSpec } from '../system.ts';
@@ -59,7 +60,7 @@ export class Service implements Target {
     this.#spec = spec;
     this.#around = around;
     this.#tap = tap && new Tap(name, tap.port, around.wire, around.nameClient);
-    this.#log = new OutputLog(around.sink, name, command.split(/\s+/), (line) => {
+    this.#log = new OutputLog(around.sink, name, wordsOf(command), (line) => {
       this.#hasPrintedSign ||= typeof ready === 'string' && line.includes(ready);
       this.#lastLine = line || this.#lastLine;
       this.#lastOutputMs = performance.now();

@@ -1,9 +1,12 @@
 /** Finds the process at the other end of a connection on this machine. */
 
-import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { promisify } from 'node:util';
-import { distinct } from '../../common/collections.ts';
+import { LRUCache } from 'lru-cache';
+import { distinct, memoize } from '../../common/collections.ts';
+import { wordsOf } from '../../input/files/program-name.ts';
+import { WITH_ENVIRONMENT } from '../machine/marked-processes.ts';
+import { inSystem32, outputOf, sharedReading } from '../machine/programs.ts';
+import { listProcesses, type WindowsProcess } from '../machine/windows-processes.ts';
 
 export interface Owner {
   readonly pid: number;
@@ -11,6 +14,8 @@ export interface Owner {
   readonly leaders: readonly number[];
   /** Its program and arguments. */
   readonly command: readonly string[];
+  /** Its variables as `ps` shows them, where there is no `/proc` to ask. */
+  readonly environment?: string;
 }
 
 /** A connection as its owner sees it. */
@@ -19,10 +24,12 @@ export interface Ports {
   readonly remote: number;
 }
 
-const PROGRAM_LIMITS = { timeout: 5_000, maxBuffer: 16 * 2 ** 20, windowsHide: true };
+/** On macOS, its folder is not in every `PATH`. */
+const LSOF = process.platform === 'darwin' ? '/usr/sbin/lsof' : 'lsof';
 const RECENT_OWNERS = 16;
 const KNOWN_MS = 1_000;
-const MAX_ANCESTORS = 32;
+/** How long a process id is taken to mean the same process. */
+const DESCRIBED_MS = 3_000;
 
 /** Undefined if the process has ended, or belongs to another user. */
 export async function findOwner(
@@ -85,42 +92,70 @@ function readInodes(table: string, remote: number): void {
   }
 }
 
+/** By the port that they lead to. Each process has a line with `p` and its id, one with `g` and its group, and one with `n` for each connection. */
+const connectionsTo = memoize((port: number) =>
+  sharedReading(() => outputOf(LSOF, ['-nPw', `-iTCP:${port}`, '-Fpgn'])),
+);
+
+const described = new LRUCache<number, Promise<Pick<Owner, 'command' | 'environment'>>>({
+  max: RECENT_OWNERS,
+  ttl: DESCRIBED_MS,
+});
+
 async function fromLsof({ local, remote }: Ports): Promise<Owner | undefined> {
-  // Each process has a line with `p` and its id, one with `g` and its group, and one with `n` for each connection.
-  const listing = await outputOf('lsof', '-nP', `-iTCP:${local}`, '-Fpgn');
   const isOwn = (line: string): boolean => line.includes(`:${local}->`) && line.endsWith(`:${remote}`);
-  const lines = listing
-    .split(/\n(?=p)/)
+  const lines = (await connectionsTo(remote)())
+    ?.split(/\n(?=p)/)
     .map((entry) => entry.split('\n'))
     .find((own) => own.some(isOwn));
   const [pid, group] = ['p', 'g'].map((field) => Number(lines?.find((line) => line[0] === field)?.slice(1)));
   if (!pid || !group) return undefined;
-  return { pid, leaders: [group], command: wordsOf(await outputOf('ps', '-o', 'args=', '-p', String(pid))) };
+  const description = described.get(pid) ?? describeWithPs(pid);
+  described.set(pid, description, { noUpdateTTL: true });
+  return { pid, leaders: [group], ...(await description) };
 }
 
-/** By its id, the parent and the command line of each process that was seen on Windows. */
-let windowsProcesses = new Map<number, { parent: number; line: string }>();
+async function describeWithPs(pid: number): Promise<Pick<Owner, 'command' | 'environment'>> {
+  const column = async (flags: string, name: string): Promise<string> =>
+    (await outputOf('ps', [flags, '-o', `${name}=`, '-p', String(pid)]))?.trim() ?? '';
+  const [program, line, environment] = await Promise.all([
+    column('ww', 'comm'),
+    column('ww', 'args'),
+    column(WITH_ENVIRONMENT, 'command'),
+  ]);
+  // On macOS `comm` is the program's path, whose spaces `args` does not tell from those between words.
+  const hasPath = program.startsWith('/') && line.startsWith(program);
+  return {
+    command: hasPath ? [program, ...wordsOf(line.slice(program.length))] : wordsOf(line),
+    environment,
+  };
+}
+
+const readConnections = sharedReading(() => outputOf(inSystem32('netstat.exe'), ['-ano']));
+const readProcesses = sharedReading(listProcesses);
+let listed = { processes: new Map<number, WindowsProcess>(), untilMs: 0 };
 
 async function fromNetstat(ports: Ports): Promise<Owner | undefined> {
-  const pid = pidInNetstat(await outputOf('netstat', '-ano'), ports);
+  const pid = pidInNetstat((await readConnections()) ?? '', ports);
   if (pid === undefined) return undefined;
-  if (!windowsProcesses.has(pid)) {
-    const script =
-      'Get-CimInstance Win32_Process | % { $_.ProcessId, $_.ParentProcessId, $_.CommandLine -join [char]9 }';
-    const rows = (await outputOf('powershell', '-NoProfile', '-Command', script)).split('\n');
-    windowsProcesses = new Map(
-      rows.map((row) => {
-        const [id, parent, line = ''] = row.split('\t');
-        return [Number(id), { parent: Number(parent), line }];
-      }),
-    );
+  if (!listed.processes.has(pid) || performance.now() > listed.untilMs)
+    listed = { processes: await readProcesses(), untilMs: performance.now() + DESCRIBED_MS };
+  return {
+    pid,
+    leaders: lineageOf(pid, listed.processes),
+    command: wordsOf(listed.processes.get(pid)?.line),
+  };
+}
+
+/** A process and its ancestors. One that is younger than its child has only got the id of a parent that ended. */
+export function lineageOf(pid: number, processes: ReadonlyMap<number, WindowsProcess>): number[] {
+  const lineage = [pid];
+  for (const id of lineage) {
+    const { parent = 0, createdMs = 0 } = processes.get(id) ?? {};
+    if (parent > 0 && !lineage.includes(parent) && (processes.get(parent)?.createdMs ?? 0) <= createdMs)
+      lineage.push(parent);
   }
-  const leaders = [pid];
-  for (const id of leaders) {
-    const parent = windowsProcesses.get(id)?.parent;
-    if (parent && leaders.length < MAX_ANCESTORS) leaders.push(parent);
-  }
-  return { pid, leaders, command: wordsOf(windowsProcesses.get(pid)?.line) };
+  return lineage;
 }
 
 /** A row is `TCP  127.0.0.1:50712  127.0.0.1:6379  ESTABLISHED  4120`, with the state in the user's language. */
@@ -133,14 +168,6 @@ export function pidInNetstat(listing: string, { local, remote }: Ports): number 
         protocol === 'TCP' && from?.endsWith(`:${local}`) && to?.endsWith(`:${remote}`),
     );
   return Number(row?.at(-1)) || undefined;
-}
-
-async function outputOf(program: string, ...args: string[]): Promise<string> {
-  return (await promisify(execFile)(program, args, PROGRAM_LIMITS)).stdout;
-}
-
-function wordsOf(line: string = ''): string[] {
-  return Array.from(line.matchAll(/"([^"]{0,4096})"|\S{1,4096}/g), ([word, quoted]) => quoted ?? word);
 }
 
 function attempt<Result>(read: () => Result): Result | undefined {

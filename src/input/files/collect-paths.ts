@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { nearestName } from '../../common/nearest-name.ts';
 import { errorCode, errorReason } from '../../common/problems.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { GlobPattern } from './glob-pattern.ts';
 import { type WalkedPath, type WalkOptions, walkFolder } from './walk-folder.ts';
+import { withoutLongPrefix } from './windows-path.ts';
 
 export interface CollectOptions extends WalkOptions {
   baseFolder: string;
@@ -147,8 +148,15 @@ async function fileAbove(path: string): Promise<string | undefined> {
 }
 
 function absolutePath(given: string, baseFolder: string): string {
-  const home = given === '~' || given.startsWith('~/') ? join(homedir(), given.slice(1)) : given;
-  return resolve(baseFolder, home);
+  return resolve(baseFolder, isInHome(given) ? join(homedir(), given.slice(1)) : plainPath(given));
+}
+
+function isInHome(given: string): boolean {
+  return given === '~' || given.startsWith('~/') || given.startsWith(`~${sep}`);
+}
+
+function plainPath(given: string): string {
+  return process.platform === 'win32' ? withoutLongPrefix(given) : given;
 }
 
 /** A path or glob that selects the same files from any base folder. */
@@ -158,11 +166,9 @@ export async function absolutePattern(given: string, baseFolder: string): Promis
 
 /** Undefined for a path that has no wildcard or exists as it is written. The glob library is loaded on demand. */
 async function absoluteGlob(given: string, baseFolder: string): Promise<string | undefined> {
-  if (!/[*?[{]/.test(given) || existsSync(absolutePath(given, baseFolder))) return undefined;
+  if (!/[*?[{]/.test(plainPath(given)) || existsSync(absolutePath(given, baseFolder))) return undefined;
   const { globUnder } = await import('./glob-pattern.ts');
-  const slashed = given.replaceAll(sep, '/');
-  if (slashed.startsWith('~/')) return globUnder(homedir(), slashed.slice(2));
-  return isAbsolute(given) ? posix.normalize(slashed) : globUnder(baseFolder, slashed);
+  return isInHome(given) ? globUnder(homedir(), `.${given.slice(1)}`) : globUnder(baseFolder, given);
 }
 
 async function patternsOf(given: string, baseFolder: string): Promise<GlobPattern[] | undefined> {

@@ -1,6 +1,6 @@
 /** Names a process after the program that its command line is about. */
 
-import { basename, extname } from 'node:path';
+import { win32 } from 'node:path';
 
 /** The name of a command line that tells none. */
 export const UNNAMED = 'output';
@@ -10,6 +10,7 @@ const LAUNCHERS = new Set(
   [
     'node deno bun tsx npm npx pnpm yarn ruby bundle java dotnet go cargo perl php uv poetry pipenv docker podman',
     'sh bash dash zsh env exec run start sudo nohup setsid nice ionice taskset stdbuf time timeout gtimeout xvfb-run flock chroot',
+    'cmd /c /d /s call powershell pwsh py caffeinate',
   ].flatMap((names) => names.split(' ')),
 );
 /** These take a file before the program. */
@@ -19,16 +20,30 @@ const LAUNCHER_WORD =
   /^(?:-.*|\w{1,100}=.*|python[\d.]{0,5}|[\d.,-]{1,20}[smhd]?|(?:SIG)?(?:TERM|KILL|INT|QUIT|HUP))$/s;
 
 export function isCompose(command: readonly string[]): boolean {
-  return command.slice(0, 3).some((word) => /^(?:docker-|podman-)?compose$/.test(basename(word)));
+  return command.slice(0, 3).some((word) => /^(?:docker-|podman-)?compose$/.test(fileOf(word)));
+}
+
+/** The words of a command line, of which those in double quotes may have spaces. */
+export function wordsOf(line: string = ''): string[] {
+  return Array.from(line.matchAll(/"([^"]{0,4096})"|\S{1,4096}/g), ([word, quoted]) => quoted ?? word);
+}
+
+/** `npm` for `C:\nodejs\NPM.CMD`, and `python` for the `Python` of macOS. */
+function fileOf(word: string): string {
+  return win32
+    .basename(word)
+    .toLowerCase()
+    .replace(/\.(?:exe|cmd|bat)$/, '');
 }
 
 /** The word of a command line that names its program. Empty if it has only launchers. */
 export function programWord(command: readonly string[]): string {
   const isLauncher = (word: string, i: number, all: readonly string[]): boolean => {
-    const file = basename(word, '.exe');
+    const file = fileOf(word);
     return (
       BEFORE_OPERAND.has(all[i - 1] ?? '') ||
       LAUNCHERS.has(file) ||
+      LAUNCHERS.has(word.toLowerCase()) ||
       LAUNCHER_WORD.test(file) ||
       LAUNCHER_WORD.test(word)
     );
@@ -41,6 +56,10 @@ export function programWord(command: readonly string[]): string {
 export function programName(command: readonly string[]): string {
   if (isCompose(command)) return 'compose';
   const word = programWord(command);
-  const name = basename(word, extname(word)).replaceAll(':', '-');
-  return !word.includes(' ') && /^\w[\w-]{0,63}$/.test(name) ? name : UNNAMED;
+  const name = win32.parse(word).name.replaceAll(':', '-');
+  // A word with spaces is a script, unless it is a path.
+  return (!word.includes(' ') || (win32.isAbsolute(word) && /\.\w{1,4}$/.test(word))) &&
+    /^\w[\w-]{0,63}$/.test(name)
+    ? name
+    : UNNAMED;
 }

@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { GroupedWarnings } from '../../../src/common/problems.ts';
 import { collectPaths } from '../../../src/input/files/collect-paths.ts';
-import { parseGlob } from '../../../src/input/files/glob-pattern.ts';
+import { globUnder, parseGlob } from '../../../src/input/files/glob-pattern.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 function matches(glob: string, path: string): boolean {
@@ -54,6 +54,49 @@ describe('parseGlob', () => {
   it('stays quick on a pattern made to backtrack and on braces made to explode', () => {
     expect(matches(`/${'*a'.repeat(60)}b`, `/${'a'.repeat(255)}`)).toBe(false);
     expect(parseGlob(`/${'{a,b}'.repeat(40)}*`).length).toBeLessThanOrEqual(1000);
+  });
+});
+
+describe('a glob on Windows', () => {
+  const basesOf = (glob: string): string[] => parseGlob(glob, true).map(({ base }) => base);
+
+  it.each([
+    ['C:\\work', '\\\\nas\\share\\logs\\*.log', '//nas/share/logs/'],
+    ['C:\\work', '//nas/share/*.log', '//nas/share/'],
+    ['C:\\work', '\\\\?\\UNC\\nas\\share\\logs\\*.log', '//nas/share/logs/'],
+    ['C:\\work', '\\\\?\\D:\\logs\\*.log', 'D:/logs/'],
+    ['C:\\work', '\\\\.\\D:\\logs\\*.log', 'D:/logs/'],
+    ['C:\\work', '\\\\?\\Volume{26a21bda}\\logs\\*.log', '//?/Volume{26a21bda}/logs/'],
+    ['C:\\work', '\\\\wsl$\\Ubuntu\\var\\log\\*.log', '//wsl$/Ubuntu/var/log/'],
+    ['C:\\work', 'D:\\*.log', 'D:/'],
+    ['C:\\work', 'C:logs\\*.log', 'C:/work/logs/'],
+    ['D:\\work', '\\logs\\*.log', 'D:/logs/'],
+    ['D:\\work', '..\\..\\*.log', 'D:/'],
+    ['\\\\nas\\share\\logs', '*.log', '//nas/share/logs/'],
+    ['\\\\nas\\share\\logs', '\\old\\*.log', '//nas/share/old/'],
+    ['\\\\nas\\share\\logs', '..\\..\\..\\*.log', '//nas/share/'],
+    ['\\\\?\\UNC\\nas\\share\\logs', '*.log', '//nas/share/logs/'],
+    ['C:\\run [1] (x86) {a,b}', '*.log', 'C:/run [1] (x86) {a,b}/'],
+  ])('in %s, %s looks into %s, also when it is given again', (folder, given, base) => {
+    const glob = globUnder(folder, given, true);
+    expect(basesOf(glob)).toEqual([base]);
+    expect(globUnder('E:\\elsewhere', glob, true)).toBe(glob);
+    expect(['a.log', 'A.LOG', 'a.txt'].map((name) => parseGlob(glob, true)[0]?.match(name))).toEqual([
+      true,
+      true,
+      false,
+    ]);
+  });
+
+  it('can name several servers', () => {
+    expect(basesOf(globUnder('C:\\', '\\\\node{1,2}\\logs\\*.log', true))).toEqual([
+      '//node1/logs/',
+      '//node2/logs/',
+    ]);
+  });
+
+  it('is the only one in which two slashes begin a share', () => {
+    expect(parseGlob(globUnder('/work', '//var/*/a.log', false), false)[0]?.base).toBe('/var/');
   });
 });
 

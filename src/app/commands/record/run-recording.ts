@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { counted } from '../../../common/plural.ts';
 import { pathOperand, shellQuote } from '../../../common/safety/command-line.ts';
+import { assignmentFor } from '../../../common/safety/shell-syntax.ts';
 import { describeFaults } from '../../../experiments/faults/describe.ts';
 import type { CommandOutcome, Recorder } from '../../../experiments/recording/recorder.ts';
 import { Repeats } from '../../../experiments/repeats.ts';
@@ -76,7 +77,7 @@ async function waitForSignal(
   say('set these variables for your programs, and press Ctrl-C when they are done:');
   terminal.out(
     Object.entries(recorder.variables)
-      .map(([name, value]) => `export ${name}=${shellQuote(value)}\n`)
+      .map(([name, value]) => `${assignmentFor(process.platform, name, value)}\n`)
       .join(''),
   );
   const { interruption, system } = recorder;

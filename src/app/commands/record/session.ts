@@ -6,7 +6,8 @@ import { Recorder, type RecordingSettings } from '../../../experiments/recording
 import type { Terminal } from '../define-command.ts';
 import { StatusLine } from './status-line.ts';
 
-const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'];
+/** On Windows, SIGBREAK is Ctrl-Break, and SIGHUP the closing of the console. */
+const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGBREAK'];
 
 export class Session {
   readonly recorder: Recorder;

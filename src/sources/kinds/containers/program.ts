@@ -1,8 +1,10 @@
 /** Runs the user's kubectl or docker, which brings the server's address and credentials. */
 
-import { spawn } from 'node:child_process';
+import type { ChildProcessByStdio } from 'node:child_process';
 import { Readable } from 'node:stream';
+import { spawn } from 'cross-spawn';
 import type { z } from 'zod';
+import { errorCode } from '../../../common/problems.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { SourceContext } from '../../source.ts';
 
@@ -69,15 +71,10 @@ export class Program {
 
   /** The output as it arrives. The program waits while the caller does not read, and is killed when the caller stops. */
   async *pieces(command: Command): AsyncGenerator<PipeText> {
-    const { env, signal } = this.#context;
+    const { signal } = this.#context;
     const [verb] = command;
     signal.throwIfAborted();
-    // Without stdin, a login prompt fails at once and cannot consume the MCP client's messages.
-    const child = spawn(this.#path, this.#argumentsOf(command), {
-      env,
-      stdio: ['ignore', 'pipe', 'pipe'],
-      windowsHide: true,
-    });
+    const child = this.#start(this.#argumentsOf(command));
     const pipes = child.pid === undefined ? [] : [child.stdout, child.stderr];
     const output = new Readable({
       objectMode: true,
@@ -163,6 +160,20 @@ export class Program {
     }
   }
 
+  /** On Windows the program may be a `.cmd` file, which cannot be given every argument. */
+  #start(args: readonly string[]): ChildProcessByStdio<null, Readable, Readable> {
+    try {
+      // Without stdin, a login prompt fails at once and cannot consume the MCP client's messages.
+      return spawn(this.#path, args, {
+        env: this.#context.env,
+        stdio: ['ignore', 'pipe', 'pipe'],
+        windowsHide: true,
+      });
+    } catch (error) {
+      throw this.#notStarted(error);
+    }
+  }
+
   /** A silent log is a gap only if the server still answers. Otherwise the fetch fails, and can be continued. */
   async #silence(verb: string, reason: string): Promise<UserError> {
     if (verb !== 'logs') return this.#failure(verb, reason);
@@ -180,7 +191,8 @@ export class Program {
     );
   }
 
-  #notStarted({ code }: NodeJS.ErrnoException): UserError {
+  #notStarted(error: unknown): UserError {
+    const code = errorCode(error);
     const problem = code === 'ENOENT' ? 'was not found' : `cannot be run (${code})`;
     return new UserError(
       `The program ${this.#path} ${problem}. Install ${this.#name}, or give its full path in the source: #${this.#name}=PATH.`,

@@ -1,0 +1,82 @@
+/** Finds the descendants of a command on Linux and macOS: by their process group, and by a mark that they inherit. */
+
+import { openSync, readdirSync, readFileSync, readlinkSync, unlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { outputNow } from './programs.ts';
+
+/** Descendants inherit this variable, which identifies those that leave the process group. */
+export const MARK = 'DSDEBUG_RECORDING';
+/**
+ * A daemon that sets its title overwrites its environment, so descendants also inherit an open file that has the mark as
+ * its name. Shell scripts use the descriptors up to 9.
+ */
+export const MARK_FD = 19;
+/** The form in which the `ps` of both macOS and Linux adds the environment to each command line. */
+export const WITH_ENVIRONMENT = 'eww';
+
+/** Opens a new file that is deleted at once. Undefined without `/proc` or a folder for it, and only the variable marks. */
+export function openMarker(mark: string): number | undefined {
+  if (readStat('self') === undefined) return undefined;
+  const path = join(tmpdir(), mark);
+  try {
+    const fd = openSync(path, 'wx', 0o600);
+    unlinkSync(path);
+    return fd;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Needs Linux's `/proc`. */
+export function isMarked(pid: string, mark: string): boolean {
+  return hasMarker(pid, mark) || readProcess(pid, 'environ').includes(`${MARK}=${mark}`);
+}
+
+/** The live processes that are in a group or carry a mark. Undefined without `/proc` and `ps`. */
+export function findDescendants(group: number, mark: string): number[] | undefined {
+  const sinceTicks = readStat('self')?.startTicks;
+  if (sinceTicks === undefined) return findWithPs(group, mark);
+  return readdirSync('/proc')
+    .filter((name) => {
+      const stat = /^\d+$/.test(name) ? readStat(name) : undefined;
+      if (stat === undefined || stat.isZombie || stat.startTicks < sinceTicks) return false;
+      return stat.group === group || isMarked(name, mark);
+    })
+    .map(Number);
+}
+
+function findWithPs(group: number, mark: string): number[] | undefined {
+  const columns = ['pid=', 'pgid=', 'stat=', 'command='].flatMap((column) => ['-o', column]);
+  return outputNow('ps', [`ax${WITH_ENVIRONMENT}`, ...columns])
+    ?.split('\n')
+    .flatMap((row) => {
+      const [pid, own, state = ''] = row.trim().split(/ +/, 3);
+      const isOurs = Number(own) === group || row.includes(`${MARK}=${mark}`);
+      return isOurs && Number(pid) > 0 && !state.startsWith('Z') ? Number(pid) : [];
+    });
+}
+
+function hasMarker(pid: string, mark: string): boolean {
+  try {
+    return readlinkSync(`/proc/${pid}/fd/${MARK_FD}`).includes(mark);
+  } catch {
+    return false;
+  }
+}
+
+function readStat(pid: string): { isZombie: boolean; group: number; startTicks: number } | undefined {
+  const text = readProcess(pid, 'stat');
+  // The fields follow the program's name, which is in parentheses and may hold anything.
+  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
+  if (text === '') return undefined;
+  return { isZombie: fields[0] === 'Z', group: Number(fields[2]), startTicks: Number(fields[19]) };
+}
+
+function readProcess(pid: string, file: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, 'latin1');
+  } catch {
+    return '';
+  }
+}

@@ -1,0 +1,45 @@
+/** Runs the programs with which a system without `/proc` tells about its processes. */
+
+import { execFile, execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+const LIMITS = { timeout: 10_000, maxBuffer: 64 * 2 ** 20, windowsHide: true, encoding: 'utf8' } as const;
+
+/** The path of a program of Windows, which would otherwise be looked for in the working directory first. */
+export function inSystem32(name: string): string {
+  const { SystemRoot } = process.env;
+  return SystemRoot ? join(SystemRoot, 'System32', name) : name;
+}
+
+/** Undefined if the program is missing or fails. */
+export async function outputOf(program: string, args: readonly string[]): Promise<string | undefined> {
+  try {
+    return (await promisify(execFile)(program, args, LIMITS)).stdout;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Like `outputOf`, for what must be done before a message is delivered. */
+export function outputNow(program: string, args: readonly string[]): string | undefined {
+  try {
+    return execFileSync(program, args, { ...LIMITS, stdio: ['ignore', 'pipe', 'ignore'] });
+  } catch {
+    return undefined;
+  }
+}
+
+/** Lets a burst of calls share a few readings. Each call gets one that began after it. */
+export function sharedReading<Result>(read: () => Promise<Result>): () => Promise<Result> {
+  let last: Promise<unknown> = Promise.resolve();
+  let next: Promise<Result> | undefined;
+  return () => {
+    next ??= last.then(() => {
+      next = undefined;
+      return read();
+    });
+    last = next.catch(() => {});
+    return next;
+  };
+}
