@@ -7,7 +7,7 @@ import { stripEscapes } from '../text/escapes.ts';
 import { countWords, isStatusName } from './content.ts';
 import { recordOfObject } from './envelopes.ts';
 import { roleOfKey } from './keys.ts';
-import { listsInArray, listsInDocument, listsInObject, type RecordList } from './lists.ts';
+import { hasNoResults, listsInArray, listsInDocument, listsInObject, type RecordList } from './lists.ts';
 import type { Members } from './members.ts';
 import { listsOfOtlp } from './otlp.ts';
 
@@ -31,6 +31,7 @@ export function entriesOfObject(
   const batches = members.time === undefined ? listsOfOtlp(object, context) : undefined;
   if (batches !== undefined) return locate(batches, object, text, context);
   const lists = listsInObject(object, members) ?? (fillsFile ? listsInDocument(object, members) : undefined);
+  if (lists === undefined && fillsFile && hasNoResults(object, members) && !saysSomething(object)) return [];
   return lists && [...headOf(object, lists, text, context), ...locate(lists, object, text, context)];
 }
 

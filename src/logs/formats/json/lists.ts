@@ -37,6 +37,18 @@ export function listsInDocument(object: JsonObject, members: Members): RecordLis
   return longest !== undefined && longest.elements.length >= minimum ? [longest] : undefined;
 }
 
+const RESULT_LIST = /^(?:hits|results?|events|logs|entries|records|rows|items|data)$/i;
+
+/** Whether an object is the answer to a search that found nothing: it is no record, and its list of results is empty. */
+export function hasNoResults(object: JsonObject, members: Members): boolean {
+  const isEmpty = (holder: JsonObject): boolean =>
+    Object.entries(holder).some(
+      ([key, value]) => RESULT_LIST.test(key) && Array.isArray(value) && value.length === 0,
+    );
+  if ((members.time ?? members.message) !== undefined || hasOwnLevel(members)) return false;
+  return [object, membersOf(object.hits), membersOf(object.data)].some(isEmpty);
+}
+
 /** The longest list of objects that is in no other list. */
 function longestList(object: JsonObject, above: JsonObject, depth: number): RecordList | undefined {
   const shared = { ...above, ...labelsOf(object, depth) };
