@@ -41,6 +41,7 @@ const MAX_TESTED = 300;
 export const MIN_TESTED = 3;
 /** The share of the bad units that have a feature must differ from that of the good ones by this much. */
 export const MIN_GAP = 1 / 3;
+/** A feature whose shares differ by this much splits the units as a cause would. */
 const CLEAN_GAP = 0.85;
 /** A race is in all runs that fail, but does no harm in some others. */
 const NECESSARY_GAP = 0.6;
