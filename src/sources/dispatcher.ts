@@ -2,10 +2,21 @@
 
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Agent, type Dispatcher, EnvHttpProxyAgent, errors, interceptors, request } from 'undici';
+import {
+  Agent,
+  buildConnector,
+  type Dispatcher,
+  errors,
+  interceptors,
+  Pool,
+  ProxyAgent,
+  request,
+  Socks5ProxyAgent,
+} from 'undici';
 import { errorCode } from '../common/problems.ts';
 import { UserError } from '../common/user-error.ts';
-import type { Endpoint, Environment } from './source.ts';
+import type { ProxyServer } from './proxy.ts';
+import type { Endpoint } from './source.ts';
 
 const MAX_REDIRECTS = 3;
 const MAX_RETRIES = 3;
@@ -13,25 +24,56 @@ const FIRST_PAUSE_MS = 250;
 /** A server that asks for a longer pause is not waited for. */
 const MAX_PAUSE_MS = 60_000;
 const TRANSIENT = /^(?:ECONNRESET|ECONNREFUSED|EPIPE|EAI_AGAIN|UND_ERR_SOCKET)$/;
-const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;
 
-/** Honors `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`, except for this machine's own addresses. */
-export function dispatcherFor(endpoint: Endpoint, url: URL, env: Environment): Dispatcher {
+type Tls = Partial<Record<'ca' | 'cert' | 'key', Buffer>>;
+
+export function dispatcherFor(endpoint: Endpoint, url: URL, proxy: ProxyServer | undefined): Dispatcher {
   const tls = {
     ...(endpoint.caFile && { ca: readPem(endpoint.caFile) }),
     ...(endpoint.certFile && { cert: readPem(endpoint.certFile) }),
     ...(endpoint.keyFile && { key: readPem(endpoint.keyFile) }),
   };
-  const agent = LOOPBACK.test(url.hostname)
-    ? new Agent({ connect: tls })
-    : new EnvHttpProxyAgent({
-        connect: tls,
-        requestTls: tls,
-        httpProxy: env.http_proxy ?? env.HTTP_PROXY ?? '',
-        httpsProxy: env.https_proxy ?? env.HTTPS_PROXY ?? '',
-        noProxy: env.no_proxy ?? env.NO_PROXY ?? '',
-      });
+  const agent = proxy ? agentThrough(proxy, url, tls) : new Agent({ connect: tls });
   return agent.compose(stayOn(url.origin), interceptors.redirect({ maxRedirections: MAX_REDIRECTS }));
+}
+
+/** Only an `https://` server gets a tunnel, since many proxies allow CONNECT to port 443 alone. */
+function agentThrough({ origin, login }: ProxyServer, server: URL, requestTls: Tls): Dispatcher {
+  if (origin.startsWith('socks5:')) {
+    const options = { requestTls, ...login };
+    return new Socks5ProxyAgent(origin, options);
+  }
+  const headers = login ? { 'proxy-authorization': `Basic ${login.basic}` } : {};
+  if (server.protocol === 'http:')
+    return proxyPool(origin, requestTls).compose(forwardTo(origin, server, headers));
+  return new ProxyAgent({ uri: origin, requestTls, headers, clientFactory: () => proxyPool(origin, {}) });
+}
+
+/**
+ * Connections to a proxy, whose certificate is checked against its own name or address. undici would use the `host`
+ * header, or for a tunnel send an address as the TLS server name, which Node refuses.
+ */
+function proxyPool(origin: string, tls: Tls): Pool {
+  const connect = buildConnector(tls);
+  return new Pool(origin, { connect: (options, done) => connect({ ...options, servername: '' }, done) });
+}
+
+/** Sends each request to a proxy, with the server's whole URL. undici's `proxyTunnel` does so only without TLS. */
+function forwardTo(proxy: string, server: URL, login: object): Dispatcher.DispatcherComposeInterceptor {
+  return (dispatch) => (options, handler) => {
+    const given = options.headers;
+    // After a redirect, names and values alternate in one list.
+    const own = Array.isArray(given)
+      ? Object.fromEntries(given.flatMap((name, i) => (i % 2 === 0 ? [[name, given[i + 1]]] : [])))
+      : given;
+    const forwarded = {
+      ...options,
+      origin: proxy,
+      path: server.origin + options.path,
+      headers: { host: server.host, ...own, ...login },
+    };
+    return dispatch(forwarded, handler);
+  };
 }
 
 /**

@@ -8,6 +8,7 @@ import { errorCode, errorMessage } from '../common/problems.ts';
 import { isSecretName, removeSecrets } from '../common/safety/mask-secrets.ts';
 import { UserError } from '../common/user-error.ts';
 import { dispatcherFor, pauseAskedBy, requestWithRetries } from './dispatcher.ts';
+import { type ProxyServer, proxyFor } from './proxy.ts';
 import type { Endpoint, SourceContext } from './source.ts';
 
 /** How long a server may say nothing, over all requests since its last answer. */
@@ -22,6 +23,8 @@ const MAX_ERROR_BYTES = 64 * 2 ** 10;
 const RETRIED = [429, 502, 503, 504];
 /** How a server may answer on a route that it has closed or does not have. */
 const NO_ROUTE = [403, 404, 500];
+/** What a proxy answers itself if it may not or cannot reach the server. */
+const FROM_PROXY = [403, 502, 503, 504];
 const SILENCE = /^UND_ERR_(?:HEADERS|BODY)_TIMEOUT$/;
 const TENANT_HEADER = /tenant|org-?id|accountid|projectid/;
 const GRAFANA_ADVICE =
@@ -84,6 +87,7 @@ export class HttpClient {
   readonly #base: URL;
   readonly #headers: Record<string, string>;
   readonly #dispatcher: Dispatcher;
+  readonly #proxy: ProxyServer | undefined;
   readonly #endpoint: Endpoint;
   readonly #context: SourceContext;
   readonly #secrets: readonly string[];
@@ -97,8 +101,9 @@ export class HttpClient {
     this.#context = context;
     this.#base = parseUrl(endpoint.url);
     const { authorization, secrets } = loginOf(endpoint, this.#base);
-    this.#secrets = secrets;
-    for (const secret of secrets) context.addSecret(secret);
+    this.#proxy = proxyFor(this.#base, context.env);
+    this.#secrets = [...secrets, ...(this.#proxy?.secrets ?? [])];
+    for (const secret of this.#secrets) context.addSecret(secret);
     this.#headers = { 'accept-encoding': 'gzip', 'user-agent': 'dsdebug' };
     for (const [name, value] of Object.entries({ authorization, ...endpoint.headers }))
       if (value) this.#headers[name] = value;
@@ -106,7 +111,7 @@ export class HttpClient {
     this.#base.password = '';
     const tenant = Object.entries(this.#headers).filter(([name]) => TENANT_HEADER.test(name));
     context.identify(`${this.#base.origin}${this.#base.pathname} ${tenant}`);
-    this.#dispatcher = dispatcherFor(endpoint, this.#base, context.env);
+    this.#dispatcher = dispatcherFor(endpoint, this.#base, this.#proxy);
   }
 
   /** The parsed response. Integers above 2^53 lose precision: ask for them as strings, or use `text`. */
@@ -154,7 +159,7 @@ export class HttpClient {
       const reason = errorMessage(error) || errorCode(error);
       if (body) throw new ResponseBrokeOff(`The server's answer broke off (${reason}).`);
       throw new UserError(
-        `The request to the server failed (${reason}). Check that it runs, and its address and CA file; dsdebug doctor tests each source.`,
+        `The request to the server failed (${reason}). Check that it runs, and its address and CA file; dsdebug doctor tests each source.${this.#proxyNote()}`,
       );
     }
   }
@@ -213,11 +218,20 @@ export class HttpClient {
     return removeSecrets(text, this.#secrets).slice(0, 500).replace(/\s+/g, ' ').trim();
   }
 
+  #proxyNote(): string {
+    if (this.#proxy === undefined) return '';
+    const { origin, variable } = this.#proxy;
+    return ` The request went to the proxy ${origin}, from ${variable}; to bypass it, add the server to no_proxy.`;
+  }
+
   #refusal(status: number, body: string, retryAfterMs: number): HttpError {
     let advice = '';
     if (status === 401 || status === 403)
       advice = ` Check the credentials in ${this.#endpoint.credentialVariables}.`;
     else if (retryAfterMs > 0) advice = ` It asks to try again in ${Math.ceil(retryAfterMs / 1000)} s.`;
+    else if (status === 407 && this.#proxy)
+      advice = ` Check the proxy's USER:PASSWORD@ in ${this.#proxy.variable}.`;
+    if (FROM_PROXY.includes(status)) advice += this.#proxyNote();
     const meaning = status === 429 ? ' (too many requests)' : '';
     const quoted = body.trim() === '' ? '.' : `: ${this.#excerpt(body)}`;
     const said = isGrafanaPage(body) ? `. ${GRAFANA_ADVICE}` : quoted;
