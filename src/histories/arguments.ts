@@ -36,7 +36,7 @@ export const checkHistoryInput = z.strictObject({
     type: 'array',
     items: { anyOf: scalars },
   })
-    .describe('HistoryValue before the first operation')
+    .describe('Value before the first operation')
     .optional()
     .register(flag, { form: 'json', help: 'Initial value of each object, as JSON' }),
   nil_read: z

@@ -1,6 +1,7 @@
 import { groupBy, tally } from '../common/collections.ts';
 import { highestFirst } from '../common/counting.ts';
 import { counted, plural } from '../common/plural.ts';
+import { UserError } from '../common/user-error.ts';
 import type { HistoryArguments } from './arguments.ts';
 import { AnomalyList, type CheckBudget, type CheckResult } from './check.ts';
 import { type ClientOperation, describeClient, isFunction, resolveFunction } from './operation.ts';
@@ -17,7 +18,8 @@ export function checkBank(operations: readonly ClientOperation[], request: Histo
       : [];
   });
   const given = totalBalance(jsonToValue(request.initial_value));
-  const expected = given ?? mostCommon(reads.map(({ balances }) => totalBalance(balances) ?? 0));
+  const expected =
+    given ?? mostCommon(reads.map(({ balances }) => totalBalance(balances) ?? 0).filter(Number.isFinite));
   for (const { operation, balances } of reads) {
     const who = describeClient(operation);
     const missing = [...balances].find(([, balance]) => typeof balance !== 'number');
@@ -88,6 +90,10 @@ export function checkCounter(operations: readonly ClientOperation[], request: Hi
     const f = resolveFunction(operation, ['add', 'decrement', 'read'], 'counter');
     if (f !== 'read') {
       const amount = (typeof operation.input === 'number' ? operation.input : 1) * (f === 'add' ? 1 : -1);
+      if (!Number.isFinite(amount))
+        throw new UserError(
+          `Line ${operation.line}: a counter that changes by ${amount} has no bounds to check. Expected a finite number; remove the operation, or choose another "model".`,
+        );
       const sum =
         amount > 0
           ? ends

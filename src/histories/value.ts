@@ -36,7 +36,7 @@ export function jsonToValue(json: unknown): HistoryValue {
   return new Map(Object.entries(json).map(([key, member]) => [key, jsonToValue(member)]));
 }
 
-/** A `Map` key that is the same for equal values. */
+/** A key that is identical for equal values. A read of NaN equals a write of it. */
 export function valueKey(value: HistoryValue): string | number {
-  return typeof value === 'number' ? value : canonicalize(value);
+  return typeof value === 'number' && !Number.isNaN(value) ? value : canonicalize(value);
 }

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { UserError } from '../../src/common/user-error.ts';
 import { parseHistory } from '../../src/histories/read/parse.ts';
-import { checkText } from './check-text.ts';
+import { checkText, sequential } from './check-text.ts';
 
 /** One write and one read of it, in each supported format. */
 const FORMATS: [string, string][] = [
@@ -101,6 +101,51 @@ describe('a history', () => {
     ['0 :invoke :dance 1', /No model fits.*dance/],
   ])('is rejected with the reason if invalid: %.40s', async (text, message) => {
     await expect(checkText(text)).rejects.toThrow(message);
+  });
+});
+
+describe("EDN's symbolic numbers", () => {
+  const parsed = (written: string) =>
+    parseHistory(`{:process 0, :type :ok, :f :write, :value ${written}}`).events[0]?.value;
+
+  it.each<[string, unknown]>([
+    ['##NaN', Number.NaN],
+    ['##Inf, :time 1', Infinity],
+    ['[##-Inf,##Inf 1 (##NaN)]', [-Infinity, Infinity, 1, [Number.NaN]]],
+    ['{##Inf #{##NaN}}', new Map([['Infinity', [Number.NaN]]])],
+    ['[#_##NaN #_ ##Inf 1]', [1]],
+    ['[\n##NaN;why\n]', [Number.NaN]],
+    ['[\\" ##NaN \\; ##Inf]', ['"', Number.NaN, ';', Infinity]],
+    ['[1 ; 5" of ##Inf\n ##NaN 9007199254740993]', [1, Number.NaN, '9007199254740993']],
+    ['"a \\" ##NaN "', 'a " ##NaN '],
+    ['[:##NaN a##Inf]', ['##NaN', 'a##Inf']],
+  ])('are read only as whole values: %j', (written, value) => {
+    expect(parsed(written)).toEqual(value);
+  });
+
+  it.each([
+    ['##NaN', '##NaN', 'valid'],
+    ['##Inf', '##Inf', 'valid'],
+    ['##Inf', '##-Inf', 'invalid'],
+    ['##NaN', '"NaN"', 'invalid'],
+    ['1', '##NaN', 'invalid'],
+  ])('make a write of %s and a read of %s %s', async (written, read, verdict) => {
+    const register = sequential(`0 write ${written}`, `1 read ${read}`);
+    expect(await checkText(register, { initial_value: 0 })).toMatchObject({ verdict });
+    const list = sequential(`0 txn [[:append :x ${written}]]`, `1 txn [[:r :x [${read}]]]`);
+    expect(await checkText(list)).toMatchObject({ verdict });
+    const set = sequential(`0 add ${written}`, `1 read #{${read}}`);
+    expect(await checkText(set, { model: 'set' })).toMatchObject({ verdict });
+  });
+
+  it('are never the total of a bank', async () => {
+    const reads = sequential('0 read {0 ##NaN, 1 5}', '0 read {0 ##NaN, 1 5}', '0 read {0 5, 1 5}');
+    expect(JSON.stringify(await checkText(reads, { model: 'bank' }))).toContain('NaN instead of 10');
+  });
+
+  it('are refused as the change of a counter', async () => {
+    const text = sequential('0 add ##NaN', '1 read 1');
+    await expect(checkText(text, { model: 'counter' })).rejects.toThrow(/Line 1: .* changes by NaN/);
   });
 });
 

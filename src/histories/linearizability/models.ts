@@ -56,7 +56,11 @@ export function registerModel({ initial, nilIsUnknown, emptyIsNil }: RegisterOpt
 }
 
 function equals(a: HistoryValue, b: HistoryValue): boolean {
-  return a === b || (typeof a === 'object' && typeof b === 'object' && canonicalize(a) === canonicalize(b));
+  return (
+    a === b ||
+    Object.is(a, b) ||
+    (typeof a === 'object' && typeof b === 'object' && canonicalize(a) === canonicalize(b))
+  );
 }
 
 function appended(state: HistoryValue, more: HistoryValue): HistoryValue {

@@ -109,7 +109,7 @@ function readRecord(given: HistoryValue, line: number): HistoryEvent {
     value,
     line,
     ...(key !== undefined && { key }),
-    ...(typeof index === 'number' && { index }),
+    ...(typeof index === 'number' && Number.isFinite(index) && { index }),
     ...(time !== undefined && { time }),
   };
 }

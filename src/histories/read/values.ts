@@ -8,8 +8,11 @@ const MAX_DEPTH = 200;
 const CLOSERS: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' };
 /** A bracket, or a string, character or comment, in which brackets do not count. */
 const BRACKET = /[[\]{}()]|"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\.|;.*/g;
-/** A string, or an integer that a float may not hold. */
-const LONG_INTEGER = /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|(?<![\w.+-])(-?\d{16,400})N?(?![\w.-])/g;
+/** An integer that a float may not hold, `##NaN`, `##Inf` or `##-Inf`; or a string, character or comment to skip. */
+const SPECIAL_NUMBER =
+  /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\.|;.*|(?<![\w.+-])(-?\d{16,400})N?(?![\w.-])|(?<=^|[\s,[\]{}()"]|#_)##(NaN|-?Inf)(?![^\s,[\]{}()";])/g;
+/** The EDN parser takes `##NaN` for a tag, so such a number is passed to it as a string with this tag. */
+const NUMBER_TAG = 'dsdebug/number';
 
 const EDN_OPTIONS = {
   mapAs: 'map',
@@ -18,7 +21,7 @@ const EDN_OPTIONS = {
   keywordAs: 'string',
   symbolAs: 'string',
   charAs: 'string',
-  tagHandlers: { inst: String },
+  tagHandlers: { inst: String, [NUMBER_TAG]: Number },
 } as const;
 
 /**
@@ -45,10 +48,16 @@ export function collectionEnd(text: string, start: number, line: number): number
  * @throws UserError on a syntax error
  */
 export function parseValue(text: string, isJson: boolean, line: number): HistoryValue {
-  const exact = text.replace(LONG_INTEGER, (token, digits: string | undefined, at: number) => {
-    const isKeyword = !isJson && text[at - 1] === ':';
-    return digits === undefined || isKeyword || Number.isSafeInteger(Number(digits)) ? token : `"${digits}"`;
-  });
+  const exact = text.replace(
+    SPECIAL_NUMBER,
+    (token, digits: string | undefined, symbol: string | undefined, at: number) => {
+      if (symbol !== undefined) return `#${NUMBER_TAG} "${symbol.replace('Inf', 'Infinity')}"`;
+      const isKeyword = !isJson && text[at - 1] === ':';
+      return digits === undefined || isKeyword || Number.isSafeInteger(Number(digits))
+        ? token
+        : `"${digits}"`;
+    },
+  );
   try {
     return isJson ? jsonToValue(JSON.parse(exact)) : ednToValue(parseEDNString(exact, EDN_OPTIONS));
   } catch (error) {
