@@ -1,14 +1,10 @@
 import { cpSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, expectTypeOf, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
-  type AnalyzeLogsAnswer,
-  type AnalyzeLogsPage,
   analyzeLogs,
   checkHistory,
-  type Finding,
-  type Memory,
   matchFailurePattern,
   openMemory,
   queryLogs,
@@ -27,17 +23,15 @@ describe('the library', () => {
   it('uses an analysis in later calls', async () => {
     const analysis = await analyzeLogs({ paths }, { baseFolder });
     expectValidAnswer('analyze_logs', analysis);
-    expectTypeOf<AnalyzeLogsAnswer['findings']>().toEqualTypeOf<Finding[] | undefined>();
     expect(analysis.findings?.[0]?.pattern).toBe('network-partition');
     const { analysis_id } = analysis;
     expect((await queryLogs({ analysis_id, limit: 2 })).records).toHaveLength(2);
     expect((await matchFailurePattern({ analysis_id })).matches?.[0]?.pattern).toBe('network-partition');
   });
 
-  it('gives the page its own type', async () => {
+  it('gives the page without the fields', async () => {
     const answer = await analyzeLogs({ paths, format: 'text' }, { baseFolder });
     expectValidAnswer('analyze_logs', answer);
-    expectTypeOf(answer).toEqualTypeOf<AnalyzeLogsPage>();
     expect(Object.keys(answer)).toEqual(['verdict', 'analysis_id', 'root', 'page']);
     expect(answer.page).toContain('\nSuspects\netcd3');
   });
@@ -163,7 +157,7 @@ function logWith(text: string): string {
   return path;
 }
 
-async function memoryAt(path: string | undefined): Promise<Memory> {
+async function memoryAt(path: string | undefined): ReturnType<typeof openMemory> {
   const memory = await openMemory({ path });
   onTestFinished(() => memory.close());
   return memory;
