@@ -68,7 +68,7 @@ const fields = {
   }),
   expected: texts('Harmless log messages').register(flag, {
     form: 'repeated',
-    help: 'A log message that is harmless; analyses list it as steady',
+    help: 'A log message that is harmless; analyses count it as background',
   }),
   baseline: z
     .boolean()

@@ -345,7 +345,7 @@ function checkWindow(
   const span = spanOf(dated);
   if (span === undefined)
     throw new UserError(
-      '"since" and "until" need series with dates, but these have only row numbers or elapsed times; omit both, and the change is looked for',
+      '"since" and "until" need series with dates, but these have only row numbers or elapsed times; omit both to search the whole series',
     );
   if (!dated.some(({ times }) => times.some((time) => time >= sinceMs && time <= untilMs)))
     throw new UserError(

@@ -68,7 +68,7 @@ export function fitStateAnswer(
     measure: jsonBytes,
   });
   const field = commonField
-    ? ` (${commonField.count} of all are in the field ${truncateText(commonField.name, 60)})`
+    ? ` (${commonField.count} of all differences are in the field ${truncateText(commonField.name, 60)})`
     : '';
   const describe = memoize((difference: StateDifference) =>
     describeDifference(difference, answer.nodes, trees),

@@ -19,7 +19,7 @@ const NOTES: Readonly<Record<Caveat, string>> = {
   tombstone: 'Deleted on some nodes and absent on the others: the tombstone has not arrived, or was purged.',
   'equal-snapshots': 'The clocks of the snapshots are equal, so the update may be lost rather than late.',
   'version-only': 'A version, not data.',
-  reordered: 'The same items in another order. If the list is a set, this is no fault.',
+  reordered: 'The same items in another order. If the list is a set, this is not a fault.',
   prefix: 'The shorter lists are prefixes of the longest, as when an append-only log lags.',
   members: 'The lists are in different orders; shown are the items that not all of them have.',
   // The summary says it once.

@@ -106,6 +106,6 @@ export function gapsOfSpans({ unread, spanFiles, store }: LoadedSpans): string[]
     unread.length > 0
       ? `the time budget ran out before the spans of ${names} were read`
       : damaged > 0 && `the spans of ${counted(damaged, 'file')} were not read in full (see warnings)`,
-    store.sampling > 1 && `1 in ${store.sampling} traces was tested, and only those are counted`,
+    store.sampling > 1 && `only 1 in ${store.sampling} traces was tested and counted`,
   ].filter((gap) => gap !== false);
 }

@@ -74,10 +74,10 @@ interface DoctorCheck {
 
 function nodeCheck(node: string): DoctorCheck {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  const ok = major > 20 || (major === 20 && minor >= 19);
+  const ok = major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
   return {
     ok,
-    text: `dsdebug ${packageVersion()} on Node ${process.versions.node} (${node})${ok ? '' : '; it needs Node 20.19 or later'}`,
+    text: `dsdebug ${packageVersion()} on Node ${process.versions.node} (${node})${ok ? '' : '; it needs Node ^20.19 or >=22.12'}`,
   };
 }
 

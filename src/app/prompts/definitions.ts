@@ -196,7 +196,7 @@ const verifyFix: PromptSpec = {
 const writePostmortem: PromptSpec = {
   name: 'write_postmortem',
   title: 'Write a postmortem',
-  description: 'Completes the report of an analysis to a blameless postmortem, with log lines as evidence.',
+  description: 'Turns the report of an analysis into a blameless postmortem, with log lines as evidence.',
   arguments: [
     {
       name: 'analysis_id',

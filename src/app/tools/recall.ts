@@ -74,7 +74,7 @@ async function learnFromAnalysis(
   const warnings = [...(kept.warnings ?? [])];
   if (!baseline && expected === undefined && incident.length === 0 && recognition.place === undefined)
     warnings.push(
-      `${id} shows no ${hasIncident ? 'line that identifies its ' : ''}incident, so this memory will hardly be recognized from logs. Give "symptoms", and quote a line in "evidence".`,
+      `${id} shows no ${hasIncident ? 'line that identifies its ' : ''}incident, so this memory is unlikely to be recognized from logs. Give "symptoms", and quote a line in "evidence".`,
     );
   if (!baseline)
     return {

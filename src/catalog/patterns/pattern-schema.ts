@@ -36,7 +36,7 @@ const stated = z.strictObject({
       'writer: the node that logs it, unless it passes on the error of a server. peer: the one that the lines name. common: the one, writer or peer, that has the fault with the most others. none: the lines do not tell',
     ),
   title: textWithNode.describe('<node> is the culprit, or with `culprit: none` the writer'),
-  min_lines: z.int().min(1).default(1).describe('Fewer lines are no finding'),
+  min_lines: z.int().min(1).default(1).describe('Fewer lines are not a finding'),
   risk: z.boolean().default(false).describe('Nothing has failed yet'),
 });
 

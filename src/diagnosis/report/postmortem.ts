@@ -97,13 +97,13 @@ function suspects({ answer, diagnosis, lines }: ReportDraft): Block[] {
     answer,
     sanitize(diagnosis.suspects.map(({ nodes }) => [...nodes])),
   );
-  const label = 'Map of the system, with the suspects and those who suffer marked';
+  const label = 'Map of the system, with the suspects and the affected services marked';
   return [
     ...(map ? [{ chart: 'serviceMap', label, data: sanitize(map.chart) }] : []),
     ...(map?.hidden
       ? [{ paragraph: { faint: `The map leaves out ${counted(map.hidden, 'distant link')}.` } }]
       : []),
-    { head: ['Suspect', 'Why', 'Suffering from it', 'Source'], table },
+    { head: ['Suspect', 'Why', 'Affected', 'Source'], table },
   ];
 }
 

@@ -58,7 +58,7 @@ export function otherEnding(
   const limitMs = Math.max(FAR_LONGER.factor * usualMs, usualMs + FAR_LONGER.ms);
   const endingOf = (item: number): string | undefined => {
     if (isFault(item)) return undefined;
-    if (statusOf(item) === CLIENT_CLOSED) return 'was given up by its client';
+    if (statusOf(item) === CLIENT_CLOSED) return 'was abandoned by its client';
     if (outcomeOf(item) === 'failed') return 'failed';
     if (outcomeOf(item) === 'rejected') return 'was rejected';
     return durationOf(item) > limitMs ? `took over ${rounded(limitMs)} ms` : undefined;

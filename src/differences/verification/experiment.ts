@@ -166,7 +166,7 @@ export function recurs(old: Disturbance, now: readonly Disturbance[]): boolean {
 }
 
 export function lackOfDisturbance(name: Disturbance): string {
-  return `the earlier logs show a ${name}, and these do not; bring it about again`;
+  return `the earlier logs show a ${name}, and these do not; trigger it again`;
 }
 
 /** Why the later runs may have been picked for having passed. */

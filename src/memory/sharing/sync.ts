@@ -193,7 +193,7 @@ function planDeletions(
     if (editsOf(db, id, root) !== undefined) {
       problems.set(
         id,
-        `Somebody else deleted ${id}, which you have edited. To keep it, run dsdebug memory sync ${id}; to let it go, dsdebug memory delete ${id}.`,
+        `Somebody else deleted ${id}, which you have edited. To keep it, run dsdebug memory sync ${id}; otherwise run dsdebug memory delete ${id}.`,
       );
       continue;
     }

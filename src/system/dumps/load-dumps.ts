@@ -80,7 +80,7 @@ export async function loadDumps(
   }
   if (late > 0 && performance.now() < deadlineMs)
     loaded.warnings.push(
-      `The time budget left ${counted(late, 'file')} unsearched for thread dumps. Pass fewer files to have any read.`,
+      `The time budget left ${counted(late, 'file')} unsearched for thread dumps. Pass fewer files.`,
     );
   if (cut > 0) loaded.gaps.push(`${counted(cut, 'file')} with dumps could not be read to the end`);
   return loaded;

@@ -148,7 +148,7 @@ function verdict({ suspects = [], summary }: TraceAnswer): Block[] {
 
 function traceTable(rows: readonly TraceRow[]): Block {
   return {
-    head: ['Trace', 'Start', 'Root', 'Duration', 'Spans', 'Failed', 'TraceAnomaly score'],
+    head: ['Trace', 'Start', 'Root', 'Duration', 'Spans', 'Failed', 'Anomaly score'],
     table: rows.map(({ trace_id, start, root, duration_ms, spans, errors, anomaly_score }, i): Text[] => [
       { link: label(trace_id), opens: traceDetailId(i) },
       start ?? '',

@@ -102,7 +102,7 @@ export class ChromeEvents {
     const problems = [
       isDamaged && `only the first ${counted(MAX_EVENTS, 'event')} were read`,
       this.#others > 0 &&
-        `${counted(this.#others, 'event')} left out: counters, flows and samples are no spans`,
+        `${counted(this.#others, 'event')} left out: counters, flows and samples are not spans`,
       isRelative && 'its times have no date, and are shown from 1970-01-01',
     ];
     return { problems: problems.filter((problem) => problem !== false), isDamaged };

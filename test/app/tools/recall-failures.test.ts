@@ -104,7 +104,7 @@ describe('a memory of a failure that every earlier run has', () => {
   it('comes with a warning if no line tells the failure', async () => {
     const { remember } = await setUp(testRuns('before', 3, 'INFO job added id=job-0'));
     expect((await remember('before')).warnings).toEqual([
-      expect.stringContaining('will hardly be recognized'),
+      expect.stringContaining('is unlikely to be recognized'),
     ]);
   });
 });

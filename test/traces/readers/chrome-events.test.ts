@@ -42,7 +42,7 @@ describe("Chrome's trace events", () => {
     const traceEvents = [...COMPLETE, on('C', 'memory', 5)];
     const { start, warnings } = await spansOf({ traceEvents, baseTimeNanoseconds: 1_700_000_000e9 });
     expect(start).toMatch(/^2023-11-14T22:13:20/);
-    expect(warnings.join()).toMatch(/^rank0.json: 1 event left out[^,]*, flows and samples are no spans$/);
+    expect(warnings.join()).toMatch(/^rank0.json: 1 event left out[^,]*, flows and samples are not spans$/);
   });
 
   it('keep threads and successive events apart', async () => {

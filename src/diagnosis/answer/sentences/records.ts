@@ -41,7 +41,7 @@ export function describeRecords(run: Run, fact: RecordFact): Wording {
     }
     case 'no-majority': {
       const sentence = `${fact.away.length} of ${nodes.length} members were down or cut off${when}: ${nameAll(fact.away)}`;
-      return { sentence, row: `${sentence}. The others are no majority of the members that have a log` };
+      return { sentence, row: `${sentence}. The others are not a majority of the members that have a log` };
     }
   }
 }

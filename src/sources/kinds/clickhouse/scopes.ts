@@ -62,7 +62,7 @@ export async function tableOfScope(
   if (found !== undefined && other === undefined) return found;
   throw new UnknownName(
     found === undefined
-      ? `"scope" is '${scope.slice(0, 100)}', which is no table of logs or spans that this source allows.`
+      ? `"scope" is '${scope.slice(0, 100)}', which is not a table of logs or spans that this source allows.`
       : `Several databases have a table '${scope}'. Write "scope" as DATABASE.TABLE.`,
   );
 }

@@ -269,7 +269,7 @@ async function guessUnit(client: ClickHouseClient, from: string, { sql }: Column
     )
     .catch((error: unknown) => {
       if (!isServerLimit(error)) throw error;
-      throw new UserError("The server's limits forbid a look at the time column. Set the option time_unit.");
+      throw new UserError("The server's limits prevent sampling the time column. Set the option time_unit.");
     });
   const value = row?._ds_time ?? 0;
   if (value < 1e11) return 's';

@@ -22,7 +22,7 @@ type LogCursor = z.infer<typeof logCursorSchema>;
 export function parseCursor<Value>(cursor: FetchCursor, schema: z.ZodType<Value>): Value {
   const { data } = schema.safeParse(cursor);
   if (data === undefined)
-    throw new UserError('The position of the earlier fetch cannot be read. Fetch anew.');
+    throw new UserError('The position of the earlier fetch cannot be read. Fetch the window again.');
   return data;
 }
 

@@ -26,5 +26,5 @@ export function troubleWarnings(
     TROUBLED_SHOWN,
     ({ name, problems }) => `${name} (${problems.filter(Boolean).join(', ')})`,
   );
-  return troubled.length === 0 ? [] : [`Restarted or not well now: ${list}.`];
+  return troubled.length === 0 ? [] : [`Restarted, or unhealthy now: ${list}.`];
 }

@@ -86,6 +86,6 @@ export async function describeLabels(
 
 export function notLoki(): UserError {
   return new UserError(
-    "The answer is not that of a Loki log query. Check that the source's URL is Loki's address without /loki/api/v1, and that the selector is no metric query.",
+    "The answer is not that of a Loki log query. Check that the source's URL is Loki's address without /loki/api/v1, and that the selector is not a metric query.",
   );
 }

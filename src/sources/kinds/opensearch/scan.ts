@@ -66,7 +66,7 @@ export async function* scan(view: PointInTime, window: IndexWindow): AsyncGenera
     } else if (hits.length === 0) {
       if (size < wanted || size === MAX_SIZE)
         throw new UserError(
-          'More shards than a page has documents tie at one time. Narrow the index pattern.',
+          'Too many shards have documents with the same timestamp to page through them. Narrow the index pattern.',
         );
       size = Math.min(size * 2, MAX_SIZE);
     } else {

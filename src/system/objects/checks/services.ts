@@ -245,7 +245,7 @@ export const wrongAddress: Check = ({ cluster }) =>
     const hint = workload
       ? `only a ${workload.kind} has that name`
       : elsewhere
-        ? `there is outgoing in namespace ${elsewhere.metadata.namespace}`
+        ? `there is one in namespace ${elsewhere.metadata.namespace}`
         : near && `nearest: ${near}`;
     const mayBeFiltered = cluster.mayBeFiltered('Service', target.namespace);
     const remark = clauses('; ', hint, mayBeFiltered && MAY_BE_FILTERED);
