@@ -1,6 +1,5 @@
 /** Chooses a server's proxy from the variables that curl reads. */
 
-import { BlockList, isIP } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
 import { UserError } from '../common/user-error.ts';
 import type { Environment } from './source.ts';
@@ -45,27 +44,38 @@ function covers(entry: string, { hostname, port, protocol }: URL): boolean {
   if (entry === '*' || isInSubnet(host, entry)) return true;
   const ownPort = `:${port || (protocol === 'https:' ? 443 : 80)}`;
   const name = entry.endsWith(ownPort) ? entry.slice(0, -ownPort.length) : entry;
-  if (isIP(host) !== 0) return name === hostname;
+  if (bitsOf(host) !== undefined) return name === hostname;
   const domain = name.replace(/^\*?\./, '').replace(/\.$/, '');
   return host === domain || host.endsWith(`.${domain}`);
 }
 
 /** A subnet without a prefix length is one address. */
 function isInSubnet(host: string, subnet: string): boolean {
-  const version = isIP(host);
-  const [family, width] = version === 4 ? (['ipv4', 32] as const) : (['ipv6', 128] as const);
-  const [network = '', bits = `${width}`] = subnet.split('/');
-  if (version === 0 || isIP(network) !== version || !/^\d+$/.test(bits) || Number(bits) > width) return false;
-  const addresses = new BlockList();
-  addresses.addSubnet(network, Number(bits), family);
-  return addresses.check(host, family);
+  const [network = '', length] = subnet.split('/');
+  const [own, shared] = [bitsOf(host), bitsOf(network)];
+  if (own === undefined || own.length !== shared?.length) return false;
+  if (length === undefined) return own === shared;
+  return (
+    /^\d+$/.test(length) && Number(length) <= own.length && own.startsWith(shared.slice(0, Number(length)))
+  );
+}
+
+/** The 32 or 128 binary digits of an IP address, or undefined for any other text. */
+function bitsOf(address: string): string | undefined {
+  const digits = (parts: string[], radix: number, width: number): string =>
+    parts.map((part) => Number.parseInt(part, radix).toString(2).padStart(width, '0')).join('');
+  if (/^\d{1,3}(?:\.\d{1,3}){3}$/.test(address)) return digits(address.split('.'), 10, 8);
+  const groups = URL.parse(`http://[${address}]`)?.hostname.slice(1, -1);
+  if (groups === undefined) return undefined;
+  const [head = '', tail = ''] = groups.split('::').map((half) => half && digits(half.split(':'), 16, 16));
+  return head + tail.padStart(128 - head.length, '0');
 }
 
 /** The error does not quote the value: in a malformed one, the password cannot be told from the rest. */
 function parseProxy(variable: string, value: string): ProxyServer {
   const text = value.includes('://') ? value : `http://${value}`;
-  const url = URL.canParse(text) ? new URL(text) : undefined;
-  const scheme = url && SCHEMES.get(url.protocol);
+  const url = URL.parse(text);
+  const scheme = SCHEMES.get(url?.protocol ?? '');
   if (!url?.hostname || scheme === undefined || `${url.pathname.slice(1)}${url.search}${url.hash}` !== '')
     throw new UserError(
       `${variable} names no usable proxy. Expected HOST:PORT, optionally after http://, https:// or socks5:// and a percent-encoded USER:PASSWORD@. Correct it, or add the server to no_proxy.`,
