@@ -186,10 +186,10 @@ describe('bad requests', () => {
   });
 
   it.each([
-    ['still there', 'given up by its client', (s: number) => (s % 2 ? 'status=499 duration_ms=30' : OK)],
+    ['still there', 'abandoned by its client', (s: number) => (s % 2 ? 'status=499 duration_ms=30' : OK)],
     ['still there', 'was rejected', (s: number) => (s % 2 ? 'status=429 duration_ms=30' : OK)],
     ['still there', 'took over', () => 'status=200 duration_ms=9000'],
-    ['reduced', 'given up by its client', (s: number) => (s % 60 ? OK : 'status=499 duration_ms=30')],
+    ['reduced', 'abandoned by its client', (s: number) => (s % 60 ? OK : 'status=499 duration_ms=30')],
     ['gone', 'failed 0 of 200', (s: number) => (s === 90 ? 'status=499 duration_ms=30' : OK)],
     ['gone', 'failed 0 of 200', () => 'status=200 duration_ms=90'],
   ])('are %s if they end in another way: %s', async (outcome, reason, ending) => {
