@@ -27,7 +27,8 @@ export interface StackFrame {
 export function parseFrame(message: string): StackFrame | undefined {
   if (!mayEndAtFrame(message) && !message.includes('File "')) return undefined;
   const start = FRAME_START.exec(message);
-  if (start === null) return undefined;
+  // A message that has its title before its frames is a whole trace.
+  if (start === null || message.slice(0, start.index).trimStart().includes('\n')) return undefined;
   const text = message.slice(start.index).trim();
   if (PYTHON_FRAME.test(text)) return { text, isPython: true };
   return AT_FRAME.test(text) ? { text, isPython: false } : undefined;

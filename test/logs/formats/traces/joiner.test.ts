@@ -144,3 +144,10 @@ describe('a trace with a header on every line', () => {
     expect(records.filter(({ rest }) => rest !== undefined)).toHaveLength(60);
   });
 });
+
+describe('a message with a whole trace', () => {
+  it.each([[JAVA], [PYTHON.slice(0, 2)], [NODE]])('does not continue the record before it: %j', (trace) => {
+    const lines = under(HEADERS.JSON, ['connection refused', trace.slice(0, 2).join('\n'), 'closed']);
+    expect(firstLines(lines)).toEqual([1, 2, 3]);
+  });
+});
