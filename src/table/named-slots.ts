@@ -36,6 +36,7 @@ const KEY = /([A-Za-z][\w.-]{0,40})\\?["']?(?:=|: ?)\\?["'[]?$/;
 const WORDS = /(?:[A-Za-z][A-Za-z'_-]{0,30}[ /]){0,1}[A-Za-z][A-Za-z'_-]{0,30}(?=[^A-Za-z\d]{1,3}$)/;
 /** The hyphen of `job-1` or `1-5` is no sign. */
 const MINUS = /[\s=:,(["]-$/;
+const HALF_CHARACTER = /\p{Surrogate}/gu;
 const NAME_BYTES = 64;
 const UNIT_BYTES = 14;
 const DURATION_BYTES = 64;
@@ -53,7 +54,8 @@ export function namedSlots(access: TableAccess, row: number, isSigned: boolean =
   const secrets = secretPositions(access, row);
   const values = access.scanAgain(row);
   if (!slots.every(({ index }, position) => values[index] === table.valueAt(row, position))) return [];
-  const bodyStart = scanner.bytes.indexOf(body.slice(0, NAME_BYTES));
+  // Searching bytes for a string that ends in half a character aborts Node 24.
+  const bodyStart = scanner.bytes.indexOf(body.slice(0, NAME_BYTES).replace(HALF_CHARACTER, ''));
   // The number of a tapped connection only counts the connections before it.
   const connectionStart = isWire(event) ? scanner.bytes.indexOf(' #', bodyStart) + 2 : -1;
   let measuredUntil = 0;
