@@ -124,7 +124,7 @@ describe('unusable snapshots', () => {
     ['c.json', '', /it is empty/],
     ['c.yaml', 'x: 1\n y: [\n', /invalid YAML at line 2/],
     ['c.yaml', `k0: &k0 1\n${bomb}`, /aliases/],
-    ['c.yaml', 'a: &a\n  b: *a\n', /alias/],
+    ['c.yaml', 'a: &a\n  b: *a\n', /aliases refer to themselves/],
     ['c.csv', 'id,v\n1,2\n2,3\n3\n', /line 4: 1 cell where the header has 2/],
     ['c.csv', 'id,v\n1,2\n2,"3\n', /line 3: a quoted cell/],
     ['c.env', 'x=1\nstray\n', /line 2: expected a key/],

@@ -3,7 +3,7 @@
  * that it does as modules. Node's own cache has only the code that runs at the top of a module.
  */
 
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { Script } from 'node:vm';
@@ -22,7 +22,8 @@ interface LoadedProgram {
 /** V8 ignores the compiled code if it is from another version or other flags, and then compiles the script. */
 export function loadProgram(): LoadedProgram {
   const source = readFileSync(SCRIPT, 'latin1');
-  const script = new Script(source, { filename: SCRIPT, cachedData: readFileSync(COMPILED) });
+  const compiled = existsSync(COMPILED) && { cachedData: readFileSync(COMPILED) };
+  const script = new Script(source, { filename: SCRIPT, ...compiled });
   const program = {} as typeof Program;
   script.runInThisContext()(program, createRequire(SCRIPT), SCRIPT);
   return {

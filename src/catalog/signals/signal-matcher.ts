@@ -19,6 +19,8 @@ export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
 const WHOLE_MESSAGE = /^([a-z ]{0,60}[a-z])[ .!…]{0,4}$/i;
 /** A line above or below a heading. */
 const RULE = /^-{4,200}$/;
+/** The rest of a longer line is a payload, and searching it would take 15 times its size in memory. */
+const MAX_SEARCHED_CHARS = 2 ** 20;
 
 /** Matches records against the signals of the catalog. */
 export class SignalMatcher {
@@ -103,7 +105,7 @@ export class SignalMatcher {
   #matchLine(text: string, lineOffset: number): void {
     this.#text = text;
     this.#lineOffset = lineOffset;
-    this.#line.fill(text);
+    this.#line.fill(text.slice(0, MAX_SEARCHED_CHARS));
     this.#index.search(this.#line, this.#finder, this.#onFound);
   }
 

@@ -60,6 +60,7 @@ const SCHEMA = CORE_SCHEMA.withTags(EXACT_NUMBERS, MAPPING, mergeTag, ANY_TAG);
 const MAX_CHARS = 64 * 2 ** 20;
 /** Aliases may expand a text to this many values, plus one for each of its characters. */
 const MAX_EXPANSION = 1_000_000;
+const BAD_ALIASES = 'its YAML aliases refer to themselves or expand to too much data';
 /** A text without this has no aliases. */
 const ANCHOR = /(?<!\w)&\S/;
 
@@ -79,6 +80,7 @@ export function parseYamlDocuments(text: string): Value[] {
     }) as Value[];
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;
+    if (error.reason.startsWith('recursive alias')) throw new MalformedSnapshot(BAD_ALIASES);
     const where = error.mark ? ` at line ${error.mark.line + 1}, column ${error.mark.column + 1}` : '';
     throw new MalformedSnapshot(`invalid YAML${where}: ${error.reason.slice(0, 100)}`);
   }
@@ -92,8 +94,7 @@ export function parseYamlDocuments(text: string): Value[] {
 function withoutAliases(documents: readonly Value[], most: number): Value[] {
   let budget = most;
   const copy = (value: Value, depth: number): Value => {
-    if (--budget < 0 || depth > MAX_DEPTH)
-      throw new MalformedSnapshot('its YAML aliases refer to themselves or expand to too much data');
+    if (--budget < 0 || depth > MAX_DEPTH) throw new MalformedSnapshot(BAD_ALIASES);
     if (Array.isArray(value)) return value.map((item) => copy(item, depth + 1));
     if (!isMapping(value)) return value;
     const builder = new MappingBuilder();
