@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 
 /** The libraries that most commands load. They are part of the script, so that their compiled code is stored too. */
@@ -42,13 +43,32 @@ await build({
     cli: 'src/cli.ts',
     index: 'src/index.ts',
     'chunks/service-worker': 'src/app/launch/worker.ts',
-    'chunks/sql-process': 'src/sql/run/sql-process.ts',
+    'chunks/sql-worker': 'src/sql/run/sql-worker.ts',
   },
   platform: 'node',
   external: isPackage,
   plugins: [compiledCatalog],
   output: { dir: 'dist', chunkFileNames: 'chunks/[name].js', comments: false },
 });
+
+// SQLite for `src/sql/engine`, which every thread can `require`. Its script finds the WebAssembly module beside itself.
+const sqliteFile = (name) => fileURLToPath(import.meta.resolve(`@sqlite.org/sqlite-wasm${name}`));
+const {
+  output: [sqlite],
+} = await build({
+  input: sqliteFile(''),
+  platform: 'node',
+  write: false,
+  output: {
+    format: 'cjs',
+    strict: true,
+    minify: true,
+    codeSplitting: false,
+    comments: { legal: true, annotation: false, jsdoc: false },
+  },
+});
+writeFileSync('dist/chunks/sqlite.cjs', withLicenses(sqlite.code, sqlite.modules));
+copyFileSync(sqliteFile('/sqlite3.wasm'), 'dist/chunks/sqlite3.wasm');
 
 // The command line and the server, as the one script that `src/app/launch/script.ts` loads.
 const {

@@ -38,7 +38,13 @@ const LAYERS = {
     ['changes', 'facts'],
     ['run', 'arguments.ts', 'answer-schema.ts'],
   ],
-  sql: [['query-sql.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts', 'values.ts']],
+  sql: [
+    ['query-sql.ts'],
+    ['answer.ts'],
+    ['load'],
+    ['run'],
+    ['engine', 'arguments.ts', 'tables.ts', 'values.ts'],
+  ],
   experiments: [
     ['run-experiment.ts'],
     ['job.ts'],
@@ -54,14 +60,14 @@ const LAYERS = {
   catalog: [['project'], ['matching', 'tests'], ['signals'], ['patterns']],
   input: [['captures', 'objects'], ['files', 'json', 'tables'], ['otlp']],
 };
-/** The entry points: the command line, the library, worker threads, the SQL process, and the steps of the build. */
+/** The entry points: the command line, the library, worker threads, and the steps of the build. */
 const ENTRY_POINTS = [
   'cli.ts',
   'index.ts',
   'app/launch/program.ts',
   'app/launch/worker.ts',
   'app/launch/compile-program.ts',
-  'sql/run/sql-process.ts',
+  'sql/run/sql-worker.ts',
   'catalog/patterns/compile-catalog.ts',
   'catalog/matching/compile-terms.ts',
 ];
@@ -78,6 +84,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
     'only catalog sources, snapshots, objects and kubeconfigs are YAML',
   ],
   [/^better-sqlite3$/, /^memory\/store\//, 'the drivers are behind one interface'],
+  [/^@sqlite\.org\//, /^sql\/engine\/engine\.ts$/, 'it is bundled, and loaded in one place'],
   [/^env-paths$/, /^common\/user-folders\.ts$/, 'the folders of the user are found in one place'],
   [
     /^(minimatch|fzstd|xxhash-wasm|unbzip2-stream\/.*|xz-decompress|yauzl|tar\/.*)$/,
@@ -88,8 +95,8 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:readline/, /^$/, 'too slow for logs: src/input/files reads lines'],
   [
     /^(node:child_process|cross-spawn)$/,
-    /^(sources\/kinds\/containers\/program|experiments\/(recording\/(\w+-tree|terminal)|machine\/(programs|windows-processes))|sql\/run\/processes)\.ts$/,
-    'only kubectl, docker, the processes of a recording and the SQL process are started',
+    /^(sources\/kinds\/containers\/program|experiments\/(recording\/(\w+-tree|terminal)|machine\/(programs|windows-processes)))\.ts$/,
+    'only kubectl, docker and the processes of a recording are started',
   ],
   [/^hpack\.js$/, /^experiments\/taps\/protocols\/http2\.ts$/, 'header blocks are decoded in one place'],
   [/^(ws|ioredis|pg)$/, /^$/, 'these clients are for the tests of taps'],

@@ -11,7 +11,7 @@ import { querySqlInput, type SqlArguments } from './arguments.ts';
 import { withDatabase } from './load/kept-databases.ts';
 import { type LoadedDatabase, loadDatabase, overviewOf } from './load/load-database.ts';
 import { type LoadPart, partsFor } from './load/parts.ts';
-import { runJob, startProcess } from './run/processes.ts';
+import { QueryThread } from './run/query-thread.ts';
 import { checkQuery } from './run/statement.ts';
 import { TABLE_NAMES } from './tables.ts';
 
@@ -60,12 +60,12 @@ export async function querySql(args: SqlArguments, context: SqlContext): Promise
   const version = 'paths' in from ? (await fileVersions(from.paths, context))?.exact : from.id;
   const parts = partsFor(sql);
   const tables = TABLE_NAMES.filter((table) => parts.includes(table));
-  const child = startProcess();
+  const thread = new QueryThread(limits.maxMemoryBytes);
   const { result, overview } = await withDatabase({ key, version, parts }, load, async (database) => {
     const measures = Object.fromEntries(tables.map((table) => [table, database.reports[table].measures]));
-    const job = { path: database.path, measures, sql, maxMemoryBytes: limits.maxMemoryBytes };
-    return { result: await runJob(child, job, context), overview: overviewOf(database, tables) };
-  }).finally(() => child.kill('SIGKILL'));
+    const job = { fd: database.fd, measures, sql };
+    return { result: await thread.run(job, context), overview: overviewOf(database, tables) };
+  }).finally(() => thread.end());
   // If a table is empty, the hint says which others have rows.
   const countAll = () => withDatabase({ key, version, parts: TABLE_NAMES }, load, async (all) => all.counts);
   if (tables.length < TABLE_NAMES.length && Object.values(overview.counts).includes(0))

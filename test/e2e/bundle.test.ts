@@ -1,29 +1,9 @@
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { startServer, textOf } from '../app/start-server.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { spawnServer } from './built-program.ts';
-
-const SESSIONS = fileURLToPath(new URL('../../sessions', import.meta.url));
-const CALLS = {
-  analyze_logs: { paths: ['etcd-leader-cut-off/logs'] },
-  query_logs: { paths: ['etcd-leader-cut-off/logs'], text: '/became leader/' },
-  query_sql: {
-    paths: ['etcd-leader-cut-off/logs'],
-    sql: "SELECT node FROM logs WHERE message REGEXP 'became leader'",
-  },
-  find_differences: {
-    paths: ['postgres-replication-login/logs'],
-    baseline_paths: ['postgres-replication-login/healthy'],
-  },
-  match_failure_pattern: { symptoms: 'cluster has no leader' },
-  reconstruct_trace: { paths: ['orders-payment-killed/traces'], visualize: 'sequence' },
-  analyze_metrics: { paths: ['memory-growth-in-agents/metrics.csv'] },
-  compare_state: { paths: ['state-divergence-after-partition/state'] },
-  check_history: { history: '0 :invoke :write 1\n0 :ok :write 1' },
-  fetch_telemetry: {},
-};
+import { CALLS, SESSIONS } from './example-calls.ts';
 
 /** An answer without its random analysis id and the time that it took. */
 const comparable = (answer: unknown): string =>

@@ -31,18 +31,6 @@ describe('node:sqlite', () => {
     expect(stdout).toContain('the driver node:sqlite');
   });
 
-  it('passes the tests of SQL queries', () => {
-    // The addon was compiled for another Node, or is not used with this one, so the child processes fall back too.
-    const { status, stdout, stderr } = run(
-      'node_modules/vitest/vitest.mjs',
-      'run',
-      '--project=unit',
-      '--maxWorkers=1',
-      'test/sql/',
-    );
-    expect(status, stdout + stderr).toBe(0);
-  });
-
   it('shares an open database with the driver of this process and prints no warning', async () => {
     const { folder } = temporaryMemory();
     const { memory } = await createMemory({ content: 'The quorum was lost.' });

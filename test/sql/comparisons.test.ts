@@ -1,5 +1,4 @@
 import { readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runCommand } from '../app/run-command.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
@@ -100,14 +99,14 @@ it.each([
   await expect(ask(folder(), `SELECT ${expression} FROM logs`)).rejects.toThrow(advice);
 });
 
-it('a load whose file has vanished is made again', async () => {
+it('a kept load has no name, and outlasts its temporary folder', async () => {
   const [logs, scratch] = [folder(), temporaryFolder()];
   vi.stubEnv('TMPDIR', scratch);
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 60_000 });
   onTestFinished(() => void vi.unstubAllEnvs().useRealTimers());
   await ask(logs, 'SELECT 1');
-  expect(readdirSync(scratch)).toHaveLength(1);
-  for (const name of readdirSync(scratch)) rmSync(join(scratch, name));
+  expect(readdirSync(scratch)).toEqual([]);
+  rmSync(scratch, { recursive: true });
   expect(await rowsOf(logs, 'SELECT count(*) FROM logs')).toEqual([[4]]);
 });
 

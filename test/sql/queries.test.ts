@@ -34,6 +34,15 @@ describe('a query', () => {
       "SELECT NULL, '', 9007199254740993, x'0a', 1e999, 1 AS a, 2 AS a",
       ['NULL', "''", '9007199254740993', "x'0a'", 'Infinity', 1, 2],
     ],
+    [
+      "SELECT -9007199254740993, 9007199254740991, x'', regexp_extract('a€😀', '€(.)'), regexp_extract('a', '(b?)')",
+      ['-9007199254740993', 9007199254740991, "x''", '😀', "''"],
+    ],
+    ["SELECT abs(unixepoch() - unixepoch('now')), unixepoch() > unixepoch('2026-01-01')", [0, 1]],
+    [
+      `${numbers(1000)} SELECT group_concat(p) FROM (SELECT percentile(-i, 50) AS p FROM n GROUP BY i % 2)`,
+      ['-502.0,-501.0'],
+    ],
     ["/* ; */ SELECT ';', 'it''s' AS \"a;b\"; -- ; done", [';', "it's"]],
   ])('computes %s', async (sql, row) => {
     expect(await rowsOf(threeSignals(), sql)).toEqual([row]);
@@ -44,10 +53,24 @@ describe('a query', () => {
     ['SELECT * FROM traces', /no such table: traces.*logs\(.*spans\(.*metrics\(/],
     ['SELECT p95(ms) FROM logs', /no such function.*percentile\(x, 95\)/],
     ["SELECT 'a' REGEXP '(?=a)'", /RE2 syntax/],
+    ["SELECT 'a' REGEXP printf('%.30000c', 'a')", /pattern is too long/],
+    ["SELECT attr(hex(zeroblob(5000001)), 'a')", /at most 10 million characters/],
     ['SELECT bucket(1, 60)', /duration.*5s/],
     ['SELECT percentile(ms, 101) FROM logs', /from 0 to 100/],
   ])('explains what is wrong with %s', async (sql, message) => {
     await expect(ask(threeSignals(), sql)).rejects.toThrow(message);
+  });
+
+  it('reads back text of any script and length, from many pages', async () => {
+    const records = Array.from({ length: 300 }, (_, i) => ({
+      time: at(i),
+      msg: `é€😀 ${'ж '.repeat(9 * i)}end`,
+    }));
+    const sql = 'SELECT sum(length(message)), count(DISTINCT message), min(substr(message, 1, 3)) FROM logs';
+    const chars = records.reduce((sum, { msg }) => sum + [...msg].length, 0);
+    expect(await rowsOf(temporaryFolder({ 'a.log': jsonLines(records) }), sql)).toEqual([
+      [chars, 300, 'é€😀'],
+    ]);
   });
 
   it('says why it may have found nothing', async () => {
@@ -65,6 +88,7 @@ describe('a query', () => {
       'DELETE FROM spans',
       'WITH a AS (SELECT 1) DELETE FROM spans',
       'WITH a AS (SELECT 1) DELETE FROM spans RETURNING name',
+      'WITH a AS (SELECT 1) UPDATE sqlite_dbpage SET data = zeroblob(32768)',
       'CREATE TEMP TABLE t (a)',
       `ATTACH '${target}' AS other`,
       `SELECT 1; ATTACH '${target}' AS other`,
@@ -81,11 +105,16 @@ describe('a query', () => {
 });
 
 describe('a runaway query', () => {
-  it('is stopped at the memory limit', async () => {
+  it.each([
+    `${numbers(-1)} SELECT randomblob(100000) AS b FROM n ORDER BY b`,
+    `${numbers(-1)} SELECT group_concat(hex(zeroblob(9000))) FROM n`,
+    `${numbers(-1)} SELECT json_group_array(hex(zeroblob(9000))) FROM n`,
+    `${numbers(-1)} SELECT percentile(i, 50) FROM n`,
+    "SELECT attr(printf('%.9000000c', '['), 'a')",
+  ])('is stopped at the memory limit: %s', async (sql) => {
     const folder = threeSignals();
-    const sql = `${numbers(-1)} SELECT randomblob(100000) AS b FROM n ORDER BY b`;
-    await expect(ask(folder, sql, {}, { sqlLimits: { maxMemoryBytes: 200 * 2 ** 20 } })).rejects.toThrow(
-      /memory limit of 200 MiB/,
+    await expect(ask(folder, sql, {}, { sqlLimits: { maxMemoryBytes: 32 * 2 ** 20 } })).rejects.toThrow(
+      /memory limit of 32 MiB/,
     );
     expect(await rowsOf(folder, COUNT)).toEqual([[9]]);
   });

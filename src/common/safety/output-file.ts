@@ -128,11 +128,6 @@ export function watchTemporaryFiles(listener: (path: string, exists: boolean) =>
   onTemporaryFile = listener;
 }
 
-/** Announces a temporary file that {@link replaceFile} did not create. */
-export function announceTemporaryFile(path: string, exists: boolean): void {
-  onTemporaryFile?.(path, exists);
-}
-
 /** Writes all of a text to a file descriptor, or throws: a single write may store only a part and report no error. */
 export async function writeAll(fd: number, text: string): Promise<void> {
   const bytes = Buffer.from(text);

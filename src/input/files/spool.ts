@@ -1,9 +1,8 @@
-import { randomUUID } from 'node:crypto';
-import { close, ftruncateSync, openSync, unlinkSync, writeSync } from 'node:fs';
+import { close, ftruncateSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { errorReason } from '../../common/problems.ts';
 import { MIB } from '../../common/quantity.ts';
+import { openUnlinkedFile } from '../../common/safety/unlinked-file.ts';
 import { type Content, fileRange } from './content.ts';
 
 /** The spool cannot take more: a limit was reached or the disk is full. The message follows the input's name. */
@@ -22,9 +21,8 @@ export function configuredLimitBytes(): number | undefined {
 }
 
 /**
- * Temporary storage for input that can be read only once or only slowly: pipes and unpacked archives. It is one file
- * that is unlinked as soon as it is created, so no other user can open it and nothing is left after a crash. Its space
- * is freed when the last `Content` in it has been garbage collected.
+ * Temporary storage for input that can be read only once or only slowly: pipes and unpacked archives. It is one unlinked
+ * file, whose space is freed when the last `Content` in it has been garbage collected.
  */
 export class Spool {
   /** Bytes written so far. */
@@ -70,10 +68,8 @@ export class Spool {
 
   #file(): number {
     if (this.#fd === undefined) {
-      const path = join(tmpdir(), `dsdebug-${randomUUID()}`);
-      this.#fd = openSync(path, 'wx+', 0o600);
+      this.#fd = openUnlinkedFile();
       closer.register(this, this.#fd);
-      unlinkSync(path);
     }
     return this.#fd;
   }

@@ -38,14 +38,9 @@ function wrapConnection(db: Sqlite.Database): Connection {
           statement.run(...parameters);
           return [];
         },
-        stream: () => ({
-          columns: statement.columns().map(({ name }) => name),
-          rows: statement.raw().safeIntegers().iterate(),
-        }),
       };
     },
     defineFunction: (name, compute) => void db.function(name, { deterministic: true }, compute),
-    defineAggregate: (name, aggregate) => void db.aggregate(name, aggregate),
     isInTransaction: () => db.inTransaction,
     close: () => void db.close(),
   };

@@ -1,4 +1,4 @@
-/** What the store and the SQL queries need from a SQLite binding. `better-sqlite.ts` and `node-sqlite.ts` implement it. */
+/** What the store needs from a SQLite binding. `better-sqlite.ts` and `node-sqlite.ts` implement it. */
 export interface Driver {
   name: 'better-sqlite3' | 'node:sqlite';
   /** Opens a file, or `:memory:`. */
@@ -35,27 +35,17 @@ export interface RunResult {
 export interface Connection {
   exec(sql: string): void;
   prepare(sql: string): PreparedStatement;
-  /** Defines a deterministic SQL function with as many arguments as `compute` declares. A bigint is an SQL integer. */
-  defineFunction(name: string, compute: (...values: unknown[]) => SqlValue | bigint): void;
-  defineAggregate<State>(name: string, aggregate: Aggregate<State>): void;
+  /** Defines a deterministic SQL function with as many arguments as `compute` declares. */
+  defineFunction(name: string, compute: (...values: unknown[]) => SqlValue): void;
   isInTransaction(): boolean;
   /** Does nothing if the connection is already closed. */
   close(): void;
-}
-
-/** An SQL aggregate with as many arguments as `step` declares after the state. */
-interface Aggregate<State> {
-  start(): State;
-  step(state: State, ...values: unknown[]): State;
-  result(state: State): SqlValue;
 }
 
 export interface PreparedStatement {
   run(parameters: SqlParameters): RunResult;
   /** All rows, as objects keyed by column name or as arrays. */
   all(parameters: SqlParameters, asArrays: boolean): unknown[];
-  /** The column names of a query, and its rows as they are computed. Integers are bigints. */
-  stream(): { columns: string[]; rows: Iterable<unknown[]> };
 }
 
 /** Database errors, grouped by how they are handled. */

@@ -40,7 +40,7 @@ async function firstWorking(): Promise<Driver> {
     ? `Use Node 22.16 or later (not 23), which needs no native addon. Or build the addon with this Node: in ${folder} run "npm rebuild better-sqlite3", or "npm install better-sqlite3@12" if it is missing (may need python3, make and a C++ compiler). Then restart the server.`
     : 'Use an official build of Node, without --no-experimental-sqlite. Then restart the server.';
   throw new UserError(
-    `The memory is unavailable: no SQLite driver works on Node ${process.versions.node} at ${process.execPath} (${failures.join('; ')}). ${fix} The log tools still work, except query_sql, which needs SQLite too.`,
+    `The memory is unavailable: no SQLite driver works on Node ${process.versions.node} at ${process.execPath} (${failures.join('; ')}). ${fix} The log tools still work.`,
   );
 }
 

@@ -17,10 +17,7 @@ interface NativeDatabase {
   prepare(sql: string): {
     run(...parameters: SqlParameters): { changes: number; lastInsertRowid: number };
     all(...parameters: SqlParameters): unknown[];
-    iterate(): Iterable<unknown[]>;
-    columns(): { name: string }[];
     setAllowUnknownNamedParameters(allow: boolean): void;
-    setReadBigInts(asBigInts: boolean): void;
     setReturnArrays(asArrays: boolean): void;
   };
   function(
@@ -28,7 +25,6 @@ interface NativeDatabase {
     options: { deterministic: boolean },
     compute: (...values: unknown[]) => unknown,
   ): void;
-  aggregate: Connection['defineAggregate'];
   close(): void;
 }
 
@@ -101,17 +97,9 @@ function wrapConnection(db: NativeDatabase, afterRead?: () => void): Connection 
           statement.setReturnArrays(asArrays);
           return read(() => statement.all(...parameters));
         },
-        stream() {
-          statement.setReturnArrays(true);
-          statement.setReadBigInts(true);
-          // The closure keeps the statement alive, which Node 22's iterator does not do.
-          const rows = { [Symbol.iterator]: () => statement.iterate()[Symbol.iterator]() };
-          return { columns: statement.columns().map(({ name }) => name), rows };
-        },
       };
     },
     defineFunction: (name, compute) => db.function(name, { deterministic: true }, compute),
-    defineAggregate: (name, aggregate) => db.aggregate(name, aggregate),
     isInTransaction: () => db.isTransaction,
     close() {
       if (db.isOpen) db.close();

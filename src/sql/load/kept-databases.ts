@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { closeSync } from 'node:fs';
 import { LRUCache } from 'lru-cache';
 import type { LoadedDatabase } from './load-database.ts';
 import { hasPart, type LoadPart } from './parts.ts';
@@ -48,10 +48,9 @@ export async function withDatabase<Result>(
       // Another call's load may have been canceled, or have had less time.
       if (!known) throw error;
     });
-    // A cleaner of temporary files may have removed it.
-    const isLost = database === undefined || (known && !existsSync(database.path));
-    forget(entries, (other) => (isLost ? other === entry : other !== entry && covers(entry, other)));
-    return await (isLost ? withDatabase(request, load, use) : use(database));
+    if (database === undefined) return await withDatabase(request, load, use);
+    forget(entries, (other) => other !== entry && covers(entry, other));
+    return await use(database);
   } finally {
     release(entry);
   }
@@ -68,7 +67,7 @@ function forget(entries: Set<KeptDatabase>, isObsolete: (entry: KeptDatabase) =>
 function release(entry: KeptDatabase): void {
   if (--entry.users === 0)
     entry.database.then(
-      ({ remove }) => remove(),
+      ({ fd }) => closeSync(fd),
       () => {},
     );
 }

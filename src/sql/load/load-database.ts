@@ -1,29 +1,33 @@
-import { randomUUID } from 'node:crypto';
-import { rmSync, writeFileSync } from 'node:fs';
+import { closeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { distinct } from '../../common/collections.ts';
-import { errorCode, errorReason } from '../../common/problems.ts';
+import { errorReason } from '../../common/problems.ts';
+import { MIB } from '../../common/quantity.ts';
 import type { RunContext } from '../../common/run-context.ts';
-import { announceTemporaryFile } from '../../common/safety/output-file.ts';
+import { openUnlinkedFile } from '../../common/safety/unlinked-file.ts';
 import { UserError } from '../../common/user-error.ts';
-import { storeFault } from '../../memory/store/driver.ts';
-import { loadDriver } from '../../memory/store/load-driver.ts';
-import { guardFile } from '../run/processes.ts';
+import { Database } from '../engine/database.ts';
+import { Engine } from '../engine/engine.ts';
+import { StorageError } from '../engine/open-files.ts';
 import type { TableName } from '../tables.ts';
 import { fillTables, type LoadInputs, type TableReport } from './fill-tables.ts';
 import { type LoadLimits, type LoadScope, TableWriter } from './table-writer.ts';
 
 const PARTIAL = 'Partial: some input was not read (see "warnings").';
 
-/** A private temporary file with the tables. */
+/** A load holds little more than one row in memory. This is room for the longest. */
+const MAX_WRITER_BYTES = 2048 * MIB;
+
+/** The loads of a thread share it. */
+let engine: Promise<Engine> | undefined;
+
+/** An unlinked temporary file with the tables. */
 export interface LoadedDatabase {
-  path: string;
+  fd: number;
   root: string;
   counts: Record<TableName, number>;
   reports: Record<TableName, TableReport>;
   notices: readonly string[];
-  remove(): void;
 }
 
 export type Overview = ReturnType<typeof overviewOf>;
@@ -44,7 +48,7 @@ export function overviewOf({ root, counts, reports, notices }: LoadedDatabase, t
 }
 
 /**
- * Loads inputs into a new file. It is removed at the latest when this process or thread ends.
+ * Loads inputs into a new file. The caller closes it.
  * @throws UserError if the input is too large, or the file cannot be written
  */
 export async function loadDatabase(
@@ -53,37 +57,25 @@ export async function loadDatabase(
   limits: LoadLimits,
   context: RunContext,
 ): Promise<LoadedDatabase> {
-  const driver = await loadDriver();
-  const path = join(tmpdir(), `dsdebug-${randomUUID()}.sqlite`);
-  const stopGuard = guardFile(path);
-  const remove = (): void => {
-    process.off('exit', remove);
-    try {
-      rmSync(path, { force: true });
-      announceTemporaryFile(path, false);
-      stopGuard();
-    } catch {
-      // The file is still open on Windows. Its guard removes it later.
-    }
-  };
-  process.once('exit', remove);
-  announceTemporaryFile(path, true);
+  engine ??= Engine.start(MAX_WRITER_BYTES);
+  const started = await engine;
+  let fd: number | undefined;
   try {
-    writeFileSync(path, '', { flag: 'wx', mode: 0o600 });
-    const connection = driver.open(path, { mustExist: true });
+    fd = openUnlinkedFile();
+    const database = new Database(started, fd, 'write');
     try {
-      const writer = new TableWriter(connection, scope, limits);
+      const writer = new TableWriter(database, scope, limits);
       const reports = await fillTables(writer, inputs, context);
       const { loaded, notices } = inputs;
-      return { path, root: loaded.inputs.root, counts: writer.counts, reports, notices, remove };
+      return { fd, root: loaded.inputs.root, counts: writer.counts, reports, notices };
     } finally {
-      connection.close();
+      database.close();
     }
   } catch (error) {
-    remove();
-    if (storeFault(error) === undefined && errorCode(error) !== 'ENOENT') throw error;
+    if (fd !== undefined) closeSync(fd);
+    if (fd !== undefined && !(error instanceof StorageError)) throw error;
     throw new UserError(
-      `The temporary folder ${tmpdir()} cannot store the tables (${errorReason(error)}). Free some space or set TMPDIR to another folder.`,
+      `The temporary folder ${tmpdir()} cannot store the tables (${errorReason(error instanceof StorageError ? error.cause : error)}). Free some space or set TMPDIR to another folder.`,
     );
   }
 }

@@ -2,7 +2,7 @@ import { grouped } from '../../common/format-numbers.ts';
 import { formatTime } from '../../common/iso.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { TimeRange } from '../../logs/times/parse-time.ts';
-import type { Connection, PreparedStatement, SqlValue } from '../../memory/store/driver.ts';
+import type { Database, SqlValue } from '../engine/database.ts';
 import { TABLE_NAMES, TABLES, type TableName } from '../tables.ts';
 import type { LoadPart } from './parts.ts';
 
@@ -39,30 +39,28 @@ export class TableWriter {
   readonly scope: LoadScope;
   /** The names in `scope.nodes` that some row of a table had, in lower case. */
   readonly foundNodes = { logs: new Set(), spans: new Set(), metrics: new Set() };
-  readonly #connection: Connection;
+  readonly #database: Database;
   readonly #limits: LoadLimits;
-  readonly #inserts = new Map<TableName, PreparedStatement>();
+  readonly #inserts = new Map<TableName, (row: SqlValue[]) => void>();
   /** The names in `scope.nodes`, in lower case. */
   readonly #wanted: ReadonlySet<string | undefined> | undefined;
   #chars = 0;
   #failure: unknown;
 
-  constructor(connection: Connection, scope: LoadScope, limits: LoadLimits) {
-    this.#connection = connection;
+  constructor(database: Database, scope: LoadScope, limits: LoadLimits) {
+    this.#database = database;
     this.scope = scope;
     this.#limits = limits;
     this.#wanted = scope.nodes && new Set(scope.nodes.map((name) => name.toLowerCase()));
-    connection.exec(
-      'PRAGMA page_size = 32768; PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; BEGIN',
-    );
+    database.exec('PRAGMA page_size = 32768; PRAGMA cache_size = 64; PRAGMA journal_mode = OFF; BEGIN');
     for (const table of TABLE_NAMES) {
       const name = table === 'logs' ? 'log_records' : table;
-      connection.exec(
+      database.exec(
         `CREATE TABLE ${name} (${TABLES[table].map((column) => `${column} ${TYPES[column] ?? 'TEXT'}`)})`,
       );
       this.#inserts.set(
         table,
-        connection.prepare(`INSERT INTO ${name} VALUES (${TABLES[table].map(() => '?')})`),
+        database.command(`INSERT INTO ${name} VALUES (${TABLES[table].map(() => '?')})`),
       );
     }
   }
@@ -95,7 +93,7 @@ export class TableWriter {
     this.counts[table]++;
     this.checkRoom();
     try {
-      this.#inserts.get(table)?.run(row);
+      this.#inserts.get(table)?.(row);
     } catch (error) {
       this.#failure = error;
       throw error;
@@ -116,12 +114,12 @@ export class TableWriter {
   /** Commits the rows. Many rows share the text of a template, so `logs` is a view that adds it. */
   finish(templates: Iterable<[id: number, text: string]>): void {
     this.checkRoom();
-    this.#connection.exec('CREATE TABLE log_templates (id INTEGER PRIMARY KEY, text TEXT)');
-    const insert = this.#connection.prepare('INSERT INTO log_templates VALUES (?, ?)');
-    for (const template of templates) insert.run(template);
+    this.#database.exec('CREATE TABLE log_templates (id INTEGER PRIMARY KEY, text TEXT)');
+    const insert = this.#database.command('INSERT INTO log_templates VALUES (?, ?)');
+    for (const template of templates) insert(template);
     const columns = TABLES.logs.map((column) =>
       column === 'template' ? '(SELECT text FROM log_templates WHERE id = template) AS template' : column,
     );
-    this.#connection.exec(`CREATE VIEW logs AS SELECT ${columns} FROM log_records; COMMIT`);
+    this.#database.exec(`CREATE VIEW logs AS SELECT ${columns} FROM log_records; COMMIT`);
   }
 }

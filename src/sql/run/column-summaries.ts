@@ -2,7 +2,7 @@ import { memoize } from '../../common/collections.ts';
 import { highestFirst, increment } from '../../common/counting.ts';
 import { membersOf, parseJson } from '../../common/json.ts';
 import { truncateText } from '../../common/shorten.ts';
-import type { Connection } from '../../memory/store/driver.ts';
+import type { Database } from '../engine/database.ts';
 import { TABLES, type TableName } from '../tables.ts';
 import { type Measures, readValue } from '../values.ts';
 import type { ColumnSummary } from './messages.ts';
@@ -50,11 +50,7 @@ function literal(value: string | number): string {
 }
 
 /** Summarizes the columns of a table, and then its attributes, the most frequent first. Reads every row. */
-export function summarizeTable(
-  connection: Connection,
-  table: TableName,
-  measures: Measures,
-): ColumnSummary[] {
+export function summarizeTable(database: Database, table: TableName, measures: Measures): ColumnSummary[] {
   const columns = TABLES[table].map((name) => ({ name, tally: new ValueTally() }));
   const attributes = new Map<string, ValueTally>();
   const tallyOf = memoize((key: string) => {
@@ -63,7 +59,7 @@ export function summarizeTable(
     return tally;
   });
   let [first, last] = ['', ''];
-  for (const row of connection.prepare(`SELECT * FROM ${table}`).stream().rows) {
+  for (const row of database.query(`SELECT * FROM ${table}`).rows) {
     const members = membersOf(parseJson(String(row.pop())));
     for (const key in members) tallyOf(key).add(readValue(key, members[key], measures));
     for (const [i, value] of row.entries())

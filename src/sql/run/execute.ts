@@ -1,7 +1,7 @@
 import { errorMessage } from '../../common/problems.ts';
 import { keepStart } from '../../common/shorten.ts';
-import type { Connection } from '../../memory/store/driver.ts';
-import { loadDriver } from '../../memory/store/load-driver.ts';
+import { type Cell, Database } from '../engine/database.ts';
+import { type Engine, OutOfMemoryError } from '../engine/engine.ts';
 import { TABLE_NAMES } from '../tables.ts';
 import type { Measures } from '../values.ts';
 import { summarizeTable } from './column-summaries.ts';
@@ -12,32 +12,34 @@ import { tablesIn, wordsIn } from './statement.ts';
 
 /** Enough context to mask the part of a value that an answer shows. */
 const MAX_CELL_CHARS = 1200;
+const MAX_CELL_BYTES = 4 * MAX_CELL_CHARS;
 /** More than the largest answer holds, even after its values are shortened. */
 const MAX_KEPT_CHARS = 200_000;
 const MAX_COUNTED_ROWS = 50_000;
 
 /** Runs a job on its file, which is opened read-only. Blocks its thread until the query ends. */
-export async function execute({ path, sql, measures }: Job): Promise<Reply> {
+export function execute(engine: Engine, { fd, sql, measures }: Job): Reply {
   try {
-    const connection = (await loadDriver()).open(path, { readOnly: true, mustExist: true });
+    const database = new Database(engine, fd, 'read');
     // Sorting in memory keeps a query within the memory limit instead of filling the disk.
-    connection.exec('PRAGMA query_only = ON; PRAGMA temp_store = MEMORY');
-    if (sql !== undefined) return readRows(connection, sql, Object.assign({}, ...Object.values(measures)));
+    database.exec('PRAGMA query_only = ON; PRAGMA temp_store = MEMORY');
+    if (sql !== undefined) return readRows(database, sql, Object.assign({}, ...Object.values(measures)));
     return {
       kind: 'description',
-      summaries: TABLE_NAMES.flatMap((table) => summarizeTable(connection, table, measures[table] ?? {})),
+      summaries: TABLE_NAMES.flatMap((table) => summarizeTable(database, table, measures[table] ?? {})),
     };
   } catch (error) {
+    if (error instanceof OutOfMemoryError) return { kind: 'out-of-memory' };
     return { kind: 'error', message: errorMessage(error) };
   }
 }
 
-function readRows(connection: Connection, given: string, measures: Measures): ResultRows {
-  const usage = defineFunctions(connection, measures);
+function readRows(database: Database, given: string, measures: Measures): ResultRows {
+  const usage = defineFunctions(database, measures);
   const { sql, compared } = rewriteComparisons(given, measures);
   // The names of the columns, and any error, are those of the query as it was written.
-  const { columns } = connection.prepare(given).stream();
-  const { rows } = connection.prepare(sql).stream();
+  const { columns } = database.query(given);
+  const { rows } = database.query(sql, MAX_CELL_BYTES);
   const result: ResultRows = {
     kind: 'rows',
     columns,
@@ -58,8 +60,7 @@ function readRows(connection: Connection, given: string, measures: Measures): Re
     chars += JSON.stringify(cells).length;
     result.rows.push(cells);
   }
-  const { isFound, problem } = usage;
-  if (problem !== undefined) throw new Error(problem);
+  const { isFound } = usage;
   const keys = [...isFound.keys()];
   const units = keys.flatMap((key) => {
     const unit = Object.hasOwn(measures, key) && measures[key];
@@ -68,7 +69,7 @@ function readRows(connection: Connection, given: string, measures: Measures): Re
   const isEmpty = result.total <= 1 && result.rows.flat().every((cell) => cell === 0 || cell === null);
   const summaries =
     isEmpty && compared.size > 0
-      ? tablesIn(given).flatMap((table) => summarizeTable(connection, table, measures))
+      ? tablesIn(given).flatMap((table) => summarizeTable(database, table, measures))
       : [];
   return {
     ...result,
@@ -82,9 +83,8 @@ function readRows(connection: Connection, given: string, measures: Measures): Re
 }
 
 /** Numbers that JSON cannot hold exactly become text, and a blob becomes an SQL literal. */
-function toCell(value: unknown): ResultCell {
+function toCell(value: Cell): ResultCell {
   if (value === null || (typeof value === 'number' && Number.isFinite(value))) return value;
-  if (typeof value === 'bigint' && Number.isSafeInteger(Number(value))) return Number(value);
-  const blob = value instanceof Uint8Array && Buffer.from(value.subarray(0, MAX_CELL_CHARS));
+  const blob = value instanceof Buffer && value.subarray(0, MAX_CELL_CHARS);
   return keepStart(blob ? `x'${blob.toString('hex')}'` : String(value), MAX_CELL_CHARS);
 }

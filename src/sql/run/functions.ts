@@ -1,93 +1,111 @@
 import { createRequire } from 'node:module';
+import { LRUCache } from 'lru-cache';
 import type { RE2JS } from 're2js';
-import { memoize } from '../../common/collections.ts';
 import { formatTime } from '../../common/iso.ts';
 import { type JsonObject, membersOf, parseJson } from '../../common/json.ts';
 import { errorMessage } from '../../common/problems.ts';
 import { parseQuantity } from '../../common/quantity.ts';
-import { quantile } from '../../common/statistics/quantile.ts';
+import { quantileOfSorted } from '../../common/statistics/quantile.ts';
 import { parseBucket } from '../../common/units.ts';
 import { levelOfWord } from '../../logs/formats/text/levels.ts';
 import { parseTime } from '../../logs/times/parse-time.ts';
-import type { Connection, SqlValue } from '../../memory/store/driver.ts';
 import { toQuantity } from '../../table/query/field-conditions.ts';
+import type { Database, SqlValue } from '../engine/database.ts';
+import { defineFunction, defineOrderedAggregate } from '../engine/define-function.ts';
 import { type Measures, readValue, typed } from '../values.ts';
 
 const LEVELS: readonly string[] = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
+/** A query can compute any number of keys, patterns and hints. So many of each are kept. */
+const MAX_KEPT = 100;
+const MAX_KEY_CHARS = 1000;
+/** As long as a whole query. Compiled, a pattern takes many times its size. */
+const MAX_PATTERN_CHARS = 20_000;
+/** Parsed, JSON can take twenty times its size, and a thread cannot be stopped while it parses. */
+const MAX_JSON_CHARS = 10_000_000;
 
 /** What the functions have met so far. */
 interface Usage {
   /** The keys that `attr` was given, and whether it found each. */
   isFound: Map<string, boolean>;
   readonly hints: Set<string>;
-  /** An invalid argument of an aggregate. Node 22 loses the error that one throws. */
-  problem?: string;
 }
 
 /** Adds the functions of `FUNCTIONS`. The result changes while a query runs. */
-export function defineFunctions(connection: Connection, measures: Measures): Usage {
+export function defineFunctions(database: Database, measures: Measures): Usage {
   const isFound = new Map<string, boolean>();
   const usage: Usage = { isFound, hints: new Set() };
   let last: { text: unknown; members: JsonObject } = { text: null, members: {} };
-  connection.defineFunction('attr', (text, given) => {
+  defineFunction(database, 'attr', (text, given) => {
     const key = String(given);
     // A query often reads several attributes of one row.
-    if (text !== last.text) last = { text, members: membersOf(parseJson(String(text))) };
+    if (text !== last.text) last = { text, members: parseMembers(String(text)) };
     const value = Object.hasOwn(last.members, key) ? last.members[key] : null;
-    if (isFound.get(key) !== true) isFound.set(key, value !== null);
+    const isNoted = isFound.has(key) || (isFound.size < MAX_KEPT && key.length <= MAX_KEY_CHARS);
+    if (isNoted && isFound.get(key) !== true) isFound.set(key, value !== null);
     return toSqlValue(readValue(key, value, measures));
   });
 
   // `rewriteComparisons` adds the calls of these.
-  connection.defineFunction('as_number', (value) =>
+  defineFunction(database, 'as_number', (value) =>
     typeof value === 'number' ? value : (toQuantity(String(value))?.value ?? null),
   );
-  connection.defineFunction('as_value', (value) => {
+  defineFunction(database, 'as_value', (value) => {
     const quantity = typeof value === 'string' ? toQuantity(value) : undefined;
     return toSqlValue(quantity?.unit ? quantity.value : typeof value === 'string' ? typed(value) : value);
   });
-  connection.defineFunction('as_level', (value) => {
+  defineFunction(database, 'as_level', (value) => {
     const level = levelOfWord(String(value));
     return level === undefined ? null : LEVELS.indexOf(level);
   });
-  connection.defineFunction('as_ms', (value) => timeOf(value, usage) ?? null);
-  connection.defineFunction('as_time', (value) => formatTime(timeOf(value, usage)) ?? null);
+  defineFunction(database, 'as_ms', (value) => timeOf(value, usage) ?? null);
+  defineFunction(database, 'as_time', (value) => formatTime(timeOf(value, usage)) ?? null);
 
-  const regexOf = memoize(compileRegex);
-  connection.defineFunction('regexp', (pattern, text) =>
+  const regexOf = rememberRecent(compileRegex);
+  defineFunction(database, 'regexp', (pattern, text) =>
     text === null || pattern === null ? null : BigInt(regexOf(String(pattern)).test(String(text))),
   );
-  connection.defineFunction('regexp_extract', (text, pattern) => {
+  defineFunction(database, 'regexp_extract', (text, pattern) => {
     if (text === null || pattern === null) return null;
     const matcher = regexOf(String(pattern)).matcher(String(text));
     return matcher.find() ? matcher.group(Math.min(1, matcher.groupCount())) : null;
   });
 
-  const widthOf = memoize(parseBucket);
-  const startOf = memoize(formatTime);
-  connection.defineFunction('bucket', (time, width) => {
+  const widthOf = rememberRecent(parseBucket);
+  const startOf = rememberRecent((ms: number) => formatTime(ms) ?? '');
+  defineFunction(database, 'bucket', (time, width) => {
     const widthMs = widthOf(String(width));
     const ms = typeof time === 'number' ? time : Date.parse(String(time));
-    return startOf(Math.floor(ms / widthMs) * widthMs) ?? null;
+    return startOf(Math.floor(ms / widthMs) * widthMs) || null;
   });
 
-  connection.defineAggregate<{ values: number[]; share: number }>('percentile', {
-    start: () => ({ values: [], share: 0 }),
-    step(state, given, percent) {
+  defineOrderedAggregate(database, 'percentile', {
+    read(given, percent) {
       if (typeof percent !== 'number' || percent < 0 || percent > 100)
-        usage.problem = 'the second argument of percentile must be a number from 0 to 100';
-      else if (percent > 0 && percent < 1)
+        throw new Error('the second argument of percentile must be a number from 0 to 100');
+      if (percent > 0 && percent < 1 && usage.hints.size < MAX_KEPT)
         usage.hints.add(
           `percentile takes a number from 0 to 100, so ${percent} is near the minimum. You may mean ${Number((percent * 100).toPrecision(12))}.`,
         );
-      const value = typeof given === 'string' ? parseQuantity(given)?.value : given;
-      if (typeof value === 'number') state.values.push(value);
-      state.share = Number(percent) / 100;
-      return state;
+      return typeof given === 'string' ? parseQuantity(given)?.value : (given ?? undefined);
     },
-    result: ({ values, share }) => (values.length === 0 ? null : quantile(values, share)),
+    result: (sorted, percent) => quantileOfSorted(sorted, percent / 100),
   });
   return usage;
+}
+
+function parseMembers(json: string): JsonObject {
+  if (json.length > MAX_JSON_CHARS)
+    throw new Error('attr reads at most 10 million characters of JSON. Use json_extract for more');
+  return membersOf(parseJson(json));
+}
+
+/** Caches the latest results of a function. */
+function rememberRecent<Key extends string | number, Result extends object | string | number>(
+  compute: (key: Key) => Result,
+): (key: Key) => Result {
+  const results = new LRUCache<Key, Result>({ max: MAX_KEPT, memoMethod: (key) => compute(key) });
+  return (key) =>
+    typeof key === 'string' && key.length > MAX_PATTERN_CHARS ? compute(key) : results.memo(key);
 }
 
 /** A time in any ISO spelling, UTC unless it has a zone, or in seconds or milliseconds since the epoch. */
@@ -117,6 +135,7 @@ function toSqlValue(value: unknown): SqlValue | bigint {
 
 /** The engine is loaded on first use, which most queries are spared. */
 function compileRegex(pattern: string): RE2JS {
+  if (pattern.length > MAX_PATTERN_CHARS) throw new Error('the pattern is too long');
   const engine: { RE2JS: typeof RE2JS } = createRequire(import.meta.url)('re2js');
   try {
     return engine.RE2JS.compile(pattern);

@@ -1,12 +1,12 @@
 import type { TableName } from '../tables.ts';
 import type { Measures } from '../values.ts';
 
-/** What the SQL process is asked. Without `sql` it describes the tables. */
+/** What a query's thread is asked. Without `sql` it describes the tables. */
 export interface Job {
-  path: string;
+  /** The open file with the tables. */
+  fd: number;
   sql: string | undefined;
   measures: Partial<Record<TableName, Measures>>;
-  maxMemoryBytes: number;
 }
 
 export type ResultCell = string | number | null;
