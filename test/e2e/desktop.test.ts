@@ -1,4 +1,5 @@
 // Claude Desktop runs the bundle inside an Electron helper: `process.execPath` runs no script, and the PATH has no node.
+import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
@@ -10,11 +11,16 @@ import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { ENDLESS } from '../sql/fixtures.ts';
 import { CALLS, SESSIONS } from './example-calls.ts';
 
-/** Starts a bundle from its manifest. The helper only leaves the file `started` in `home`. */
-async function startInHost(bundle: string, home: string, env: Record<string, string>) {
+/** The environment of such a host. Its helper only leaves the file `started` in `home`. */
+function hostEnv(home: string, env: Record<string, string>) {
   const [helper, preload] = [join(home, 'helper'), join(home, 'host.cjs')];
   writeFileSync(helper, `#!/bin/sh\n: > '${home}/started'\nexit 133\n`, { mode: 0o755 });
   writeFileSync(preload, `process.execPath = ${JSON.stringify(helper)};`);
+  return serverEnv(home, { PATH: home, HOME: home, NODE_OPTIONS: `--require="${preload}"`, ...env });
+}
+
+/** Starts a bundle from its manifest. */
+async function startInHost(bundle: string, home: string, env: Record<string, string>) {
   const manifest = JSON.parse(readFileSync(join(bundle, 'manifest.json'), 'utf8'));
   const args = manifest.server.mcp_config.args.map((arg) =>
     arg.replace(/\$\{__dirname\}/, bundle).replace(/\$\{user_config\.log_folders\}/, SESSIONS),
@@ -23,7 +29,7 @@ async function startInHost(bundle: string, home: string, env: Record<string, str
     command: node22(),
     args: ['--no-addons', ...args],
     cwd: '/',
-    env: serverEnv(home, { PATH: home, HOME: home, NODE_OPTIONS: `--require="${preload}"`, ...env }),
+    env: hostEnv(home, env),
   });
   const server = await connectClient(transport);
   onTestFinished(() => server.close());
@@ -67,6 +73,12 @@ it.runIf(process.platform !== 'win32')('the bundle works where no script can be 
   const hurried = await startInHost(bundle, home, { TMPDIR, DSDEBUG_BUDGET_MS: '2000' });
   expect(textOf(await hurried.call('query_sql', query(ENDLESS)))).toContain('time budget');
   expect((await hurried.call('memory_stats', {})).isError).not.toBe(true);
+
+  const doctor = spawnSync(node22(), ['--no-addons', join(bundle, 'dist/cli.js'), 'doctor', SESSIONS], {
+    env: hostEnv(home, { TMPDIR }),
+    encoding: 'utf8',
+  });
+  expect([doctor.status, doctor.stdout]).toEqual([0, expect.stringContaining(join(home, 'helper'))]);
 
   expect(readdirSync(TMPDIR)).toEqual([]);
   expect(existsSync(join(home, 'started'))).toBe(false);
