@@ -9,7 +9,7 @@ if (process.env.npm_config_ignore_scripts === 'true') process.exit(0);
 if (process.env.npm_config_global === 'true' && process.env._PACOTE_NO_PREPARE_) {
   const url = process.env._PACOTE_NO_PREPARE_.split('\n').at(-1);
   process.stderr.write(
-    `npm cannot build a package from git during a global install. Pack it first:\n  npm install -g "./$(npm pack --silent '${url}')"\n`,
+    `npm cannot build a package from git during a global install. Pack it first:\n  npm install -g "./$(npm pack --silent --allow-git=all '${url}')"\n`,
   );
   process.exit(1);
 }

@@ -40,6 +40,8 @@ const env = {
   CC: 'false',
   CXX: 'false',
   npm_config_prefer_offline: 'true',
+  // CI runs this suite with --ignore-scripts, which npm passes on.
+  npm_config_ignore_scripts: 'false',
   npm_config_audit: 'false',
   npm_config_fund: 'false',
   DSDEBUG_DB: join(folder, 'memory.db'),
@@ -85,21 +87,59 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('npm install from a git URL', () => {
-  it('gives a working command and server', async () => {
-    const user = project('from-git');
-    await run(user, 'npm', 'install', gitUrl);
-    const dsdebug = join(user, 'node_modules/.bin/dsdebug');
-    expect(await run(user, dsdebug, '--version')).toBe(version);
-    await expectDiagnosis(await connect(dsdebug, ['serve', LOGS]));
+describe('the documented installs from git', () => {
+  const page = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
+  const [asCommand, asLibrary, asOneRun] = page.match(/(?<=`)np[mx] [^`]*GIT_URL[^`]*/g);
+  const tools = join(folder, 'npm12');
+
+  /** Runs a command of the manual in a project, which is also its global folder. */
+  const runShown = (user, command) =>
+    run(
+      user,
+      'env',
+      `PATH=${join(tools, 'node_modules/.bin')}:${env.PATH}`,
+      `npm_config_prefix=${user}`,
+      'sh',
+      '-c',
+      command.replace('GIT_URL', `'${gitUrl}'`).replace('FOLDER', `'${LOGS}'`),
+    );
+
+  beforeAll(async () => {
+    // npm 12 needs Node 22, so Node 20 tests the same commands with its own npm.
+    if (Number.parseInt(process.versions.node, 10) >= 22)
+      await run(folder, 'npm', 'install', '--prefix', tools, 'npm@12');
   });
 
-  it('is refused with --global, which npm cannot build, and leaves nothing behind', async () => {
-    const prefix = join(folder, 'refused');
-    await expect(run(folder, 'npm', 'install', '--global', '--prefix', prefix, gitUrl)).rejects.toThrow(
-      /Pack it first/,
+  it('give the command', async () => {
+    const user = project('global-from-git');
+    await runShown(user, asCommand);
+    expect(await run(user, join(user, 'bin/dsdebug'), '--version')).toBe(version);
+    await expectDiagnosis(await connect(join(user, 'bin/dsdebug'), ['serve', LOGS]));
+  });
+
+  it('give the library', async () => {
+    const user = project('from-git');
+    await runShown(user, asLibrary);
+    const script = `import { analyzeLogs } from '${NAME}';
+      console.log((await analyzeLogs({ paths: [${JSON.stringify(LOGS)}] })).verdict);`;
+    expect(await run(user, process.execPath, '--input-type=module', '--eval', script)).toMatch(DIAGNOSIS);
+  });
+
+  it('give one run', async () => {
+    const user = project('npx-from-git');
+    expect(await runShown(user, asOneRun)).toMatch(DIAGNOSIS);
+    // npx names its cache entry after the URL, so the entry is removed again.
+    const bin = await runShown(user, "npx -y --allow-git=all --package GIT_URL --call 'command -v dsdebug'");
+    expect(bin).toContain('_npx');
+    rmSync(dirname(dirname(dirname(bin))), { recursive: true, force: true });
+  });
+
+  it('are named after a global install, which npm cannot build and which leaves nothing behind', async () => {
+    const user = project('refused');
+    await expect(runShown(user, 'npm install -g --allow-git=all GIT_URL')).rejects.toThrow(
+      asCommand.slice(0, asCommand.indexOf('GIT_URL')),
     );
-    expect(existsSync(join(prefix, 'bin/dsdebug'))).toBe(false);
+    expect(existsSync(join(user, 'bin/dsdebug'))).toBe(false);
   });
 });
 
@@ -168,7 +208,7 @@ describe('the tarball', () => {
 
   it('holds no sources, tests, labels or unbundled modules', () => {
     const unused =
-      /^(src|test|eval|packaging)\/|truth\.json$|^dist\/(?!browser\/|chunks\/|types\/|cli\.js|index\.js|catalogue\.json)/;
+      /^(src|test|eval|packaging)\/|truth\.json$|^dist\/(?!browser\/|chunks\/|types\/|cli\.js|index\.js|catalogue\.json|terms\.json)/;
     expect(files.filter((path) => unused.test(path))).toEqual([]);
   });
 
