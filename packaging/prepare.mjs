@@ -4,12 +4,12 @@ import { spawnSync } from 'node:child_process';
 // npm 10 runs this step even with --ignore-scripts when it packs.
 if (process.env.npm_config_ignore_scripts === 'true') process.exit(0);
 
-// npm passes --global on to the install that it runs in its temporary clone. That install gets no compiler, and puts
+// Before version 12, npm passes --global on to the install in its temporary clone. That gets no compiler, and puts
 // a link to the clone in the global folder, which dangles once the clone is deleted. Failing rolls it back.
 if (process.env.npm_config_global === 'true' && process.env._PACOTE_NO_PREPARE_) {
   const url = process.env._PACOTE_NO_PREPARE_.split('\n').at(-1);
   process.stderr.write(
-    `npm cannot build a package from git during a global install. Pack it first:\n  npm install -g "./$(npm pack --silent --allow-git=all '${url}')"\n`,
+    `This npm cannot build a package from git during a global install. Pack it first:\n  npm install -g "./$(npm pack --silent --allow-git=all '${url}')"\n`,
   );
   process.exit(1);
 }

@@ -90,25 +90,17 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 describe('the documented installs from git', () => {
   const page = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
   const [asCommand, asLibrary, asOneRun] = page.match(/(?<=`)np[mx] [^`]*GIT_URL[^`]*/g);
-  const tools = join(folder, 'npm12');
+  // npm 12 needs Node 22.
+  const newestNpm = Number.parseInt(process.versions.node, 10) >= 22 ? 12 : 11;
 
-  /** Runs a command of the manual in a project, which is also its global folder. */
-  const runShown = (user, command) =>
-    run(
-      user,
-      'env',
-      `PATH=${join(tools, 'node_modules/.bin')}:${env.PATH}`,
-      `npm_config_prefix=${user}`,
-      'sh',
-      '-c',
-      command.replace('GIT_URL', `'${gitUrl}'`).replace('FOLDER', `'${LOGS}'`),
-    );
-
-  beforeAll(async () => {
-    // npm 12 needs Node 22, so Node 20 tests the same commands with its own npm.
-    if (Number.parseInt(process.versions.node, 10) >= 22)
-      await run(folder, 'npm', 'install', '--prefix', tools, 'npm@12');
-  });
+  /** Runs a command of the manual with a major version of npm, in a project that is also its global folder. */
+  async function runShown(user, command, npm = newestNpm) {
+    const tools = join(folder, `npm${npm}`);
+    if (!existsSync(tools)) await run(folder, 'npm', 'install', '--prefix', tools, `npm@${npm}`);
+    const variables = [`PATH=${join(tools, 'node_modules/.bin')}:${env.PATH}`, `npm_config_prefix=${user}`];
+    const filled = command.replace('GIT_URL', `'${gitUrl}'`).replace('FOLDER', `'${LOGS}'`);
+    return run(user, 'env', ...variables, 'sh', '-c', filled);
+  }
 
   it('give the command', async () => {
     const user = project('global-from-git');
@@ -134,9 +126,9 @@ describe('the documented installs from git', () => {
     rmSync(dirname(dirname(dirname(bin))), { recursive: true, force: true });
   });
 
-  it('are named after a global install, which npm cannot build and which leaves nothing behind', async () => {
+  it('are suggested when npm 11 cannot build a global install, which leaves nothing behind', async () => {
     const user = project('refused');
-    await expect(runShown(user, 'npm install -g --allow-git=all GIT_URL')).rejects.toThrow(
+    await expect(runShown(user, 'npm install -g GIT_URL', 11)).rejects.toThrow(
       asCommand.slice(0, asCommand.indexOf('GIT_URL')),
     );
     expect(existsSync(join(user, 'bin/dsdebug'))).toBe(false);
