@@ -25,11 +25,11 @@ const answer = step(
   ['provoke', ...system, '--out', 'search', '--fails-with', 'was done 2 times', '--report', 'race.html'],
   { status: 1 },
 );
-const [, fault] = /--fault ['"](.*)['"]/.exec(answer);
+const faults = [...answer.matchAll(/--fault (['"])(\{.*?\})\1/g)].flatMap((match) => ['--fault', match[2]]);
 const [, broken] = /^Recorded in (.*)/m.exec(answer);
 step(
   'The fix makes the claim conditional. The same fault again:',
-  ['record', ...system, '--out', 'fixed', '--repeat', '6', '--fault', fault],
+  ['record', ...system, '--out', 'fixed', '--repeat', '6', ...faults],
   { fixed: true },
 );
 step('Is it gone?', ['analyze', 'fixed', '--before', broken, '--fail-on', 'medium']);

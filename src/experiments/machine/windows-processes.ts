@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { inSystem32, outputNow, outputOf } from './programs.ts';
-import { DONE, holdScript, scriptArguments } from './windows-script.ts';
+import { DONE, holdScript, hostArguments, scriptFile } from './windows-script.ts';
 
 export interface WindowsProcess {
   readonly parent: number;
@@ -46,22 +46,22 @@ export async function endTree(root: Lifetime): Promise<boolean> {
 
 /** Like `endTree`, and done when it returns. */
 export function endTreeNow(root: Lifetime): void {
-  const script = scriptArguments();
-  if (!(script && rowsOf(outputNow(inSystem32('cscript.exe'), [...script, ...endWords(root)]))))
+  const script = scriptFile();
+  if (!(script && rowsOf(outputNow(inSystem32('cscript.exe'), hostArguments(script, endWords(root))))))
     taskkill(root);
 }
 
 /** Starts a shell that ends a tree once its input closes, which happens even if this process is killed. @returns a function that calls this off */
 export function watchTree(root: Lifetime): () => void {
-  const script = scriptArguments();
+  const script = scriptFile();
   if (script === undefined) return () => {};
   // Paths are passed in variables, whose values the shell does not expand again.
-  const words = ['"%HOST%"', ...script.slice(0, -1), '"%SCRIPT%"', ...endWords(root)];
+  const words = ['"%HOST%"', ...hostArguments('"%SCRIPT%"', endWords(root))];
   const watcher = spawn(
     inSystem32('cmd.exe'),
     ['/d', '/v:off', '/s', '/c', `"set /p line= & ${words.join(' ')}"`],
     {
-      env: { ...process.env, HOST: inSystem32('cscript.exe'), SCRIPT: script.at(-1) },
+      env: { ...process.env, HOST: inSystem32('cscript.exe'), SCRIPT: script },
       stdio: ['pipe', 'ignore', 'ignore'],
       // Any other child ends with this process, or gets its Ctrl-C.
       detached: true,
@@ -90,8 +90,9 @@ function taskkill({ pid, untilMs }: Lifetime): boolean {
 }
 
 async function runScript(words: readonly string[]): Promise<string[] | undefined> {
-  const script = scriptArguments();
-  return script && rowsOf(await outputOf(inSystem32('cscript.exe'), [...script, ...words]));
+  const script = scriptFile();
+  if (script === undefined) return undefined;
+  return rowsOf(await outputOf(inSystem32('cscript.exe'), hostArguments(script, words)));
 }
 
 /** Undefined unless the output is complete. */

@@ -11,7 +11,7 @@ import { dirname, join } from 'node:path';
 export const DONE = 'done';
 
 /**
- * JScript, which is ECMAScript 3.
+ * JScript, which is ECMAScript 3. It keeps to the parts of WMI that Wine has too, where it is tested.
  * - `list` prints the id, the parent's id, the time of creation and the escaped command line of each process.
  * - `end PID FROM BORN UNTIL` ends a `Lifetime` and its descendants, parents first, and prints their ids.
  *
@@ -25,11 +25,20 @@ function timeOf(text) {
   var localMs = Date.UTC(part(0, 4), part(4, 6) - 1, part(6, 8), part(8, 10), part(10, 12), part(12, 14), part(15, 18));
   return localMs - 60000 * part(21, 25) || 0;
 }
+function property(row, name) {
+  try { return row.Properties_.Item(name).Value; } catch (error) { return null; }
+}
 function list() {
-  var all = [], rows = new Enumerator(GetObject('winmgmts:').ExecQuery('SELECT * FROM Win32_Process'));
-  for (; !rows.atEnd(); rows.moveNext()) {
-    var row = rows.item();
-    all.push({ pid: row.ProcessId, parent: row.ParentProcessId, ms: timeOf(row.CreationDate), line: row.CommandLine || row.Name });
+  var wmi = new ActiveXObject('WbemScripting.SWbemLocator').ConnectServer('.', 'root\\\\cimv2');
+  var all = [], rows = wmi.ExecQuery('SELECT * FROM Win32_Process');
+  for (var i = 0, count = rows.Count; i < count; i++) {
+    var row = rows.ItemIndex(i);
+    all.push({
+      pid: property(row, 'ProcessId'),
+      parent: property(row, 'ParentProcessId'),
+      ms: timeOf(property(row, 'CreationDate')),
+      line: property(row, 'CommandLine') || property(row, 'Name')
+    });
   }
   return all;
 }
@@ -77,15 +86,21 @@ WScript.Echo(lines.concat('${DONE}').join('\\n'));
 let path: string | undefined;
 let holds = 0;
 
-/** The arguments of `cscript` that run the script. Undefined if there is no folder for it. */
-export function scriptArguments(): string[] | undefined {
+/** The arguments of `cscript` that run a script's file with some words. */
+export function hostArguments(file: string, words: readonly string[]): string[] {
+  // The engine is named because an editor may have claimed `.js`, and comes last because Wine refuses it before the file.
+  return ['//NoLogo', file, ...words, '//E:JScript'];
+}
+
+/** Writes the script on first use. Undefined if there is no folder for it. */
+export function scriptFile(): string | undefined {
   try {
     if (path === undefined || !existsSync(path)) {
       if (path === undefined) process.once('exit', removeScript);
       path = join(mkdtempSync(join(tmpdir(), 'dsdebug-')), 'processes.js');
       writeFileSync(path, SCRIPT);
     }
-    return ['//NoLogo', '//E:JScript', path];
+    return path;
   } catch {
     return undefined;
   }

@@ -12,7 +12,7 @@ const at = (second: number): number => Date.UTC(2020, 0, 8, 12, 0, second);
 function run(table: Row[], words: unknown[], onKill: () => Row[] = () => []): string[] {
   let rows = table;
   let printed = '';
-  const toWmi = ([pid, parent, second]: Row) => ({
+  const toWmi = ([pid, parent, second]: Row): Record<string, unknown> => ({
     ProcessId: pid,
     ParentProcessId: parent,
     CreationDate: second === undefined ? null : `202001080700${String(second).padStart(2, '0')}.000000-300`,
@@ -23,17 +23,15 @@ function run(table: Row[], words: unknown[], onKill: () => Row[] = () => []): st
       Arguments: { Item: (i: number) => String(words[i]) },
       Echo: (text: string) => (printed += text),
     },
-    GetObject: () => ({ ExecQuery: () => rows.map(toWmi) }),
-    Enumerator: class {
-      readonly left: unknown[];
-      constructor(items: unknown[]) {
-        this.left = items;
-      }
-      atEnd = () => this.left.length === 0;
-      item = () => this.left[0];
-      moveNext = () => this.left.shift();
-    },
     ActiveXObject: class {
+      ConnectServer = () => ({
+        ExecQuery: () => ({
+          Count: rows.length,
+          ItemIndex: (i: number) => ({
+            Properties_: { Item: (name: string) => ({ Value: toWmi(rows[i] as Row)[name] }) },
+          }),
+        }),
+      });
       Run(line: string): void {
         rows = [...rows.filter(([pid]) => !`${line} `.includes(`/PID ${pid} `)), ...onKill()];
       }

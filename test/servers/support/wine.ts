@@ -1,0 +1,68 @@
+// Node.js for Windows, under a Wine with a drive of its own.
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { debianEnv, fromConda, fromDebian } from './install.ts';
+
+export interface Wine {
+  /** The words that run `node.exe`, which has npm beside it. */
+  readonly node: readonly [string, string];
+  readonly env: NodeJS.ProcessEnv;
+  /** Makes a folder the share `\\nas\NAME`. */
+  share(name: string, folder: string): void;
+  /** Ends all processes of this Wine. */
+  stop(): void;
+}
+
+/** A path of Linux as Wine's programs see it. */
+export function onDrive(path: string): string {
+  return `Z:${path.replaceAll('/', '\\')}`;
+}
+
+function installWine(): string {
+  const root = fromDebian(['wine64', 'libwine', 'libz-mingw-w64']);
+  // Debian's package lacks zlib until it is configured. Wine knows its own libraries by a mark after the DOS header.
+  const zlib = readFileSync(join(root, 'usr/x86_64-w64-mingw32/lib/zlib1.dll'));
+  zlib.write('Wine builtin DLL'.padEnd(32, '\0'), 64, 'latin1');
+  writeFileSync(join(root, 'usr/lib/x86_64-linux-gnu/wine/x86_64-windows/zlib1.dll'), zlib);
+  return root;
+}
+
+export function startWine(): Wine {
+  const root = installWine();
+  const nodeFolder = fromConda('--platform', 'win-64', 'nodejs');
+  const [loader, server] = [join(root, 'usr/lib/wine/wine64'), join(root, 'usr/lib/wine/wineserver64')];
+  const prefix = mkdtempSync(join(tmpdir(), 'dsdebug-wine-'));
+  const env = {
+    ...debianEnv(root),
+    HOME: prefix,
+    WINEPREFIX: prefix,
+    WINELOADER: loader,
+    WINESERVER: server,
+    WINEPATH: onDrive(nodeFolder),
+    WINEDEBUG: '-all',
+    // Wine would offer to download .NET and a browser, and npm would look for its next version.
+    WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
+    npm_config_update_notifier: 'false',
+  };
+  const run = (program: string, ...args: string[]) => execFileSync(program, args, { env, stdio: 'ignore' });
+  // It outlasts the pauses between tests, and ends by itself if they are killed.
+  run(server, '-p60');
+  // Node.js refuses the version of Windows that Wine claims by default.
+  run(loader, 'winecfg', '-v', 'win10');
+  return {
+    node: [loader, join(nodeFolder, 'node.exe')],
+    env,
+    share(name, folder) {
+      const shares = join(prefix, 'dosdevices/unc/nas');
+      mkdirSync(shares, { recursive: true });
+      symlinkSync(folder, join(shares, name));
+    },
+    stop() {
+      run(server, '-k');
+      run(server, '-w');
+      rmSync(prefix, { recursive: true, force: true });
+    },
+  };
+}
