@@ -1,4 +1,4 @@
-// The built program on Node.js for Windows, under Wine.
+// The built program on Node.js for Windows, under Wine. There `fetch` cannot connect, so the clients use `get`.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -89,7 +89,8 @@ describe.runIf(process.arch === 'x64')('on Windows', () => {
   it('repeats a command with fresh services', async () => {
     const port = await freePort();
     const service = ['--service', 'api=node server.mjs $PORT', '--tap', `api=${port}`];
-    const check = `fetch('http://127.0.0.1:${port}').then((response) => response.text()).then(console.log)`;
+    const check = `import { get } from 'node:http';
+      get('http://127.0.0.1:${port}', { agent: false }, (response) => response.pipe(process.stdout));`;
     const { ended, read } = start(
       [...RECORD, ...service, '--repeat', '2', '--fresh', '--', 'node', 'check.mjs'],
       { 'check.mjs': check },

@@ -4,10 +4,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { freePort } from '../../src/experiments/taps/loopback.ts';
+import { CLI } from '../e2e/built-program.ts';
+import { NODE } from '../e2e/counter-system.ts';
+import { manifestIn, RECORD } from '../e2e/recording.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { CLI } from './built-program.ts';
-import { NODE } from './counter-system.ts';
-import { manifestIn, RECORD } from './recording.ts';
+import { debianEnv, fromDebian } from './support/install.ts';
 
 const HIDE_PROC = `if (process.platform === 'linux') {
   const fs = require('node:fs'), read = fs.readFileSync;
@@ -21,15 +22,18 @@ const DAEMONIZE = `const child = require('node:child_process').spawn(process.exe
 child.unref();
 console.log(child.pid);`;
 
+function withPsAndLsof(): NodeJS.ProcessEnv {
+  const root = fromDebian(['lsof', 'procps']);
+  return { ...process.env, ...debianEnv(root), PATH: `${root}/usr/bin:${root}/bin:${process.env.PATH}` };
+}
+
 function record(args: string[], files: Record<string, string> = {}) {
   const cwd = temporaryFolder({ 'hide.cjs': HIDE_PROC, 'daemonize.cjs': DAEMONIZE, ...files });
   const words = ['--require', './hide.cjs', CLI, ...RECORD, ...args];
-  return { cwd, ...spawnSync(process.execPath, words, { cwd, encoding: 'utf8' }) };
+  return { cwd, ...spawnSync(process.execPath, words, { cwd, env: withPsAndLsof(), encoding: 'utf8' }) };
 }
 
-const isInstalled = (program: string): boolean => spawnSync(program, ['-v']).error === undefined;
-
-describe.runIf(isInstalled('ps') && isInstalled('lsof'))('without /proc', () => {
+describe('without /proc', () => {
   it('a process that left the group is ended', () => {
     const { stdout, stderr } = record([
       '--',
@@ -39,7 +43,8 @@ describe.runIf(isInstalled('ps') && isInstalled('lsof'))('without /proc', () => 
       'setTimeout(() => {}, 6e4)',
     ]);
     expect(stderr).toContain('left running');
-    expect(String(spawnSync('ps', ['-o', 'stat=', '-p', stdout.trim()]).stdout)).toMatch(/^\s*(?:Z|$)/);
+    const state = spawnSync('ps', ['-o', 'stat=', '-p', stdout.trim()], { env: withPsAndLsof() }).stdout;
+    expect(String(state)).toMatch(/^\s*(?:Z|$)/);
   });
 
   it('a daemon has the name of its service, and a fault hits the service that sent a message', async () => {
