@@ -85,7 +85,8 @@ if (/[^\0-\x7f]/.test(program.code))
   throw new Error('write \\u escapes in String.raw: the script must be ASCII');
 const wrapped = `(function (exports, require, __filename) {${program.code}\n});\n`;
 writeFileSync('dist/chunks/program.js', withLicenses(wrapped, program.modules));
-writeFileSync('dist/chunks/program.js.cache', '');
+// V8 checks only the length of the script against code that an earlier build compiled.
+rmSync('dist/chunks/program.js.cache', { force: true });
 const home = mkdtempSync(join(tmpdir(), 'dsdebug-build-'));
 try {
   execFileSync(process.execPath, ['dist/app/launch/compile-program.js'], {

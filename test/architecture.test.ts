@@ -113,6 +113,22 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],
 ];
 const MAX_LINES = 500;
+/**
+ * The lines that some folders should have at most, and by how many they still exceed that. An excess may only shrink:
+ * lower it along with the code.
+ */
+const CEILINGS = [
+  { folders: ['app'], ceiling: 5_000, excess: 0 },
+  { folders: ['experiments'], ceiling: 5_000, excess: 0 },
+  { folders: ['sources'], ceiling: 9_600, excess: 0 },
+  { folders: ['diagnosis', 'requests'], ceiling: 17_000, excess: 0 },
+  { folders: ['differences'], ceiling: 4_000, excess: 0 },
+  { folders: ['telemetry'], ceiling: 1_000, excess: 0 },
+  { folders: ['table'], ceiling: 7_600, excess: 0 },
+  { folders: ['traces', 'metrics'], ceiling: 17_500, excess: 0 },
+  { folders: ['logs'], ceiling: 13_800, excess: 0 },
+  { folders: LAYERS['.'].flat(), ceiling: 119_500, excess: 0 },
+];
 
 interface SourceFile {
   /** Relative to `src`. */
@@ -228,6 +244,12 @@ describe('files', () => {
   it(`have at most ${MAX_LINES} lines`, () => {
     const long = files.filter((file) => lines(file) > MAX_LINES);
     expect(long.map((file) => `${file.name}: ${lines(file)} lines`)).toEqual([]);
+  });
+
+  it.each(CEILINGS)('of $folders stay within their size', ({ folders, ceiling, excess }) => {
+    const own = files.filter((file) => folders.includes(partOf('.', file.name) ?? ''));
+    const total = own.reduce((sum, file) => sum + lines(file) - 1, 0);
+    expect(total).toBeLessThanOrEqual(ceiling + excess);
   });
 
   it('are named in kebab case', () => {

@@ -1,9 +1,8 @@
 // Compares SQL queries with an analysis of the same input, over MCP: npm run bench:sql -- PATH...
-// Runs on Linux, where the CPU time of the server's child processes can be read.
+// Runs on Linux, where the CPU time of another process can be read.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { CLI, startClient } from './mcp-client.mjs';
 
 const QUERIES = {
@@ -16,10 +15,9 @@ const QUERIES = {
 };
 const TICKS_PER_S = 100;
 
-/** The CPU time of a process and of its children that have ended. */
 function cpuSeconds(pid) {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ');
-  return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0) / TICKS_PER_S;
+  return fields.slice(11, 13).reduce((sum, ticks) => sum + Number(ticks), 0) / TICKS_PER_S;
 }
 
 /** Makes the calls in a new server with an empty cache. */
@@ -31,8 +29,6 @@ async function measure(path, calls) {
     const before = cpuSeconds(client.child.pid);
     const { result, ms } = await client.call(tool, { paths: [resolve(path)], ...input });
     if (result.isError) throw new Error(result.content[0].text);
-    // A query's process is counted once the server has seen it end.
-    await sleep(200);
     const cpuS = cpuSeconds(client.child.pid) - before;
     process.stdout.write(`${path}\t${name}\t${cpuS.toFixed(2)} CPU s\t${(ms / 1000).toFixed(2)} wall s\n`);
   }
