@@ -107,7 +107,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:(https|dgram|tls)$/, /^$/, 'all requests go through one client'],
   [
     /^node:net$/,
-    /^(system\/address|experiments\/(recording\/(recorder|receiver\/shared-port)|taps\/[\w-]+))\.ts$/,
+    /^(system\/address|sources\/proxy|experiments\/(recording\/(recorder|receiver\/shared-port)|taps\/[\w-]+))\.ts$/,
     'only a recording uses sockets',
   ],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],

@@ -1,5 +1,6 @@
-/** Chooses a server's proxy from the variables that curl reads. */
+/** Chooses a server's proxy from the usual variables. */
 
+import { BlockList, isIP } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
 import { UserError } from '../common/user-error.ts';
 import type { Environment } from './source.ts';
@@ -31,7 +32,11 @@ export interface ProxyServer {
 export function proxyFor(server: URL, env: Environment): ProxyServer | undefined {
   const firstSet = (...names: string[]): string | undefined =>
     names.flatMap((name) => [name, name.toUpperCase()]).find((name) => env[name]?.trim());
-  const variable = firstSet(server.protocol === 'https:' ? 'https_proxy' : 'http_proxy', 'all_proxy');
+  const variable = firstSet(
+    ...(server.protocol === 'https:' ? ['https_proxy'] : []),
+    'http_proxy',
+    'all_proxy',
+  );
   if (variable === undefined || LOOPBACK.test(server.hostname)) return undefined;
   const exempt = (env[firstSet('no_proxy') ?? 'no_proxy'] ?? '').toLowerCase().split(/[\s,]/);
   if (exempt.some((entry) => entry !== '' && covers(entry, server))) return undefined;
@@ -44,31 +49,21 @@ function covers(entry: string, { hostname, port, protocol }: URL): boolean {
   if (entry === '*' || isInSubnet(host, entry)) return true;
   const ownPort = `:${port || (protocol === 'https:' ? 443 : 80)}`;
   const name = entry.endsWith(ownPort) ? entry.slice(0, -ownPort.length) : entry;
-  if (bitsOf(host) !== undefined) return name === hostname;
+  if (isIP(host) !== 0) return name === hostname;
   const domain = name.replace(/^\*?\./, '').replace(/\.$/, '');
   return host === domain || host.endsWith(`.${domain}`);
 }
 
 /** A subnet without a prefix length is one address. */
 function isInSubnet(host: string, subnet: string): boolean {
-  const [network = '', length] = subnet.split('/');
-  const [own, shared] = [bitsOf(host), bitsOf(network)];
-  if (own === undefined || own.length !== shared?.length) return false;
-  if (length === undefined) return own === shared;
-  return (
-    /^\d+$/.test(length) && Number(length) <= own.length && own.startsWith(shared.slice(0, Number(length)))
-  );
-}
-
-/** The 32 or 128 binary digits of an IP address, or undefined for any other text. */
-function bitsOf(address: string): string | undefined {
-  const digits = (parts: string[], radix: number, width: number): string =>
-    parts.map((part) => Number.parseInt(part, radix).toString(2).padStart(width, '0')).join('');
-  if (/^\d{1,3}(?:\.\d{1,3}){3}$/.test(address)) return digits(address.split('.'), 10, 8);
-  const groups = URL.parse(`http://[${address}]`)?.hostname.slice(1, -1);
-  if (groups === undefined) return undefined;
-  const [head = '', tail = ''] = groups.split('::').map((half) => half && digits(half.split(':'), 16, 16));
-  return head + tail.padStart(128 - head.length, '0');
+  const version = isIP(host);
+  const [family, bits] = version === 4 ? (['ipv4', 32] as const) : (['ipv6', 128] as const);
+  const [network = '', length = String(bits)] = subnet.split('/');
+  if (version === 0 || isIP(network) !== version || !/^\d+$/.test(length) || Number(length) > bits)
+    return false;
+  const list = new BlockList();
+  list.addSubnet(network, Number(length), family);
+  return list.check(host, family);
 }
 
 /** The error does not quote the value: in a malformed one, the password cannot be told from the rest. */

@@ -165,8 +165,8 @@ describe('the choice of a proxy', () => {
       'http://[fd00::1]:1',
     ],
     ['http://a.test', { https_proxy: 'ftp://unused' }, undefined],
-    ['https://a.test', { http_proxy: 'plain:1' }, undefined],
-    ['https://a.test', { http_proxy: 'plain:1', all_proxy: 'socks://all' }, 'socks5://all'],
+    ['https://a.test', { http_proxy: 'plain:1' }, 'http://plain:1'],
+    ['https://a.test', { all_proxy: 'socks://all' }, 'socks5://all'],
     ['http://localhost:3100', { http_proxy: 'ftp://unused' }, undefined],
     ['http://a.test', { http_proxy: 'ftp://unused', NO_PROXY: 'a.test' }, undefined],
   ])('for %s with %j is %s', (server, env, origin) => {

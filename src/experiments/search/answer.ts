@@ -80,7 +80,9 @@ function findingOf(found: Found, commandOf: Circumstances['commandOf']): Finding
         ? ['It did not fail in the first run of newly started services, so repeat it without --fresh.']
         : []),
       ...(isOfTime
-        ? ['No tapped message overtook it: the failure is one of time, or of an order that no tap sees.']
+        ? [
+            'No tapped message overtook it: the delay itself causes the failure, or an order that no tap sees.',
+          ]
         : []),
     ],
     folder,

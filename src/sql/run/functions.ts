@@ -120,7 +120,7 @@ function timeOf(value: unknown, { hints }: Usage): number | undefined {
     );
   } catch {
     hints.add(
-      "A time was compared with something that is no date, which matches no row. Write '2026-01-31 08:09:00', or time(time) > '08:09:00'.",
+      "A time was compared with something that is not a date, which matches no row. Write '2026-01-31 08:09:00', or time(time) > '08:09:00'.",
     );
     return undefined;
   }
