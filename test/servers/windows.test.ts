@@ -57,6 +57,7 @@ describe.runIf(process.arch === 'x64')('on Windows', () => {
     wine.share('ops', folder);
     const query = async (...globs: string[]) => (await start(['query', ...globs], {}, folder).ended).stdout;
     expect(await query('\\\\nas\\ops\\log*\\*.log')).toContain('api.log:2');
+    expect(await query('long\\*.log', '\\\\nas\\ops\\logs\\*.log')).toContain('//nas/ops/logs/api.log:2');
     expect(await query('logs\\*.LOG', `\\\\?\\${onDrive(folder)}\\long\\*.log`)).toMatch(
       /api\.log:2.*web\.log:1/s,
     );

@@ -17,6 +17,7 @@ import {
 } from '../../common/safety/allowed-paths.ts';
 import { shellQuote } from '../../common/safety/command-line.ts';
 import { sanitizeLine } from '../../common/safety/safe-output.ts';
+import { additionFor, assignmentFor } from '../../common/safety/shell-syntax.ts';
 import { listCaptures, prepareCaptures, sizeOf } from '../../input/captures/retention.ts';
 import { checkMemory } from '../../memory/health-check.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
@@ -160,6 +161,7 @@ function sourceSuggestions(definitions: readonly string[]): string {
   );
   if (found.length === 0) return '';
   const all = found.map(({ definition }) => definition).join(' ');
+  const commandFor = process.env.DSDEBUG_SOURCES ? additionFor : assignmentFor;
   const lines = [
     '',
     'Sources that you could add (not contacted):',
@@ -168,7 +170,7 @@ function sourceSuggestions(definitions: readonly string[]): string {
       return `  ${definition} (from ${origin}${needs})`;
     }),
     'To add all, set this in your shell or under "env", and run doctor again to test them:',
-    `  export DSDEBUG_SOURCES=${process.env.DSDEBUG_SOURCES ? '"$DSDEBUG_SOURCES "' : ''}${shellQuote(all)}`,
+    `  ${commandFor(process.platform, 'DSDEBUG_SOURCES', all)}`,
   ];
   return `${lines.map(sanitizeLine).join('\n')}\n`;
 }

@@ -22,6 +22,13 @@ export function assignmentFor(platform: NodeJS.Platform, name: string, value: st
     : `export ${name}=${quoteFor(platform, value)}`;
 }
 
+/** The command that adds words to a variable of the environment, without showing what it holds. */
+export function additionFor(platform: NodeJS.Platform, name: string, words: string): string {
+  return platform === 'win32'
+    ? `$env:${name} += ${powerShellText(` ${words}`)}`
+    : `export ${name}="$${name} "${quoteFor(platform, words)}`;
+}
+
 function powerShellText(text: string): string {
   return `'${text.replace(SINGLE_QUOTE, '$&$&')}'`;
 }

@@ -43,7 +43,7 @@ export function folderOfRun({ files, given }: SideFiles): (file: string) => stri
 function commonFolderOf([first = '', ...others]: readonly string[]): string {
   let folder = first.slice(0, first.lastIndexOf('/') + 1);
   while (!others.every((file) => file.startsWith(folder)))
-    folder = folder.slice(0, folder.lastIndexOf('/', folder.length - 2) + 1);
+    folder = folder.slice(0, folder.slice(0, -1).lastIndexOf('/') + 1);
   return folder;
 }
 

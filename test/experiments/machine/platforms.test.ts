@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parseFault } from '../../../src/catalog/patterns/parse-settings.ts';
 import { type Action, formatFault } from '../../../src/common/fault.ts';
-import { assignmentFor, quoteFor } from '../../../src/common/safety/shell-syntax.ts';
+import { additionFor, assignmentFor, quoteFor } from '../../../src/common/safety/shell-syntax.ts';
 import { sharedReading } from '../../../src/experiments/machine/programs.ts';
 import { forShell } from '../../../src/experiments/machine/shell.ts';
 import { chooseActions } from '../../../src/experiments/provocation.ts';
@@ -77,6 +77,8 @@ describe('on Windows', () => {
   it('variables are set as in PowerShell', () => {
     expect(assignmentFor('win32', 'DELAY', '200')).toBe("$env:DELAY = '200'");
     expect(assignmentFor('darwin', 'DELAY', 'a b')).toBe("export DELAY='a b'");
+    expect(additionFor('win32', 'LIST', 'a b')).toBe("$env:LIST += ' a b'");
+    expect(additionFor('darwin', 'LIST', 'a b')).toBe(`export LIST="$LIST "'a b'`);
   });
 });
 
