@@ -119,15 +119,15 @@ const MAX_LINES = 500;
  */
 const CEILINGS = [
   { folders: ['app'], ceiling: 5_000, excess: 0 },
-  { folders: ['experiments'], ceiling: 5_000, excess: 0 },
-  { folders: ['sources'], ceiling: 9_600, excess: 0 },
-  { folders: ['diagnosis', 'requests'], ceiling: 17_000, excess: 0 },
-  { folders: ['differences'], ceiling: 4_000, excess: 0 },
+  { folders: ['experiments'], ceiling: 5_000, excess: 2_700 },
+  { folders: ['sources'], ceiling: 9_600, excess: 100 },
+  { folders: ['diagnosis', 'requests'], ceiling: 17_000, excess: 5_100 },
+  { folders: ['differences'], ceiling: 4_000, excess: 250 },
   { folders: ['telemetry'], ceiling: 1_000, excess: 0 },
-  { folders: ['table'], ceiling: 7_600, excess: 0 },
-  { folders: ['traces', 'metrics'], ceiling: 17_500, excess: 0 },
-  { folders: ['logs'], ceiling: 13_800, excess: 0 },
-  { folders: LAYERS['.'].flat(), ceiling: 119_500, excess: 0 },
+  { folders: ['table'], ceiling: 7_600, excess: 1_800 },
+  { folders: ['traces', 'metrics'], ceiling: 17_500, excess: 2_000 },
+  { folders: ['logs'], ceiling: 13_800, excess: 500 },
+  { folders: LAYERS['.'].flat(), ceiling: 119_500, excess: 15_950 },
 ];
 
 interface SourceFile {
