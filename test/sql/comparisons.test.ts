@@ -85,7 +85,7 @@ it.each([
     "SELECT 1 FROM logs WHERE json_extract(attrs, '$.http.status') = 500",
     "attr(attrs, 'http.status') holds 200 (3), 500 (1)",
   ],
-  ["SELECT count(*) FROM logs WHERE time > '10:01'", 'no date'],
+  ["SELECT count(*) FROM logs WHERE time > '10:01'", 'not a date'],
   ['SELECT percentile(ms, 0.95) FROM logs', 'You may mean 95.'],
 ])('%s gets a hint', async (sql, hint) => {
   expect((await ask(folder(), sql)).hint).toContain(hint);
