@@ -76,7 +76,7 @@ describe.each([
     [table, '#table=team.seen'],
   ])('refuses the scope %s with the options %j', async (scope, options) => {
     await expect(call({ scope }, options)).rejects.toThrow(
-      /no table of logs or spans that this source allows/,
+      /not a table of logs or spans that this source allows/,
     );
   });
 

@@ -65,10 +65,10 @@ const requestFacts = ({ facts = [] }: AnalyzeLogsAnswer) =>
 const suspectedServices = ({ suspects = [] }: AnalyzeLogsAnswer) =>
   suspects.map(({ component }) => component.split('-')[0]).sort();
 
-/** The bad and all requests in the first fact about them. */
+/** The bad and all requests in the first fact about them, or in the verdict if a failed span's row replaces it. */
 const figures = (answer: AnalyzeLogsAnswer) =>
   /([\d,]+) of ([\d,]+)/
-    .exec(requestFacts(answer)[0] ?? '')
+    .exec(requestFacts(answer)[0] ?? answer.verdict)
     ?.slice(1)
     .map((figure) => Number(figure.replaceAll(',', ''))) ?? [];
 
