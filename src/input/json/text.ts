@@ -34,8 +34,8 @@ export function quoteNonFinite(text: string): string {
   return replaceOutsideStrings(text, NOT_FINITE, (word) => `"${word}"`);
 }
 
-const HAS_LONG_ID = /[iI][dD]" ?: ?-?\d{16}/;
-const LONG_ID = /(?<=[iI][dD]" ?: ?)-?\d{16,40}(?![\w.])/g;
+const HAS_LONG_ID = /(?:id|trace|span)"\s{0,8}:\s{0,8}-?\d{16}/i;
+const LONG_ID = /(?<=(?:id|trace|span)"\s{0,8}:\s{0,8})-?\d{16,40}(?![\w.])/gi;
 
 /** Turns ids that are integers beyond 2^53 into strings. Parsing would round them, and neighbors would become one. */
 export function quoteLongIds(text: string): string {

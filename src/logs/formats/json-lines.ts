@@ -19,7 +19,7 @@ import { recordOfMembers } from './json/record.ts';
  * time.
  */
 function readJson(text: string, context: FormatContext): ReadResult {
-  if (text === '[]' && context.json !== undefined) return [];
+  if (context.json !== undefined && (text === '[]' || text === '[ ]')) return [];
   if (text[0] !== '{' && !/^\[(?:\{|[[ ]{1,4}[{"])/.test(text)) return undefined;
   if (context.depth === 0 && skipOtherExport(text, context)) return [];
   const value = parseJsonLine(text, context);

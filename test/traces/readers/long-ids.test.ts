@@ -32,6 +32,7 @@ describe('ids that are JSON integers beyond 2^53', () => {
   it.each([
     ['a member', (id: string) => `"trace_id":${id}`],
     ['a nested member', (id: string) => `"dd": {"trace_id": ${id}}`],
+    ['a member after white space', (id: string) => `"trace" :\t ${id}`],
     ['a request id', (id: string) => `"requestID":${id}`],
   ])('are exact in logs, as %s', async (_, member) => {
     const files = { 'a.log': lines((i) => `{"time":"${at(i)}","msg":"paid",${member(TRACES[i % 2])}}`) };

@@ -37,7 +37,7 @@ export function listsInDocument(object: JsonObject, members: Members): RecordLis
   return longest !== undefined && longest.elements.length >= minimum ? [longest] : undefined;
 }
 
-const RESULT_LIST = /^(?:hits|results?|events|logs|entries|records|rows|items|data)$/i;
+const RESULT_LIST = /(?:hits|results?|events|logs|entries|records|rows|items|data|value)$/i;
 
 /** Whether an object is the answer to a search that found nothing: it is no record, and its list of results is empty. */
 export function hasNoResults(object: JsonObject, members: Members): boolean {

@@ -1,7 +1,7 @@
 import type { FormatContext } from '../format.ts';
 import { END_BYTES } from './file-ends.ts';
 
-const OPENS_JSON = /^(?:\{\s{0,64}["}]|\[\s{0,64}[{[]|\[\]\s{0,64}$)/;
+const OPENS_JSON = /^(?:\{\s{0,64}["}]|\[\s{0,64}[{[]|\[ ?\]\s{0,64}$)/;
 /** A line that is neither indented nor starts with a bracket or a key. */
 const TEXT_LINE = /\n(?:[^\s"[\]{}]|\[[^\s[{])/;
 /** A line that opens another value at the top. */

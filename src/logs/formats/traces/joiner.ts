@@ -178,7 +178,11 @@ function headerStripper(title: LogEvent, first: LogEvent, frame: StackFrame): He
   const isWrapped = title.own !== undefined && first.own !== undefined;
   const textOf = ({ raw, own }: LogEvent): string => trimEnd((isWrapped && own?.raw) || stripEscapes(raw));
   const text = textOf(first);
-  if (!text.endsWith(frame.text)) return messageStripper(first);
+  if (!text.endsWith(frame.text)) {
+    // Words before the frame that the line above lacks are no header, but the title of a trace of its own.
+    const lead = first.message.slice(0, first.message.indexOf(frame.text)).trim();
+    return headerEnd(lead, title.message) < 0 ? undefined : messageStripper(first);
+  }
   const titleText = textOf(title);
   let before = text.slice(0, -frame.text.length);
   if (titleText.endsWith(PYTHON_GROUP_TITLE)) before = before.slice(0, before.lastIndexOf(GROUP_MARGIN));

@@ -8,6 +8,8 @@ describe.each([undefined, 2])('JSON with the indent %s', (indent) => {
     [[]],
     [{ took: 1, timed_out: false, hits: { total: { value: 0 }, hits: [] } }],
     [{ status: 'success', data: { resultType: 'streams', result: [] } }],
+    [{ value: [] }],
+    [{ logEvents: [], nextToken: 'a' }],
     [{ events: [], searchedLogStreams: [] }],
   ])('has no records if it is the empty export %j', async (value) => {
     expect(await count(`${JSON.stringify(value, null, indent)}\n`)).toBe(0);

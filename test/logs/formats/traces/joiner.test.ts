@@ -146,6 +146,10 @@ describe('a trace with a header on every line', () => {
 });
 
 describe('a message with a whole trace', () => {
+  it.each([[JAVA], [NODE]])('does not continue the record before it if it is on one line: %j', (trace) => {
+    expect(firstLines(under(HEADERS.JSON, ['refused', trace.slice(0, 2).join('')]))).toEqual([1, 2]);
+  });
+
   it.each([[JAVA], [PYTHON.slice(0, 2)], [NODE]])('does not continue the record before it: %j', (trace) => {
     const lines = under(HEADERS.JSON, ['connection refused', trace.slice(0, 2).join('\n'), 'closed']);
     expect(firstLines(lines)).toEqual([1, 2, 3]);
