@@ -9,7 +9,7 @@ import type { CommandGroup, CommandInput, CommandSpec, Terminal } from './define
 import { parameterFlag } from './translate.ts';
 
 const DESCRIPTION =
-  'Diagnoses a distributed system from its logs: what failed first, on which node and when, with the log lines as evidence.';
+  'Debugs a distributed system: makes a rare race happen on demand, and shows from logs, traces and metrics what failed, where and when.';
 const EXIT_STATUS = 'Exit status: 0 success, 1 a --fail-on flag was triggered, 2 invalid arguments or input.';
 
 /**
