@@ -14,6 +14,8 @@ const INCIDENTAL =
   /20\d\d-?\d\d-?\d\d(?:-\d{6}\.\d{1,9})?|(?<![a-z])(?:logs?|txt|jsonl?|out|stdout|debug|combined|all)(?![a-z])/gi;
 /** A file is compared with at most this many larger ones. */
 const MAX_COMPARED = 8;
+/** Rotated files that merely follow each other may share a second. */
+const MIN_OVERLAP_MS = 2_000;
 
 interface Log {
   readonly file: TableFile;
@@ -85,7 +87,8 @@ const sizeOf = ({ file }: Log): number => file.endRow - file.firstRow;
 
 /**
  * The rows of a log that others have too, each with such a log. Equal lines within a whole second, or without a time,
- * may well be separate events. They count only if a log with more records has all that this one has in its time.
+ * may well be separate events. They count only if a log with more records, or another file of the same rotation, has all
+ * that this one has in its time.
  * @param whole those of `others` of which it may hold some levels
  */
 function twinsOf(
@@ -100,7 +103,13 @@ function twinsOf(
     others.some(({ period }) => !(timeMs < period.startMs || timeMs > period.endMs));
   const rows = rowsOf(log, (row) => isShared(table.timeOf(row)));
   const isExact = rows.some((row) => table.timeOf(row) % 1000 > 0);
-  const compared = isExact ? others : whole.filter((other) => sizeOf(other) > rows.length);
+  const rotated = others
+    .filter(({ file, period }) => sourceOf(file) === sourceOf(log.file) && period !== ALL_TIME)
+    .filter(({ period }) => overlap(log.period, period, -MIN_OVERLAP_MS));
+  const fuller = whole.filter((other) => sizeOf(other) > rows.length);
+  const compared = isExact ? others : distinct(fuller, rotated);
+  // A rotation cuts within a second, so the other file has only a part of its first and its last.
+  const edges = rotated.flatMap(({ period }) => [period.startMs, period.endMs]);
   if (compared.length === 0) return twins;
   // Times and levels rule out most records without reading them.
   const times = new Set(rows.map((row) => table.timeOf(row)));
@@ -121,7 +130,7 @@ function twinsOf(
   for (const row of rows) {
     const holder = shared.has(table.timeOf(row)) ? holders.get(textOf(row).trimEnd())?.pop() : undefined;
     if (holder !== undefined) twins.set(row, holder);
-    else if (!isExact) return new Map();
+    else if (!isExact && !edges.includes(table.timeOf(row))) return new Map();
   }
   return twins;
 }

@@ -593,6 +593,28 @@ describe('a record in two files', () => {
   });
 });
 
+describe('rotated logs in whole seconds', () => {
+  /** Three records in each second. */
+  const ticks = (from, to, text = (n) => `tick ${n}`) =>
+    Array.from({ length: to - from }, (_, i) => {
+      const time = new Date(Date.UTC(2026, 10, 3, 8, 0, Math.floor((from + i) / 3))).toISOString();
+      return `${time.replace('.000', '')} INFO ${text(from + i)}\n`;
+    }).join('');
+  const same = () => 'tick';
+
+  it.each([
+    ['overlap', ticks(0, 99), ticks(69, 200), 200],
+    ['overlap from and to the middle of a second', ticks(0, 100), ticks(70, 200), 200],
+    ['overlap, and the older is larger', ticks(0, 160), ticks(130, 200), 200],
+    ['meet within a second of equal lines', ticks(0, 100, same), ticks(100, 220, same), 220],
+    ['have equal lines without a time', 'tick\n'.repeat(30), 'tick\n'.repeat(20), 50],
+    ['have other lines at the same time', ticks(0, 100), ticks(70, 200, (n) => `tock ${n}`), 230],
+  ])('count each record once if they %s', async (_, older, newer, records) => {
+    const { page } = await diagnoseFiles({ 'api.log.1': older, 'api.log': newer });
+    expect(page).toContain(`Read ${records} records`);
+  });
+});
+
 it('shows a counter that starts to grow after it was zero', async () => {
   const { page } = await diagnoseFiles({
     'app.log': logOf(600, (second) => `INFO stats events dropped: ${second < 400 ? 0 : second - 300}`),
