@@ -71,8 +71,6 @@ export class Runs {
     } finally {
       await recorder.endCommand();
       if (system.fresh) await recorder.stopServices();
-      // A run counts in a comparison even if it printed nothing.
-      if (outcome.command_log !== undefined) folder.append(outcome.command_log, '');
       folder.finish({ run: number, recording: this.#id, ...outcome, ...recorder.outcome });
     }
     this.longestMs = Math.max(this.longestMs, performance.now() - startMs);

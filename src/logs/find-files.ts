@@ -150,12 +150,11 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const rooted = [...texts, ...others.keys()];
   const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
   const recordings = readRecordings(opener.texts, origins, mayRead);
-  // That a run of a repeated command printed nothing may be what sets it apart.
-  const mayBeEmpty =
-    options.mayBeEmpty || (purpose !== 'metrics' && recordings.some(({ isRepeat }) => isRepeat));
+  // A recorded command that printed nothing still has its exit status.
+  const mayBeEmpty = options.mayBeEmpty || (purpose !== 'metrics' && recordings.length > 0);
   if (!hasContent && !(mayBeEmpty && texts.length + problems.reasons.size > 0)) {
     const wanted = purpose === 'metrics' ? 'metrics' : 'logs';
-    throw nothingToRead(paths, { texts, recordings }, collected, problems, wanted);
+    throw nothingToRead(paths, texts, collected, problems, wanted);
   }
 
   const located = rooted.length > 0 ? origins : skippedOnDisk(problems, opener.texts, streams);
@@ -377,7 +376,7 @@ function tooManyFiles(maxFiles: number): UserError {
 
 function nothingToRead(
   paths: readonly string[],
-  { texts, recordings }: { texts: readonly TextFile[]; recordings: readonly RecordingState[] },
+  texts: readonly TextFile[],
   collected: Collected,
   problems: GroupedWarnings,
   wanted: string,
@@ -392,10 +391,6 @@ function nothingToRead(
     reasons.push(`Found ${counted(Math.max(1, collected.candidates.size), 'file')}, but no text.`);
   if (wanted === 'metrics')
     reasons.push('Pass CSV or TSV, Prometheus text or JSON, or OTLP metrics JSON with data in it.');
-  for (const { failure, gap } of recordings.slice(0, REASONS_SHOWN)) {
-    if (failure !== undefined) reasons.push(`The ${failure}.`);
-    if (gap !== undefined) reasons.push(`Incomplete input: ${gap}.`);
-  }
   const shown = listFirst(paths, REASONS_SHOWN);
   return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
 }

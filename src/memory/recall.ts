@@ -72,7 +72,6 @@ export function recallNormals(nowMs: number = Date.now()): Promise<KnownNormal[]
       .filter(({ helped, misled }) => misled <= helped)
       .map((memory) => ({
         id: memory.id,
-        updatedMs: memory.updated_ms,
         isShared: Boolean(memory.shared),
         system: memory.fingerprint?.system ?? [],
         expected: memory.expected,

@@ -29,3 +29,18 @@ it('records a double claim, verifies its fix, and recalls the fix when the fault
   run(store.replace('WHAT YOU CHANGED', 'claim in one step'));
   expect(run('dsdebug analyze again')).toMatch(/^Seen before.*\n.*Fix: claim in one step/m);
 });
+
+it('analyzes and verifies a test that prints nothing', () => {
+  const cwd = temporaryFolder();
+  const run = (command: string) => runInShell(command, { cwd, env: { DSDEBUG_DB: join(cwd, 'memory.db') } });
+  run('dsdebug record --port 0 --out broken -- test -e fix; touch fix');
+  run('dsdebug record --port 0 --out fixed -- test -e fix');
+  expect(run('dsdebug analyze broken --fail-on high')).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(/^The command .* failed with exit status 1/),
+  });
+  expect(run('dsdebug analyze fixed --before broken --fail-on high')).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^Gone: /),
+  });
+});

@@ -375,14 +375,13 @@ describe('the skipped files', () => {
   });
 });
 
-describe('a recording without output', () => {
-  const errorAfter = (exit_status) => {
-    const manifest = { format: 1, ended_at: '2026-03-01T10:00:00Z', complete: true, exit_status };
-    return errorOf(temporaryFolder({ 'run/dsdebug-recording.json': JSON.stringify(manifest) }), ['run']);
-  };
-
-  it('says that its command failed', async () => {
-    expect(await errorAfter(3)).toContain('The command recorded in run failed with exit status 3.');
-    expect(await errorAfter(0)).not.toContain('failed');
+describe('a recording without any log', () => {
+  it('is read for the exit status of its command', async () => {
+    const manifest = { format: 1, ended_at: '2026-03-01T10:00:00Z', complete: true, exit_status: 3 };
+    const baseFolder = temporaryFolder({ 'run/dsdebug-recording.json': JSON.stringify(manifest) });
+    expect(await findFiles(['run'], { baseFolder })).toMatchObject({
+      files: [],
+      recordings: [{ failure: 'command recorded in run failed with exit status 3' }],
+    });
   });
 });

@@ -118,7 +118,7 @@ export function describeReading(diagnosis: Judged): string {
     loaded.inputs.others.map(({ name }) => name),
   );
   const files = names.join(', ').length <= MAX_NAMES_CHARS ? names.join(', ') : counted(names.length, 'file');
-  if (period === undefined) return `Read ${describeAmount(diagnosis)}: ${files}`;
+  if (period === undefined) return `Read ${describeAmount(diagnosis)}${files && `: ${files}`}`;
   const [start = '', end = ''] = [period.startMs, period.endMs].map((ms) =>
     iso(ms).slice(0, 19).replace('T', ' '),
   );

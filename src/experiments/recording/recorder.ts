@@ -263,6 +263,8 @@ export class Recorder {
     });
     this.begin();
     this.hasRunCommand = true;
+    // A run can be analyzed and compared even if it prints nothing.
+    this.folders.appendLog(this.#log.name, '');
     this.#command = recordOutput(tree, this.#log, show);
     if (this.interruption.aborted) tree.signal('SIGINT');
     let late: Pick<CommandOutcome, 'timed_out' | 'exit_status'> | undefined;

@@ -167,7 +167,6 @@ export interface Recognition {
 /** What one memory says is normal. */
 export interface KnownNormal {
   id: string;
-  updatedMs: number;
   /** It came from a repository. */
   isShared: boolean;
   /** Empty if the memory is linked to no analysis. */
