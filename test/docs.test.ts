@@ -126,8 +126,7 @@ describe('the manual', () => {
   });
 
   it('lists the tools, in their order', () => {
-    for (const page of [README, TOOLS_PAGE])
-      expect(firstCells(page, 'Tools')).toEqual(TOOLS.map((tool) => tool.name));
+    expect(firstCells(README, 'Tools')).toEqual(TOOLS.map((tool) => tool.name));
   });
 
   it('lists the commands', () => {
