@@ -53,8 +53,8 @@ function manifest() {
         command: 'node',
         // biome-ignore lint/suspicious/noTemplateCurlyInString: the host fills in these placeholders
         args: ['${__dirname}/dist/cli.js', 'serve', '${user_config.log_folders}'],
-        // biome-ignore lint/suspicious/noTemplateCurlyInString: the host fills in this placeholder
-        env: { DSDEBUG_SOURCES: '${user_config.sources}' },
+        // biome-ignore lint/suspicious/noTemplateCurlyInString: the host fills in these placeholders
+        env: { DSDEBUG_SOURCES: '${user_config.sources}', DSDEBUG_SYSTEMS: '${user_config.systems}' },
       },
     },
     user_config: {
@@ -72,6 +72,14 @@ function manifest() {
         description:
           'Where telemetry may be fetched from, separated by spaces: prod=loki:https://user:password@loki.example.com cluster=kubernetes:my-context',
         sensitive: true,
+        required: false,
+        default: '',
+      },
+      systems: {
+        type: 'string',
+        title: 'Systems',
+        description:
+          'The system files whose commands Claude may run in experiments, separated by : (on Windows by ;): shop=/srv/shop/system.yaml',
         required: false,
         default: '',
       },

@@ -52,7 +52,7 @@ export function currentRoots(): string[] {
 /** The real path of a folder; none if it is missing, inaccessible or a file. */
 function realFolder(path: string): string[] {
   try {
-    return statSync(path, { throwIfNoEntry: false })?.isDirectory() ? [realpathSync(path)] : [];
+    return statSync(path, { throwIfNoEntry: false })?.isDirectory() ? [realpathSync.native(path)] : [];
   } catch {
     return [];
   }

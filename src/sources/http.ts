@@ -157,6 +157,8 @@ export class HttpClient {
         throw new ServerSilent(this.#silentMs, this.#silentMs >= patienceMs - 1);
       }
       const reason = errorMessage(error) || errorCode(error);
+      const [, tunnelStatus] = /^Proxy response \((\d{3})\)/.exec(`${reason}`) ?? [];
+      if (tunnelStatus) throw this.#refusal(Number(tunnelStatus), '', 0);
       if (body) throw new ResponseBrokeOff(`The server's answer broke off (${reason}).`);
       throw new UserError(
         `The request to the server failed (${reason}). Check that it runs, and its address and CA file; dsdebug doctor tests each source.${this.#proxyNote()}`,

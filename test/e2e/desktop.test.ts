@@ -1,6 +1,6 @@
 // Claude Desktop runs the bundle inside an Electron helper: `process.execPath` runs no script, and the PATH has no node.
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { expect, it, onTestFinished } from 'vitest';
@@ -21,15 +21,20 @@ function hostEnv(home: string, env: Record<string, string>) {
 
 /** Starts a bundle from its manifest. */
 async function startInHost(bundle: string, home: string, env: Record<string, string>) {
-  const manifest = JSON.parse(readFileSync(join(bundle, 'manifest.json'), 'utf8'));
-  const args = manifest.server.mcp_config.args.map((arg) =>
-    arg.replace(/\$\{__dirname\}/, bundle).replace(/\$\{user_config\.log_folders\}/, SESSIONS),
-  );
+  const config = JSON.parse(readFileSync(join(bundle, 'manifest.json'), 'utf8')).server.mcp_config;
+  // An experiment records into the first folder.
+  const [logs, system] = [join(home, 'logs'), join(home, 'system.yaml')];
+  cpSync(SESSIONS, logs, { recursive: true });
+  writeFileSync(system, 'command: echo done');
+  const settings = { __dirname: bundle, log_folders: logs, sources: '', systems: `shop=${system}` };
+  const fill = (text) => text.replace(/\$\{(?:user_config\.)?(\w+)\}/, (_, name) => settings[name]);
+  const args = config.args.map(fill);
+  const filled = Object.fromEntries(Object.entries(config.env).map(([name, value]) => [name, fill(value)]));
   const transport = new StdioClientTransport({
     command: node22(),
     args: ['--no-addons', ...args],
     cwd: '/',
-    env: hostEnv(home, env),
+    env: hostEnv(home, { ...filled, ...env }),
   });
   const server = await connectClient(transport);
   onTestFinished(() => server.close());
@@ -50,6 +55,8 @@ it.runIf(process.platform !== 'win32')('the bundle works where no script can be 
   };
 
   for (const [name, args] of Object.entries(CALLS)) await answer(name, args);
+  const repeated = await answer('run_experiment', { system: 'shop', repeat: 2 });
+  expect(repeated.verdict).toMatch(/^All 2 runs passed/);
   const { id } = await answer('memory_create', { content: 'The disk filled up.' });
   await answer('memory_update', { id, content: 'The quorum was lost.' });
   expect(await answer('memory_search', { query: 'quorum' })).toMatchObject({ total: 1 });

@@ -94,6 +94,18 @@ describe.runIf(process.platform === 'linux')('dsdebug record --service', () => {
     expect(await analyze()).toMatch(/^The command recorded in run was never started/);
   });
 
+  it.each([
+    ['absent-program', 2],
+    ['exit 1', 2],
+    ['exit 0', 0],
+  ])(
+    'runs the command only if a service without a sign of readiness has not failed: %s',
+    async (line, status) => {
+      const recorded = await record(['--service', `api=${line}`], 'touch ran');
+      expect([recorded.status, existsSync(join(recorded.cwd, 'ran'))]).toEqual([status, status === 0]);
+    },
+  );
+
   it('refuses a port that another process holds', async () => {
     const port = await freePort();
     const other = createServer().listen(port, '127.0.0.1');

@@ -69,6 +69,51 @@ describe.runIf(process.arch === 'x64')('on Windows', () => {
     expect(read('run/test.log')).toContain('Z []\n');
   });
 
+  it.each([
+    ['a line for the shell', ['--system', 'system.yaml'], 1, ''],
+    ['a program', ['--', 'node', 'fail.mjs'], 1, ''],
+    ['a batch file', ['--', 'fail'], 1, ''],
+    [
+      'a service',
+      ['--service', 'api=node fail.mjs', '--ready', 'api=up', '--', 'words'],
+      2,
+      'service api ended',
+    ],
+    ['a missing program', ['--', 'absent'], 2, 'no such program'],
+  ])('tells the failure of %s', async (_, args, status, said) => {
+    const { ended } = start([...RECORD, ...args], {
+      'fail.mjs': 'process.exit(1);',
+      'fail.cmd': '@exit /b 1\r\n',
+      'system.yaml': 'command: node fail.mjs',
+    });
+    const answer = await ended;
+    expect(answer).toMatchObject({ status, stderr: expect.stringContaining(said) });
+    expect(answer.stderr).not.toContain('ENOENT');
+  });
+
+  it('serves a folder that has a second name', async () => {
+    const folder = temporaryFolder(FILES);
+    wine.share('served', folder);
+    const root = '\\\\nas\\served\\logs';
+    const hello = {
+      protocolVersion: '2025-06-18',
+      capabilities: {},
+      clientInfo: { name: 'test', version: '1' },
+    };
+    const requests = [
+      { id: 1, method: 'initialize', params: hello },
+      { id: 2, method: 'tools/call', params: { name: 'query_logs', arguments: { paths: [root] } } },
+    ].map((request) => `${JSON.stringify({ jsonrpc: '2.0', ...request })}\n`);
+    const client = `import { spawn } from 'node:child_process';
+      import { createInterface } from 'node:readline';
+      const server = spawn(process.execPath, ${JSON.stringify([onDrive(CLI), 'serve', root])});
+      server.stdin.write(${JSON.stringify(requests.join(''))});
+      for await (const line of createInterface(server.stdout))
+        if (JSON.parse(line).id === 2) console.log(line), server.stdin.end();`;
+    const { ended } = start([...RECORD, '--', 'node', 'client.mjs'], { 'client.mjs': client });
+    expect((await ended).stdout).toContain('ledger is locked');
+  });
+
   it('passes arguments to a batch file as text', async () => {
     const words = ['a b', 'x&echo y', '(z)|>f', '^', ''];
     const { stdout } = await start([...RECORD, '--', 'words', ...words]).ended;

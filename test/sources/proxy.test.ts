@@ -144,7 +144,9 @@ describe('an https:// server behind a proxy', () => {
     );
     expect(seen.host).toBe(SERVER);
     expect(seen).not.toHaveProperty('proxy-authorization');
-    await expect(get(`https://${SERVER}`, { HTTPS_PROXY: address })).rejects.toThrow(/407.*from HTTPS_PROXY/);
+    await expect(get(`https://${SERVER}`, { HTTPS_PROXY: address })).rejects.toThrow(
+      /407.*USER:PASSWORD@ in HTTPS_PROXY/,
+    );
   });
 
   it("checks the certificate of a proxy with TLS, and not against the source's CA", async () => {

@@ -91,7 +91,7 @@ async function allowCaptures({ folders }: AllowedFolders): Promise<void> {
   try {
     const { prepareCaptures } = await import('../../input/captures/retention.ts');
     const path = prepareCaptures();
-    folders.push({ path, realPath: realpathSync(path) });
+    folders.push({ path, realPath: realpathSync.native(path) });
   } catch (error) {
     await log('warn', 'the capture folder cannot be used', { err: error });
   }

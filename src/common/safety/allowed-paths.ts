@@ -122,9 +122,10 @@ function pathType(path: string): 'folder' | 'file' | keyof typeof PROBLEMS {
   }
 }
 
+/** Natively, like the paths that are checked: only then is a mapped drive resolved, or the case of a name. */
 function realPathOrSelf(path: string): string {
   try {
-    return realpathSync(path);
+    return realpathSync.native(path);
   } catch {
     return path;
   }

@@ -1,11 +1,11 @@
 /** Starts a command so that all its processes can be found and ended. */
 
-import type { ChildProcess, IOType } from 'node:child_process';
+import { type ChildProcess, type IOType, type SpawnOptions, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { closeSync } from 'node:fs';
 import type { Readable } from 'node:stream';
-import { spawn } from 'cross-spawn';
+import crossSpawn from 'cross-spawn';
 import { errorCode, errorReason } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { MARK, MARK_FD, openMarker } from '../machine/marked-processes.ts';
@@ -31,6 +31,11 @@ interface StartOptions {
   readonly hasTerminal?: boolean;
 }
 
+type Call = { command: string; args: string[]; options: SpawnOptions; file?: string };
+
+/** How to start a program that may be a script. The library's `spawn` takes a shell's status 1 for a missing program. */
+const resolveCall: (...call: [string, string[], SpawnOptions]) => Call = Reflect.get(crossSpawn, '_parse');
+
 /**
  * Starts a command in a process group of its own. On Windows it gets a hidden console of its own instead, unless it reads
  * this process's input.
@@ -51,7 +56,7 @@ export async function startTree(
   const startMs = Date.now();
   let child: ChildProcess;
   try {
-    child = spawn(program, args, {
+    const call = resolveCall(program, args, {
       env: { ...env, ...(terminal && PLAIN_OUTPUT), [MARK]: mark },
       cwd: folder,
       stdio: [stdin, terminal?.fd ?? 'pipe', 'pipe', ...inherited],
@@ -59,6 +64,8 @@ export async function startTree(
       detached: !isWindows,
       windowsHide: stdin !== 'inherit',
     });
+    if (isWindows && !shell && !call.file) throw new Error('no such program');
+    child = spawn(call.command, call.args, call.options);
     await once(child, 'spawn');
   } catch (error) {
     terminal?.close();

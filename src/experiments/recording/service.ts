@@ -184,11 +184,13 @@ export class Service implements Target {
       !this.isRunning ||
       performance.now() >= Math.min(Math.max(startMs, this.#lastOutputMs) + PAUSE.ms, startMs + PAUSE.maxMs);
     if (typeof ready === 'string') await this.#waitFor(`print "${ready}"`, () => this.#hasPrintedSign);
-    else if (ready === undefined && tap === undefined)
-      while (!this.#around.interruption.aborted && !hasPaused()) await sleep(POLL_MS);
     // The tap's own port only opens once the service is ready.
     else if (ready !== undefined && ready !== tap?.port)
       await this.#waitFor(`open port ${ready}`, () => findListener(ready));
+    else if (tap === undefined) {
+      while (!this.#around.interruption.aborted && !hasPaused()) await sleep(POLL_MS);
+      if (this.record?.exit_status) throw new UserError(`service ${this.name} failed before it was ready.`);
+    }
   }
 
   /** @throws UserError if it has taken the port of its tap instead */

@@ -55,7 +55,7 @@ export interface Capture {
 /** Undefined if the manifest cannot be read. */
 export function readManifest(folder: string, mayRead?: (realPath: string) => boolean): Manifest | undefined {
   try {
-    const path = realpathSync(join(folder, META_FOLDER, MANIFEST_FILE));
+    const path = realpathSync.native(join(folder, META_FOLDER, MANIFEST_FILE));
     const stats = statSync(path);
     if (mayRead?.(path) === false || !stats.isFile() || stats.size > MAX_MANIFEST_BYTES) return undefined;
     return manifestSchema.parse(JSON.parse(readFileSync(path, 'utf8')));

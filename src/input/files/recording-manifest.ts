@@ -182,7 +182,7 @@ export function readRecordings(
 /** 0 if the folder is missing, in an archive, or not to be read. */
 function countRuns(folder: string, mayRead?: (realPath: string) => boolean): number {
   try {
-    if (mayRead?.(realpathSync(folder)) === false) return 0;
+    if (mayRead?.(realpathSync.native(folder)) === false) return 0;
     return readdirSync(folder).filter((name) => existsSync(join(folder, name, RECORDING_MANIFEST))).length;
   } catch {
     return 0;

@@ -68,7 +68,7 @@ export interface SyncAnswer {
 
 /** Throws a `UserError` for an unknown id, a read-only database and a folder that cannot be written. */
 export function syncMemories(baseFolder: string, request: SyncRequest): Promise<SyncAnswer> {
-  const root = projectRoot(realpathSync(baseFolder));
+  const root = projectRoot(realpathSync.native(baseFolder));
   const folder = join(root, '.dsdebug', 'memory');
   const name = request.project ?? basename(findCheckout(root)?.repository ?? root);
   return inProject({ baseFolder: root }, async () => {
@@ -232,7 +232,7 @@ function makeFolder(root: string): string {
   for (const name of ['.dsdebug', 'memory']) {
     folder = join(folder, name);
     if (!existsSync(folder)) mkdirSync(folder);
-    if (!isAllowed([root])(realpathSync(folder)))
+    if (!isAllowed([root])(realpathSync.native(folder)))
       throw new Error(`${folder} is a link that leads out of the project`);
   }
   return folder;
