@@ -1,7 +1,6 @@
 // A step of the build. It runs typical commands, and stores the code that V8 compiled for them.
 import { fileURLToPath } from 'node:url';
 import { packageFile } from '../../common/package-files.ts';
-import { tuneEngine } from '../../common/tune-engine.ts';
 import { loadProgram } from './script.ts';
 
 /** All stored code is loaded at every start, so rare commands are better left out. */
@@ -12,7 +11,6 @@ const COMMANDS = [
   ['query', 'etcd-leader-cut-off/logs'],
 ];
 
-tuneEngine();
 process.chdir(fileURLToPath(packageFile('sessions')));
 const { program, saveCompiled } = loadProgram();
 for (const argv of COMMANDS)

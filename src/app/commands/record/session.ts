@@ -1,6 +1,6 @@
 /** A recorder on the command line: its messages, its line of progress, and the signals that interrupt it. */
 
-import { collectEarly } from '../../../common/tune-engine.ts';
+import { setFlagsFromString } from 'node:v8';
 import type { ProcessOutcomes } from '../../../experiments/recording/folder.ts';
 import { Recorder, type RecordingSettings } from '../../../experiments/recording/recorder.ts';
 import type { Terminal } from '../define-command.ts';
@@ -45,4 +45,12 @@ export class Session {
       for (const signal of SIGNALS) process.off(signal, onSignal);
     }
   }
+}
+
+/**
+ * Keeps the young generation at its first size. A tap makes nothing but garbage, and the buffers that it has read are only
+ * freed when that generation is full.
+ */
+function collectEarly(): void {
+  setFlagsFromString('--semi-space-growth-factor=1');
 }
