@@ -57,24 +57,25 @@ export function watchTree(root: Lifetime): () => void {
   if (script === undefined) return () => {};
   // Paths are passed in variables, whose values the shell does not expand again.
   const words = ['"%HOST%"', ...hostArguments('"%SCRIPT%"', endWords(root))];
-  const watcher = spawn(
-    inSystem32('cmd.exe'),
-    ['/d', '/v:off', '/s', '/c', `"set /p line= & ${words.join(' ')}"`],
-    {
+  const line = `"set /p line= & ${words.join(' ')}"`;
+  try {
+    const watcher = spawn(inSystem32('cmd.exe'), ['/d', '/v:off', '/s', '/c', line], {
       env: { ...process.env, HOST: inSystem32('cscript.exe'), SCRIPT: script },
       stdio: ['pipe', 'ignore', 'ignore'],
       // Any other child ends with this process, or gets its Ctrl-C.
       detached: true,
       windowsHide: true,
       windowsVerbatimArguments: true,
-    },
-  );
-  watcher.on('error', () => {});
-  const release = holdScript();
-  return () => {
-    watcher.kill();
-    release();
-  };
+    }).on('error', () => {});
+    const release = holdScript();
+    return () => {
+      watcher.kill();
+      release();
+    };
+  } catch {
+    // Node throws some failures to start, and emits others. The tree is still ended unless this process is killed.
+    return () => {};
+  }
 }
 
 function endWords({ pid, fromMs, bornMs, untilMs = Infinity }: Lifetime): string[] {
