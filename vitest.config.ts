@@ -6,18 +6,8 @@ import { defineConfig } from 'vitest/config';
 /** No test reads or writes the memory of whoever runs it. */
 const env = { DSDEBUG_DB: join(tmpdir(), `dsdebug-test-${process.pid}`, 'memory.db') };
 
-/** Most tests are short analyses, in which V8 11 (Node 20) spends much of its time optimizing and collecting garbage. */
-const execArgv = process.versions.v8.startsWith('11.')
-  ? [
-      '--interrupt-budget=600000',
-      '--no-turbo-loop-peeling',
-      '--no-parallel-scavenge',
-      '--min-semi-space-size=32',
-      '--max-semi-space-size=64',
-    ]
-  : [];
 // Vitest does not pass this flag on to projects, and the test of the SQLite fallback needs it.
-if (process.argv.includes('--execArgv=--no-addons')) execArgv.push('--no-addons');
+const execArgv = process.argv.includes('--execArgv=--no-addons') ? ['--no-addons'] : [];
 
 const SRC = resolve(import.meta.dirname, 'src');
 const DIST = resolve(import.meta.dirname, 'dist');
