@@ -56,16 +56,17 @@ export async function startTree(
   const startMs = Date.now();
   let child: ChildProcess;
   try {
-    const call = resolveCall(program, args, {
+    const options: SpawnOptions = {
       env: { ...env, ...(terminal && PLAIN_OUTPUT), [MARK]: mark },
       cwd: folder,
       stdio: [stdin, terminal?.fd ?? 'pipe', 'pipe', ...inherited],
       shell,
       detached: !isWindows,
       windowsHide: stdin !== 'inherit',
-    });
-    if (isWindows && !shell && !call.file) throw new Error('no such program');
-    child = spawn(call.command, call.args, call.options);
+    };
+    const call = resolveCall(program, args, options);
+    // Without a file the library would ask `cmd.exe`, and a missing program would look like a failed test.
+    child = call.file ? spawn(call.command, call.args, call.options) : spawn(program, args, options);
     await once(child, 'spawn');
   } catch (error) {
     terminal?.close();
