@@ -158,7 +158,10 @@ export class HttpClient {
       }
       const reason = errorMessage(error) || errorCode(error);
       const [, tunnelStatus] = /^Proxy response \((\d{3})\)/.exec(`${reason}`) ?? [];
-      if (tunnelStatus) throw this.#refusal(Number(tunnelStatus), '', 0);
+      if (tunnelStatus)
+        throw new UserError(
+          `The proxy refused to connect to the server, with HTTP ${tunnelStatus}${tunnelStatus === '407' ? '; check its USER:PASSWORD@' : ''}.${this.#proxyNote()}`,
+        );
       if (body) throw new ResponseBrokeOff(`The server's answer broke off (${reason}).`);
       throw new UserError(
         `The request to the server failed (${reason}). Check that it runs, and its address and CA file; dsdebug doctor tests each source.${this.#proxyNote()}`,

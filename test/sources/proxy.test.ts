@@ -145,8 +145,17 @@ describe('an https:// server behind a proxy', () => {
     expect(seen.host).toBe(SERVER);
     expect(seen).not.toHaveProperty('proxy-authorization');
     await expect(get(`https://${SERVER}`, { HTTPS_PROXY: address })).rejects.toThrow(
-      /407.*USER:PASSWORD@ in HTTPS_PROXY/,
+      /proxy refused.*407.*USER:PASSWORD@.*from HTTPS_PROXY/,
     );
+  });
+
+  it.each([403, 502])("does not take the proxy's HTTP %d for an answer of the server", async (status) => {
+    const proxy = createHttpServer().on('connect', (_, socket) =>
+      socket.end(`HTTP/1.1 ${status} No\r\n\r\n`),
+    );
+    const said = await get(`https://${SERVER}`, { https_proxy: await listen(proxy) }).catch(String);
+    expect(said).toContain(`The proxy refused to connect to the server, with HTTP ${status}.`);
+    expect(said).not.toContain('credentials');
   });
 
   it("checks the certificate of a proxy with TLS, and not against the source's CA", async () => {

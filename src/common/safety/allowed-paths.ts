@@ -122,7 +122,7 @@ function pathType(path: string): 'folder' | 'file' | keyof typeof PROBLEMS {
   }
 }
 
-/** Natively, like the paths that are checked: only then is a mapped drive resolved, or the case of a name. */
+/** Uses the system's own function, as the checks of paths do. Node's other one does not resolve a mapped drive. */
 function realPathOrSelf(path: string): string {
   try {
     return realpathSync.native(path);
