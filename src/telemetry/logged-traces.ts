@@ -9,8 +9,8 @@ import type { LogEvent } from '../logs/event.ts';
 import { findTraceIds } from '../logs/fields/trace-ids.ts';
 import { type LoadedTable, nodeOf } from '../table/load-table.ts';
 import { TableAccess } from '../table/table-access.ts';
-import type { TraceArguments } from '../traces/arguments.ts';
 import { JsonClocks } from '../traces/causality/json-clocks.ts';
+import type { ExecutionFormat } from '../traces/causality/load-executions.ts';
 import { addEvents, loadExecutions } from '../traces/causality/load-executions.ts';
 import type { LoadedSpans, LoggedTraces } from '../traces/loaded.ts';
 import { LogMessages } from '../traces/readers/log-messages.ts';
@@ -23,7 +23,7 @@ import { normalizeId, type TraceRecord, UNKNOWN_SERVICE } from '../traces/span.t
 const MAX_RECORDS = 500_000;
 const MAX_MESSAGE_CHARS = 120;
 
-export type LoggedOptions = Partial<Pick<TraceArguments, 'parser' | 'execution_delimiter' | 'analyze_flow'>>;
+export type LoggedOptions = ExecutionFormat & { readonly analyze_flow?: boolean | undefined };
 
 /**
  * Adds to `spans` those that the records imply, and the warnings.

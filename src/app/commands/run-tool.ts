@@ -1,3 +1,4 @@
+import { styleText } from 'node:util';
 import type { z } from 'zod';
 import { createAnalysisStore } from '../../analyses/analysis-store.ts';
 import { flagsOf } from '../../common/flags.ts';
@@ -46,7 +47,7 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
   }
   const { data, text } = outcome.answer;
   if (input.flag('json')) terminal.out(`${JSON.stringify(data, null, terminal.color ? 2 : 0)}\n`);
-  else terminal.out(`${terminal.color ? await colorMarkdown(text) : text}\n`);
+  else terminal.out(`${terminal.color ? colorMarkdown(text) : text}\n`);
   return data;
 }
 
@@ -106,9 +107,9 @@ function megabytes(bytes: number): number {
 const OPENING_BOLD = /^\*\*(.+)\*\*$|(?<=^(?:- |\d{1,9}\. )?)\*\*([^*]+)\*\*/;
 
 /** Styles Markdown for a terminal: bold headings, colored severities, dim quotes. The caller checks NO_COLOR. */
-export async function colorMarkdown(text: string): Promise<string> {
-  const { default: picocolors } = await import('picocolors');
-  const { bold, cyan, dim, red, yellow } = picocolors.createColors(true);
+export function colorMarkdown(text: string): string {
+  const style = (format: Parameters<typeof styleText>[0], part: string): string =>
+    styleText(format, part, { validateStream: false });
   let openFence: string | undefined;
   return text
     .split('\n')
@@ -118,14 +119,14 @@ export async function colorMarkdown(text: string): Promise<string> {
         return line;
       }
       openFence = /^(`{3,})\w*$/.exec(line)?.[1];
-      if (line.startsWith('#')) return bold(cyan(line.replace(/^#+ /, '')));
-      if (line.startsWith('- `')) return dim(line);
+      if (line.startsWith('#')) return style(['bold', 'cyan'], line.replace(/^#+ /, ''));
+      if (line.startsWith('- `')) return style('dim', line);
       return line
         .replace(OPENING_BOLD, (_, wholeLine: string | undefined, part: string | undefined) =>
-          bold(wholeLine ?? part),
+          style('bold', wholeLine ?? part ?? ''),
         )
-        .replace(/\b(critical|high)\b/, (word) => red(word))
-        .replace(/\b(medium)\b/, (word) => yellow(word));
+        .replace(/\b(critical|high)\b/, (word) => style('red', word))
+        .replace(/\b(medium)\b/, (word) => style('yellow', word));
     })
     .join('\n');
 }

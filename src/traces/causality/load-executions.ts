@@ -2,11 +2,16 @@ import { counted } from '../../common/plural.ts';
 import { UserError } from '../../common/user-error.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { TraceArguments } from '../arguments.ts';
 import { detectSpanLayout } from '../readers/span-layout.ts';
 import { type ClockParser, compileParser, parseWithRegex } from './regex-parser.ts';
 import { looksLikeClockLog, parseBuiltInFormat, readParserHeader } from './text-formats.ts';
 import type { Execution } from './vector-clock.ts';
+
+/** The regular expressions that a caller gave for a log with vector clocks. */
+export interface ExecutionFormat {
+  readonly parser?: string | undefined;
+  readonly execution_delimiter?: string | undefined;
+}
 
 /** A parser may match across lines, so a file is held as one text. */
 const MAX_TEXT_BYTES = 64 * 1024 * 1024;
@@ -27,7 +32,7 @@ interface LoadedExecutions {
  */
 export async function loadExecutions(
   files: readonly LogFile[],
-  given: Partial<Pick<TraceArguments, 'parser' | 'execution_delimiter'>>,
+  given: ExecutionFormat,
   signal?: AbortSignal,
 ): Promise<LoadedExecutions> {
   const loaded: LoadedExecutions = { executions: [], files: new Set(), warnings: [] };

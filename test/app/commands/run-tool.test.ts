@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { colorMarkdown } from '../../../src/app/commands/run-tool.ts';
 
-const visible = async (text: string) => stripVTControlCharacters(await colorMarkdown(text));
+const visible = async (text: string) => stripVTControlCharacters(colorMarkdown(text));
 
 describe('colorMarkdown', () => {
   it('replaces the markup of headings and of bold openings', async () => {
