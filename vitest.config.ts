@@ -20,7 +20,7 @@ const compiledModules = {
   name: 'compiled-modules',
   enforce: 'pre' as const,
   resolveId(id: string, importer?: string) {
-    const path = resolve(dirname(importer ?? '.'), id);
+    const path = id.startsWith('#') ? join(SRC, `${id.slice(1)}.ts`) : resolve(dirname(importer ?? '.'), id);
     const compiled = join(DIST, relative(SRC, path)).replace(/\.ts$/, '.js');
     return path.startsWith(SRC) && existsSync(compiled) ? compiled : undefined;
   },
@@ -33,7 +33,7 @@ const testsIn = (...folders: string[]): string[] => folders.map((folder) => `tes
 
 export default defineConfig(({ mode }) => {
   const plugins = mode === 'built' || mode === 'full' ? [compiledModules] : [];
-  const external = [new RegExp(`^${DIST.replace(/\W/g, '\\$&')}/`)];
+  const external = [new RegExp(`^${RegExp.escape(DIST)}/`)];
   const common = { env, execArgv, provide: { mode }, server: { deps: { external } } };
   const running = {
     globalSetup: './test/temporary-cache.ts',

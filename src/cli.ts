@@ -1,4 +1,4 @@
 #!/usr/bin/env node
-import { loadProgram } from './app/launch/script.ts';
+import { loadProgram } from '#app/launch/script';
 
 process.exitCode = await loadProgram().program.runCommand(process.argv.slice(2));

@@ -12,6 +12,6 @@ export {
   querySql,
   reconstructTrace,
   runExperiment,
-} from './app/library/api.ts';
-export type * from './app/library/types.ts';
-export { UserError } from './common/user-error.ts';
+} from '#app/library/api';
+export type * from '#app/library/types';
+export { UserError } from '#common/user-error';

@@ -4,9 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { load } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { toolsOf } from '../src/app/tools/index.ts';
-import { parseInput } from '../src/app/tools/parse-input.ts';
-import { CATEGORIES } from '../src/catalog/patterns/categories.ts';
+import { toolsOf } from '#app/tools/index';
+import { parseInput } from '#app/tools/parse-input';
+import { CATEGORIES } from '#catalog/patterns/categories';
 import { fencedBlocks, prose } from './fenced-blocks.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -117,7 +117,7 @@ describe('the manual', () => {
   });
 
   it('says which patterns no finding names', () => {
-    const code = ['src/diagnosis/faults', 'src/system'].flatMap(sourcesOf).join('\n');
+    const code = ['src/analysis/diagnosis/faults', 'src/analysis/objects'].flatMap(sourcesOf).join('\n');
     const unnamed = PATTERNS.filter(
       ({ category, slug }) =>
         !code.includes(`'${slug}'`) && !/^stated:/m.test(read(`patterns/${category}/${slug}.yaml`)),

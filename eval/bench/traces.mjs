@@ -20,9 +20,9 @@ const { values, positionals } = parseArgs({
 
 /** Runs in the child process: reads one file, reconstructs each trace and prints the cost. */
 async function measure(file) {
-  const { readTraces } = await import('../../dist/telemetry/trace-input.js');
-  const { buildTree, selfUs } = await import('../../dist/traces/tree.js');
-  const { criticalPath } = await import('../../dist/traces/critical-path.js');
+  const { readTraces } = await import('../../dist/analysis/traces/trace-input.js');
+  const { buildTree, selfUs } = await import('../../dist/telemetry/spans/tree.js');
+  const { criticalPath } = await import('../../dist/analysis/traces/critical-path.js');
   const context = { baseFolder: '/' };
   const startMs = performance.now();
   const [{ store }] = await readTraces({ paths: [file] }, context);

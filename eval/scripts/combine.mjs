@@ -4,7 +4,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { eventsOfText } from '../../dist/logs/text-events.js';
+import { eventsOfText } from '../../dist/formats/logs/text-events.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { signatureSets, softwareName } from './software.mjs';
 import { shiftTimes } from './timestamps.mjs';

@@ -3,7 +3,7 @@
 // Run after a build: node eval/scripts/excerpt.mjs MODE OUT [FOLDER...]
 import { copyFileSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { eventsOfText } from '../../dist/logs/text-events.js';
+import { eventsOfText } from '../../dist/formats/logs/text-events.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
 
 const BASELINE_MS = 12_000;

@@ -3,7 +3,7 @@
 // Run after a build: node eval/scripts/wrap.mjs MODE OUT [FOLDER...]
 import { copyFileSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { eventsOfText } from '../../dist/logs/text-events.js';
+import { eventsOfText } from '../../dist/formats/logs/text-events.js';
 import { agentNoise, syslogNoise } from './host-noise.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { shiftTimes, ZONE } from './timestamps.mjs';

@@ -24,9 +24,9 @@ import {
   type Tool,
 } from '@modelcontextprotocol/sdk/types.js';
 import { z } from 'zod';
-import type { AllowedFolders } from '../common/safety/allowed-paths.ts';
-import { sanitizeLine } from '../common/safety/safe-output.ts';
-import { UserError } from '../common/user-error.ts';
+import type { AllowedFolders } from '#common/safety/allowed-paths';
+import { sanitizeLine } from '#common/safety/safe-output';
+import { UserError } from '#common/user-error';
 import { limitRequests, MAX_REQUEST_BYTES } from './service/request-limit.ts';
 import type { CallControl, Service } from './service/service.ts';
 import type { ToolSpec } from './tools/define-tool.ts';

@@ -11,8 +11,8 @@ import {
   secondary,
   string,
   strings,
-} from '../common/answer-fields.ts';
-import { ACTIONS, faultSchema } from '../common/fault.ts';
+} from '#common/answer-fields';
+import { ACTIONS, faultSchema } from '#common/fault';
 
 export const MAX_RUNS = 10_000;
 export const MAX_SECONDS = 86_400;

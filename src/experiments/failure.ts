@@ -1,12 +1,12 @@
 /** Names the failure of a command: its first failed test, or else the line with which it failed. */
 
-import { isWordedAsFailure } from '../catalog/signals/failure-words.ts';
-import { OutputReader } from '../catalog/tests/output-reader.ts';
-import { isBanner } from '../catalog/tests/runners.ts';
-import { maxBy } from '../common/collections.ts';
-import { quoteLine } from '../common/safety/quote-line.ts';
-import { describeEnding } from '../input/files/recording-manifest.ts';
-import { isFrame } from '../logs/stack-trace.ts';
+import { isWordedAsFailure } from '#catalog/signals/failure-words';
+import { OutputReader } from '#catalog/tests/output-reader';
+import { isBanner } from '#catalog/tests/runners';
+import { maxBy } from '#common/collections';
+import { quoteLine } from '#common/safety/quote-line';
+import { describeEnding } from '#formats/files/recording-manifest';
+import { isFrame } from '#formats/logs/stack-trace';
 import type { CommandOutcome } from './recording/recorder.ts';
 
 const MAX_USUAL_KINDS = 20_000;

@@ -1,6 +1,6 @@
 /** Runs an experiment in several calls, each within its time budget. Between them, nothing of it is running. */
 
-import type { RunContext } from '../common/run-context.ts';
+import type { RunContext } from '#common/run-context';
 import type { Recorder } from './recording/recorder.ts';
 import type { Runs } from './runs.ts';
 

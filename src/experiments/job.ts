@@ -1,9 +1,9 @@
 /** One experiment of `run_experiment`: its recorder, its work, and the answer that a model gets. */
 
 import { join, relative } from 'node:path';
-import type { NextStep } from '../common/answer-fields.ts';
-import { formatFault } from '../common/fault.ts';
-import { fitToSize } from '../common/size/fit-to-size.ts';
+import type { NextStep } from '#common/answer-fields';
+import { formatFault } from '#common/fault';
+import { fitToSize } from '#common/size/fit-to-size';
 import type { ExperimentAnswer, ExperimentArguments } from './arguments.ts';
 import { Installments } from './installments.ts';
 import { chooseActions, DEFAULT_MAX_MS, Provocation, REPEATS } from './provocation.ts';

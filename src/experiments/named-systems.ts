@@ -1,7 +1,7 @@
 /** The systems on which a server may experiment. Only its user names them, and they are read once. */
 
 import { delimiter, resolve } from 'node:path';
-import { UserError } from '../common/user-error.ts';
+import { UserError } from '#common/user-error';
 import { checkSystem, readSystemFile, SERVICE_NAME, type System } from './system.ts';
 
 export type NamedSystem = { readonly name: string; readonly file: string } & (

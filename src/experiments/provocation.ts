@@ -1,8 +1,8 @@
 /** A search from its settings to its answer, as the command line, the server and the library run it. */
 
-import { ACTIONS, type Action, type Fault, formatFault, isDelay } from '../common/fault.ts';
-import { shellQuote } from '../common/safety/command-line.ts';
-import { UserError } from '../common/user-error.ts';
+import { ACTIONS, type Action, type Fault, formatFault, isDelay } from '#common/fault';
+import { shellQuote } from '#common/safety/command-line';
+import { UserError } from '#common/user-error';
 import { isPossible, NO_PAUSE } from './faults/check.ts';
 import type { Recorder } from './recording/recorder.ts';
 import { Runs } from './runs.ts';

@@ -1,9 +1,9 @@
 /** Runs a command some times under the same faults, sorts the runs by their exit status, and says what they show. */
 
 import { join } from 'node:path';
-import { groupBy } from '../common/collections.ts';
-import { counted } from '../common/plural.ts';
-import { describeEnding } from '../input/files/recording-manifest.ts';
+import { groupBy } from '#common/collections';
+import { counted } from '#common/plural';
+import { describeEnding } from '#formats/files/recording-manifest';
 import { type Failure, FailureReader } from './failure.ts';
 import { describeFaults } from './faults/describe.ts';
 import { SUBFOLDERS } from './recording/folders.ts';

@@ -1,12 +1,12 @@
 /** `run_experiment`: repeats or searches a system that the user named. A process runs one experiment at a time. */
 
 import { join } from 'node:path';
-import { ACTIONS, type Action, isDelay } from '../common/fault.ts';
-import { unknownValue } from '../common/nearest-name.ts';
-import { counted } from '../common/plural.ts';
-import type { RunContext } from '../common/run-context.ts';
-import { HOW_TO_ALLOW } from '../common/safety/allowed-paths.ts';
-import { UserError } from '../common/user-error.ts';
+import { ACTIONS, type Action, isDelay } from '#common/fault';
+import { unknownValue } from '#common/nearest-name';
+import { counted } from '#common/plural';
+import type { RunContext } from '#common/run-context';
+import { HOW_TO_ALLOW } from '#common/safety/allowed-paths';
+import { UserError } from '#common/user-error';
 import type { ExperimentAnswer, ExperimentArguments } from './arguments.ts';
 import { isPossible } from './faults/check.ts';
 import { type Job, startJob } from './job.ts';

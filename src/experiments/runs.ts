@@ -2,8 +2,8 @@
 
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Fault } from '../common/fault.ts';
-import type { ServiceRecord } from '../input/files/recording-manifest.ts';
+import type { Fault } from '#common/fault';
+import type { ServiceRecord } from '#formats/files/recording-manifest';
 import type { RecordingFolder } from './recording/folder.ts';
 import type { CommandOutcome, Recorder } from './recording/recorder.ts';
 

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import * as z from 'zod';
-import { keysOf, parseSettings } from '../catalog/patterns/parse-settings.ts';
-import { ACTIONS, type Action, type Fault, faultSchema } from '../common/fault.ts';
-import { errorReason } from '../common/problems.ts';
-import { UserError } from '../common/user-error.ts';
+import { keysOf, parseSettings } from '#catalog/patterns/parse-settings';
+import { ACTIONS, type Action, type Fault, faultSchema } from '#common/fault';
+import { errorReason } from '#common/problems';
+import { UserError } from '#common/user-error';
 import { MAX_SECONDS } from './arguments.ts';
 import { checkFault } from './faults/check.ts';
 import { checkShellLine } from './machine/shell.ts';

@@ -16,7 +16,7 @@ import {
   table,
   text,
   texts,
-} from '../common/answer-fields.ts';
+} from '#common/answer-fields';
 
 /** `shared` is set if a memory has a file in a repository, which others may have written. */
 const named = { id: string, title: string, ...secondary({ shared: optionalBoolean }) };

@@ -1,7 +1,7 @@
-import type { Omission } from '../common/omission.ts';
-import { counted, plural } from '../common/plural.ts';
-import { jsonBytes } from '../common/safety/safe-output.ts';
-import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
+import type { Omission } from '#common/omission';
+import { counted, plural } from '#common/plural';
+import { jsonBytes } from '#common/safety/safe-output';
+import { fitToSize, MAX_ANSWER_BYTES } from '#common/size/fit-to-size';
 import type { GetAnswer, SearchResults } from './answer-schema.ts';
 import type { SearchArguments } from './arguments.ts';
 import type { MemoryDetails, ModuleHealth } from './get.ts';

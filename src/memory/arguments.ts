@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { anyOfParam, maxBytesParam, OBJECT } from '../common/arguments.ts';
-import { flag } from '../common/flags.ts';
+import { anyOfParam, maxBytesParam, OBJECT } from '#common/arguments';
+import { flag } from '#common/flags';
 import { MEMORY_TYPES, OUTCOMES, STATUSES } from './store/record.ts';
 
 /** An optional string, with the placeholder of its flag. */

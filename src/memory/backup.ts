@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { counted, countedOf } from '../common/plural.ts';
-import { UserError } from '../common/user-error.ts';
+import { counted, countedOf } from '#common/plural';
+import { UserError } from '#common/user-error';
 import { changeMemory, explainFault } from './connection.ts';
 import { indexText } from './content.ts';
 import { describeFault, deserialize, type MemoryWithHistory, serialize } from './serialize.ts';

@@ -1,9 +1,9 @@
-import { isObject, membersOf, parseJson } from '../common/json.ts';
-import { cleanText } from '../common/safety/clean-text.ts';
-import { maskFields, maskSecrets } from '../common/safety/mask-secrets.ts';
-import { REDACTED } from '../common/safety/secrets/redaction.ts';
-import { truncateText } from '../common/shorten.ts';
-import { UserError } from '../common/user-error.ts';
+import { isObject, membersOf, parseJson } from '#common/json';
+import { cleanText } from '#common/safety/clean-text';
+import { maskFields, maskSecrets } from '#common/safety/mask-secrets';
+import { REDACTED } from '#common/safety/secrets/redaction';
+import { truncateText } from '#common/shorten';
+import { UserError } from '#common/user-error';
 import { identifierParts } from './search/words.ts';
 import type { MemoryOutcome, MemoryType, NewRecord } from './store/record.ts';
 import type { IndexedText } from './store/search-index.ts';

@@ -1,11 +1,11 @@
 /** Applies a caller's fields to a memory, cleaned and masked. Invalid ones throw a `UserError`. */
 
 import { randomBytes } from 'node:crypto';
-import { parseFault } from '../catalog/patterns/parse-settings.ts';
-import { iso } from '../common/iso.ts';
-import { UserError } from '../common/user-error.ts';
-import { baselineSchema, fingerprintSchema } from '../logs/templates/fingerprint.ts';
-import { parseTime } from '../logs/times/parse-time.ts';
+import { parseFault } from '#catalog/patterns/parse-settings';
+import { iso } from '#common/iso';
+import { UserError } from '#common/user-error';
+import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
+import { parseTime } from '#formats/logs/times/parse-time';
 import { type MemoryContent, readContent, safeStrings } from './content.ts';
 import {
   distinctLinks,

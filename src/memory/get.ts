@@ -1,7 +1,7 @@
-import { findPattern } from '../catalog/patterns/catalog.ts';
-import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
-import { isObject } from '../common/json.ts';
-import { UserError } from '../common/user-error.ts';
+import { findPattern } from '#catalog/patterns/catalog';
+import { loadCatalog } from '#catalog/patterns/load-catalog';
+import { isObject } from '#common/json';
+import { UserError } from '#common/user-error';
 import { readMemory } from './connection.ts';
 import { modulePath } from './fields.ts';
 import {

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
-import { counted } from '../common/plural.ts';
-import { inProject } from '../common/project-folders.ts';
-import { UserError } from '../common/user-error.ts';
+import { counted } from '#common/plural';
+import { inProject } from '#common/project-folders';
+import { UserError } from '#common/user-error';
 import { readMemory } from './connection.ts';
 import { Database } from './store/database.ts';
 import type { Driver } from './store/driver.ts';

@@ -1,10 +1,10 @@
 /** The memories that an analysis or a pattern match brings up, and what they say is normal. */
 
-import type { RecalledMemory } from '../common/answer-fields.ts';
-import { groupBy } from '../common/collections.ts';
-import { sumBy } from '../common/counting.ts';
-import { counted } from '../common/plural.ts';
-import { truncateText } from '../common/shorten.ts';
+import type { RecalledMemory } from '#common/answer-fields';
+import { groupBy } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { counted } from '#common/plural';
+import { truncateText } from '#common/shorten';
 import {
   constantWords,
   type Fingerprint,
@@ -15,8 +15,8 @@ import {
   templateFinder,
   templateTest,
   withoutPorts,
-} from '../logs/templates/fingerprint.ts';
-import { WILDCARD } from '../logs/templates/message-form.ts';
+} from '#formats/logs/templates/fingerprint';
+import { WILDCARD } from '#formats/logs/templates/message-form';
 import { readMemory } from './connection.ts';
 import { contentWords, lessonOf } from './content.ts';
 import { isStopWord } from './search/words.ts';

@@ -1,4 +1,4 @@
-import { parseTimeRange } from '../logs/times/parse-time.ts';
+import { parseTimeRange } from '#formats/logs/times/parse-time';
 import type { SearchArguments } from './arguments.ts';
 import { readMemory } from './connection.ts';
 import { contentWords } from './content.ts';

@@ -2,11 +2,11 @@
 
 import { extname } from 'node:path';
 import { z } from 'zod';
-import { faultSchema } from '../common/fault.ts';
-import { formatTime, iso } from '../common/iso.ts';
-import { isObject } from '../common/json.ts';
-import { errorMessage } from '../common/problems.ts';
-import { baselineSchema, fingerprintSchema } from '../logs/templates/fingerprint.ts';
+import { faultSchema } from '#common/fault';
+import { formatTime, iso } from '#common/iso';
+import { isObject } from '#common/json';
+import { errorMessage } from '#common/problems';
+import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
 import { readContent, safeJson, safeLine, safeStrings } from './content.ts';
 import {
   distinctLinks,

@@ -1,8 +1,8 @@
 import { statSync } from 'node:fs';
 import { z } from 'zod';
-import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
-import { iso } from '../common/iso.ts';
-import { quantileOfSorted } from '../common/statistics/quantile.ts';
+import { loadCatalog } from '#catalog/patterns/load-catalog';
+import { iso } from '#common/iso';
+import { quantileOfSorted } from '#common/statistics/quantile';
 import type { StatsAnswer } from './answer-schema.ts';
 import { readMemory } from './connection.ts';
 import type { Database } from './store/database.ts';

@@ -1,7 +1,7 @@
-import { formatFault } from '../common/fault.ts';
-import { formatTime, iso } from '../common/iso.ts';
-import { isObject } from '../common/json.ts';
-import { truncateText } from '../common/shorten.ts';
+import { formatFault } from '#common/fault';
+import { formatTime, iso } from '#common/iso';
+import { isObject } from '#common/json';
+import { truncateText } from '#common/shorten';
 import type { DetailView, HeaderView, HistoryView, HitView, NameView, SessionView } from './answer-schema.ts';
 import { contentWords } from './content.ts';
 import type { MemoryDetails } from './get.ts';

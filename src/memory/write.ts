@@ -1,7 +1,7 @@
-import { parseFault } from '../catalog/patterns/parse-settings.ts';
-import { currentRoots } from '../common/project-folders.ts';
-import { UserError } from '../common/user-error.ts';
-import { isRegex, textSearch } from '../logs/text-search.ts';
+import { parseFault } from '#catalog/patterns/parse-settings';
+import { currentRoots } from '#common/project-folders';
+import { UserError } from '#common/user-error';
+import { isRegex, textSearch } from '#formats/logs/text-search';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { changeMemory, readMemory } from './connection.ts';
 import { indexText, safeLine } from './content.ts';

@@ -12,7 +12,7 @@ import {
   string,
   strings,
   texts,
-} from '../common/answer-fields.ts';
+} from '#common/answer-fields';
 
 const signal = z.enum(['logs', 'traces', 'metrics']);
 

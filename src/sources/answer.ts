@@ -1,12 +1,12 @@
 /** The answers of `fetch_telemetry`, as data and as Markdown. */
 
-import type { NextStep } from '../common/answer-fields.ts';
-import { counted } from '../common/plural.ts';
-import { truncateText } from '../common/shorten.ts';
-import type { TelemetrySignal } from '../input/captures/entry.ts';
-import { type StoredCapture, sizeOf } from '../input/captures/retention.ts';
-import { MANIFEST_FILE, META_FOLDER } from '../input/files/capture-layout.ts';
-import { describeReduction, listGaps } from '../input/files/capture-manifest.ts';
+import type { NextStep } from '#common/answer-fields';
+import { counted } from '#common/plural';
+import { truncateText } from '#common/shorten';
+import type { TelemetrySignal } from '#formats/captures/entry';
+import { type StoredCapture, sizeOf } from '#formats/captures/retention';
+import { MANIFEST_FILE, META_FOLDER } from '#formats/files/capture-layout';
+import { describeReduction, listGaps } from '#formats/files/capture-manifest';
 import type { FetchAnswer } from './answer-schema.ts';
 import { HOW_TO_CONFIGURE, loadKind } from './config.ts';
 import type { SourceConfig } from './source.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { flag } from '../common/flags.ts';
-import { UserError } from '../common/user-error.ts';
-import type { Manifest } from '../input/files/capture-manifest.ts';
+import { flag } from '#common/flags';
+import { UserError } from '#common/user-error';
+import type { Manifest } from '#formats/files/capture-manifest';
 import type { FetchRequest, SourceKind } from './source.ts';
 
 export const fetchTelemetryInput = z.strictObject({

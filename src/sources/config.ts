@@ -1,9 +1,9 @@
 /** Reads the sources that the user configured. No message repeats an address, which may hold a password. */
 
 import { unescape as percentDecode } from 'node:querystring';
-import { digestOf } from '../common/json.ts';
-import { nearestName } from '../common/nearest-name.ts';
-import { UserError } from '../common/user-error.ts';
+import { digestOf } from '#common/json';
+import { nearestName } from '#common/nearest-name';
+import { UserError } from '#common/user-error';
 import { originOf } from './endpoint.ts';
 import { KINDS } from './kinds/index.ts';
 import type { Environment, SourceConfig, SourceKind } from './source.ts';

@@ -1,7 +1,7 @@
-import { counted } from '../common/plural.ts';
-import { errorMessage } from '../common/problems.ts';
-import { maskSecrets, removeSecrets } from '../common/safety/mask-secrets.ts';
-import { UserError } from '../common/user-error.ts';
+import { counted } from '#common/plural';
+import { errorMessage } from '#common/problems';
+import { maskSecrets, removeSecrets } from '#common/safety/mask-secrets';
+import { UserError } from '#common/user-error';
 import { loadKind } from './config.ts';
 import type { Environment, SourceConfig, SourceKind, SourceReader } from './source.ts';
 

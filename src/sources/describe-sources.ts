@@ -1,14 +1,14 @@
 /** The answer to `describe`: what each source holds, and the call that fetches it. */
 
-import type { NextStep } from '../common/answer-fields.ts';
-import { iso } from '../common/iso.ts';
-import { errorMessage } from '../common/problems.ts';
-import { maskSecrets } from '../common/safety/mask-secrets.ts';
-import { jsonBytes } from '../common/safety/safe-output.ts';
-import { truncateText } from '../common/shorten.ts';
-import { fitToSize } from '../common/size/fit-to-size.ts';
-import { UserError } from '../common/user-error.ts';
-import type { Manifest } from '../input/files/capture-manifest.ts';
+import type { NextStep } from '#common/answer-fields';
+import { iso } from '#common/iso';
+import { errorMessage } from '#common/problems';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { jsonBytes } from '#common/safety/safe-output';
+import { truncateText } from '#common/shorten';
+import { fitToSize } from '#common/size/fit-to-size';
+import { UserError } from '#common/user-error';
+import type { Manifest } from '#formats/files/capture-manifest';
 import type { FetchAnswer } from './answer-schema.ts';
 import { requestOf } from './arguments.ts';
 import { connect, type SourceConnection } from './connection.ts';

@@ -1,9 +1,9 @@
 /** What a source holds, as an answer and as advice after a fetch that found nothing. */
 
-import { distinct } from '../common/collections.ts';
-import { iso } from '../common/iso.ts';
-import { editDistance } from '../common/nearest-name.ts';
-import { listAndCount, truncateText } from '../common/shorten.ts';
+import { distinct } from '#common/collections';
+import { iso } from '#common/iso';
+import { editDistance } from '#common/nearest-name';
+import { listAndCount, truncateText } from '#common/shorten';
 import type { ListingRow } from './answer-schema.ts';
 import type { SourceConnection } from './connection.ts';
 import type { LabelListing, SourceDescription, SourceQuery } from './source.ts';

@@ -13,8 +13,8 @@ import {
   request,
   Socks5ProxyAgent,
 } from 'undici';
-import { errorCode } from '../common/problems.ts';
-import { UserError } from '../common/user-error.ts';
+import { errorCode } from '#common/problems';
+import { UserError } from '#common/user-error';
 import type { ProxyServer } from './proxy.ts';
 import type { Endpoint } from './source.ts';
 

@@ -1,8 +1,8 @@
 /** Where a source's requests go, and with which login. A login goes only to the server that it was set for. */
 
 import { readFileSync } from 'node:fs';
-import { errorCode } from '../common/problems.ts';
-import { UserError } from '../common/user-error.ts';
+import { errorCode } from '#common/problems';
+import { UserError } from '#common/user-error';
 import type { Endpoint, Environment, SourceConfig } from './source.ts';
 
 const HEADER_OPTION = /^(header|header_env)\.([\w-]{1,100})$/;

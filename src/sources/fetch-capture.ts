@@ -2,15 +2,15 @@
 
 import { setMaxListeners } from 'node:events';
 import { basename } from 'node:path';
-import { digestOf } from '../common/json.ts';
-import { counted } from '../common/plural.ts';
-import { errorCode, errorMessage } from '../common/problems.ts';
-import { truncateText } from '../common/shorten.ts';
-import { UserError } from '../common/user-error.ts';
-import { CaptureWriter, MAX_CAPTURE_FILES } from '../input/captures/capture-writer.ts';
-import { pruneCaptures, type StoredCapture } from '../input/captures/retention.ts';
-import type { CaptureSettings } from '../input/captures/settings.ts';
-import type { Manifest } from '../input/files/capture-manifest.ts';
+import { digestOf } from '#common/json';
+import { counted } from '#common/plural';
+import { errorCode, errorMessage } from '#common/problems';
+import { truncateText } from '#common/shorten';
+import { UserError } from '#common/user-error';
+import { CaptureWriter, MAX_CAPTURE_FILES } from '#formats/captures/capture-writer';
+import { pruneCaptures, type StoredCapture } from '#formats/captures/retention';
+import type { CaptureSettings } from '#formats/captures/settings';
+import type { Manifest } from '#formats/files/capture-manifest';
 import { requestOf } from './arguments.ts';
 import { hashSource } from './config.ts';
 import { connect, type SourceConnection } from './connection.ts';

@@ -1,9 +1,9 @@
 /** The `fetch_telemetry` tool: lists or describes the sources, starts a fetch or continues one. */
 
 import { basename } from 'node:path';
-import { UserError } from '../common/user-error.ts';
-import { listCaptures, type StoredCapture } from '../input/captures/retention.ts';
-import { captureSettings } from '../input/captures/settings.ts';
+import { UserError } from '#common/user-error';
+import { listCaptures, type StoredCapture } from '#formats/captures/retention';
+import { captureSettings } from '#formats/captures/settings';
 import { describeCapture, listSources } from './answer.ts';
 import type { FetchAnswer } from './answer-schema.ts';
 import type { FetchArguments } from './arguments.ts';

@@ -1,6 +1,6 @@
 /** Names and their values, as `describe` lists them. */
 
-import { groupBy, tally } from '../common/collections.ts';
+import { groupBy, tally } from '#common/collections';
 import type { LabelListing } from './source.ts';
 
 /** Each distinct value with the number of its occurrences. */

@@ -2,7 +2,7 @@
 
 import { BlockList, isIP } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
-import { UserError } from '../common/user-error.ts';
+import { UserError } from '#common/user-error';
 import type { Environment } from './source.ts';
 
 const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;

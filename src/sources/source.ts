@@ -1,7 +1,7 @@
 /** The interface between a fetch and the systems that store telemetry. */
 
-import { UserError } from '../common/user-error.ts';
-import type { CaptureEntry, Missing, TelemetrySignal } from '../input/captures/entry.ts';
+import { UserError } from '#common/user-error';
+import type { CaptureEntry, Missing, TelemetrySignal } from '#formats/captures/entry';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -3,8 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { load } from 'js-yaml';
-import { asString, membersOf } from '../common/json.ts';
-import { maskSecrets } from '../common/safety/mask-secrets.ts';
+import { asString, membersOf } from '#common/json';
+import { maskSecrets } from '#common/safety/mask-secrets';
 import type { Environment } from './source.ts';
 
 export interface VisibleSource {

@@ -1,19 +1,19 @@
 /** Decides what each file under some paths is: a log, state, spans or metrics. */
 
 import { resolve } from 'node:path';
-import type { RunContext } from '../common/run-context.ts';
-import { isCapturedSpans } from '../input/files/capture-layout.ts';
-import type { LogFile } from '../logs/event.ts';
-import { type FindOptions, type FoundFiles, findFiles, type OtherFile } from '../logs/find-files.ts';
-import { fileHead } from '../logs/formats/probe/file-ends.ts';
-import { inferDateOrders } from '../logs/times/date-orders.ts';
-import { inferTimeZones } from '../logs/times/time-zones.ts';
-import { inferYears } from '../logs/times/years.ts';
-import { isMetricsFile } from '../metrics/read/probe.ts';
-import { loadSystem, queriedFiles } from '../system/objects/load-system.ts';
-import type { Inputs, TableRequest } from '../table/inputs.ts';
-import { isTranscriptHead } from '../traces/agents/transcript-head.ts';
-import { classifyExport, holdsLogs } from '../traces/readers/export-kind.ts';
+import type { RunContext } from '#common/run-context';
+import { isCapturedSpans } from '#formats/files/capture-layout';
+import type { LogFile } from '#formats/logs/event';
+import { type FindOptions, type FoundFiles, findFiles, type OtherFile } from '#formats/logs/find-files';
+import { fileHead } from '#formats/logs/parsers/probe/file-ends';
+import { inferDateOrders } from '#formats/logs/times/date-orders';
+import { inferTimeZones } from '#formats/logs/times/time-zones';
+import { inferYears } from '#formats/logs/times/years';
+import { isMetricsFile } from './series/read/probe.ts';
+import { isTranscriptHead } from './spans/agents/transcript-head.ts';
+import { classifyExport, holdsLogs } from './spans/readers/export-kind.ts';
+import { loadSystem, queriedFiles } from './system/objects/load-system.ts';
+import type { Inputs, TableRequest } from './table/inputs.ts';
 
 /** Reads files of spans, and returns those in which it met nothing but exports. They need no search for log records. */
 export type ExportReader = (files: readonly LogFile[], hasLogsBeside: boolean) => Promise<Set<LogFile>>;

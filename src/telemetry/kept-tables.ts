@@ -1,7 +1,7 @@
 /** The latest tables of a process, so that further calls on the same files need not read them again. */
 
 import { LRUCache } from 'lru-cache';
-import { MIB } from '../common/quantity.ts';
+import { MIB } from '#common/quantity';
 
 const MAX_TABLES = 4;
 const MAX_BYTES = 1024 * MIB;

@@ -1,23 +1,23 @@
 /** What the records of a table say about traces: trace ids, messages, calls on the wire and vector clocks. */
 
-import { groupBy } from '../common/collections.ts';
-import { asString } from '../common/json.ts';
-import { counted } from '../common/plural.ts';
-import type { RunContext } from '../common/run-context.ts';
-import { quoteLine } from '../common/safety/quote-line.ts';
-import type { LogEvent } from '../logs/event.ts';
-import { findTraceIds } from '../logs/fields/trace-ids.ts';
-import { type LoadedTable, nodeOf } from '../table/load-table.ts';
-import { TableAccess } from '../table/table-access.ts';
-import { JsonClocks } from '../traces/causality/json-clocks.ts';
-import type { ExecutionFormat } from '../traces/causality/load-executions.ts';
-import { addEvents, loadExecutions } from '../traces/causality/load-executions.ts';
-import type { LoadedSpans, LoggedTraces } from '../traces/loaded.ts';
-import { LogMessages } from '../traces/readers/log-messages.ts';
-import { buildLogSpans, loggedWork } from '../traces/readers/log-spans.ts';
-import { isSpanLine } from '../traces/readers/span-layout.ts';
-import { WireSpans } from '../traces/readers/wire-spans.ts';
-import { normalizeId, type TraceRecord, UNKNOWN_SERVICE } from '../traces/span.ts';
+import { groupBy } from '#common/collections';
+import { asString } from '#common/json';
+import { counted } from '#common/plural';
+import type { RunContext } from '#common/run-context';
+import { quoteLine } from '#common/safety/quote-line';
+import type { LogEvent } from '#formats/logs/event';
+import { findTraceIds } from '#formats/logs/fields/trace-ids';
+import { JsonClocks } from './clocks/json-clocks.ts';
+import type { ExecutionFormat } from './clocks/load-executions.ts';
+import { addEvents, loadExecutions } from './clocks/load-executions.ts';
+import type { LoadedSpans, LoggedTraces } from './spans/loaded.ts';
+import { LogMessages } from './spans/readers/log-messages.ts';
+import { buildLogSpans, loggedWork } from './spans/readers/log-spans.ts';
+import { isSpanLine } from './spans/readers/span-layout.ts';
+import { WireSpans } from './spans/readers/wire-spans.ts';
+import { normalizeId, type TraceRecord, UNKNOWN_SERVICE } from './spans/span.ts';
+import { type LoadedTable, nodeOf } from './table/load-table.ts';
+import { TableAccess } from './table/table-access.ts';
 
 /** Further records with trace ids are only counted. */
 const MAX_RECORDS = 500_000;

@@ -1,8 +1,8 @@
 /** Gives the instances that export spans and series the names that they have in the logs. */
 
-import { append, distinct, memoize, soleItem } from '../common/collections.ts';
-import type { Series } from '../metrics/series.ts';
-import type { LoadedTable } from '../table/load-table.ts';
+import { append, distinct, memoize, soleItem } from '#common/collections';
+import type { Series } from './series/series.ts';
+import type { LoadedTable } from './table/load-table.ts';
 
 /** @param place the pod, instance or host that an export names beside its service */
 export type InstanceNamer = (service: string, place: string | undefined) => string;

@@ -1,19 +1,19 @@
 /** The one input of all tools: the table, the spans and the series of some paths, and the map that all of them give. */
 
-import { distinct, groupBy, memoize } from '../common/collections.ts';
-import type { RunContext } from '../common/run-context.ts';
-import { UserError } from '../common/user-error.ts';
-import type { LogFile } from '../logs/event.ts';
-import type { OtherKind } from '../logs/find-files.ts';
-import type { Metrics, ReadMetricsOptions } from '../metrics/read/read-metrics.ts';
-import { AttributeTable } from '../requests/attributes.ts';
-import type { TableRequest } from '../table/inputs.ts';
-import type { LoadedTable } from '../table/load-table.ts';
-import type { LoadedSpans } from '../traces/loaded.ts';
-import { mapSpans } from '../traces/map-spans.ts';
-import { SpanStore } from '../traces/span-store.ts';
+import { distinct, groupBy, memoize } from '#common/collections';
+import type { RunContext } from '#common/run-context';
+import { UserError } from '#common/user-error';
+import type { LogFile } from '#formats/logs/event';
+import type { OtherKind } from '#formats/logs/find-files';
 import { instanceNamer, withNodeNames } from './node-names.ts';
-import { SpanReader } from './spans.ts';
+import { AttributeTable } from './requests/attributes.ts';
+import type { Metrics, ReadMetricsOptions } from './series/read/read-metrics.ts';
+import type { LoadedSpans } from './spans/loaded.ts';
+import { mapSpans } from './spans/map-spans.ts';
+import { SpanReader } from './spans/read-spans.ts';
+import { SpanStore } from './spans/span-store.ts';
+import type { TableRequest } from './table/inputs.ts';
+import type { LoadedTable } from './table/load-table.ts';
 import { type TableContext, withTable } from './with-table.ts';
 
 /** An input whose series have not been read. */
@@ -121,7 +121,7 @@ export async function addSeries(
   const nameNode = instanceNamer(loaded);
   const metrics: (Metrics | UserError)[] = [];
   for (const own of groupBy(files, ({ name }) => runOf?.(name)).values()) {
-    const { readMetricsFiles } = await import('../metrics/read/read-metrics.ts');
+    const { readMetricsFiles } = await import('./series/read/read-metrics.ts');
     const options = { select, keep, limits, timezone, mayBeMixed: true, map: inputs.map };
     try {
       const read = await readMetricsFiles({ root: inputs.root, files: own, warnings: [] }, options, context);

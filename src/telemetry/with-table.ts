@@ -1,14 +1,14 @@
 /** The table of a request: kept between calls, and read again when its files have changed. */
 
-import { sumBy } from '../common/counting.ts';
-import type { RunContext } from '../common/run-context.ts';
-import { type FileVersions, fileVersions, hasOnlyGrown } from '../logs/file-versions.ts';
-import type { Inputs, TableRequest } from '../table/inputs.ts';
-import { type LoadedTable, TableReading } from '../table/load-table.ts';
-import { compileNodeFrom } from '../table/nodes/node-from.ts';
-import type { TableLimits } from '../table/table.ts';
+import { sumBy } from '#common/counting';
+import type { RunContext } from '#common/run-context';
+import { type FileVersions, fileVersions, hasOnlyGrown } from '#formats/logs/file-versions';
 import { type ExportReader, openInputs } from './classify.ts';
 import type { KeptTables } from './kept-tables.ts';
+import type { Inputs, TableRequest } from './table/inputs.ts';
+import { type LoadedTable, TableReading } from './table/load-table.ts';
+import { compileNodeFrom } from './table/nodes/node-from.ts';
+import type { TableLimits } from './table/table.ts';
 
 export interface TableContext extends RunContext {
   /** The tables of earlier calls. Without it, each call reads its files. */

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { packageFile } from '../../src/common/package-files.ts';
+import { packageFile } from '#common/package-files';
 
 const CLI = fileURLToPath(packageFile('dist/cli.js'));
 const LOGS = fileURLToPath(packageFile('sessions/etcd-leader-cut-off/logs'));

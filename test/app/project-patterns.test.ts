@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { loadProjectPatterns } from '../../src/catalog/project/load-patterns.ts';
-import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
+import { loadProjectPatterns } from '#catalog/project/load-patterns';
+import { diagnoseFiles } from '../analysis/diagnosis/diagnose-files.ts';
 import { runCommand } from './run-command.ts';
 import { startServer } from './start-server.ts';
 

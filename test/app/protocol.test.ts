@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { bigLog } from './big-log.ts';
 import { NO_LIMIT_MS, serverTransport, startServer, textOf } from './start-server.ts';
 

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { limitRequests, type OversizedRequest } from '../../src/app/service/request-limit.ts';
+import { limitRequests, type OversizedRequest } from '#app/service/request-limit';
 
 const LIMIT = 3000;
 const BIG = 'é'.repeat(LIMIT);

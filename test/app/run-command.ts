@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { vi } from 'vitest';
-import { main } from '../../src/app/commands/main.ts';
-import { closeMemory } from '../../src/memory/connection.ts';
+import { main } from '#app/commands/main';
+import { closeMemory } from '#memory/connection';
 import { type Surroundings, within } from './surroundings.ts';
 
 /**

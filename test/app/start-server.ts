@@ -4,11 +4,11 @@ import { InMemoryTransport } from '@modelcontextprotocol/sdk/inMemory.js';
 import type { Transport } from '@modelcontextprotocol/sdk/shared/transport.js';
 import { type CallToolResult, CallToolResultSchema } from '@modelcontextprotocol/sdk/types.js';
 import { onTestFinished } from 'vitest';
-import { buildServer } from '../../src/app/server.ts';
-import { createService, type Service } from '../../src/app/service/service.ts';
-import { packageVersion } from '../../src/common/package-files.ts';
-import { allowedFolders } from '../../src/common/safety/allowed-paths.ts';
-import { closeMemory } from '../../src/memory/connection.ts';
+import { buildServer } from '#app/server';
+import { createService, type Service } from '#app/service/service';
+import { packageVersion } from '#common/package-files';
+import { allowedFolders } from '#common/safety/allowed-paths';
+import { closeMemory } from '#memory/connection';
 import { within } from './surroundings.ts';
 import { expectValidAnswer } from './tools/valid-answer.ts';
 

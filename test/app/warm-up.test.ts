@@ -2,9 +2,9 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { warmUp } from '../../src/app/service/warm-up.ts';
-import { analyzeLogs } from '../../src/index.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { warmUp } from '#app/service/warm-up';
+import { analyzeLogs } from '#index';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { within } from './surroundings.ts';
 
 describe('a warm-up', () => {

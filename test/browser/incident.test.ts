@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/index.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { analyzeLogs } from '#index';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { writeFleet } from '../report-logs.ts';
 import { HOSTILE, openPage } from './chromium.ts';
 

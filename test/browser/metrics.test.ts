@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { analyzeMetrics } from '../../src/index.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { generate, isoOf } from '../metrics/synthetic.ts';
+import { analyzeMetrics } from '#index';
+import { generate, isoOf } from '../analysis/metrics/synthetic.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { HOSTILE, openPage } from './chromium.ts';
 
 const SCALE = fileURLToPath(

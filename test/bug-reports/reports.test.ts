@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/index.ts';
+import { analyzeLogs } from '#index';
 
 // Small logs written in the shape of the public bug report that each truth.json names. The labels are model-labelled.
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));

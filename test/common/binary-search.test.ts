@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { countBelow, partitionPoint } from '../../src/common/binary-search.ts';
+import { countBelow, partitionPoint } from '#common/binary-search';
 
 describe('binary search', () => {
   it('finds every boundary, and tests only valid indexes', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { highestFirst, increment, sum, sumBy } from '../../src/common/counting.ts';
+import { highestFirst, increment, sum, sumBy } from '#common/counting';
 
 describe('counting', () => {
   it('adds up numbers, and the values of any iterable', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nearestName } from '../../src/common/nearest-name.ts';
+import { nearestName } from '#common/nearest-name';
 
 const NAMES = ['paths', 'since', 'until', 'max_findings', 'detail'];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { OmissionList, renderOmissions } from '../../src/common/omission.ts';
-import { PLAIN_STYLE } from '../../src/common/safety/markup.ts';
+import { OmissionList, renderOmissions } from '#common/omission';
+import { PLAIN_STYLE } from '#common/safety/markup';
 
 describe('OmissionList', () => {
   it('adds up counts of one kind, in the order of their first report', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { counted, countedOf, plural } from '../../src/common/plural.ts';
+import { counted, countedOf, plural } from '#common/plural';
 
 it.each([
   [counted(0, 'file'), '0 files'],

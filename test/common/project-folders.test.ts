@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { projectFolders } from '../../src/common/project-folders.ts';
+import { projectFolders } from '#common/project-folders';
 
 const top = realpathSync(mkdtempSync(join(tmpdir(), 'project-folders-')));
 const [a, b, linked] = [join(top, 'a'), join(top, 'b'), join(top, 'linked')];

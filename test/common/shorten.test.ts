@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keepStart, listAndCount, listFirst, truncateText } from '../../src/common/shorten.ts';
+import { keepStart, listAndCount, listFirst, truncateText } from '#common/shorten';
 
 describe('shortening', () => {
   it('counts the ellipsis toward the limit of truncateText', () => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { inTimeOrder, nextPause } from '../../src/common/time-order.ts';
+import { inTimeOrder, nextPause } from '#common/time-order';
 
 const timesOf = (list) => ({ time: Float64Array.from(list), timeOf: (row) => list[row] ?? Number.NaN });
 

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { startServer, textOf } from '../app/start-server.ts';
 import { fencedBlocks } from '../fenced-blocks.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { expectShown } from './expect-shown.ts';
 
 const SESSIONS = fileURLToPath(new URL('../../sessions', import.meta.url));

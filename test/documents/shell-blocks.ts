@@ -7,7 +7,7 @@ import { z } from 'zod';
 import type { Surroundings } from '../app/surroundings.ts';
 import { CLI } from '../e2e/built-program.ts';
 import { type FencedBlock, fencedBlocks } from '../fenced-blocks.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { expectShown } from './expect-shown.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { connectClient, serverEnv, textOf } from '../app/start-server.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { CLI } from './built-program.ts';
 
 const LINE = '2026-01-01T00:00:00Z ERROR write failed: no space left on device\n';

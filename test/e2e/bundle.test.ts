@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { startServer, textOf } from '../app/start-server.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { spawnServer } from './built-program.ts';
 import { CALLS, SESSIONS } from './example-calls.ts';
 

@@ -1,6 +1,6 @@
 // A counter that two clients read and write back.
-import { freePort } from '../../src/experiments/taps/loopback.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { freePort } from '#experiments/taps/loopback';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 const STORE = `import { createServer } from 'node:http';
 let value = 0;

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { expect, it, onTestFinished } from 'vitest';
 import { assembleBundle } from '../../packaging/mcpb.mjs';
+import { ENDLESS } from '../analysis/sql/fixtures.ts';
 import { connectClient, NO_LIMIT_MS, serverEnv, textOf } from '../app/start-server.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { node22 } from '../full/node22.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { ENDLESS } from '../sql/fixtures.ts';
 import { CALLS, SESSIONS } from './example-calls.ts';
 
 /** The environment of such a host. Its helper only leaves the file `started` in `home`. */

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { findListener, freePort } from '../../src/experiments/taps/loopback.ts';
+import { findListener, freePort } from '#experiments/taps/loopback';
 import { runCommand } from '../app/run-command.ts';
 import { isRunning, manifestIn, startRecording } from './recording.ts';
 

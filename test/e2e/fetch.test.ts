@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lines, loki, selector, since, until } from '../app/commands/loki-incident.ts';
 import { startServer, textOf } from '../app/start-server.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { spawnServer } from './built-program.ts';
 
 describe('fetch_telemetry', () => {

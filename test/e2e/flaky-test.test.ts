@@ -2,9 +2,9 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { findDifferences } from '../../src/index.ts';
+import { findDifferences } from '#index';
 import { expectValidAnswer } from '../app/tools/valid-answer.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { spawnCommand } from './built-program.ts';
 
 const TEST = fileURLToPath(new URL('../../sessions/flaky-export-test/export-test.mjs', import.meta.url));

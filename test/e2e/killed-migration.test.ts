@@ -3,9 +3,9 @@ import { copyFileSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadDriver } from '../../src/memory/store/load-driver.ts';
-import { MIGRATIONS, SCHEMA_VERSION, schemaVersion } from '../../src/memory/store/migrations/index.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { loadDriver } from '#memory/store/load-driver';
+import { MIGRATIONS, SCHEMA_VERSION, schemaVersion } from '#memory/store/migrations/index';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { connect } from '../memory/store/connect.ts';
 import { CLI, spawnCommand } from './built-program.ts';
 

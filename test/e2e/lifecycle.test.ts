@@ -1,9 +1,9 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { MAX_REQUEST_BYTES } from '../../src/app/service/request-limit.ts';
+import { MAX_REQUEST_BYTES } from '#app/service/request-limit';
 import { bigLog } from '../app/big-log.ts';
 import { NO_LIMIT_MS } from '../app/start-server.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { CLI, spawnServer } from './built-program.ts';
 
 const INITIALIZE = {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { runInShell } from '../documents/shell-blocks.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 const PROGRAM = fileURLToPath(new URL('../../sessions/agents-double-claim/agents.mjs', import.meta.url));
 

@@ -6,8 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { runCommand } from '../app/run-command.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { exportOf, span } from '../input/otlp/messages.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
+import { exportOf, span } from '../formats/otlp/messages.ts';
 import { CLI, spawnCommand } from './built-program.ts';
 import { isRunning, manifestIn, RECORD, startRecording } from './recording.ts';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { CLI } from './built-program.ts';
 
 export const RECORD = ['record', '--out', 'run', '--port', '0'];

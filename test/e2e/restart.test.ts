@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { runCommand } from '../app/run-command.ts';
 import { startServer, textOf } from '../app/start-server.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { spawnCommand, spawnServer } from './built-program.ts';
 
 const LINE = '2026-01-01T00:00:00Z ERROR write failed: no space left on device\n';

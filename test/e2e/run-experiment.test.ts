@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { findListener } from '../../src/experiments/taps/loopback.ts';
-import { provoke, runExperiment } from '../../src/index.ts';
+import { findListener } from '#experiments/taps/loopback';
+import { provoke, runExperiment } from '#index';
 import { spawnCommand, spawnServer } from './built-program.ts';
 import { ATOMIC, counterSystem, RACY } from './counter-system.ts';
 

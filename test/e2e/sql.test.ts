@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { readdirSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { ENDLESS, threeSignals } from '../analysis/sql/fixtures.ts';
 import { serverEnv } from '../app/start-server.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { ENDLESS, threeSignals } from '../sql/fixtures.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { CLI, spawnCommand } from './built-program.ts';
 
 const PATIENT = { timeout: 240_000 };

@@ -3,11 +3,11 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type CallControl, createService } from '../../src/app/service/service.ts';
-import { WorkerService } from '../../src/app/service/worker-service.ts';
-import { allowedFolders } from '../../src/common/safety/allowed-paths.ts';
-import { UserError } from '../../src/common/user-error.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { type CallControl, createService } from '#app/service/service';
+import { WorkerService } from '#app/service/worker-service';
+import { allowedFolders } from '#common/safety/allowed-paths';
+import { UserError } from '#common/user-error';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 function stubService() {
   const workers: Worker[] = [];

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { CATEGORIES } from '../../src/catalog/patterns/categories.ts';
+import { CATEGORIES } from '#catalog/patterns/categories';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const LAB = join(ROOT, 'eval/lab');

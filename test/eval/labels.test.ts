@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '#catalog/patterns/load-catalog';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const TRUTH = z.strictObject({

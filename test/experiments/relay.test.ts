@@ -4,11 +4,11 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { buffer, text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { findListener, freePort } from '../../src/experiments/taps/loopback.ts';
-import type { Passage } from '../../src/experiments/taps/passage.ts';
-import { findOwner, pidInNetstat } from '../../src/experiments/taps/socket-owner.ts';
-import { Tap } from '../../src/experiments/taps/tap.ts';
-import { Wire } from '../../src/experiments/taps/wire.ts';
+import { findListener, freePort } from '#experiments/taps/loopback';
+import type { Passage } from '#experiments/taps/passage';
+import { findOwner, pidInNetstat } from '#experiments/taps/socket-owner';
+import { Tap } from '#experiments/taps/tap';
+import { Wire } from '#experiments/taps/wire';
 
 async function tapped(serve: (socket: Socket) => void) {
   const server = createServer({ allowHalfOpen: true }, (socket) => serve(socket.on('error', () => {})));

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { loki, selector, WINDOW } from '../app/commands/loki-incident.ts';
 import { textOf } from '../app/start-server.ts';
 import { CLI, spawnServer } from '../e2e/built-program.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { serve } from '../sources/harness.ts';
 
 describe('fetch_telemetry', () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { CLI } from '../e2e/built-program.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 describe.skipIf(spawnSync('prlimit', ['--version']).status !== 0)('a report on a full disk', () => {
   it('is an error that leaves the earlier report intact', () => {

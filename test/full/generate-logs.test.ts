@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/index.ts';
+import { analyzeLogs } from '#index';
 
 const GENERATOR = fileURLToPath(new URL('../../eval/bench/generate-logs.mjs', import.meta.url));
 

@@ -12,9 +12,9 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { textLines } from '../../src/app/commands/memory-backup.ts';
-import { importMemories } from '../../src/memory/backup.ts';
-import { createMemory } from '../../src/memory/write.ts';
+import { textLines } from '#app/commands/memory-backup';
+import { importMemories } from '#memory/backup';
+import { createMemory } from '#memory/write';
 import { COUNT, damageTable, exportFile, filesIn, setUp } from '../app/commands/stored-memories.ts';
 import { CLI } from '../e2e/built-program.ts';
 

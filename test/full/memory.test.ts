@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { textOf } from '../app/start-server.ts';
 import { spawnCommand, spawnServer } from '../e2e/built-program.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 const PARTITION = fileURLToPath(new URL('../../sessions/etcd-leader-cut-off/logs', import.meta.url));
 const NO_DRIVER = fileURLToPath(new URL('without-sqlite.mjs', import.meta.url));

@@ -1,12 +1,12 @@
 import { chmodSync, copyFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { closeMemory } from '../../src/memory/connection.ts';
-import { createMemory } from '../../src/memory/write.ts';
+import { closeMemory } from '#memory/connection';
+import { createMemory } from '#memory/write';
 import { COUNT, filesIn, setUp } from '../app/commands/stored-memories.ts';
 import { runCommand } from '../app/run-command.ts';
 import { spawnCommand } from '../e2e/built-program.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { connect } from '../memory/store/connect.ts';
 
 // Permissions do not bind root, so the command runs as another user. That needs a checkout that everyone can read.

@@ -5,10 +5,10 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
-import { freePort } from '../../src/experiments/taps/loopback.ts';
+import { freePort } from '#experiments/taps/loopback';
 import { CLI, spawnCommand } from '../e2e/built-program.ts';
 import { ASK, ATOMIC, counterSystem, NODE, RACY } from '../e2e/counter-system.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 const SYSTEM = ['--system', 'system.yaml', '--port', '0'];
 

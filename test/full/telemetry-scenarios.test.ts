@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
-import { generate } from '../requests/telemetry/generate.ts';
+import { diagnoseFiles } from '../analysis/diagnosis/diagnose-files.ts';
+import { generate } from '../analysis/requests/telemetry/generate.ts';
 
 /** `SEEDS=2,3,4` measures other seeds. */
 const SEEDS = (process.env.SEEDS ?? '1').split(',').map(Number);

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { analyzeLogs } from '../../src/index.ts';
+import { analyzeLogs } from '#index';
 
 export interface Alarm {
   pattern: string;

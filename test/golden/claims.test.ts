@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/index.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { analyzeLogs } from '#index';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 function answerTo(recording: string) {
   const folder = temporaryFolder({});

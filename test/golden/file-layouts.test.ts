@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { alarmsIn, alarmsOf } from './alarms.ts';
 
 const RECORDINGS = ['etcd-healthy-rolling-restart', 'galera-transfer-denied', 'redis-crash-loop'];

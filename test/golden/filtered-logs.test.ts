@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
+import { diagnoseFiles } from '../analysis/diagnosis/diagnose-files.ts';
 
 const PROBLEM_LEVEL = /"level":"(?:warn|error|fatal)"/;
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { analyzeLogs } from '../../src/index.ts';
+import { analyzeLogs } from '#index';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
 const expectation = z

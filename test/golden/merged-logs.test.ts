@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../src/logs/text-events.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { eventsOfText } from '#formats/logs/text-events';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { type Alarm, alarmsIn, alarmsOf } from './alarms.ts';
 
 const RECORDINGS = [

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/index.ts';
-import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
-import { runQuery } from '../table/query/run-query.ts';
+import { analyzeLogs } from '#index';
+import { diagnoseFiles } from '../analysis/diagnosis/diagnose-files.ts';
+import { runQuery } from '../analysis/query/run-query.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'status-'));
 for (const system of ['kubernetes-managed', 'docker-host'])

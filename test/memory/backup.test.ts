@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { exportMemories, importMemories } from '../../src/memory/backup.ts';
-import { getMemories } from '../../src/memory/get.ts';
-import { searchMemory } from '../../src/memory/search.ts';
-import { createMemory, deleteMemory, updateMemory } from '../../src/memory/write.ts';
+import { exportMemories, importMemories } from '#memory/backup';
+import { getMemories } from '#memory/get';
+import { searchMemory } from '#memory/search';
+import { createMemory, deleteMemory, updateMemory } from '#memory/write';
 import { temporaryMemory } from './temporary-memory.ts';
 
 async function exported(): Promise<string[]> {

@@ -1,11 +1,11 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { iso } from '../../src/common/iso.ts';
-import { closeMemory } from '../../src/memory/connection.ts';
-import { getMemories, moduleHealth } from '../../src/memory/get.ts';
-import { searchMemory } from '../../src/memory/search.ts';
-import { createMemory } from '../../src/memory/write.ts';
+import { iso } from '#common/iso';
+import { closeMemory } from '#memory/connection';
+import { getMemories, moduleHealth } from '#memory/get';
+import { searchMemory } from '#memory/search';
+import { createMemory } from '#memory/write';
 import { temporaryMemory } from './temporary-memory.ts';
 
 const HOUR_MS = 3_600_000;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { searchMemory } from '../../src/memory/search.ts';
-import { createMemory } from '../../src/memory/write.ts';
+import { searchMemory } from '#memory/search';
+import { createMemory } from '#memory/write';
 import { temporaryMemory } from './temporary-memory.ts';
 
 const KINDS = ['error-string', 'paraphrase', 'identifier'] as const;

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { answerSearch } from '../../src/memory/answers.ts';
-import { searchMemory } from '../../src/memory/search.ts';
-import { createMemory, updateMemory } from '../../src/memory/write.ts';
+import { answerSearch } from '#memory/answers';
+import { searchMemory } from '#memory/search';
+import { createMemory, updateMemory } from '#memory/write';
 import { temporaryMemory } from './temporary-memory.ts';
 
 const DAY_MS = 86_400_000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { iso } from '../../src/common/iso.ts';
-import { memoryStats } from '../../src/memory/stats.ts';
-import { createMemory, updateMemory } from '../../src/memory/write.ts';
+import { iso } from '#common/iso';
+import { memoryStats } from '#memory/stats';
+import { createMemory, updateMemory } from '#memory/write';
 import { temporaryMemory } from './temporary-memory.ts';
 
 const ALL = { sinceMs: 0, untilMs: Number.MAX_SAFE_INTEGER };

@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { closeMemory } from '../../src/memory/connection.ts';
+import { closeMemory } from '#memory/connection';
 
 /** Creates a temporary folder and keeps the memory in it for the current test. */
 export function temporaryMemory(name = 'memory.db'): { folder: string; path: string } {

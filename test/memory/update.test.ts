@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { iso } from '../../src/common/iso.ts';
-import { closeMemory } from '../../src/memory/connection.ts';
-import { getMemories } from '../../src/memory/get.ts';
-import { searchMemory } from '../../src/memory/search.ts';
-import { createMemory, deleteMemory, updateMemory } from '../../src/memory/write.ts';
+import { iso } from '#common/iso';
+import { closeMemory } from '#memory/connection';
+import { getMemories } from '#memory/get';
+import { searchMemory } from '#memory/search';
+import { createMemory, deleteMemory, updateMemory } from '#memory/write';
 import { temporaryMemory } from './temporary-memory.ts';
 
 const HOUR_MS = 3_600_000;

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, inject, it } from 'vitest';
-import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { type Expression, findNonlinear, hashOf } from './find-nonlinear.ts';
 import { regexLiterals } from './regex-literals.ts';
 
@@ -68,7 +68,7 @@ describe('regular expressions', () => {
     for (const name of builders) built.push(...(await captureConstructed(name)));
     expect(built.length).toBeGreaterThanOrEqual(builders.length);
 
-    const { parseRegexEntry } = await import('../../src/catalog/patterns/regex-entry.ts');
+    const { parseRegexEntry } = await import('#catalog/patterns/regex-entry');
     const compileAll = (value: unknown): RegExp[] => {
       if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(compileAll);
       const parsed = typeof value === 'string' ? parseRegexEntry(value) : undefined;

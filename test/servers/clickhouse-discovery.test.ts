@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { FetchTelemetryAnswer } from '../../src/app/library/types.ts';
-import { parseSources } from '../../src/sources/config.ts';
+import type { FetchTelemetryAnswer } from '#app/library/types';
+import { parseSources } from '#sources/config';
 import { startChdb, startClickHouse } from './support/clickhouse.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';
 import { firstFinding, runTool } from './support/run.ts';

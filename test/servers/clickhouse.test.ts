@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { ClickHouseClient } from '../../src/sources/kinds/clickhouse/client.ts';
-import { clickhouseSource } from '../../src/sources/kinds/clickhouse/index.ts';
-import { fetchRows } from '../../src/sources/kinds/clickhouse/rows.ts';
-import { describeTable } from '../../src/sources/kinds/clickhouse/table.ts';
+import { ClickHouseClient } from '#sources/kinds/clickhouse/client';
+import { clickhouseSource } from '#sources/kinds/clickhouse/index';
+import { fetchRows } from '#sources/kinds/clickhouse/rows';
+import { describeTable } from '#sources/kinds/clickhouse/table';
 import { drain, serve, sourceContext } from '../sources/harness.ts';
 import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';

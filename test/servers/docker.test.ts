@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatNanos } from '../../src/input/captures/log-entry.ts';
+import { formatNanos } from '#formats/captures/log-entry';
 import { type ContainerSpec, labelsOf, startDocker } from './support/docker.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';
 import { analyze, fetchFrom, firstFinding } from './support/run.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { analyzeFiles } from '../system/objects/build-objects.ts';
+import { analyzeFiles } from '../analysis/objects/build-objects.ts';
 import { type PodSpec, startKubernetes } from './support/kubernetes.ts';
 import { fetchFrom } from './support/run.ts';
 

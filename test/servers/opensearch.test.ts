@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { formatNanos } from '../../src/input/captures/log-entry.ts';
-import { opensearchSource } from '../../src/sources/kinds/opensearch/index.ts';
+import { formatNanos } from '#formats/captures/log-entry';
+import { opensearchSource } from '#sources/kinds/opensearch/index';
 import { drain, sourceContext } from '../sources/harness.ts';
 import { INCIDENTS, loadIncident, type StoredLine } from './support/incidents.ts';
 import { startOpenSearch } from './support/opensearch.ts';

@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { FetchTelemetryAnswer } from '../../src/app/library/types.ts';
-import { parseSources } from '../../src/sources/config.ts';
+import type { FetchTelemetryAnswer } from '#app/library/types';
+import { parseSources } from '#sources/config';
 import { serve } from '../sources/harness.ts';
 import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';
 import {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { spawnCommand } from '../e2e/built-program.ts';
 import { manifestIn, RECORD } from '../e2e/recording.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { fromConda } from './support/install.ts';
 
 const python = () => [

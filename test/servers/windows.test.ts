@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { findListener, freePort } from '../../src/experiments/taps/loopback.ts';
+import { findListener, freePort } from '#experiments/taps/loopback';
 import { CLI } from '../e2e/built-program.ts';
 import { manifestIn, RECORD } from '../e2e/recording.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { onDrive, startWine, type Wine } from './support/wine.ts';
 
 let wine: Wine;

@@ -3,11 +3,11 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { freePort } from '../../src/experiments/taps/loopback.ts';
+import { freePort } from '#experiments/taps/loopback';
 import { CLI } from '../e2e/built-program.ts';
 import { NODE } from '../e2e/counter-system.ts';
 import { manifestIn, RECORD } from '../e2e/recording.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { debianEnv, fromDebian } from './support/install.ts';
 
 const HIDE_PROC = `if (process.platform === 'linux') {

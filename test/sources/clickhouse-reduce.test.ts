@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { reduceSizes } from '../../src/sources/kinds/clickhouse/reduce.ts';
-import {
-  chooseRecords,
-  type NodeCounts,
-  type TemplateCounts,
-} from '../../src/sources/kinds/clickhouse/reduce-choice.ts';
+import { reduceSizes } from '#sources/kinds/clickhouse/reduce';
+import { chooseRecords, type NodeCounts, type TemplateCounts } from '#sources/kinds/clickhouse/reduce-choice';
 
 const BUCKETS = 200;
 const BUCKET_MS = 30_000;

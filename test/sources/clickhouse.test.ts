@@ -1,8 +1,8 @@
 import type { ServerResponse } from 'node:http';
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { ClickHouseClient, identifier, literal } from '../../src/sources/kinds/clickhouse/client.ts';
-import { selectorConditions } from '../../src/sources/kinds/clickhouse/selector.ts';
+import { ClickHouseClient, identifier, literal } from '#sources/kinds/clickhouse/client';
+import { selectorConditions } from '#sources/kinds/clickhouse/selector';
 import { serve, sourceContext } from './harness.ts';
 
 describe('selectors', () => {

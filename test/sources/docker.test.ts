@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { PipeText } from '../../src/sources/kinds/containers/program.ts';
-import { matcherOf, SERVICE_LABEL } from '../../src/sources/kinds/docker/containers.ts';
-import { dockerSource } from '../../src/sources/kinds/docker/index.ts';
-import { mergePipes } from '../../src/sources/kinds/docker/merge-pipes.ts';
+import type { PipeText } from '#sources/kinds/containers/program';
+import { matcherOf, SERVICE_LABEL } from '#sources/kinds/docker/containers';
+import { dockerSource } from '#sources/kinds/docker/index';
+import { mergePipes } from '#sources/kinds/docker/merge-pipes';
 import { drain } from './harness.ts';
 
 const line = (second: number, text: string) => `2026-11-02T10:00:0${second}.000000000Z ${text}\n`;

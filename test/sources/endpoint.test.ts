@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { parseSources } from '../../src/sources/config.ts';
-import { endpointOf, standardVariables } from '../../src/sources/endpoint.ts';
-import { HttpClient } from '../../src/sources/http.ts';
-import { SliceSize } from '../../src/sources/slices.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { parseSources } from '#sources/config';
+import { endpointOf, standardVariables } from '#sources/endpoint';
+import { HttpClient } from '#sources/http';
+import { SliceSize } from '#sources/slices';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { serve, sourceContext } from './harness.ts';
 
 async function start(handler) {

@@ -10,16 +10,16 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { UserError } from '../../src/common/user-error.ts';
-import { logEntry } from '../../src/input/captures/log-entry.ts';
-import { pruneCaptures } from '../../src/input/captures/retention.ts';
-import { captureSettings } from '../../src/input/captures/settings.ts';
-import { eventsOfText } from '../../src/logs/text-events.ts';
-import { parseSources } from '../../src/sources/config.ts';
-import { KINDS } from '../../src/sources/kinds/index.ts';
-import type { FetchedPage, SourceContext, SourceKind } from '../../src/sources/source.ts';
-import { UnknownName } from '../../src/sources/source.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { UserError } from '#common/user-error';
+import { logEntry } from '#formats/captures/log-entry';
+import { pruneCaptures } from '#formats/captures/retention';
+import { captureSettings } from '#formats/captures/settings';
+import { eventsOfText } from '#formats/logs/text-events';
+import { parseSources } from '#sources/config';
+import { KINDS } from '#sources/kinds/index';
+import type { FetchedPage, SourceContext, SourceKind } from '#sources/source';
+import { UnknownName } from '#sources/source';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { analyze, fetchFrom, runTool } from '../servers/support/run.ts';
 
 const WINDOW = { since: '2026-11-02T10:00:00Z', until: '2026-11-02T10:10:00Z' };

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { parseSources } from '../../src/sources/config.ts';
-import { checkSource } from '../../src/sources/connection.ts';
+import { parseSources } from '#sources/config';
+import { checkSource } from '#sources/connection';
 import { fetchFrom } from '../servers/support/run.ts';
 import { serve } from './harness.ts';
 import { startLoki } from './loki-stand-in.ts';

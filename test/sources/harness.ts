@@ -8,7 +8,7 @@ import type {
   SourceConfig,
   SourceContext,
   SourceKind,
-} from '../../src/sources/source.ts';
+} from '#sources/source';
 
 export function sourceContext(env: Environment = {}, signal = new AbortController().signal): SourceContext {
   return { env, signal, addSecret() {}, identify() {} };

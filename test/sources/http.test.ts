@@ -6,11 +6,11 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { pauseAskedBy } from '../../src/sources/dispatcher.ts';
-import { HttpClient } from '../../src/sources/http.ts';
-import { SliceSize } from '../../src/sources/slices.ts';
-import type { Endpoint } from '../../src/sources/source.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { pauseAskedBy } from '#sources/dispatcher';
+import { HttpClient } from '#sources/http';
+import { SliceSize } from '#sources/slices';
+import type { Endpoint } from '#sources/source';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { serve, sourceContext } from './harness.ts';
 
 async function start(handler: Parameters<typeof serve>[0]) {

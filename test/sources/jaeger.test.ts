@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { jaegerSource } from '../../src/sources/kinds/jaeger.ts';
+import { jaegerSource } from '#sources/kinds/jaeger';
 import { drain, serve, sourceContext } from './harness.ts';
 import { otlpTrace } from './tempo-stand-in.ts';
 

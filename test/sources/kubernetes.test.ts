@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { kubernetesSource } from '../../src/sources/kinds/kubernetes/index.ts';
+import { kubernetesSource } from '#sources/kinds/kubernetes/index';
 import { drain, sourceContext } from './harness.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'kubectl-'));

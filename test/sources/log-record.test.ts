@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { recordEntry } from '../../src/sources/kinds/log-record.ts';
+import { recordEntry } from '#sources/kinds/log-record';
 import { runCommand } from '../app/run-command.ts';
 
 const START_NS = BigInt(Date.parse('2026-11-02T10:00:00Z')) * 1_000_000n;

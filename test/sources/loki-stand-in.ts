@@ -1,6 +1,6 @@
 // A stand-in for Loki, of which no server is packaged. It follows the documented HTTP API, for stream selectors and
 // line filters. test/servers/loki.test.ts checks it with the real logcli.
-import { increment } from '../../src/common/counting.ts';
+import { increment } from '#common/counting';
 import { type Received, serve } from './harness.ts';
 
 type Labels = Record<string, string>;

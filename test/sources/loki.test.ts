@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { lokiSource } from '../../src/sources/kinds/loki/index.ts';
+import { lokiSource } from '#sources/kinds/loki/index';
 import { drain, serve, sourceContext } from './harness.ts';
 import { type LokiRecord, startLoki } from './loki-stand-in.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { documentReader } from '../../src/sources/kinds/opensearch/documents.ts';
-import { opensearchSource } from '../../src/sources/kinds/opensearch/index.ts';
-import { allows } from '../../src/sources/kinds/opensearch/index-names.ts';
+import { documentReader } from '#sources/kinds/opensearch/documents';
+import { opensearchSource } from '#sources/kinds/opensearch/index';
+import { allows } from '#sources/kinds/opensearch/index-names';
 import { drain, serve } from './harness.ts';
 
 const WINDOW = { sinceMs: 1000, untilMs: 9000 };

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { prometheusSource } from '../../src/sources/kinds/prometheus.ts';
+import { prometheusSource } from '#sources/kinds/prometheus';
 import { drain, serve, sourceContext } from './harness.ts';
 
 const sinceMs = Date.parse('2026-11-02T10:00:00Z');

@@ -6,11 +6,11 @@ import { createServer as createHttpsServer } from 'node:https';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { UserError } from '../../src/common/user-error.ts';
-import { HttpClient } from '../../src/sources/http.ts';
-import { proxyFor } from '../../src/sources/proxy.ts';
-import type { Endpoint, Environment } from '../../src/sources/source.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { UserError } from '#common/user-error';
+import { HttpClient } from '#sources/http';
+import { proxyFor } from '#sources/proxy';
+import type { Endpoint, Environment } from '#sources/source';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { serve, sourceContext } from './harness.ts';
 
 // Each proxy here answers for the server itself, so no name is resolved and nothing leaves loopback.

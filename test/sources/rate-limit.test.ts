@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { connect } from '../../src/sources/connection.ts';
-import { fetchTelemetry } from '../../src/sources/fetch-telemetry.ts';
+import { connect } from '#sources/connection';
+import { fetchTelemetry } from '#sources/fetch-telemetry';
 import { fetchFrom } from '../servers/support/run.ts';
 import { serve } from './harness.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { tempoSource } from '../../src/sources/kinds/tempo.ts';
+import { tempoSource } from '#sources/kinds/tempo';
 import { analyze, fetchFrom, runTool } from '../servers/support/run.ts';
 import { drain } from './harness.ts';
 import { otlpTrace, startTempo } from './tempo-stand-in.ts';

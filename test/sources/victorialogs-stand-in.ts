@@ -1,5 +1,5 @@
 // A stand-in for VictoriaLogs, of which no server is packaged. It knows time ranges, one exact filter, and sorting.
-import { tally } from '../../src/common/collections.ts';
+import { tally } from '#common/collections';
 import { serve } from './harness.ts';
 
 const QUERY =

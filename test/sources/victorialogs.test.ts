@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { formatNanos } from '../../src/input/captures/log-entry.ts';
-import { victorialogsSource } from '../../src/sources/kinds/victorialogs.ts';
+import { formatNanos } from '#formats/captures/log-entry';
+import { victorialogsSource } from '#sources/kinds/victorialogs';
 import { drain, serve, sourceContext } from './harness.ts';
 import { startVictoriaLogs } from './victorialogs-stand-in.ts';
 

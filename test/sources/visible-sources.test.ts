@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseSources } from '../../src/sources/config.ts';
-import { findVisibleSources } from '../../src/sources/visible-sources.ts';
+import { parseSources } from '#sources/config';
+import { findVisibleSources } from '#sources/visible-sources';
 import { runCommand } from '../app/run-command.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { serve } from './harness.ts';
 
 const definitions = (env: Record<string, string>) =>

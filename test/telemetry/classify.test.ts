@@ -1,12 +1,12 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { findTelemetry } from '../../src/telemetry/classify.ts';
+import { findTelemetry } from '#telemetry/classify';
+import { diagnoseFiles } from '../analysis/diagnosis/diagnose-files.ts';
+import { CONSOLE_SPANS } from '../analysis/traces/console-output.ts';
 import { runCommand } from '../app/run-command.ts';
-import { diagnoseFiles } from '../diagnosis/diagnose-files.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { lines, second } from '../metrics/read/read.ts';
-import { iso, pods, SAMPLES } from '../metrics/read/tool-samples.ts';
-import { CONSOLE_SPANS } from '../traces/console-output.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
+import { lines, second } from './series/read/read.ts';
+import { iso, pods, SAMPLES } from './series/read/tool-samples.ts';
 
 const table = (header, rowOf) => `${header}\n${lines(5, (i) => `${second(i)},${rowOf(i)}`)}`;
 const TABLE = table('time,latency_ms', (i) => i * 200);

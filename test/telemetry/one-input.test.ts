@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { bufferContent } from '../../src/input/files/content.ts';
-import { KeptTables } from '../../src/telemetry/kept-tables.ts';
-import { SpanReader } from '../../src/telemetry/spans.ts';
-import { withTelemetry } from '../../src/telemetry/telemetry.ts';
-import { withTable } from '../../src/telemetry/with-table.ts';
-import { SpanStore } from '../../src/traces/span-store.ts';
+import { bufferContent } from '#formats/files/content';
+import { KeptTables } from '#telemetry/kept-tables';
+import { SpanReader } from '#telemetry/spans/read-spans';
+import { SpanStore } from '#telemetry/spans/span-store';
+import { withTelemetry } from '#telemetry/telemetry';
+import { withTable } from '#telemetry/with-table';
 import { runCommand } from '../app/run-command.ts';
-import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 const START_MS = Date.UTC(2026, 10, 3, 8);
 const nanos = (second, ms = 0) => `${START_MS + second * 1000 + ms}000000`;

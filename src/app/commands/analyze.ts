@@ -1,8 +1,8 @@
-import { createAnalysisStore } from '../../analyses/analysis-store.ts';
-import { SEVERITIES } from '../../catalog/patterns/categories.ts';
-import { unknownValue } from '../../common/nearest-name.ts';
-import { UserError } from '../../common/user-error.ts';
-import type { KeptAnalysis } from '../../diagnosis/memory/kept-analysis.ts';
+import type { KeptAnalysis } from '#analysis/diagnosis/memory/kept-analysis';
+import { createAnalysisStore } from '#analysis/query/analysis-store';
+import { SEVERITIES } from '#catalog/patterns/categories';
+import { unknownValue } from '#common/nearest-name';
+import { UserError } from '#common/user-error';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import type { CommandSpec } from './define-command.ts';
 import { runTool } from './run-tool.ts';

@@ -1,4 +1,4 @@
-import type { Flag, OptionSpec } from '../../common/safety/command-line.ts';
+import type { Flag, OptionSpec } from '#common/safety/command-line';
 
 /** The parsed arguments of a command. Options are named without their leading dashes. */
 export interface CommandInput {

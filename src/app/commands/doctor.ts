@@ -1,29 +1,29 @@
 import { realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
-import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
-import { checkCache } from '../../common/cache/health-check.ts';
-import { distinct } from '../../common/collections.ts';
-import { sum } from '../../common/counting.ts';
-import { builtFile, packageVersion } from '../../common/package-files.ts';
-import { counted } from '../../common/plural.ts';
-import { errorMessage } from '../../common/problems.ts';
+import { loadCatalog } from '#catalog/patterns/load-catalog';
+import { loadProjectPatterns } from '#catalog/project/load-patterns';
+import { checkCache } from '#common/cache/health-check';
+import { distinct } from '#common/collections';
+import { sum } from '#common/counting';
+import { builtFile, packageVersion } from '#common/package-files';
+import { counted } from '#common/plural';
+import { errorMessage } from '#common/problems';
 import {
   type AllowedFolders,
   allowedFolders,
   folderStatus,
   HOW_TO_ALLOW,
-} from '../../common/safety/allowed-paths.ts';
-import { shellQuote } from '../../common/safety/command-line.ts';
-import { sanitizeLine } from '../../common/safety/safe-output.ts';
-import { additionFor, assignmentFor } from '../../common/safety/shell-syntax.ts';
-import { listCaptures, prepareCaptures, sizeOf } from '../../input/captures/retention.ts';
-import { checkMemory } from '../../memory/health-check.ts';
-import { loadDriver } from '../../memory/store/load-driver.ts';
-import { parseSources } from '../../sources/config.ts';
-import { checkSource } from '../../sources/connection.ts';
-import { findVisibleSources } from '../../sources/visible-sources.ts';
+} from '#common/safety/allowed-paths';
+import { shellQuote } from '#common/safety/command-line';
+import { sanitizeLine } from '#common/safety/safe-output';
+import { additionFor, assignmentFor } from '#common/safety/shell-syntax';
+import { listCaptures, prepareCaptures, sizeOf } from '#formats/captures/retention';
+import { checkMemory } from '#memory/health-check';
+import { loadDriver } from '#memory/store/load-driver';
+import { parseSources } from '#sources/config';
+import { checkSource } from '#sources/connection';
+import { findVisibleSources } from '#sources/visible-sources';
 import type { CommandSpec } from './define-command.ts';
 import { SOURCE_OPTION } from './serve.ts';
 

@@ -1,5 +1,5 @@
-import { UserError } from '../../common/user-error.ts';
-import { parseSources } from '../../sources/config.ts';
+import { UserError } from '#common/user-error';
+import { parseSources } from '#sources/config';
 import { fetchTelemetryTool } from '../tools/fetch-telemetry.ts';
 import type { CommandSpec } from './define-command.ts';
 import { runTool } from './run-tool.ts';

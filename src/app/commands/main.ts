@@ -1,6 +1,6 @@
-import { cleanUpOnSignals } from '../../common/safety/output-file.ts';
-import { sanitizeLine, sanitizeLines } from '../../common/safety/safe-output.ts';
-import { UserError } from '../../common/user-error.ts';
+import { cleanUpOnSignals } from '#common/safety/output-file';
+import { sanitizeLine, sanitizeLines } from '#common/safety/safe-output';
+import { UserError } from '#common/user-error';
 import type { CommandGroup, CommandSpec, Terminal } from './define-command.ts';
 import { runProgram } from './program.ts';
 

@@ -1,6 +1,6 @@
-import { UserError } from '../../common/user-error.ts';
-import { readLines } from '../../input/files/read-lines.ts';
-import { findFiles } from '../../logs/find-files.ts';
+import { UserError } from '#common/user-error';
+import { readLines } from '#formats/files/read-lines';
+import { findFiles } from '#formats/logs/find-files';
 import { matchFailurePatternTool } from '../tools/match-failure-pattern.ts';
 import type { Terminal } from './define-command.ts';
 import { toolCommand } from './tool-command.ts';

@@ -13,16 +13,16 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
-import { counted } from '../../common/plural.ts';
-import { errorMessage } from '../../common/problems.ts';
-import { replaceFile, writeAll } from '../../common/safety/output-file.ts';
-import { sanitize } from '../../common/safety/safe-output.ts';
-import { UserError } from '../../common/user-error.ts';
-import { hasUtf16Line, Utf8Converter } from '../../input/files/encoding.ts';
-import { type ExportResult, exportMemories, importMemories } from '../../memory/backup.ts';
-import { storeLocation } from '../../memory/store/location.ts';
-import { isSqliteFile } from '../../memory/store/open.ts';
-import { filesSetAside, isSetAside, salvageAdvice } from '../../memory/store/set-aside.ts';
+import { counted } from '#common/plural';
+import { errorMessage } from '#common/problems';
+import { replaceFile, writeAll } from '#common/safety/output-file';
+import { sanitize } from '#common/safety/safe-output';
+import { UserError } from '#common/user-error';
+import { hasUtf16Line, Utf8Converter } from '#formats/files/encoding';
+import { type ExportResult, exportMemories, importMemories } from '#memory/backup';
+import { storeLocation } from '#memory/store/location';
+import { isSqliteFile } from '#memory/store/open';
+import { filesSetAside, isSetAside, salvageAdvice } from '#memory/store/set-aside';
 import type { CommandSpec, Terminal } from './define-command.ts';
 import { JSON_OPTION } from './tool-command.ts';
 

@@ -1,6 +1,6 @@
-import { counted } from '../../common/plural.ts';
-import { sanitize } from '../../common/safety/safe-output.ts';
-import { type SyncAnswer, syncMemories } from '../../memory/sharing/sync.ts';
+import { counted } from '#common/plural';
+import { sanitize } from '#common/safety/safe-output';
+import { type SyncAnswer, syncMemories } from '#memory/sharing/sync';
 import type { CommandInput, CommandSpec, Terminal } from './define-command.ts';
 import { JSON_OPTION } from './tool-command.ts';
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { toUtf8 } from '../../input/files/encoding.ts';
+import { toUtf8 } from '#formats/files/encoding';
 import type { ToolSpec } from '../tools/define-tool.ts';
 import {
   memoryCreateTool,

@@ -1,4 +1,4 @@
-import { UserError } from '../../common/user-error.ts';
+import { UserError } from '#common/user-error';
 import { analyzeMetricsTool } from '../tools/analyze-metrics.ts';
 import { toolCommand } from './tool-command.ts';
 

@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { Command, CommanderError, Option } from 'commander';
-import { append } from '../../common/collections.ts';
-import { packageVersion } from '../../common/package-files.ts';
-import { UserError } from '../../common/user-error.ts';
+import { append } from '#common/collections';
+import { packageVersion } from '#common/package-files';
+import { UserError } from '#common/user-error';
 import type { CommandGroup, CommandInput, CommandSpec, Terminal } from './define-command.ts';
 import { parameterFlag } from './translate.ts';
 

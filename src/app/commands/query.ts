@@ -1,4 +1,4 @@
-import { UserError } from '../../common/user-error.ts';
+import { UserError } from '#common/user-error';
 import { queryLogsTool } from '../tools/query-logs.ts';
 import { logPaths, readArguments, toolCommand } from './tool-command.ts';
 

@@ -1,11 +1,11 @@
 import { styleText } from 'node:util';
 import type { z } from 'zod';
-import { createAnalysisStore } from '../../analyses/analysis-store.ts';
-import { flagsOf } from '../../common/flags.ts';
-import { commandLine } from '../../common/safety/command-line.ts';
-import { PLAIN_STYLE, type SuggestedCall } from '../../common/safety/markup.ts';
-import { sanitize } from '../../common/safety/safe-output.ts';
-import type { KeptAnalysis } from '../../diagnosis/memory/kept-analysis.ts';
+import type { KeptAnalysis } from '#analysis/diagnosis/memory/kept-analysis';
+import { createAnalysisStore } from '#analysis/query/analysis-store';
+import { flagsOf } from '#common/flags';
+import { commandLine } from '#common/safety/command-line';
+import { PLAIN_STYLE, type SuggestedCall } from '#common/safety/markup';
+import { sanitize } from '#common/safety/safe-output';
 import { callTool } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import { recallNormals } from '../tools/recall.ts';

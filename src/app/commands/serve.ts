@@ -1,4 +1,4 @@
-import type { OptionSpec } from '../../common/safety/command-line.ts';
+import type { OptionSpec } from '#common/safety/command-line';
 import type { CommandSpec } from './define-command.ts';
 
 export const SOURCE_OPTION: OptionSpec = {

@@ -1,15 +1,15 @@
 import { realpathSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { builtFile, packageVersion } from '../../common/package-files.ts';
+import { builtFile, packageVersion } from '#common/package-files';
 import {
   type AllowedFolders,
   allowedFolders,
   folderStatus,
   HOW_TO_ALLOW,
-} from '../../common/safety/allowed-paths.ts';
-import type { NamedSystem } from '../../experiments/named-systems.ts';
-import { parseSources } from '../../sources/config.ts';
-import type { SourceConfig } from '../../sources/source.ts';
+} from '#common/safety/allowed-paths';
+import type { NamedSystem } from '#experiments/named-systems';
+import { parseSources } from '#sources/config';
+import type { SourceConfig } from '#sources/source';
 import { buildServer, connectStreams } from '../server.ts';
 import { createService } from '../service/service.ts';
 import { WorkerService } from '../service/worker-service.ts';
@@ -83,13 +83,13 @@ export async function serve(folders: readonly string[], definitions: readonly st
 }
 
 async function readSystems(list: string | undefined): Promise<NamedSystem[]> {
-  return list ? (await import('../../experiments/named-systems.ts')).readNamedSystems(list) : [];
+  return list ? (await import('#experiments/named-systems')).readNamedSystems(list) : [];
 }
 
 /** Lets the tools read what is fetched. Without a capture folder the server still runs, and a fetch reports why. */
 async function allowCaptures({ folders }: AllowedFolders): Promise<void> {
   try {
-    const { prepareCaptures } = await import('../../input/captures/retention.ts');
+    const { prepareCaptures } = await import('#formats/captures/retention');
     const path = prepareCaptures();
     folders.push({ path, realPath: realpathSync.native(path) });
   } catch (error) {

@@ -1,10 +1,10 @@
-import { highestFirst, increment } from '../../common/counting.ts';
-import { sanitizeLine } from '../../common/safety/safe-output.ts';
-import { UserError } from '../../common/user-error.ts';
-import { checkTimezone } from '../../logs/times/parse-time.ts';
-import { COPY, lineTemplates } from '../../table/line-templates.ts';
-import { noticesOf } from '../../table/load-table.ts';
-import { withTable } from '../../telemetry/with-table.ts';
+import { highestFirst, increment } from '#common/counting';
+import { sanitizeLine } from '#common/safety/safe-output';
+import { UserError } from '#common/user-error';
+import { checkTimezone } from '#formats/logs/times/parse-time';
+import { COPY, lineTemplates } from '#telemetry/table/line-templates';
+import { noticesOf } from '#telemetry/table/load-table';
+import { withTable } from '#telemetry/with-table';
 import type { CommandInput, CommandSpec, Terminal } from './define-command.ts';
 import { inCommandLineTerms } from './translate.ts';
 

@@ -1,10 +1,10 @@
 /** A command that runs a tool. Its options and the arguments that they set come from the tool's schema. */
 
 import type { z } from 'zod';
-import { flagsOf } from '../../common/flags.ts';
-import { parseJson } from '../../common/json.ts';
-import type { Flag, Flags, OptionSpec } from '../../common/safety/command-line.ts';
-import { UserError } from '../../common/user-error.ts';
+import { flagsOf } from '#common/flags';
+import { parseJson } from '#common/json';
+import type { Flag, Flags, OptionSpec } from '#common/safety/command-line';
+import { UserError } from '#common/user-error';
 import type { ToolSpec } from '../tools/define-tool.ts';
 import type { CommandInput, CommandSpec, Terminal } from './define-command.ts';
 import { runTool } from './run-tool.ts';

@@ -1,6 +1,6 @@
 /** Translates the tool names and parameters in a message to those of the command that is running. */
 
-import { COMMAND_OF_TOOL, findFlag } from '../../common/safety/command-line.ts';
+import { COMMAND_OF_TOOL, findFlag } from '#common/safety/command-line';
 import type { CommandInput, CommandSpec } from './define-command.ts';
 
 /**

@@ -1,6 +1,6 @@
 // A step of the build. It runs typical commands, and stores the code that V8 compiled for them.
 import { fileURLToPath } from 'node:url';
-import { packageFile } from '../../common/package-files.ts';
+import { packageFile } from '#common/package-files';
 import { loadProgram } from './script.ts';
 
 /** All stored code is loaded at every start, so rare commands are better left out. */

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { Script } from 'node:vm';
-import { builtFile } from '../../common/package-files.ts';
+import { builtFile } from '#common/package-files';
 import type * as Program from './program.ts';
 
 const SCRIPT = fileURLToPath(builtFile('chunks/program.js'));

@@ -1,13 +1,13 @@
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import { createAnalysisStore } from '../../analyses/analysis-store.ts';
-import { UserError } from '../../common/user-error.ts';
-import type { analyzeLogsPageOutput } from '../../diagnosis/answer-schema.ts';
-import type { KeptAnalysis } from '../../diagnosis/memory/kept-analysis.ts';
-import { storeLocation } from '../../memory/store/location.ts';
-import { parseSources } from '../../sources/config.ts';
-import { KeptTables } from '../../telemetry/kept-tables.ts';
-import type { TableLoad } from '../../telemetry/with-table.ts';
+import type { analyzeLogsPageOutput } from '#analysis/diagnosis/answer-schema';
+import type { KeptAnalysis } from '#analysis/diagnosis/memory/kept-analysis';
+import { createAnalysisStore } from '#analysis/query/analysis-store';
+import { UserError } from '#common/user-error';
+import { storeLocation } from '#memory/store/location';
+import { parseSources } from '#sources/config';
+import { KeptTables } from '#telemetry/kept-tables';
+import type { TableLoad } from '#telemetry/with-table';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import { analyzeMetricsTool } from '../tools/analyze-metrics.ts';
 import { callTool } from '../tools/call-tool.ts';
@@ -136,7 +136,7 @@ export async function runExperiment(
   args: types.RunExperimentArguments,
   options?: CallOptions,
 ): Promise<types.RunExperimentAnswer> {
-  const { readNamedSystem, readNamedSystems } = await import('../../experiments/named-systems.ts');
+  const { readNamedSystem, readNamedSystems } = await import('#experiments/named-systems');
   const systems = await readNamedSystems(process.env.DSDEBUG_SYSTEMS ?? '');
   const system = args?.system;
   if (typeof system !== 'string' || systems.some(({ name }) => name === system))
@@ -159,7 +159,7 @@ const openOptions = z.strictObject({ path: z.string().min(1).optional() });
 export async function openMemory(options?: OpenMemoryOptions): Promise<Memory> {
   const { path } = parseOptions(openOptions, options);
   const location = path === undefined ? storeLocation() : { path: resolve(path), isDefault: false };
-  const { closeMemory, withMemoryAt } = await import('../../memory/connection.ts');
+  const { closeMemory, withMemoryAt } = await import('#memory/connection');
   const running = new Set<Promise<unknown>>();
   let isClosed = false;
 

@@ -3,27 +3,27 @@
  * For the same reason, a tool that shares a file with its output schema is marked as internal.
  */
 import type { z } from 'zod';
-import type { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
-import type { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
-import type { analyzeLogsOutput } from '../../diagnosis/answer-schema.ts';
-import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
-import type { findDifferencesInput, findDifferencesOutput } from '../../differences/arguments.ts';
-import type { runExperimentInput, runExperimentOutput } from '../../experiments/arguments.ts';
-import type { checkHistoryOutput } from '../../histories/answer-schema.ts';
-import type { checkHistoryInput } from '../../histories/arguments.ts';
-import type * as answers from '../../memory/answer-schema.ts';
-import type * as parameters from '../../memory/arguments.ts';
-import type { analyzeMetricsOutput } from '../../metrics/answer-schema.ts';
-import type { analyzeMetricsInput } from '../../metrics/arguments.ts';
-import type { fetchTelemetryOutput } from '../../sources/answer-schema.ts';
-import type { fetchTelemetryInput } from '../../sources/arguments.ts';
-import type { querySqlInput } from '../../sql/arguments.ts';
-import type { compareStateOutput } from '../../state/answer-schema.ts';
-import type { compareStateInput } from '../../state/arguments.ts';
-import type { queryLogsOutput } from '../../table/query/answer-schema.ts';
-import type { queryLogsInput } from '../../table/query/arguments.ts';
-import type { reconstructTraceOutput } from '../../traces/answer-schema.ts';
-import type { reconstructTraceInput } from '../../traces/arguments.ts';
+import type { analyzeLogsOutput } from '#analysis/diagnosis/answer-schema';
+import type { analyzeLogsInput } from '#analysis/diagnosis/arguments';
+import type { findDifferencesInput, findDifferencesOutput } from '#analysis/differences/arguments';
+import type { checkHistoryOutput } from '#analysis/histories/answer-schema';
+import type { checkHistoryInput } from '#analysis/histories/arguments';
+import type { matchFailurePatternOutput } from '#analysis/match/answer-schema';
+import type { matchFailurePatternInput } from '#analysis/match/arguments';
+import type { analyzeMetricsOutput } from '#analysis/metrics/answer-schema';
+import type { analyzeMetricsInput } from '#analysis/metrics/arguments';
+import type { queryLogsOutput } from '#analysis/query/answer-schema';
+import type { queryLogsInput } from '#analysis/query/arguments';
+import type { querySqlInput } from '#analysis/sql/arguments';
+import type { compareStateOutput } from '#analysis/state/answer-schema';
+import type { compareStateInput } from '#analysis/state/arguments';
+import type { reconstructTraceOutput } from '#analysis/traces/answer-schema';
+import type { reconstructTraceInput } from '#analysis/traces/arguments';
+import type { runExperimentInput, runExperimentOutput } from '#experiments/arguments';
+import type * as answers from '#memory/answer-schema';
+import type * as parameters from '#memory/arguments';
+import type { fetchTelemetryOutput } from '#sources/answer-schema';
+import type { fetchTelemetryInput } from '#sources/arguments';
 import type { querySqlOutput } from '../tools/query-sql.ts';
 
 export type AnalyzeLogsArguments = Omit<z.input<typeof analyzeLogsInput>, 'format'> & {

@@ -1,4 +1,4 @@
-import { MAX_SYMPTOM_CHARS } from '../../diagnosis/arguments.ts';
+import { MAX_SYMPTOM_CHARS } from '#analysis/diagnosis/arguments';
 
 /** An argument that a person fills in. */
 interface PromptArgument {

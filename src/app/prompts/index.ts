@@ -1,5 +1,5 @@
-import { nearestName } from '../../common/nearest-name.ts';
-import { UserError } from '../../common/user-error.ts';
+import { nearestName } from '#common/nearest-name';
+import { UserError } from '#common/user-error';
 import { PROMPTS, type PromptText } from './definitions.ts';
 
 /** Fills in a prompt. Throws a `UserError` for an unknown prompt, or an unknown or missing argument. */

@@ -1,6 +1,6 @@
-import { nearestName } from '../../common/nearest-name.ts';
-import { sanitize, sanitizeLines } from '../../common/safety/safe-output.ts';
-import { UserError } from '../../common/user-error.ts';
+import { nearestName } from '#common/nearest-name';
+import { sanitize, sanitizeLines } from '#common/safety/safe-output';
+import { UserError } from '#common/user-error';
 import { RESOURCES, type ResourceContext, type ResourceProvider } from './providers.ts';
 
 interface ResourceListing {

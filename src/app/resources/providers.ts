@@ -1,18 +1,18 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { findPattern } from '../../catalog/patterns/catalog.ts';
-import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
-import { renderPattern } from '../../catalog/patterns/render-pattern.ts';
-import { loadProjectPatterns } from '../../catalog/project/load-patterns.ts';
-import { packageFile } from '../../common/package-files.ts';
-import { renderAnswer } from '../../common/render-answer.ts';
-import type { RunContext } from '../../common/run-context.ts';
-import { codeBlock, PLAIN_STYLE } from '../../common/safety/markup.ts';
-import { dropEmpty, sanitize } from '../../common/safety/safe-output.ts';
-import { UserError } from '../../common/user-error.ts';
-import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
-import { findAnalysis } from '../../diagnosis/restore-analysis.ts';
-import { answerGet } from '../../memory/answers.ts';
-import { getMemories, listTitles } from '../../memory/get.ts';
+import type { AnalysisContext } from '#analysis/diagnosis/memory/kept-analysis';
+import { findAnalysis } from '#analysis/diagnosis/restore-analysis';
+import { findPattern } from '#catalog/patterns/catalog';
+import { loadCatalog } from '#catalog/patterns/load-catalog';
+import { renderPattern } from '#catalog/patterns/render-pattern';
+import { loadProjectPatterns } from '#catalog/project/load-patterns';
+import { packageFile } from '#common/package-files';
+import { renderAnswer } from '#common/render-answer';
+import type { RunContext } from '#common/run-context';
+import { codeBlock, PLAIN_STYLE } from '#common/safety/markup';
+import { dropEmpty, sanitize } from '#common/safety/safe-output';
+import { UserError } from '#common/user-error';
+import { answerGet } from '#memory/answers';
+import { getMemories, listTitles } from '#memory/get';
 
 /** The server state that resources can read, and the limits for rebuilding an analysis. */
 export interface ResourceContext extends RunContext {

@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
-import { errorMessage } from '../../common/problems.ts';
-import { watchTemporaryFiles } from '../../common/safety/output-file.ts';
-import { UserError } from '../../common/user-error.ts';
+import { errorMessage } from '#common/problems';
+import { watchTemporaryFiles } from '#common/safety/output-file';
+import { UserError } from '#common/user-error';
 import { type FromWorker, processClockMs, type RunMessage, type ToWorker } from './messages.ts';
 import type { CallControl, Service } from './service.ts';
 

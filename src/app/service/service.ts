@@ -1,18 +1,13 @@
 import { pathToFileURL } from 'node:url';
-import { createAnalysisStore } from '../../analyses/analysis-store.ts';
-import { nearestName } from '../../common/nearest-name.ts';
-import { inProject } from '../../common/project-folders.ts';
-import {
-  type AllowedFolders,
-  allowedPaths,
-  folderStatus,
-  isAllowed,
-} from '../../common/safety/allowed-paths.ts';
-import { readOutput } from '../../common/safety/output-file.ts';
-import { UserError } from '../../common/user-error.ts';
-import type { KeptAnalysis } from '../../diagnosis/memory/kept-analysis.ts';
-import { KeptTables } from '../../telemetry/kept-tables.ts';
-import type { TableLoad } from '../../telemetry/with-table.ts';
+import type { KeptAnalysis } from '#analysis/diagnosis/memory/kept-analysis';
+import { createAnalysisStore } from '#analysis/query/analysis-store';
+import { nearestName } from '#common/nearest-name';
+import { inProject } from '#common/project-folders';
+import { type AllowedFolders, allowedPaths, folderStatus, isAllowed } from '#common/safety/allowed-paths';
+import { readOutput } from '#common/safety/output-file';
+import { UserError } from '#common/user-error';
+import { KeptTables } from '#telemetry/kept-tables';
+import type { TableLoad } from '#telemetry/with-table';
 import type { listResources } from '../resources/index.ts';
 import { callTool, type ToolOutcome, withFolderErrors } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { packageFile } from '../../common/package-files.ts';
+import { packageFile } from '#common/package-files';
 
 /** Incidents of the skill's worked examples: 0.3 MB of JSON and of text in several formats. */
 const EXAMPLES = ['etcd-leader-cut-off/logs', 'patroni-leader-cut-off/logs', 'rabbitmq-one-link-lost/logs'];
@@ -11,7 +11,7 @@ const EXAMPLES = ['etcd-leader-cut-off/logs', 'patroni-leader-cut-off/logs', 'ra
  */
 export async function warmUp(signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
-  const { rehearse } = await import('../../diagnosis/diagnose.ts');
+  const { rehearse } = await import('#analysis/diagnosis/diagnose');
   const context = { baseFolder: fileURLToPath(packageFile('sessions')), roots: [], signal };
   for (const path of EXAMPLES) await rehearse([path], context);
 }

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
-import { removeQuietly } from '../../common/cache/private-folder.ts';
-import { errorCode } from '../../common/problems.ts';
-import { UserError } from '../../common/user-error.ts';
+import { removeQuietly } from '#common/cache/private-folder';
+import { errorCode } from '#common/problems';
+import { UserError } from '#common/user-error';
 import { log } from '../tools/logger.ts';
 import { runExperimentTool } from '../tools/run-experiment.ts';
 import { type FromWorker, processClockMs, type RunMessage, type ToWorker } from './messages.ts';

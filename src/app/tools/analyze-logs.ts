@@ -1,6 +1,6 @@
-import { UserError } from '../../common/user-error.ts';
-import { analyzeLogsToolOutput } from '../../diagnosis/answer-schema.ts';
-import { type AnalyzeArguments, analyzeLogsInput } from '../../diagnosis/arguments.ts';
+import { analyzeLogsToolOutput } from '#analysis/diagnosis/answer-schema';
+import { type AnalyzeArguments, analyzeLogsInput } from '#analysis/diagnosis/arguments';
+import { UserError } from '#common/user-error';
 import { defineTool, toolResult } from './define-tool.ts';
 import { recallRows } from './recall.ts';
 
@@ -18,8 +18,8 @@ export const analyzeLogsTool = defineTool({
   // With report_path it writes a file; it overwrites nothing but its own earlier report.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { diagnose } = await import('../../diagnosis/diagnose.ts');
-    const { renderPage } = await import('../../diagnosis/answer/page.ts');
+    const { diagnose } = await import('#analysis/diagnosis/diagnose');
+    const { renderPage } = await import('#analysis/diagnosis/answer/page');
     const { format = context.isForModel ? 'text' : 'fields' } = args;
     const { answer, page, report } = await diagnose(
       await inputPaths(args),
@@ -39,6 +39,6 @@ async function inputPaths({ paths, text }: AnalyzeArguments): Promise<string[]> 
     );
   }
   if (paths !== undefined) throw new UserError('analyze_logs: give "paths" or "text", not both');
-  const { keepPasted } = await import('../../input/files/streams.ts');
+  const { keepPasted } = await import('#formats/files/streams');
   return [keepPasted(text)];
 }

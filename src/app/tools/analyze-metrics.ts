@@ -1,6 +1,6 @@
-import { withoutDefaults } from '../../common/arguments.ts';
-import { analyzeMetricsOutput } from '../../metrics/answer-schema.ts';
-import { analyzeMetricsInput } from '../../metrics/arguments.ts';
+import { analyzeMetricsOutput } from '#analysis/metrics/answer-schema';
+import { analyzeMetricsInput } from '#analysis/metrics/arguments';
+import { withoutDefaults } from '#common/arguments';
 import { defineTool, toolResult } from './define-tool.ts';
 
 export const analyzeMetricsTool = defineTool({
@@ -15,12 +15,12 @@ export const analyzeMetricsTool = defineTool({
   // With output_path it writes a file; it overwrites nothing but its own earlier report.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
-    const { absoluteArguments } = await import('../../logs/times/time-range.ts');
-    const { checkOutputPath } = await import('../../common/safety/output-file.ts');
-    const { analyzeSeries, neededNames } = await import('../../metrics/analyze-metrics.ts');
-    const { readComparedMetrics } = await import('../../telemetry/metrics-input.ts');
-    const { fitAnswer, MAX_LIMIT } = await import('../../metrics/answer.ts');
+    const { parseTimeRange } = await import('#formats/logs/times/parse-time');
+    const { absoluteArguments } = await import('#formats/logs/times/time-range');
+    const { checkOutputPath } = await import('#common/safety/output-file');
+    const { analyzeSeries, neededNames } = await import('#analysis/metrics/analyze-metrics');
+    const { readComparedMetrics } = await import('#analysis/metrics/metrics-input');
+    const { fitAnswer, MAX_LIMIT } = await import('#analysis/metrics/answer');
     const { output_path, limit, max_bytes, ...rest } = args;
     const range = parseTimeRange(args.since, args.until);
     const path =
@@ -38,7 +38,7 @@ export const analyzeMetricsTool = defineTool({
     );
     const call = withoutDefaults(analyzeMetricsInput, { ...rest, ...absoluteArguments(range) });
     if (path) {
-      const { writeMetricsReport } = await import('../../metrics/report/write-report.ts');
+      const { writeMetricsReport } = await import('#analysis/metrics/report/write-report');
       await writeMetricsReport(path, fitAnswer(found, MAX_LIMIT, Infinity, call), found.evidence);
       found.answer.report_path = path;
     }

@@ -1,13 +1,13 @@
 import type { z } from 'zod';
-import { errorMessage } from '../../common/problems.ts';
-import { inProject } from '../../common/project-folders.ts';
-import { renderAnswer } from '../../common/render-answer.ts';
-import { type FolderStatus, HOW_TO_ALLOW } from '../../common/safety/allowed-paths.ts';
-import { cleanText } from '../../common/safety/clean-text.ts';
-import { type MarkdownStyle, PLAIN_STYLE } from '../../common/safety/markup.ts';
-import { dropEmpty, mapStrings, sanitize, sanitizeLine } from '../../common/safety/safe-output.ts';
-import { truncateText } from '../../common/shorten.ts';
-import { UserError } from '../../common/user-error.ts';
+import { errorMessage } from '#common/problems';
+import { inProject } from '#common/project-folders';
+import { renderAnswer } from '#common/render-answer';
+import { type FolderStatus, HOW_TO_ALLOW } from '#common/safety/allowed-paths';
+import { cleanText } from '#common/safety/clean-text';
+import { type MarkdownStyle, PLAIN_STYLE } from '#common/safety/markup';
+import { dropEmpty, mapStrings, sanitize, sanitizeLine } from '#common/safety/safe-output';
+import { truncateText } from '#common/shorten';
+import { UserError } from '#common/user-error';
 import type { ToolContext, ToolSpec } from './define-tool.ts';
 import { parseInput } from './parse-input.ts';
 

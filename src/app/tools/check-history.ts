@@ -1,6 +1,6 @@
-import { withoutDefaults } from '../../common/arguments.ts';
-import { checkHistoryOutput } from '../../histories/answer-schema.ts';
-import { checkHistoryInput } from '../../histories/arguments.ts';
+import { checkHistoryOutput } from '#analysis/histories/answer-schema';
+import { checkHistoryInput } from '#analysis/histories/arguments';
+import { withoutDefaults } from '#common/arguments';
 import { defineTool, toolResult } from './define-tool.ts';
 
 export const checkHistoryTool = defineTool({
@@ -12,8 +12,8 @@ export const checkHistoryTool = defineTool({
   output: checkHistoryOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { checkHistory } = await import('../../histories/check-history.ts');
-    const { fitHistoryAnswer } = await import('../../histories/answer.ts');
+    const { checkHistory } = await import('#analysis/histories/check-history');
+    const { fitHistoryAnswer } = await import('#analysis/histories/answer');
     const found = await checkHistory(args, context);
     const { max_bytes, history, ...given } = args;
     const answer = fitHistoryAnswer(found, max_bytes, withoutDefaults(checkHistoryInput, given));

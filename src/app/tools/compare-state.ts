@@ -1,6 +1,6 @@
-import { withoutDefaults } from '../../common/arguments.ts';
-import { compareStateOutput } from '../../state/answer-schema.ts';
-import { compareStateInput } from '../../state/arguments.ts';
+import { compareStateOutput } from '#analysis/state/answer-schema';
+import { compareStateInput } from '#analysis/state/arguments';
+import { withoutDefaults } from '#common/arguments';
 import { defineTool, toolResult } from './define-tool.ts';
 
 export const compareStateTool = defineTool({
@@ -12,8 +12,8 @@ export const compareStateTool = defineTool({
   output: compareStateOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { compareState } = await import('../../state/compare-state.ts');
-    const { fitStateAnswer } = await import('../../state/answer.ts');
+    const { compareState } = await import('#analysis/state/compare-state');
+    const { fitStateAnswer } = await import('#analysis/state/answer');
     const comparison = await compareState(args, context);
     const answer = fitStateAnswer(comparison, args.max_bytes, withoutDefaults(compareStateInput, args));
     return toolResult(answer);

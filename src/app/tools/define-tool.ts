@@ -1,9 +1,8 @@
 import type { z } from 'zod';
-
-import type { MarkdownStyle } from '../../common/safety/markup.ts';
-import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
-import type { NamedSystem } from '../../experiments/named-systems.ts';
-import type { SourceConfig } from '../../sources/source.ts';
+import type { AnalysisContext } from '#analysis/diagnosis/memory/kept-analysis';
+import type { MarkdownStyle } from '#common/safety/markup';
+import type { NamedSystem } from '#experiments/named-systems';
+import type { SourceConfig } from '#sources/source';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */
 export interface ToolContext extends AnalysisContext {

@@ -1,5 +1,5 @@
-import { fetchTelemetryOutput } from '../../sources/answer-schema.ts';
-import { fetchTelemetryInput } from '../../sources/arguments.ts';
+import { fetchTelemetryOutput } from '#sources/answer-schema';
+import { fetchTelemetryInput } from '#sources/arguments';
 import { defineTool, toolResult } from './define-tool.ts';
 
 export const fetchTelemetryTool = defineTool({
@@ -12,8 +12,8 @@ export const fetchTelemetryTool = defineTool({
   // It changes nothing in a source, but it writes a capture.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: true },
   async handler(args, context) {
-    const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
-    const { fetchTelemetry } = await import('../../sources/fetch-telemetry.ts');
+    const { parseTimeRange } = await import('#formats/logs/times/parse-time');
+    const { fetchTelemetry } = await import('#sources/fetch-telemetry');
     const request = { ...args, ...parseTimeRange(args.since, args.until) };
     return toolResult(await fetchTelemetry(request, context.sources ?? [], context));
   },

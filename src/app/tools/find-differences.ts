@@ -1,4 +1,4 @@
-import { findDifferencesInput, findDifferencesOutput } from '../../differences/arguments.ts';
+import { findDifferencesInput, findDifferencesOutput } from '#analysis/differences/arguments';
 import { defineTool, toolResult } from './define-tool.ts';
 
 export const findDifferencesTool = defineTool({
@@ -10,7 +10,7 @@ export const findDifferencesTool = defineTool({
   output: findDifferencesOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { findDifferences } = await import('../../differences/find-differences.ts');
+    const { findDifferences } = await import('#analysis/differences/find-differences');
     return toolResult(await findDifferences(args, context));
   },
 });

@@ -1,5 +1,5 @@
-import { sanitizeLine } from '../../common/safety/safe-output.ts';
-import { listAndCount } from '../../common/shorten.ts';
+import { sanitizeLine } from '#common/safety/safe-output';
+import { listAndCount } from '#common/shorten';
 import { analyzeLogsTool } from './analyze-logs.ts';
 import { analyzeMetricsTool } from './analyze-metrics.ts';
 import { checkHistoryTool } from './check-history.ts';

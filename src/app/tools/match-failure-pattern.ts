@@ -1,6 +1,6 @@
-import { matchFailurePatternOutput } from '../../catalog/matching/answer-schema.ts';
-import { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
-import { UserError } from '../../common/user-error.ts';
+import { matchFailurePatternOutput } from '#analysis/match/answer-schema';
+import { matchFailurePatternInput } from '#analysis/match/arguments';
+import { UserError } from '#common/user-error';
 import { defineTool, toolResult } from './define-tool.ts';
 import { MEMORY_SHARE } from './recall.ts';
 
@@ -18,10 +18,10 @@ export const matchFailurePatternTool = defineTool({
   output: matchFailurePatternOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { loadMatcher } = await import('../../catalog/matching/matcher.ts');
-    const { loadProjectPatterns } = await import('../../catalog/project/load-patterns.ts');
-    const { matchWithProject } = await import('../../catalog/project/match-text.ts');
-    const { restoreAnalysis } = await import('../../diagnosis/restore-analysis.ts');
+    const { loadMatcher } = await import('#analysis/match/matcher');
+    const { loadProjectPatterns } = await import('#catalog/project/load-patterns');
+    const { matchWithProject } = await import('#analysis/match/match-with-project');
+    const { restoreAnalysis } = await import('#analysis/diagnosis/restore-analysis');
     const { symptoms = '', logs = '', analysis_id } = args;
     if (symptoms.trim() === '' && logs.trim() === '' && analysis_id === undefined) {
       throw new UserError(
@@ -38,7 +38,7 @@ export const matchFailurePatternTool = defineTool({
     });
     if (warnings.length > 0) answer.warnings = warnings;
     if (answer.verdict !== 'none' && answer.matches !== undefined) {
-      const { recallForMatches } = await import('../../memory/recall.ts');
+      const { recallForMatches } = await import('#memory/recall');
       const phrasings = [symptoms.slice(0, MAX_PHRASING), logs.slice(0, MAX_PHRASING)];
       const recalled = await recallForMatches(
         answer.matches.map(({ pattern }) => pattern),

@@ -1,6 +1,6 @@
-import { DEFAULT_MAX_BYTES } from '../../common/arguments.ts';
-import { formatTime, iso } from '../../common/iso.ts';
-import { UserError } from '../../common/user-error.ts';
+import { DEFAULT_MAX_BYTES } from '#common/arguments';
+import { formatTime, iso } from '#common/iso';
+import { UserError } from '#common/user-error';
 import {
   memoryCreateOutput,
   memoryDeleteOutput,
@@ -8,7 +8,7 @@ import {
   memorySearchOutput,
   memoryStatsOutput,
   memoryUpdateOutput,
-} from '../../memory/answer-schema.ts';
+} from '#memory/answer-schema';
 import {
   memoryCreateInput,
   memoryDeleteInput,
@@ -16,7 +16,7 @@ import {
   memorySearchInput,
   memoryStatsInput,
   memoryUpdateInput,
-} from '../../memory/arguments.ts';
+} from '#memory/arguments';
 import { defineTool, toolResult } from './define-tool.ts';
 import { withLinked } from './recall.ts';
 
@@ -29,8 +29,8 @@ export const memorySearchTool = defineTool({
   output: memorySearchOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args) {
-    const { answerSearch } = await import('../../memory/answers.ts');
-    const { searchMemory } = await import('../../memory/search.ts');
+    const { answerSearch } = await import('#memory/answers');
+    const { searchMemory } = await import('#memory/search');
     const answer = answerSearch(await searchMemory(args), args, DEFAULT_MAX_BYTES);
     return toolResult(answer);
   },
@@ -45,8 +45,8 @@ export const memoryGetTool = defineTool({
   output: memoryGetOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args) {
-    const { answerGet, answerModule } = await import('../../memory/answers.ts');
-    const { getMemories, moduleHealth } = await import('../../memory/get.ts');
+    const { answerGet, answerModule } = await import('#memory/answers');
+    const { getMemories, moduleHealth } = await import('#memory/get');
     const given = [args.id, args.ids, args.module].filter((value) => value !== undefined);
     if (given.length !== 1)
       throw new UserError('memory_get: give one of "id", "ids" or "module"; use memory_search to find ids');
@@ -71,7 +71,7 @@ export const memoryCreateTool = defineTool({
   output: memoryCreateOutput,
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: false },
   async handler(args, context) {
-    const { createMemory } = await import('../../memory/write.ts');
+    const { createMemory } = await import('#memory/write');
     const request = await withLinked(args, context);
     const { memory, similar, superseded, warnings } = await createMemory(request);
     const data = {
@@ -98,8 +98,8 @@ export const memoryUpdateTool = defineTool({
   output: memoryUpdateOutput,
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: false },
   async handler(args, context) {
-    const { updateMemory } = await import('../../memory/write.ts');
-    const { headerView, publicNames } = await import('../../memory/views.ts');
+    const { updateMemory } = await import('#memory/write');
+    const { headerView, publicNames } = await import('#memory/views');
     const request = await withLinked(args, context);
     const { memory, changed, warnings } = await updateMemory(request);
     const data = {
@@ -122,7 +122,7 @@ export const memoryDeleteTool = defineTool({
   output: memoryDeleteOutput,
   annotations: { readOnlyHint: false, destructiveHint: true, idempotentHint: false, openWorldHint: false },
   async handler({ id }) {
-    const { deleteMemory } = await import('../../memory/write.ts');
+    const { deleteMemory } = await import('#memory/write');
     const answer = await deleteMemory(id);
     const data = {
       deleted: answer.id,
@@ -143,10 +143,10 @@ export const memoryStatsTool = defineTool({
   output: memoryStatsOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler({ since, until }) {
-    const { parseTimeRange } = await import('../../logs/times/parse-time.ts');
-    const { memoryStats } = await import('../../memory/stats.ts');
+    const { parseTimeRange } = await import('#formats/logs/times/parse-time');
+    const { memoryStats } = await import('#memory/stats');
     const { sinceMs = 0, untilMs = Number.MAX_SAFE_INTEGER } = parseTimeRange(since, until);
-    const { sharedNotice } = await import('../../memory/views.ts');
+    const { sharedNotice } = await import('#memory/views');
     const stats = await memoryStats({ sinceMs, untilMs });
     const named = [...(stats.helped ?? []), ...(stats.misled ?? []), ...(stats.unresolved ?? [])];
     return toolResult({ ...sharedNotice(named), ...stats });

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
-import { nearestName, unknownValue } from '../../common/nearest-name.ts';
-import { counted, plural } from '../../common/plural.ts';
-import { UserError } from '../../common/user-error.ts';
+import { nearestName, unknownValue } from '#common/nearest-name';
+import { counted, plural } from '#common/plural';
+import { UserError } from '#common/user-error';
 import type { ToolSpec } from './define-tool.ts';
 import { type JsonSchema, toJsonSchema } from './json-schema.ts';
 

@@ -1,7 +1,7 @@
-import { withoutDefaults } from '../../common/arguments.ts';
-import { UserError } from '../../common/user-error.ts';
-import { queryLogsOutput } from '../../table/query/answer-schema.ts';
-import { type QueryArguments, queryLogsInput } from '../../table/query/arguments.ts';
+import { queryLogsOutput } from '#analysis/query/answer-schema';
+import { type QueryArguments, queryLogsInput } from '#analysis/query/arguments';
+import { withoutDefaults } from '#common/arguments';
+import { UserError } from '#common/user-error';
 import { defineTool, toolResult } from './define-tool.ts';
 
 /** The arguments that go with `around`. Any other would hide lines around the one that is asked for. */
@@ -31,8 +31,8 @@ export const queryLogsTool = defineTool({
   output: queryLogsOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { querySource } = await import('../../analyses/queried-table.ts');
-    const { queryLogs } = await import('../../analyses/query-logs.ts');
+    const { querySource } = await import('#analysis/query/queried-table');
+    const { queryLogs } = await import('#analysis/query/query-logs');
     const clash =
       args.around &&
       Object.keys(withoutDefaults(queryLogsInput, args)).filter((name) => !WITH_AROUND.has(name));

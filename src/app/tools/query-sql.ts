@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { number, omissions, optionalString, string, strings } from '../../common/answer-fields.ts';
-import { querySqlInput } from '../../sql/arguments.ts';
-import { FUNCTIONS, TABLE_NAMES, tableSignature } from '../../sql/tables.ts';
+import { querySqlInput } from '#analysis/sql/arguments';
+import { FUNCTIONS, TABLE_NAMES, tableSignature } from '#analysis/sql/tables';
+import { number, omissions, optionalString, string, strings } from '#common/answer-fields';
 import { defineTool, toolResult } from './define-tool.ts';
 
 export const querySqlOutput = z.object({
@@ -28,7 +28,7 @@ export const querySqlTool = defineTool({
   output: querySqlOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { querySql } = await import('../../sql/query-sql.ts');
+    const { querySql } = await import('#analysis/sql/query-sql');
     return toolResult(await querySql(args, context));
   },
 });

@@ -1,25 +1,25 @@
 /** How the tools that diagnose use the memory. It is loaded only when a call needs it. */
 
-import type { RecalledMemory } from '../../common/answer-fields.ts';
-import { jsonBytes } from '../../common/safety/safe-output.ts';
-import { leadingRows } from '../../common/size/choose-rows.ts';
-import { ignoreUserError, UserError } from '../../common/user-error.ts';
-import type { AnalysisContext } from '../../diagnosis/memory/kept-analysis.ts';
-import type { KnownNormal } from '../../logs/templates/fingerprint.ts';
-import type { UpdateArguments } from '../../memory/arguments.ts';
-import type { Learned } from '../../memory/edit.ts';
-import type { RecallQuery } from '../../memory/recall.ts';
+import type { AnalysisContext } from '#analysis/diagnosis/memory/kept-analysis';
+import type { RecalledMemory } from '#common/answer-fields';
+import { jsonBytes } from '#common/safety/safe-output';
+import { leadingRows } from '#common/size/choose-rows';
+import { ignoreUserError, UserError } from '#common/user-error';
+import type { KnownNormal } from '#formats/logs/templates/fingerprint';
+import type { UpdateArguments } from '#memory/arguments';
+import type { Learned } from '#memory/edit';
+import type { RecallQuery } from '#memory/recall';
 
 /** The part of an answer that memories may take. */
 export const MEMORY_SHARE = 0.15;
 
 export async function recallNormals(): Promise<KnownNormal[]> {
-  return (await import('../../memory/recall.ts')).recallNormals();
+  return (await import('#memory/recall')).recallNormals();
 }
 
 /** The memories of an incident, within their share of an answer. Later ones lose their text first. */
 export async function recallRows(query: RecallQuery, maxBytes: number): Promise<RecalledMemory[]> {
-  const { briefly, recallMemories } = await import('../../memory/recall.ts');
+  const { briefly, recallMemories } = await import('#memory/recall');
   const recalled = await recallMemories(query);
   // The last row has no comma.
   const room = maxBytes * MEMORY_SHARE - jsonBytes({ memories: [] }) + 1;
@@ -33,8 +33,8 @@ export async function withLinked<Fields extends Linking>(
   context: AnalysisContext,
 ): Promise<Fields & { learned: Learned & { warnings: string[] } }> {
   if (fields.links === undefined) return { ...fields, learned: await learnFromAnalysis(fields, context) };
-  const { PROJECT_PATTERN } = await import('../../memory/fields.ts');
-  const { loadProjectPatterns } = await import('../../catalog/project/load-patterns.ts');
+  const { PROJECT_PATTERN } = await import('#memory/fields');
+  const { loadProjectPatterns } = await import('#catalog/project/load-patterns');
   const { patterns } = await loadProjectPatterns(context);
   const links = fields.links.map((link) =>
     patterns.some(({ id }) => id === link.to) ? { ...link, rel: PROJECT_PATTERN } : link,
@@ -52,14 +52,14 @@ async function learnFromAnalysis(
   { links = [], baseline, expected, force }: Linking,
   context: AnalysisContext,
 ): Promise<Learned & { warnings: string[] }> {
-  const { ANALYSIS_ID } = await import('../../memory/fields.ts');
+  const { ANALYSIS_ID } = await import('#memory/fields');
   const id = links.map(({ to }) => to.trim()).find((to) => ANALYSIS_ID.test(to));
   if (id === undefined && baseline === true)
     throw new UserError(
       '"baseline" needs the analysis of a healthy run. Call analyze_logs on its logs, and add the analysis_id to "links".',
     );
   if (id === undefined) return { warnings: [] };
-  const { findAnalysis, restoreAnalysis } = await import('../../diagnosis/restore-analysis.ts');
+  const { findAnalysis, restoreAnalysis } = await import('#analysis/diagnosis/restore-analysis');
   const kept = baseline
     ? await restoreAnalysis(id, context)
     : await findAnalysis(id, context).catch(ignoreUserError);

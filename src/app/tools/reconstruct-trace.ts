@@ -1,6 +1,6 @@
-import { withoutDefaults } from '../../common/arguments.ts';
-import { reconstructTraceOutput } from '../../traces/answer-schema.ts';
-import { reconstructTraceInput } from '../../traces/arguments.ts';
+import { reconstructTraceOutput } from '#analysis/traces/answer-schema';
+import { reconstructTraceInput } from '#analysis/traces/arguments';
+import { withoutDefaults } from '#common/arguments';
 import { defineTool, toolResult } from './define-tool.ts';
 
 /** @internal */
@@ -19,14 +19,14 @@ export const reconstructTraceTool = defineTool({
   // With output_path or html it writes a file; it overwrites nothing but its own earlier diagram.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { parseRequestedRange, parseTimeRange } = await import('../../logs/times/parse-time.ts');
-    const { absoluteArguments } = await import('../../logs/times/time-range.ts');
-    const { reconstructTraces } = await import('../../traces/reconstruct-traces.ts');
-    const { readTraces } = await import('../../telemetry/trace-input.ts');
-    const { fitAnswer } = await import('../../traces/fit-answer.ts');
-    const { loadAnnotations } = await import('../../traces/load-annotations.ts');
-    const { keySpans } = await import('../../traces/span-details.ts');
-    const { checkDiagramPath, drawDiagram } = await import('../../traces/render/diagram.ts');
+    const { parseRequestedRange, parseTimeRange } = await import('#formats/logs/times/parse-time');
+    const { absoluteArguments } = await import('#formats/logs/times/time-range');
+    const { reconstructTraces } = await import('#analysis/traces/reconstruct-traces');
+    const { readTraces } = await import('#analysis/traces/trace-input');
+    const { fitAnswer } = await import('#analysis/traces/fit-answer');
+    const { loadAnnotations } = await import('#analysis/traces/load-annotations');
+    const { keySpans } = await import('#analysis/traces/span-details');
+    const { checkDiagramPath, drawDiagram } = await import('#analysis/traces/render/diagram');
     const path = await checkDiagramPath(args, context);
     const range = parseTimeRange(args.since, args.until);
     const { isRelative } = parseRequestedRange(args.since, args.until);

@@ -1,6 +1,6 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { builtFile, packageFile } from '../../common/package-files.ts';
+import { builtFile, packageFile } from '#common/package-files';
 import { catalogToJson } from './catalog.ts';
 import { CatalogError, checkReferences, readCatalog } from './read-catalog.ts';
 

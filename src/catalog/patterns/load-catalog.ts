@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { builtFile, packageFile } from '../../common/package-files.ts';
+import { builtFile, packageFile } from '#common/package-files';
 import { type Catalog, catalogFromJson } from './catalog.ts';
 import { sourceReader } from './source-reader.ts';
 

@@ -1,8 +1,8 @@
 /** Reads YAML that a user wrote for one call, such as a system file or a fault. */
 
 import type * as z from 'zod';
-import { type Fault, faultSchema } from '../../common/fault.ts';
-import { UserError } from '../../common/user-error.ts';
+import { type Fault, faultSchema } from '#common/fault';
+import { UserError } from '#common/user-error';
 import { readYaml } from './read-yaml.ts';
 
 const MAX_ALIASES = 100;

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { ACTIONS } from '../../common/fault.ts';
+import { ACTIONS } from '#common/fault';
 import type { Category } from './categories.ts';
 import { patternName, signalName } from './signal-schema.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
-import { counted } from '../../common/plural.ts';
+import { counted } from '#common/plural';
 import type { Catalog } from './catalog.ts';
 import { CATEGORIES } from './categories.ts';
 import { coordinationFile } from './coordination-schema.ts';

@@ -1,5 +1,5 @@
-import { counted } from '../../common/plural.ts';
-import { codeBlock, joinParts, listSection, section } from '../../common/safety/markup.ts';
+import { counted } from '#common/plural';
+import { codeBlock, joinParts, listSection, section } from '#common/safety/markup';
 import { describeFault } from './describe-fault.ts';
 import type { PatternEntry, Reason } from './pattern-schema.ts';
 

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { builtFile } from '../../common/package-files.ts';
+import { builtFile } from '#common/package-files';
 
 /** Only a run from source needs the YAML parser. The bundles replace this module, and start without it. */
 export const sourceReader = existsSync(builtFile('catalogue.json'))

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { errorReason } from '../../common/problems.ts';
-import { type ProjectContext, projectFolders } from '../../common/project-folders.ts';
-import { quoteLine } from '../../common/safety/quote-line.ts';
+import { errorReason } from '#common/problems';
+import { type ProjectContext, projectFolders } from '#common/project-folders';
+import { quoteLine } from '#common/safety/quote-line';
 import { loadCatalog } from '../patterns/load-catalog.ts';
 import type { ProjectPattern } from './project-pattern.ts';
 

@@ -1,8 +1,8 @@
 import * as z from 'zod';
-import { errorMessage } from '../../common/problems.ts';
-import { sanitizeLine } from '../../common/safety/safe-output.ts';
-import { REDACTED } from '../../common/safety/secrets/redaction.ts';
-import { entrySearch, type TextSearch } from '../../logs/text-search.ts';
+import { errorMessage } from '#common/problems';
+import { sanitizeLine } from '#common/safety/safe-output';
+import { REDACTED } from '#common/safety/secrets/redaction';
+import { entrySearch, type TextSearch } from '#formats/logs/text-search';
 import { CATEGORIES } from '../patterns/categories.ts';
 import { readYaml } from '../patterns/read-yaml.ts';
 import { patternName } from '../patterns/signal-schema.ts';

@@ -1,4 +1,4 @@
-import { BACKSLASH, QUOTE, SPACE } from '../../common/chars.ts';
+import { BACKSLASH, QUOTE, SPACE } from '#common/chars';
 
 const NO_BREAK_SPACE = 0xa0;
 

@@ -1,6 +1,6 @@
-import { COMMA, DOT, MINUS, SPACE } from '../../common/chars.ts';
+import { COMMA, DOT, MINUS, SPACE } from '#common/chars';
 
-import { BYTES_PER_UNIT, MS_PER_UNIT } from '../../common/units.ts';
+import { BYTES_PER_UNIT, MS_PER_UNIT } from '#common/units';
 import type { CaptureName } from '../patterns/phrase.ts';
 import { isAlphanumeric } from './canonical-line.ts';
 

@@ -1,4 +1,4 @@
-import { matchesAt } from '../../common/text-search.ts';
+import { matchesAt } from '#common/text-search';
 
 /**
  * Endings of countable things: `timeouts`, `dropped`, `queue full`. After other words a zero is a value: `lost

@@ -1,6 +1,6 @@
 /** Whether a text says in plain words that something failed. */
 
-import { once } from '../../common/once.ts';
+import { once } from '#common/once';
 import { loadCatalog } from '../patterns/load-catalog.ts';
 
 const failureWording = once(() => {

@@ -1,7 +1,7 @@
 /** Looks up names and values in the `outcomes` of `patterns/words.yaml`. */
 
-import { once } from '../../common/once.ts';
-import { wordsOfName } from '../../logs/fields/names.ts';
+import { once } from '#common/once';
+import { wordsOfName } from '#formats/logs/fields/names';
 import { loadCatalog } from '../patterns/load-catalog.ts';
 import type { WordsEntry } from '../patterns/word-schema.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the values by which a text says how something went: `3 failed`, `exit code 137`, `status=ok`, `"error":null`. */
 
-import { once } from '../../common/once.ts';
-import { matchesAt } from '../../common/text-search.ts';
+import { once } from '#common/once';
+import { matchesAt } from '#common/text-search';
 import { isQuotedData } from './exclusions.ts';
 import { alternativesOf, Words } from './outcome-words.ts';
 

@@ -1,7 +1,7 @@
 // A phrase counts only where a record reports an event, not where it advises, supposes or lists settings.
 
-import { matchesAt } from '../../common/text-search.ts';
-import { isProblem, type LogEvent } from '../../logs/event.ts';
+import { matchesAt } from '#common/text-search';
+import { isProblem, type LogEvent } from '#formats/logs/event';
 
 /** `query.max-memory   20GB   1GB   What is killed above it`, `disk_alert:5<tab>- What it sets`. */
 const SETTING_ROW = /(?:^|\t)[a-z]\w{0,60}(?:[.-]\w{1,60}){1,12} {3,200}\S|_[a-z]{1,30}:\S{0,200}\t- /;

@@ -1,6 +1,6 @@
 /** Removes from a message the words of failure that report none. */
 
-import { once } from '../../common/once.ts';
+import { once } from '#common/once';
 import { loadCatalog } from '../patterns/load-catalog.ts';
 import { Words } from './outcome-words.ts';
 import { readOutcomes, WEIGHTS } from './outcomes.ts';

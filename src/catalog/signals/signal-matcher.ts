@@ -1,6 +1,6 @@
-import { isProblem, type LogEvent } from '../../logs/event.ts';
-import { isReplayed } from '../../logs/formats/ceph.ts';
-import { isWire } from '../../logs/formats/wire.ts';
+import { isProblem, type LogEvent } from '#formats/logs/event';
+import { isReplayed } from '#formats/logs/parsers/ceph';
+import { isWire } from '#formats/logs/parsers/wire';
 import type { Catalog } from '../patterns/catalog.ts';
 import type { Signal } from '../patterns/names.ts';
 import { matchingPhrases, summarizePhrases } from '../patterns/phrase-summary.ts';

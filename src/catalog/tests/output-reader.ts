@@ -1,8 +1,8 @@
 /** Reads the results of tests and jobs from what they printed. */
 
-import { isObject } from '../../common/json.ts';
-import { parseJsonLine } from '../../logs/formats/json/parse.ts';
-import { stripEscapes } from '../../logs/formats/text/escapes.ts';
+import { isObject } from '#common/json';
+import { parseJsonLine } from '#formats/logs/parsers/json/parse';
+import { stripEscapes } from '#formats/logs/parsers/text/escapes';
 import type { TestResults } from './results.ts';
 import { type OutputLine, RunnerReader } from './runner-reader.ts';
 import { runners } from './runners.ts';

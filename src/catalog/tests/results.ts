@@ -1,6 +1,6 @@
 /** What a test runner or a CI job reported. Its text is not masked. */
 
-import type { Period } from '../../common/interval.ts';
+import type { Period } from '#common/interval';
 
 export interface TestFailure {
   /** A package or a suite is one that failed outside its tests. */

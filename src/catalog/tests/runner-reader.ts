@@ -1,6 +1,6 @@
 /** Follows the output of one runner, by the roles of its lines. */
 
-import { isFrame } from '../../logs/stack-trace.ts';
+import { isFrame } from '#formats/logs/stack-trace';
 import {
   type Counts,
   MESSAGE_LINES,

@@ -1,7 +1,7 @@
 /** Reads a report in JUnit's XML, or in that of Robot Framework. */
 
 import { SaxesParser } from 'saxes';
-import type { Period } from '../../common/interval.ts';
+import type { Period } from '#common/interval';
 import { MESSAGE_LINES, noCounts, OUTPUT_LINES, type TestFailure, type TestResults } from './results.ts';
 
 /** Of an element's text, this much of the start and of the end is looked at. */

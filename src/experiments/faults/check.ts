@@ -1,8 +1,8 @@
 /** Whether a fault can fire in a system, and at which messages. */
 
-import { type Action, type Fault, hitsProcess } from '../../common/fault.ts';
-import { UserError } from '../../common/user-error.ts';
-import { isRegex, textSearch } from '../../logs/text-search.ts';
+import { type Action, type Fault, hitsProcess } from '#common/fault';
+import { UserError } from '#common/user-error';
+import { isRegex, textSearch } from '#formats/logs/text-search';
 
 export const NO_PAUSE = 'pause is not possible on Windows, which has no signal that stops a process';
 

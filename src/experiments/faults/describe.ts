@@ -1,6 +1,6 @@
 /** Says what became of the faults of some runs. */
 
-import { type FaultRecord, whyUnfired } from '../../input/files/recording-manifest.ts';
+import { type FaultRecord, whyUnfired } from '#formats/files/recording-manifest';
 
 /**
  * A line for each fault, first those that did not always fire, each with its nearest messages.

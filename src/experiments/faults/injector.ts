@@ -1,10 +1,10 @@
 /** Fires each fault of one run when its message or line comes. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Fault, hitsProcess } from '../../common/fault.ts';
-import { maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { quoteLine } from '../../common/safety/quote-line.ts';
-import type { FaultRecord } from '../../input/files/recording-manifest.ts';
+import { type Fault, hitsProcess } from '#common/fault';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { quoteLine } from '#common/safety/quote-line';
+import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Passage } from '../taps/passage.ts';
 import { matcherOf } from './check.ts';
 import { cut } from './cut.ts';

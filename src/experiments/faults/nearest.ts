@@ -1,6 +1,6 @@
 /** Remembers what a run sent and printed, to show what a fault that did not fire may have meant. */
 
-import { keepStart } from '../../common/shorten.ts';
+import { keepStart } from '#common/shorten';
 
 const MAX_TEXTS = 5_000;
 const TEXT_CHARS = 200;

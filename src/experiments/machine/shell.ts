@@ -1,6 +1,6 @@
 /** The shell that runs the lines of a system: `sh`, or on Windows `cmd.exe`. */
 
-import { UserError } from '../../common/user-error.ts';
+import { UserError } from '#common/user-error';
 
 /** With this, a shell that is stopped waits for its running program, and exits with that program's status. */
 const WAIT_FOR_CHILD = 'trap exit TERM; ';

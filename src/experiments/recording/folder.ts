@@ -1,8 +1,8 @@
 import { closeSync, ftruncateSync, mkdirSync, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { errorCode, errorReason } from '../../common/problems.ts';
-import { maskArguments, maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { RECORDING_MANIFEST, type RecordingManifest } from '../../input/files/recording-manifest.ts';
+import { errorCode, errorReason } from '#common/problems';
+import { maskArguments, maskSecrets } from '#common/safety/mask-secrets';
+import { RECORDING_MANIFEST, type RecordingManifest } from '#formats/files/recording-manifest';
 
 const RENAME = { tries: 40, waitMs: 50 };
 

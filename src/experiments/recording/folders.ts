@@ -2,10 +2,10 @@
 
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { partitionPoint } from '../../common/binary-search.ts';
-import { errorCode, errorReason } from '../../common/problems.ts';
-import { UserError } from '../../common/user-error.ts';
-import { GIT_IGNORE, RECORDING_MANIFEST } from '../../input/files/recording-manifest.ts';
+import { partitionPoint } from '#common/binary-search';
+import { errorCode, errorReason } from '#common/problems';
+import { UserError } from '#common/user-error';
+import { GIT_IGNORE, RECORDING_MANIFEST } from '#formats/files/recording-manifest';
 import { RecordingFolder } from './folder.ts';
 
 /** The subfolders of a repeated command. `services` has what they log before the first run and after the last. */

@@ -2,10 +2,10 @@
 
 import { closeSync, fstatSync, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { errorReason } from '../../common/problems.ts';
-import { MIB } from '../../common/quantity.ts';
-import { UserError } from '../../common/user-error.ts';
-import { readRotation } from '../../input/files/rotation.ts';
+import { errorReason } from '#common/problems';
+import { MIB } from '#common/quantity';
+import { UserError } from '#common/user-error';
+import { readRotation } from '#formats/files/rotation';
 import type { Sink } from './folders.ts';
 
 /** A longer line is saved in parts. */

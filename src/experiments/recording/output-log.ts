@@ -1,7 +1,7 @@
 import { StringDecoder } from 'node:string_decoder';
 import { stripVTControlCharacters } from 'node:util';
-import { MIB } from '../../common/quantity.ts';
-import { isCompose } from '../../input/files/program-name.ts';
+import { MIB } from '#common/quantity';
+import { isCompose } from '#formats/files/program-name';
 import { nowMs, stamp } from '../clock.ts';
 import type { Sink } from './folders.ts';
 

@@ -3,7 +3,7 @@
 import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Ending } from '../../input/files/recording-manifest.ts';
+import type { Ending } from '#formats/files/recording-manifest';
 import type { OutputLog } from './output-log.ts';
 import type { ProcessTree } from './process-tree.ts';
 

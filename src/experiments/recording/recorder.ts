@@ -2,10 +2,10 @@
 
 import type { Socket } from 'node:net';
 import { parse } from 'node:path';
-import type { Fault } from '../../common/fault.ts';
-import { errorReason } from '../../common/problems.ts';
-import { programName, UNNAMED, wordsOf } from '../../input/files/program-name.ts';
-import type { Ending, FaultRecord } from '../../input/files/recording-manifest.ts';
+import type { Fault } from '#common/fault';
+import { errorReason } from '#common/problems';
+import { programName, UNNAMED, wordsOf } from '#formats/files/program-name';
+import type { Ending, FaultRecord } from '#formats/files/recording-manifest';
 import { Injector } from '../faults/injector.ts';
 import type { System } from '../system.ts';
 import type { Passage } from '../taps/passage.ts';

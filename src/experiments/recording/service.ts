@@ -1,12 +1,12 @@
 /** A named process that runs beside the command, with its tap. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorMessage } from '../../common/problems.ts';
-import { maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { quoteLine } from '../../common/safety/quote-line.ts';
-import { UserError } from '../../common/user-error.ts';
-import { wordsOf } from '../../input/files/program-name.ts';
-import { describeEnding, type Ending, type ServiceRecord } from '../../input/files/recording-manifest.ts';
+import { errorMessage } from '#common/problems';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { quoteLine } from '#common/safety/quote-line';
+import { UserError } from '#common/user-error';
+import { wordsOf } from '#formats/files/program-name';
+import { describeEnding, type Ending, type ServiceRecord } from '#formats/files/recording-manifest';
 import type { Target } from '../faults/target.ts';
 import type { ServiceSpec } from '../system.ts';
 import { findListener, freePort } from '../taps/loopback.ts';

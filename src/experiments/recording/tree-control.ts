@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import type { Ending } from '../../input/files/recording-manifest.ts';
+import type { Ending } from '#formats/files/recording-manifest';
 import type { Owner } from '../taps/socket-owner.ts';
 
 /** What can be done to a command and all processes that it starts. */

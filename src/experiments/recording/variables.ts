@@ -1,7 +1,7 @@
 /** The environment that makes an OpenTelemetry SDK export to a recording. */
 
-import { append } from '../../common/collections.ts';
-import { SIGNALS } from '../../input/otlp/schema.ts';
+import { append } from '#common/collections';
+import { SIGNALS } from '#formats/otlp/schema';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

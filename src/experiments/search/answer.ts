@@ -1,9 +1,9 @@
 /** The result of a search, as data and as text. */
 
-import { type Action, type Fault, formatFault, isDelay } from '../../common/fault.ts';
-import { counted } from '../../common/plural.ts';
-import type { Failures } from '../../common/statistics/fisher.ts';
-import { formatStep } from '../../pages/sequence-chart.ts';
+import { type Action, type Fault, formatFault, isDelay } from '#common/fault';
+import { counted } from '#common/plural';
+import type { Failures } from '#common/statistics/fisher';
+import { formatStep } from '#reports/sequence-chart';
 import { explain } from './explain.ts';
 import type { Trial } from './lab.ts';
 import type { Found, Intolerance, Search } from './search.ts';

@@ -1,7 +1,7 @@
 /** Shrinks the faults of a failed run, and checks that they are its cause. */
 
-import type { Fault } from '../../common/fault.ts';
-import { type Failures, failsMoreOften, fisherTest } from '../../common/statistics/fisher.ts';
+import type { Fault } from '#common/fault';
+import { type Failures, failsMoreOften, fisherTest } from '#common/statistics/fisher';
 import type { Lab, Trial } from './lab.ts';
 
 /** A duration is not shortened below this, which the noise of a busy machine would undo. */

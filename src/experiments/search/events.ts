@@ -1,9 +1,9 @@
 /** What happened in a run, as far as a reader cares: messages with their replies, and the lines of services. */
 
-import { tally } from '../../common/collections.ts';
-import { sumBy } from '../../common/counting.ts';
-import { maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { quoteLine } from '../../common/safety/quote-line.ts';
+import { tally } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { quoteLine } from '#common/safety/quote-line';
 import type { Passage } from '../taps/passage.ts';
 import { isUnasked, isWrite, keysOf } from './keys.ts';
 import type { Trial } from './lab.ts';

@@ -1,10 +1,10 @@
 /** Tells what happened around a fault: the delayed message, those that overtook it, and what followed. */
 
-import { distinct, firstOfEach, maxBy } from '../../common/collections.ts';
-import { type Fault, hitsProcess } from '../../common/fault.ts';
-import { counted } from '../../common/plural.ts';
-import type { FaultRecord } from '../../input/files/recording-manifest.ts';
-import type { SequenceStep } from '../../pages/sequence-chart.ts';
+import { distinct, firstOfEach, maxBy } from '#common/collections';
+import { type Fault, hitsProcess } from '#common/fault';
+import { counted } from '#common/plural';
+import type { FaultRecord } from '#formats/files/recording-manifest';
+import type { SequenceStep } from '#reports/sequence-chart';
 import { changesState, type Event, eventsOf, relatedTo, replyOf, requestOf } from './events.ts';
 import type { Trial } from './lab.ts';
 

@@ -1,10 +1,10 @@
 /** Runs the system for a search, one trial at a time and within its budget. */
 
 import { join } from 'node:path';
-import { append } from '../../common/collections.ts';
-import { increment } from '../../common/counting.ts';
-import type { Fault } from '../../common/fault.ts';
-import type { FaultRecord } from '../../input/files/recording-manifest.ts';
+import { append } from '#common/collections';
+import { increment } from '#common/counting';
+import type { Fault } from '#common/fault';
+import type { FaultRecord } from '#formats/files/recording-manifest';
 import { nowMs } from '../clock.ts';
 import { type Failure, FailureReader } from '../failure.ts';
 import type { RecordingFolder } from '../recording/folder.ts';

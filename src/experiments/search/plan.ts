@@ -1,7 +1,7 @@
 /** Orders the faults of a search: the mildest action first, the first points of each kind first, and then pairs. */
 
-import { firstOfEach, maxBy } from '../../common/collections.ts';
-import { type Action, type Fault, hitsProcess } from '../../common/fault.ts';
+import { firstOfEach, maxBy } from '#common/collections';
+import { type Action, type Fault, hitsProcess } from '#common/fault';
 import type { Point } from './points.ts';
 
 /** The points of a kind that are tried with every action before any later one. */

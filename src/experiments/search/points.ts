@@ -1,8 +1,8 @@
 /** Finds the places at which faults are tried: the messages and lines that plain runs have. */
 
-import { increment } from '../../common/counting.ts';
-import { maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { isRegex } from '../../logs/text-search.ts';
+import { increment } from '#common/counting';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { isRegex } from '#formats/logs/text-search';
 import type { Passage } from '../taps/passage.ts';
 import { isHousekeeping, isUnasked, isWrite, keysOf } from './keys.ts';
 import type { Trial } from './lab.ts';

@@ -1,11 +1,11 @@
 /** The report of a search: each failing run beside a passing one. */
 
-import { formatFault } from '../../common/fault.ts';
-import { sanitize } from '../../common/safety/safe-output.ts';
-import { type Block, type PageDocument, section } from '../../pages/document.ts';
-import { renderHtmlPage } from '../../pages/html.ts';
-import { renderMarkdownPage } from '../../pages/markdown.ts';
-import { formatStep, type SequenceChart } from '../../pages/sequence-chart.ts';
+import { formatFault } from '#common/fault';
+import { sanitize } from '#common/safety/safe-output';
+import { type Block, type PageDocument, section } from '#reports/document';
+import { renderHtmlPage } from '#reports/html';
+import { renderMarkdownPage } from '#reports/markdown';
+import { formatStep, type SequenceChart } from '#reports/sequence-chart';
 import { describeIntolerance, describeRates, type Finding, type SearchAnswer } from './answer.ts';
 import { counterpart, explain } from './explain.ts';
 import type { Found } from './search.ts';

@@ -1,11 +1,11 @@
 /** Looks for the smallest fault that makes a passing command fail. */
 
-import { firstOfEach, maxBy } from '../../common/collections.ts';
-import { increment, sumBy } from '../../common/counting.ts';
-import type { Action } from '../../common/fault.ts';
-import { counted } from '../../common/plural.ts';
-import type { Failures } from '../../common/statistics/fisher.ts';
-import { UserError } from '../../common/user-error.ts';
+import { firstOfEach, maxBy } from '#common/collections';
+import { increment, sumBy } from '#common/counting';
+import type { Action } from '#common/fault';
+import { counted } from '#common/plural';
+import type { Failures } from '#common/statistics/fisher';
+import { UserError } from '#common/user-error';
 import type { Failure } from '../failure.ts';
 import { type Confirmation, confirm, isCertain, scaled, shrink } from './confirm.ts';
 import { conflictsOf, explain } from './explain.ts';

@@ -1,7 +1,7 @@
 /** Tells a race from a command that tolerates hardly any delay, as with a tight time-out. */
 
-import { firstOfEach } from '../../common/collections.ts';
-import type { Action, Fault } from '../../common/fault.ts';
+import { firstOfEach } from '#common/collections';
+import type { Action, Fault } from '#common/fault';
 import { conflictsOf } from './explain.ts';
 import type { Lab } from './lab.ts';
 import type { Candidate } from './plan.ts';

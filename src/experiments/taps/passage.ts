@@ -1,6 +1,6 @@
 /** A message on its way through a tap. */
 
-import { maskSecrets } from '../../common/safety/mask-secrets.ts';
+import { maskSecrets } from '#common/safety/mask-secrets';
 import { nowMs } from '../clock.ts';
 import type { Message, Side } from './protocols/dissector.ts';
 

@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { LRUCache } from 'lru-cache';
-import { distinct, memoize } from '../../common/collections.ts';
-import { wordsOf } from '../../input/files/program-name.ts';
+import { distinct, memoize } from '#common/collections';
+import { wordsOf } from '#formats/files/program-name';
 import { WITH_ENVIRONMENT } from '../machine/marked-processes.ts';
 import { inSystem32, outputOf, sharedReading } from '../machine/programs.ts';
 import { listProcesses, type WindowsProcess } from '../machine/windows-processes.ts';

@@ -3,8 +3,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorCode, errorReason } from '../../common/problems.ts';
-import { UserError } from '../../common/user-error.ts';
+import { errorCode, errorReason } from '#common/problems';
+import { UserError } from '#common/user-error';
 import { LOOPBACK } from './loopback.ts';
 import type { Wire } from './wire.ts';
 

@@ -1,6 +1,6 @@
 /** Writes a line for each tapped message. */
 
-import { quoteLine } from '../../common/safety/quote-line.ts';
+import { quoteLine } from '#common/safety/quote-line';
 import { stamp } from '../clock.ts';
 import type { Passage } from './passage.ts';
 

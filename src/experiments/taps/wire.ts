@@ -1,6 +1,6 @@
 /** All tapped connections of a recording. */
 
-import { increment } from '../../common/counting.ts';
+import { increment } from '#common/counting';
 import { nowMs } from '../clock.ts';
 import { Flow, type Link } from './flow.ts';
 import { OpenRequests } from './open-requests.ts';

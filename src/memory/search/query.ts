@@ -1,4 +1,4 @@
-import { once } from '../../common/once.ts';
+import { once } from '#common/once';
 import { identifierParts, isStopWord, stem, stemAll, tokenize } from './words.ts';
 
 /** Limits on the length of a phrasing and on the distinct words of a search. */

@@ -1,5 +1,5 @@
-import { sumBy } from '../../common/counting.ts';
-import { truncateText } from '../../common/shorten.ts';
+import { sumBy } from '#common/counting';
+import { truncateText } from '#common/shorten';
 import type { FullTextMatch } from '../store/search-index.ts';
 import { type QueryWord, type SearchQuery, synonyms } from './query.ts';
 import { stem, stemAll, WORD } from './words.ts';

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { soleItem } from '../../common/collections.ts';
+import { soleItem } from '#common/collections';
 
 interface Checkout {
   /** The top folder; for a linked worktree, that of the main one. */

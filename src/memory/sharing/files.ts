@@ -5,10 +5,10 @@
 
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { sep } from 'node:path';
-import { append } from '../../common/collections.ts';
-import { isObject } from '../../common/json.ts';
-import { MIB } from '../../common/quantity.ts';
-import { mapStrings } from '../../common/safety/safe-output.ts';
+import { append } from '#common/collections';
+import { isObject } from '#common/json';
+import { MIB } from '#common/quantity';
+import { mapStrings } from '#common/safety/safe-output';
 import { deserialize, serialize } from '../serialize.ts';
 import type { HistoryEntry } from '../store/memories.ts';
 import { CLAIM, isRefuted, type NewRecord } from '../store/record.ts';

@@ -1,8 +1,8 @@
 /** Merges the user's unsynced edits into a shared memory whose file may have changed since. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { firstOfEach } from '../../common/collections.ts';
-import { isObject, membersOf, parseJson } from '../../common/json.ts';
+import { firstOfEach } from '#common/collections';
+import { isObject, membersOf, parseJson } from '#common/json';
 import type { HistoryEntry } from '../store/memories.ts';
 import { CLAIM, isRefuted, JUDGMENT, type NewRecord } from '../store/record.ts';
 import { BASES } from '../store/shared-files.ts';

@@ -2,8 +2,8 @@
 
 import { lstatSync } from 'node:fs';
 import { join } from 'node:path';
-import { counted } from '../../common/plural.ts';
-import { currentRoots, projectFolders } from '../../common/project-folders.ts';
+import { counted } from '#common/plural';
+import { currentRoots, projectFolders } from '#common/project-folders';
 import { indexText } from '../content.ts';
 import { describeFault } from '../serialize.ts';
 import type { Database } from '../store/database.ts';

@@ -2,11 +2,11 @@
 
 import { existsSync, mkdirSync, realpathSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { errorMessage } from '../../common/problems.ts';
-import { inProject, projectRoot } from '../../common/project-folders.ts';
-import { isAllowed } from '../../common/safety/allowed-paths.ts';
-import { replaceFile, writeAll } from '../../common/safety/output-file.ts';
-import { UserError } from '../../common/user-error.ts';
+import { errorMessage } from '#common/problems';
+import { inProject, projectRoot } from '#common/project-folders';
+import { isAllowed } from '#common/safety/allowed-paths';
+import { replaceFile, writeAll } from '#common/safety/output-file';
+import { UserError } from '#common/user-error';
 import { changeMemory, readMemory, requireWritable } from '../connection.ts';
 import { unknownMemory } from '../get.ts';
 import { describeFault } from '../serialize.ts';

@@ -1,4 +1,4 @@
-import type { TimeRange } from '../../logs/times/parse-time.ts';
+import type { TimeRange } from '#formats/logs/times/parse-time';
 import type { SearchArguments } from '../arguments.ts';
 import type { SqlValue } from './driver.ts';
 

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { userFolders } from '../../common/user-folders.ts';
+import { userFolders } from '#common/user-folders';
 
 /** The location of the database file. */
 export interface StoreLocation {

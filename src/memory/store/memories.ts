@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { tally } from '../../common/collections.ts';
+import { tally } from '#common/collections';
 import type { Database } from './database.ts';
 import { type SqlValue, unlessDamaged } from './driver.ts';
 import { filterClause, type MemoryFilter } from './filter.ts';

@@ -1,8 +1,8 @@
 import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorMessage } from '../../common/problems.ts';
-import { UserError } from '../../common/user-error.ts';
+import { errorMessage } from '#common/problems';
+import { UserError } from '#common/user-error';
 import { Database } from './database.ts';
 import { type Driver, storeFault } from './driver.ts';
 import { loadDriver } from './load-driver.ts';

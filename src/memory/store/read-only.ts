@@ -11,9 +11,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { plural } from '../../common/plural.ts';
-import { errorCode, errorMessage } from '../../common/problems.ts';
-import { UserError } from '../../common/user-error.ts';
+import { plural } from '#common/plural';
+import { errorCode, errorMessage } from '#common/problems';
+import { UserError } from '#common/user-error';
 import { Database } from './database.ts';
 import { type Connection, type Driver, storeFault } from './driver.ts';
 import { isSetAside } from './set-aside.ts';

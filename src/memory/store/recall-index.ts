@@ -1,7 +1,7 @@
 /** Finds the memories that may bear on an analysis, without reading the others. */
 
 import { createHash } from 'node:crypto';
-import { constantWords, type Fingerprint, type IncidentPlace } from '../../logs/templates/fingerprint.ts';
+import { constantWords, type Fingerprint, type IncidentPlace } from '#formats/logs/templates/fingerprint';
 import type { Database } from './database.ts';
 import { filterClause } from './filter.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { faultSchema } from '../../common/fault.ts';
-import { baselineSchema, fingerprintSchema } from '../../logs/templates/fingerprint.ts';
+import { faultSchema } from '#common/fault';
+import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
 
 export const MEMORY_TYPES = ['procedural', 'episodic', 'semantic', 'working'] as const;
 export type MemoryType = (typeof MEMORY_TYPES)[number];

@@ -1,8 +1,8 @@
 import { closeSync, existsSync, openSync, readdirSync, renameSync, statSync, unlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { removeQuietly } from '../../common/cache/private-folder.ts';
-import { errorCode } from '../../common/problems.ts';
+import { removeQuietly } from '#common/cache/private-folder';
+import { errorCode } from '#common/problems';
 
 const LOCK_WAIT_MS = 10_000;
 /** A lock this old was left by a crashed process. */

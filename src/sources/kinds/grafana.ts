@@ -1,10 +1,10 @@
 /** Loki, Tempo and Prometheus behind Grafana, each read by its own client. */
 
 import * as z from 'zod';
-import { groupBy, soleItem } from '../../common/collections.ts';
-import { iso } from '../../common/iso.ts';
-import { listAndCount } from '../../common/shorten.ts';
-import { UserError } from '../../common/user-error.ts';
+import { groupBy, soleItem } from '#common/collections';
+import { iso } from '#common/iso';
+import { listAndCount } from '#common/shorten';
+import { UserError } from '#common/user-error';
 import { requestOf } from '../arguments.ts';
 import { endpointOf, standardVariables } from '../endpoint.ts';
 import { HttpClient } from '../http.ts';

@@ -1,10 +1,10 @@
 /** Traces from Jaeger's query service, through `api/v3` or the older API of its UI. */
 
 import * as z from 'zod';
-import { distinct, groupBy } from '../../common/collections.ts';
-import { membersOf, objectsIn, parseJson } from '../../common/json.ts';
-import { UserError } from '../../common/user-error.ts';
-import type { Missing } from '../../input/captures/entry.ts';
+import { distinct, groupBy } from '#common/collections';
+import { membersOf, objectsIn, parseJson } from '#common/json';
+import { UserError } from '#common/user-error';
+import type { Missing } from '#formats/captures/entry';
 import { standardEndpoint } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest } from '../http.ts';
 import {

@@ -1,8 +1,8 @@
 /** Turns a record of any log store into a line of its writer's file. */
 
-import type { CaptureEntry } from '../../input/captures/entry.ts';
-import { logEntry } from '../../input/captures/log-entry.ts';
-import { type NodeParts, nodePath } from '../../input/files/node-paths.ts';
+import type { CaptureEntry } from '#formats/captures/entry';
+import { logEntry } from '#formats/captures/log-entry';
+import { type NodeParts, nodePath } from '#formats/files/node-paths';
 
 type Pairs = Iterable<readonly [name: string, value: unknown]>;
 

@@ -1,7 +1,7 @@
 /** What a Prometheus holds in a window, and which of its metrics to fetch first. */
 
-import { distinct } from '../../common/collections.ts';
-import { elementsOf, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
+import { distinct } from '#common/collections';
+import { elementsOf, type JsonObject, membersOf, objectsIn } from '#common/json';
 import { type HttpClient, ignoreRefusal } from '../http.ts';
 import type { SourceDescription, SourceQuery } from '../source.ts';
 

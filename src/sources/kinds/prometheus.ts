@@ -1,8 +1,8 @@
 /** Metrics from Prometheus and servers with its query API, written in its text format with timestamps. */
 
 import * as z from 'zod';
-import { UserError } from '../../common/user-error.ts';
-import type { CaptureEntry, Missing } from '../../input/captures/entry.ts';
+import { UserError } from '#common/user-error';
+import type { CaptureEntry, Missing } from '#formats/captures/entry';
 import { standardEndpoint } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest, ResponseTooLarge, serverSaid } from '../http.ts';
 import { SliceSize } from '../slices.ts';

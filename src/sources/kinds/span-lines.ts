@@ -1,9 +1,9 @@
 /** Spans as a capture stores them: one a line, in Jaeger's or OTLP's layout, each with its process inline. */
 
-import { type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
-import type { CaptureEntry } from '../../input/captures/entry.ts';
-import { formatNanos } from '../../input/captures/log-entry.ts';
-import { SPAN_MARK } from '../../input/files/capture-layout.ts';
+import { type JsonObject, membersOf, objectsIn } from '#common/json';
+import type { CaptureEntry } from '#formats/captures/entry';
+import { formatNanos } from '#formats/captures/log-entry';
+import { SPAN_MARK } from '#formats/files/capture-layout';
 
 export interface FetchedSpan {
   traceId: string;

@@ -1,11 +1,11 @@
 /** Traces from Grafana Tempo. A search gives only ids, so each trace takes a request of its own. */
 
 import * as z from 'zod';
-import { distinct } from '../../common/collections.ts';
-import { iso } from '../../common/iso.ts';
-import { elementsOf, membersOf, objectsIn } from '../../common/json.ts';
-import { UserError } from '../../common/user-error.ts';
-import type { Missing } from '../../input/captures/entry.ts';
+import { distinct } from '#common/collections';
+import { iso } from '#common/iso';
+import { elementsOf, membersOf, objectsIn } from '#common/json';
+import { UserError } from '#common/user-error';
+import type { Missing } from '#formats/captures/entry';
 import { standardEndpoint } from '../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest, ResponseTooLarge } from '../http.ts';
 import {

@@ -1,8 +1,8 @@
 /** Pages through a store that has no cursor, by cutting between timestamps. */
 
 import * as z from 'zod';
-import type { CaptureEntry } from '../../input/captures/entry.ts';
-import { toNanos } from '../../input/captures/log-entry.ts';
+import type { CaptureEntry } from '#formats/captures/entry';
+import { toNanos } from '#formats/captures/log-entry';
 import { HttpError } from '../http.ts';
 import { SliceSize } from '../slices.ts';
 import type { FetchedPage, FetchRequest } from '../source.ts';

@@ -4,9 +4,9 @@
  */
 
 import * as z from 'zod';
-import { highestFirst } from '../../common/counting.ts';
-import { UserError } from '../../common/user-error.ts';
-import type { Missing } from '../../input/captures/entry.ts';
+import { highestFirst } from '#common/counting';
+import { UserError } from '#common/user-error';
+import type { Missing } from '#formats/captures/entry';
 import { serverSaid } from '../http.ts';
 import { SliceSize } from '../slices.ts';
 import type { FetchCursor, FetchedPage, FetchRequest } from '../source.ts';

@@ -1,11 +1,11 @@
 /** Logs from VictoriaLogs, through LogsQL. */
 
 import * as z from 'zod';
-import { parseJson } from '../../common/json.ts';
-import { listFirst } from '../../common/shorten.ts';
-import { UserError } from '../../common/user-error.ts';
-import type { CaptureEntry } from '../../input/captures/entry.ts';
-import { formatNanos, toNanos } from '../../input/captures/log-entry.ts';
+import { parseJson } from '#common/json';
+import { listFirst } from '#common/shorten';
+import { UserError } from '#common/user-error';
+import type { CaptureEntry } from '#formats/captures/entry';
+import { formatNanos, toNanos } from '#formats/captures/log-entry';
 import { standardEndpoint } from '../endpoint.ts';
 import { HttpClient, HttpError } from '../http.ts';
 import type { LabelListing, SourceDescription, SourceKind, SourceQuery } from '../source.ts';

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { every, service } from '../../synthetic/write-log.ts';
 import { runCommand } from '../run-command.ts';
 

@@ -1,15 +1,15 @@
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { command as analyze } from '../../../src/app/commands/analyze.ts';
-import { command as checkHistory } from '../../../src/app/commands/check-history.ts';
-import type { CommandGroup, CommandSpec } from '../../../src/app/commands/define-command.ts';
-import { command as match } from '../../../src/app/commands/match.ts';
-import { command as memory } from '../../../src/app/commands/memory.ts';
-import { command as query } from '../../../src/app/commands/query.ts';
-import { command as templates } from '../../../src/app/commands/templates.ts';
-import { command as trace } from '../../../src/app/commands/trace.ts';
-import { UserError } from '../../../src/common/user-error.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { command as analyze } from '#app/commands/analyze';
+import { command as checkHistory } from '#app/commands/check-history';
+import type { CommandGroup, CommandSpec } from '#app/commands/define-command';
+import { command as match } from '#app/commands/match';
+import { command as memory } from '#app/commands/memory';
+import { command as query } from '#app/commands/query';
+import { command as templates } from '#app/commands/templates';
+import { command as trace } from '#app/commands/trace';
+import { UserError } from '#common/user-error';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { runWords } from './parse-words.ts';
 
 const FILES = {

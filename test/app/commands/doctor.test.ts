@@ -2,7 +2,7 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { hostConfiguration, stableNodePath } from '../../../src/app/commands/doctor.ts';
+import { hostConfiguration, stableNodePath } from '#app/commands/doctor';
 
 // Letters only: digits in the name would make every path under it look versioned.
 const base = join(

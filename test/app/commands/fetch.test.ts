@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { serve } from '../../sources/harness.ts';
 import { runCommand } from '../run-command.ts';
 import { lines, loki, WINDOW } from './loki-incident.ts';

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { builtFile } from '../../../src/common/package-files.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { builtFile } from '#common/package-files';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { runCommand } from '../run-command.ts';
 
 const GOLDEN = fileURLToPath(new URL('../../golden', import.meta.url));

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { textLines } from '../../../src/app/commands/memory-backup.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { textLines } from '#app/commands/memory-backup';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 
 const RECORDS = [
   { id: 'mem-0123456789ab', content: '磁盘已满😀'.repeat(20_000) },

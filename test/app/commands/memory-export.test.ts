@@ -9,8 +9,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { createMemory } from '../../../src/memory/write.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { createMemory } from '#memory/write';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { connect } from '../../memory/store/connect.ts';
 import { runCommand } from '../run-command.ts';
 import { COUNT, damageTable, exportFile, filesIn, setUp } from './stored-memories.ts';

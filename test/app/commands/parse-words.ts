@@ -1,5 +1,5 @@
-import type { CommandInput, CommandSpec } from '../../../src/app/commands/define-command.ts';
-import { runProgram } from '../../../src/app/commands/program.ts';
+import type { CommandInput, CommandSpec } from '#app/commands/define-command';
+import { runProgram } from '#app/commands/program';
 
 /** Runs a command with the words that follow its name. Rejects if they cannot be parsed. */
 export async function runWords(command: Parameters<typeof runProgram>[0][number], words: readonly string[]) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { CommandSpec } from '../../../src/app/commands/define-command.ts';
+import type { CommandSpec } from '#app/commands/define-command';
 import { parseWords, runWords } from './parse-words.ts';
 
 const command: CommandSpec = {

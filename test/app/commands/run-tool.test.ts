@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { colorMarkdown } from '../../../src/app/commands/run-tool.ts';
+import { colorMarkdown } from '#app/commands/run-tool';
 
 const visible = async (text: string) => stripVTControlCharacters(colorMarkdown(text));
 

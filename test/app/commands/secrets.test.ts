@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { runCommand } from '../run-command.ts';
 
 /** Every made-up secret contains one of these. */

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { StatusLine } from '../../../src/app/commands/record/status-line.ts';
+import { StatusLine } from '#app/commands/record/status-line';
 
 /** What is written in a quarter of a second after some output. */
 function draw(isTerminal: boolean, output: string): string {

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { exportMemories } from '../../../src/memory/backup.ts';
-import { closeMemory } from '../../../src/memory/connection.ts';
-import { createMemory } from '../../../src/memory/write.ts';
+import { exportMemories } from '#memory/backup';
+import { closeMemory } from '#memory/connection';
+import { createMemory } from '#memory/write';
 import { connect } from '../../memory/store/connect.ts';
 import { temporaryMemory } from '../../memory/temporary-memory.ts';
 import { runCommand } from '../run-command.ts';

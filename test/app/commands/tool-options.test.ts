@@ -1,12 +1,12 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
-import { toolCommand } from '../../../src/app/commands/tool-command.ts';
-import { defineTool, toolResult } from '../../../src/app/tools/define-tool.ts';
-import { TOOLS } from '../../../src/app/tools/index.ts';
-import { toJsonSchema } from '../../../src/app/tools/json-schema.ts';
-import { maxBytesParam, withoutDefaults } from '../../../src/common/arguments.ts';
-import { flag, flagsOf } from '../../../src/common/flags.ts';
-import { COMMAND_OF_TOOL, commandLine } from '../../../src/common/safety/command-line.ts';
+import { toolCommand } from '#app/commands/tool-command';
+import { defineTool, toolResult } from '#app/tools/define-tool';
+import { TOOLS } from '#app/tools/index';
+import { toJsonSchema } from '#app/tools/json-schema';
+import { maxBytesParam, withoutDefaults } from '#common/arguments';
+import { flag, flagsOf } from '#common/flags';
+import { COMMAND_OF_TOOL, commandLine } from '#common/safety/command-line';
 import { runWords } from './parse-words.ts';
 
 const run = async (command, words) => (await runWords(command, words)).printed;

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { command as query } from '../../../src/app/commands/query.ts';
-import { suggestedCommand } from '../../../src/app/commands/run-tool.ts';
-import { TOOLS } from '../../../src/app/tools/index.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { command as query } from '#app/commands/query';
+import { suggestedCommand } from '#app/commands/run-tool';
+import { TOOLS } from '#app/tools/index';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { parseWords } from './parse-words.ts';
 
 const commandOf = (tool: string, args: Record<string, unknown>) =>

@@ -10,8 +10,8 @@ import {
   queryLogs,
   reconstructTrace,
   UserError,
-} from '../../../src/index.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+} from '#index';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { temporaryMemory } from '../../memory/temporary-memory.ts';
 import { bigLog } from '../big-log.ts';
 import { expectValidAnswer } from '../tools/valid-answer.ts';

@@ -1,5 +1,5 @@
 // Compiled by `npm run test:full`, not run. Each wrong use follows its correct twin and must not compile.
-import { type AnalyzeLogsAnswer, analyzeLogs } from '../../../src/index.ts';
+import { type AnalyzeLogsAnswer, analyzeLogs } from '#index';
 
 declare function use<Value>(value: Value): void;
 

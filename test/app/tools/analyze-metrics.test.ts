@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { analyzeMetrics } from '../../../src/index.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { analyzeMetrics } from '#index';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { runCommand } from '../run-command.ts';
 import { startServer, textOf } from '../start-server.ts';
 

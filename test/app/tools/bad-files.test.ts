@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { openServer, type RunningServer, startServer, textOf } from '../start-server.ts';
 
 const base = realpathSync(mkdtempSync(join(tmpdir(), 'dsdebug-')));

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createAnalysisStore } from '../../../src/analyses/analysis-store.ts';
-import { callTool } from '../../../src/app/tools/call-tool.ts';
-import { defineTool, type ToolResult, toolResult } from '../../../src/app/tools/define-tool.ts';
-import { UserError } from '../../../src/common/user-error.ts';
+import { createAnalysisStore } from '#analysis/query/analysis-store';
+import { callTool } from '#app/tools/call-tool';
+import { defineTool, type ToolResult, toolResult } from '#app/tools/define-tool';
+import { UserError } from '#common/user-error';
 
 const context = { baseFolder: '/', analyses: createAnalysisStore() };
 

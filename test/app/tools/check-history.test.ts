@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { startServer, textOf } from '../start-server.ts';
 
 const WRITE_THEN_READ = `{:process 0, :type :invoke, :f :write, :value 1}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { writeFiles } from '../../state/compare-files.ts';
+import { writeFiles } from '../../analysis/state/compare-files.ts';
 import { runCommand } from '../run-command.ts';
 import { startServer, textOf } from '../start-server.ts';
 

@@ -4,8 +4,8 @@ import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { tarOf, zipOf } from '../../input/files/build-archive.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { tarOf, zipOf } from '../../formats/files/build-archive.ts';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { runCommand } from '../run-command.ts';
 import { startServer, textOf } from '../start-server.ts';
 

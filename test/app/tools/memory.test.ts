@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { startServer, textOf } from '../start-server.ts';
 
 const PARTITION = fileURLToPath(new URL('../../../sessions/etcd-leader-cut-off/logs', import.meta.url));

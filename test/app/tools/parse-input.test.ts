@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { defineTool } from '../../../src/app/tools/define-tool.ts';
-import { parseInput } from '../../../src/app/tools/parse-input.ts';
+import { defineTool } from '#app/tools/define-tool';
+import { parseInput } from '#app/tools/parse-input';
 
 const tool = defineTool({
   name: 'sample',

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { QueryAnswer } from '../../../src/table/query/answer-schema.ts';
+import type { QueryAnswer } from '#analysis/query/answer-schema';
 import { runCommand } from '../run-command.ts';
 import { openServer, type RunningServer, textOf } from '../start-server.ts';
 

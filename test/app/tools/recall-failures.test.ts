@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { logOf, timeAt } from '../../diagnosis/diagnose-files.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { logOf, timeAt } from '../../analysis/diagnosis/diagnose-files.ts';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { startServer, textOf } from '../start-server.ts';
 
 type Files = Record<string, string>;

@@ -2,8 +2,8 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { lessonOf } from '../../../src/memory/content.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { lessonOf } from '#memory/content';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { startServer, textOf } from '../start-server.ts';
 import { COLOR, MAILER, SEALED, shopLog, slowSpans } from './shop-logs.ts';
 

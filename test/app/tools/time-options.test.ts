@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createAnalysisStore } from '../../../src/analyses/analysis-store.ts';
-import { analyzeLogsTool } from '../../../src/app/tools/analyze-logs.ts';
-import type { ToolSpec } from '../../../src/app/tools/define-tool.ts';
-import { queryLogsTool } from '../../../src/app/tools/query-logs.ts';
-import { dropEmpty } from '../../../src/common/safety/safe-output.ts';
+import { createAnalysisStore } from '#analysis/query/analysis-store';
+import { analyzeLogsTool } from '#app/tools/analyze-logs';
+import type { ToolSpec } from '#app/tools/define-tool';
+import { queryLogsTool } from '#app/tools/query-logs';
+import { dropEmpty } from '#common/safety/safe-output';
 import { expectValidAnswer } from './valid-answer.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'time-options-'));

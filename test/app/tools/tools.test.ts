@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { serverInstructions, toolsOf } from '../../../src/app/tools/index.ts';
-import { type JsonSchema, toJsonSchema, toOutputSchema } from '../../../src/app/tools/json-schema.ts';
+import { serverInstructions, toolsOf } from '#app/tools/index';
+import { type JsonSchema, toJsonSchema, toOutputSchema } from '#app/tools/json-schema';
 
 const TOOLS = toolsOf(true);
 

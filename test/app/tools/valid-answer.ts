@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { toolsOf } from '../../../src/app/tools/index.ts';
-import { dropEmpty } from '../../../src/common/safety/safe-output.ts';
+import { toolsOf } from '#app/tools/index';
+import { dropEmpty } from '#common/safety/safe-output';
 
 /** Fails unless an answer fits the tool's complete output schema and has no field that the schema lacks. */
 export function expectValidAnswer(toolName: string, answer: unknown): void {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
+import { readCatalog } from '#catalog/patterns/read-catalog';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const { patterns, signals } = readCatalog(join(ROOT, 'patterns'));

@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { parsePhrase, phraseAnchor } from '../../../src/catalog/patterns/phrase.ts';
-import { matchingPhrases } from '../../../src/catalog/patterns/phrase-summary.ts';
-import { checkReferences, readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
-import { CanonicalLine } from '../../../src/catalog/signals/canonical-line.ts';
-import { PhraseFinder } from '../../../src/catalog/signals/phrase-finder.ts';
-import { PhraseIndex } from '../../../src/catalog/signals/phrase-index.ts';
-import { SignalMatcher } from '../../../src/catalog/signals/signal-matcher.ts';
+import { parsePhrase, phraseAnchor } from '#catalog/patterns/phrase';
+import { matchingPhrases } from '#catalog/patterns/phrase-summary';
+import { checkReferences, readCatalog } from '#catalog/patterns/read-catalog';
+import { CanonicalLine } from '#catalog/signals/canonical-line';
+import { PhraseFinder } from '#catalog/signals/phrase-finder';
+import { PhraseIndex } from '#catalog/signals/phrase-index';
+import { SignalMatcher } from '#catalog/signals/signal-matcher';
 import { explainMiss } from '../signals/explain-miss.ts';
 import { recordOf } from '../signals/signals-fixture.ts';
 

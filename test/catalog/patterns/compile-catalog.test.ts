@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { catalogFromJson } from '../../../src/catalog/patterns/catalog.ts';
-import { compileCatalog } from '../../../src/catalog/patterns/compile-catalog.ts';
-import { summarizePhrases } from '../../../src/catalog/patterns/phrase-summary.ts';
-import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
+import { catalogFromJson } from '#catalog/patterns/catalog';
+import { compileCatalog } from '#catalog/patterns/compile-catalog';
+import { summarizePhrases } from '#catalog/patterns/phrase-summary';
+import { readCatalog } from '#catalog/patterns/read-catalog';
 import { patternFiles, patternText, SIGNALS, withFolder } from './catalog-fixture.ts';
 
 it('writes a catalog that reads back the same', () => {

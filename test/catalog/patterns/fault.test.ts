@@ -1,7 +1,7 @@
 import { load } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
-import { type PatternEntry, patternFile } from '../../../src/catalog/patterns/pattern-schema.ts';
-import { renderPattern } from '../../../src/catalog/patterns/render-pattern.ts';
+import { type PatternEntry, patternFile } from '#catalog/patterns/pattern-schema';
+import { renderPattern } from '#catalog/patterns/render-pattern';
 import { patternText } from './catalog-fixture.ts';
 
 const BASE = patternFile.parse(load(patternText('node-crash', 'crash-loop')));

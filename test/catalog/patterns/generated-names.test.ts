@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
+import { readCatalog } from '#catalog/patterns/read-catalog';
 
 const WIDTH = 110;
 const pathOf = (name: string) => fileURLToPath(new URL(`../../../${name}`, import.meta.url));

@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import * as z from 'zod';
-import { coordinationFile } from '../../../src/catalog/patterns/coordination-schema.ts';
-import { patternFile, symptomsFile } from '../../../src/catalog/patterns/pattern-schema.ts';
-import { productsFile } from '../../../src/catalog/patterns/product-schema.ts';
-import { runnersFile } from '../../../src/catalog/patterns/runner-schema.ts';
-import { signalFile } from '../../../src/catalog/patterns/signal-schema.ts';
-import { ordinaryFile, wordsFile } from '../../../src/catalog/patterns/word-schema.ts';
+import { coordinationFile } from '#catalog/patterns/coordination-schema';
+import { patternFile, symptomsFile } from '#catalog/patterns/pattern-schema';
+import { productsFile } from '#catalog/patterns/product-schema';
+import { runnersFile } from '#catalog/patterns/runner-schema';
+import { signalFile } from '#catalog/patterns/signal-schema';
+import { ordinaryFile, wordsFile } from '#catalog/patterns/word-schema';
 
 /** Editors check the YAML files against these. `npx vitest run test/catalog/patterns -u` regenerates them. */
 it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { expandPhrase, PhraseError, parsePhrase } from '../../../src/catalog/patterns/phrase.ts';
+import { expandPhrase, PhraseError, parsePhrase } from '#catalog/patterns/phrase';
 
 it.each([
   ['a \\<ms> \\... b', 'a <ms> ... b'],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CatalogError, checkReferences, readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
+import { CatalogError, checkReferences, readCatalog } from '#catalog/patterns/read-catalog';
 import { patternFiles, patternText, SIGNALS, withFolder } from './catalog-fixture.ts';
 
 /** The problems that reading a folder with these files reports. */

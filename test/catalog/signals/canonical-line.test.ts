@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { CanonicalLine } from '../../../src/catalog/signals/canonical-line.ts';
+import { CanonicalLine } from '#catalog/signals/canonical-line';
 
 const line = new CanonicalLine();
 

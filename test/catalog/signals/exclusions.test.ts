@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isInPath } from '../../../src/catalog/signals/exclusions.ts';
+import { isInPath } from '#catalog/signals/exclusions';
 
 import { matcherOf, recordOf } from './signals-fixture.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { SignalEntry } from '../../../src/catalog/patterns/signal-schema.ts';
+import type { SignalEntry } from '#catalog/patterns/signal-schema';
 import { explainMiss } from './explain-miss.ts';
 import { recordOf } from './signals-fixture.ts';
 

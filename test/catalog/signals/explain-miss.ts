@@ -1,8 +1,8 @@
-import { type Phrase, parsePhrase } from '../../../src/catalog/patterns/phrase.ts';
-import type { SignalEntry } from '../../../src/catalog/patterns/signal-schema.ts';
-import { CanonicalLine } from '../../../src/catalog/signals/canonical-line.ts';
-import { compilePhrase, PhraseFinder } from '../../../src/catalog/signals/phrase-finder.ts';
-import type { MatchedRecord } from '../../../src/catalog/signals/signal-matcher.ts';
+import { type Phrase, parsePhrase } from '#catalog/patterns/phrase';
+import type { SignalEntry } from '#catalog/patterns/signal-schema';
+import { CanonicalLine } from '#catalog/signals/canonical-line';
+import { compilePhrase, PhraseFinder } from '#catalog/signals/phrase-finder';
+import type { MatchedRecord } from '#catalog/signals/signal-matcher';
 
 interface PartialMatch {
   phrase: string;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { WordFinder } from '../../../src/catalog/signals/phrase-index.ts';
+import { WordFinder } from '#catalog/signals/phrase-index';
 
 /** `word@end` of each word found in a text, in the order of the reports. */
 function found(words: readonly string[], text: string): string[] {

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { canonicalText } from '../../../src/catalog/patterns/phrase.ts';
-import type { SignalMatch } from '../../../src/catalog/signals/signal.ts';
-import { expandErrorCode } from '../../../src/catalog/signals/signal-matcher.ts';
+import { canonicalText } from '#catalog/patterns/phrase';
+import type { SignalMatch } from '#catalog/signals/signal';
+import { expandErrorCode } from '#catalog/signals/signal-matcher';
 import { matcherOf, recordOf } from './signals-fixture.ts';
 
 const matcher = matcherOf(

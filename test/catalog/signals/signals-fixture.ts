@@ -1,6 +1,6 @@
-import type { SignalEntry } from '../../../src/catalog/patterns/signal-schema.ts';
-import type { SignalMatch } from '../../../src/catalog/signals/signal.ts';
-import { SignalMatcher } from '../../../src/catalog/signals/signal-matcher.ts';
+import type { SignalEntry } from '#catalog/patterns/signal-schema';
+import type { SignalMatch } from '#catalog/signals/signal';
+import { SignalMatcher } from '#catalog/signals/signal-matcher';
 
 /** A small catalog for matcher tests, with the phrases and the unless phrases of each signal. */
 export function matcherOf(

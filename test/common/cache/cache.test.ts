@@ -14,12 +14,12 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { readCached, writeCached } from '../../../src/common/cache/cache.ts';
-import { DiskCache } from '../../../src/common/cache/disk-cache.ts';
-import { checkCache } from '../../../src/common/cache/health-check.ts';
-import { cacheSettings } from '../../../src/common/cache/settings.ts';
-import { MIB } from '../../../src/common/quantity.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { readCached, writeCached } from '#common/cache/cache';
+import { DiskCache } from '#common/cache/disk-cache';
+import { checkCache } from '#common/cache/health-check';
+import { cacheSettings } from '#common/cache/settings';
+import { MIB } from '#common/quantity';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 
 const TEXT = 'a saved call';
 const TENTH = 'x'.repeat(100_000);

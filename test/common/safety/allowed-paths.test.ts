@@ -3,12 +3,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
-import {
-  allowedFolders,
-  allowedPaths,
-  folderStatus,
-  isAllowed,
-} from '../../../src/common/safety/allowed-paths.ts';
+import { allowedFolders, allowedPaths, folderStatus, isAllowed } from '#common/safety/allowed-paths';
 
 const base = realpathSync(mkdtempSync(join(tmpdir(), 'allowed-')));
 const logs = join(base, 'logs');

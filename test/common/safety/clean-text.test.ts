@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cleanText } from '../../../src/common/safety/clean-text.ts';
+import { cleanText } from '#common/safety/clean-text';
 
 describe('cleanText', () => {
   it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isSecretField, maskFields, maskSecrets } from '../../../src/common/safety/mask-secrets.ts';
-import { SecretPairs } from '../../../src/common/safety/secrets/secret-names.ts';
+import { isSecretField, maskFields, maskSecrets } from '#common/safety/mask-secrets';
+import { SecretPairs } from '#common/safety/secrets/secret-names';
 import { INDIRECT_NEAR_MISSES, INDIRECT_SECRETS } from './indirect-samples.ts';
 import { withMasks, withSecrets } from './secret-samples.ts';
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { codeBlock, codeSpan, escapeLineStart, escapeMarkdown } from '../../../src/common/safety/markup.ts';
+import { codeBlock, codeSpan, escapeLineStart, escapeMarkdown } from '#common/safety/markup';
 
 describe('escapeMarkdown', () => {
   it.each([

@@ -1,11 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  isSecretField,
-  isSecretName,
-  maskFields,
-  maskSecrets,
-} from '../../../src/common/safety/mask-secrets.ts';
+import { isSecretField, isSecretName, maskFields, maskSecrets } from '#common/safety/mask-secrets';
 import { LOOK_ALIKES, SECRET_LINES, secretsIn, withMasks, withSecrets } from './secret-samples.ts';
 
 /** Each secret is built of two parts, so that scanners of this repository find none. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { maskAssignment } from '../../../src/common/safety/mask-settings.ts';
-import { reduceObject } from '../../../src/sources/kinds/kubernetes/reduce-object.ts';
+import { maskAssignment } from '#common/safety/mask-settings';
+import { reduceObject } from '#sources/kinds/kubernetes/reduce-object';
 
 it.each([
   'DB_PASSWORD=s3cret',

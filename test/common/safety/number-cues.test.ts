@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { maskHidden } from '../../../src/common/safety/safe-output.ts';
-import { mayMaskNumbers } from '../../../src/common/safety/secrets/number-cues.ts';
+import { maskHidden } from '#common/safety/safe-output';
+import { mayMaskNumbers } from '#common/safety/secrets/number-cues';
 import { INDIRECT_SECRETS } from './indirect-samples.ts';
 import { ORDINARY_SECRETS } from './ordinary-samples.ts';
 import { SECRET_LINES } from './secret-samples.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isSecretField, maskSecrets } from '../../../src/common/safety/mask-secrets.ts';
+import { isSecretField, maskSecrets } from '#common/safety/mask-secrets';
 import { ORDINARY_SECRETS, ORDINARY_TEXTS } from './ordinary-samples.ts';
 import { withMasks, withSecrets } from './secret-samples.ts';
 

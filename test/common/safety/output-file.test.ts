@@ -1,8 +1,8 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { checkOutputPath, writeOutput } from '../../../src/common/safety/output-file.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { checkOutputPath, writeOutput } from '#common/safety/output-file';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 
 function rulesIn(folder: string) {
   return {

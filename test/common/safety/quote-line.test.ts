@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { quoteEvidence, quoteLine } from '../../../src/common/safety/quote-line.ts';
+import { quoteEvidence, quoteLine } from '#common/safety/quote-line';
 
 describe('quoteLine', () => {
   it('truncates at 300 characters and adds an ellipsis', () => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { dropEmpty, sanitize } from '../../../src/common/safety/safe-output.ts';
+import { dropEmpty, sanitize } from '#common/safety/safe-output';
 
 describe('sanitize', () => {
   it('cleans and masks every string, however deep', () => {

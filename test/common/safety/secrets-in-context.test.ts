@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
-import { maskFields, maskSecrets } from '../../../src/common/safety/mask-secrets.ts';
-import { readResourceAttributes } from '../../../src/traces/readers/span-annotations.ts';
+import { maskFields, maskSecrets } from '#common/safety/mask-secrets';
+import { readResourceAttributes } from '#telemetry/spans/readers/span-annotations';
+import { writeFiles } from '../../analysis/state/compare-files.ts';
 import { runCommand } from '../../app/run-command.ts';
-import { writeFiles } from '../../state/compare-files.ts';
 import { withMasks, withSecrets } from './secret-samples.ts';
 
 const WORD = 'madeUpWord1';

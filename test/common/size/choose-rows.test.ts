@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { leadingRows, shareSpace } from '../../../src/common/size/choose-rows.ts';
+import { leadingRows, shareSpace } from '#common/size/choose-rows';
 
 describe('leadingRows', () => {
   it('counts each row as JSON with its comma', () => {

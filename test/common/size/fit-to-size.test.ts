@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Omission } from '../../../src/common/omission.ts';
-import { dropEmpty, jsonBytes, sanitize } from '../../../src/common/safety/safe-output.ts';
-import { fitToSize, type SizePolicy } from '../../../src/common/size/fit-to-size.ts';
+import type { Omission } from '#common/omission';
+import { dropEmpty, jsonBytes, sanitize } from '#common/safety/safe-output';
+import { fitToSize, type SizePolicy } from '#common/size/fit-to-size';
 
 interface Answer {
   title: string;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { coarsen, findShifts, type Shift } from '../../../src/common/statistics/change-test.ts';
+import { coarsen, findShifts, type Shift } from '#common/statistics/change-test';
 import { type Arrivals, shareOfRuns } from './arrivals.ts';
 
 const TRIALS = 3000;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { failsMoreOften, fisherTest, moreRunsNeeded } from '../../../src/common/statistics/fisher.ts';
+import { failsMoreOften, fisherTest, moreRunsNeeded } from '#common/statistics/fisher';
 
 const of = (failed: number, runs: number) => ({ failed, runs });
 

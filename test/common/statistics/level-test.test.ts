@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { limitFor } from '#common/statistics/change-test';
+import { oddInterval, shiftScore } from '#common/statistics/level-test';
 import { seeded } from '../../../eval/scripts/noise-series.mjs';
-import { limitFor } from '../../../src/common/statistics/change-test.ts';
-import { oddInterval, shiftScore } from '../../../src/common/statistics/level-test.ts';
 
 const LENGTH = 200;
 const cuts = Array.from({ length: LENGTH + 1 }, (_, i) => i);

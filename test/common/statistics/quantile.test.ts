@@ -1,10 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  median,
-  quantile,
-  quantileOfSorted,
-  weightedMedian,
-} from '../../../src/common/statistics/quantile.ts';
+import { median, quantile, quantileOfSorted, weightedMedian } from '#common/statistics/quantile';
 
 describe('quantiles', () => {
   it('are taken by nearest rank, also where the product is inexact', () => {

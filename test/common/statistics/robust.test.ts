@@ -5,7 +5,7 @@ import {
   normalScore,
   robustSpread,
   stepSpread,
-} from '../../../src/common/statistics/robust.ts';
+} from '#common/statistics/robust';
 
 const of = (...values) => Float64Array.from(values);
 

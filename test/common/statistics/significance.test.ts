@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { logLikelihoodRatio } from '../../../src/common/statistics/significance.ts';
+import { logLikelihoodRatio } from '#common/statistics/significance';
 
 it('gives a log-likelihood ratio of zero for equal rates', () => {
   expect(logLikelihoodRatio(10, 100, 30, 300)).toBeCloseTo(0);

@@ -1,13 +1,13 @@
 // What is decided by the name of the platform alone. `test/servers/windows.test.ts` runs Node.js for Windows.
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { parseFault } from '../../../src/catalog/patterns/parse-settings.ts';
-import { type Action, formatFault } from '../../../src/common/fault.ts';
-import { additionFor, assignmentFor, quoteFor } from '../../../src/common/safety/shell-syntax.ts';
-import { sharedReading } from '../../../src/experiments/machine/programs.ts';
-import { forShell } from '../../../src/experiments/machine/shell.ts';
-import { chooseActions } from '../../../src/experiments/provocation.ts';
-import { checkSystem, NO_SYSTEM, type System } from '../../../src/experiments/system.ts';
-import { programName, wordsOf } from '../../../src/input/files/program-name.ts';
+import { parseFault } from '#catalog/patterns/parse-settings';
+import { type Action, formatFault } from '#common/fault';
+import { additionFor, assignmentFor, quoteFor } from '#common/safety/shell-syntax';
+import { sharedReading } from '#experiments/machine/programs';
+import { forShell } from '#experiments/machine/shell';
+import { chooseActions } from '#experiments/provocation';
+import { checkSystem, NO_SYSTEM, type System } from '#experiments/system';
+import { programName, wordsOf } from '#formats/files/program-name';
 
 function asWindows(): void {
   const { platform } = process;

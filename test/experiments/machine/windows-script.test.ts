@@ -1,8 +1,8 @@
 // The choice of processes to end, on tables with reused ids, which no real system gives on demand.
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { SCRIPT } from '../../../src/experiments/machine/windows-script.ts';
-import { lineageOf } from '../../../src/experiments/taps/socket-owner.ts';
+import { SCRIPT } from '#experiments/machine/windows-script';
+import { lineageOf } from '#experiments/taps/socket-owner';
 
 /** `second` counts from noon UTC. */
 type Row = [pid: number, parent: number, second: number | undefined];

@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { expect, onTestFinished } from 'vitest';
-import { dissect } from '../../../src/experiments/taps/protocols/dissect.ts';
-import type { Message, Side } from '../../../src/experiments/taps/protocols/dissector.ts';
+import { dissect } from '#experiments/taps/protocols/dissect';
+import type { Message, Side } from '#experiments/taps/protocols/dissector';
 
 export type Turn = readonly [Side, Buffer];
 

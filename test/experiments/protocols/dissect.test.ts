@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { dissect } from '../../../src/experiments/taps/protocols/dissect.ts';
-import { MAX_MESSAGE_BYTES } from '../../../src/experiments/taps/protocols/dissector.ts';
+import { dissect } from '#experiments/taps/protocols/dissect';
+import { MAX_MESSAGE_BYTES } from '#experiments/taps/protocols/dissector';
 import { client, server, split, type Turn, transcript } from './conversation.ts';
 import { CHUNKED, command, frame, PREFACE, pg, READY, SAMPLES, STARTUP, WEBSOCKET } from './samples.ts';
 

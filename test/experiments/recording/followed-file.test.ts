@@ -1,8 +1,8 @@
 import { appendFileSync, copyFileSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { FollowedFile } from '../../../src/experiments/recording/followed-file.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { FollowedFile } from '#experiments/recording/followed-file';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 
 function follow(files: Record<string, string> = { 'app.log': 'old\n', 'app.log.5': 'older\n' }) {
   const path = join(temporaryFolder(files), 'app.log');

@@ -4,8 +4,8 @@ import { connect, constants } from 'node:http2';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { MAX_BODY_BYTES } from '../../../src/experiments/recording/receiver/refusal.ts';
-import { exportOf, log, span } from '../../input/otlp/messages.ts';
+import { MAX_BODY_BYTES } from '#experiments/recording/receiver/refusal';
+import { exportOf, log, span } from '../../formats/otlp/messages.ts';
 import { startReceiver } from './start-receiver.ts';
 
 const SPANS = exportOf([span(1), span(2)]);

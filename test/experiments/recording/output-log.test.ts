@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Folders } from '../../../src/experiments/recording/folders.ts';
-import { OutputLog } from '../../../src/experiments/recording/output-log.ts';
-import { programName } from '../../../src/input/files/program-name.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { Folders } from '#experiments/recording/folders';
+import { OutputLog } from '#experiments/recording/output-log';
+import { programName } from '#formats/files/program-name';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 
 /** The files for some output that arrives byte by byte, with `T` for each time. */
 function save(command: string, text: string): Record<string, string> {

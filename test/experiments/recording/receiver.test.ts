@@ -6,11 +6,11 @@ import { connect } from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 
-import { MAX_OBJECTS } from '../../../src/experiments/recording/receiver/export-body.ts';
-import { Receiver } from '../../../src/experiments/recording/receiver/receiver.ts';
-import { MAX_BODY_BYTES } from '../../../src/experiments/recording/receiver/refusal.ts';
+import { MAX_OBJECTS } from '#experiments/recording/receiver/export-body';
+import { Receiver } from '#experiments/recording/receiver/receiver';
+import { MAX_BODY_BYTES } from '#experiments/recording/receiver/refusal';
 
-import { exportOf, field, log, span } from '../../input/otlp/messages.ts';
+import { exportOf, field, log, span } from '../../formats/otlp/messages.ts';
 import { startReceiver } from './start-receiver.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json; charset=utf-8' };

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
-import { Folders } from '../../../src/experiments/recording/folders.ts';
-import { Receiver } from '../../../src/experiments/recording/receiver/receiver.ts';
-import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { Folders } from '#experiments/recording/folders';
+import { Receiver } from '#experiments/recording/receiver/receiver';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 
 /** A receiver on a free port, which is closed after the test. */
 export async function startReceiver(isRepeated = false) {

@@ -1,9 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  exporterVariables,
-  exporterWarnings,
-  instanceVariable,
-} from '../../../src/experiments/recording/variables.ts';
+import { exporterVariables, exporterWarnings, instanceVariable } from '#experiments/recording/variables';
 
 const ENDPOINT = 'http://127.0.0.1:4318';
 

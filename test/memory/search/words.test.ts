@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { identifierParts, isStopWord, stem, tokenize } from '../../../src/memory/search/words.ts';
+import { identifierParts, isStopWord, stem, tokenize } from '#memory/search/words';
 import { connect } from '../store/connect.ts';
 
 describe('words', () => {

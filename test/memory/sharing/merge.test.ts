@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { changeMemory, withMemoryAt } from '../../../src/memory/connection.ts';
+import { changeMemory, withMemoryAt } from '#memory/connection';
 import { person, teamWithMemory } from './team.ts';
 
 /** Bob edits, and then pulls an edit of Alice's. */

@@ -1,6 +1,6 @@
-import { Database } from '../../../src/memory/store/database.ts';
-import type { OpenOptions } from '../../../src/memory/store/driver.ts';
-import { loadDriver } from '../../../src/memory/store/load-driver.ts';
+import { Database } from '#memory/store/database';
+import type { OpenOptions } from '#memory/store/driver';
+import { loadDriver } from '#memory/store/load-driver';
 
 /** The driver that this process selects. `test/full/sqlite-fallback.test.ts` runs the tests again on `node:sqlite`. */
 export const driver = await loadDriver();

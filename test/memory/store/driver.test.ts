@@ -1,9 +1,9 @@
 import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Database } from '../../../src/memory/store/database.ts';
-import type { OpenOptions } from '../../../src/memory/store/driver.ts';
-import { storeFault } from '../../../src/memory/store/driver.ts';
-import { connectReadOnly } from '../../../src/memory/store/read-only.ts';
+import { Database } from '#memory/store/database';
+import type { OpenOptions } from '#memory/store/driver';
+import { storeFault } from '#memory/store/driver';
+import { connectReadOnly } from '#memory/store/read-only';
 import { temporaryMemory } from '../temporary-memory.ts';
 import { connect, driver } from './connect.ts';
 

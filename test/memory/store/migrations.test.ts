@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { SqlValue } from '../../../src/memory/store/driver.ts';
+import type { SqlValue } from '#memory/store/driver';
 import {
   APPLICATION_ID,
   MIGRATIONS,
   migrate,
   SCHEMA_VERSION,
   schemaVersion,
-} from '../../../src/memory/store/migrations/index.ts';
+} from '#memory/store/migrations/index';
 import { connect } from './connect.ts';
 
 /** A released migration is never edited: a change of the schema is a new one. */

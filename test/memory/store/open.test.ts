@@ -9,15 +9,15 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { exportMemories } from '../../../src/memory/backup.ts';
-import { closeMemory, readMemory } from '../../../src/memory/connection.ts';
-import { getMemories } from '../../../src/memory/get.ts';
-import { checkMemory } from '../../../src/memory/health-check.ts';
-import { searchMemory } from '../../../src/memory/search.ts';
-import { memoryStats } from '../../../src/memory/stats.ts';
-import { storeLocation } from '../../../src/memory/store/location.ts';
-import { chooseJournal, type Store } from '../../../src/memory/store/open.ts';
-import { createMemory } from '../../../src/memory/write.ts';
+import { exportMemories } from '#memory/backup';
+import { closeMemory, readMemory } from '#memory/connection';
+import { getMemories } from '#memory/get';
+import { checkMemory } from '#memory/health-check';
+import { searchMemory } from '#memory/search';
+import { memoryStats } from '#memory/stats';
+import { storeLocation } from '#memory/store/location';
+import { chooseJournal, type Store } from '#memory/store/open';
+import { createMemory } from '#memory/write';
 import { temporaryMemory } from '../temporary-memory.ts';
 import { connect } from './connect.ts';
 

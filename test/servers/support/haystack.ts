@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { eventsOfText } from '../../../src/logs/text-events.ts';
+import { eventsOfText } from '#formats/logs/text-events';
 import type { LogRow } from './clickhouse.ts';
 
 const ARCHIVE = fileURLToPath(new URL('../../../eval/recordings/subset.tar.gz', import.meta.url));

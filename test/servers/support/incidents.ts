@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { eventsOfText } from '../../../src/logs/text-events.ts';
+import { eventsOfText } from '#formats/logs/text-events';
 
 /** Sessions with one log file per node. */
 export const INCIDENTS = ['etcd-leader-cut-off', 'patroni-leader-cut-off', 'rabbitmq-one-link-lost'];

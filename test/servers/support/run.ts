@@ -1,15 +1,11 @@
 // Fetches and analyzes through the tools, as a host does.
 
-import { createAnalysisStore } from '../../../src/analyses/analysis-store.ts';
-import type {
-  AnalyzeLogsAnswer,
-  FetchTelemetryAnswer,
-  FetchTelemetryArguments,
-} from '../../../src/app/library/types.ts';
-import { callTool } from '../../../src/app/tools/call-tool.ts';
-import type { ToolContext, ToolSpec } from '../../../src/app/tools/define-tool.ts';
-import { TOOLS } from '../../../src/app/tools/index.ts';
-import { parseSources } from '../../../src/sources/config.ts';
+import { createAnalysisStore } from '#analysis/query/analysis-store';
+import type { AnalyzeLogsAnswer, FetchTelemetryAnswer, FetchTelemetryArguments } from '#app/library/types';
+import { callTool } from '#app/tools/call-tool';
+import type { ToolContext, ToolSpec } from '#app/tools/define-tool';
+import { TOOLS } from '#app/tools/index';
+import { parseSources } from '#sources/config';
 
 /** A tool's answer. Rejects with its error message. */
 export async function runTool<Answer>(name: string, args: object, context: Partial<ToolContext> = {}) {

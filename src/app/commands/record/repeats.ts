@@ -1,11 +1,11 @@
 /** Shows the progress and the result of `dsdebug record --repeat`. */
 
 import { join } from 'node:path';
-import { counted } from '../../../common/plural.ts';
-import { pathOperand, shellQuote } from '../../../common/safety/command-line.ts';
-import { sanitizeLines } from '../../../common/safety/safe-output.ts';
-import { SUBFOLDERS } from '../../../experiments/recording/folders.ts';
-import type { Repeats } from '../../../experiments/repeats.ts';
+import { counted } from '#common/plural';
+import { pathOperand, shellQuote } from '#common/safety/command-line';
+import { sanitizeLines } from '#common/safety/safe-output';
+import { SUBFOLDERS } from '#experiments/recording/folders';
+import type { Repeats } from '#experiments/repeats';
 import type { Terminal } from '../define-command.ts';
 import { runProgram } from '../program.ts';
 

@@ -1,12 +1,12 @@
 /** Runs `dsdebug record`. Standard output is the command's, the variables if there is none, or the result of repeats. */
 
 import { once } from 'node:events';
-import { counted } from '../../../common/plural.ts';
-import { pathOperand, shellQuote } from '../../../common/safety/command-line.ts';
-import { assignmentFor } from '../../../common/safety/shell-syntax.ts';
-import { describeFaults } from '../../../experiments/faults/describe.ts';
-import type { CommandOutcome, Recorder } from '../../../experiments/recording/recorder.ts';
-import { Repeats } from '../../../experiments/repeats.ts';
+import { counted } from '#common/plural';
+import { pathOperand, shellQuote } from '#common/safety/command-line';
+import { assignmentFor } from '#common/safety/shell-syntax';
+import { describeFaults } from '#experiments/faults/describe';
+import type { CommandOutcome, Recorder } from '#experiments/recording/recorder';
+import { Repeats } from '#experiments/repeats';
 import type { Terminal } from '../define-command.ts';
 import { printRepeats, progressBar } from './repeats.ts';
 import { Session } from './session.ts';

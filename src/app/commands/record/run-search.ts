@@ -1,18 +1,13 @@
 /** Runs `dsdebug provoke`. */
 
-import { ACTIONS, type Action } from '../../../common/fault.ts';
-import { unknownValue } from '../../../common/nearest-name.ts';
-import { maskArguments } from '../../../common/safety/mask-secrets.ts';
-import { checkOutputPath, writeOutput } from '../../../common/safety/output-file.ts';
-import { mapStrings, sanitizeLine } from '../../../common/safety/safe-output.ts';
-import { UserError } from '../../../common/user-error.ts';
-import {
-  chooseActions,
-  DEFAULT_MAX_MS,
-  Provocation,
-  type ProvokeSettings,
-} from '../../../experiments/provocation.ts';
-import { renderAnswer } from '../../../experiments/search/answer.ts';
+import { ACTIONS, type Action } from '#common/fault';
+import { unknownValue } from '#common/nearest-name';
+import { maskArguments } from '#common/safety/mask-secrets';
+import { checkOutputPath, writeOutput } from '#common/safety/output-file';
+import { mapStrings, sanitizeLine } from '#common/safety/safe-output';
+import { UserError } from '#common/user-error';
+import { chooseActions, DEFAULT_MAX_MS, Provocation, type ProvokeSettings } from '#experiments/provocation';
+import { renderAnswer } from '#experiments/search/answer';
 import type { CommandInput, Terminal } from '../define-command.ts';
 import { SYSTEM_OPTIONS } from './options.ts';
 import { Session } from './session.ts';
@@ -42,7 +37,7 @@ export async function provoke(input: CommandInput, terminal: Terminal): Promise<
   const safe = mapStrings(answer, (text, field) => (field.endsWith('command') ? text : sanitizeLine(text)));
   terminal.out(input.flag('json') ? `${JSON.stringify(safe, null, 2)}\n` : renderAnswer(safe));
   if (reportPath !== undefined) {
-    const { renderReport } = await import('../../../experiments/search/report.ts');
+    const { renderReport } = await import('#experiments/search/report');
     await writeOutput(
       reportPath,
       renderReport(answer, provocation.found, /\.html$/i.test(reportPath)),

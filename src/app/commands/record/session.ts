@@ -1,8 +1,8 @@
 /** A recorder on the command line: its messages, its line of progress, and the signals that interrupt it. */
 
 import { setFlagsFromString } from 'node:v8';
-import type { ProcessOutcomes } from '../../../experiments/recording/folder.ts';
-import { Recorder, type RecordingSettings } from '../../../experiments/recording/recorder.ts';
+import type { ProcessOutcomes } from '#experiments/recording/folder';
+import { Recorder, type RecordingSettings } from '#experiments/recording/recorder';
 import type { Terminal } from '../define-command.ts';
 import { StatusLine } from './status-line.ts';
 

@@ -1,11 +1,11 @@
 /** Checks the options of `dsdebug record`. */
 
 import { resolve, sep } from 'node:path';
-import { parseFault } from '../../../catalog/patterns/parse-settings.ts';
-import { distinct } from '../../../common/collections.ts';
-import { UserError } from '../../../common/user-error.ts';
-import { MAX_RUNS, MAX_SECONDS } from '../../../experiments/arguments.ts';
-import type { RecordingSettings } from '../../../experiments/recording/recorder.ts';
+import { parseFault } from '#catalog/patterns/parse-settings';
+import { distinct } from '#common/collections';
+import { UserError } from '#common/user-error';
+import { MAX_RUNS, MAX_SECONDS } from '#experiments/arguments';
+import type { RecordingSettings } from '#experiments/recording/recorder';
 import {
   checkSystem,
   MAX_PORT,
@@ -16,7 +16,7 @@ import {
   type ServiceSpec,
   type System,
   type TapSpec,
-} from '../../../experiments/system.ts';
+} from '#experiments/system';
 import type { CommandInput } from '../define-command.ts';
 
 export interface RecordSettings extends RecordingSettings {

@@ -1,13 +1,13 @@
 /** Turns the body of an OTLP request into a line of OTLP JSON. */
 
 import { gunzipSync } from 'node:zlib';
-import { groupBy } from '../../../common/collections.ts';
-import { grouped } from '../../../common/format-numbers.ts';
-import { elementsOf, isObject, type JsonObject, membersOf } from '../../../common/json.ts';
-import { errorCode, errorMessage } from '../../../common/problems.ts';
-import { MIB } from '../../../common/quantity.ts';
-import { decodeExport } from '../../../input/otlp/protobuf.ts';
-import { LISTS, type OtlpSignal, SIGNALS } from '../../../input/otlp/schema.ts';
+import { groupBy } from '#common/collections';
+import { grouped } from '#common/format-numbers';
+import { elementsOf, isObject, type JsonObject, membersOf } from '#common/json';
+import { errorCode, errorMessage } from '#common/problems';
+import { MIB } from '#common/quantity';
+import { decodeExport } from '#formats/otlp/protobuf';
+import { LISTS, type OtlpSignal, SIGNALS } from '#formats/otlp/schema';
 import type { Payload } from './protocol.ts';
 import { MAX_BODY_BYTES, Refusal, tooLarge } from './refusal.ts';
 

@@ -4,7 +4,7 @@
  * its handler, so the recording would pass for complete, and it has no limit on all messages that are arriving.
  */
 
-import type { OtlpSignal } from '../../../input/otlp/schema.ts';
+import type { OtlpSignal } from '#formats/otlp/schema';
 import { type ExportRequest, mediaType, type Protocol } from './protocol.ts';
 import { Refusal } from './refusal.ts';
 

@@ -1,8 +1,8 @@
 /** OTLP over HTTP: JSON or protobuf, with or without gzip. */
 
 import { finished, type Readable } from 'node:stream';
-import { encodeStatus } from '../../../input/otlp/protobuf.ts';
-import { SIGNALS } from '../../../input/otlp/schema.ts';
+import { encodeStatus } from '#formats/otlp/protobuf';
+import { SIGNALS } from '#formats/otlp/schema';
 import { type ExportRequest, mediaType, type Protocol } from './protocol.ts';
 import { Refusal } from './refusal.ts';
 

@@ -3,7 +3,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';
 import type { Writable } from 'node:stream';
-import type { OtlpSignal } from '../../../input/otlp/schema.ts';
+import type { OtlpSignal } from '#formats/otlp/schema';
 import type { Refusal } from './refusal.ts';
 
 export type ExportRequest = IncomingMessage | Http2ServerRequest;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorMessage } from '../../../common/problems.ts';
-import type { OtlpSignal } from '../../../input/otlp/schema.ts';
+import { errorMessage } from '#common/problems';
+import type { OtlpSignal } from '#formats/otlp/schema';
 import type { Folders } from '../folders.ts';
 import { firstReadyMs, readExport, splitExport } from './export-body.ts';
 import { GRPC, isGrpc } from './grpc.ts';

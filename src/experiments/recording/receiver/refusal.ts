@@ -1,4 +1,4 @@
-import { MIB } from '../../../common/quantity.ts';
+import { MIB } from '#common/quantity';
 
 /** The limit on a body, as sent and unpacked. */
 export const MAX_BODY_BYTES: number = 16 * MIB;

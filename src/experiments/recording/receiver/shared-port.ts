@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { createServer as createHttp1Server } from 'node:http';
 import { createServer as createHttp2Server } from 'node:http2';
 import { createServer, type Socket } from 'node:net';
-import { errorCode, errorReason } from '../../../common/problems.ts';
-import { MIB } from '../../../common/quantity.ts';
-import { UserError } from '../../../common/user-error.ts';
+import { errorCode, errorReason } from '#common/problems';
+import { MIB } from '#common/quantity';
+import { UserError } from '#common/user-error';
 import type { ExportRequest, ExportResponse } from './protocol.ts';
 
 /** The start of the preface of HTTP/2. HTTP/1 has no such method. */

@@ -1,8 +1,8 @@
 /** What HTTP/1.1, HTTP/2 and WebSocket share: bodies, their compression, and the meaning of heads. */
 
 import { brotliDecompressSync, constants, unzipSync, type ZlibOptions } from 'node:zlib';
-import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
-import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
+import { REDACTED } from '#common/safety/secrets/redaction';
+import { isSecretName } from '#common/safety/secrets/secret-names';
 import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
 import { sizeWords, wordsOf } from './words.ts';
 

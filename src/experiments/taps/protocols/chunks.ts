@@ -1,5 +1,5 @@
 /** Bytes of no known protocol: each chunk is a message, with its size and its printable words. */
-import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
+import { REDACTED } from '#common/safety/secrets/redaction';
 import type { Dissector, Message, Side } from './dissector.ts';
 import { joinWords, sizeWords, wordsOf } from './words.ts';
 

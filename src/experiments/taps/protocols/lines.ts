@@ -1,5 +1,5 @@
 /** Protocols of lines: NATS, memcached, SMTP, FTP, IMAP, POP, and any other that answers a line with a line. */
-import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
+import { REDACTED } from '#common/safety/secrets/redaction';
 import type { Message } from './dissector.ts';
 import type { Input, Parser, Protocol } from './input.ts';
 import { commandWords } from './resp.ts';

@@ -3,8 +3,8 @@
  * offsets.
  */
 
-import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
-import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
+import { REDACTED } from '#common/safety/secrets/redaction';
+import { isSecretName } from '#common/safety/secrets/secret-names';
 import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
 import type { Input, Parser, Protocol } from './input.ts';
 import { Unanswered } from './unanswered.ts';

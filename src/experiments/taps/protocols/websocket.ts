@@ -3,7 +3,7 @@
  * keeps whole messages, inflates asynchronously and gives no offsets.
  */
 import { inflateRawSync } from 'node:zlib';
-import { REDACTED } from '../../../common/safety/secrets/redaction.ts';
+import { REDACTED } from '#common/safety/secrets/redaction';
 import { Body, decompressStart } from './body.ts';
 import { isMqttConnect } from './chunks.ts';
 import { type Input, NO_BYTES, type Parser } from './input.ts';

@@ -1,9 +1,9 @@
 /** Read-only queries over ClickHouse's HTTP interface, which end in all rows or in an error. */
 
 import { z } from 'zod';
-import { isObject, parseJson } from '../../../common/json.ts';
-import { UserError } from '../../../common/user-error.ts';
-import { LineSplitter } from '../../../input/files/line-splitter.ts';
+import { isObject, parseJson } from '#common/json';
+import { UserError } from '#common/user-error';
+import { LineSplitter } from '#formats/files/line-splitter';
 import { endpointOf } from '../../endpoint.ts';
 import { HttpClient, type HttpRequest, ServerSilent } from '../../http.ts';
 import { SliceSize } from '../../slices.ts';

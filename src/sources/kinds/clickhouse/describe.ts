@@ -1,7 +1,7 @@
 /** What a ClickHouse source holds: its tables, and the columns and map keys of one of them. */
 
 import { z } from 'zod';
-import { counted } from '../../../common/plural.ts';
+import { counted } from '#common/plural';
 import { labelListings } from '../../listings.ts';
 import { SliceSize } from '../../slices.ts';
 import {

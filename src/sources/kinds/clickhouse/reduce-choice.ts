@@ -1,7 +1,7 @@
 /** Chooses, from the counts of a step, the records that are worth fetching. Times are offsets from the step's start. */
 
-import { highestFirst, increment, sumBy } from '../../../common/counting.ts';
-import { median } from '../../../common/statistics/quantile.ts';
+import { highestFirst, increment, sumBy } from '#common/counting';
+import { median } from '#common/statistics/quantile';
 
 /** Records by time bucket. */
 export interface BucketCounts {

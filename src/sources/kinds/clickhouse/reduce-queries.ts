@@ -4,8 +4,8 @@
  */
 
 import { z } from 'zod';
-import { groupBy } from '../../../common/collections.ts';
-import { toNanos } from '../../../input/captures/log-entry.ts';
+import { groupBy } from '#common/collections';
+import { toNanos } from '#formats/captures/log-entry';
 import { type ClickHouseClient, hashOf, literal, number } from './client.ts';
 import type { RecordColumn } from './columns.ts';
 import type {

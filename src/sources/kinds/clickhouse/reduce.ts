@@ -6,15 +6,15 @@
 
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { groupBy } from '../../../common/collections.ts';
-import { increment, sum, sumBy } from '../../../common/counting.ts';
-import { iso } from '../../../common/iso.ts';
-import { counted } from '../../../common/plural.ts';
-import { MIB } from '../../../common/quantity.ts';
-import { UserError } from '../../../common/user-error.ts';
-import { countsEntry, type OmittedTemplate } from '../../../input/captures/counts.ts';
-import type { CaptureEntry, Missing } from '../../../input/captures/entry.ts';
-import { toNanos } from '../../../input/captures/log-entry.ts';
+import { groupBy } from '#common/collections';
+import { increment, sum, sumBy } from '#common/counting';
+import { iso } from '#common/iso';
+import { counted } from '#common/plural';
+import { MIB } from '#common/quantity';
+import { UserError } from '#common/user-error';
+import { countsEntry, type OmittedTemplate } from '#formats/captures/counts';
+import type { CaptureEntry, Missing } from '#formats/captures/entry';
+import { toNanos } from '#formats/captures/log-entry';
 import { SliceSize } from '../../slices.ts';
 import type { FetchedPage, FetchRequest, SourceConfig } from '../../source.ts';
 import { type ClickHouseClient, isServerLimit, number } from './client.ts';

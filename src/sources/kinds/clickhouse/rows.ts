@@ -4,12 +4,12 @@
  */
 
 import { z } from 'zod';
-import { sumBy } from '../../../common/counting.ts';
-import { digestOf, membersOf } from '../../../common/json.ts';
-import { counted } from '../../../common/plural.ts';
-import { UserError } from '../../../common/user-error.ts';
-import type { CaptureEntry, Missing } from '../../../input/captures/entry.ts';
-import { formatNanos, toNanos } from '../../../input/captures/log-entry.ts';
+import { sumBy } from '#common/counting';
+import { digestOf, membersOf } from '#common/json';
+import { counted } from '#common/plural';
+import { UserError } from '#common/user-error';
+import type { CaptureEntry, Missing } from '#formats/captures/entry';
+import { formatNanos, toNanos } from '#formats/captures/log-entry';
 import { SliceSize } from '../../slices.ts';
 import type { FetchedPage, FetchRequest } from '../../source.ts';
 import { flatten } from '../flatten.ts';

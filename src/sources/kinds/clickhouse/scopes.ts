@@ -1,8 +1,8 @@
 /** The tables that a call may choose. */
 
 import { z } from 'zod';
-import { listAndCount } from '../../../common/shorten.ts';
-import { UserError } from '../../../common/user-error.ts';
+import { listAndCount } from '#common/shorten';
+import { UserError } from '#common/user-error';
 import { type SourceConfig, UnknownName } from '../../source.ts';
 import { type ClickHouseClient, literal } from './client.ts';
 import { foldName } from './columns.ts';

@@ -1,7 +1,7 @@
 /** The selector language of ClickHouse sources: `column=value` pairs. */
 
-import { append } from '../../../common/collections.ts';
-import { UserError } from '../../../common/user-error.ts';
+import { append } from '#common/collections';
+import { UserError } from '#common/user-error';
 import { literal } from './client.ts';
 
 /** A column, perhaps with `['key']`; an operator; a quoted or bare value; a separator. */

@@ -1,7 +1,7 @@
 /** One fetch of spans and logs. The spans come first, because their examples decide which log lines come along. */
 
 import { z } from 'zod';
-import { UserError } from '../../../common/user-error.ts';
+import { UserError } from '#common/user-error';
 import type { FetchedPage, FetchRequest, SourceConfig } from '../../source.ts';
 import { type ClickHouseClient, literal, number } from './client.ts';
 import { fetchReduced, planReduction, type ReduceSizes } from './reduce.ts';

@@ -5,8 +5,8 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { distinct } from '../../../common/collections.ts';
-import { toNanos } from '../../../input/captures/log-entry.ts';
+import { distinct } from '#common/collections';
+import { toNanos } from '#formats/captures/log-entry';
 import type { SourceQuery } from '../../source.ts';
 import { type ClickHouseClient, hashOf, literal, number } from './client.ts';
 import { WORD_WITH_DIGIT } from './reduce-queries.ts';

@@ -1,8 +1,8 @@
 /** Divides each kind of span into periods, so that one example from each tells what happened. Times are buckets. */
 
-import { distinct, groupBy } from '../../../common/collections.ts';
-import { sumBy } from '../../../common/counting.ts';
-import { likelihoodRatio, limitFor } from '../../../common/statistics/change-test.ts';
+import { distinct, groupBy } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { likelihoodRatio, limitFor } from '#common/statistics/change-test';
 
 /** The spans of one operation with one outcome and band of duration. */
 export interface KindCounts {

@@ -1,7 +1,7 @@
 /** The span table of the OpenTelemetry exporter: its rows as OTLP spans, and what tells kinds of spans apart. */
 
-import { elementsOf, type JsonObject, membersOf } from '../../../common/json.ts';
-import type { CaptureEntry } from '../../../input/captures/entry.ts';
+import { elementsOf, type JsonObject, membersOf } from '#common/json';
+import type { CaptureEntry } from '#formats/captures/entry';
 import { flatten } from '../flatten.ts';
 import { type ClickHouseClient, identifier, literal } from './client.ts';
 import type { SelectedRow } from './rows.ts';

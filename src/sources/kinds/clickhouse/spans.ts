@@ -1,10 +1,10 @@
 /** Fetches whole traces: all that have a selected span in the window or, if those are too many, examples. */
 
 import { z } from 'zod';
-import { groupBy } from '../../../common/collections.ts';
-import { sumBy } from '../../../common/counting.ts';
-import { toNanos } from '../../../input/captures/log-entry.ts';
-import { writeStratum } from '../../../input/captures/stratum.ts';
+import { groupBy } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { toNanos } from '#formats/captures/log-entry';
+import { writeStratum } from '#formats/captures/stratum';
 import type { FetchedPage, FetchRequest, SourceQuery } from '../../source.ts';
 import { type ClickHouseClient, number } from './client.ts';
 import { fetchRows, type SelectedRow } from './rows.ts';

@@ -1,9 +1,9 @@
 /** Finds the time, node, text, level and fields of a log table, as SQL expressions. */
 
 import { z } from 'zod';
-import { truncateText } from '../../../common/shorten.ts';
-import { UserError } from '../../../common/user-error.ts';
-import { toNanos } from '../../../input/captures/log-entry.ts';
+import { truncateText } from '#common/shorten';
+import { UserError } from '#common/user-error';
+import { toNanos } from '#formats/captures/log-entry';
 import { type SourceConfig, UnknownName } from '../../source.ts';
 import { type ClickHouseClient, identifier, isServerLimit, number } from './client.ts';
 import {

@@ -1,8 +1,8 @@
 /** Reads the timestamped log of a container within a time window, from any position. */
 
 import { z } from 'zod';
-import { sumBy } from '../../../common/counting.ts';
-import type { Missing } from '../../../input/captures/entry.ts';
+import { sumBy } from '#common/counting';
+import type { Missing } from '#formats/captures/entry';
 import type { SourceQuery } from '../../source.ts';
 import { asRefusal } from './program.ts';
 

@@ -1,8 +1,8 @@
 /** The logs of several containers as pages, one log after the other in the order of their keys. */
 
 import { z } from 'zod';
-import { counted } from '../../../common/plural.ts';
-import { UserError } from '../../../common/user-error.ts';
+import { counted } from '#common/plural';
+import { UserError } from '#common/user-error';
 import type { FetchCursor, FetchedPage } from '../../source.ts';
 import { advance, type ContainerLog, type LineBatch, positionSchema, START } from './container-log.ts';
 

@@ -4,8 +4,8 @@ import type { ChildProcessByStdio } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { spawn } from 'cross-spawn';
 import type { z } from 'zod';
-import { errorCode } from '../../../common/problems.ts';
-import { UserError } from '../../../common/user-error.ts';
+import { errorCode } from '#common/problems';
+import { UserError } from '#common/user-error';
 import type { SourceContext } from '../../source.ts';
 
 const MAX_OUTPUT_BYTES = 256 * 2 ** 20;

@@ -1,7 +1,7 @@
 /** What Kubernetes and Docker report alike: events, objects, and what is not well. */
 
-import { listAndCount } from '../../../common/shorten.ts';
-import type { CaptureEntry } from '../../../input/captures/entry.ts';
+import { listAndCount } from '#common/shorten';
+import type { CaptureEntry } from '#formats/captures/entry';
 
 const TROUBLED_SHOWN = 6;
 

@@ -1,7 +1,7 @@
 /** The containers of an engine, without their commands, and which of them a selector means. */
 
 import { z } from 'zod';
-import { groupBy } from '../../../common/collections.ts';
+import { groupBy } from '#common/collections';
 import type { Program } from '../containers/program.ts';
 
 export const PROJECT_LABEL = 'com.docker.compose.project';

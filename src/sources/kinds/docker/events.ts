@@ -1,7 +1,7 @@
 /** The starts, exits, kills and health changes of containers, and the removed containers that they reveal. */
 
 import { z } from 'zod';
-import { iso } from '../../../common/iso.ts';
+import { iso } from '#common/iso';
 import type { FetchedPage, SourceQuery } from '../../source.ts';
 import type { Program } from '../containers/program.ts';
 import { eventEntries } from '../containers/reports.ts';

@@ -1,10 +1,10 @@
 /** Docker and Compose, through the user's docker: the events, states and logs of the selected containers. */
 
 import { z } from 'zod';
-import { distinct } from '../../../common/collections.ts';
-import { counted } from '../../../common/plural.ts';
-import { UserError } from '../../../common/user-error.ts';
-import { nodePath } from '../../../input/files/node-paths.ts';
+import { distinct } from '#common/collections';
+import { counted } from '#common/plural';
+import { UserError } from '#common/user-error';
+import { nodePath } from '#formats/files/node-paths';
 import { countedListing, labelListings } from '../../listings.ts';
 import {
   type FetchedPage,

@@ -1,8 +1,8 @@
 /** The saved states of containers, in the shape of `docker inspect`. */
 
-import { maskSecrets } from '../../../common/safety/mask-secrets.ts';
-import { maskAssignment } from '../../../common/safety/mask-settings.ts';
-import type { CaptureEntry } from '../../../input/captures/entry.ts';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { maskAssignment } from '#common/safety/mask-settings';
+import type { CaptureEntry } from '#formats/captures/entry';
 import { objectsEntry } from '../containers/reports.ts';
 import { type DockerContainer, PROJECT_LABEL } from './containers.ts';
 

@@ -3,11 +3,11 @@
  * because a pod may call any Service of its namespace by a name that only its code or a ConfigMap holds.
  */
 
-import { distinct } from '../../../common/collections.ts';
-import { asString, membersOf, objectsIn, parseJson } from '../../../common/json.ts';
-import { counted } from '../../../common/plural.ts';
-import { listAndCount } from '../../../common/shorten.ts';
-import type { Missing } from '../../../input/captures/entry.ts';
+import { distinct } from '#common/collections';
+import { asString, membersOf, objectsIn, parseJson } from '#common/json';
+import { counted } from '#common/plural';
+import { listAndCount } from '#common/shorten';
+import type { Missing } from '#formats/captures/entry';
 import { asRefusal, CommandRefusal, type Program } from '../containers/program.ts';
 import { isList, knownNamespaces, NAMESPACE } from './inventory.ts';
 import { namespaceFlags, type Pod, podsIn } from './pods.ts';

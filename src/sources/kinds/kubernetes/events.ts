@@ -1,8 +1,8 @@
 /** The events of the selected pods, of what they depend on and of their machines, and the deleted pods that they reveal. */
 
 import { z } from 'zod';
-import { distinct, groupBy } from '../../../common/collections.ts';
-import type { Missing } from '../../../input/captures/entry.ts';
+import { distinct, groupBy } from '#common/collections';
+import type { Missing } from '#formats/captures/entry';
 import type { FetchRequest } from '../../source.ts';
 import { asRefusal, type Program } from '../containers/program.ts';
 import { getItems, namespaceFlags, type Pod, podsIn, timeOf, workloadOf } from './pods.ts';

@@ -1,9 +1,9 @@
 /** Kubernetes, through the user's kubectl: the events and logs of the selected pods, and the objects around them. */
 
 import { z } from 'zod';
-import { counted } from '../../../common/plural.ts';
-import { UserError } from '../../../common/user-error.ts';
-import type { Missing } from '../../../input/captures/entry.ts';
+import { counted } from '#common/plural';
+import { UserError } from '#common/user-error';
+import type { Missing } from '#formats/captures/entry';
 import type { FetchedPage, FetchRequest, SourceKind } from '../../source.ts';
 import { ContainerLog, LARGE_LOG_CHARS, RESTARTED } from '../containers/container-log.ts';
 import { logCursorSchema, logPages, parseCursor } from '../containers/log-pages.ts';

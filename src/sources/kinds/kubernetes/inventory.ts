@@ -1,10 +1,10 @@
 /** The namespaces that a call may read, and what they hold. */
 
 import { z } from 'zod';
-import { distinct } from '../../../common/collections.ts';
-import { sumBy } from '../../../common/counting.ts';
-import { counted } from '../../../common/plural.ts';
-import { UserError } from '../../../common/user-error.ts';
+import { distinct } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { counted } from '#common/plural';
+import { UserError } from '#common/user-error';
 import { countedListing, labelListings } from '../../listings.ts';
 import { type SourceDescription, type SourceQuery, UnknownName } from '../../source.ts';
 import { asRefusal, type Program } from '../containers/program.ts';

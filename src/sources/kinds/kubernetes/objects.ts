@@ -1,10 +1,10 @@
 /** The objects of some namespaces, and the nodes, as one file for each kind and namespace. */
 
 import { z } from 'zod';
-import { groupBy } from '../../../common/collections.ts';
-import { asNumber, type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
-import { errorMessage } from '../../../common/problems.ts';
-import type { CaptureEntry } from '../../../input/captures/entry.ts';
+import { groupBy } from '#common/collections';
+import { asNumber, type JsonObject, membersOf, objectsIn } from '#common/json';
+import { errorMessage } from '#common/problems';
+import type { CaptureEntry } from '#formats/captures/entry';
 import type { FetchedPage } from '../../source.ts';
 import { CommandRefusal, type Program } from '../containers/program.ts';
 import { objectsEntry } from '../containers/reports.ts';

@@ -1,8 +1,8 @@
 /** The selected pods, and which runs of their containers have a log in a time window. */
 
 import { z } from 'zod';
-import { counted } from '../../../common/plural.ts';
-import type { Missing } from '../../../input/captures/entry.ts';
+import { counted } from '#common/plural';
+import type { Missing } from '#formats/captures/entry';
 import type { FetchRequest } from '../../source.ts';
 import type { Program } from '../containers/program.ts';
 

@@ -1,9 +1,9 @@
 /** What is saved of a Kubernetes object: its specification and status, without credentials and bulk. */
 
-import { pick } from '../../../common/collections.ts';
-import { elementsOf, isObject, type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
-import { maskSecrets } from '../../../common/safety/mask-secrets.ts';
-import { maskCommandLine, maskSetting } from '../../../common/safety/mask-settings.ts';
+import { pick } from '#common/collections';
+import { elementsOf, isObject, type JsonObject, membersOf, objectsIn } from '#common/json';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { maskCommandLine, maskSetting } from '#common/safety/mask-settings';
 
 export const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision';
 const METADATA = [

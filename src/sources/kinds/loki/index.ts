@@ -1,9 +1,9 @@
 /** Logs from Grafana Loki, through `query_range`. */
 
 import * as z from 'zod';
-import { UserError } from '../../../common/user-error.ts';
-import type { CaptureEntry, Missing } from '../../../input/captures/entry.ts';
-import { formatNanos, toNanos } from '../../../input/captures/log-entry.ts';
+import { UserError } from '#common/user-error';
+import type { CaptureEntry, Missing } from '#formats/captures/entry';
+import { formatNanos, toNanos } from '#formats/captures/log-entry';
 import { endpointOf } from '../../endpoint.ts';
 import { HttpClient, HttpError, ignoreRefusal, ResponseTooLarge } from '../../http.ts';
 import {

@@ -1,8 +1,8 @@
 /** What Loki's index knows about its streams. */
 
 import * as z from 'zod';
-import { sumBy } from '../../../common/counting.ts';
-import { UserError } from '../../../common/user-error.ts';
+import { sumBy } from '#common/counting';
+import { UserError } from '#common/user-error';
 import { type HttpClient, ignoreRefusal } from '../../http.ts';
 import type { LabelListing, SourceDescription } from '../../source.ts';
 import { byUsefulness } from '../log-record.ts';

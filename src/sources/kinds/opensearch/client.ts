@@ -2,11 +2,11 @@
 
 import { unescape as percentDecode } from 'node:querystring';
 import { z } from 'zod';
-import { parseJson } from '../../../common/json.ts';
-import { counted, countedOf } from '../../../common/plural.ts';
-import { listAndCount } from '../../../common/shorten.ts';
-import { UserError } from '../../../common/user-error.ts';
-import type { Missing } from '../../../input/captures/entry.ts';
+import { parseJson } from '#common/json';
+import { counted, countedOf } from '#common/plural';
+import { listAndCount } from '#common/shorten';
+import { UserError } from '#common/user-error';
+import type { Missing } from '#formats/captures/entry';
 import { endpointOf, type LoginVariables } from '../../endpoint.ts';
 import { HttpClient, HttpError, type HttpRequest } from '../../http.ts';
 import { type Environment, type SourceConfig, type SourceContext, UnknownName } from '../../source.ts';

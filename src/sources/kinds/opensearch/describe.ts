@@ -1,7 +1,7 @@
 /** The indices and keyword fields of a window, with their commonest values. */
 
-import { distinct } from '../../../common/collections.ts';
-import { increment } from '../../../common/counting.ts';
+import { distinct } from '#common/collections';
+import { increment } from '#common/counting';
 import type { SourceDescription, SourceQuery } from '../../source.ts';
 import { flatten } from '../flatten.ts';
 import { byUsefulness, roleOf } from '../log-record.ts';

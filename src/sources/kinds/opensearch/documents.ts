@@ -1,7 +1,7 @@
 /** Reads the documents of Filebeat and ECS, Fluent Bit, Logstash, Data Prepper and the OpenTelemetry exporters as logs. */
 
-import { membersOf, parseJson } from '../../../common/json.ts';
-import type { CaptureEntry } from '../../../input/captures/entry.ts';
+import { membersOf, parseJson } from '#common/json';
+import type { CaptureEntry } from '#formats/captures/entry';
 import type { SourceConfig } from '../../source.ts';
 import { flatten } from '../flatten.ts';
 import { recordEntry, roleOf, splitFields } from '../log-record.ts';

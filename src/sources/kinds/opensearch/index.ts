@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { counted } from '../../../common/plural.ts';
+import { counted } from '#common/plural';
 import type { FetchedPage, FetchRequest, SourceKind } from '../../source.ts';
 import { SearchClient, type SearchHit } from './client.ts';
 import { describeIndices } from './describe.ts';

@@ -1,7 +1,7 @@
 /** Pages through a window of a point in time with `search_after`. */
 
-import { UserError } from '../../../common/user-error.ts';
-import type { Missing } from '../../../input/captures/entry.ts';
+import { UserError } from '#common/user-error';
+import type { Missing } from '#formats/captures/entry';
 import { HttpError } from '../../http.ts';
 import { SliceSize } from '../../slices.ts';
 import type { PointInTime, SearchHit } from './client.ts';

@@ -1,0 +1,143 @@
+/** The verdict on a run without an incident. */
+
+import { distinct, maxBy } from '#common/collections';
+import { sum, sumBy } from '#common/counting';
+import { contains } from '#common/interval';
+import { counted, plural } from '#common/plural';
+import { quoteLine } from '#common/safety/quote-line';
+import { periodOf } from '#common/time-order';
+import type { Behavior, Change } from '../changes/change.ts';
+import { byStart, isBackground, isComplaint, isError } from '../changes/change.ts';
+import type { Shift } from '../changes/shifts.ts';
+import { isLastingRise, valueWithUnit } from '../changes/shifts.ts';
+import { untilLastRise } from '../changes/totals.ts';
+import { AFTERMATH_MS } from '../faults/causes.ts';
+import type { Judged } from '../faults/judge.ts';
+import type { FactOf } from '../observed.ts';
+import { factsOf } from '../observed.ts';
+import { askedRows, describeAskedTime } from '../run/asked-time.ts';
+import { COMPLAINT } from '../run/gravity.ts';
+import { recordsOf } from '../run/omitted.ts';
+import type { Run } from '../run/run.ts';
+import { blindSpotOf, countsOf, describeAmount } from './coverage.ts';
+import type { RowWriter } from './row-writer.ts';
+import { describeFact, sectionOf } from './sentences/describe-fact.ts';
+import { quoted, SHORT_QUOTE_CHARS } from './sentences/wording.ts';
+import { gravestRow } from './value-split.ts';
+
+const EXCUSES: Partial<Record<Behavior, string>> = {
+  usual: 'in the baseline too',
+  expected: 'as expected',
+  'start-up': 'at a logged start',
+  teardown: 'after a logged stop',
+  'planned restart': 'during a planned restart',
+  injected: 'during an injected fault',
+};
+/** Facts that rule out "No failure", although they may have done no harm. */
+const NOTABLE = ['downtime', 'loss', 'work', 'request-change', 'silent-node'] as const;
+
+/** Whether the time in question has nothing that could show a failure. */
+export function isEmpty(judged: Judged): boolean {
+  const { run, question } = judged;
+  const { failedSpans: _, ...counts } = countsOf(judged);
+  return askedRows(run, question, run.rows).length + sum(Object.values(counts)) === 0;
+}
+
+/** @param isDoubtful whether the verdict has already said something that rules out an all-clear */
+export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWriter): string[] {
+  const { run, question, metrics } = judged;
+  const rise = judged.shifts.find(isLastingRise);
+  if (rise !== undefined) return [`No error stands out, but ${describeRise(rise, writer)}`];
+  const apart = judged.facts.find((fact) => sectionOf(fact) === 'peers');
+  if (apart !== undefined) return [`No error stands out, but ${describeFact(run, apart).sentence}`];
+  const noticed = factsOf(judged, 'downtime', 'leaders').find((fact) => isNoticed(judged, fact));
+  if (noticed !== undefined) return [`No error stands out. ${describeFact(run, noticed).sentence}`];
+  const amount =
+    `${describeAmount(judged, askedRows(run, question, run.rows))} ${describeAskedTime(question)}`.trim();
+  if (isDoubtful) return [`Nothing stands out in the ${amount} that could be read`];
+  const change = run.rows.length === 0 && metrics.doubtful && describeFact(run, metrics.doubtful).row;
+  const blindSpot =
+    blindSpotOf(judged) ?? (change && `the metrics do not tell whether this did harm: ${change}`);
+  if (blindSpot) return [`Undecided: no error stands out in ${amount}, but ${blindSpot}`];
+  if (isEmpty(judged)) return [`Undecided: the input has no records ${describeAskedTime(question)}`.trim()];
+  const complaints = complaintsOf(judged);
+  const [excused = [], steady = []] = [true, false].map((isExcused) =>
+    complaints.filter((own) => isError(own) && own.behavior in EXCUSES === isExcused),
+  );
+  const { failedSpans = 0 } = countsOf(judged);
+  const { areFailuresUsual, rejectedSpans } = judged.requests;
+  const notable = [...factsOf(judged, ...NOTABLE), metrics.doubtful ?? []].flat().slice(0, 1);
+  const rejections =
+    rejectedSpans > 0
+      ? [`${counted(rejectedSpans, 'span has', 'spans have')} a 4xx status or its gRPC equal`]
+      : [];
+  if (complaints.length + failedSpans + notable.length === 0)
+    return [
+      `No failure found in ${amount}${run.rows.length > 0 ? ': no errors or warnings' : ''}`,
+      ...rejections,
+    ];
+  const records = (own: readonly Change[]): number => sumBy(own, ({ rows }) => recordsOf(run, rows));
+  const errors = (own: readonly Change[]): string =>
+    `${counted(records(own), 'error')} ${plural(records(own), 'occurs', 'occur')}`;
+  const chief = maxBy(steady, ({ rows }) => rows.length);
+  const { message } = factsOf(judged, 'failed-spans')[0]?.example ?? {};
+  const spanQuote = message ? `, such as with "${quoteLine(message, SHORT_QUOTE_CHARS)}"` : '';
+  const clauses = [
+    chief &&
+      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, gravestRow(run, chief), SHORT_QUOTE_CHARS)}`,
+    failedSpans > 0 &&
+      `${counted(failedSpans, 'span')} failed${areFailuresUsual ? ', as in the baseline' : spanQuote}`,
+    excused.length > 0 &&
+      `${errors(excused)} ${distinct(excused.map(({ behavior }) => EXCUSES[behavior])).join(' or ')}`,
+    steady.length + excused.length === 0 && run.rows.length > 0 && 'no errors',
+    run.rows.length > 0 &&
+      describeWarnings(
+        run,
+        complaints.filter((own) => !isError(own)),
+      ),
+  ];
+  const told = clauses.filter(Boolean).join('; ');
+  return [
+    `${chief || (failedSpans > 0 && !areFailuresUsual) ? 'No change' : 'No incident'} in ${amount}${told && `: ${told}`}`,
+    ...notable.map((fact) => `Unusual: ${describeFact(run, fact).sentence}`),
+  ];
+}
+
+/** Whether a new warning begins or ends at a silence or an election. Alone, each is part of many healthy runs. */
+function isNoticed({ changes }: Judged, fact: FactOf<'downtime' | 'leaders'>): boolean {
+  const periods =
+    fact.type === 'leaders'
+      ? fact.leadership.electionsMs.map((timeMs) => ({ startMs: timeMs, endMs: timeMs }))
+      : [fact.downtime].flatMap(({ type, period }) => (type === 'silence' ? period : []));
+  const fresh = changes.filter((change) => isComplaint(change) && !isBackground(change));
+  const times = fresh.flatMap(({ period }) => (period ? [period.startMs, period.endMs] : []));
+  return periods.some((period) => times.some((timeMs) => contains(period, timeMs, AFTERMATH_MS)));
+}
+
+/** Each with its records in the time in question. A kind that surges at another time is steady in this one. */
+function complaintsOf({ run, question, changes, tests }: Judged): Change[] {
+  const byKind = new Map(changes.map((change) => [change.log, change]));
+  return run.kinds.flatMap((log): Change | [] => {
+    const { behavior = 'steady', rows: own = untilLastRise(run, log) ?? log.rows } = byKind.get(log) ?? {};
+    const rows = log.gravity >= COMPLAINT ? askedRows(run, question, own) : undefined;
+    return rows?.length && !rows.every(tests.isOfRunner)
+      ? { behavior, log, rows, period: periodOf(run.table, rows) }
+      : [];
+  });
+}
+
+function describeWarnings(run: Run, warnings: readonly Change[]): string {
+  const fresh = warnings.filter(({ behavior }) => behavior === 'new' || behavior === 'surge').sort(byStart);
+  const [first] = fresh;
+  if (first?.period === undefined) return 'no new warnings';
+  const records = sumBy(fresh, ({ rows }) => recordsOf(run, rows));
+  const example = quoted(run, gravestRow(run, first), SHORT_QUOTE_CHARS);
+  return `${counted(records, 'new warning')}, the first at ${run.clock.at(first.period.startMs)}, like ${example}`;
+}
+
+function describeRise(shift: Shift, writer: RowWriter): string {
+  const { label, rows, period, before, during } = shift;
+  const names = writer.names(rows);
+  const medians = `${valueWithUnit(during, shift)} ${writer.clock.during(period)}, and ${valueWithUnit(before, shift)} before`;
+  return `the median of "${label}"${names && ` on ${names}`} was ${medians}`;
+}

@@ -1,0 +1,161 @@
+/** What an analysis read, and what it lacks. */
+
+import { distinct } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { type Period, spanOf } from '#common/interval';
+import { iso } from '#common/iso';
+import { counted } from '#common/plural';
+import { listAndCount } from '#common/shorten';
+import type { Rows } from '#common/time-order';
+import type { WarningTopic } from '#formats/logs/event';
+import { MAX_KEPT_LINES } from '#formats/logs/parsers/records/open-record';
+import { listFileWarnings } from '#telemetry/table/file-warnings';
+import type { Form } from '#telemetry/table/table';
+import type { Judged } from '../faults/judge.ts';
+import type { Coverage } from '../run/observations.ts';
+import type { Run } from '../run/run.ts';
+
+/** Files that were not understood can change the result from this share of the bytes of all logs. Less is a warning. */
+const MISREAD_SHARE = 0.1;
+/** Longer lists of files are only counted. */
+const MAX_NAMES_CHARS = 120;
+
+/** Why the result is partial, as clauses. Empty if it is complete. */
+export function gapsOf({ run, sources, incident, tests }: Judged): string[] {
+  const reports = run.table.files.flatMap(({ log, report }) =>
+    run.aside.files.has(log.name) || tests.reports.has(log.name) ? [] : (report ?? []),
+  );
+  // Plain lines, such as the output of a script, were all read. They only rule out an all-clear.
+  const misread = reports.filter(
+    ({ misread }) => misread && !(misread.isPlain && (incident || tests.files.has(misread.file))),
+  );
+  const bytesOf = (own: typeof reports): number => sumBy(own, ({ bytes }) => bytes);
+  const names = misread.map((report) => `${report.misread?.file} (${report.misread?.reason})`);
+  const isMisread = misread.length > 0 && bytesOf(misread) >= MISREAD_SHARE * bytesOf(reports);
+  return [
+    ...run.loaded.gaps,
+    ...limitsReached(run),
+    ...(isMisread ? [`not understood: ${listAndCount(names, 1)}`] : []),
+    ...(run.unjudged > 0
+      ? [`the time ran out before the outcome of ${counted(run.unjudged, 'record')} was read`]
+      : []),
+    ...sources.flatMap(({ gaps = [] }) => gaps),
+  ];
+}
+
+/** The limits that left the text of some records unread. */
+function limitsReached({ table, rowsByForm, placeOf }: Run): string[] {
+  const rowsOf = (isLimited: (form: Form) => boolean): Rows[] =>
+    table.forms.filter(isLimited).flatMap(({ id }) => (rowsByForm[id]?.length ? [rowsByForm[id]] : []));
+  const unread = sumBy(
+    rowsOf(({ isOverflow }) => isOverflow),
+    ({ length }) => length,
+  );
+  const cut = rowsOf(({ isCut }) => isCut)[0]?.[0];
+  const place = cut === undefined ? undefined : placeOf(cut);
+  return [
+    unread > 0 &&
+      `the limit of ${counted(table.limits.forms, 'different line')} was reached, so ${counted(unread, 'record')} could only be counted; pass fewer files`,
+    place !== undefined &&
+      `only ${counted(MAX_KEPT_LINES, 'line')} of the record at ${place.file}:${place.line} were read`,
+  ].filter((clause) => clause !== false);
+}
+
+/** A sentence on what the counts of an answer mean if its input is a reduced capture. None otherwise. */
+export function describeReduction({ run }: Judged): string[] {
+  if (run.omitted.records === 0) {
+    // Only its spans were reduced.
+    const isReduced = run.loaded.inputs.captures.some(({ manifest }) => manifest?.reduced !== undefined);
+    return isReduced ? ['The spans are examples: only counts marked "about" are of all requests'] : [];
+  }
+  return [
+    `The source only counted ${counted(run.omitted.records, 'further record')}: counts marked "about" include them, others may not, and ids and request lines were not checked`,
+  ];
+}
+
+export function warningsOf(
+  { run, question, sources, tests }: Judged,
+  without: readonly WarningTopic[] = [],
+): string[] {
+  const { inputWarnings, fileWarnings } = run.loaded;
+  const ofLogs = listFileWarnings(
+    fileWarnings.filter(({ name }) => !run.aside.files.has(name) && !tests.reports.has(name)),
+    without,
+  );
+  return [...inputWarnings, ...ofLogs, ...[question, ...sources].flatMap(({ warnings = [] }) => warnings)];
+}
+
+/** The numbers of spans, series, objects and dumps that were read. */
+export function countsOf({ sources }: Judged): NonNullable<Coverage['counts']> {
+  return Object.assign({}, ...sources.map(({ counts }) => counts));
+}
+
+/** `7,385 records and 12 objects` */
+export function describeAmount(diagnosis: Judged, rows = diagnosis.run.rows): string {
+  const { spans = 0, series = 0, objects = 0, dumps = 0 } = countsOf(diagnosis);
+  const parts = [
+    counted(rows.length, 'record'),
+    counted(spans, 'span'),
+    counted(series, 'metric series', 'metric series'),
+    counted(objects, 'object'),
+    counted(dumps, 'dump'),
+  ];
+  return parts.filter((part) => !part.startsWith('0 ')).join(', ') || '0 records';
+}
+
+/** From the first to the last time of the records, the spans and the series. */
+export function periodRead({ run, metrics }: Judged): Period | undefined {
+  const periods = [run.period ?? [], run.telemetry.spans.store.period(), metrics.period ?? []].flat();
+  return periods.length > 0 ? spanOf(periods) : undefined;
+}
+
+/** `Read 7,385 records, 2026-11-03 14:00:00 to 14:06:30 UTC: api.log, db-1.log` */
+export function describeReading(diagnosis: Judged): string {
+  const { table, loaded, clock } = diagnosis.run;
+  const period = periodRead(diagnosis);
+  const names = distinct(
+    table.files.map(({ log }) => log.name),
+    loaded.inputs.others.map(({ name }) => name),
+  );
+  const files = names.join(', ').length <= MAX_NAMES_CHARS ? names.join(', ') : counted(names.length, 'file');
+  if (period === undefined) return `Read ${describeAmount(diagnosis)}${files && `: ${files}`}`;
+  const [start = '', end = ''] = [period.startMs, period.endMs].map((ms) =>
+    iso(ms).slice(0, 19).replace('T', ' '),
+  );
+  const isOneDay = start.slice(0, 10) === end.slice(0, 10);
+  const isZoneAssumed = loaded.fileWarnings.some(({ warnings }) =>
+    warnings.some(({ topic }) => topic === 'assumed-zone' || topic === 'fitting-zone'),
+  );
+  const zone = isZoneAssumed ? 'UTC (assumed)' : 'UTC';
+  const times = isOneDay
+    ? `${start} to ${end.slice(11)} ${zone}`
+    : `${start} to ${end} ${zone} (times without a date are on ${clock.day})`;
+  return `Read ${describeAmount(diagnosis)}, ${times}: ${files}`;
+}
+
+/** The warnings that the page has not said in fewer words. */
+export function notesOf(diagnosis: Judged): string[] {
+  // Plain lines were all read, and so only matter to an all-clear.
+  return warningsOf(diagnosis, diagnosis.incident ? ['assumed-zone', 'plain-lines'] : ['assumed-zone']);
+}
+
+/** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */
+export function blindSpotOf({ run, sources, tests }: Judged): string | undefined {
+  const half = run.rows.length / 2;
+  if (half === 0) return sources.find(({ blindSpot }) => blindSpot)?.blindSpot;
+  // A hang logs nothing, so quiet logs do not make up for a dump that could hide one.
+  const ofDumps = sources.find(({ counts }) => counts?.dumps)?.blindSpot;
+  if (ofDumps !== undefined) return ofDumps;
+  if (sources.some(({ counts = {} }) => (counts.spans ?? 0) + (counts.series ?? 0) > half)) return undefined;
+  const hasTotals = tests.facts.every((fact) => fact.type === 'test-totals' && fact.isComplete);
+  if (hasTotals && run.table.files.every(({ log }) => tests.files.has(log.name))) return undefined;
+  if (!run.isTimed) return 'most records have no time, so no change can be seen in them';
+  const isData = (rows: Rows): boolean => {
+    const { members, level, status } = run.table.formOf(rows[0] ?? 0);
+    return members !== undefined && level === undefined && status === undefined;
+  };
+  const data = sumBy(run.rowsByForm, (rows) => (rows.length > 0 && isData(rows) ? rows.length : 0));
+  return data > half
+    ? 'most records have neither a level nor a message, so a failure may not show as one'
+    : undefined;
+}

@@ -1,0 +1,116 @@
+/** Words what the recorder did: the faults that it injected, and the runs of a repeated command. */
+
+import { distinct, groupBy, maxBy } from '#common/collections';
+import { iso } from '#common/iso';
+import { quoteLine } from '#common/safety/quote-line';
+import { type FaultRecord, whyUnfired } from '#formats/files/recording-manifest';
+import { COMPLAINT } from '../run/gravity.ts';
+import { repeatsOf } from '../run/recordings.ts';
+import type { Run } from '../run/run.ts';
+import type { PageRow } from './page-rows.ts';
+
+const QUOTE_CHARS = { on: 80, at: 160, nearest: 100 };
+const NEAREST_SHOWN = 3;
+/** A timer may end this much early by the wall clock. */
+const TIMER_SLACK_MS = 10;
+const DONE = { hold: 'held', cut: 'cut', pause: 'paused', isolate: 'isolated', kill: 'killed' } as const;
+
+/** One fault, with its record from each run that had it. */
+interface Planned {
+  readonly fault: FaultRecord;
+  readonly records: readonly FaultRecord[];
+  readonly fired: readonly FaultRecord[];
+}
+
+function plannedFaults(run: Run): Planned[] {
+  const runs = run.loaded.inputs.recordings.filter(({ isRepeat, commandRun }) => !isRepeat || commandRun);
+  const keyOf = ({ action, on, nth, from, to, reply, ms, target }: FaultRecord): string =>
+    JSON.stringify([action, on, nth, from, to, reply, ms, target]);
+  // A run may have the same fault twice.
+  const all = runs.flatMap(({ faults = [] }) => faults.map((fault, i) => ({ fault, key: i + keyOf(fault) })));
+  return [...groupBy(all, ({ key }) => key).values()].flatMap((same) => {
+    const records = same.map(({ fault }) => fault);
+    const fired = records.filter((record) => record.fired);
+    const fault = fired[0] ?? maxBy(records, ({ matches = 0 }) => matches);
+    return fault ? { fault, records, fired } : [];
+  });
+}
+
+/** A sentence for each fault that fired in no run. Such a run tested nothing. */
+export function describeUnfired(run: Run): string[] {
+  return plannedFaults(run).flatMap(({ fault, records, fired }) => {
+    if (fired.length > 0) return [];
+    const { action, on, nearest = [] } = fault;
+    const runs = records.length > 1 ? ` in any of ${records.length} runs` : '';
+    const quotes = nearest.slice(0, NEAREST_SHOWN).map((text) => `"${quoteLine(text, QUOTE_CHARS.nearest)}"`);
+    const hint = quotes.length > 0 ? `. Nearest: ${quotes.join(', ')}` : '';
+    return `The ${action} on "${quoteLine(on, QUOTE_CHARS.on)}" did not fire${runs}: ${quoteLine(whyUnfired(fault))}${hint}`;
+  });
+}
+
+/** `500 ms`, or how long it really lasted in the runs that ended before it. */
+function describeDuration(plannedMs: number, fired: readonly FaultRecord[]): string {
+  const lasted = fired.map(({ fired_at = '', ended_at = '' }) => Date.parse(ended_at) - Date.parse(fired_at));
+  const known = lasted.filter((ms) => ms >= 0).sort((a, b) => a - b);
+  const [least, most = 0] = [known[0], known.at(-1)];
+  if (least === undefined) return `up to ${plannedMs} ms (its end was not recorded)`;
+  if (least >= plannedMs - TIMER_SLACK_MS) return `${plannedMs} ms`;
+  return `${distinct([least, Math.min(most, plannedMs)]).join(' to ')} ms (of ${plannedMs} ms; the run ended first)`;
+}
+
+/** `10:00:00.300 held 500 ms at test -> api #4: PUT /tasks/lint/owner`, for each fault that fired. */
+export function describeInjected(run: Run): string[] {
+  return plannedFaults(run).flatMap(({ fault, records, fired }) => {
+    if (fired.length === 0) return [];
+    const { action, ms, hit = [], at = fault.on, reply } = fault;
+    const whom =
+      action === 'hold' || action === 'cut' ? [] : distinct(fired.flatMap((own) => own.hit ?? hit));
+    const what = [
+      DONE[action],
+      quoteLine(whom.join(' or ')),
+      ms !== undefined && describeDuration(ms, fired),
+    ].filter(Boolean);
+    const text = `${what.join(' ')} at ${reply && !fault.at ? 'the reply to ' : ''}${quoteLine(at, QUOTE_CHARS.at)}`;
+    if (records.length > 1) return `${text}; fired in ${fired.length} of ${records.length} runs`;
+    const timeMs = Date.parse(fault.fired_at ?? '');
+    return Number.isNaN(timeMs) ? text : `${run.clock.at(timeMs)}${iso(timeMs).slice(19, 23)} ${text}`;
+  });
+}
+
+export function injectedRows(run: Run): PageRow[] {
+  return describeInjected(run).map((text, order) => ({
+    section: 'injected',
+    order,
+    isEssential: true,
+    noun: 'fact',
+    text: () => text,
+  }));
+}
+
+/** `The command failed in 4 of 5 runs`. Undefined unless a repeated command failed. */
+export function describeRepeats(run: Run): string | undefined {
+  const repeats = repeatsOf(run);
+  const failed = repeats.filter(({ failure }) => failure !== undefined).length;
+  return repeats.length > 1 && failed > 0
+    ? `The command failed in ${failed} of ${repeats.length} runs`
+    : undefined;
+}
+
+/** The gravest line of the first failed run's command, or else its last, of a kind that no passed run has. */
+export function failingRow(run: Run): number | undefined {
+  const repeats = repeatsOf(run);
+  const rowsOf = (path: string | undefined): number[] =>
+    run.table.files.flatMap(({ log, firstRow, endRow }) =>
+      log.path === path ? [...run.rows.filter((row) => row >= firstRow && row < endRow)] : [],
+    );
+  const passed = new Set(repeats.flatMap(({ failure, command }) => (failure ? [] : command?.log)));
+  const own = rowsOf(repeats.find(({ failure }) => failure)?.command?.log);
+  const telling = new Set(
+    distinct(own.map((row) => run.kindOf(row))).filter(
+      ({ rows }) => !rows.some((row) => passed.has(run.table.fileOf(row).log.path)),
+    ),
+  );
+  const rows = own.filter((row) => telling.has(run.kindOf(row)));
+  const gravest = maxBy(rows, (row) => run.kindOf(row).gravity);
+  return gravest !== undefined && run.kindOf(gravest).gravity >= COMPLAINT ? gravest : rows.at(-1);
+}

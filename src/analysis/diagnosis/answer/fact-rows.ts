@@ -1,0 +1,142 @@
+/** The rows of a page that state facts, in the order in which they get room. */
+
+import { distinct, groupBy } from '#common/collections';
+import { partsOf } from '../faults/fault.ts';
+import type { Judged } from '../faults/judge.ts';
+import { coincide } from '../faults/rules/from-rows.ts';
+import type { Suspect } from '../faults/suspects.ts';
+import type { Fact } from '../observed.ts';
+import type { Run } from '../run/run.ts';
+import { notesOf } from './coverage.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import { injectedRows } from './experiment.ts';
+import { titleOf } from './finding-rows.ts';
+import { describeMemory } from './memory-rows.ts';
+import type { PageRow } from './page-rows.ts';
+import { cite } from './row-writer.ts';
+import type { Topic } from './sentences/describe-fact.ts';
+import { describeFact, sectionOf, TOPICS } from './sentences/describe-fact.ts';
+import { nameAll } from './sentences/wording.ts';
+
+/** How many rows of a section get room before the records have their turn. */
+const FIRST = { facts: 2, notes: 2 };
+const FIRST_OF_TOPIC: Partial<Record<Topic, number>> = { objects: 4, tests: 5, spans: 3 };
+const MAX_REASONS = 2;
+
+const UNSEEN_TRIGGER =
+  'The logs do not show whether the same input or disturbance triggered the work this time.';
+
+/** The verdict has told the first sign already. */
+function verificationRows({ verification }: Diagnosis): PageRow[] {
+  if (verification === undefined) return [];
+  const { outcome, rows, worse, isTriggerSeen } = verification;
+  const describe = ({ what, before, after }: (typeof rows)[number]): string =>
+    `${what}: now ${after}; before ${before}`;
+  return [
+    ...rows.slice(1).map(describe),
+    ...worse.map((row) => `Worse: ${describe(row)}`),
+    ...(outcome === 'gone' && !isTriggerSeen ? [UNSEEN_TRIGGER] : []),
+  ].map((text, order) => ({
+    section: 'verification',
+    order,
+    isEssential: true,
+    noun: 'fact',
+    text: () => text,
+  }));
+}
+
+/** The rows before and after those that quote records. */
+export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: PageRow[] } {
+  const suspects = diagnosis.suspects.map(
+    (suspect, order): PageRow => ({
+      section: 'suspects',
+      order,
+      isEssential: order === 0,
+      text: () => describeSuspect(suspect, diagnosis),
+    }),
+  );
+  const memories = (diagnosis.memories ?? []).map(
+    (memory, order): PageRow => ({
+      section: 'memories',
+      order,
+      isEssential: order === 0,
+      text: () => describeMemory(memory),
+    }),
+  );
+
+  const facts = [...factsByTopic(diagnosis)].flatMap(([topic, own]) =>
+    own.map((fact, order) => factRow(topic, fact, order, diagnosis)),
+  );
+  const notes = notesOf(diagnosis).map(
+    (warning, order): PageRow => ({
+      section: 'notes',
+      order,
+      isEssential: false,
+      noun: 'note',
+      text: () => warning,
+    }),
+  );
+  return {
+    first: [
+      ...verificationRows(diagnosis),
+      ...injectedRows(diagnosis.run),
+      ...memories.slice(0, 1),
+      ...suspects,
+      ...facts.filter(({ isEssential }) => isEssential),
+    ],
+    further: [
+      ...memories.slice(1),
+      ...notes.slice(0, FIRST.notes),
+      ...facts.filter(({ isEssential }) => !isEssential).sort((a, b) => a.order - b.order),
+      ...notes.slice(FIRST.notes),
+    ],
+  };
+}
+
+/** The facts of each section that has any, the most harmful first, and then those of the incident's time. */
+export function factsByTopic({ facts, faults, incident }: Judged): Map<Topic, Fact[]> {
+  const harms = new Map(partsOf(faults).map(({ fact, harm }) => [fact, harm]));
+  const isNear = ({ period }: Fact): number => Number(coincide(period, incident?.period));
+  const byTopic = groupBy(facts, sectionOf);
+  return new Map(
+    TOPICS.flatMap((topic): [Topic, Fact[]][] => {
+      const own = byTopic.get(topic);
+      // Objects come in the order of their depth, leaders and tests in that of time, and spans in that of their news.
+      const isFixed = topic === 'objects' || topic === 'leaders' || topic === 'tests' || topic === 'spans';
+      if (!isFixed) own?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0) || isNear(b) - isNear(a));
+      return own ? [[topic, own]] : [];
+    }),
+  );
+}
+
+function factRow(topic: Topic, fact: Fact, order: number, { run, incident }: Diagnosis): PageRow {
+  const isRoutine = fact.type === 'failed-spans' && fact.behavior !== 'new' && order > 0;
+  const isEssential =
+    !isRoutine &&
+    (incident !== undefined || topic === 'processes' || topic === 'tests' || topic === 'spans') &&
+    order < (FIRST_OF_TOPIC[topic] ?? FIRST.facts);
+  return {
+    section: topic,
+    order,
+    isEssential,
+    noun: fact.type === 'failed-spans' ? 'span' : 'fact',
+    text: () => cite(describeFact(run, fact).row, fact.place),
+  };
+}
+
+export function describeReason(run: Run, reason: Suspect['reasons'][number]): string {
+  if ('fact' in reason)
+    return 'pattern' in reason ? titleOf(run, reason) : describeFact(run, reason.fact).row;
+  return reason.why;
+}
+
+function describeSuspect({ component, reasons, suffering, place }: Suspect, { run }: Diagnosis): string {
+  const affected = suffering.length > 0 ? [`affects ${nameAll(suffering)}`] : [];
+  // The row begins with the name, so a clause that does so too goes on from there.
+  const withoutName = (clause: string): string =>
+    clause.startsWith(component)
+      ? (/^:? (?!and |to |\W)(.+)/s.exec(clause.slice(component.length))?.[1] ?? clause)
+      : clause;
+  const clauses = reasons.slice(0, MAX_REASONS).map((reason) => withoutName(describeReason(run, reason)));
+  return cite(`${component}: ${distinct(clauses, affected).join('; ')}`, place);
+}

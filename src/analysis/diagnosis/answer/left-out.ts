@@ -1,0 +1,149 @@
+/** Counts what a page has no row for. Every line that is worded as a failure is in a row or in these counts. */
+
+import { groupBy, memoize } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { counted } from '#common/plural';
+import type { SuggestedCall } from '#common/safety/markup';
+import { sanitizeLine } from '#common/safety/safe-output';
+import { isKillNote } from '#formats/files/recording-manifest';
+import { lineNumberAt } from '#formats/logs/event';
+import { isWire } from '#formats/logs/parsers/wire';
+import { unquotedFailures } from '#telemetry/table/quote-record';
+import type { Form } from '#telemetry/table/table';
+import { findWordedMembers } from '#telemetry/table/worded-members';
+import { type Change, isComplaint, isError } from '../changes/change.ts';
+import { COMPLAINT } from '../run/gravity.ts';
+import { recordsOf } from '../run/omitted.ts';
+import type { KindLog, Run } from '../run/run.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import { type Identity, listKinds } from './follow-ups.ts';
+import type { PageRow } from './page-rows.ts';
+
+/** The records of one form and kind that have lines of failure which the count of complaints does not cover. */
+interface Source {
+  readonly log: KindLog;
+  readonly form: Form;
+  readonly firstRow: number;
+  readonly records: number;
+  /** Whether its first line is worded as a failure without being a complaint, as at the level debug. */
+  readonly isWorded: boolean;
+  /** Whether a record of its kind is among them. */
+  has(row: number): boolean;
+}
+
+const NOUNS: Record<NonNullable<PageRow['noun']>, [singular: string, many?: string]> = {
+  span: ['kind of failed span', 'kinds of failed span'],
+  fact: ['minor observation'],
+  note: ['note'],
+};
+
+export class LeftOut {
+  readonly #run: Run;
+  readonly #identity: Identity;
+  readonly #textOf: (row: PageRow) => string;
+  readonly #complaints: readonly Change[];
+  readonly #sources: readonly Source[];
+  readonly #series: number;
+
+  constructor({ run, changes, metrics }: Diagnosis, identity: Identity, textOf: (row: PageRow) => string) {
+    this.#run = run;
+    this.#series = metrics.untold ?? 0;
+    this.#identity = identity;
+    this.#textOf = textOf;
+    this.#complaints = changes.filter(isComplaint);
+    this.#sources = sourcesOf(run, new Set(changes.map(({ log }) => log)));
+  }
+
+  /** The closing line of a page that has some of the rows. None if it lacks nothing. */
+  describe(
+    rows: readonly PageRow[],
+    chosen: readonly PageRow[],
+  ): { text: string; call: SuggestedCall | undefined }[] {
+    const shown = groupBy(
+      chosen.flatMap((row) => row.kinds?.map((log) => ({ log, row })) ?? []),
+      ({ log }) => log,
+    );
+    const omitted = this.#complaints.filter(({ log }) => !shown.has(log));
+    const kinds = (['error', 'warning'] as const).flatMap((noun) => {
+      const own = omitted.filter((change) => isError(change) === (noun === 'error'));
+      const records = sumBy(own, ({ log }) => this.#recordsOf(log));
+      return own.length > 0
+        ? `${counted(own.length, 'kind')} of ${noun} (${counted(records, 'record')})`
+        : [];
+    });
+    const others = (['span', 'fact', 'note'] as const).flatMap((noun) => {
+      const missing =
+        sumBy(rows, (row) => Number(row.noun === noun)) - sumBy(chosen, (row) => Number(row.noun === noun));
+      return missing > 0 ? counted(missing, ...NOUNS[noun]) : [];
+    });
+    const lines = this.#describeLines((log) => shown.get(log)?.map(({ row }) => row) ?? []);
+    const series = this.#series > 0 ? [`${this.#series} series that changed (see analyze_metrics)`] : [];
+    const parts = [...kinds, ...lines, ...others, ...series];
+    if (parts.length === 0) return [];
+    const call = listKinds(omitted, this.#identity);
+    const needsRoom = others.length > 0 || (kinds.length > 0 && !call);
+    const sentences = [
+      `Left out: ${parts.join(', ')}.`,
+      needsRoom && 'Raise "max_bytes".',
+      call && 'To list the kinds:',
+    ];
+    return [{ text: sentences.filter(Boolean).join(' '), call }];
+  }
+
+  /** The other lines of failure, with the place of one of them. */
+  #describeLines(rowsOf: (log: KindLog) => readonly PageRow[]): string[] {
+    const hidden = this.#sources
+      .map((source) => ({ source, ...this.#hiddenIn(source, rowsOf(source.log)) }))
+      .filter(({ lines }) => lines > 0);
+    const [first] = hidden;
+    if (first === undefined) return [];
+    const total = sumBy(hidden, ({ source, lines }) => lines * source.records);
+    const { file, line } = this.#run.placeOf(first.source.firstRow);
+    const place = sanitizeLine(`${file}:${first.line ?? line}`);
+    return [`${counted(total, 'other line')} worded as a failure (${total > 1 ? 'such as ' : ''}${place})`];
+  }
+
+  /** How many such lines each record of a source has, given the rows of its kind, and the number of one if it is known. */
+  #hiddenIn(
+    { form, isWorded, has }: Source,
+    rows: readonly PageRow[],
+  ): { lines: number; line?: number | undefined } {
+    const own = rows.find(({ quoted }) => quoted !== undefined && has(quoted));
+    if (own !== undefined) return { lines: this.#unquoted(own).length, line: this.#unquoted(own)[0] };
+    // The records of a kind have the same exception and cause, so any row of it stands for those lines.
+    return { lines: Number(isWorded) + (rows.length > 0 ? form.otherFailureLines : form.failureLines) };
+  }
+
+  /** The numbers of the lines of failure in a row's record that the row lacks. */
+  readonly #unquoted = memoize((row: PageRow): number[] => {
+    const event = this.#run.access.reader.event(row.quoted ?? 0);
+    return unquotedFailures(event, this.#textOf(row)).map(({ offset }) => lineNumberAt(event, offset));
+  });
+
+  readonly #recordsOf = memoize((log: KindLog): number => recordsOf(this.#run, log.rows));
+}
+
+function sourcesOf(run: Run, asked: ReadonlySet<KindLog>): Source[] {
+  const wordedRows = findWordedMembers(
+    run.access,
+    run.rowsByForm.map((rows, id) => (isWire(run.table.forms[id] ?? {}) ? rows.subarray(0, 0) : rows)),
+  );
+  const varying = new Set([...wordedRows].map((row) => run.table.formOf(row)));
+  return run.table.forms.flatMap((form) => {
+    if ((!form.isWorded && form.failureLines === 0 && !varying.has(form)) || isKillNote(form)) return [];
+    const isWorded = (row: number): boolean =>
+      run.kindOf(row).gravity < COMPLAINT && (form.isWorded || wordedRows.has(row));
+    return [...groupBy(run.rowsByForm[form.id] ?? [], (row) => run.kindOf(row))]
+      .filter(([log]) => asked.has(log))
+      .flatMap(([log, rows]) =>
+        [...groupBy(rows, isWorded)].map(([worded, own]) => ({
+          log,
+          form,
+          firstRow: own[0] ?? 0,
+          records: own.length,
+          isWorded: worded,
+          has: (row: number) => run.table.form[row] === form.id && isWorded(row) === worded,
+        })),
+      );
+  });
+}

@@ -1,0 +1,238 @@
+/** The rows of the page that quote records. Each takes its count, times and nodes from one list of records alone. */
+
+import { distinct } from '#common/collections';
+import { duration, grouped } from '#common/format-numbers';
+import { quoteLine } from '#common/safety/quote-line';
+import { listAndCount } from '#common/shorten';
+import { mergeRows, periodOf, type Rows } from '#common/time-order';
+import { isProblem } from '#formats/logs/event';
+import { parseStackTrace } from '#formats/logs/stack-trace';
+import { quotedLineOf, quoteRecord } from '#telemetry/table/quote-record';
+import type { Form } from '#telemetry/table/table';
+import { countWords } from '#telemetry/table/word-counts';
+import { type Change, firstRow, isBackground } from '../changes/change.ts';
+import type { Fold } from '../changes/folds.ts';
+import type { Precursor } from '../changes/just-before.ts';
+import { type Shift, valueWithUnit } from '../changes/shifts.ts';
+import type { Stop } from '../changes/stops.ts';
+import { wordsBeyond } from '../changes/wording.ts';
+import type { Clock } from '../run/clock.ts';
+import type { Phase } from '../run/observations.ts';
+import { recordsOf } from '../run/omitted.ts';
+import { type Place, quotedEvent, type Run, writersOf } from '../run/run.ts';
+import { explainAliases } from './sentences/aliases.ts';
+import { describeSplit, gravestRow } from './value-split.ts';
+
+const NAMES_SHOWN = 3;
+const MAX_NAMES_CHARS = 60;
+const MAX_WORDINGS = 100;
+const WORDS_SHOWN = 12;
+/** A record of a paste may have many lines, such as a table or a report. */
+const MAX_PASTED_CHARS = 2_400;
+
+export class RowWriter {
+  readonly clock: Clock;
+  readonly #run: Run;
+
+  constructor(run: Run) {
+    this.#run = run;
+    this.clock = run.clock;
+  }
+
+  quote(row: number, maxChars?: number): string {
+    return quoteRecord(quotedEvent(this.#run, row), maxChars);
+  }
+
+  /** The number of all records of a kind in the time of `rows`: `9`, or `about 1,200` if some were omitted. */
+  amount(rows: Rows): string {
+    const records = recordsOf(this.#run, rows);
+    return records > rows.length ? `about ${count(records)}` : count(records);
+  }
+
+  /** The line that the quote of a record rests on, which need not be its first. */
+  placeOf(row: number): Place {
+    const place = this.#run.placeOf(row);
+    const event = quotedEvent(this.#run, row);
+    return { ...place, line: place.line + quotedLineOf(event) - event.line };
+  }
+
+  /** `14:02:12-14:02:14 9x error api: write failed  api.log:18` */
+  change(change: Change): string {
+    return this.fold({ change, others: [] });
+  }
+
+  /** Like `change`, with a count of the kinds that share its row. */
+  fold(fold: Fold): string {
+    const { rows, log, behavior } = fold.change;
+    const note =
+      rows.length < log.rows.length
+        ? `${this.amount(log.rows)} in all`
+        : isBackground(fold.change) && (log.expectedBy ? `expected by ${log.expectedBy}` : NOTES[behavior]);
+    return this.#ofKind(fold, rows, note || undefined);
+  }
+
+  /** Like `fold`, but of all records of the kind. */
+  wholeKind(fold: Fold): string {
+    const { log, rows, period } = fold.change;
+    if (rows.length === log.rows.length || period === undefined) return this.fold(fold);
+    const note = `${this.amount(rows)} of them ${this.clock.during(period)}`;
+    return this.#ofKind(fold, log.rows, note);
+  }
+
+  /** Records with the same text, and all its lines but the frames of a stack trace. */
+  equalRecords(rows: Rows, phase: Phase | undefined): string {
+    const event = quotedEvent(this.#run, firstRow({ rows }));
+    const quote = quoteRecord(event, parseStackTrace(event) ? undefined : MAX_PASTED_CHARS);
+    return this.#records(rows, quote, phase && NOTES[phase]);
+  }
+
+  /** One record, with its time and its node. */
+  record(row: number): string {
+    return this.#records(Int32Array.of(row), this.quote(row));
+  }
+
+  #ofKind(fold: Fold, rows: Rows, note?: string): string {
+    const { log } = fold.change;
+    const row = gravestRow(this.#run, { log, rows });
+    const split = describeSplit(this.#run, log);
+    // The records that one failure follows may have any wording.
+    const words = log.kind.template === log.kind.cause ? '' : this.#variants(rows, row, split);
+    const others = split ? ` (${split})${words}` : words;
+    return this.#records(rows, this.quote(row) + others + this.#folded(fold), note, row);
+  }
+
+  /** What a row says of the other kinds that it stands for. Their records are not among its own count. */
+  #folded({ change, others, isBanner }: Fold): string {
+    if (others.length === 0) return '';
+    const rows = mergeRows(
+      this.#run.table,
+      others.map(({ log }) => log.rows),
+    );
+    const lines = `${this.amount(rows)} ${isBanner ? 'more start-up' : 'similar'} line${rows.length > 1 ? 's' : ''}`;
+    if (isBanner) return ` (and ${lines})`;
+    const names = this.names(rows);
+    const words = distinct(others.flatMap(({ log }) => wordsBeyond(log, change.log)));
+    const where = names === this.names(change.rows) || names === '' ? '' : ` on ${names}`;
+    return ` (and ${lines}${where}${words.length > 0 ? `, with ${listAndCount(words, WORDS_SHOWN)}` : ''})`;
+  }
+
+  #records(rows: Rows, text: string, note?: string, row: number = firstRow({ rows })): string {
+    const period = periodOf(this.#run.table, rows);
+    const { level } = this.#run.table.formOf(row);
+    const head = [
+      period && this.clock.span(period),
+      (rows.length > 1 || note?.endsWith(' in all')) && `${this.amount(rows)}x`,
+      note && `(${note})`,
+      isProblem(level) && level,
+      this.#who(rows),
+    ];
+    return this.#row(head, text, row);
+  }
+
+  precursor({ type, rows, notOn }: Precursor, onsetMs: number): string {
+    const row = firstRow({ rows });
+    const leadMs = onsetMs - this.#run.table.timeOf(row);
+    const head = [
+      type === 'each'
+        ? `before each of the ${count(rows.length)} failures`
+        : leadMs < 1
+          ? 'at the onset'
+          : `-${duration(leadMs)}`,
+      type === 'rare' && rows.length > 1 && `${this.amount(rows)}x`,
+      type === 'instance'
+        ? `first line of ${this.names(rows)}`
+        : notOn.length > 0
+          ? this.names(rows)
+          : this.#who(rows),
+      notOn.length > 0 && `(not ${listNodes(notOn)})`,
+    ];
+    return this.#row(head, this.quote(row), row);
+  }
+
+  stop({ rows, pause, hasResumed, isOfOne }: Stop): string {
+    const row = rows.at(-1) ?? 0;
+    const when = hasResumed
+      ? `none between ${this.clock.at(pause.startMs)} and ${this.clock.at(pause.endMs)}`
+      : `none after ${this.clock.at(pause.startMs)}`;
+    return this.#row(
+      [
+        `${when}, ${this.amount(rows)}x before`,
+        isOfOne ? `on ${this.names(rows)} (others go on)` : this.#who(rows),
+      ],
+      this.quote(row),
+      row,
+    );
+  }
+
+  shift(shift: Shift): string {
+    const { rows, period, label, before, during, after, typicalRow } = shift;
+    const others = `${valueWithUnit(before, shift)} before${after === undefined ? '' : `, ${valueWithUnit(after, shift)} after`}`;
+    const head = [this.clock.span(period), `${this.amount(rows)}x`, this.#who(rows)];
+    const text = `median of "${label}" ${valueWithUnit(during, shift)} (${others}) in: ${this.quote(typicalRow)}`;
+    return this.#row(head, text, typicalRow);
+  }
+
+  /** The nodes that wrote some rows. Empty if nothing names them. */
+  names(rows: Rows): string {
+    return listNodes(writersOf(this.#run, rows));
+  }
+
+  /** Like `names`, but empty if the cited file says it all. */
+  #who(rows: Rows): string {
+    const names = this.names(rows);
+    if (this.#run.placeOf(firstRow({ rows })).file.startsWith(`${names}.`)) return '';
+    return /^\d+ nodes$/.test(names) ? `on ${names}` : names;
+  }
+
+  /** @param split how their values divide, whose words are not repeated */
+  #variants(rows: Rows, quoted: number, split = ''): string {
+    const told = split.split(/[\s,:]+/);
+    const isCountable = rows.length > 1 && recordsOf(this.#run, rows) === rows.length;
+    const words = isCountable ? countWords(this.#run.access, Array.from(rows)) : [];
+    if (words.some(([word]) => !told.includes(word)))
+      return ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
+    const others = this.#otherWords(rows, quoted).filter((word) => !told.includes(word));
+    return others.length === 0 ? '' : ` (others have ${listAndCount(others, NAMES_SHOWN)})`;
+  }
+
+  /** For each other wording of a kind, its first word without digits that the quoted record lacks. */
+  #otherWords(rows: Rows, row: number): string[] {
+    const { table } = this.#run;
+    const forms = new Set<Form>([table.formOf(row)]);
+    for (let i = 0; i < rows.length && forms.size < MAX_WORDINGS; i++) forms.add(table.formOf(rows[i] ?? 0));
+    const [quoted = [], ...others] = [...forms].map(({ message }) =>
+      quoteLine(message).split(/[\s,;="'()[\]…]+/),
+    );
+    const isOther = (word: string): boolean => /^\D{2,40}$/.test(word) && !quoted.includes(word);
+    return distinct(others.flatMap((words) => words.find(isOther) ?? []));
+  }
+
+  #row(head: readonly (string | false | undefined)[], text: string, row: number): string {
+    const start = head.filter(Boolean).join(' ');
+    const explained = text + explainAliases(this.#run, this.quote(row), row);
+    return cite(start === '' ? explained : `${start}: ${explained}`, this.placeOf(row));
+  }
+}
+
+export const NOTES: Partial<Record<Change['behavior'], string>> = {
+  usual: 'also in the baseline',
+  'start-up': 'start-up',
+  teardown: 'teardown',
+  'planned restart': 'planned restart',
+  injected: 'injected fault',
+};
+
+/** Several long names are only counted. */
+function listNodes(names: readonly string[]): string {
+  const list = listAndCount(names, NAMES_SHOWN);
+  return names.length > 1 && list.length > MAX_NAMES_CHARS ? `${names.length} nodes` : list;
+}
+
+/** A row with the line that it rests on. */
+export function cite(text: string, place: Place | undefined): string {
+  return place === undefined ? text : `${text}  ${place.file}:${place.line}`;
+}
+
+export function count(number: number): string {
+  return grouped(number);
+}

@@ -1,0 +1,36 @@
+/** The severity of a whole run, for a caller that acts on it. */
+
+import { SEVERITIES, type Severity } from '#catalog/patterns/categories';
+import { sumBy } from '#common/counting';
+import type { FindingRow } from '../answer-schema.ts';
+import { isError } from '../changes/change.ts';
+import type { Episode } from '../changes/episodes.ts';
+import type { Incident } from '../faults/incident.ts';
+import type { Diagnosis } from './diagnosis.ts';
+
+/** An incident is an outage from this harm of its failure, or from this many errors. */
+const OUTAGE = { harm: 0.7, errors: 20 };
+
+/**
+ * That of the gravest finding, or of the incident if that is graver: an outage counts although it has no name.
+ * @param earlier the findings of a run that it was compared with. Only what is new since then counts.
+ */
+export function severityOfRun(
+  { findings, incident, episodes, verification }: Diagnosis,
+  earlier: readonly FindingRow[],
+): Severity | undefined {
+  const fresh = findings.filter(({ pattern }) => !earlier.some((old) => old.pattern === pattern));
+  const isNew = verification === undefined || verification.worse.length > 0;
+  const all = [
+    ...fresh.map(({ severity }) => severity),
+    incident && isNew && severityOfIncident(incident, episodes),
+  ];
+  return SEVERITIES.find((severity) => all.includes(severity));
+}
+
+/** Any episode counts, since the symptom decides which of them the verdict tells. */
+function severityOfIncident({ failure }: Incident, episodes: readonly Episode[]): Severity {
+  const isFlood = ({ changes }: Episode): boolean =>
+    sumBy(changes.filter(isError), ({ rows }) => rows.length) >= OUTAGE.errors;
+  return (failure?.harm ?? 0) >= OUTAGE.harm || episodes.some(isFlood) ? 'high' : 'medium';
+}

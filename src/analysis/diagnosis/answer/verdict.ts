@@ -1,0 +1,253 @@
+/** The sentences that open an answer: what fails, where, since when and how much. */
+
+import { firstOfEach } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { duration } from '#common/format-numbers';
+import { lengthOf } from '#common/interval';
+import { counted } from '#common/plural';
+import type { Rows } from '#common/time-order';
+import { periodOf } from '#common/time-order';
+import type { Verification } from '#experiments/verification/outcome';
+import { isNoAnswer, wireMessageOf } from '#formats/logs/parsers/wire';
+import type { Change } from '../changes/change.ts';
+import { firstRow, isError } from '../changes/change.ts';
+import type { Episode } from '../changes/episodes.ts';
+import type { Fault } from '../faults/fault.ts';
+import { isShownByFact, partsOf } from '../faults/fault.ts';
+import type { Incident } from '../faults/incident.ts';
+import { isPartOf } from '../faults/incident.ts';
+import { describeNormals } from '../memory/normals.ts';
+import { factsOf } from '../observed.ts';
+import { isAboutPeer } from '../run/form-signals.ts';
+import { recordsOf } from '../run/omitted.ts';
+import { failedCommands, repeatedLogs } from '../run/recordings.ts';
+import type { Run } from '../run/run.ts';
+import { nodesOf } from '../run/run.ts';
+import { describeCalm } from './calm-verdict.ts';
+import { describeReduction, gapsOf } from './coverage.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import { describeRepeats, describeUnfired, failingRow } from './experiment.ts';
+import type { RowWriter } from './row-writer.ts';
+import { count } from './row-writer.ts';
+import { explainAliases } from './sentences/aliases.ts';
+import { describeFact, topicOf } from './sentences/describe-fact.ts';
+import { describeFirstFailure, describePassed, hasFailedTests } from './sentences/tests.ts';
+import { during } from './sentences/wording.ts';
+import { gravestRow } from './value-split.ts';
+
+/** The page has the whole quote a few rows further down. */
+const QUOTE_CHARS = { first: 200, further: 140 };
+/** A third sentence is added only within this length. */
+const MAX_INCIDENT_CHARS = 400;
+/** More records are not read to see whether they are all equal. */
+const MAX_COMPARED = 200;
+const GAPS_NAMED = 2;
+/** Records come before a fact unless they begin later by more than this. */
+const SAME_MOMENT_MS = 1_000;
+/** A shorter time without a complaint says nothing. */
+const MIN_QUIET_MS = 10_000;
+
+/** It has the words "root cause" only if it names one, so they get a hyphen where a quoted line has them. */
+export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
+  const verdict = describeRun(diagnosis, writer);
+  const isNamed = diagnosis.findings.some(({ confirmed }) => confirmed);
+  return isNamed ? verdict : verdict.replace(/(root) (cause)/gi, '$1-$2');
+}
+
+function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
+  const { incident, verification, run } = diagnosis;
+  const [gaps, failures] = [gapsOf(diagnosis), failedCommands(run)];
+  const unfired = verification ? [] : describeUnfired(run);
+  const isDoubtful = gaps.length + failures.length + unfired.length > 0 || hasFailedTests(diagnosis);
+  const passed = failures.length > 0 ? [] : describePassed(diagnosis);
+  const sentences = verification
+    ? describeFix(verification)
+    : [
+        ...describeFailures(diagnosis, writer),
+        ...(incident
+          ? [...passed, ...describeIncident(diagnosis, incident, writer)]
+          : [...describeCalm(diagnosis, isDoubtful, writer), ...passed]),
+        ...describeNormals(diagnosis),
+        ...describeReduction(diagnosis),
+      ];
+  if (gaps.length > 0) sentences.unshift(`Partial result: ${gaps.slice(0, GAPS_NAMED).join('; ')}`);
+  return [...unfired, ...sentences]
+    .map((sentence) => (sentence.endsWith('…') ? sentence : `${sentence}.`))
+    .join(' ');
+}
+
+/** How the tests and the recorded commands failed. For repeated runs it quotes the test, unless the incident does. */
+function describeFailures(diagnosis: Diagnosis, writer: RowWriter): string[] {
+  const { run, incident } = diagnosis;
+  const tests = describeFirstFailure(diagnosis);
+  const [repeats, failures] = [describeRepeats(run), failedCommands(run)];
+  const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other')} did not succeed` : '';
+  if (repeats === undefined)
+    return [...tests, ...failures.slice(0, 1).map((failure) => `The ${failure}${others}`)];
+  if (tests.length > 0) return [repeats, ...tests];
+  const row = failingRow(run);
+  const lead = incident?.episode?.lead;
+  const isQuoted = lead !== undefined && repeatedLogs(run).has(run.table.fileOf(firstRow(lead)).log.path);
+  if (row === undefined || (isQuoted && isError(lead))) return [repeats];
+  const { file, line } = run.placeOf(row);
+  return [`${repeats}, first with "${writer.quote(row, QUOTE_CHARS.first)}" (${file}:${line})`];
+}
+
+function describeFix({ outcome, sentence, worse: [worst] }: Verification): string[] {
+  return outcome === 'gone' && worst ? [sentence, `New or more frequent: ${worst.what}`] : [sentence];
+}
+
+/** What a sentence of the verdict tells: a fact, or the records of one kind. */
+type Subject = Fault | Pick<Change, 'rows' | 'period'>;
+
+/** The first fault, the first error, and the gravest failure, as far as they differ. */
+function describeIncident(diagnosis: Diagnosis, incident: Incident, writer: RowWriter): string[] {
+  const {
+    run,
+    findings,
+    suspects: [suspect],
+  } = diagnosis;
+  const subjects = subjectsOf(diagnosis, incident);
+  const firstQuoted = subjects.find((subject) => subject === incident.episode?.lead) ?? subjects[0];
+  const describe = (subject: Subject): string => {
+    if ('fact' in subject) return describeFact(run, subject.fact).sentence;
+    const { episode } = incident;
+    return subjects.length === 1 && subject === episode?.lead
+      ? describeEpisode(run, episode, writer)
+      : describeRows(run, subject.rows, writer, QUOTE_CHARS[subject === firstQuoted ? 'first' : 'further']);
+  };
+  const cause = findings.find(({ confirmed }) => confirmed);
+  if (cause !== undefined)
+    return [`Root cause: ${cause.title} (${cause.pattern})`, ...subjects.slice(1, 2).map(describe)];
+  const fits = sumBy(subjects, (subject) => describe(subject).length) <= MAX_INCIDENT_CHARS;
+  const startOf = (subject: Subject): number =>
+    'fact' in subject
+      ? (subject.fact.period?.startMs ?? -Infinity) + SAME_MOMENT_MS
+      : (subject.period?.startMs ?? Infinity);
+  // A broken object quotes its own error, and comes first whenever it broke.
+  const isObject = (subject: Subject): number => Number('fact' in subject && subject.fact.type === 'object');
+  const hasSpanError = subjects.some((subject) => 'fact' in subject && subject.fact.type === 'failed-spans');
+  const isLast = (subject: Subject): number =>
+    Number(hasSpanError && 'fact' in subject && isSlowness(subject));
+  const told = subjects
+    .slice(0, fits ? undefined : 2)
+    .sort((a, b) => isObject(b) - isObject(a) || isLast(a) - isLast(b) || startOf(a) - startOf(b) || 0);
+  const isTold = told.some(
+    (subject) => 'fact' in subject && suspect?.nodes.includes(subject.fact.nodes[0] ?? ''),
+  );
+  return [...told.map(describe), ...(suspect && !isTold ? [`First suspect: ${suspect.component}`] : [])];
+}
+
+function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
+  const { run, faults, changes, tests } = diagnosis;
+  const { failure, episode } = incident;
+  const own = faults.filter((fault) => isPartOf(incident, fault));
+  const requests = own.find(({ fact }) => fact.type === 'requests');
+  const { status, exception } = episode?.lead.log.kind ?? {};
+  // The line of a failed request says nothing that the count of requests does not.
+  const lead = (status !== undefined && exception === undefined && requests) || episode?.lead;
+  const subjectOf = ({ fact, parts, ...fault }: Fault): Subject | undefined => {
+    if (fact.type === 'episode') return lead;
+    if (fact.type !== 'stated' && fact.type !== 'error' && fact.type !== 'retries') return { fact, ...fault };
+    const shown = parts?.find(isShownByFact);
+    if (shown !== undefined) return shown;
+    if (episode && fact.rows.includes(firstRow(episode.lead))) return lead;
+    return changes.find(({ log }) => log === run.kindOf(fact.rows[0] ?? 0));
+  };
+  // A complaint about a peer says less than the fact that it leads to.
+  const isAboutFailure = episode !== undefined && run.signals.of(firstRow(episode.lead)).some(isAboutPeer);
+  // A new error of a span is told before any slowness, also if it is of another time.
+  const candidates =
+    failure && isSlowness(failure) ? [...own, ...faults.filter(({ isSteady }) => !isSteady)] : own;
+  const [ofSpans] = factsOf(diagnosis, 'failed-spans').flatMap((error) =>
+    candidates.filter(({ fact }) => fact === error),
+  );
+  const subjects = [
+    lead ? undefined : ofSpans,
+    own[0] && subjectOf(own[0]),
+    ...(isAboutFailure ? [failure, lead] : [lead, failure]),
+  ].filter((subject) => subject !== undefined);
+  const fuller = subjects.map((subject) => withDowntime(subject, faults));
+  const quoted = new Set(fuller.map(quotedRowOf));
+  // The verdict has begun with the tests. In their report, only a line with a time and a level is a log record.
+  const hasFailedTest = tests.facts.some(
+    (fact) => fact.type === 'test-failure' && fact.failure.unit !== 'job',
+  );
+  const isLogged = (row: number): boolean =>
+    run.table.timeOf(row) > 0 && run.table.formOf(row).level !== undefined;
+  const isOfReport = (row: number): boolean =>
+    tests.isOfRunner(row) || (hasFailedTest && tests.files.has(run.placeOf(row).file) && !isLogged(row));
+  const isQuoted = (subject: Subject): boolean =>
+    'rows' in subject
+      ? (subject.rows.length === 1 && quoted.has(subject.rows[0])) || subject.rows.every(isOfReport)
+      : subject.fact.type === 'test-failure';
+  const keyOf = (subject: Subject): unknown => {
+    if (!('fact' in subject)) return subject;
+    const { fact } = subject;
+    return fact.type === 'loss' || fact.type === 'downtime' ? fact : (topicOf(fact) ?? fact);
+  };
+  return firstOfEach(
+    fuller.filter((subject) => !isQuoted(subject)),
+    keyOf,
+  );
+}
+
+function isSlowness({ fact }: Fault): boolean {
+  if (fact.type === 'requests') return fact.fault.problem === 'slow';
+  return (fact.type === 'peers' || fact.type === 'request-change') && fact.difference.times !== undefined;
+}
+
+/** The sentence about a node's end has the reports about it too, so it replaces theirs. */
+function withDowntime(subject: Subject, faults: readonly Fault[]): Subject {
+  const loss = 'fact' in subject && subject.fact.type === 'loss' && subject.fact.loss;
+  const isItsEnd = ({ fact }: Fault): boolean => fact.type === 'downtime' && fact.downtime.loss === loss;
+  return partsOf(faults).find(isItsEnd) ?? subject;
+}
+
+/** The record that tells the end of a process. */
+function quotedRowOf(subject: Subject): number | undefined {
+  if (!('fact' in subject)) return undefined;
+  const { fact } = subject;
+  if (fact.type === 'downtime') return fact.downtime.type === 'silence' ? undefined : fact.downtime.row;
+  return fact.type === 'service-exit' ? fact.row : undefined;
+}
+
+/** `api logged "write failed" 9 times from 14:02:12 to 14:02:14`, and how many other kinds of error it has. */
+export function describeEpisode(run: Run, { lead, changes }: Episode, writer: RowWriter): string {
+  const errors = changes.filter((change) => change !== lead && isError(change)).length;
+  const others = errors > 0 ? `. The same episode has ${counted(errors, 'other kind')} of error` : '';
+  return describeRows(run, lead.rows, writer, QUOTE_CHARS.first) + others;
+}
+
+/** @param rows of one kind */
+function describeRows(run: Run, rows: Rows, writer: RowWriter, maxChars: number): string {
+  const first = rows[0] ?? 0;
+  const log = run.kindOf(first);
+  const [records, all] = [recordsOf(run, rows), recordsOf(run, log.rows)];
+  const names = writer.names(rows);
+  const gravest = gravestRow(run, { log, rows });
+  const quote = writer.quote(gravest, maxChars);
+  const isVaried =
+    records > Math.min(rows.length, MAX_COMPARED) ||
+    new Set(Array.from(rows, (row) => writer.quote(row))).size > 1;
+  const many = isVaried
+    ? `${writer.amount(rows)} lines like "${quote}"`
+    : `"${quote}" ${count(rows.length)} times`;
+  const sequel =
+    records < all
+      ? ` (${all > log.rows.length ? 'about ' : ''}${count(all - records)} at other times)`
+      : describeQuiet(run, rows);
+  const message = wireMessageOf(run.access.reader.event(first));
+  const subject = names ? `${names} ${message ? 'sent' : 'logged'}` : 'The log has';
+  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${rows.length > 1 ? many : `"${quote}"`}${explainAliases(run, quote, gravest)}${during(run, periodOf(run.table, rows))}${sequel}`;
+}
+
+/** `; none in the last 4 min`, if their writers logged for that long without such a record. */
+function describeQuiet(run: Run, rows: Rows): string {
+  const [period, endMs = 0] = [periodOf(run.table, rows), run.period?.endMs];
+  if (period === undefined || rows.length < 2 || !run.isWhole || run.omitted.records > 0) return '';
+  const quietMs = endMs - period.endMs;
+  const wentOn = nodesOf(run, rows).every((node) => endMs - (node.period?.endMs ?? 0) < quietMs / 4);
+  const isLong = quietMs >= Math.max(MIN_QUIET_MS, lengthOf(period) / 2);
+  return wentOn && isLong ? `; none in the last ${duration(quietMs)}` : '';
+}

@@ -1,0 +1,257 @@
+/** Numbers in regular lines that are several times larger or smaller for a time. */
+
+import { loadCatalog } from '#catalog/patterns/load-catalog';
+import { firstOfEach, groupBy, maxBy, memoize, memoizeWeakly, numbersFrom } from '#common/collections';
+import { sum } from '#common/counting';
+import { duration } from '#common/format-numbers';
+import type { Period } from '#common/interval';
+import { isSecretName } from '#common/safety/mask-secrets';
+import { limitFor, MIN_FACTOR } from '#common/statistics/change-test';
+import { oddInterval, shiftScore } from '#common/statistics/level-test';
+import { median } from '#common/statistics/quantile';
+import { countBefore, mergeRows, periodOf, type Rows, rowsWithin, timedRows } from '#common/time-order';
+import { type Measure, namedSlots } from '#telemetry/table/named-slots';
+import type { TableAccess } from '#telemetry/table/table-access';
+import { unbiasedRows } from '../run/omitted.ts';
+import type { KindLog, Run } from '../run/run.ts';
+import type { ChangeContext } from './behavior.ts';
+
+interface LabeledNumber extends Measure {
+  readonly label: string;
+  /** That of its first slot. */
+  readonly position: number;
+}
+
+export interface Shift extends Pick<LabeledNumber, 'label' | 'unit'> {
+  readonly log: KindLog;
+  /** The records of the period that have the number. */
+  readonly rows: Rows;
+  readonly period: Period;
+  /** The medians of all such records before, in and after the period. */
+  readonly before: number;
+  readonly during: number;
+  readonly after: number | undefined;
+  /** A record of the period with the median. */
+  readonly typicalRow: number;
+}
+
+/** One number in all forms of a kind that have it. */
+export interface LoggedNumbers extends Pick<LabeledNumber, 'label' | 'unit'> {
+  readonly rows: Rows;
+  numberAt(row: number): number;
+}
+
+const MIN_RECORDS = 12;
+/** Each side of a shift has at least this many records. */
+const MIN_SIDE = 4;
+/** Only the most frequent forms are examined, and the test reads evenly chosen records. The medians are of all. */
+const MAX_FORMS = 2_000;
+const TESTED_RECORDS = 400;
+const LARGE_FACTOR = 10;
+/** The variance of the logarithms that is assumed of a number that has not varied so far. */
+const MIN_VARIANCE = 0.05;
+/**
+ * A number that grows this often, and this many times as often as it falls, is a counter or an id unless it is a gauge.
+ * Its growth is a change only if it was zero in this share of its records.
+ */
+const COUNTER = { rises: 8, perFall: 4, shareAtZero: 0.25 };
+/** The factor is above that of any usual backoff. */
+const LEAP = { factor: 4, gapError: 0.05 };
+
+/** The largest shift of each kind, the largest first. */
+export function findShifts(context: ChangeContext): Shift[] {
+  const { run } = context;
+  const kinds = regularForms(run);
+  return [...kinds]
+    .flatMap(([log, own]) => {
+      const shifts = seriesOf(run, log, own).flatMap(
+        (series) => shiftOf(context, log, series, kinds.size) ?? [],
+      );
+      return maxBy(shifts, sizeOf) ?? [];
+    })
+    .sort((a, b) => sizeOf(b) - sizeOf(a));
+}
+
+/** The rows of each form, by kind, of the kinds that have enough records to show a trend. */
+export function regularForms(run: Run, maxForms: number = MAX_FORMS): Map<KindLog, Rows[]> {
+  const forms = run.rowsByVariant
+    .filter((rows) => rows.length > 0 && run.kindOf(rows[0] ?? 0).rows.length >= MIN_RECORDS)
+    .sort((a, b) => b.length - a.length)
+    .slice(0, maxForms);
+  return groupBy(forms, (rows) => run.kindOf(rows[0] ?? 0));
+}
+
+/** Whether a label names an amount that rises and falls, such as `heapUsedMB`. */
+export function isGauge(label: string): boolean {
+  const words = label.split(/[^A-Za-z]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
+  return words.some((word) => loadCatalog().coordination.qualifiers.gauge?.includes(word));
+}
+
+/** Whether a shift is of a quantity with a unit, of a gauge, or so large that it matters whatever the number is. */
+export function isMeasure({ label, unit, before, during }: Shift): boolean {
+  return Boolean(unit) || isGauge(label) || during >= LARGE_FACTOR * (before + 1);
+}
+
+/** Whether a shift is a rise of a duration that lasts until the last record with the number. */
+export function isLastingRise({ unit, before, during, after }: Shift): boolean {
+  return during > before && after === undefined && unit === 'ms';
+}
+
+/** A rise counts twice as much as a fall. */
+function sizeOf({ before, during }: Shift): number {
+  const ratio = Math.log((during + 1) / (before + 1));
+  return ratio > 0 ? ratio : -ratio / 2;
+}
+
+/** The first number of each name in a row. After mere words, one without a unit is mostly a name: `task 120`. */
+function labeledNumbers(access: TableAccess, row: number): LabeledNumber[] {
+  const numbers = namedSlots(access, row).flatMap(({ name, position, measure, isKeyed, isInBody }) =>
+    measure && isInBody && name !== '' && (isKeyed || measure.unit !== '') && !isSecretName(name)
+      ? { ...measure, position, label: name }
+      : [],
+  );
+  return firstOfEach(numbers, ({ label }) => label);
+}
+
+/** Several stages ask for the same rows. */
+const numbersByRow = memoizeWeakly((access: TableAccess) =>
+  memoize((row: number) => labeledNumbers(access, row)),
+);
+
+/** Each labeled number of some forms, with the rows of those that have it. */
+export function numbersOf(
+  run: Run,
+  forms: readonly Rows[],
+): (Omit<LoggedNumbers, 'rows'> & { lists: Rows[] })[] {
+  const { table } = run;
+  const numbers = forms.flatMap((rows) =>
+    numbersByRow(run.access)(run.access.sampleOf(rows[0] ?? 0)).map((number) => ({ ...number, rows })),
+  );
+  return [...groupBy(numbers, ({ label, unit }) => `${label} ${unit}`).values()].flatMap((own) => {
+    const byForm = new Map(own.map((number) => [table.form[number.rows[0] ?? 0], number]));
+    const numberAt = (row: number): number => {
+      const number = byForm.get(table.form[row]);
+      if (number === undefined) return 0;
+      const { position, factors } = number;
+      let total = 0;
+      for (let i = 0; i < factors.length; i++) total += (factors[i] ?? 0) * table.valueAt(row, position + i);
+      return total;
+    };
+    return own[0]
+      ? { label: own[0].label, unit: own[0].unit, lists: own.map(({ rows }) => rows), numberAt }
+      : [];
+  });
+}
+
+/** @param isWanted spares merging the rows of the other numbers */
+export function seriesOf(
+  run: Run,
+  log: KindLog,
+  forms: readonly Rows[],
+  isWanted: (number: Pick<LabeledNumber, 'label' | 'unit'>) => boolean = () => true,
+): LoggedNumbers[] {
+  return numbersOf(run, forms)
+    .filter(isWanted)
+    .flatMap(({ lists, ...number }) => {
+      const isWhole = sum(lists.map(({ length }) => length)) === log.rows.length;
+      const rows = unbiasedRows(
+        run,
+        log,
+        timedRows(run.table, isWhole ? log.rows : mergeRows(run.table, lists)),
+      );
+      return rows.length >= MIN_RECORDS ? { ...number, rows } : [];
+    });
+}
+
+function shiftOf(
+  context: ChangeContext,
+  log: KindLog,
+  series: LoggedNumbers,
+  tried: number,
+): Shift | undefined {
+  const { table } = context.run;
+  const interval = oddBuckets(context, series, tried);
+  if (interval === undefined) return undefined;
+  const cells = context.axis.cellsOf(series.rows);
+  const [from, to] = [interval.from, interval.to].map(
+    (edge) => cells.find(({ bucket }) => bucket >= edge)?.first,
+  );
+  const period = periodOf(table, series.rows.subarray(from, to));
+  if (period === undefined) return undefined;
+  const rows = rowsWithin(table, series.rows, period);
+  const start = countBefore(table, series.rows, period.startMs);
+  const [earlier, later] = [series.rows.subarray(0, start), series.rows.subarray(start + rows.length)];
+  if (earlier.length < MIN_SIDE || rows.length < MIN_SIDE) return undefined;
+  const medianOf = (own: Rows): number => median(numbersFrom(own, series.numberAt));
+  const [before, during] = [medianOf(earlier), medianOf(rows)];
+  if (Math.abs(Math.log((during + 1) / (before + 1))) < Math.log(MIN_FACTOR)) return undefined;
+  const typicalRow = maxBy(rows, (row) => -Math.abs(series.numberAt(row) - during)) ?? 0;
+  const after = later.length > 0 ? medianOf(later) : undefined;
+  return { log, label: series.label, unit: series.unit, rows, period, before, during, after, typicalRow };
+}
+
+/** The buckets in which the mean logarithm of a number is farthest from that in the others, if chance cannot explain it. */
+function oddBuckets(
+  { run, axis }: ChangeContext,
+  { rows, numberAt, label, unit }: LoggedNumbers,
+  tried: number,
+): { from: number; to: number } | undefined {
+  const stride = Math.ceil(rows.length / TESTED_RECORDS);
+  const tested: number[] = [];
+  for (let i = 0; i < rows.length; i += stride) tested.push(rows[i] ?? 0);
+  const sizes = numbersFrom(tested, (row) => Math.log1p(Math.abs(numberAt(row))));
+  // Most numbers never leave a narrow range, in which no median can move far enough.
+  if (Math.max(...sizes) - Math.min(...sizes) < Math.log(MIN_FACTOR) / 2) return undefined;
+  const buckets = tested.map((row) => axis.bucketAt(run.table.timeOf(row)));
+  const cuts = buckets.flatMap((bucket, i) => (bucket === buckets[i + 1] ? [] : i + 1));
+  const interval = oddInterval(sizes, cuts);
+  if (interval === undefined) return undefined;
+  const score = shiftScore(sizes, interval, { minVariance: MIN_VARIANCE, isCorrelated: false });
+  if (!(score >= limitFor(tried, cuts.length))) return undefined;
+  const streams = tested.map((row) => run.table.stream[row]);
+  if (isCounter(sizes, streams) && !isGauge(label) && !(unit === 'ms' && leaps(run, tested, numberAt)))
+    return undefined;
+  return { from: buckets[interval.from] ?? 0, to: (buckets[interval.to - 1] ?? 0) + 1 };
+}
+
+/**
+ * Whether a duration is suddenly several times as long as it has ever been in its stream. A total of time is not, once it
+ * has grown for a while, except that an uptime grows by as much as a gap in its records.
+ */
+function leaps({ table }: Run, rows: readonly number[], msAt: (row: number) => number): boolean {
+  const streams = groupBy(rows, (row) => table.stream[row]);
+  return [...streams.values()].some((own) => {
+    let [longestMs, rises] = [0, 0];
+    return own.some((row, i) => {
+      const [ms, previous = row] = [msAt(row), own[i - 1]];
+      const gapMs = table.timeOf(row) - table.timeOf(previous);
+      const isUptime = Math.abs(ms - msAt(previous) - gapMs) <= LEAP.gapError * gapMs;
+      const isLeap = rises >= COUNTER.rises && ms >= LEAP.factor * longestMs && !isUptime;
+      if (ms > longestMs) [longestMs, rises] = [ms, rises + 1];
+      return isLeap;
+    });
+  });
+}
+
+/** Whether a number keeps growing in the streams that write it, and is seldom zero. */
+export function isCounter(sizes: Float64Array, streams: readonly (number | undefined)[]): boolean {
+  const previous = new Map<number | undefined, number>();
+  let [rises, falls, zeros] = [0, 0, 0];
+  for (const [i, size] of sizes.entries()) {
+    const last = previous.get(streams[i]) ?? size;
+    if (size === 0) zeros++;
+    if (size > last) rises++;
+    else if (size < last) falls++;
+    previous.set(streams[i], size);
+  }
+  return (
+    rises >= Math.max(COUNTER.rises, COUNTER.perFall * falls) && zeros < COUNTER.shareAtZero * sizes.length
+  );
+}
+
+/** A value of a logged number, with its unit. */
+export function valueWithUnit(value: number, { unit }: Pick<Shift, 'unit'>): string {
+  return unit === 'ms'
+    ? duration(value)
+    : `${Number(value.toPrecision(value >= 1_000 ? 12 : 3))}${unit ? ` ${unit}` : ''}`;
+}

@@ -1,0 +1,125 @@
+/** Regular lines that stop while their nodes go on logging. */
+
+import { groupBy, soleItem } from '#common/collections';
+import type { Period } from '#common/interval';
+import { countBefore, nextPause, type Rows, rowsWithin, timedRows } from '#common/time-order';
+import { COMPLAINT } from '../run/gravity.ts';
+import type { KindLog } from '../run/run.ts';
+import { type Axis, BUCKETS } from './axis.ts';
+import type { ChangeContext } from './behavior.ts';
+
+export interface Stop {
+  readonly log: KindLog;
+  /** All records of the kind before the pause. */
+  readonly rows: Rows;
+  /** From the last of them to the next record of the kind, or else to the last record of its node. */
+  readonly pause: Period;
+  readonly hasResumed: boolean;
+  /** Whether `rows` are those of one node, while the other writers of the kind go on with it. */
+  readonly isOfOne?: boolean;
+}
+
+/** So many records must precede a pause, and be missing in it. */
+const MIN_RECORDS = 15;
+/** A pause is this many times longer than any other wait. */
+const MIN_FACTOR = 4;
+/** Both the pause and the time in which the kind was regular are at least this share of the input. */
+const MIN_SHARE = 0.1;
+/** Among fewer writers, none is the odd one. */
+const MIN_WRITERS = 3;
+
+/** The stops of a run, the one with the most missing records first. */
+export function findStops(context: ChangeContext): Stop[] {
+  return context.run.kinds
+    .filter((log) => log.gravity < COMPLAINT && log.rows.length >= MIN_RECORDS)
+    .flatMap((log) => stopOf(context, log, log.rows) ?? stopOfOne(context, log) ?? [])
+    .sort((a, b) => b.rows.length - a.rows.length);
+}
+
+/** The only one of several regular writers that stops. */
+function stopOfOne(context: ChangeContext, log: KindLog): Stop | undefined {
+  const { run } = context;
+  // Omitted records are not counted by node.
+  if (
+    run.omitted.records > 0 ||
+    run.nodes.length < MIN_WRITERS ||
+    log.rows.length < MIN_WRITERS * MIN_RECORDS ||
+    !hasPausingStream(context, log.rows)
+  )
+    return undefined;
+  const lists = [...groupBy(log.rows, (row) => run.table.stream[row]).values()].map((own) =>
+    Int32Array.from(own),
+  );
+  const stop = soleItem(lists.flatMap((rows) => stopOf(context, log, rows) ?? []));
+  if (stop === undefined) return undefined;
+  const goesOn = (rows: Rows): boolean =>
+    countBefore(run.table, rows, stop.pause.startMs) >= MIN_RECORDS &&
+    rowsWithin(run.table, rows, stop.pause).length >= MIN_RECORDS;
+  const writer = run.nodeOf(stop.rows[0] ?? 0);
+  // A node may have several files.
+  const isElsewhere = rowsWithin(run.table, log.rows, {
+    ...stop.pause,
+    startMs: stop.pause.startMs + 1,
+    endMs: stop.pause.endMs - 1,
+  }).some((row) => run.nodeOf(row) === writer);
+  return !isElsewhere && lists.filter(goesOn).length >= MIN_WRITERS - 1
+    ? { ...stop, isOfOne: true }
+    : undefined;
+}
+
+/** Whether any stream has enough records before a long enough pause. Most kinds have none, and need no list for each. */
+function hasPausingStream({ run, axis }: ChangeContext, all: Rows): boolean {
+  const { time, stream: streams } = run.table;
+  const rows = timedRows(run.table, all);
+  const leastMs = leastPauseMs(axis);
+  const seen = new Map<number, { count: number; lastMs: number; row: number }>();
+  for (let i = 0; i < rows.length; i++) {
+    const row = rows[i] ?? 0;
+    const timeMs = time[row] ?? 0;
+    const own = seen.get(streams[row] ?? 0);
+    if (own === undefined) seen.set(streams[row] ?? 0, { count: 1, lastMs: timeMs, row });
+    else if (own.count++ >= MIN_RECORDS && timeMs - own.lastMs >= leastMs) return true;
+    else own.lastMs = timeMs;
+  }
+  return [...seen.values()].some(
+    ({ count, lastMs, row }) =>
+      count >= MIN_RECORDS && (run.nodeOf(row).period?.endMs ?? 0) - lastMs >= leastMs,
+  );
+}
+
+function leastPauseMs(axis: Axis): number {
+  return MIN_SHARE * BUCKETS * axis.widthMs;
+}
+
+function stopOf({ run, axis, phaseOf }: ChangeContext, log: KindLog, all: Rows): Stop | undefined {
+  const { table } = run;
+  const rows = timedRows(table, all);
+  const endMs = run.nodeOf(rows.at(-1) ?? 0).period?.endMs ?? 0;
+  const isSteady = nextPause(table, rows, 0, leastPauseMs(axis)) >= rows.length - 1;
+  if (isSteady && endMs - table.timeOf(rows.at(-1) ?? 0) < leastPauseMs(axis)) return undefined;
+  let [at, longest, second] = [0, 0, 0];
+  for (let i = 0; i < rows.length; i++) {
+    const fromMs = table.timeOf(rows[i] ?? 0);
+    const wait = (i + 1 < rows.length ? table.timeOf(rows[i + 1] ?? 0) : endMs) - fromMs;
+    // In reduced logs, a wait with omitted records is none.
+    if (wait <= second || run.omitted.within(log, { startMs: fromMs, endMs: fromMs + wait }) > 0) continue;
+    if (wait > longest) [at, longest, second] = [i, wait, longest];
+    else second = wait;
+  }
+  const last = rows[at] ?? 0;
+  const startMs = table.timeOf(last);
+  const regularMs = startMs - table.timeOf(rows[0] ?? 0);
+  const hasResumed = at + 1 < rows.length;
+  const isUnusual =
+    at + 1 >= MIN_RECORDS &&
+    longest >= MIN_FACTOR * second &&
+    Math.min(longest, regularMs) >= leastPauseMs(axis) &&
+    (at * longest) / regularMs >= MIN_RECORDS;
+  if (!isUnusual || (!hasResumed && !run.isWhole)) return undefined;
+  // A node that is silent altogether is a fact about the node.
+  const middle = { startMs: startMs + longest / 4, endMs: startMs + (3 * longest) / 4 };
+  if (rowsWithin(table, run.nodeOf(last).rows, middle).every((row) => phaseOf(row) !== undefined))
+    return undefined;
+  const pause = { startMs, endMs: hasResumed ? table.timeOf(rows[at + 1] ?? 0) : endMs };
+  return { log, rows: rows.subarray(0, at + 1), pause, hasResumed };
+}

@@ -1,0 +1,87 @@
+/** Nodes whose clocks seem to be off, because they log the same events as others by a constant time earlier or later. */
+
+import { append, groupBy, maxBy } from '#common/collections';
+import { lengthOf } from '#common/interval';
+import { median } from '#common/statistics/quantile';
+import { timedRows } from '#common/time-order';
+import { recordBody } from '#telemetry/table/record-body';
+import type { FactBase } from '../../run/observations.ts';
+import type { Run } from '../../run/run.ts';
+import type { Phases } from './phases.ts';
+
+/** This many records of the rarest kinds are read. */
+const MAX_RECORDS = 1_500;
+/** The news of an event takes less than the first to reach a node, and varies by less than the second. */
+const [MIN_OFFSET_MS, TOLERANCE_MS] = [2_000, 500];
+/** The offset must show at this many moments, and at most of those that can show it. */
+const MIN_MOMENTS = 3;
+const MOMENT_MS = 5_000;
+const MAX_TOLD = 2;
+
+export interface ClockOffset extends FactBase {
+  readonly type: 'clock-offset';
+  /** How much later than the others the node logged so many events. */
+  readonly lagMs: number;
+  readonly events: number;
+}
+
+/** How much later than the other nodes one logged an event. */
+interface Lag {
+  readonly row: number;
+  readonly lagMs: number;
+}
+
+/** Times are only reported, never corrected. With two nodes either clock may be the wrong one, and the later is named. */
+export function findClockOffsets(run: Run, { phaseOf }: Phases): ClockOffset[] {
+  const { table } = run;
+  const lags = new Map<string, Lag[]>();
+  for (const rows of sharedEvents(run, (row) => phaseOf(row) === undefined)) {
+    const times = rows.map((row) => table.timeOf(row));
+    const usualMs = rows.length > 2 ? median(times) : Math.min(...times);
+    for (const row of rows)
+      append(lags, run.nodeOf(row).name ?? '', { row, lagMs: table.timeOf(row) - usualMs });
+  }
+  const offsets = [...lags].flatMap(([node, own]): ClockOffset | [] => {
+    const like = ({ lagMs }: Lag): Lag[] =>
+      own.filter((other) => Math.abs(other.lagMs - lagMs) <= TOLERANCE_MS);
+    const [first, ...others] = maxBy(own.map(like), ({ length }) => length) ?? [];
+    if (first === undefined || Math.abs(first.lagMs) < MIN_OFFSET_MS) return [];
+    // Two runs of one job also log the same events, one after the other.
+    const { period } = run.nodeOf(first.row);
+    if (period === undefined || 2 * Math.abs(first.lagMs) > lengthOf(period)) return [];
+    const agreeing = [first, ...others];
+    const moments = new Set(agreeing.map(({ row }) => Math.floor(table.timeOf(row) / MOMENT_MS)));
+    if (moments.size < MIN_MOMENTS || 2 * agreeing.length <= own.length) return [];
+    return {
+      type: 'clock-offset',
+      lagMs: first.lagMs,
+      events: agreeing.length,
+      place: run.placeOf(first.row),
+      period: undefined,
+      nodes: [node],
+    };
+  });
+  return offsets.slice(0, MAX_TOLD);
+}
+
+/** The rows of each text that has a number or an id, and that several nodes log once each. */
+function sharedEvents(run: Run, isCounted: (row: number) => boolean): number[][] {
+  const kinds = run.kinds
+    .filter(
+      ({ rows }) =>
+        rows.length <= MAX_RECORDS && rows.some((row) => run.nodeOf(row) !== run.nodeOf(rows[0] ?? 0)),
+    )
+    .sort((a, b) => a.rows.length - b.rows.length);
+  const rows: number[] = [];
+  for (const kind of kinds)
+    if (rows.length + kind.rows.length <= MAX_RECORDS) rows.push(...timedRows(run.table, kind.rows));
+  const byText = groupBy(
+    rows.sort((a, b) => a - b),
+    (row) => recordBody(run.access.reader.event(row)),
+  );
+  return [...byText].flatMap(([text, own]) => {
+    const nodes = new Set(own.map((row) => run.nodeOf(row).name));
+    const isShared = own.length > 1 && nodes.size === own.length && !nodes.has(undefined);
+    return isShared && /\d/.test(text) && own.every(isCounted) ? [own] : [];
+  });
+}

@@ -1,0 +1,48 @@
+/** Work that succeeds with next to nothing, going by lines that report a number of results. No status shows that. */
+
+import { timedRows } from '#common/time-order';
+import { isSizeName } from '#telemetry/requests/attributes';
+import type { Trace } from '#telemetry/requests/request';
+import { serviceOfNode } from '#telemetry/table/requests/request-column';
+import type { Difference } from '../../requests/difference.ts';
+import { OperationTable } from '../../requests/operations.ts';
+import { surveyRequests } from '../../requests/survey.ts';
+import { faultRows } from '../../requests/table/fault-rows.ts';
+import { requestMaker } from '../run/request-lines.ts';
+import type { KindLog, Run } from '../run/run.ts';
+
+/** Each line is parsed, so the most frequent kinds are left out if there are more. */
+const MAX_LINES = 4_000;
+/** Fewer lines cannot show a change. */
+const MIN_LINES = 20;
+const KEY = /(?<![\w.])[\w.]{1,40}(?==)/g;
+/** The number of bytes is low for many good reasons. */
+const BYTES = /bytes|size|length/i;
+const SUCCESS = { outcome: 'ok', status: 0, upstream: undefined, durationMs: Number.NaN } as const;
+
+export function findEmptyResults(run: Run, hasTime: () => boolean): Difference[] {
+  const kinds = run.kinds.filter(
+    (log) => log.rows.length >= MIN_LINES && log.gravity <= 0 && countsResults(run, log),
+  );
+  const operations = new OperationTable();
+  const describe = requestMaker(run, ['request', 'size']);
+  const traces: Trace[] = [];
+  for (const { rows, kind } of kinds.sort((a, b) => a.rows.length - b.rows.length)) {
+    if (traces.length + rows.length > MAX_LINES) break;
+    for (const row of timedRows(run.table, rows)) {
+      const node = run.nodeOf(row).name;
+      const operation = operations.intern(serviceOfNode(run.loaded, node ?? ''), kind.template);
+      traces.push(describe(row, { ...SUCCESS, operation, node, weight: 1 }));
+    }
+  }
+  if (traces.length === 0) return [];
+  return faultRows(surveyRequests(traces, hasTime)).filter(
+    ({ fault }) => fault?.hasHistory && !BYTES.test(fault.amount?.name ?? ''),
+  );
+}
+
+function countsResults({ table }: Run, { rows }: KindLog): boolean {
+  const { slots, message } = table.formOf(rows[0] ?? 0);
+  const names = [...slots.flatMap(({ member }) => member ?? []), ...(message.match(KEY) ?? [])];
+  return names.some((name) => isSizeName(name) && !BYTES.test(name));
+}

@@ -1,0 +1,215 @@
+/** Which requests failed or were slow, where and for whom, from spans and from request lines. */
+
+import { firstOfEach } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { MIN_FACTOR } from '#common/statistics/change-test';
+import type { Trace } from '#telemetry/requests/request';
+import { serviceOfNode } from '#telemetry/table/requests/request-column';
+import type { Difference } from '../../requests/difference.ts';
+import type { RequestFault } from '../../requests/faults/fault.ts';
+import { findLineFaults, measurementOfLines } from '../../requests/faults/line-faults.ts';
+import { evenly } from '../../requests/faults/line-sample.ts';
+import type { RequestLines } from '../../requests/faults/request-lines.ts';
+import { findSpanFaults } from '../../requests/faults/span-faults.ts';
+import { linePeerRows } from '../../requests/peers/line-peers.ts';
+import { silenceRow } from '../../requests/peers/silence-rows.ts';
+import { surveyRequests } from '../../requests/survey.ts';
+import type { Deviation, FactBase, Observations, Phase } from '../run/observations.ts';
+import type { Question } from '../run/question.ts';
+import { readRequestLines } from '../run/request-lines.ts';
+import type { Run } from '../run/run.ts';
+import type { Spans } from '../run/spans.ts';
+import { tracedLines } from '../run/traced-lines.ts';
+import { findEmptyResults } from './empty-results.ts';
+import { type FailedSpansFact, observeSpanErrors, type SilentNodeFact } from './spans.ts';
+
+export type RequestFact = FactBase &
+  (
+    | {
+        readonly type: 'requests';
+        readonly fault: RequestFault;
+        /** Whether most of them belong to a start-up, a teardown or a planned restart. */
+        readonly isExpected: boolean;
+      }
+    /** A difference that is no bad request, such as a missing call. */
+    | { readonly type: 'request-change'; readonly difference: Difference }
+    /** A node or a group that stands far apart from its peers. */
+    | { readonly type: 'peers'; readonly difference: Difference }
+    | FailedSpansFact
+    | SilentNodeFact
+  );
+
+export interface RequestFacts extends Observations<RequestFact> {
+  readonly ofSpans: readonly Deviation<RequestFact>[];
+  readonly ofLines: readonly Deviation<RequestFact>[];
+  /** The services that have spans, which show better than any other source how they are doing. */
+  readonly traced: ReadonlySet<string>;
+  /** Whether spans of the baseline fail about as often. */
+  readonly areFailuresUsual: boolean;
+  /** The number of spans with a 4xx status or its gRPC equal. */
+  readonly rejectedSpans: number;
+  /** Whether a row logs a request and its route. */
+  hasRoute(row: number): boolean;
+}
+
+interface Found {
+  readonly facts: readonly RequestFact[];
+  readonly deviations: readonly Deviation<RequestFact>[];
+}
+
+interface RequestContext {
+  readonly run: Run;
+  readonly question: Question;
+  readonly traced: ReadonlySet<string>;
+  /** Whether to begin another family of tests. */
+  hasTime(): boolean;
+  phaseOf(row: number): Phase | undefined;
+}
+
+const NOTHING: Found = { facts: [], deviations: [] };
+/** The time past the budget in which what was read is still tested. */
+const GRACE_MS = 3_000;
+/** A difference that is no bad request is stated from this harm on. */
+const NOTABLE = 0.2;
+/** The phases of this many bad requests decide whether they were to be expected. */
+const PHASES_CHECKED = 50;
+const MAX_PEER_FACTS = 4;
+
+export async function observeRequests(
+  run: Run,
+  question: Question,
+  spans: Spans,
+  phaseOf: RequestContext['phaseOf'],
+): Promise<RequestFacts> {
+  const { signal, deadlineMs = Infinity } = run.context;
+  const gaps = new Set(spans.gaps);
+  const hasTime = (): boolean => {
+    signal?.throwIfAborted();
+    const isLate = performance.now() > deadlineMs + GRACE_MS;
+    if (isLate) gaps.add('the time budget ran out before all tests of requests were made');
+    return !isLate;
+  };
+  const [traced, own] = [new Set<string>(), spans.traces.filter(({ isBaseline }) => !isBaseline)];
+  for (const { requests } of own) for (const { operation } of requests) traced.add(operation.service);
+  const context = { run, question, traced, hasTime, phaseOf };
+  const ofSpans = traced.size > 0 ? await observeSpans(context, spans) : NOTHING;
+  // The lines of reduced logs favor failed and slow requests, so their shares say nothing.
+  const lines = run.omitted.records > 0 ? undefined : await readRequestLines(run, traced);
+  if (lines?.isComplete === false) gaps.add('the time budget ran out before all request lines were counted');
+  const ofLines = lines ? observeLines(context, lines, faultsIn(ofSpans.facts)) : NOTHING;
+  const empty = lines ? findEmptyResults(run, hasTime) : [];
+  const usual = spans.traces.filter(({ isBaseline }) => isBaseline);
+  const failedSpans = countWith('failed', own);
+  return {
+    facts: [...ofSpans.facts, ...ofLines.facts, ...changesIn(empty, run.period?.endMs ?? 0)],
+    ofSpans: ofSpans.deviations,
+    ofLines: [...ofLines.deviations, ...empty.filter(({ component }) => component !== '')],
+    gaps: [...gaps],
+    warnings: spans.warnings,
+    counts: { spans: spans.count, failedSpans },
+    rejectedSpans: countWith('rejected', own),
+    traced,
+    hasRoute: (row) => lines?.hasRoute(row) === true,
+    areFailuresUsual:
+      failedSpans * usual.length <= MIN_FACTOR * countWith('failed', usual) * own.length && usual.length > 0,
+  };
+}
+
+function countWith(wanted: 'failed' | 'rejected', traces: readonly Trace[]): number {
+  return sumBy(traces, ({ requests }) => sumBy(requests, ({ outcome }) => Number(outcome === wanted)));
+}
+
+export function faultsIn(facts: readonly RequestFact[]): RequestFault[] {
+  return facts.flatMap((fact) => (fact.type === 'requests' ? fact.fault : []));
+}
+
+async function observeSpans(
+  { run, hasTime, phaseOf }: RequestContext,
+  { traces, store }: Spans,
+): Promise<Found> {
+  const survey = surveyRequests(traces, hasTime);
+  const [lines, isSample] = [await tracedLines(run), store.sampling > 1];
+  const { faults, table, further, steady } = findSpanFaults(survey, lines, isSample);
+  const errors = observeSpanErrors({ run, survey, lines, faults, isSample, phaseOf });
+  return {
+    facts: [
+      ...errors,
+      ...faults.map((fault) => factOf(fault)),
+      ...changesIn(further, survey.span.endMs),
+      ...peerFacts(further),
+    ],
+    deviations: [
+      ...table,
+      ...Array.from(steady, ([fault, row]) => ({ ...row, fact: factOf(fault) })),
+      ...errors.flatMap((fact) =>
+        fact.type === 'silent-node' && fact.isFailing ? { ...silenceRow(fact), fact } : [],
+      ),
+    ],
+  };
+}
+
+function observeLines(
+  { run, question, traced, hasTime, phaseOf }: RequestContext,
+  lines: RequestLines,
+  known: readonly RequestFault[],
+): Found {
+  const found = findLineFaults(lines, known, hasTime).map((counted) => {
+    const { problem, writer, called, routes, rows } = counted;
+    const service = serviceOfNode(run.loaded, writer);
+    const baseline =
+      problem === 'slow' ? undefined : question.baselineRequests?.shareOf(problem, service, called, routes);
+    const checked = evenly(rows, PHASES_CHECKED);
+    const isExpected = 2 * checked.filter((row) => phaseOf(row) !== undefined).length > checked.length;
+    return { fault: { ...counted, baseline }, isExpected };
+  });
+  const told = [...known, ...found.map(({ fault }) => fault)];
+  // The spans of a service show the same.
+  const apart = (hasTime() ? linePeerRows(lines, told) : []).filter(({ service }) => !traced.has(service));
+  const deviations = found.flatMap(({ fault, isExpected }) => {
+    const isNews = !traced.has(fault.service) || fault.apart?.role === 'instance';
+    return isNews && !isExpected && fault.component !== ''
+      ? { ...measurementOfLines(lines, fault), fact: factOf(fault) }
+      : [];
+  });
+  return {
+    facts: [...found.map(({ fault, isExpected }) => factOf(fault, isExpected)), ...peerFacts(apart)],
+    deviations: [...deviations, ...apart],
+  };
+}
+
+function factOf(fault: RequestFault, isExpected = false): RequestFact {
+  const { place, period, writer, called = '' } = fault;
+  return { type: 'requests', fault, isExpected, place, period, nodes: [writer, called].filter(Boolean) };
+}
+
+/**
+ * The differences that do harm by themselves.
+ * @param endMs the time of the last request
+ */
+function changesIn(rows: readonly Difference[], endMs: number): RequestFact[] {
+  const notable = rows.filter(
+    ({ harm, scope, isOfPeers }) =>
+      harm >= NOTABLE && !isOfPeers && scope !== 'circumstance' && scope !== 'other-end',
+  );
+  return firstOfEach(notable, ({ why }) => why).map((difference) => {
+    const { component, period, file, line } = difference;
+    return {
+      type: 'request-change',
+      difference,
+      place: { file, line },
+      period: period && { startMs: period.startMs, endMs: period.endMs ?? endMs },
+      nodes: [component].filter(Boolean),
+    };
+  });
+}
+
+/** @param rows the most harmful first. Only those that compare peers are taken. */
+export function peerFacts(rows: readonly Difference[]): RequestFact[] {
+  return rows
+    .filter(({ isOfPeers }) => isOfPeers)
+    .slice(0, MAX_PEER_FACTS)
+    .map((difference) => {
+      const { component, file, line } = difference;
+      return { type: 'peers', difference, place: { file, line }, period: undefined, nodes: [component] };
+    });
+}

@@ -1,0 +1,168 @@
+/** The errors of spans that no log line tells, and the nodes whose spans are missing. */
+
+import { distinct, memoize } from '#common/collections';
+import { once } from '#common/once';
+import { countBefore } from '#common/time-order';
+import type { Request } from '#telemetry/requests/request';
+import { quoteRecord } from '#telemetry/table/quote-record';
+import { serviceOfNode } from '#telemetry/table/requests/request-column';
+import { type FailedSpans, findFailedSpans } from '../../requests/failed-spans.ts';
+import { harmOf, type RequestFault } from '../../requests/faults/fault.ts';
+import { familyOfName } from '../../requests/peers/names.ts';
+import { findSilentNodes, type SilentNode } from '../../requests/peers/silent-nodes.ts';
+import type { RequestSurvey } from '../../requests/survey.ts';
+import type { LoggedLine } from '../../requests/table/steps.ts';
+import { countOf, hasExamples, isSampled } from '../../requests/weights.ts';
+import { COMPLAINT } from '../run/gravity.ts';
+import type { FactBase, Phase } from '../run/observations.ts';
+import { quotedEvent, type Run, writersOf } from '../run/run.ts';
+
+export interface FailedSpansFact extends FactBase, Omit<FailedSpans, 'passedTo'> {
+  readonly type: 'failed-spans';
+  /** The other nodes on which spans fail with the same error. */
+  readonly passedTo: readonly string[];
+  /** Set if they all belong to a start, a stop or the like. */
+  readonly phase: Phase | undefined;
+  /** Whether their harm is counted elsewhere: by a fault of requests, or by an error line in each of their traces. */
+  readonly isCounted: boolean;
+  /** The number of all traces. */
+  readonly traces: number;
+  readonly isEstimate: boolean;
+  readonly hostAt: RequestSurvey['hostAt'];
+}
+
+export interface SilentNodeFact extends FactBase, SilentNode {
+  readonly type: 'silent-node';
+  /** Whether errors that are not to be expected point to it. */
+  readonly isFailing: boolean;
+}
+
+export interface SpanContext {
+  readonly run: Run;
+  readonly survey: RequestSurvey;
+  readonly lines: readonly LoggedLine[];
+  readonly faults: readonly RequestFault[];
+  /** Whether only some of the input's traces were read. */
+  readonly isSample: boolean;
+  phaseOf(row: number): Phase | undefined;
+}
+
+/** Only so many kinds of failed spans are compared with so many kinds of lines. */
+const MAX_COMPARED = { spans: 100, lines: 500, chars: 300 };
+const MAX_SILENT = 5;
+/** A span has the phase of a line of its service that is this close. */
+const NEAR_MS = 2_000;
+
+export function observeSpanErrors(context: SpanContext): (FailedSpansFact | SilentNodeFact)[] {
+  const { run, survey, lines, faults, isSample } = context;
+  const { requests, nodeOf, hostAt } = survey;
+  const entries = requests.filter(({ parent, trace }) => !parent && !trace.isBaseline);
+  const counted = new Set(
+    faults.flatMap((fault) =>
+      fault.problem === 'failed' && harmOf(fault) > 0
+        ? fault.routes.map((route) => `${fault.writer}\n${route}`)
+        : [],
+    ),
+  );
+  const common = {
+    traces: countOf(entries),
+    isEstimate: isSample || isSampled(entries) || hasExamples(entries),
+  };
+  const erring = new Set(
+    lines.flatMap(({ isError, traceId, service }) => (isError ? `${traceId} ${service}` : [])),
+  );
+  const hasErrorLine = ({ trace, operation, callee }: Request): boolean =>
+    [operation.service, callee].some((service) => erring.has(`${trace.id} ${service}`));
+  const kinds = findFailedSpans(survey).map((kind, i): FailedSpansFact => {
+    const { spans, example } = kind;
+    const nodes = distinct(spans.map(nodeOf));
+    const own = new Set(nodes);
+    return {
+      ...kind,
+      ...common,
+      type: 'failed-spans',
+      passedTo: distinct(kind.passedTo.map(nodeOf)).filter((node) => !own.has(node)),
+      phase: i < MAX_COMPARED.spans ? phaseOfSpans(context, spans) : undefined,
+      isCounted:
+        spans.some(({ operation }) => counted.has(`${operation.service}\n${operation.name}`)) ||
+        spans.every(hasErrorLine),
+      hostAt,
+      place: { file: example.file, line: example.line },
+      period: { startMs: spans[0].timeMs, endMs: (spans.at(-1) ?? example).timeMs },
+      nodes,
+    };
+  });
+  const excused = new Set(
+    kinds.flatMap(({ behavior, phase, spans }) => (behavior === 'usual' || phase ? spans : [])),
+  );
+  const silent = (isSample ? [] : findSilentNodes(survey))
+    .slice(0, MAX_SILENT)
+    .map((found): SilentNodeFact => {
+      const { node, spans, calls, failures, endMs } = found;
+      const { file = '', line = 0, timeMs = 0 } = spans.at(-1) ?? calls[0] ?? {};
+      return {
+        ...found,
+        type: 'silent-node',
+        isFailing: failures.some((failure) => !excused.has(failure)),
+        place: { file, line },
+        period: { startMs: timeMs, endMs },
+        nodes: [node],
+      };
+    });
+  const isLogged = loggedTest(run, hasErrorLine);
+  return [...kinds.filter((kind, i) => i >= MAX_COMPARED.spans || !isLogged(kind)), ...silent];
+}
+
+/** The phase in which the logs of their service are at the first and the last of some spans. */
+function phaseOfSpans({ run, phaseOf }: SpanContext, spans: readonly Request[]): Phase | undefined {
+  const [first, last] = [spans[0], spans.at(-1)].map((span) => {
+    const logs = run.nodes.filter(
+      ({ name = '' }) => serviceOfNode(run.loaded, name) === span?.operation.service,
+    );
+    const { timeMs = 0 } = span ?? {};
+    return logs
+      .flatMap(({ rows }) => {
+        const next = countBefore(run.table, rows, timeMs);
+        return [...rows.subarray(Math.max(0, next - 1), next + 1)];
+      })
+      .filter((row) => Math.abs(run.table.timeOf(row) - timeMs) <= NEAR_MS)
+      .map(phaseOf)
+      .find((phase) => phase !== 'expected' && phase !== 'injected' && phase);
+  });
+  return first === last ? first : undefined;
+}
+
+/**
+ * Tells whether the complaints of their service say the same as some spans: they have the message, about as often. Spans
+ * without a message add nothing to an error that is logged in each of their traces.
+ */
+function loggedTest(run: Run, hasErrorLine: (span: Request) => boolean): (kind: FailedSpansFact) => boolean {
+  const familyOf = memoize((node: string) => familyOfName(serviceOfNode(run.loaded, node)));
+  const complaints = once(() =>
+    run.kinds
+      .filter(({ gravity }) => gravity >= COMPLAINT)
+      .slice(0, MAX_COMPARED.lines)
+      .map(({ rows }) => ({
+        text: withoutValues(quoteRecord(quotedEvent(run, rows[0] ?? 0))),
+        families: writersOf(run, rows).map(familyOf),
+        count: rows.length,
+      })),
+  );
+  return ({ spans, example: { message = '', operation } }) => {
+    if (message === '') return spans.every(hasErrorLine);
+    const [wording, family] = [
+      withoutValues(message.slice(0, MAX_COMPARED.chars)),
+      familyOfName(operation.service),
+    ];
+    const same = complaints().filter(
+      ({ text, families }) => families.includes(family) && text.includes(wording),
+    );
+    return same.reduce((all, { count }) => all + count, 0) >= new Set(spans.map(({ trace }) => trace)).size;
+  };
+}
+
+/** The words of a text in lower case, with `0` for each that has a digit. */
+function withoutValues(text: string): string {
+  const words = text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
+  return ` ${words.map((word) => (/\d/.test(word) ? '0' : word)).join(' ')} `;
+}

@@ -1,0 +1,73 @@
+/** Joins the faults that tell one fault. */
+
+import { SEVERITIES } from '#catalog/patterns/categories';
+import { distinct, groupBy } from '#common/collections';
+import { overlap, spanOf } from '#common/interval';
+import type { Run } from '../run/run.ts';
+import { CONFIDENCE, type Fault, partsOf } from './fault.ts';
+
+/** The signs of one fault may be this far apart. */
+const SLACK_MS = 30_000;
+
+/** Faults of one pattern, culprit and time become one, with the fact of the surest. */
+export function mergeFaults(run: Run, faults: readonly Fault[]): Fault[] {
+  const surestFirst = faults.toSorted(
+    (a, b) => b.confidence - a.confidence || b.culprits.length - a.culprits.length,
+  );
+  return [...groupBy(surestFirst, ({ pattern }) => pattern).values()].flatMap((own) => {
+    if (own[0]?.pattern === undefined) return own;
+    const merged: Fault[] = [];
+    for (const fault of own) {
+      const at = merged.findIndex((other) => isSameFault(other, fault));
+      const first = merged[at];
+      if (first === undefined) merged.push(fault);
+      else merged[at] = join(run, first, fault);
+    }
+    return merged;
+  });
+}
+
+function isSameFault(a: Fault, b: Fault): boolean {
+  const isSameTime = !a.period || !b.period || overlap(a.period, b.period, SLACK_MS);
+  const isSamePlace =
+    a.culprits.length === 0 || b.culprits.length === 0
+      ? a.nodes.some((node) => b.nodes.includes(node))
+      : a.culprits.some((node) => b.culprits.includes(node));
+  // Each error that has no name is a fault of its own.
+  return a.pattern !== 'program-error' && a.role === b.role && isSameTime && isSamePlace;
+}
+
+function join(run: Run, first: Fault, second: Fault): Fault {
+  const filesOf = ({ evidence }: Fault): string[] =>
+    evidence.map((item) => (typeof item === 'number' ? run.placeOf(item) : item).file);
+  const files = new Set(filesOf(first));
+  const isIndependent = !filesOf(second).some((file) => files.has(file));
+  const agree =
+    isIndependent &&
+    second.confidence >= CONFIDENCE.stated &&
+    first.culprits.some((node) => second.culprits.includes(node));
+  const periods = [first.period, second.period].filter((period) => period !== undefined);
+  return {
+    ...first,
+    parts: partsOf([first, second]),
+    harm: Math.max(first.harm, second.harm),
+    component: first.component ?? second.component,
+    severity: SEVERITIES.find((level) => level === first.severity || level === second.severity) ?? 'info',
+    confidence: agree ? CONFIDENCE.agreed : first.confidence,
+    alternative: agree ? undefined : first.alternative,
+    culprits: first.culprits.length > 0 ? first.culprits : second.culprits,
+    nodes: distinct(first.nodes, second.nodes),
+    period: periods.length > 0 ? spanOf(periods) : undefined,
+    isLasting: first.isLasting || second.isLasting,
+    evidence: distinct(
+      first.evidence.slice(0, 1),
+      second.evidence.slice(0, 1),
+      first.evidence,
+      second.evidence,
+    ),
+    // Lines of one file may support both, and must not be counted twice.
+    evidenceCount: isIndependent
+      ? first.evidenceCount + second.evidenceCount
+      : Math.max(first.evidenceCount, second.evidenceCount),
+  };
+}

@@ -1,0 +1,73 @@
+/** The numbers that are part of a failure: exit codes, signals, error numbers and statuses. Templates leave them out. */
+
+import { distinct, memoize } from '#common/collections';
+import type { LogEvent } from '#formats/logs/event';
+import { MAX_CODES } from '#formats/logs/templates/fingerprint';
+import { quoteRecord } from '#telemetry/table/quote-record';
+import { recordBody } from '#telemetry/table/record-body';
+import type { Change } from '../changes/change.ts';
+import type { Run } from '../run/run.ts';
+
+/** So many records of a line are read. If most of them differ, the number is an id. */
+const SAMPLES = 2 * MAX_CODES;
+const MAX_CODES_IN_RECORD = 6;
+
+/** Not part of an id, an address, a time or a fraction, and neither a count nor a quantity. */
+const CODE = String.raw`(-?\d{1,10}|0x[\da-f]{1,8}|\d\d[a-z]\d\d)(?![\w%-]|[.:,]\d|/\d| (?:of|m?s|[kmg]i?b|(?!was\b|has\b)[a-z]{1,20}[^\Wsui]s)\b)`;
+const NAME =
+  String.raw`(?:\b|(?<=_)|(?<=exit|err|error|status|return|response|http|grpc))` +
+  String.raw`(?:(?<!(?:zip|postal|area|country|product|promo|coupon|item)[ _-])code|status|errno|sql_?state|rc|signal|http(?:/[\d.]{1,3})?|exit(?:ed)?(?: with| value)?)`;
+const NAMED = new RegExp(String.raw`${NAME}(?: is| was| of)?[\\"' :=([]{1,6}${CODE}`, 'gi');
+/** `os error 28`, `Error 1062:`, `ORA-00060`, `E11000`. */
+const ERROR_NUMBER = /\berror (-?\d{1,6})(?=[:)\]]| \(|\.?$)|\b(ORA-\d{5}|E\d{5})\b/gi;
+const STATUS = '(?:20[0-6]|30[1-478]|4[01]\\d|42[2-9]|431|451|499|50[0-8])';
+/** A status is known without a name by its reason phrase, or as the answer of a server. */
+const BARE_STATUS = new RegExp(
+  String.raw`(?:\b(?:returned|responded|replied|answered)(?: with)?:? |(?<![\w.:-])(?=\d{3}:? (?:Bad|Unauthorized|Forbidden|Not|Conflict|Too Many|Internal|Service|Gateway|(?:Client|Server) Error)\b))(?=${STATUS}\b)${CODE}`,
+  'gi',
+);
+/** Two numbers that an assertion compares: `200, got 503`, `503 == 200`, `<200> but was:<503>`. */
+const COMPARED = new RegExp(
+  String.raw`(?<![\w.-])(-?\d{1,5})(?: "[A-Z][A-Z ]{1,30}")?[>,;|\s]{1,8}(?:but )?(?:got|was|received|actual|[=!]==?|to (?:be|equal))[:<\s]{1,8}${CODE}`,
+  'gi',
+);
+const WHOLE_STATUS = new RegExp(`^${STATUS}$`);
+const ANY_NAME = new RegExp(`${NAME}\\b`, 'i');
+const NAME_CHARS = 40;
+const ANY_STATUS = '500';
+const MAX_READ_CHARS = 100_000;
+
+/** The codes in a text, in their order. */
+export function failureCodes(text: string): string[] {
+  const compared = [...text.matchAll(COMPARED)].filter(
+    ({ 1: one = '', 2: other = '', index }) =>
+      (WHOLE_STATUS.test(one) && WHOLE_STATUS.test(other)) ||
+      ANY_NAME.test(text.slice(Math.max(0, index - NAME_CHARS), index)),
+  );
+  const named = [NAMED, ERROR_NUMBER, BARE_STATUS].flatMap((pattern) => [...text.matchAll(pattern)]);
+  const matches = [...named, ...compared].sort((a, b) => a.index - b.index);
+  return distinct(matches.flatMap((match) => match.slice(1).filter(Boolean))).slice(0, MAX_CODES_IN_RECORD);
+}
+
+/** Whether a record has a code, or would have one with other numbers. It spares quoting the records of most forms. */
+function mayHaveCodes(event: LogEvent): boolean {
+  if (event.rest !== undefined) return true;
+  const text = recordBody(event).slice(0, MAX_READ_CHARS);
+  return [text, text.replace(/\d+/g, ANY_STATUS)].some((own) => failureCodes(own).length > 0);
+}
+
+/** The codes that the records of one line have, each entry those of a record: `137`, `200 503`. */
+export function codesOfChanges({ access }: Run, changes: readonly Change[]): string[] {
+  const rows = changes.slice(0, SAMPLES).flatMap((change) => {
+    const count = Math.min(change.rows.length, Math.ceil(SAMPLES / changes.length));
+    return Array.from(
+      { length: count },
+      (_, i) => change.rows[Math.floor((i * change.rows.length) / count)] ?? 0,
+    );
+  });
+  const hasCodes = memoize((sample: number) => mayHaveCodes(access.reader.event(sample)));
+  const codesOf = (row: number): string =>
+    hasCodes(access.sampleOf(row)) ? failureCodes(quoteRecord(access.reader.event(row))).join(' ') : '';
+  const codes = distinct(rows.map(codesOf));
+  return codes.length > MAX_CODES ? [] : codes.filter(Boolean).sort();
+}

@@ -1,0 +1,43 @@
+/** What later calls need of an analysis. It must not refer to the table, which is far larger. */
+
+import type { Severity } from '#catalog/patterns/categories';
+import type { RecalledMemory } from '#common/answer-fields';
+import type { KnownNormal, Recognition, StoredBaseline } from '#formats/logs/templates/fingerprint';
+import type { TableContext } from '#telemetry/with-table';
+import type { AnalysisStore, AnalyzedFiles } from '../../query/analysis-store.ts';
+import type { FindingRow } from '../answer-schema.ts';
+
+export interface KeptAnalysis extends AnalyzedFiles {
+  readonly verdict: string;
+  readonly page: string;
+  /** All of them, the likeliest root cause first. */
+  readonly findings: readonly FindingRow[];
+  /** The gravest harm that it shows. Compared with an earlier run, the gravest that is new. */
+  readonly severity: Severity | undefined;
+  /** Whether it is of a recording whose command failed or was killed. */
+  readonly hasFailedCommand: boolean;
+  /** Whether it read nothing that could show a failure. */
+  readonly isEmpty: boolean;
+  readonly hasIncident: boolean;
+  /** Why the result is partial, as clauses. */
+  readonly gaps: readonly string[];
+  /** Whether it verified that a fault is gone. */
+  readonly isGone: boolean;
+  /** What a memory that is linked to it can store. If a fix left no incident, it is that of the earlier run. */
+  readonly recognition: Recognition;
+  readonly asBaseline: StoredBaseline;
+  /** For a rebuilt analysis: how it may differ from the original. */
+  readonly warnings?: readonly string[];
+}
+
+/** The context of a call that makes or uses analyses. */
+export interface AnalysisContext extends TableContext {
+  analyses: AnalysisStore<KeptAnalysis>;
+  /** Reads what memories say is normal. */
+  recallNormals?: () => Promise<readonly KnownNormal[]>;
+  /** Finds the memories of an incident, within their share of an answer of `maxBytes`. */
+  recallMemories?: (
+    query: { recognition: Recognition; phrasings: readonly string[] },
+    maxBytes: number,
+  ) => Promise<RecalledMemory[]>;
+}

@@ -1,0 +1,264 @@
+/** What identifies the incident and the system of an analysis, without times, ids or host names. */
+
+import { distinct, firstOfEach, groupBy, memoize } from '#common/collections';
+import { overlap, type Period } from '#common/interval';
+import {
+  constantWords,
+  type Fingerprint,
+  type IncidentPlace,
+  MAX_INCIDENT_LINES,
+  type Recognition,
+  withoutPorts,
+} from '#formats/logs/templates/fingerprint';
+import { WILDCARD } from '#formats/logs/templates/message-form';
+import { workloadOf } from '#telemetry/system/names';
+import { quoteRecord } from '#telemetry/table/quote-record';
+import type { Measurement } from '../../requests/difference.ts';
+import type { FindingRow } from '../answer-schema.ts';
+import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
+import { isLastingRise, isMeasure, type Shift } from '../changes/shifts.ts';
+import type { Stop } from '../changes/stops.ts';
+import type { Downtime } from '../facts/cluster/downtimes.ts';
+import type { Anomaly } from '../facts/work/anomaly.ts';
+import { partsOf } from '../faults/fault.ts';
+import type { Judged } from '../faults/judge.ts';
+import { MEASURED } from '../faults/suspects.ts';
+import { factsOf } from '../observed.ts';
+import { isPhase } from '../run/observations.ts';
+import { failedCommands } from '../run/recordings.ts';
+import type { KindLog, Run } from '../run/run.ts';
+import { codesOfChanges } from './failure-codes.ts';
+import { allTemplates, detailOf, usualTemplates } from './templates.ts';
+
+type FingerprintLine = Fingerprint['incident'][number];
+
+/** Besides the incident, so many other episodes of errors may be the one that a memory is about. */
+const OTHER_EPISODES = 2;
+const MAX_CHANGES = 200;
+/** The most complaints whose text is looked for in memories. */
+const MAX_QUOTED = 8;
+const MAX_LINE_CHARS = 240;
+/** Stored fingerprints have the same scale. A complaint weighs about its gravity. */
+const WEIGHT = { ordinary: 0.5, measure: 1, node: 1.3, rise: 2, brokenWork: 3, max: 4 };
+const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
+
+/** The words that stored fingerprints have for these facts. */
+const NODE_EVENTS: Record<Downtime['type'], string> = {
+  end: 'exited',
+  exits: 'exited',
+  loop: 'restarted',
+  silence: 'silent',
+};
+const DEVIATIONS: Partial<Record<Anomaly['type'], string>> = { repeated: 'twice', looping: 'repeating' };
+
+/** @param remaining given for the earlier run of a verification: the changes of the later run */
+export function recognitionOf(
+  observed: Judged,
+  findings: readonly FindingRow[],
+  remaining?: readonly Change[],
+): Recognition {
+  const { run, incident, episodes, changes, shifts, stops } = observed;
+  const mask = hostMask(run);
+  const withCodes = codeReader(observed);
+  const tidy = (lines: readonly FingerprintLine[], limit: number): FingerprintLine[] =>
+    firstOfEach(
+      lines
+        .toSorted((a, b) => b.weight - a.weight)
+        .slice(0, MAX_CHANGES)
+        .map((line) => ({ ...withCodes(line), template: mask(line.template) }))
+        .filter(({ template }) => constantWords(template).length > 1),
+      ({ change, template }) => `${change} ${constantWords(template)}`,
+    ).slice(0, limit);
+
+  const chief = incident?.episode;
+  const others = episodes
+    .filter(({ lead }) => isError(lead) && !chief?.changes.includes(lead))
+    .slice(0, OTHER_EPISODES);
+  const roots = findings.filter(({ role }) => role === 'root-cause');
+  // If no error began at some time, a faulty run is told by the errors that it has throughout.
+  const isFaulty = remaining !== undefined || failedCommands(run).length > 0;
+  const standing = chief?.changes.some(isError) ? [] : standingErrors(changes, isFaulty, remaining ?? []);
+  const told = distinct(chief?.changes ?? [], isFaulty && !isKnownByOthers(observed) ? standing : []);
+  const around = [...told.map(lineOfChange), ...circumstances(observed)];
+  const own = [...linesOfWork(observed), ...around];
+  // Earlier releases labeled broken work with the pattern of its finding.
+  const relabeled = roots[0] ? linesOfWork(observed, roots[0].pattern) : [];
+  const incidents = [
+    own,
+    ...(relabeled.length > 0 ? [[...relabeled, ...around]] : []),
+    ...others.map((episode) => episode.changes.map(lineOfChange)),
+    ...(standing.length > 0 ? [standing.map(lineOfChange)] : []),
+  ].map((lines) => tidy(lines, MAX_INCIDENT_LINES));
+  const moved = [
+    // Stored fingerprints may have lines of start-up and teardown, whose absence would count against them.
+    ...changes.filter((change) => !isBackground(change) || isPhase(change.behavior)).map(lineOfChange),
+    ...shifts.map(lineOfShift),
+    ...stops.map(lineOfStop),
+  ];
+  const quoted = [chief ?? [], others]
+    .flat()
+    .flatMap((episode) =>
+      distinct([episode.lead], episode.changes.filter(isError), episode.changes).slice(0, MAX_QUOTED),
+    )
+    .map((change) => run.access.reader.event(firstRow(change)));
+  return {
+    incidents,
+    changes: [...incidents.flat(), ...tidy(moved, MAX_CHANGES)],
+    causes: roots.flatMap(({ confirmed, pattern }) => (confirmed ? pattern : [])),
+    place: placeOf(observed, findings),
+    isKnownByPlace: isKnownByPlace(observed),
+    system: usualTemplates(run).map(mask),
+    templates: allTemplates(run).map((template) => template.slice(0, MAX_LINE_CHARS)),
+    errors: quoted.map((event) => quoteRecord(event)),
+    lines: distinct(
+      quoted.map(({ message }) => message),
+      citedMessages(run, roots[0]),
+    ),
+  };
+}
+
+/** What a memory keeps of a verification: the fault of the earlier run, unless the later one still has an incident. */
+export function recognitionOfEarlier(
+  earlier: Judged,
+  findings: readonly FindingRow[],
+  later: Judged,
+  isGone: boolean,
+): Recognition | undefined {
+  if (!isGone && later.incident !== undefined) return undefined;
+  const fixed = recognitionOf(earlier, findings, later.changes);
+  return isGone || fixed.incidents[0]?.length ? fixed : recognitionOf(earlier, findings, []);
+}
+
+/** The errors that are not known to be usual. Those of a start or a stop count only if a faulty run has no others. */
+function standingErrors(
+  changes: readonly Change[],
+  isFaulty: boolean,
+  remaining: readonly Change[],
+): Change[] {
+  const wordsOf = ({ log }: Change): string => constantWords(textOf(log)).join();
+  const usual = new Set(remaining.filter(isError).map(wordsOf));
+  const errors = changes.filter(
+    (change) => isError(change) && change.behavior !== 'usual' && !usual.has(wordsOf(change)),
+  );
+  const running = errors.filter(({ behavior }) => !isPhase(behavior));
+  return running.length === 0 && isFaulty ? errors : running;
+}
+
+/** Whether a fact other than the exit status of a command tells the incident. */
+function isKnownByOthers({ incident }: Judged): boolean {
+  const type = incident?.failure?.fact.type;
+  return type !== undefined && type !== 'service-exit' && type !== 'processes';
+}
+
+/** Adds its codes to the line of a complaint. Kinds with the same words are one line, in which the usual ones count last. */
+function codeReader({ run, changes }: Judged): (line: FingerprintLine) => FingerprintLine {
+  const byWords = groupBy(changes.filter(isComplaint), ({ log }) => constantWords(textOf(log)).join());
+  const codesOf = memoize((words: string): string[] => {
+    const all = byWords.get(words) ?? [];
+    const unusual = all.filter((change) => !isBackground(change));
+    return codesOfChanges(run, unusual.length > 0 ? unusual : all);
+  });
+  return (line) => {
+    const codes = line.change === 'logged' ? codesOf(constantWords(line.template).join()) : [];
+    return codes.length > 0 ? { ...line, codes } : line;
+  };
+}
+
+function hostMask({ nodes }: Run): (template: string) => string {
+  const hosts = new Set(nodes.map(({ name }) => name));
+  return (template) =>
+    template.slice(0, MAX_LINE_CHARS).replace(NAME, (name) => (hosts.has(name) ? WILDCARD : name));
+}
+
+function textOf({ kind }: KindLog): string {
+  return [detailOf(kind), kind.template].filter(Boolean).join(' | ');
+}
+
+function lineOfChange(change: Change): FingerprintLine {
+  const { log, rows } = change;
+  const volume = Math.min(1, Math.log10(rows.length) / 2);
+  const weight = Math.min(WEIGHT.max, (isComplaint(change) ? log.gravity : WEIGHT.ordinary) + volume);
+  return { change: 'logged', template: textOf(log), weight: Math.round(10 * weight) / 10 };
+}
+
+function lineOfShift({ label, log }: Shift): FingerprintLine {
+  return { change: 'value', template: `${label} | ${log.kind.template}`, weight: WEIGHT.measure };
+}
+
+function lineOfStop({ log }: Stop): FingerprintLine {
+  return { change: 'stopped', template: log.kind.template, weight: WEIGHT.ordinary };
+}
+
+/** What belongs to the incident besides its complaints. Whatever else is new in the logs may be so in any run. */
+function circumstances(observed: Judged): FingerprintLine[] {
+  const { run, axis, incident, changes, precursors, shifts, stops, faults } = observed;
+  if (incident === undefined)
+    return shifts.filter(isLastingRise).map((shift) => ({ ...lineOfShift(shift), weight: WEIGHT.rise }));
+  const beginsInIt = (period: Period | undefined): boolean =>
+    period !== undefined &&
+    incident.period !== undefined &&
+    overlap({ ...period, endMs: period.startMs }, incident.period, axis.widthMs);
+  const before = new Set(precursors.map((precursor) => run.kindOf(firstRow(precursor))));
+  const isTold = (change: Change): boolean =>
+    !isComplaint(change) && !isBackground(change) && (before.has(change.log) || beginsInIt(change.period));
+  return [
+    ...partsOf(faults).flatMap(({ fact }): FingerprintLine | [] =>
+      fact.type === 'downtime'
+        ? { change: 'stopped', template: `node ${NODE_EVENTS[fact.downtime.type]}`, weight: WEIGHT.node }
+        : [],
+    ),
+    ...changes.filter(isTold).map(lineOfChange),
+    ...shifts.filter((shift) => isMeasure(shift) && beginsInIt(shift.period)).map(lineOfShift),
+    ...stops.filter(({ pause }) => beginsInIt(pause)).map(lineOfStop),
+  ];
+}
+
+/** Work that goes wrong without an error is as distinctive as an error. */
+function linesOfWork(judged: Judged, label?: string): FingerprintLine[] {
+  const { run, incident } = judged;
+  return (incident ? factsOf(judged, 'work') : []).flatMap(({ anomaly }): FingerprintLine | [] => {
+    const { type } = anomaly;
+    const row = type === 'diverged' ? anomaly.rows[0] : anomaly.isFailure && anomaly.cases[0]?.row;
+    if (typeof row !== 'number') return [];
+    return {
+      change: label === undefined && (type === 'stopped' || type === 'absent') ? 'stopped' : 'logged',
+      template: `${label ?? DEVIATIONS[type] ?? type} | ${run.kindOf(row).kind.template}`,
+      weight: WEIGHT.brokenWork,
+    };
+  });
+}
+
+function placeOf(judged: Judged, [finding]: readonly FindingRow[]): IncidentPlace | undefined {
+  const suspect = judged.suspects[0] ?? judged.origins[0];
+  if (suspect === undefined) return undefined;
+  const deviation = deviationOf(judged);
+  const operation = deviation?.fault?.origins[0]?.operation.name;
+  return {
+    component: withoutPorts(suspect.service).split(/,? /).map(workloadOf).join(' '),
+    ...(operation !== undefined && { operation }),
+    kind: deviation?.measure ?? finding?.pattern ?? 'state',
+  };
+}
+
+/** The measure that places the incident, unless a fault does. */
+function deviationOf({ suspects, origins }: Judged): Measurement | undefined {
+  const reason = (suspects[0] ?? origins[0])?.reasons[0];
+  return reason && 'measure' in reason ? reason : undefined;
+}
+
+/** Whether a broken object or a measure tells the incident, and not what was logged. */
+function isKnownByPlace(judged: Judged): boolean {
+  const { failure, episode } = judged.incident ?? {};
+  if (failure && !MEASURED.includes(failure.fact.type)) return failure.fact.type === 'object';
+  const { measure = 'errors' } = deviationOf(judged) ?? {};
+  return measure !== 'errors' || (failure !== undefined && !episode?.changes.some(isError));
+}
+
+/** The messages of the log records that a finding cites. */
+function citedMessages({ table, access }: Run, finding: FindingRow | undefined): string[] {
+  return (finding?.evidence ?? []).slice(0, MAX_QUOTED).flatMap(({ file, line }) => {
+    const own = table.files.find(({ log }) => log.name === file);
+    const index = own ? table.line.subarray(own.firstRow, own.endRow).indexOf(line) : -1;
+    return own && index >= 0 ? access.reader.event(own.firstRow + index).message : [];
+  });
+}

@@ -1,0 +1,49 @@
+/** The kinds of a run in the words of stored fingerprints and baselines. */
+
+import { distinct } from '#common/collections';
+import { constantWords, MAX_SYSTEM_LINES } from '#formats/logs/templates/fingerprint';
+import type { Kind } from '#telemetry/table/kinds';
+import { COMPLAINT } from '../run/gravity.ts';
+import type { KindLog, Run } from '../run/run.ts';
+
+/** Rarer kinds are left out of a comparison of systems. */
+const MAX_TEMPLATES = 2_000;
+/** A kind that a node first logs after this share of its time is not usual. */
+const EARLY_SHARE = 0.25;
+
+/** The template of a kind's deepest error, unless its message is that error. */
+export function errorOf({ template, exception, cause = exception }: Kind): string | undefined {
+  return cause !== undefined && constantWords(cause).join() !== constantWords(template).join()
+    ? cause
+    : undefined;
+}
+
+/** Its error and its status: `TimeoutException: <*> code=503`. Empty if it has neither. */
+export function detailOf(kind: Kind): string {
+  const code = kind.status ?? kind.outcome;
+  return [errorOf(kind), code && `code=${code}`].filter(Boolean).join(' ');
+}
+
+/** The most frequent first. */
+export function allTemplates(run: Run): string[] {
+  return byFrequency(run.kinds).slice(0, MAX_TEMPLATES);
+}
+
+/** The ordinary lines that are there from the start, by which a system is known. The most frequent first. */
+export function usualTemplates(run: Run): string[] {
+  const isUsual = ({ gravity, rows: [first = 0] }: KindLog): boolean => {
+    const { period } = run.nodeOf(first);
+    const isLate =
+      period !== undefined &&
+      run.table.timeOf(first) - period.startMs > EARLY_SHARE * (period.endMs - period.startMs);
+    return gravity < COMPLAINT && !isLate;
+  };
+  return byFrequency(run.kinds.filter(isUsual))
+    .slice(0, MAX_TEMPLATES)
+    .filter((template) => constantWords(template).length > 0)
+    .slice(0, MAX_SYSTEM_LINES);
+}
+
+function byFrequency(kinds: readonly KindLog[]): string[] {
+  return distinct(kinds.toSorted((a, b) => b.rows.length - a.rows.length).map(({ kind }) => kind.template));
+}

@@ -1,0 +1,87 @@
+/** The faults that the recorder injected, and what in a run is those faults themselves. */
+
+import type { Signal } from '#catalog/patterns/names';
+import { memoizeWeakly } from '#common/collections';
+import { contains, overlap, type Period } from '#common/interval';
+import { type FaultRecord, isKillNote } from '#formats/files/recording-manifest';
+import { isGivenUp, isNoAnswer, isWire, wireMessageOf } from '#formats/logs/parsers/wire';
+import { isAboutPeer } from './form-signals.ts';
+import { ALWAYS_GRAVE } from './gravity.ts';
+import type { Run } from './run.ts';
+
+/** A fault that fired, for as long as it had an effect. */
+interface Injection extends Period {
+  readonly fault: FaultRecord;
+}
+
+interface Injections {
+  readonly periods: readonly Injection[];
+  /** Whether a record only reports a fault: a lost or refused connection in its time, a request that it left unanswered, or the note of a kill. */
+  isReport(row: number): boolean;
+  /** Whether a service logged it between being killed and being ready again. */
+  isRestarting(row: number): boolean;
+  /** Whether a node was killed at the beginning, at the end or in the middle of a period. */
+  wasKilled(node: string | undefined, period: Period): boolean;
+  /** Whether a request of this period may have waited for a fault. */
+  delays(period: Period): boolean;
+  /**
+   * Whether a wait began and ended with a fault.
+   * @param usualMs how long it takes in any case
+   */
+  explains(wait: Period, usualMs?: number): boolean;
+}
+
+/** A program reports a fault, and carries on after it, within this time. */
+const NOTICE_MS = 1_000;
+
+export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): Injections => {
+  const { table, loaded } = run;
+  const periods = loaded.inputs.recordings.flatMap(({ faults = [], teardown }) =>
+    faults.flatMap((fault): Injection | [] => {
+      const startMs = Date.parse(fault.fired_at ?? '');
+      // A fault without an end outlasted its run, unless it takes no time.
+      const lastMs = fault.action === 'cut' ? startMs : (teardown?.endMs ?? startMs + (fault.ms ?? 0));
+      const endMs = Date.parse(fault.ended_at ?? '') || lastMs;
+      return fault.fired && startMs <= endMs ? { fault, startMs, endMs } : [];
+    }),
+  );
+  const hits = ({ fault: { hit = [] } }: Injection, node: string | undefined): boolean =>
+    hit.some((name) => node !== undefined && (name === node || loaded.nodes.named(name).includes(node)));
+  const kills = periods.filter(({ fault }) => fault.action === 'kill');
+  const writerOf = (row: number): string | undefined => loaded.nodes.byStream[table.stream[row] ?? -1];
+  const isLoss = (signals: readonly Signal[]): boolean =>
+    signals.some(isAboutPeer) && !signals.some((own) => ALWAYS_GRAVE.includes(own));
+  const leftUnanswered = (own: Injection, row: number): boolean => {
+    const message = wireMessageOf(run.access.reader.event(row));
+    if (message === undefined || !isNoAnswer(message)) return false;
+    const { action, at = '' } = own.fault;
+    const isHit =
+      action === 'hold' || action === 'cut'
+        ? at.split(' ', 4)[3] === `#${message.connection}:`
+        : hits(own, message.from) || hits(own, message.to);
+    // A delay closes no connection, but may make the asker give up.
+    return isHit && (action === 'cut' || action === 'kill' || isGivenUp(message));
+  };
+  return {
+    periods,
+    isReport(row) {
+      const timeMs = table.timeOf(row);
+      const during = periods.filter(({ startMs, endMs }) => timeMs >= startMs && timeMs <= endMs + NOTICE_MS);
+      if (during.length === 0) return false;
+      if (isKillNote(table.formOf(row))) return true;
+      if (isWire(table.formOf(row))) return during.some((own) => leftUnanswered(own, row));
+      // Anybody may miss a process, but only its two ends notice what happens to a connection.
+      const isConcerned = (own: Injection): boolean =>
+        !['hold', 'cut'].includes(own.fault.action) || hits(own, writerOf(row));
+      return isLoss(run.signals.of(row)) && during.some(isConcerned);
+    },
+    isRestarting: (row) =>
+      kills.some((kill) => contains(kill, table.timeOf(row)) && hits(kill, writerOf(row))),
+    wasKilled: (node, period) => kills.some((kill) => overlap(kill, period, NOTICE_MS) && hits(kill, node)),
+    delays: (period) => periods.some((own) => overlap(own, period)),
+    explains: (wait, usualMs = 0) =>
+      periods.some((own) =>
+        [wait.startMs, wait.endMs].every((timeMs) => contains(own, timeMs, NOTICE_MS + 2 * usualMs)),
+      ),
+  };
+});

@@ -1,0 +1,153 @@
+/** Judges each variant of a form, and parts the records of a kind that are not equally grave. */
+
+import { Words } from '#catalog/signals/outcome-words';
+import { WEIGHTS } from '#catalog/signals/outcomes';
+import { reportedWording } from '#catalog/signals/reported-wording';
+import { append, groupBy, maxBy } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { mergeRows, periodOf, rowsWithin } from '#common/time-order';
+import { isKillNote } from '#formats/files/recording-manifest';
+import { isWire } from '#formats/logs/parsers/wire';
+import { type Kind, kindsOf } from '#telemetry/table/kinds';
+import type { Table } from '#telemetry/table/table';
+import type { TableAccess } from '#telemetry/table/table-access';
+import {
+  COMPLAINT,
+  ERROR,
+  isAboutWork,
+  type Severity,
+  severityOf,
+  severityOfMessage,
+  withOutcome,
+} from './gravity.ts';
+import { byInnerFailure, withInnerFailure } from './inner-failures.ts';
+import type { PlacedOutcome, SplitForms, Variant } from './variants.ts';
+
+export interface JudgedKind extends Judgment {
+  /** Those that make up its records. */
+  readonly variants: readonly Variant[];
+}
+
+interface Judgment extends Severity {
+  readonly kind: Kind;
+  /** Set if a value makes these records a complaint: its name, and all records of the line, whatever their outcome. */
+  readonly decidedBy?: { readonly name: string; readonly variants: readonly Variant[] } | undefined;
+}
+
+interface Member {
+  readonly id: number;
+  readonly variant: Variant;
+  readonly kind: Kind;
+  readonly line: string;
+  /** Its gravest outcome, unless all are fine. */
+  readonly worst: PlacedOutcome | undefined;
+}
+
+/** A value has set in if, at its later rate, the records before it would have had it this often: a chance of e^-7. */
+const MIN_MISSED = 7;
+const MIN_REPEATS = 3;
+
+/** The kind of each variant, by its id. Variants of one kind that are equally grave share the object. */
+export function judgeKinds(access: TableAccess, { variants }: SplitForms): (JudgedKind | undefined)[] {
+  const { table } = access.loaded;
+  const ownKinds = kindsOf(access.loaded);
+  const kinds = byInnerFailure(table.forms, ownKinds);
+  const members = variants.flatMap((variant, id): Member | [] => {
+    const form = table.form[variant?.rows[0] ?? -1] ?? -1;
+    const kind = kinds[form];
+    if (variant === undefined || kind === undefined) return [];
+    const adverse = variant.outcomes.filter(({ weight }) => weight > WEIGHTS.fine);
+    const line = lineOf(ownKinds[form] ?? kind, variant);
+    return { id, variant, kind, line, worst: maxBy(adverse, ({ weight }) => weight) };
+  });
+  const byKind = new Map<Kind, { member: Member; judged: Judgment }[]>();
+  for (const line of groupBy(members, (member) => member.line).values()) {
+    const judge = judgeOfLine(access, line);
+    for (const member of line) append(byKind, member.kind, { member, judged: judge(member) });
+  }
+  const result: (JudgedKind | undefined)[] = variants.map(() => undefined);
+  for (const own of byKind.values())
+    for (const part of groupBy(own, ({ judged }) => gradeOf(judged)).values()) {
+      const gravest = maxBy(part, ({ judged }) => judged.gravity + Number(judged.isFailedWork))?.judged;
+      const whole = gravest && { ...gravest, variants: part.map(({ member }) => member.variant) };
+      for (const { member } of part) result[member.id] = whole;
+    }
+  return result;
+}
+
+/** What the records of a line have in common whatever their outcome: the level, and the template up to that. */
+function lineOf({ level, template }: Kind, variant: Variant): string {
+  const at = template.indexOf(variant.outcomes[0]?.name ?? '');
+  return `${level} ${at > 0 ? template.slice(0, at) : template}`;
+}
+
+/** Errors stay together, whatever else they say. */
+function gradeOf({ gravity, isFailedWork, kind }: Judgment): string {
+  if (gravity < COMPLAINT) return 'ordinary';
+  return gravity >= ERROR ? `error ${kind.outcome}` : `complaint ${kind.outcome} ${isFailedWork}`;
+}
+
+/** Whether a value is a failure depends on what the same line says at other times. */
+function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Member) => Judgment {
+  const { table } = access.loaded;
+  const variants = line.map(({ variant }) => variant);
+  const isLesser = (weight: number) => (member: Member) => (member.worst?.weight ?? 0) < weight;
+  const onsets = new Map<number, boolean>();
+  const setsIn = (weight: number): boolean => {
+    const [lesser, others] = [line.filter(isLesser(weight)), line.filter((own) => !isLesser(weight)(own))];
+    onsets.set(weight, onsets.get(weight) ?? hasOnset(table, lesser, others));
+    return onsets.get(weight) === true;
+  };
+  const hasFine = line.some(({ worst }) => worst === undefined);
+  const recurs = sumBy(variants, ({ rows }) => rows.length) >= MIN_REPEATS;
+  return ({ kind, variant, worst }) => {
+    const [first = 0] = variant.rows;
+    const form = table.formOf(first);
+    if (isWire(form) || isKillNote(form)) return { kind, ...severityOfMessage(kind) };
+    const text = form.members ? kind.template : variant.message;
+    const judged: Kind = variant.endsInError ? { ...kind, level: 'error' } : kind;
+    const own = severityOf(judged, reportedWording(text), variant.signals);
+    const severity = withInnerFailure(own, first, access, variant.signals);
+    if (worst === undefined || severity.gravity >= ERROR || kind.status !== undefined)
+      return { kind, ...severity };
+    const { name, type, weight } = worst;
+    // A path may have any word in it.
+    const namesWork = isAboutWork(
+      text
+        .split(' ')
+        .filter((word) => !word.includes('/'))
+        .join(' '),
+    );
+    const isFailure =
+      weight === WEIGHTS.certain ||
+      (weight === WEIGHTS.likely && (hasFine || namesWork)) ||
+      (type === 'detail' && hasFine && namesWork) ||
+      (onsets.get(weight) ?? setsIn(weight));
+    // A line that never reports anything else is an error too, although not failed work.
+    const isError = isFailure || (weight === WEIGHTS.likely && recurs && !new Words(text).has('routine'));
+    // Any other code that is always there is judged by the phrases of the catalog, which know the harmless ones.
+    const isSetback = weight >= WEIGHTS.setback && (type !== 'code' || hasFine);
+    if (!isError && !isSetback) return { kind, ...severity };
+    return {
+      kind: { ...kind, outcome: 'failed' },
+      ...withOutcome(severity, kind, isError),
+      ...(!isFailure && { isFailedWork: severity.isFailedWork }),
+      decidedBy: { name, variants },
+    };
+  };
+}
+
+/** Whether some records of a line begin after so many others that chance does not explain it. */
+function hasOnset(table: Table, usual: readonly Member[], odd: readonly Member[]): boolean {
+  if (usual.length === 0) return false;
+  const rows = mergeRows(
+    table,
+    odd.map(({ variant }) => variant.rows),
+  );
+  const period = periodOf(table, rows);
+  if (period === undefined || rows.length < MIN_REPEATS) return false;
+  const usualIn = (startMs: number, endMs: number): number =>
+    sumBy(usual, ({ variant }) => rowsWithin(table, variant.rows, { startMs, endMs }).length);
+  const share = rows.length / (rows.length + usualIn(period.startMs, period.endMs));
+  return usualIn(-Infinity, period.startMs) * share >= MIN_MISSED;
+}

@@ -1,0 +1,82 @@
+/** Separates the records of logs from the rows that only queries read: the lines of dumps and objects. */
+
+import type { RunContext } from '#common/run-context';
+import type { LogFile } from '#formats/logs/event';
+import { hasMarker, type LoadedDumps, loadDumps } from '#telemetry/system/dumps/load-dumps';
+import type { LoadedTable } from '#telemetry/table/load-table';
+import { RecordReader } from '#telemetry/table/record-reader';
+import type { Table, TableFile } from '#telemetry/table/table';
+import { isMarkup, isXmlReport } from '#telemetry/table/xml-reports';
+
+/** What the table holds besides logs. */
+export interface Aside {
+  readonly dumps: LoadedDumps;
+  /** The names of the files that hold no log. */
+  readonly files: ReadonlySet<string>;
+}
+
+/** A table that is kept between calls is searched for dumps once. */
+const searched = new WeakMap<LoadedTable, LoadedDumps>();
+
+/** @returns the rows of logs, in the order of the table */
+export async function setAside(
+  loaded: LoadedTable,
+  context: RunContext,
+): Promise<{ rows: Int32Array; aside: Aside }> {
+  const { table, inputs } = loaded;
+  // What an agent read or said is no evidence, and captured spans are analyzed as spans.
+  const others = new Set(inputs.others.map(({ name }) => name));
+  const written = inputs.system.logs.filter(({ name }) => !others.has(name));
+  const dumps = searched.get(loaded) ?? (await loadDumps(written, context, withoutDumps(table)));
+  if (dumps.warnings.length + dumps.gaps.length === 0) searched.set(loaded, dumps);
+  const logs = new Map(dumps.logs.map((log) => [log.path, log]));
+  const rows = new Int32Array(table.rows);
+  let count = 0;
+  const reader = new RecordReader(table);
+  for (const file of table.files) {
+    const { log, firstRow, endRow } = file;
+    const own = logs.get(log.path);
+    if (own === undefined) continue;
+    const isMixed = own.state !== undefined || own.dumpLines !== undefined;
+    const isReport = isXmlReport(table, file);
+    for (let row = firstRow; row < endRow; row++)
+      if (isReport ? !isMarkup(reader.linesOf(row)) : !isMixed || isOfLog(table, row, own))
+        rows[count++] = row;
+  }
+  // A report that embeds no text is no empty input, so its first record stands for it.
+  const report = count === 0 && table.files.find((file) => isXmlReport(table, file));
+  if (report) rows[count++] = report.firstRow;
+  const files = new Set(table.files.flatMap(({ log }) => (logs.has(log.path) ? [] : log.name)));
+  return { rows: rows.subarray(0, count), aside: { dumps, files } };
+}
+
+/** Above this share of records with several lines, searching a whole file is faster than reading those. */
+const MAX_IRREGULAR = 0.02;
+
+/** The paths of the files without a text that marks a dump, as far as their forms and a few of their records tell. */
+function withoutDumps(table: Table): Set<string> {
+  const reader = new RecordReader(table);
+  const isPlain = table.forms.map(({ isScanned, message }) => isScanned && !hasMarker(Buffer.from(message)));
+  const isFree = (file: TableFile): boolean => {
+    const rows: number[] = [];
+    for (let row = file.firstRow; row < file.endRow; row++)
+      if (!isPlain[table.form[row] ?? 0]) rows.push(row);
+    if (file.report === undefined || rows.length >= MAX_IRREGULAR * (file.endRow - file.firstRow))
+      return false;
+    return !rows.some((row) => {
+      const { offset, endOffset } = reader.blockOf(row);
+      return hasMarker(reader.bytesAt(file, offset, endOffset - offset));
+    });
+  };
+  return new Set(table.files.flatMap((file) => (isFree(file) ? file.log.path : [])));
+}
+
+/** For a file that holds objects or dumps beside its log. */
+function isOfLog(table: Table, row: number, { state, dumpLines }: LogFile): boolean {
+  const { format, level, hasRest } = table.formOf(row);
+  if (state !== undefined) return format !== 'kubernetes-event';
+  const line = table.line[row] ?? 0;
+  // The date above a dump is parsed as a record, with the dump as its further lines.
+  const isHeading = level === undefined && hasRest && dumpLines?.has(line + 1);
+  return !isHeading && !dumpLines?.has(line);
+}

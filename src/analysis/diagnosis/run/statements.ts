@@ -1,0 +1,60 @@
+/** The part of a run from which facts about nodes and work are drawn. */
+
+import { dirname } from 'node:path';
+import { memoize } from '#common/collections';
+import { periodOf, type Rows } from '#common/time-order';
+import { isWire } from '#formats/logs/parsers/wire';
+import { isXmlReport } from '#telemetry/table/xml-reports';
+import { injectionsOf } from './injections.ts';
+import { repeatsOf } from './recordings.ts';
+import type { KindLog, NodeLog, Run } from './run.ts';
+
+/**
+ * What the programs themselves logged in one run: no messages on the wire, no test reports, and no reports of an
+ * injected fault. The runs of a repeated command repeat their starts and ids, so the first that
+ * failed stands for all, or else the first.
+ * `kindOf` and `nodeOf` still take any row.
+ */
+export function statementsOf(run: Run): Run {
+  const { table } = run;
+  const repeats = repeatsOf(run);
+  const chosen = repeats.find(({ failure }) => failure !== undefined) ?? repeats[0];
+  const others = new Set(run.loaded.inputs.recordings.flatMap((own) => (own.isRepeat ? own.folder : [])));
+  others.delete(chosen?.folder ?? '');
+  if (repeats.length < 2) others.clear();
+  const { periods, isReport } = injectionsOf(run);
+  const isMessage = table.forms.map(isWire);
+  const isOther = table.streams.map(
+    ({ file }) => others.has(dirname(file.log.path)) || isXmlReport(table, file),
+  );
+  if (others.size + periods.length === 0 && !isMessage.includes(true) && !isOther.includes(true)) return run;
+  const within = (rows: Rows): Rows =>
+    rows.filter(
+      (row) => !isMessage[table.form[row] ?? 0] && !isOther[table.stream[row] ?? 0] && !isReport(row),
+    );
+  const kindIn = memoize((log: KindLog): KindLog => {
+    const variants = log.variants.map((variant) => ({ ...variant, rows: within(variant.rows) }));
+    return { ...log, rows: within(log.rows), variants: variants.filter(hasRows) };
+  });
+  const nodeIn = memoize(({ name, rows: all }: NodeLog): NodeLog => {
+    const rows = within(all);
+    return { name, rows, period: periodOf(table, rows) };
+  });
+  const [rows, rowsByVariant] = [within(run.rows), run.rowsByVariant.map(within)];
+  return {
+    ...run,
+    rows,
+    rowsByForm: run.rowsByForm.map(within),
+    rowsByVariant,
+    kinds: run.kinds.map((log) => kindIn(log)).filter(hasRows),
+    nodes: run.nodes.map((node) => nodeIn(node)).filter(hasRows),
+    signals: run.signals.within(rowsByVariant),
+    period: others.size > 0 ? periodOf(table, rows) : run.period,
+    kindOf: (row) => kindIn(run.kindOf(row)),
+    nodeOf: (row) => nodeIn(run.nodeOf(row)),
+  };
+}
+
+function hasRows({ rows }: { readonly rows: Rows }): boolean {
+  return rows.length > 0;
+}

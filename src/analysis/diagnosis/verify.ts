@@ -1,0 +1,310 @@
+/** Turns the diagnoses of an earlier and a later run into what the verification of a fix needs. */
+
+import { distinct } from '#common/collections';
+import { overlap } from '#common/interval';
+import type { Verification } from '#experiments/verification/outcome';
+import {
+  DISTURBANCES,
+  furtherFault,
+  hasFailed,
+  injectedTrigger,
+  isEvidence,
+  lackOfDisturbance,
+  lackOfEvidence,
+  recurs,
+  type Trial,
+  verifyByExperiment,
+} from '#experiments/verification/trials';
+import { workloadOf } from '#telemetry/system/names';
+import { readEvidence } from '../differences/read-evidence.ts';
+import type { EarlierFault } from '../differences/verification/faults.ts';
+import { EARLIER, type RowTest, RunPair } from '../differences/verification/run-pair.ts';
+import type { Sign } from '../differences/verification/sign.ts';
+import { type Findings, MIN_REPEATS, verify } from '../differences/verification/verify.ts';
+import { describeObject, isFirm } from '../objects/find-problems.ts';
+import { harmOf } from '../requests/faults/fault.ts';
+import { gapsOf } from './answer/coverage.ts';
+import type { Topic } from './answer/sentences/describe-fact.ts';
+import { describeFact, topicOf } from './answer/sentences/describe-fact.ts';
+import { type Change, firstRow, isBackground, isError } from './changes/change.ts';
+import { sideOf } from './comparisons.ts';
+import { faultsIn } from './facts/requests.ts';
+import type { Anomaly } from './facts/work/anomaly.ts';
+import { disturbanceAt, disturbanceOf, findDisturbances } from './faults/disturbances.ts';
+import type { Fault } from './faults/fault.ts';
+import { isShownByFact, partsOf } from './faults/fault.ts';
+import type { Judged } from './faults/judge.ts';
+import { trialsOf } from './faults/trials.ts';
+import { factsOf } from './observed.ts';
+import { ERROR, WARNING } from './run/gravity.ts';
+import { isPhase } from './run/observations.ts';
+import { failedCommands } from './run/recordings.ts';
+import { writersOf } from './run/run.ts';
+
+/** A fact that makes an incident. */
+type Failure = Fault['fact'];
+
+/** The most kinds of error, and of warning, of one run that are compared. */
+const MAX_KINDS = 20;
+const CLUSTER_TOPICS: readonly (Topic | undefined)[] = ['nodes', 'links', 'leaders'];
+
+export async function verifyFix(earlier: Judged, later: Judged): Promise<Verification> {
+  const [before, after] = [trialsOf(earlier), trialsOf(later)];
+  if (!before.some(hasFailed) || after.length === 0) return verifyByLogs(earlier, later, before, after);
+  const unreadable = later.run.loaded.inputs.recordings.find(({ isUnreadable }) => isUnreadable);
+  return verifyByExperiment(before, after, unreadable?.gap);
+}
+
+async function verifyByLogs(
+  earlier: Judged,
+  later: Judged,
+  before: readonly Trial[],
+  after: readonly Trial[],
+): Promise<Verification> {
+  const [old, run] = [earlier.run, later.run];
+  const gaps: string[] = [];
+  const evidence = await readEvidence(
+    [sideOf(old, old.rows, run), sideOf(run, run.rows, run)],
+    [old.telemetry, run.telemetry],
+    { context: run.context, gaps, warnings: [] },
+  );
+  const injected = injectedTrigger(before);
+  // Alone, a disturbance is the fault. Beside work that went wrong it is the trigger, which the test of a fix repeats.
+  const [shown = [], shownNow = []] = [earlier, later].map((own) =>
+    failuresOf(earlier).some(({ type }) => type === 'work')
+      ? findDisturbances(own).map(({ name }) => name)
+      : [],
+  );
+  const logged = DISTURBANCES.find((name) => shown.includes(name));
+  const isTriggerSeen = (injected ?? logged) !== undefined;
+  const further = injected && furtherFault(before, after.filter(injected.isIn));
+  const doubts = [
+    ...failedCommands(run).map((failure) => `the ${failure}`),
+    ...gapsOf(later).map((gap) => `this run was read only in part: ${gap}`),
+    ...gapsOf(earlier).map((gap) => `the earlier run was read only in part: ${gap}`),
+    ...(old.omitted.records + run.omitted.records > 0
+      ? ['only the selected records of a reduced capture were compared']
+      : []),
+    ...gaps,
+    ...(after.some(({ outcome }) => outcome === 'replayed') && !after.some(isEvidence)
+      ? [lackOfEvidence(after)]
+      : []),
+    ...(injected && !after.some(injected.isIn) ? [injected.lack] : []),
+    ...(further ? [further] : []),
+    ...(!injected && logged && !recurs(logged, shownNow) ? [lackOfDisturbance(logged)] : []),
+  ];
+  return verify(new RunPair(evidence, later.question.period), {
+    ...signsOf(earlier, later, isTriggerSeen),
+    doubts,
+    isTriggerSeen,
+  });
+}
+
+/** @param isTriggered whether disturbances are the trigger, and so no fault */
+function signsOf(
+  earlier: Judged,
+  later: Judged,
+  isTriggered: boolean,
+): Omit<Findings, 'doubts' | 'isTriggerSeen'> {
+  const { episode } = earlier.incident ?? {};
+  const failure = earlier.incident?.failure?.fact;
+  const ofWork = failuresOf(earlier).find(({ type }) => type === 'work');
+  const isTrigger = (fact: Failure): boolean => isTriggered && disturbanceOf(fact) !== undefined;
+  const isFaultIn =
+    ({ run }: Judged) =>
+    (change: Change): boolean =>
+      !(isTriggered && disturbanceAt(run, firstRow(change)));
+  const chief = failure && isTrigger(failure) ? ofWork : failure;
+  const [oldFailures = [], newFailures = []] = [earlier, later].map((diagnosis) =>
+    failuresOf(diagnosis).filter((fact) => !isTrigger(fact)),
+  );
+  const ofFact = (fact: Failure): (EarlierFault | Sign)[] => faultsOfFact(fact, earlier, later);
+  const failedTest = ({ log }: Change): RowTest | undefined =>
+    log.decidedBy && ((row, side) => (side === EARLIER ? earlier : later).run.hasBadValue(row));
+  const ofChange = (change: Change): EarlierFault => ({
+    type: 'lines',
+    row: firstRow(change),
+    period: change.period,
+    hasFailed: failedTest(change),
+    isExcused: (row, side) => (side === EARLIER ? earlier : later).phaseOf(row) !== undefined,
+  });
+
+  const errors = complaintsOf(earlier, ERROR).filter(isFaultIn(earlier));
+  // The start of an incident is often logged once.
+  const repeated = episode?.changes.find((change) => isError(change) && change.rows.length >= MIN_REPEATS);
+  const lead = repeated ?? episode?.lead ?? (failure ? undefined : errors[0]);
+  const ofLead = lead && (!chief || chief === failure) && isFaultIn(earlier)(lead) ? [ofChange(lead)] : [];
+  const [requests, ofChief] = [requestFaults(earlier), chief ? ofFact(chief) : []];
+  const main = [...ofChief, ...requests];
+  // Failed requests count the work better than the lines of their errors do.
+  const isLeadMain = ofChief.length === 0 && !requests.some((own) => own.problem !== 'slow');
+  if (isLeadMain) main.push(...ofLead);
+  // An error that spans the run is a fault of its own, which the fix was not meant for.
+  const isOfIncident = (change: Change): boolean =>
+    episode?.changes.includes(change) === true &&
+    (change.behavior !== 'failing' || lead?.behavior === 'failing');
+  const inIncident = new Set(later.incident?.episode?.changes.filter(isError));
+  const [newLead] = later.incident?.failure ? [] : [later.incident?.episode?.lead];
+  if (newLead) inIncident.add(newLead);
+  const gradeOf = (change: Change): Findings['complaints'][number]['grade'] => {
+    if (inIncident.has(change)) return change.log.kind.level === 'fatal' ? 'fatal' : 'incident';
+    return isError(change) ? 'error' : 'warning';
+  };
+  return {
+    main: main.length > 0 ? main : lastingRise(earlier),
+    further: [
+      ...oldFailures.filter((fact) => fact !== chief).flatMap(ofFact),
+      ...(isLeadMain ? [] : ofLead),
+      ...errors.filter((change) => change !== lead && isOfIncident(change)).map(ofChange),
+    ],
+    nodes: distinct(chief?.nodes ?? [], lead ? writersOf(earlier.run, lead.rows) : []),
+    complaints: distinct(
+      [...inIncident].slice(0, MAX_KINDS),
+      complaintsOf(later, ERROR),
+      complaintsOf(later, WARNING),
+    )
+      .filter(isFaultIn(later))
+      .map((change) => ({
+        row: firstRow(change),
+        hasFailed: failedTest(change),
+        grade: gradeOf(change),
+      })),
+    failures: newFailures
+      .filter((fact) => topicOf(fact) !== 'metrics' || earlier.sources.some(({ counts }) => counts?.series))
+      .filter((fact) => !oldFailures.some((old) => isSame(old, fact)))
+      .map((fact) => describeFact(later.run, fact).sentence),
+  };
+}
+
+function failuresOf({ faults }: Judged): Failure[] {
+  return partsOf(faults).flatMap((fault) => (isShownByFact(fault) ? fault.fact : []));
+}
+
+/** Those of a start or a stop are left out. The ones that are not background come first. */
+function complaintsOf({ changes }: Judged, minGravity: number): Change[] {
+  return changes
+    .filter((change) => change.log.gravity >= minGravity && !isPhase(change.behavior))
+    .sort((a, b) => Number(isBackground(a)) - Number(isBackground(b)) || b.rows.length - a.rows.length)
+    .slice(0, MAX_KINDS);
+}
+
+/** A fault of a cluster may hit another node in each run, and show as a node, a link or a leader that is lost. */
+function isSame(old: Failure, now: Failure): boolean {
+  if (CLUSTER_TOPICS.includes(topicOf(old))) return CLUSTER_TOPICS.includes(topicOf(now));
+  if (old.type === 'object')
+    return (
+      now.type === 'object' && old.nodes.some((name) => now.nodes.map(workloadOf).includes(workloadOf(name)))
+    );
+  return topicOf(old) === topicOf(now) && subjectOf(old) === subjectOf(now);
+}
+
+/** Which requests went wrong, and how. */
+function subjectOf(fact: Failure): string | undefined {
+  if (fact.type === 'request-change') return [fact.difference.service, fact.difference.measure].join('\n');
+  if (fact.type !== 'requests') return undefined;
+  const { problem, writer, called, routes } = fact.fault;
+  return [problem, writer, called, routes[0]].join('\n');
+}
+
+/** Those of the incident whose routes are known. One without an onset counts only if it is the incident. */
+function requestFaults({ requests, incident }: Judged): Extract<EarlierFault, { type: 'requests' }>[] {
+  const during = faultsIn(requests.facts).filter(
+    (own) => harmOf(own) && (!incident?.period || overlap(own.period, incident.period)),
+  );
+  return during
+    .sort((a, b) => harmOf(b) - harmOf(a))
+    .filter(
+      ({ routes, before, place }) =>
+        routes[0] && (before || place.line === incident?.failure?.fact.place?.line),
+    )
+    .map(({ problem, writer, called, routes, period, limitMs, times, before }) => ({
+      type: 'requests',
+      problem,
+      writer,
+      called,
+      routes,
+      period: before && period,
+      slowMs: limitMs ?? Math.sqrt((times?.before ?? 0) * (times?.during ?? 0)),
+    }));
+}
+
+/** A run without an incident may still have had a number that only grew, such as the size of a heap. */
+function lastingRise({ shifts, incident }: Judged): EarlierFault[] {
+  const rise = shifts.find(({ before, during, after }) => during > before && after === undefined);
+  return rise && !incident
+    ? [{ type: 'number', row: rise.typicalRow, label: rise.label, period: rise.period }]
+    : [];
+}
+
+function faultsOfFact(fact: Failure, earlier: Judged, later: Judged): (EarlierFault | Sign)[] {
+  const { type, nodes, period } = fact;
+  const { sentence: what, row: text } = describeFact(earlier.run, fact);
+  if (type === 'object') return objectSigns(earlier, later);
+  const again = failuresOf(later).find((other) => isSame(fact, other));
+  const sign = (outcome: Sign['outcome'], after: string): Sign[] => [
+    { what, before: 'found', after, outcome, sentence: again ? after : `${after}. Before: ${what}` },
+  ];
+  // Requests are counted by their routes, where these are known.
+  if (type === 'requests' && fact.fault.routes[0]) return [];
+  if (again) return sign('still there', describeFact(later.run, again).sentence);
+  if (CLUSTER_TOPICS.includes(topicOf(fact))) return [{ type: 'nodes', what, nodes, period }];
+  if (topicOf(fact) === 'metrics') return [{ type: 'metric', service: nodes[0] ?? '', text, period }];
+  if (type === 'hang') {
+    if (later.state.blindSpot !== undefined) return sign('not exercised', later.state.blindSpot);
+    const names = factsOf(later, 'threads').flatMap((other) => other.nodes.map(workloadOf));
+    return nodes.every((name) => names.includes(workloadOf(name)))
+      ? sign('gone', 'no hang in the new dump')
+      : sign('not exercised', 'this run has no dump under the same name');
+  }
+  return type === 'work'
+    ? [{ type: 'work', what, period, ...rowsOfAnomaly(fact.anomaly) }]
+    : sign('not exercised', 'not found, but nothing shows that the same work ran again');
+}
+
+function rowsOfAnomaly(anomaly: Anomaly): { rows: readonly number[]; steps: readonly number[] } {
+  if (anomaly.type === 'diverged') return { rows: anomaly.rows, steps: anomaly.reports };
+  const rows = anomaly.cases.map(({ row }) => row);
+  const deviating = new Set(anomaly.cases.map(({ item }) => item));
+  // The first and the last ids may be cut off by the ends of the logs.
+  const ordinary = anomaly.family.items.filter((item) => !deviating.has(item));
+  return { rows, steps: [...(ordinary[ordinary.length >> 1]?.rows ?? rows.slice(0, 1))] };
+}
+
+/** An object is fine only if the later state lists its workload, and nothing of that workload is broken. */
+function objectSigns(earlier: Judged, later: Judged): Sign[] {
+  const broken = factsOf(later, 'object').map(({ fault }) => fault);
+  const listed = later.run.loaded.inputs.system.cluster?.objects.filter(({ form }) => form !== 'events');
+  const roots = factsOf(earlier, 'object')
+    .map(({ fault }) => fault)
+    .filter((fault) => isFirm(fault) && !fault.cause);
+  return roots.map((fault): Sign => {
+    const { kind, metadata } = fault.object;
+    const names = new Set([metadata.name, ...fault.culprits].map(workloadOf));
+    const left = broken.find(({ culprits, object }) =>
+      [object.metadata.name, ...culprits].some((name) => names.has(workloadOf(name))),
+    );
+    const isListed = listed?.some(
+      (other) =>
+        (other.kind === kind || other.kind === 'Pod') &&
+        other.metadata.namespace === metadata.namespace &&
+        names.has(workloadOf(other.metadata.name)),
+    );
+    const what = describeObject(fault);
+    const row = { what, before: fault.text };
+    if (left)
+      return {
+        ...row,
+        after: left.text,
+        outcome: 'still there',
+        sentence: `${describeObject(left)} ${left.text}`,
+      };
+    return isListed
+      ? {
+          ...row,
+          after: 'no problem',
+          outcome: 'gone',
+          sentence: `the workload of ${what} is listed without a problem`,
+        }
+      : { ...row, after: 'not listed', outcome: 'not exercised', sentence: `this run does not list ${what}` };
+  });
+}

@@ -1,0 +1,251 @@
+/** Measures all features in two groups, and keeps those that tell them apart: one for each kind, the most telling first. */
+
+import { distinct, maxBy } from '#common/collections';
+import { sum } from '#common/counting';
+import type { RunContext } from '#common/run-context';
+import { median } from '#common/statistics/quantile';
+import { takeTurns } from '#common/take-turns';
+import { withoutRandomWords } from '#telemetry/system/names';
+import { foldConsequences } from './consequences.ts';
+import type { ItemField, ItemKind } from './evidence/evidence.ts';
+import { isVersionName } from './evidence/fields.ts';
+import { type Feature, isFlag, type Probe } from './features/feature.ts';
+import { examples, probesOfKind, type Scale } from './features/of-kind.ts';
+import { probesOfPairs } from './features/of-pairs.ts';
+import { fold, plainness } from './fold.ts';
+import type { Group, Groups, Unit } from './groups/unit.ts';
+import type { Separation } from './separation.ts';
+import { type Column, type Cut, testColumns } from './significance.ts';
+
+export interface Contrast {
+  readonly separations: readonly Separation[];
+  /** See `TestResult`. If it is undefined, the groups were compared directly. */
+  readonly detectable: number | undefined;
+  /** The number of bad units that were tested. */
+  readonly tested: number;
+  /** The number of kinds whose order was not compared, and of those that the time budget left out. */
+  readonly unpaired: number;
+  readonly unmeasured: number;
+}
+
+export interface ContrastOptions {
+  readonly scale: Scale;
+  readonly context: RunContext;
+  /** Whether a field only restates how the groups were chosen. */
+  readonly isGiven?: ((kind: ItemKind, field: ItemField) => boolean) | undefined;
+}
+
+/** More units of a group make a difference no clearer. The figures of a row are of all. */
+const MAX_TESTED = 300;
+/** With fewer units in a group there is no test. */
+export const MIN_TESTED = 3;
+/** The share of the bad units that have a feature must differ from that of the good ones by this much. */
+export const MIN_GAP = 1 / 3;
+/** A feature whose shares differ by this much splits the units as a cause would. */
+const CLEAN_GAP = 0.85;
+/** A race is in all runs that fail, but does no harm in some others. */
+const NECESSARY_GAP = 0.6;
+/** As shares of the items of a good run. */
+const [MISSING_DELAY, ORDER_LEAD] = [0.25, 0.05];
+/** A shorter run counts as this many items, or a few stray lines would outweigh those shares. */
+const MIN_LENGTH = 20;
+/** The report of a test runner has no time, and comes last, in the order of its lines. */
+const UNTIMED = 1e9;
+/** Neighboring stretches of time are alike, so that a drift passes the test. Without a test, only size tells. */
+const MIN_RATIO = 2;
+/** The time past the budget in which what was read is still measured. */
+const GRACE_MS = 5_000;
+
+/** @throws the reason of the signal when aborted */
+export async function contrast(groups: Groups, options: ContrastOptions): Promise<Contrast> {
+  const { scale, context, isGiven } = options;
+  const [bad, good] = [sampleOf(groups.bad), sampleOf(groups.good)];
+  const units = [...bad, ...good];
+  const kinds = distinct(units.flatMap((unit) => [...unit.kinds]));
+  const measured: (Column & Pick<Separation, 'feature' | 'probe' | 'ratio'>)[] = [];
+  const measure = (probe: Probe): void => {
+    const readings = units.map((unit) => probe.read(unit));
+    for (const [i, feature] of probe.features.entries()) {
+      const values = Float64Array.from(readings, (own) => own[i]?.value ?? Number.NaN);
+      const first = values.find((value) => !Number.isNaN(value));
+      if (values.some((value) => value !== first && !Number.isNaN(value)))
+        measured.push({
+          feature,
+          probe,
+          values,
+          isFlag: isFlag(feature),
+          ratio: isFlag(feature)
+            ? ratioOfCounts(
+                readings.map((own) => own[i]?.count ?? 0),
+                bad.length,
+              )
+            : ratioOf(values, bad.length),
+        });
+    }
+  };
+  let done = 0;
+  for (const kind of kinds) {
+    if (performance.now() > (context.deadlineMs ?? Infinity) + GRACE_MS) break;
+    const fields = kind.items.length > 1 ? kind.fields().filter((field) => !isGiven?.(kind, field)) : [];
+    probesOfKind(kind, fields, scale).forEach(measure);
+    done++;
+    await takeTurns();
+    context.signal?.throwIfAborted();
+  }
+  const events = kinds.slice(0, done).filter(({ store }) => store.noun !== 'test');
+  const pairs = probesOfPairs(scale === 'time' ? [] : events, units, scale === 'run');
+  pairs.probes.forEach(measure);
+
+  const test = testColumns(measured, bad.length, good.length);
+  const detectable = Math.min(bad.length, good.length) >= MIN_TESTED ? test.detectable : undefined;
+  const found = measured.flatMap((column, i): Separation | [] => {
+    const cut = test.cuts[i];
+    const passes = detectable === undefined ? Math.abs(cut?.gap ?? 0) === 1 : test.passes(i);
+    if (cut === undefined || !passes || Math.abs(cut.gap) < MIN_GAP) return [];
+    if (column.isFlag && cut.gap < 0 && column.feature.opposite === undefined) return [];
+
+    if (!column.isFlag && (scale === 'time' || detectable === undefined) && column.ratio < MIN_RATIO)
+      return [];
+    // Only a test can tell that a value differs between any two runs.
+    if (detectable === undefined && isRandom(column.feature)) return [];
+    const holders = [...bad.keys()].filter((unit) =>
+      cut.gap > 0 ? Number(column.values[unit]) >= cut.above : Number(column.values[unit]) <= cut.below,
+    );
+    return { ...column, ...cut, holders, ...exampleOf(column, cut, bad, good) };
+  });
+  // Without a test, an amount is the likeliest to differ by chance, and then a value without a name.
+  const doubt = ({ feature }: Separation): number =>
+    detectable !== undefined ? 0 : !isFlag(feature) ? 2 : Number(feature.focus?.includes('=') === false);
+  const common = kinds.filter((kind) =>
+    [bad, good].every((own) => own.some((unit) => unit.itemsOf(kind).length > 0)),
+  );
+  const sorted = fold(scale === 'run' ? withoutRecounts(found) : found, common).sort(
+    (a, b) => doubt(a) - doubt(b) || ORDERS[scale](a, b, bad.length) || b.score - a.score,
+  );
+  return {
+    separations: scale === 'time' ? sorted : (scale === 'run' ? foldConsequences : withFirstOmission)(sorted),
+    detectable,
+    tested: bad.length,
+    unpaired: pairs.skipped,
+    unmeasured: kinds.length - done,
+  };
+}
+
+function isRandom({ focus = '', type }: Feature): boolean {
+  const [name = '', value = name] = focus.split('=');
+  return type !== 'size' && !isVersionName(name) && withoutRandomWords(value) !== value;
+}
+
+/** A run that stops early has other medians and final numbers, only because it lacks the later lines. */
+function withoutRecounts(found: readonly Separation[]): Separation[] {
+  const fewer = found.filter(({ feature, gap }) => feature.type === 'count' && gap < 0);
+  const scores = new Map(fewer.map(({ feature, score }) => [feature.kinds[0], score]));
+  return found.filter(
+    ({ feature: { type, unit, kinds }, score }) =>
+      type !== 'size' || unit || score > (scores.get(kinds[0]) ?? 0) + 1e-6,
+  );
+}
+
+/** Whether it could be the cause: it separates the runs cleanly, or is an event that no bad run lacks. */
+function mayBeCause(own: Separation, bad: number): boolean {
+  return (
+    isClean(own) || (isFlag(own.feature) && own.holders.length === bad && Math.abs(own.gap) >= NECESSARY_GAP)
+  );
+}
+
+function isClean({ gap }: Cut): boolean {
+  return Math.abs(gap) >= CLEAN_GAP;
+}
+
+/** 2 for a warning, an error or a bad status that the bad group has more of, 1 for other lines and spans, 0 for metrics. */
+function weightOf({ feature: { kinds, focus = '' }, gap }: Separation): number {
+  if (gap > 0 && (kinds.some(({ isProblem }) => isProblem) || BAD_OUTCOME.test(focus))) return 2;
+  return Number(kinds.some(({ store }) => store.noun !== 'metric'));
+}
+
+const BAD_OUTCOME = /^error=(?!none)|(?:status|code)=[45]\d\d$/i;
+
+/** A line that is missing says less than the one that is there in its place, at about the same time. A race
+ * comes before an effect of the same moment. */
+function lateness({ when, feature, gap }: Separation): number {
+  const isMissing = gap < 0 && (feature.type === 'presence' || feature.type === 'count');
+  return when + (isMissing ? MISSING_DELAY : feature.type === 'order' ? -ORDER_LEAD : 0);
+}
+
+/** In a run the earliest difference is the likeliest cause. A period has no such order, and there the largest is first. */
+const ORDERS: Record<Scale, (a: Separation, b: Separation, bad: number) => number> = {
+  run: (a, b, bad) =>
+    Number(mayBeCause(b, bad)) - Number(mayBeCause(a, bad)) ||
+    (mayBeCause(a, bad) ? lateness(a) - lateness(b) : 0),
+  time: (a, b) => weightOf(b) - weightOf(a) || b.ratio - a.ratio,
+  request: (a, b) =>
+    Math.round(10 * Math.abs(b.gap)) - Math.round(10 * Math.abs(a.gap)) || plainness(a) - plainness(b),
+};
+
+/** A request that ends early lacks all later steps. The first that it lacks stands for them, after the other rows. */
+function withFirstOmission(separations: readonly Separation[]): Separation[] {
+  const omissions = separations.filter(({ feature, gap }) => feature.type === 'presence' && gap < 0);
+  const first = maxBy(omissions.some(isClean) ? omissions.filter(isClean) : omissions, ({ when }) => -when);
+  return [...separations.filter((own) => !omissions.includes(own)), ...(first ? [first] : [])];
+}
+
+/** The golden ratio keeps the choice from falling in step with a rotation among replicas. */
+function sampleOf(group: Group): Unit[] {
+  const step = Math.max(1, group.length / MAX_TESTED);
+  const length = Math.min(group.length, MAX_TESTED);
+  return Array.from({ length }, (_, i) =>
+    group.at(Math.floor(i * step + (step - 1) * ((i * 0.618_034) % 1))),
+  ).filter((unit) => unit !== undefined);
+}
+
+/** For a flag: of the mean number of items that have it. One is added to each sum, which may be zero. */
+function ratioOfCounts(counts: readonly number[], bad: number): number {
+  const [ours = 1, theirs = 1] = [counts.slice(0, bad), counts.slice(bad)].map(
+    (own) => (sum(own) + 1) / own.length,
+  );
+  return Math.max(ours / theirs, theirs / ours);
+}
+
+function ratioOf(values: Float64Array, bad: number): number {
+  const [low = 0, high = 0] = [values.subarray(0, bad), values.subarray(bad)]
+    .map((own) => Math.abs(median(own.filter((value) => !Number.isNaN(value)))))
+    .sort((a, b) => a - b);
+  // A rise from nothing has no ratio. It counts as one by the least that is reported, times its size if that is over 1.
+  return low > 0 ? high / low : high > 0 ? MIN_RATIO * Math.max(1, high) : 1;
+}
+
+/** The reading of a typical unit on its group's side of the cut. */
+function exampleOf(
+  { feature, probe, values }: Pick<Separation, 'feature' | 'probe' | 'values'>,
+  { above, below, gap }: Cut,
+  bad: readonly Unit[],
+  good: readonly Unit[],
+): Pick<Separation, 'shown' | 'unit' | 'when'> {
+  const typical = (units: readonly Unit[], offset: number, isHigh: boolean) => {
+    const read = (i: number): number => values[offset + i] ?? Number.NaN;
+    const own = [...units.keys()].filter((i) => (isHigh ? read(i) >= above : read(i) < above));
+    // Counts are shown in the same unit, so that their times can be compared.
+    if (feature.type !== 'count') own.sort((a, b) => read(a) - read(b));
+    const unit = units[own[own.length >> 1] ?? -1];
+    if (unit === undefined) return undefined;
+    // Two counts begin to differ at the first item that the group with fewer never reaches.
+    const shown =
+      feature.type === 'count'
+        ? feature.kinds.flatMap((kind) => examples(kind, unit.itemsOf(kind)[below]))
+        : probe.read(unit)[probe.features.indexOf(feature)]?.shown;
+    return shown?.[0] && { unit, shown, first: shown[0] };
+  };
+  const example = typical(bad, 0, gap > 0) ?? typical(good, bad.length, gap < 0);
+  if (example === undefined) return { shown: [], unit: undefined, when: UNTIMED };
+  const { unit, shown } = example;
+  const [kind, item] =
+    (feature.type === 'repeat' && feature.kinds.length === 1 ? shown.at(-1) : undefined) ?? example.first;
+  const timeMs = kind.store.timeOf(item);
+  if (Number.isNaN(timeMs)) return { shown, unit, when: UNTIMED + 1e-6 * kind.store.lineOf(item) };
+  // Items are counted, since a held message or a time-out stretches the time of a bad run.
+  return {
+    shown,
+    unit,
+    when: unit.countBefore(timeMs) / Math.max(MIN_LENGTH, good[0]?.countBefore(Infinity) ?? 0),
+  };
+}

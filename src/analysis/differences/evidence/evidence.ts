@@ -1,0 +1,108 @@
+/** Lines, spans and points of metrics as one model: numbered items, sorted into kinds, with fields. */
+
+import { distinct } from '#common/collections';
+import type { Quantity } from '#common/quantity';
+import { quoteLine } from '#common/safety/quote-line';
+import type { FieldValue } from '#formats/logs/fields/record-values';
+import { baseName } from '#telemetry/system/names';
+import type { TableAccess } from '#telemetry/table/table-access';
+
+/** The files of one of the two groups, or of both if a condition tells the groups apart. */
+export interface Side {
+  readonly access: TableAccess;
+  /** The rows of its table that are records of logs. */
+  readonly rows: ArrayLike<number> & Iterable<number>;
+  /** The name of each stream's writer within its run, or empty. */
+  readonly nodes: readonly string[];
+  /** The path from the root of the answer to the root of its files. */
+  readonly prefix: string;
+  /** The length of a quote, if there is more room than on a page. */
+  readonly quoteChars?: number;
+}
+
+export interface SourceFile {
+  /** The position of its side: 0 for the bad one. */
+  readonly side: number;
+  /** Relative to the root of its side. */
+  readonly name: string;
+}
+
+/** All items of one sort. */
+export interface Store {
+  readonly noun: 'line' | 'span' | 'metric' | 'test';
+  /** NaN if it has no time. */
+  timeOf(item: number): number;
+  /** The items of a file share the object. */
+  fileOf(item: number): SourceFile;
+  lineOf(item: number): number;
+  /**
+   * Masked and shortened.
+   * @param focus text that must not be cut off
+   */
+  quote(item: number, focus?: string): string;
+  /** How `where` and the grouping by request see the items. Metrics have no requests. */
+  readonly requests?: RequestView;
+}
+
+export interface RequestView {
+  /** Equal for the lines and spans of one request. NaN if the item has no such id. */
+  idOf(item: number): number;
+  /** `entry`: a request line or the root of a trace. `inner`: another span. */
+  roleOf(item: number): 'entry' | 'inner' | undefined;
+  /** @param isNumeric whether only the quantity of a value matters */
+  field(name: string, isNumeric: boolean): (item: number) => FieldValue | undefined;
+}
+
+/** What is left of `h0` and `h1` without their numbers names nothing. */
+const MAX_STEM_CHARS = 2;
+
+/** `h0`, `h0 or h1` or `one of h0 to h5`. Undefined if the owner can be called by its own name. */
+export function nameOfOwner(owner: string, nodes: readonly string[]): string | undefined {
+  if (owner === '' || owner.length > MAX_STEM_CHARS || nodes.includes(owner)) return undefined;
+  const own = distinct(nodes.filter((node) => baseName(node) === owner));
+  own.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const name = own.length > 2 ? `one of ${own[0]} to ${own.at(-1)}` : own.join(' or ');
+  return quoteLine(name) || undefined;
+}
+
+/** One kind of line, one operation or one metric, of one service. */
+export interface ItemKind {
+  readonly store: Store;
+  /** The service, or empty. */
+  readonly owner: string;
+  /** What a sentence calls the owner, if that is no name by itself. */
+  readonly ownerName?: string | undefined;
+  /** The route, the operation, the metric or the test. Empty for other lines, which only a quote describes. */
+  readonly name: string;
+  /** Whether its items are warnings or errors. */
+  readonly isProblem: boolean;
+  /** Whether its items are the rows of a table, whose columns say different things. */
+  readonly isTable?: boolean;
+  /** What an item is, if not a plain line or a span. A message is one that a tap delivered from the owner. */
+  readonly noun?: 'message' | 'warning' | 'error' | undefined;
+  /** In the order of their files. */
+  readonly items: readonly number[];
+  fields(): readonly ItemField[];
+}
+
+/** An item with its kind. */
+export type Example = readonly [kind: ItemKind, item: number];
+
+/** Something that varies among the items of a kind. */
+export interface ItemField {
+  /** Masked. */
+  readonly name: string;
+  /** A number, or a hash of a text. NaN if the item lacks it. */
+  read(item: number): number;
+  readonly isNumber: boolean;
+  /** Set if its size means something. */
+  readonly amount?: { readonly unit: Quantity['unit'] } | undefined;
+  /** Whether it names a piece of work, so that equal values belong together. */
+  readonly isId: boolean;
+  /** What each value says, such as `cache=miss`, masked. Empty if it has many values. */
+  readonly labels: ReadonlyMap<number, readonly string[]>;
+  /** Set if it has one label, which this words better: `a negative "balance"`. */
+  readonly phrase?: string;
+  /** Whether it only tells if an item has a key. */
+  readonly isKey?: boolean;
+}

@@ -1,0 +1,194 @@
+/** The fields of a kind of line: its variable words, the keys and fixed words in which its forms differ, and its writer. */
+
+import { distinct, groupBy, memoize, tally } from '#common/collections';
+import { highestFirst } from '#common/counting';
+import { quoteLine } from '#common/safety/quote-line';
+import { roleOf } from '#telemetry/requests/attributes';
+import { formKeys } from '#telemetry/table/form-keys';
+import { type NamedSlot, namedSlots } from '#telemetry/table/named-slots';
+import { compactText } from '#telemetry/table/record-body';
+import type { ItemField } from './evidence.ts';
+import { describeField, isIncidentalName } from './fields.ts';
+import { itemOf, type LineStore, rowOf } from './line-store.ts';
+
+/** One record of each form is read. The rarer forms of a kind with more are only counted. */
+const MAX_FORMS = 300;
+/** A kind with more words that only some of its forms have has names in it, of which the most frequent are used. */
+const MAX_WORDS = 60;
+const MAX_VALUE_CHARS = 80;
+const MAX_BODY_CHARS = 2_000;
+
+/** A form of a kind on one side, and its first item. */
+type Model = readonly [form: number, item: number];
+
+export function lineFields(store: LineStore, items: readonly number[], isRequest: boolean): ItemField[] {
+  const formOf = (item: number): number => itemOf(store.sideOf(item).table.form[rowOf(item)] ?? 0, item & 1);
+  const seen = new Map<number, { item: number; count: number }>();
+  for (const item of items) {
+    const known = seen.get(formOf(item));
+    if (known === undefined) seen.set(formOf(item), { item, count: 1 });
+    else known.count++;
+  }
+  const models = [...seen]
+    .sort(([, a], [, b]) => b.count - a.count)
+    .slice(0, MAX_FORMS)
+    .map(([form, { item }]): Model => [form, item]);
+  const fields = [
+    ...(isRequest ? requestFields(store, items) : []),
+    ...slotFields(store, items, models, formOf),
+    ...keyFields(store, models, formOf),
+    wordField(store, models, formOf),
+    writerField(store, items),
+  ];
+  return fields.filter((field) => field !== undefined);
+}
+
+/** The status and the duration, which an access log has in columns without a name. */
+function requestFields({ sideOf }: LineStore, items: readonly number[]): (ItemField | undefined)[] {
+  const statusOf = (item: number): number => sideOf(item).requests.kindOf(rowOf(item))?.status ?? Number.NaN;
+  const durationOf = (item: number): number => sideOf(item).requests.durationOf(rowOf(item));
+  return [
+    describeField(
+      { name: 'status', isNumber: true, read: statusOf, labelOf: (item) => `status=${statusOf(item)}` },
+      items,
+    ),
+    describeField({ name: 'duration_ms', isNumber: true, read: durationOf, labelOf: String }, items),
+  ];
+}
+
+/** The slots of several forms are one field if they have the same name, and as many of that name before them. */
+function slotFields(
+  { sideOf }: LineStore,
+  items: readonly number[],
+  models: readonly Model[],
+  formOf: (item: number) => number,
+): (ItemField | undefined)[] {
+  const slotsOf = (item: number): NamedSlot[] =>
+    sideOf(item)
+      .slotsOf(rowOf(item))
+      .filter(({ isInBody }) => isInBody);
+  const names = distinct(models.flatMap(([, item]) => slotsOf(item).map(({ name }) => name)));
+  // A negative JSON number is named by its own key, and a positive one by all keys that lead to it.
+  const withPath = (slot: NamedSlot, _: number, own: readonly NamedSlot[]): NamedSlot => {
+    if (slot.factor > 0) return slot;
+    const paths = names.filter(
+      (name) => name.endsWith(`.${slot.name}`) && !own.some((other) => other.name === name),
+    );
+    return paths.length === 1 ? { ...slot, name: paths[0] ?? slot.name } : slot;
+  };
+  const all = models.flatMap(([form, item]) => {
+    const slots = slotsOf(item).map(withPath);
+    return [...groupBy(slots, ({ name }) => name).values()].flatMap((own) =>
+      own.map((slot, i) => ({ form, slot, key: [slot.name, i, slot.isNumber, slot.unit].join() })),
+    );
+  });
+  return [...groupBy(all, ({ key }) => key).values()].flatMap((own) => {
+    const slots = new Map<number, NamedSlot>(own.map(({ form, slot }) => [form, slot]));
+    const [{ name, isKeyed, isNumber, unit } = NO_SLOT] = slots.values();
+    const read = (item: number): number => {
+      const slot = slots.get(formOf(item));
+      return slot ? sideOf(item).table.valueAt(rowOf(item), slot.position) * slot.factor : Number.NaN;
+    };
+    const textOf = (item: number): string => {
+      const wanted = slots.get(formOf(item))?.position;
+      const all = namedSlots(sideOf(item).access, rowOf(item), true);
+      return all.find(({ position }) => position === wanted)?.text ?? '';
+    };
+    const labelOf = (item: number): string => {
+      const value = sideOf(item).access.record(rowOf(item)).quote(name, textOf(item), MAX_VALUE_CHARS);
+      return isKeyed ? `${quoteLine(name)}=${value}` : String(value);
+    };
+    // A version with one dot is scanned as a number, but 1.10 is not 1.1, so its text tells the values apart.
+    if (isNumber && roleOf(name) === 'version' && items.some((item) => read(item) % 1 > 0)) {
+      let texts = 0;
+      const numberOf = memoize((_text: string): number => texts++);
+      const readText = memoize((item: number): number =>
+        Number.isNaN(read(item)) ? Number.NaN : numberOf(textOf(item)),
+      );
+      return describeField({ name: quoteLine(name), isNumber: false, read: readText, labelOf }, items);
+    }
+    const field = describeField({ name: quoteLine(name), isNumber, unit, read, labelOf }, items);
+    if (field === undefined || !own.some(({ slot }) => slot.factor < 0)) return field;
+    const phrase = `a negative ${name ? `"${field.name}"` : 'number'}`;
+    return [field, flagField(field.name, field.name, phrase, (item) => Number(read(item) < 0))];
+  });
+}
+
+/** @param read 1 for an item that has the label, and 0 for another */
+function flagField(name: string, label: string, phrase: string, read: ItemField['read']): ItemField {
+  return { name, read, phrase, labels: new Map([[], [label]].entries()), isNumber: false, isId: false };
+}
+
+/** The keys that only some forms have, and those whose value in some is null, empty, true or false. */
+function keyFields(
+  { sideOf }: LineStore,
+  models: readonly Model[],
+  formOf: (item: number) => number,
+): ItemField[] {
+  if (models.length < 2) return [];
+  const labels = new Map(
+    models.map(([form, item]) => {
+      const keys = [...formKeys(sideOf(item).access, rowOf(item))];
+      return [form, keys.flatMap(([name, value]) => (value ? [`${name}=${value}`, name] : name))];
+    }),
+  );
+  return varyingWords([...labels.values()]).flatMap((label) => {
+    const [name = '', value] = label.split('=');
+    const read = (item: number): number => Number(labels.get(formOf(item))?.includes(label));
+    if (value !== undefined) return flagField(name, label, label, read);
+    return isIncidentalName(name)
+      ? []
+      : { ...flagField(name, name, `the field "${name}"`, read), isKey: true };
+  });
+}
+
+/** Those that not all forms have, the most frequent first. */
+function varyingWords(forms: readonly Iterable<string>[]): string[] {
+  return highestFirst(tally(forms.flatMap((own) => [...own])))
+    .flatMap(([word, count]) => (count < forms.length ? word : []))
+    .slice(0, MAX_WORDS);
+}
+
+const NO_SLOT = { name: '', isKeyed: false, isNumber: false, unit: '' } as const;
+const FIXED_WORD = /^[^\d…]{1,80}[^\d…=]$/;
+const WORD_BREAK = /[\s,;"'()[\]{}]+/;
+
+/** The words without digits that some forms have and others lack. */
+function wordField(
+  { sideOf }: LineStore,
+  models: readonly Model[],
+  formOf: (item: number) => number,
+): ItemField | undefined {
+  if (models.length < 2) return undefined;
+  const words = models.map(([, item]) => {
+    const { access, table } = sideOf(item);
+    const body = compactText(access.reader.event(rowOf(item)), MAX_BODY_CHARS);
+    const { message, slots, members } = table.formOf(rowOf(item));
+    // The value of a JSON member varies within a form, with or without a digit in it. Only its message is fixed.
+    const inMessage = slots.some(({ member }) => member !== undefined)
+      ? new Set(members ? [] : message.split(WORD_BREAK))
+      : undefined;
+    const isFixed = (word: string): boolean => FIXED_WORD.test(word) && inMessage?.has(word) !== false;
+    return new Set(
+      // Of `okhttp/3.1`, the name is fixed.
+      body
+        .split(WORD_BREAK)
+        .flatMap((word) => [word, ...word.split('/')])
+        .filter(isFixed),
+    );
+  });
+  const varying = new Set(varyingWords(words));
+  const labels = new Map(
+    models.map(([form], i) => [form, [...(words[i] ?? [])].filter((word) => varying.has(word))]),
+  );
+  return { name: '', read: formOf, isNumber: false, isId: false, labels };
+}
+
+/** The replica that wrote a line. */
+function writerField({ sideOf, nodeOf }: LineStore, items: readonly number[]): ItemField | undefined {
+  const read = (item: number): number =>
+    sideOf(item).nodeIds[sideOf(item).table.stream[rowOf(item)] ?? 0] ?? Number.NaN;
+  const labelOf = (item: number): string => `node=${nodeOf(item)}`;
+  const field = describeField({ name: 'node', isNumber: false, read, labelOf }, items);
+  return field && { ...field, isId: false };
+}

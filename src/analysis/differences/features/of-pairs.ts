@@ -1,0 +1,150 @@
+/** The features of two kinds, in any files: which comes first, and whether one is missing for an id of the other. */
+
+import { sumBy } from '#common/counting';
+import type { Example, ItemField, ItemKind } from '../evidence/evidence.ts';
+import type { Unit } from '../groups/unit.ts';
+import type { Feature, FeatureValue, Probe } from './feature.ts';
+import { actorOf, eventOf } from './wording.ts';
+
+/** The pairs of this many kinds are compared, the rarest first: of those that a unit has about once, and of those with ids. */
+const MAX_KINDS = 60;
+/** The ids of further kinds beyond this many items in all are not joined. */
+const MAX_JOINED_ITEMS = 3_000_000;
+const ABOUT_ONCE = 1.2;
+/** Two fields hold the same ids if this share of the fewer is among the others. */
+const MIN_SHARED = 0.5;
+
+/** A kind, and its id if items are paired by that. */
+interface End {
+  readonly kind: ItemKind;
+  readonly field?: ItemField;
+}
+
+/**
+ * @param joinsIds false for requests, whose items all have the same id
+ * @returns also how many kinds were beyond the limits
+ */
+export function probesOfPairs(
+  kinds: readonly ItemKind[],
+  units: readonly Unit[],
+  joinsIds: boolean,
+): { probes: Probe[]; skipped: number } {
+  const common = kinds
+    .filter(({ store }) => store.noun !== 'metric')
+    .map((kind) => {
+      const having = units.filter((unit) => unit.itemsOf(kind).length > 0);
+      return { kind, having, items: sumBy(having, (unit) => unit.itemsOf(kind).length) };
+    })
+    .filter(({ having }) => 2 * having.length >= units.length)
+    .sort((a, b) => a.items - b.items);
+  const single = common.filter(({ having, items }) => items <= ABOUT_ONCE * having.length);
+  const keyed = common.flatMap((entry) =>
+    joinsIds && !single.includes(entry)
+      ? entry.kind
+          .fields()
+          .flatMap((field) =>
+            field.isId && isKey({ ...entry, field }, entry.having[0]) ? { ...entry, field } : [],
+          )
+      : [],
+  );
+  let joined = 0;
+  const affordable = keyed.slice(0, MAX_KINDS).filter(({ items }) => {
+    joined += items;
+    return joined <= MAX_JOINED_ITEMS;
+  });
+  const linked = pairsOf(affordable).filter(([a, b]) => {
+    const unit = a.having.find((own) => own.itemsOf(b.kind).length > 0);
+    if (unit === undefined || a.kind === b.kind) return false;
+    const [ours, theirs] = [firstsOf(a, unit), firstsOf(b, unit)];
+    return (
+      sumBy(ours.keys(), (id) => Number(theirs.has(id))) >= MIN_SHARED * Math.min(ours.size, theirs.size)
+    );
+  });
+  return {
+    probes: [...pairsOf(single.slice(0, MAX_KINDS)), ...linked].map(([a, b]) => pairProbe(a, b)),
+    skipped: Math.max(0, single.length - MAX_KINDS) + keyed.length - affordable.length,
+  };
+}
+
+function pairsOf<Item>(items: readonly Item[]): [Item, Item][] {
+  return items.flatMap((item, i) => items.slice(0, i).map((other): [Item, Item] => [other, item]));
+}
+
+/** Whether most items of a unit have an id of their own. */
+function isKey(end: End, unit: Unit | undefined): boolean {
+  return unit !== undefined && 2 * firstsOf(end, unit).size > unit.itemsOf(end.kind).length;
+}
+
+/** The first item with each id. Without a field, all items have the same. */
+function firstsOf({ kind, field }: End, unit: Unit): Map<number, number> {
+  const firsts = new Map<number, number>();
+  for (const item of unit.itemsOf(kind)) {
+    const id = field?.read(item) ?? 0;
+    if (!firsts.has(id) && !Number.isNaN(id)) firsts.set(id, item);
+  }
+  return firsts;
+}
+
+function pairProbe(a: End, b: End): Probe {
+  const id = a.field?.name ? `"${a.field.name}"` : 'id';
+  const featuresOf = ({ kind: first }: End, { kind: second }: End): Feature[] => {
+    const [one, other] = [eventOf(first, 'first'), eventOf(second, 'second')];
+    const kinds = [first, second];
+    return [
+      {
+        type: 'order',
+        kinds,
+        what: `${one} before ${other.replace(`${actorOf(first)} `, '')}${a.field ? `, for the same ${id}` : ''}`,
+      },
+      {
+        type: 'repeat',
+        kinds,
+        what: `${one} for an id${a.field?.name ? ` in ${id}` : ''}, but ${other} only for other ids`,
+      },
+    ];
+  };
+  return {
+    features: [...featuresOf(a, b), ...featuresOf(b, a)],
+    read(unit) {
+      const [ours, theirs] = [firstsOf(a, unit), firstsOf(b, unit)];
+      if (ours.size === 0 || theirs.size === 0) return [];
+      return [...compare(a, ours, b, theirs), ...compare(b, theirs, a, ours)];
+    },
+  };
+}
+
+/** Whether an item of one end comes before its partner, and whether one has none. */
+function compare(
+  a: End,
+  ours: ReadonlyMap<number, number>,
+  b: End,
+  theirs: ReadonlyMap<number, number>,
+): (FeatureValue | undefined)[] {
+  let [before, alone]: (Example[] | undefined)[] = [];
+  let isOrdered = false;
+  for (const [id, item] of ours) {
+    const partner = theirs.get(id);
+    const lead = partner === undefined ? Number.NaN : leadOf(a.kind, item, b.kind, partner);
+    isOrdered ||= Boolean(lead);
+    if (partner === undefined)
+      alone ??= [
+        [a.kind, item],
+        [b.kind, theirs.values().next().value ?? 0],
+      ];
+    else if (lead > 0)
+      before ??= [
+        [a.kind, item],
+        [b.kind, partner],
+      ];
+  }
+  const readingOf = (shown: Example[] = []): FeatureValue => ({ value: Number(shown.length > 0), shown });
+  return [isOrdered ? readingOf(before) : undefined, a.field && readingOf(alone)];
+}
+
+/** Positive if an item is before another. Zero if that is unknown: they have the same time or none, and two files. */
+function leadOf({ store: ours }: ItemKind, item: number, { store: theirs }: ItemKind, other: number): number {
+  const isOneFile = ours.fileOf(item) === theirs.fileOf(other);
+  return (
+    theirs.timeOf(other) - ours.timeOf(item) || (isOneFile ? theirs.lineOf(other) - ours.lineOf(item) : 0)
+  );
+}

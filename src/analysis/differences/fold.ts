@@ -1,0 +1,110 @@
+/** Folds the features that tell the same into one row. */
+
+import { isBanner, namesFailedTest } from '#catalog/tests/runners';
+import { maxBy, memoize } from '#common/collections';
+import type { ItemKind, SourceFile } from './evidence/evidence.ts';
+import { withoutIncidentals } from './evidence/fields.ts';
+import { FEATURE_TYPES } from './features/feature.ts';
+import type { Unit } from './groups/unit.ts';
+import type { Separation } from './separation.ts';
+
+/** Lower for a feature that is easier to read. A value that is there says more than one that is missing. */
+export function plainness({ feature, gap }: Separation): number {
+  // A port in a value mostly stands for a replica that another value names.
+  const isIndirect =
+    (gap < 0 || withoutIncidentals(feature.focus ?? '') !== (feature.focus ?? '')) &&
+    (feature.type === 'value' || feature.type === 'share');
+  return FEATURE_TYPES.indexOf(feature.type) + (isIndirect ? FEATURE_TYPES.length : 0);
+}
+
+/** Of several orders that separate alike, the closest two events are the race. */
+function distanceMs({ shown: [first, second] }: Separation): number {
+  return (
+    (first && second && Math.abs(second[0].store.timeOf(second[1]) - first[0].store.timeOf(first[1]))) || 0
+  );
+}
+
+/**
+ * One row for each kind or column of a table, for each value that several kinds have, and for each block of lines. Features that split the
+ * units alike are not folded for that, since a cause and the failed assertion do.
+ * @param common the kinds that both groups have
+ */
+export function fold(all: readonly Separation[], common: readonly ItemKind[]): Separation[] {
+  const used = new Set<unknown>();
+  const strongest = all.toSorted(
+    (a, b) =>
+      Number((b.score - a.score).toFixed(6)) || plainness(a) - plainness(b) || distanceMs(a) - distanceMs(b),
+  );
+  const kept = strongest.filter(({ feature: { type, kinds, focus } }) => {
+    const column = kinds[0]?.isTable && focus?.split('=')[0];
+    const keys = [
+      ...(column ? [`${kinds[0]?.owner}\n${column}`] : kinds),
+      ...(type === 'value' || type === 'share' ? [foldedLabel(focus)] : []),
+    ];
+    const isNew = !keys.some((key) => used.has(key));
+    for (const key of isNew || kinds.length === 1 ? keys : []) used.add(key);
+    return isNew;
+  });
+  const isLine = ({ feature, shown }: Separation): boolean =>
+    feature.type === 'presence' && shown[0]?.[0].store.noun === 'line';
+  return [...kept.filter((own) => !isLine(own)), ...foldBlocks(kept.filter(isLine), common)];
+}
+
+/** `api-2` for both `upstream=api-2` and `node=api-2`. A short or common value means nothing without its name. */
+function foldedLabel(label = ''): string {
+  const value = label.slice(label.indexOf('=') + 1);
+  return value.length >= 3 && !/^(?:true|false|null|none)$/i.test(value) ? value : label;
+}
+
+/** The lines of one report are at most this far apart. */
+const BLOCK_GAP_LINES = 10;
+const ERROR_WORDS = [/(?:Error|Exception)\b/, /\b(?:assert|fail|error|panic)/i];
+
+/** How clearly a line states an error: 0 if it does not. */
+export function errorWorth(text: string): number {
+  return ERROR_WORDS.filter((words) => words.test(text)).length;
+}
+
+/** Lines that the same units have, with no common line between them and with one time or none, are a report. Its error stands for it. */
+function foldBlocks(separations: readonly Separation[], common: readonly ItemKind[]): Separation[] {
+  const placed = separations.flatMap((separation) =>
+    separation.shown.map(([{ store }, item]) => {
+      const file = store.fileOf(item);
+      const { side, name } = file;
+      const key = [side, name, store.timeOf(item), separation.values.join('')].join();
+      return { separation, key, file, line: store.lineOf(item), quote: () => store.quote(item) };
+    }),
+  );
+  placed.sort((a, b) => (a.key === b.key ? a.line - b.line : a.key < b.key ? -1 : 1));
+  const commonLinesOf = memoize((unit: Unit | undefined) =>
+    common.flatMap(
+      (kind) =>
+        unit?.itemsOf(kind).map((item) => [kind.store.fileOf(item), kind.store.lineOf(item)] as const) ?? [],
+    ),
+  );
+  const isApart = (unit: Unit | undefined, file: SourceFile, from: number, to: number): boolean =>
+    to - from > BLOCK_GAP_LINES ||
+    (to - from > 1 && commonLinesOf(unit).some(([own, line]) => own === file && line > from && line < to));
+  const blocks: (typeof placed)[] = [];
+  for (const [i, entry] of placed.entries()) {
+    const previous = placed[i - 1];
+    if (previous?.key === entry.key && !isApart(entry.separation.unit, entry.file, previous.line, entry.line))
+      blocks.at(-1)?.push(entry);
+    else blocks.push([entry]);
+  }
+  const chosen = blocks.flatMap(
+    (block) => maxBy(block, ({ quote }) => (block.length > 1 ? reportWorth(quote()) : 0)) ?? [],
+  );
+  const isHeading = (text: string): boolean => isBanner(text) && !namesFailedTest(text);
+  const headings = new Set(
+    chosen.filter(({ separation, quote }) => separation.gap > 0 && isHeading(quote())),
+  );
+  const isNamed = headings.size > 0 && chosen.some(({ quote }) => namesFailedTest(quote()));
+  return chosen.flatMap((own) => (isNamed && headings.has(own) ? [] : own.separation));
+}
+
+/** The name of a failed test says more than a word of failure, and less than an exception. A heading says nothing. */
+function reportWorth(text: string): number {
+  if (namesFailedTest(text)) return Math.max(1, errorWorth(text)) + 0.5;
+  return isBanner(text) ? -1 : errorWorth(text);
+}

@@ -1,0 +1,127 @@
+/** Compares the `key=value` pairs of lines that a process logs once, such as its settings. No test can see those. */
+
+import { loadCatalog } from '#catalog/patterns/load-catalog';
+import { distinct, groupBy, maxBy, tally } from '#common/collections';
+import { once } from '#common/once';
+import { isIdName, roleOfField } from '#formats/logs/fields/names';
+import { compactText } from '#telemetry/table/record-body';
+import type { Example, ItemKind } from './evidence/evidence.ts';
+import { isIncidentalName, withoutIncidentals } from './evidence/fields.ts';
+import { type LineStore, rowOf } from './evidence/line-store.ts';
+
+/** A setting in which one party differs from all others. */
+export interface OddSetting {
+  readonly key: string;
+  /** As the lines have it, masked. */
+  readonly odd: Written;
+  readonly others: readonly Written[];
+}
+
+interface Written {
+  readonly party: string;
+  readonly value: string;
+  readonly example: Example;
+}
+
+/** A process that restarts logs its settings again. */
+export const MAX_PER_NODE = 3;
+/** The lines of this many rare records are read, the earliest of each file first. */
+const MAX_RECORDS = 3_000;
+const MAX_LINE_CHARS = 4_000;
+/** These lines of a file are taken for settings however they are worded. */
+const FIRST_LINES = 3;
+const settingsWording = once(
+  () => new RegExp(`^.{0,60}?\\b(?:${loadCatalog().words.settings.join('|')})`, 'i'),
+);
+const PAIR = /([A-Za-z][\w.-]{0,60})(?:=| = |: (?!\S{0,60}[=:]))("[^"]{0,300}"|[^\s,;]{1,300})/g;
+/** A value that names a program's own state, or who it is. */
+const IDENTITY =
+  /(?:^|[._-])(?:id|name|host|hostname|node|member|instance|pod|addr|address|ip|listen|bind|dir|path|file|role|rank|index)$/i;
+
+/**
+ * Among two parties either may be the odd one. Among more, all others must agree.
+ * @param partyOf who is compared: a replica or a side
+ */
+export function compareSettings(
+  store: LineStore,
+  kinds: readonly ItemKind[],
+  partyOf: (item: number) => string,
+): OddSetting[] {
+  const isRare = ({ items, isProblem, store: own }: ItemKind): boolean =>
+    own === store &&
+    !isProblem &&
+    items.length <= MAX_RECORDS &&
+    [...groupBy(items, (item) => `${item & 1} ${store.nodeOf(item)}`).values()].every(
+      ({ length }) => length <= MAX_PER_NODE,
+    );
+  // Other rare lines report a state, such as a term, which differs among healthy replicas.
+  const listsSettings = (item: number): boolean =>
+    store.lineOf(item) <= FIRST_LINES ||
+    settingsWording().test(store.sideOf(item).table.formOf(rowOf(item)).message);
+  const examples = kinds
+    .filter((kind) => kind.name === '' && isRare(kind))
+    .flatMap((kind) => kind.items.filter(listsSettings).map((item): Example => [kind, item]))
+    .sort(([, a], [, b]) => store.lineOf(a) - store.lineOf(b))
+    .slice(0, MAX_RECORDS)
+    .sort(([, a], [, b]) => a - b);
+  const nodes = new Set(store.sides.flatMap((side) => side.nodes));
+  const pairs = examples.flatMap((example) => {
+    const [{ owner }, item] = example;
+    const text = compactText(store.sideOf(item).access.reader.event(rowOf(item)), MAX_LINE_CHARS);
+
+    const words = text.replace(PAIR, '$1').split(' ');
+    const line = [owner, ...words.filter((word) => !/\d/.test(word))].join(' ');
+    return Array.from(text.matchAll(PAIR), ([, key = '', value = '']) => ({
+      id: `${line}\n${key}`,
+      key,
+      value,
+      party: partyOf(item),
+      plain: withoutIncidentals(value.replace(/[\w-]+/g, (word) => (nodes.has(word) ? '*' : word))).replace(
+        ADDRESS,
+        '*',
+      ),
+      example,
+    }));
+  });
+  const found = [...groupBy(pairs, ({ id }) => id).values()].flatMap((own): OddSetting | [] => {
+    const { key = '' } = own[0] ?? {};
+    const parties = [...groupBy(own, ({ party }) => party).values()];
+    // A value that changes within a party is no setting.
+    if (!isSettingName(key) || parties.some((same) => distinct(same.map(({ plain }) => plain)).length > 1))
+      return [];
+    const camps = [
+      ...groupBy(
+        parties.flatMap((same) => same[0] ?? []),
+        ({ plain }) => plain,
+      ).values(),
+    ];
+    const others = maxBy(camps.toReversed(), ({ length }) => length) ?? [];
+    const [odd, ...further] = camps.filter((camp) => camp !== others).flat();
+    return odd === undefined || further.length > 0 ? [] : { key, odd, others };
+  });
+  // Several numbers that differ in one line are measurements, and so is one whose line has nothing else that agrees.
+  const differing = tally(found.flatMap(({ odd }) => (isNumber(odd) ? odd.example[1] : [])));
+  const written = tally(pairs.map(({ example }) => example[1]));
+  return found.filter(
+    ({ odd }) =>
+      !isNumber(odd) || (differing.get(odd.example[1]) === 1 && (written.get(odd.example[1]) ?? 0) > 1),
+  );
+}
+
+function isNumber({ value }: Written): boolean {
+  return /^-?[\d.]{1,30}[a-z%]{0,3}$/i.test(value);
+}
+
+const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b/g;
+
+/** Not a measured time, a position, an id or an identity. */
+function isSettingName(key: string): boolean {
+  const { kind } = roleOfField(key);
+  return (
+    kind !== 'duration' &&
+    kind !== 'position' &&
+    !isIncidentalName(key) &&
+    !isIdName(key) &&
+    !IDENTITY.test(key)
+  );
+}

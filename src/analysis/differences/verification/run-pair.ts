@@ -1,0 +1,103 @@
+/** The evidence of an earlier and a later run, as verification looks things up in it. */
+
+import { append, memoize } from '#common/collections';
+import { contains, type Period } from '#common/interval';
+import { once } from '#common/once';
+import { baseName, isPod } from '#telemetry/system/names';
+import { commonKindsOf } from '#telemetry/table/kinds';
+import { quoteRecord } from '#telemetry/table/quote-record';
+import type { Evidence } from '../compare.ts';
+import type { ItemKind } from '../evidence/evidence.ts';
+import { itemOf, type LineStore, rowOf } from '../evidence/line-store.ts';
+
+/** The positions of the two sides. */
+export const [EARLIER, LATER] = [0, 1];
+
+const QUOTE_CHARS = 70;
+
+/** For a line that is a fault only with some values, such as `failed=3`: whether a row of a side has one. */
+export type RowTest = (row: number, side: number) => boolean;
+
+export class RunPair {
+  readonly lines: LineStore;
+  readonly kinds: readonly ItemKind[];
+  readonly #asked: Period;
+  /** By item of a line: the position of its kind from 1. */
+  readonly #kindAt: Int32Array;
+  /** By side and form: its text without the level, so that an error is found after it was demoted. */
+  readonly #wordings: readonly (readonly string[])[];
+
+  /** @param asked the part of the later run that counts */
+  constructor({ lines, kinds }: Evidence, asked: Period) {
+    [this.lines, this.kinds, this.#asked] = [lines, kinds, asked];
+    this.#kindAt = new Int32Array(2 * Math.max(...lines.sides.map(({ table }) => table.rows)));
+    for (const [i, { store, items }] of kinds.entries())
+      if (store === lines) for (const item of items) this.#kindAt[item] = i + 1;
+    this.#wordings = commonKindsOf(lines.sides.map(({ access }) => access.loaded)).map((own) =>
+      own.map(memoize(({ template, status, exception }) => [template, status, exception].join('\n'))),
+    );
+  }
+
+  /** Undefined for a row that is no record of a log. */
+  kindOf(row: number, side: number): ItemKind | undefined {
+    return this.kinds[(this.#kindAt[itemOf(row, side)] ?? 0) - 1];
+  }
+
+  itemsOf({ store, items }: Pick<ItemKind, 'store' | 'items'>, side: number): number[] {
+    const isAsked = (timeMs: number): boolean => Number.isNaN(timeMs) || contains(this.#asked, timeMs);
+    return items.filter(
+      (item) => store.fileOf(item).side === side && (side === EARLIER || isAsked(store.timeOf(item))),
+    );
+  }
+
+  timesOf(kind: Pick<ItemKind, 'store' | 'items'>, side: number): number[] {
+    return this.itemsOf(kind, side).map((item) => kind.store.timeOf(item));
+  }
+
+  /** The lines of both runs that read like an item, in any service and at any level. */
+  linesLike(item: number, hasFailed?: RowTest): Pick<ItemKind, 'store' | 'items'> {
+    const items = this.#byWording().get(this.#wordingOf(item)) ?? [];
+    return {
+      store: this.lines,
+      items: hasFailed ? items.filter((own) => hasFailed(rowOf(own), own & 1)) : items,
+    };
+  }
+
+  readonly #byWording = once(() => {
+    const lists = new Map<string, number[]>();
+    for (const [side, { rows }] of this.lines.sides.entries())
+      for (const row of rows) append(lists, this.#wordingOf(itemOf(row, side)), itemOf(row, side));
+    return lists;
+  });
+
+  #wordingOf(item: number): string {
+    return this.#wordings[item & 1]?.[this.lines.sideOf(item).table.form[rowOf(item)] ?? 0] ?? '';
+  }
+
+  quote(item: number): string {
+    return `"${quoteRecord(this.lines.sideOf(item).access.reader.event(rowOf(item)), QUOTE_CHARS)}"`;
+  }
+
+  /** A route or an operation, or else a quote of the first line. */
+  nameOf({ name, items: [first = 0] }: ItemKind): string {
+    return name || `lines like ${this.quote(first)}`;
+  }
+
+  /**
+   * Those of some writers of the earlier run that the later one lacks. A lone log may have any name, unless its records state one.
+   * @param isEach whether another replica does not stand in for one, unless it is a pod or there are as many as before
+   */
+  absent(nodes: readonly string[], isEach: boolean): string[] {
+    const [earlier = [], later = []] = this.lines.sides.map((side) => [...new Set(side.nodes)]);
+    const areStated = this.lines.sides.every(({ table }) =>
+      table.streams.some(({ node, resource }) => resource?.service ?? node),
+    );
+    if (earlier.length <= 1 && later.length <= 1 && !areStated) return [];
+    return nodes.filter((node) => {
+      const replicasIn = (names: string[]): number =>
+        names.filter((name) => baseName(name) === baseName(node)).length;
+      const needed = isEach && !isPod(node) ? replicasIn(earlier) : 1;
+      return node !== '' && earlier.includes(node) && !later.includes(node) && replicasIn(later) < needed;
+    });
+  }
+}

@@ -1,0 +1,125 @@
+/** Decides whether the incident of an earlier run is gone in a later one. */
+
+import { distinct, firstOfEach } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { counted } from '#common/plural';
+import {
+  type BeforeAndAfter,
+  MAX_ROWS,
+  type Outcome,
+  sentenceOf,
+  type Verification,
+} from '#experiments/verification/outcome';
+import { baseName } from '#telemetry/system/names';
+import { itemOf } from '../evidence/line-store.ts';
+import { type EarlierFault, signsOf } from './faults.ts';
+import { EARLIER, LATER, type RowTest, type RunPair } from './run-pair.ts';
+import { MIN_FACTOR, type Sign } from './sign.ts';
+
+/** What the caller found in the two runs. It passes a sign where it can judge a fault by itself. */
+export interface Findings {
+  /** Each must be shown to be gone. Empty if the earlier run has no incident. */
+  readonly main: readonly (EarlierFault | Sign)[];
+  /** What else went wrong in the earlier run. It counts only if it is there again. */
+  readonly further: readonly (EarlierFault | Sign)[];
+  /** The nodes of the earlier incident. */
+  readonly nodes: readonly string[];
+  /** A row of each kind of error and warning in the later run. `incident` is for those that make its incident, unless they are fatal. */
+  readonly complaints: readonly {
+    readonly row: number;
+    readonly hasFailed?: RowTest | undefined;
+    readonly grade: 'fatal' | 'incident' | 'error' | 'warning';
+  }[];
+  /** The failures of the later run that the earlier one lacks, as sentences. */
+  readonly failures: readonly string[];
+  /** Why the later run cannot show that anything is gone, as clauses. */
+  readonly doubts: readonly string[];
+  readonly isTriggerSeen: boolean;
+}
+
+/** From this many records on, a complaint shows a rate. Any run may have a stray error or two. */
+export const MIN_REPEATS = 3;
+
+export function verify(pair: RunPair, findings: Findings): Verification {
+  const [main = [], further = []] = [findings.main, findings.further].map((faults) =>
+    faults.flatMap((fault) => ('outcome' in fault ? fault : signsOf(pair, fault))),
+  );
+  const grown = grownComplaints(pair, findings);
+  const failures = findings.failures.map((what) => ({ what, before: 'not found', after: 'found' }));
+  const successors = grown.filter(({ isSuccessor }) => isSuccessor);
+  const [successor] = successors.map(({ what, before, after }) => `${what} came ${after}, before ${before}`);
+  const errors = sumBy(successors, ({ count }) => count);
+  const isStray = errors < MIN_REPEATS && !successors.some(({ isFatal }) => isFatal);
+  const replacement = (isStray ? undefined : successor) ?? failures[0]?.what;
+  const isAsRare = main.some(({ count = Infinity }) => count < MIN_FACTOR * errors);
+  const doubt =
+    findings.doubts[0] ??
+    (isAsRare ? `a new error is about as rare as the fault, and may be the same: ${successor}` : undefined);
+  const { outcome, sign, reason } = decide(main, further, replacement, doubt);
+  const signs = firstOfEach(distinct(sign ? [sign] : [], main, further.filter(isLeft)), ({ what }) => what);
+  const plain = ({ what, before, after }: BeforeAndAfter): BeforeAndAfter => ({ what, before, after });
+  return {
+    outcome,
+    sentence: sentenceOf(outcome, reason ?? sign?.sentence ?? ''),
+    rows: signs.slice(0, MAX_ROWS).map(plain),
+    worse: [...failures, ...grown].slice(0, MAX_ROWS).map(plain),
+    isTriggerSeen: findings.isTriggerSeen,
+  };
+}
+
+function isLeft({ outcome }: Sign): boolean {
+  return outcome === 'still there' || outcome === 'reduced';
+}
+
+function decide(
+  main: readonly Sign[],
+  further: readonly Sign[],
+  replacement: string | undefined,
+  doubt: string | undefined,
+): { outcome: Outcome; sign?: Sign; reason?: string } {
+  const [first] = main;
+  if (first === undefined)
+    return { outcome: 'not exercised', reason: 'the earlier run shows no incident to look for' };
+  const [left, untested, rest] = [
+    main.find(({ outcome }) => outcome === 'still there'),
+    main.find(({ outcome }) => outcome === 'not exercised'),
+    [...main, ...further].find(isLeft),
+  ];
+  if (left) return { outcome: 'still there', sign: left };
+  if (rest && (untested || doubt || replacement)) return { outcome: 'still there', sign: rest };
+  if (replacement)
+    return { outcome: 'still there', sign: first, reason: `a new error took its place: ${replacement}` };
+  if (rest && first.outcome === 'gone')
+    return { outcome: 'reduced', sign: first, reason: `${first.sentence}. But ${rest.sentence}` };
+  if (rest) return { outcome: 'reduced', sign: rest };
+  if (untested) return { outcome: 'not exercised', sign: untested };
+  return doubt ? { outcome: 'not exercised', sign: first, reason: doubt } : { outcome: 'gone', sign: first };
+}
+
+/**
+ * The complaints that are new or far more frequent. One may take the place of the fault if it makes an incident, or is an
+ * error of the same services.
+ */
+function grownComplaints(
+  pair: RunPair,
+  { complaints, nodes }: Findings,
+): (BeforeAndAfter & { count: number; isSuccessor: boolean; isFatal: boolean })[] {
+  const [earlier = 1, later = 1] = pair.lines.sides.map(({ rows }) => Math.max(1, rows.length));
+  const services = new Set(['', ...nodes.map(baseName)]);
+  return complaints.flatMap(({ row, hasFailed, grade }) => {
+    const item = itemOf(row, LATER);
+    const [old = 0, now = 0] = [EARLIER, LATER].map(
+      (side) => pair.itemsOf(pair.linesLike(item, hasFailed), side).length,
+    );
+    if (now <= MIN_FACTOR * old * Math.max(1, later / earlier)) return [];
+    return {
+      what: `lines like ${pair.quote(item)}`,
+      before: counted(old, 'time'),
+      after: counted(now, 'time'),
+      count: now,
+      isSuccessor:
+        grade === 'error' ? services.has(pair.kindOf(row, LATER)?.owner ?? '') : grade !== 'warning',
+      isFatal: grade === 'fatal',
+    };
+  });
+}

@@ -1,0 +1,56 @@
+import { plural } from '#common/plural';
+import { jsonBytes } from '#common/safety/safe-output';
+import { fitToSize } from '#common/size/fit-to-size';
+import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
+
+/** Headroom below the size limit. */
+const MARGIN_BYTES = 300;
+
+/** Shrinks the answer to `maxBytes` as JSON and lists what was omitted. Lower-ranked matches lose detail first. */
+export function fitMatches(answer: MatchAnswer, maxBytes: number): MatchAnswer {
+  const { matches: all = [] } = answer;
+  return fitToSize(maxBytes, {
+    // `advice` and `tests` are the numbers of leading matches that have them.
+    caps: { advice: Infinity, tests: Infinity, quotes: Infinity, matches: all.length },
+    reductions: [
+      { advice: 3 },
+      { advice: 1 },
+      { tests: 1 },
+      { advice: 0, quotes: 1 },
+      { tests: 0 },
+      { shrink: 'matches', to: 1 },
+    ],
+    build(caps, omitted) {
+      if (caps.advice === Infinity) return answer;
+      const count = all.length - caps.matches;
+      omitted.add({
+        what: 'details of matches; ask for one "category", a smaller "limit" or a larger max_bytes',
+      });
+      omitted.add({ what: `lower-ranked ${plural(count, 'match')}; raise max_bytes`, count });
+      const matches = all
+        .slice(0, caps.matches)
+        .map((match) => ({ ...match, matched: match.matched.slice(0, caps.quotes) }))
+        .map((match, rank) => (rank < caps.advice ? match : withoutAdvice(match)))
+        .map((match, rank) => (rank < caps.tests ? match : withoutTests(match)));
+      return { ...answer, matches };
+    },
+    measure: (fitted) => jsonBytes(fitted) + MARGIN_BYTES,
+  });
+}
+
+function withoutAdvice({
+  mitigations: _mitigations,
+  incidents: _incidents,
+  ...left
+}: PatternMatch): PatternMatch {
+  return left;
+}
+
+function withoutTests({
+  missing: _missing,
+  rules_out: _rulesOut,
+  fault: _fault,
+  ...left
+}: PatternMatch): PatternMatch {
+  return left;
+}

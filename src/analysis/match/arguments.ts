@@ -1,0 +1,27 @@
+import { z } from 'zod';
+import { CATEGORIES } from '#catalog/patterns/categories';
+import { maxBytesParam } from '#common/arguments';
+import { flag } from '#common/flags';
+
+export const matchFailurePatternInput = z.strictObject({
+  symptoms: z
+    .string()
+    .describe('What you observe, in plain words')
+    .optional()
+    .register(flag, { value: 'TEXT' }),
+  logs: z
+    .string()
+    .describe('Log excerpt, any format')
+    .optional()
+    .register(flag, { value: 'FILE', help: 'A log excerpt, or - for standard input' }),
+  analysis_id: z
+    .string()
+    .describe('From analyze_logs: its findings count as evidence')
+    .optional()
+    .register(flag, { help: 'An earlier analysis, whose findings count as evidence' }),
+  category: z.enum(CATEGORIES).describe('Only this category').optional().register(flag, { value: 'AREA' }),
+  limit: z.int().min(1).max(20).default(5).describe('Maximum matches'),
+  max_bytes: maxBytesParam,
+});
+
+export type MatchArguments = z.output<typeof matchFailurePatternInput>;

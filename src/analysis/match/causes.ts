@@ -1,0 +1,56 @@
+import { type Catalog, findPattern } from '#catalog/patterns/catalog';
+import type { Signal } from '#catalog/patterns/names';
+import type { PatternEvidence } from './evidence.ts';
+import type { LoggedError } from './read-log.ts';
+
+/** What nearly any fault leads to: timeouts, failed connections and requests, retries and restarts. */
+const EFFECT_SIGNALS: ReadonlySet<string> = new Set<Signal>([
+  'request-timeout',
+  'connection-timeout',
+  'connection-refused',
+  'connection-reset',
+  'peer-unreachable',
+  'upstream-failed',
+  'request-failed',
+  'retry',
+  'process-started',
+  'process-exited',
+]);
+
+/**
+ * The `supported` patterns that cause this one, if it is an effect. The list is empty for a typical effect whose
+ * cause the input does not show. Of two patterns that can cause each other, neither counts as the effect.
+ */
+export function findCauses(
+  catalog: Catalog,
+  pattern: string,
+  evidence: readonly PatternEvidence[],
+  supported: readonly string[],
+): string[] | undefined {
+  if (evidence.some(({ identifies }) => identifies === 'finding')) return undefined;
+  const leadsTo = (from: string, to: string) => findPattern(catalog, from)?.causes.some((id) => id === to);
+  const causes = supported.filter((other) => leadsTo(other, pattern) && !leadsTo(pattern, other));
+  const hasOnlyEffects = evidence.length > 0 && evidence.every(({ signal }) => EFFECT_SIGNALS.has(signal));
+  return causes.length > 0 || hasOnlyEffects || findPattern(catalog, pattern)?.typical_effect
+    ? causes
+    : undefined;
+}
+
+/** Real logs have unrelated errors, so a pattern may leave one kind in this many unexplained. */
+const ERRORS_PER_UNRELATED = 4;
+
+/**
+ * The errors that a pattern does not explain; none if they are few enough to be unrelated. It explains its own
+ * signals, those of the patterns that it causes, and typical effects.
+ */
+export function findUnexplained(
+  catalog: Catalog,
+  pattern: string,
+  errors: readonly LoggedError[],
+): LoggedError[] {
+  const explained = new Set(EFFECT_SIGNALS);
+  for (const id of [pattern, ...(findPattern(catalog, pattern)?.causes ?? [])])
+    for (const { signal } of findPattern(catalog, id)?.signals ?? []) explained.add(signal);
+  const left = errors.filter(({ signals }) => !signals.some((signal) => explained.has(signal)));
+  return left.length * ERRORS_PER_UNRELATED > errors.length ? left : [];
+}

@@ -1,0 +1,62 @@
+import { findPattern } from '#catalog/patterns/catalog';
+import { adviceOf, type ProjectPattern } from '#catalog/project/project-pattern';
+import { quoteEvidence } from '#common/safety/quote-line';
+import { stripEscapes } from '#formats/logs/parsers/text/escapes';
+import { fitMatches } from './answer.ts';
+import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
+import { type MatchRequest, matchPatterns } from './match-patterns.ts';
+import type { Matcher } from './matcher.ts';
+import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS, MIN_CLEAR_SCORE } from './score.ts';
+
+/** The score of a text that the project itself names. It ranks with the catalog's best match if that is higher. */
+const QUOTED_SCORE = 0.9;
+
+/** Like `matchPatterns`, with the patterns of a project among the matches. */
+export function matchWithProject(
+  matcher: Matcher,
+  patterns: readonly ProjectPattern[],
+  request: MatchRequest,
+): MatchAnswer {
+  const { symptoms = '', logs = '', findings = [], category, limit, max_bytes } = request;
+  const known = {
+    ...request,
+    findings: findings.filter(({ pattern }) => findPattern(matcher.catalog, pattern)),
+  };
+  const lines = stripEscapes(logs.slice(0, MAX_LOG_CHARS)).split(/\r?\n/);
+  const sentences = matcher.descriptions.read(symptoms.slice(0, MAX_SYMPTOM_CHARS)).observed.split(/\r?\n/);
+  const own = patterns.flatMap((pattern): PatternMatch[] => {
+    const { id, title, search, file } = pattern;
+    const at = lines.findIndex(search.test);
+    const finding = findings.find((each) => each.pattern === id && each.role !== 'background');
+    const quotes = [
+      [`logs:${at + 1}`, lines[at]],
+      ['symptoms', sentences.find(search.test)],
+      [finding?.id, finding?.title],
+    ];
+    const matched = quotes.flatMap(([where, quote]) =>
+      where && quote
+        ? { signal: `project pattern in ${file}`, quote: quoteEvidence(quote.trim()), where }
+        : [],
+    );
+    if (matched.length === 0 || (category ?? pattern.category) !== pattern.category) return [];
+    const score = finding && matched.length === 1 ? finding.confidence : QUOTED_SCORE;
+    return [
+      {
+        pattern: id,
+        name: `project pattern "${title}"`,
+        category: pattern.category,
+        score,
+        matched,
+        mitigations: adviceOf(pattern),
+      },
+    ];
+  });
+  if (own.length === 0) return matchPatterns(matcher, known);
+  const { hint, ...answer } = matchPatterns(matcher, { ...known, max_bytes: Infinity });
+  const others = answer.verdict === 'none' ? [] : (answer.matches ?? []);
+  for (const match of own)
+    if (match.score >= QUOTED_SCORE) match.score = Math.max(match.score, others[0]?.score ?? 0);
+  const matches = [...own, ...others].sort((a, b) => b.score - a.score).slice(0, limit);
+  const isClear = answer.verdict === 'match' || own.some(({ score }) => score >= MIN_CLEAR_SCORE);
+  return fitMatches({ ...answer, verdict: isClear ? 'match' : 'weak', matches }, max_bytes);
+}

@@ -1,0 +1,148 @@
+/** The changes of state in the time in question, one for each thing that has states, and the cells that tell of a failure. */
+
+import { distinct, firstOfEach, groupBy } from '#common/collections';
+import { counted } from '#common/plural';
+import { quoteLine } from '#common/safety/quote-line';
+import { listAndCount } from '#common/shorten';
+import { HARM, harmOfValue } from '#telemetry/series/read/state-words';
+import type { State, StateValue } from '#telemetry/series/series';
+import type { TimeWindow } from '#telemetry/series/signal';
+import type { Difference } from '../requests/difference.ts';
+import { formatTime } from './describe.ts';
+
+/** What some devices put before each value of an enumeration: `im-state-` in `im-state-up`. */
+const VALUE_PREFIX = /^.{0,60}(?:state|status)[-_](?=.)/i;
+const MAX_CHARS = 80;
+const MAX_REPORT_CHARS = 200;
+/** More changes of one column are only counted, and more columns of one thing left out. */
+const SHOWN = { changes: 3, columns: 3 };
+
+export interface StateChange {
+  readonly node: string | undefined;
+  /** The node and the labels: `leaf4 eth0`. It may be empty. */
+  readonly subject: string;
+  /** The gravest first. Of the columns that change alike, only the one with the shortest name. */
+  readonly states: readonly [State, ...State[]];
+  /** The first change of the first state, or the first cell of a failure. */
+  readonly first: StateValue;
+  /** Undefined if the first state is not back at a sound value. */
+  readonly end: number | undefined;
+  /** 0 unless a state turns to a word of failure. */
+  readonly harm: number;
+}
+
+/** The gravest first. */
+export function findStateChanges(all: readonly State[], window: TimeWindow): StateChange[] {
+  const asked = all.map((state) => within(state, window));
+  const subjectOf = ({ node, of }: State): string => distinct([node ?? [], of].flat()).join(' ');
+  const subjects = groupBy(
+    asked.filter(({ kind, values }) => !kind && values.length > 1),
+    subjectOf,
+  );
+  const failures = asked.flatMap((state): StateChange | [] => {
+    const {
+      node,
+      kind,
+      values: [first],
+    } = state;
+    const end = kind === 'report' ? state.values.at(-1)?.time : undefined;
+    const subject = quoteLine(subjectOf(state));
+    return kind && first
+      ? { node, subject, states: [state], first, end, harm: HARM[kind === 'report' ? 'report' : 'broken'] }
+      : [];
+  });
+  return [...subjects]
+    .flatMap(([subject, own]): StateChange | [] => {
+      own.sort((a, b) => harmOf(b) - harmOf(a) || a.name.length - b.name.length);
+      const [state, ...others] = firstOfEach(own, ({ values }) =>
+        values.map(({ value, time }, i) => `${value} ${i && time}`).join(),
+      );
+      const [first, last] = [state?.values[1], state?.values.at(-1)];
+      if (state === undefined || first === undefined || last === undefined) return [];
+      const end = harmOfValue(state.name, last.value) === 0 ? last.time : undefined;
+      const states = [state, ...others] as const;
+      return { node: state.node, subject: quoteLine(subject), states, first, end, harm: harmOf(state) };
+    })
+    .concat(failures)
+    .sort((a, b) => b.harm - a.harm || a.first.time - b.first.time);
+}
+
+/** The values in a window, after the one with which it begins. */
+function within(state: State, { sinceMs = -Infinity, untilMs = Infinity }: TimeWindow): State {
+  if (state.clock !== 'epoch') return state;
+  const values = state.values.filter(
+    ({ time }, i) =>
+      time <= untilMs &&
+      (state.kind === 'report' ? time : (state.values[i + 1]?.time ?? Infinity)) >= sinceMs,
+  );
+  return { ...state, values };
+}
+
+/** A turn from one word of failure to another does no further harm. */
+function harmOf({ name, values }: State): number {
+  const harms = values.map(({ value }) => harmOfValue(name, value));
+  return harms.reduce((most, harm, i) => (harms[i - 1] === 0 ? Math.max(most, harm) : most), 0);
+}
+
+/**
+ * `state up, then admin-down at 17:41:29`
+ * @param at words a time since the epoch
+ */
+export function describeStates({ states }: StateChange, at?: (timeMs: number) => string): string {
+  const describe = (state: State, i: number): string => {
+    const { value = '', file = '' } = state.values[1] ?? {};
+    // Two tables may each have a column `state`.
+    const isRepeated = states.findIndex(({ name }) => name === state.name) < i;
+    const name = isRepeated
+      ? (VALUE_PREFIX.exec(value)?.[0].slice(0, -1) ?? `${state.name} (${file})`)
+      : state.name;
+    const wordOf = ({ value }: StateValue): string => quoteLine(value.replace(VALUE_PREFIX, ''), MAX_CHARS);
+    const when = ({ time }: StateValue): string =>
+      at && state.clock === 'epoch' ? at(time) : formatTime(time, state);
+    const [first, last] = [state.values[0], state.values.at(-1)];
+    if (first && last && state.kind === 'report') {
+      const [count, isVaried] = [state.values.length, state.values.some((own) => own.value !== first.value)];
+      const times = count > 1 ? `${count} times from ${when(first)} to` : 'at';
+      return `${quoteLine(name)} ${isVaried ? 'like ' : ''}"${quoteLine(first.value, MAX_REPORT_CHARS)}" ${times} ${when(last)}`;
+    }
+    if (first && state.kind === 'lasting') {
+      const { peers = [] } = state;
+      const words = listAndCount(distinct(peers), SHOWN.changes, (value) => wordOf({ ...first, value }));
+      const others = peers.length > 0 ? `, against ${words} on ${counted(peers.length, 'other node')}` : '';
+      return `${quoteLine(name)} ${wordOf(first)} from its first value at ${when(first)}${others}`;
+    }
+    const steps = state.values.map((own, step) =>
+      step === 0 ? wordOf(own) : `${wordOf(own)} at ${when(own)}`,
+    );
+    const further = steps.length - 1 - SHOWN.changes;
+    const rest = further > 0 ? `, and ${counted(further, 'more change')}, last to ${steps.at(-1)}` : '';
+    const failures = firstOfEach(state.values, ({ value }) => value)
+      .filter((own) => harmOfValue(state.name, own.value) > 0 && own.value !== last?.value)
+      .filter((own) => !state.values.slice(0, SHOWN.changes + 1).includes(own));
+    const between = listAndCount(failures, SHOWN.changes, (own) => `${wordOf(own)} at ${when(own)}`);
+    return `${quoteLine(name)} ${steps.slice(0, SHOWN.changes + 1).join(', then ')}${rest}${failures.length > 0 ? ` (in between ${between})` : ''}`;
+  };
+  const further = states.length - SHOWN.columns;
+  const rest = further > 0 ? [`${counted(further, 'more column')} changed`] : [];
+  return [...states.slice(0, SHOWN.columns).map(describe), ...rest].join('; ');
+}
+
+/** `leaf4 eth0: state up, then admin-down at 17:41:29` */
+export function describeStateChange(change: StateChange, at?: (timeMs: number) => string): string {
+  return [change.subject, describeStates(change, at)].filter(Boolean).join(': ');
+}
+
+export function stateRow(change: StateChange): Difference {
+  const { node = '', first, end, harm } = change;
+  return {
+    measure: change.states[0].kind === 'report' ? 'errors' : 'uptime',
+    component: node,
+    service: node,
+    harm,
+    scope: 'own',
+    period: { startMs: first.time, endMs: end },
+    file: first.file,
+    line: first.line,
+    why: describeStateChange(change),
+  };
+}

@@ -1,0 +1,111 @@
+/** The check of claims that have no volume. */
+
+import { groupBy, memoizeWeakly } from '#common/collections';
+import { listAndCount } from '#common/shorten';
+import type { ApiObject } from '#formats/objects/api-object';
+import { quote } from '#formats/objects/quote';
+import { type Cluster, matches } from '#telemetry/system/objects/cluster';
+import { conditionOf, containersOf, isUnstarted } from '#telemetry/system/objects/pods';
+import { brief, type Check, clauses, describeLabels, lastWarning, lines, type Problem } from '../problem.ts';
+import { ownersOf, usesIn } from './references.ts';
+
+const volumesByClass = memoizeWeakly((cluster: Cluster) =>
+  groupBy(cluster.all('PersistentVolume'), ({ spec }) => spec?.storageClassName ?? ''),
+);
+
+/** Says who has the volumes that a claim names or could use, if none is free. A released volume still has its claim. */
+function takenVolumes({ metadata, spec }: ApiObject, cluster: Cluster): string | undefined {
+  const volumes = spec?.volumeName
+    ? [cluster.get('PersistentVolume', undefined, spec.volumeName) ?? []].flat()
+    : (volumesByClass(cluster).get(spec?.storageClassName ?? '') ?? []).filter(
+        ({ metadata: { labels } }) => !labels || matches(spec?.selector ?? {}, labels),
+      );
+  const isTaken = ({ spec: { claimRef } = {}, status }: ApiObject): boolean =>
+    status?.phase === 'Released' ||
+    (claimRef !== undefined &&
+      (claimRef.name !== metadata.name || claimRef.namespace !== metadata.namespace));
+  if (volumes.length === 0 || !volumes.every(isTaken)) return undefined;
+  return listAndCount(
+    volumes,
+    2,
+    ({ metadata: { name }, spec: { claimRef } = {}, status }) =>
+      `volume ${name} is ${status?.phase ?? 'reserved'} (claim ${claimRef?.namespace}/${claimRef?.name})`,
+  );
+}
+
+/** A claim without a volume. One that waits for its first consumer is bound once that is scheduled. */
+export const unboundClaim: Check = ({ cluster }) => {
+  const claims = cluster
+    .all('PersistentVolumeClaim')
+    .filter(({ status }) => status?.phase === 'Pending' || status?.phase === 'Lost');
+  const uses =
+    claims.length === 0
+      ? []
+      : usesIn(cluster)
+          .flat()
+          .filter(({ kind }) => kind === 'PersistentVolumeClaim');
+  // A gated pod waits for its gate, whatever its claims do.
+  const unstarted = cluster
+    .all('Pod')
+    .filter((pod) => isUnstarted(pod) && conditionOf(pod, 'PodScheduled')?.reason !== 'SchedulingGated');
+  return claims.flatMap((claim): Problem | [] => {
+    const {
+      metadata: { name, namespace },
+      spec,
+      status,
+    } = claim;
+    const events = cluster.eventsOf(claim);
+    const event = lastWarning(events) ?? events.at(-1);
+    const storageClass = spec?.storageClassName;
+    const lacksClass = !!storageClass && cluster.isMissing('StorageClass', undefined, storageClass);
+    const isWaiting = event
+      ? event.reason === 'WaitForFirstConsumer' || event.reason === 'WaitForPodScheduled'
+      : cluster.get('StorageClass', undefined, storageClass)?.volumeBindingMode === 'WaitForFirstConsumer';
+    if (isWaiting && status?.phase === 'Pending' && !lacksClass) return [];
+    // A provisioner would create a volume, so the existing ones are not in its way.
+    const taken = !event?.reason.includes('Provision') && takenVolumes(claim, cluster);
+    const users = uses.flatMap(({ user, name: used }) =>
+      used === name && user.metadata.namespace === namespace ? user : [],
+    );
+    // A table does not show the claims of a pod, so only the names can link them.
+    const waiting = unstarted.filter((pod) =>
+      users.length > 0
+        ? users.includes(pod)
+        : !pod.spec?.nodeName && name.includes(cluster.ownerOf(pod).metadata.name),
+    );
+    // Without a reason or a pod that waits for it, its class may be one that waits for a consumer.
+    const isUnexplained =
+      !event && !lacksClass && !spec?.volumeName && status?.phase === 'Pending' && waiting.length === 0;
+    const selecting = [claim, cluster.getIntended(claim.kind, namespace, name)].find(
+      (object) => object?.spec?.selector?.matchLabels,
+    );
+    const labels = selecting?.spec?.selector?.matchLabels;
+    const owners = ownersOf(users, cluster);
+    const isUnused = users.length === 0 && cluster.all('Pod').some((pod) => containersOf(pod).length > 0);
+    return {
+      depth: 'reference',
+      pattern: 'unschedulable-workload',
+      object: claim,
+      text: clauses(
+        '; ',
+        clauses(
+          ': ',
+          `is ${status?.phase}`,
+          event ? brief(event.message) : lacksClass && `StorageClass ${storageClass} does not exist`,
+        ),
+        labels && `it selects volumes with ${describeLabels(labels)}`,
+        taken,
+        owners.length > 0 && `needed by ${listAndCount(owners, 3)}`,
+      ),
+      culprits: owners.length > 0 ? owners : [name],
+      evidence: lines(
+        event?.place ?? quote(claim, status?.phase),
+        selecting &&
+          quote(selecting, ...Object.entries(labels ?? {}).map(([key, value]) => `${key}: ${value}`)),
+      ),
+      affects: users.length > 0 ? users : waiting,
+      certainty: isUnused ? 'leftover' : isUnexplained ? 'weak' : 'stated',
+      sinceMs: cluster.createdMs(claim),
+    };
+  });
+};

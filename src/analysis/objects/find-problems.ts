@@ -1,0 +1,196 @@
+/** Runs the checks, links the problems that explain each other, and folds those with one reason. */
+
+import { distinct, groupBy } from '#common/collections';
+import { andMore } from '#common/shorten';
+import type { ApiObject } from '#formats/objects/api-object';
+import { unboundClaim } from './checks/claims.ts';
+import { failedCondition, lastingWarning, unknownTargets } from './checks/conditions.ts';
+import { crashing, evicted, notReady, restarted, sharedDependency, waiting } from './checks/containers.ts';
+import {
+  failuresOnOneNode,
+  nodeCondition,
+  nodeRestarted,
+  nodeReturned,
+  restartsOnOneNode,
+  unitDown,
+} from './checks/hosts.ts';
+import { blockedByPolicy, ownResolver } from './checks/network.ts';
+import { missingFromCluster, missingReference } from './checks/references.ts';
+import { unscheduled } from './checks/scheduling.ts';
+import {
+  calledAtWrongPort,
+  missingBackend,
+  selectorWithoutPods,
+  wrongAddress,
+  wrongTargetPort,
+} from './checks/services.ts';
+import { podsNotCreated, scaledToZero } from './checks/workloads.ts';
+import { type Check, DEPTHS, type Problem, type Scene } from './problem.ts';
+
+const CHECKS: readonly Check[] = [
+  unitDown,
+  nodeCondition,
+  missingFromCluster,
+  missingReference,
+  unboundClaim,
+  selectorWithoutPods,
+  wrongTargetPort,
+  missingBackend,
+  blockedByPolicy,
+  wrongAddress,
+  ownResolver,
+  calledAtWrongPort,
+  podsNotCreated,
+  scaledToZero,
+  failuresOnOneNode,
+  sharedDependency,
+  unscheduled,
+  waiting,
+  crashing,
+  evicted,
+  notReady,
+  failedCondition,
+  unknownTargets,
+  lastingWarning,
+  restarted,
+  nodeReturned,
+  nodeRestarted,
+  restartsOnOneNode,
+];
+
+/** The problems of one or more objects that have the same reason. Its own fields are those of the first. */
+export interface Fault extends Problem {
+  readonly members: readonly Problem[];
+  /** The deeper fault that explains it. */
+  readonly cause: Fault | undefined;
+}
+
+/**
+ * What is wrong in a cluster, the deepest first.
+ * @param matters whether a problem is kept. Leftovers and history depend on what the logs show.
+ */
+export function findFaults(scene: Scene, matters: (problem: Problem) => boolean): Fault[] {
+  const problems = CHECKS.flatMap((check) => check(scene)).filter(matters);
+  const folded = [...groupBy(problems, (entry) => reasonOf(entry, scene)).values()].flatMap((members) =>
+    members[0] ? { ...members[0], members } : [],
+  );
+  const depthOf = ({ depth }: Problem): number => DEPTHS.indexOf(depth);
+  const servicesOf = (entry: Pick<Fault, 'members'>): string[] =>
+    distinct(entry.members.flatMap(({ culprits }) => culprits.map((name) => scene.map.serviceOf(name))));
+  const broken = new Set(folded.filter(isFirm).flatMap(servicesOf));
+  // Among equals, a service comes before those that call it, the cluster's own pods before the
+  // applications, and a reason that many share before others.
+  const callsBroken = (entry: Pick<Fault, 'members'>): number =>
+    Number(servicesOf(entry).some((name) => scene.map.calleesOf(name).some((callee) => broken.has(callee))));
+  const isApplication = ({ object }: Problem): number =>
+    Number(object.metadata.namespace?.split('.')[0] !== 'kube-system');
+  const ordered = folded
+    .map((entry) => ({
+      entry,
+      keys: [
+        Number(!isFirm(entry)),
+        depthOf(entry),
+        // A node's past explains that of its pods.
+        Number(entry.depth === 'past' && entry.object.kind !== 'Node'),
+        callsBroken(entry),
+        isApplication(entry),
+        -servicesOf(entry).length,
+        -(entry.sinceMs ?? 0),
+      ],
+    }))
+    .sort((a, b) => a.keys.map((key, i) => key - (b.keys[i] ?? 0)).find(Boolean) ?? 0)
+    .map(({ entry }) => entry);
+  const faults: Fault[] = [];
+  const explainedBy = new Map<Problem['object'], Fault>();
+  const faultOf = new Map<string, Fault>();
+  for (const entry of ordered) {
+    const causes = entry.members.map(({ object, culprits, pattern, depth }) => {
+      // A program that runs may fail because of what it calls.
+      const isRunning = pattern === 'crash-loop' || pattern === 'node-crash' || depth === 'readiness';
+      const called =
+        isRunning && depth !== 'past' && depth !== 'unit' && depth !== 'node'
+          ? culprits.flatMap((name) => scene.map.calleesOf(name))
+          : [];
+      return explainedBy.get(object) ?? called.map((name) => faultOf.get(name)).find(Boolean);
+    });
+    const fault = {
+      ...entry,
+      culprits: culpritsOf(entry.members, scene),
+      cause: causes.every(Boolean) ? causes[0] : undefined,
+    };
+    faults.push(fault);
+    if (!isFirm(entry)) continue;
+    for (const object of entry.members.flatMap(({ affects }) => affects))
+      if (!explainedBy.has(object)) explainedBy.set(object, fault);
+    for (const name of servicesOf(entry)) if (!faultOf.has(name)) faultOf.set(name, fault);
+  }
+  return faults;
+}
+
+/** Whether a problem counts without support from the logs. */
+export function isFirm({ certainty }: Problem): boolean {
+  return certainty === 'stated' || certainty === 'likely';
+}
+
+/** The text of a problem without its own names and numbers. Pods of different workloads can then have one reason. */
+function reasonOf({ object, text, depth, certainty, culprits }: Problem, { map }: Scene): string {
+  const isPod = object.kind === 'Pod' || object.kind === 'Container';
+  const names = [
+    object.metadata.name,
+    ...(isPod || depth === 'workload' ? culprits.map((name) => map.serviceOf(name)) : []),
+  ];
+  const masked = names
+    .reduce((rest, name) => rest.replaceAll(name, '*'), text)
+    .replace(/(?<!exit code )\b\d[\d.]*|-[a-z\d]{5}\b/g, '0');
+  // A text without a reason says too little to join different workloads.
+  const isSpecific = /[:;]/.test(text) && !/^keeps exiting[^;]*$/.test(text);
+  return [
+    depth,
+    certainty,
+    object.kind,
+    masked,
+    isPod && !isSpecific ? names.at(-1) : '',
+    isPod || depth === 'workload' || depth === 'node' || depth === 'unit' ? '' : object.metadata.name,
+  ].join('\n');
+}
+
+/** The culprits of some problems. A workload stands for its pods if none of their revision is spared, except replacements. */
+function culpritsOf(members: readonly Problem[], { cluster, map }: Scene): string[] {
+  const names = distinct(members.flatMap(({ culprits }) => culprits));
+  const pods = new Set(members.map(({ object }) => object));
+  const isWhole = (pod: ApiObject): boolean => {
+    const siblings = cluster.podsOf(cluster.ownerOf(pod));
+    const revision = pod.metadata.ownerReferences?.[0]?.name;
+    return siblings.every(
+      (entry) =>
+        pods.has(entry) ||
+        entry.status?.phase === 'Succeeded' ||
+        (pod.status?.phase === 'Failed' && (cluster.createdMs(entry) ?? 0) > (cluster.createdMs(pod) ?? 0)) ||
+        entry.metadata.ownerReferences?.[0]?.name !== revision,
+    );
+  };
+  const whole = new Set(
+    [
+      ...groupBy(
+        cluster.pods.filter((pod) => pods.has(pod)),
+        cluster.ownerOf,
+      ),
+    ].flatMap(([owner, [pod]]) => (pod?.kind === 'Pod' && isWhole(pod) ? cluster.nameOf(owner) : [])),
+  );
+  return distinct(names.map((name) => (whole.has(map.serviceOf(name)) ? map.serviceOf(name) : name)));
+}
+
+/** `Service shop/rates`, `Unit kubelet on node-3`, `Pod shop/web-1 and 6 more`. */
+export function describeObject({
+  object,
+  members = [],
+}: Pick<Problem, 'object'> & Partial<Pick<Fault, 'members'>>): string {
+  const {
+    kind,
+    metadata: { name, namespace },
+    spec,
+  } = object;
+  const host = kind === 'Unit' && spec?.nodeName ? ` on ${spec.nodeName}` : '';
+  const others = new Set(members.map((entry) => entry.object)).size - 1;
+  return `${kind} ${namespace ? `${namespace}/` : ''}${name}${host}${andMore(others)}`;
+}

@@ -1,0 +1,50 @@
+/** Counts the objects that were checked and have no fault. */
+
+import { groupBy } from '#common/collections';
+import { counted } from '#common/plural';
+import type { ApiObject } from '#formats/objects/api-object';
+import { type Cluster, WORKLOADS } from '#telemetry/system/objects/cluster';
+import { isDown, isRetired, replicasOf } from '#telemetry/system/objects/pods';
+import type { Fault } from './find-problems.ts';
+
+/** The noun under which each kind that has a check is counted. */
+const NOUNS: Readonly<Record<string, string>> = {
+  Pod: 'pod',
+  Container: 'container',
+  ...Object.fromEntries(WORKLOADS.map((kind) => [kind, 'workload'])),
+  Service: 'Service',
+  PersistentVolumeClaim: 'claim',
+  Node: 'node',
+  Unit: 'unit',
+};
+
+/** `10 of 11 pods, 12 Services, 4 nodes`. Events show only some objects, and not that these are fine. */
+export function describeFine(cluster: Cluster, faults: readonly Fault[]): string {
+  const broken = new Set(faults.flatMap(({ members }) => members.map(({ object }) => object)));
+  const observed = cluster.all(...Object.keys(NOUNS)).filter(({ form }) => form !== 'events');
+  const idle = new Set(
+    cluster.pods.filter(
+      (pod) => pod.form !== 'events' && !broken.has(pod) && (isRetired(pod) || isDown(pod)),
+    ),
+  );
+  const isFine = (object: ApiObject): boolean => {
+    const { wanted = 0, ready = 0 } = replicasOf(object) ?? {};
+    return (
+      !broken.has(object) &&
+      ready >= wanted &&
+      !cluster.podsOf(object).some((pod) => broken.has(pod) && isDown(pod))
+    );
+  };
+  const counts = [
+    ...groupBy(
+      observed.filter((object) => !idle.has(object)),
+      ({ kind }) => NOUNS[kind] ?? kind,
+    ),
+  ].flatMap(([noun, all]) => {
+    const fine = all.filter(isFine).length;
+    return fine === 0 ? [] : `${fine < all.length ? `${fine} of ` : ''}${counted(all.length, noun)}`;
+  });
+  const aside =
+    counts.length > 0 && idle.size > 0 ? ` (${idle.size} ended or just starting, not counted)` : '';
+  return counts.join(', ') + aside;
+}

@@ -1,0 +1,118 @@
+/** What a check of objects reports, and the wording that checks share. */
+
+import type { PatternId } from '#catalog/patterns/names';
+import { maxBy } from '#common/collections';
+import { sanitizeLine } from '#common/safety/safe-output';
+import type { ApiObject, ObjectPlace } from '#formats/objects/api-object';
+import type { SystemMap } from '#telemetry/system/map';
+import type { Cluster, ClusterEvent } from '#telemetry/system/objects/cluster';
+
+/** Where a problem lies, from the deepest to the most superficial. A deeper one can cause those after it. */
+export const DEPTHS = [
+  'unit',
+  'node',
+  'quota',
+  'reference',
+  'service',
+  'address',
+  'workload',
+  'shared',
+  'pod',
+  'readiness',
+  'other',
+  'past',
+] as const;
+
+export interface Problem {
+  readonly depth: (typeof DEPTHS)[number];
+  readonly pattern: PatternId;
+  /** What is wrong. An object that does not exist has only a kind and a name. */
+  readonly object: Pick<ApiObject, 'kind' | 'metadata' | 'spec'>;
+  /** What is wrong with it, as a predicate: `does not exist`. */
+  readonly text: string;
+  /** The components in the map that are at fault through it: its users, or its host. */
+  readonly culprits: readonly string[];
+  /** The lines that show it, the best first. */
+  readonly evidence: readonly [ObjectPlace, ...ObjectPlace[]];
+  /** The pods and other objects whose own problems it explains. */
+  readonly affects: readonly ApiObject[];
+  /**
+   * `stated`: the platform reports it, or its rules leave no doubt. `likely`: it is rarely harmless. `weak`: it is
+   * often harmless. `leftover`: real clusters are full of these, so it counts only if the logs or the symptom name it.
+   */
+  readonly certainty: 'stated' | 'likely' | 'weak' | 'leftover';
+  /** The names and addresses by which logs refer to it, besides those of its culprits. */
+  readonly names?: readonly string[];
+  readonly sinceMs?: number | undefined;
+  /** Set if it is over. */
+  readonly endMs?: number | undefined;
+}
+
+/** A line of a log, with the part that states its error. */
+export interface LoggedError extends ObjectPlace {
+  readonly error: string;
+  readonly node: string;
+  readonly timeMs: number | undefined;
+}
+
+/** What the checks read. */
+export interface Scene {
+  readonly cluster: Cluster;
+  readonly map: SystemMap;
+  /** The innermost error of the last run of each pod that crashed. */
+  readonly lastErrors: ReadonlyMap<ApiObject, LoggedError>;
+  /** One line of each error that the logs still report at their end. */
+  readonly errors: readonly LoggedError[];
+}
+
+export type Check = (scene: Scene) => Problem[];
+
+/** What ended longer ago than this is history. Kubernetes keeps events as long. */
+export const RECENT_MS = 3_600_000;
+
+const MAX_MESSAGE_CHARS = 240;
+/** The parts of Kubernetes' messages that add nothing. */
+const FILLER =
+  / ?(?:no new claims to deallocate, )?preemption: .*|rpc error: code = \w{1,40} desc = |\(combined from similar events\): |Error creating: |^Error: /g;
+/** Binary data as Go quotes it, such as the answer of a server that speaks another protocol. */
+const ESCAPED_BYTES = /(?:\\(?:x[\da-f]{2}|[abfnrtv])){4,1000}/g;
+
+/** A message of the platform, masked and shortened in the middle: its start says what failed, and its end why. */
+export function brief(message: string | undefined, maxChars = MAX_MESSAGE_CHARS): string {
+  const text = sanitizeLine(message ?? '')
+    .replace(FILLER, '')
+    .replace(ESCAPED_BYTES, '…')
+    .trim()
+    .replace(/\.$/, '');
+  return text.length <= maxChars ? text : `${text.slice(0, maxChars * 0.6)}…${text.slice(-maxChars * 0.4)}`;
+}
+
+/** Joins the parts of a problem that are known. */
+export function clauses(separator: string, ...parts: (string | false | undefined)[]): string {
+  return parts.filter(Boolean).join(separator);
+}
+
+export function describeLabels(labels: Readonly<Record<string, string | undefined>> = {}): string {
+  return Object.entries(labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(',');
+}
+
+/** The most detailed warning of the latest reason. `BackOff` only repeats an earlier reason, so it comes last. */
+export function lastWarning(events: readonly ClusterEvent[], ...reasons: string[]): ClusterEvent | undefined {
+  const warnings = events.filter(
+    ({ isWarning, reason }) => isWarning && (reasons.length === 0 || reasons.includes(reason)),
+  );
+  const last = warnings.findLast(({ reason }) => reason !== 'BackOff') ?? warnings.at(-1);
+  // The scheduler's earlier messages are outdated, while the kubelet's add detail.
+  if (last?.reason !== 'Failed') return last;
+  return maxBy(
+    warnings.filter(({ reason }) => reason === last.reason),
+    ({ message }) => message.length,
+  );
+}
+
+/** The lines that exist, after one that always does. */
+export function lines(first: ObjectPlace, ...more: (ObjectPlace | false | undefined)[]): Problem['evidence'] {
+  return [first, ...more.flatMap((place) => place || [])];
+}

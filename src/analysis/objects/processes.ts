@@ -1,0 +1,61 @@
+/** Assigns dumps to the processes that they show, and makes faults of their hangs. */
+
+import { groupBy } from '#common/collections';
+import { type Dump, fileName } from '#telemetry/system/dumps/dump';
+import type { Fault } from './find-problems.ts';
+import { findHang, flawOf } from './hangs.ts';
+
+/** The kind of the object of a hang. */
+export const PROCESS = 'Process';
+
+export interface DumpedProcess {
+  readonly name: string;
+  /** Its last dump with a hang, or else its last. Counts are never added up over dumps. */
+  readonly dump: Dump;
+  readonly dumpCount: number;
+  readonly fault: Fault | undefined;
+}
+
+/**
+ * Those that hang come first.
+ * @param writerOf the only node that logs to a file
+ */
+export function processesOf(
+  dumps: readonly Dump[],
+  writerOf: (file: string) => string | undefined,
+): DumpedProcess[] {
+  const byWriter = groupBy(dumps, ({ place, label, noun }) => [place.file, label, noun].join('\n'));
+  const processes = [...byWriter.values()].flatMap((own): DumpedProcess | [] => {
+    const judged = own.map((dump) => ({ dump, hang: findHang(dump) }));
+    const chosen = judged.findLast(({ hang }) => hang) ?? judged.at(-1);
+    if (chosen === undefined) return [];
+    const { dump, hang } = chosen;
+    const name = writerOf(dump.place.file) ?? dump.label ?? nameOfFile(dump.place.file);
+    // A deadlock ends only if something is killed, so it counts even then.
+    const isOver = judged.slice(judged.indexOf(chosen) + 1).some((later) => !flawOf(later.dump));
+    const problem = hang && {
+      ...hang,
+      ...(isOver && { text: `${hang.text.replace(/^has/, 'had')}; a later dump shows no hang` }),
+      ...(isOver && hang.certainty !== 'stated' && { certainty: 'weak' as const }),
+      depth: 'other' as const,
+      object: { kind: PROCESS, metadata: { name } },
+      culprits: [name],
+      affects: [],
+    };
+    return {
+      name,
+      dump,
+      dumpCount: own.length,
+      fault: problem && { ...problem, members: [problem], cause: undefined },
+    };
+  });
+  const weight = ({ fault }: DumpedProcess): number =>
+    ['weak', 'likely', 'stated'].indexOf(fault?.certainty ?? '');
+  return processes.sort((a, b) => weight(b) - weight(a));
+}
+
+/** A path without its extensions. Its folder stays, since each pod's may have a `threads.txt`. */
+function nameOfFile(file: string): string {
+  const base = fileName(file);
+  return file.slice(0, -base.length) + base.replace(/(?<=.)\.[a-z]{1,7}(?:\.(?:gz|zst|bz2|xz))?$/, '');
+}

@@ -1,0 +1,62 @@
+/** Finds requests that a node logged twice: in two files, such as its output and an export, or in two layouts. */
+
+import { append, groupBy } from '#common/collections';
+import type { Rows, Times } from '#common/time-order';
+import { inTimeOrder, periodOf, rowsWithin } from '#common/time-order';
+
+type KindOf = (row: number) => { node: string | undefined; source: string; status: number | undefined };
+
+/** The two records of a request are at most this far apart, since one may have only whole seconds. */
+const MAX_APART_MS = 1_000;
+/** Two sources tell of the same requests if this share of each has a twin, in the time that both cover. */
+const MIN_PAIRED = 0.95;
+/** Each source is compared with this many larger ones. */
+const MAX_COMPARED = 3;
+
+/** The rows of one operation, with one row for each request. */
+export function withoutTwins(table: Times, rows: Rows, kindOf: KindOf): Rows {
+  const byKind = new Map<ReturnType<KindOf>, number[]>();
+  const { source } = rows.length > 0 ? kindOf(rows[0] ?? 0) : { source: '' };
+  if (rows.every((row) => kindOf(row).source === source)) return rows;
+  for (const row of rows) append(byKind, kindOf(row), row);
+  const twins = new Set<number>();
+  for (const kinds of groupBy(byKind.keys(), ({ node }) => node).values()) {
+    const bySource = groupBy(kinds, (kind) => kind.source);
+    if (bySource.size === 1) continue;
+    const sources = [...bySource.values()]
+      .map((own) => inTimeOrder(table, Int32Array.from(own.flatMap((kind) => byKind.get(kind) ?? []))))
+      .sort((a, b) => b.length - a.length);
+    for (const [i, smaller] of sources.entries())
+      for (const larger of sources.slice(0, Math.min(i, MAX_COMPARED)))
+        for (const row of twinsAmong(table, smaller, larger, kindOf)) twins.add(row);
+  }
+  return twins.size === 0 ? rows : rows.filter((row) => !twins.has(row));
+}
+
+/** The rows of the smaller source that repeat one of the larger. Empty if the two log different requests. */
+function twinsAmong(table: Times, smaller: Rows, larger: Rows, kindOf: KindOf): number[] {
+  const sharedWith = (rows: Rows, other: Rows, slackMs: number): Rows => {
+    const { startMs = 0, endMs = 0 } = periodOf(table, other) ?? {};
+    return rowsWithin(table, rows, { startMs: startMs - slackMs, endMs: endMs + slackMs });
+  };
+  const [ours, theirs] = [
+    sharedWith(smaller, larger, MAX_APART_MS),
+    sharedWith(larger, smaller, MAX_APART_MS),
+  ];
+  // The files of a rotated log only touch.
+  if (2 * sharedWith(smaller, larger, 0).length < smaller.length) return [];
+  const others = groupBy(theirs, (row) => kindOf(row).status);
+  const twins: number[] = [];
+  for (const [status, own] of groupBy(ours, (row) => kindOf(row).status)) {
+    const times = (others.get(status) ?? []).map((row) => table.timeOf(row));
+    let next = 0;
+    for (const row of own) {
+      while ((times[next] ?? Infinity) < table.timeOf(row) - MAX_APART_MS) next++;
+      if ((times[next] ?? Infinity) > table.timeOf(row) + MAX_APART_MS) continue;
+      twins.push(row);
+      next++;
+    }
+  }
+  const expected = Math.max(sharedWith(smaller, larger, 0).length, sharedWith(larger, smaller, 0).length);
+  return twins.length >= MIN_PAIRED * expected ? twins : [];
+}

@@ -1,0 +1,57 @@
+/** Names operations as people mean them: by route, by statement, or by peer and path. */
+
+import { memoize } from '#common/collections';
+import { Routes } from '#formats/logs/requests/routes';
+import { maskStatement, URL_PATH, VARIABLE } from '#telemetry/requests/mask-targets';
+import type { Operation, Request } from '#telemetry/requests/request';
+
+/** More names than this in one service hold ids. */
+const MAX_NAMES = 500;
+/** The name that instrumentation gives a span whose route it does not know. */
+const ONLY_METHOD = /^(?:HTTP ?)?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)?$/;
+
+/** Gives the same object for the same operation. */
+export class OperationTable {
+  readonly #names = memoize((_service: string) => new Map<string, Operation>());
+  readonly #routes = memoize((_server: string) => new Routes());
+  readonly #statements = memoize(maskStatement);
+
+  /** Numbers and ids in a path are masked. */
+  intern(service: string, given: string): Operation {
+    return (
+      this.#names(service).get(given) ??
+      this.#named(service, given.includes('/') ? given.replace(VARIABLE, '*') : given)
+    );
+  }
+
+  /** The operation of a span, whose own name may be only `GET` or `pg.query:SELECT`. */
+  ofSpan(
+    service: string,
+    name: string,
+    { attributes, callee, status }: Pick<Request, 'attributes' | 'callee' | 'status'>,
+  ): Operation {
+    const get = (...names: string[]): string | undefined =>
+      attributes.find((attribute) => names.includes(attribute.name))?.value;
+    const statement = this.#statements(get('db.query.text', 'db.statement') ?? '');
+    const [command = '', detail] = statement.toLowerCase().split(' ', 2);
+    // A bare command says no more than the name. A name that the application chose is kept.
+    if (detail !== undefined)
+      return this.#named(service, name.toLowerCase().includes(command) ? statement : `${name} ${statement}`);
+    const generic = ONLY_METHOD.exec(name);
+    if (generic === null) return this.intern(service, name);
+    const method = generic[1] ?? get('http.request.method', 'http.method') ?? name;
+    const template = callee === undefined ? get('http.route') : get('url.template');
+    const path = URL_PATH.exec(get('url.path', 'http.target') ?? get('url.full', 'http.url') ?? '')?.[1];
+    const route = path && this.#routes(callee ?? service).routeOf({ target: `${method} ${path}`, status });
+    const target = `${callee ?? ''}${template ?? route?.slice(route.indexOf('/')) ?? ''}`;
+    return this.#named(service, target === '' ? name : `${method} ${target}`.trim());
+  }
+
+  #named(service: string, given: string): Operation {
+    const names = this.#names(service);
+    const name = names.has(given) || names.size < MAX_NAMES ? given : 'other operations';
+    const operation = names.get(name) ?? { service, name };
+    names.set(name, operation);
+    return operation;
+  }
+}

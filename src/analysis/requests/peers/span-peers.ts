@@ -1,0 +1,125 @@
+/** Compares the spans of each operation among the nodes that record it, and among the servers that it calls. */
+
+import { groupBy, memoize } from '#common/collections';
+import type { Request } from '#telemetry/requests/request';
+import type { Difference } from '../difference.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { isAnsweredCall } from '../table/blame.ts';
+import { hasExamples, isSampled } from '../weights.ts';
+import { familyOfName, isGroupLabel } from './names.ts';
+import { callersOf, type NodeNamer, unplacedTest } from './nodes.ts';
+import type { Comparison, RequestReader, Worker } from './peer-rows.ts';
+import { peerRows } from './peer-rows.ts';
+
+/** A healthy link to another region may take nearly this long. */
+const MIN_TRANSIT_MS = 100;
+
+/** A node that stands apart in the baseline too is left out. So are examples, whose medians are not those of all spans. */
+export function spanPeerRows({ requests, faults, nodeOf }: RequestSurvey): Difference[] {
+  if (hasExamples(requests) || isSampled(requests)) return [];
+  const waiting = waitingFor(
+    faults.flatMap(({ hasHistory, origins }) => (hasHistory ? origins : [])),
+    nodeOf,
+  );
+  const reader: RequestReader<Request> = {
+    durationOf: ({ durationMs }) => durationMs,
+    hasFailed: ({ outcome }) => outcome === 'failed',
+    placeOf: ({ file, line }) => ({ file, line }),
+    isExplained: (odd, others) => isAbove(odd, others, nodeOf),
+    isOfFault: (odd) => 2 * odd.filter((request) => waiting.has(request)).length > odd.length,
+  };
+  const [own = [], usual = []] = [false, true].map((isBaseline) => {
+    const some = requests.filter(({ trace }) => trace.isBaseline === isBaseline);
+    return peerRows([...byNode(some, nodeOf), ...byServer(some)], reader);
+  });
+  const keyOf = ({ measure, component }: Difference): string => `${measure} ${component}`;
+  const known = new Set(usual.map(keyOf));
+  const calls = requests.filter((request) => request.callee !== undefined && !request.trace.isBaseline);
+  return [...own.filter((row) => !known.has(keyOf(row))), ...transitRows(calls, reader)];
+}
+
+/** The requests of other nodes that wait for some requests. */
+function waitingFor(origins: readonly Request[], nodeOf: NodeNamer): Set<Request> {
+  const [seen, waiting] = [new Set<Request>(), new Set<Request>()];
+  for (const origin of origins)
+    for (let above = origin.parent; above && !seen.has(above); above = above.parent) {
+      seen.add(above);
+      if (nodeOf(above) !== nodeOf(origin)) waiting.add(above);
+    }
+  return waiting;
+}
+
+function byNode(requests: readonly Request[], nodeOf: NodeNamer): Comparison<Request>[] {
+  const familyOf = memoize(familyOfName);
+  const workers = memoize((_labels: Request['resource']) => new Map<string, Worker>());
+  const divides = memoize(isGroupLabel);
+  const isOfAny = unplacedTest(requests, nodeOf);
+  const workerOf = (request: Request): Worker | undefined => {
+    const [name, known] = [nodeOf(request), workers(request.resource)];
+    if (isOfAny(name)) return undefined;
+    const own = request.attributes.filter((attribute) => divides(attribute.name));
+    const key = own.reduce((text, label) => `${text}\n${label.name}=${label.value}`, name);
+    const worker = known.get(key) ?? {
+      name,
+      service: request.operation.service,
+      labels: [...request.resource, ...own],
+    };
+    known.set(key, worker);
+    return worker;
+  };
+  const families = groupBy(requests, ({ operation }) => `${familyOf(operation.service)}\n${operation.name}`);
+  return Array.from(families.values(), (items) => ({
+    operation: items[0]?.operation.name ?? '',
+    items,
+    workerOf,
+  }));
+}
+
+/** Of a server without spans, only its callers' side is known. */
+function byServer(requests: readonly Request[]): Comparison<Request>[] {
+  const familyOf = memoize(familyOfName);
+  const workers = memoize((name: string): Worker => ({ name, service: name, labels: [] }));
+  // An operation may be named after the server that it calls.
+  const nameOf = ({ operation, callee = '' }: Request): string => operation.name.replace(callee, '').trim();
+  const calls = requests.filter(({ isUnanswered, callee }) => isUnanswered && callee !== undefined);
+  const families = groupBy(calls, (call) => `${familyOf(call.callee ?? '')}\n${nameOf(call)}`);
+  return Array.from(families.values(), (items) => ({
+    operation: `${items[0] ? nameOf(items[0]) : ''} calls`.trim(),
+    items,
+    workerOf: ({ callee = '' }) => workers(callee),
+  }));
+}
+
+/**
+ * The time between the two ends of a call does not depend on the work, so all callees are peers in it. A distant callee
+ * looks like a faulty link, which halves the harm. The baseline is not asked, as the fault may predate it.
+ */
+function transitRows(calls: readonly Request[], reader: RequestReader<Request>): Difference[] {
+  const workers = memoize((name: string): Worker => ({ name, service: name, labels: [] }));
+  const comparison: Comparison<Request> = {
+    operation: 'time in transit to a callee',
+    items: calls.filter(isAnsweredCall),
+    workerOf: ({ callee = '' }) => workers(callee),
+  };
+  const { placeOf, isOfFault } = reader;
+  return peerRows([comparison], {
+    placeOf,
+    isOfFault,
+    durationOf: ({ ownMs }) => ownMs,
+    hasFailed: () => false,
+  })
+    .filter(({ scope, times }) => scope !== 'circumstance' && times && times.during >= MIN_TRANSIT_MS)
+    .map((row) => ({ ...row, measure: 'transit', scope: 'own', harm: row.harm / 2 }));
+}
+
+/**
+ * Whether a node hands its work on to its peers, and gets none from them. A leader waits for its followers, and the
+ * first stage of a pipeline for the later ones.
+ */
+function isAbove(odd: readonly Request[], others: readonly Request[], nodeOf: NodeNamer): boolean {
+  const isCalledBy = (callees: readonly Request[], callers: readonly Request[]): boolean => {
+    const names = new Set(callers.map(nodeOf));
+    return callersOf(callees, nodeOf).some((name) => names.has(name));
+  };
+  return isCalledBy(others, odd) && !isCalledBy(odd, others);
+}

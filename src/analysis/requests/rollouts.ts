@@ -1,0 +1,49 @@
+/** The releases that began to serve requests, from the versions that the requests carry. */
+
+import { groupBy } from '#common/collections';
+import { limitFor } from '#common/statistics/change-test';
+import type { Attribute } from '#telemetry/requests/attributes';
+import { inOrder, type Request } from '#telemetry/requests/request';
+import { countOf, largestFirst } from './weights.ts';
+
+export interface Rollout {
+  /** The first request of the new version. */
+  readonly first: Request;
+  readonly version: Attribute;
+  /** The most common version before it. */
+  readonly previous: string;
+  readonly count: number;
+}
+
+/** A version is new if too many requests without it precede it for its later share. */
+export function findRollouts(requests: readonly Request[]): Rollout[] {
+  const services = groupBy(
+    requests.filter((request) => !request.trace.isBaseline && versionOf(request)),
+    ({ operation }) => operation.service,
+  );
+  return [...services.values()].flatMap((all) => {
+    const versions = groupBy(all.sort(inOrder), versionOf);
+    return [...versions].flatMap(([version, own]): Rollout | [] => {
+      const [first] = own;
+      if (first === undefined || version === undefined) return [];
+      const [from, to] = [all.indexOf(first), all.lastIndexOf(own.at(-1) ?? first) + 1];
+      // A few requests that happen to be close give no share, so one more gap is assumed.
+      const share = (own.length - 1) / (to - from + 1);
+      const isAbsentFrom = (count: number): boolean =>
+        -own.length * Math.log(1 - count / (count + to - from)) >= limitFor(services.size * versions.size) &&
+        count * share >= limitFor(services.size);
+      const [previous] = largestFirst(all.slice(0, from), versionOf)[0] ?? [];
+      if (previous === undefined || !isAbsentFrom(from)) return [];
+      return {
+        first,
+        version,
+        previous: previous.value,
+        count: countOf(own),
+      };
+    });
+  });
+}
+
+function versionOf({ resource }: Request): Attribute | undefined {
+  return resource.find(({ role }) => role === 'version');
+}

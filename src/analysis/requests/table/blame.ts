@@ -1,0 +1,186 @@
+/** Divides the blame for bad requests between their service and the one that they call. */
+
+import { distinct, firstOfEach, groupBy, maxBy, soleItem, tally } from '#common/collections';
+import { highestFirst, sumBy } from '#common/counting';
+import { contains } from '#common/interval';
+import { listAndCount } from '#common/shorten';
+import { limitFor, MIN_FACTOR } from '#common/statistics/change-test';
+import { median } from '#common/statistics/quantile';
+import { logLikelihoodRatio } from '#common/statistics/significance';
+import { entryOf, type Request } from '#telemetry/requests/request';
+import type { Share } from '#telemetry/requests/split';
+import { evenSample, shareOf } from '#telemetry/requests/split';
+import { hostOf, instanceOf } from '../context.ts';
+import type { RequestProblem } from '../series.ts';
+import { FACTORS, slowFrom, type Usual } from '../series.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { quote } from './excess.ts';
+
+export interface Blame {
+  /** The parts of the weight that go to the requests' own service and to the callee. */
+  readonly own: number;
+  readonly callee?: { readonly service: string; readonly part: number };
+  /** What to say about the callee. */
+  readonly note: string;
+}
+
+/** The part of a weight that goes to the less likely end of a call. */
+const OTHER_END = 0.4;
+const CALLEES_SHOWN = 3;
+export const UNDIVIDED: Blame = { own: 1, note: '' };
+
+/** What goes wrong with several callees has the caller in common. Undefined if nearly all calls go to one. */
+export function blameForSeveral(bad: readonly Request[]): Blame | undefined {
+  const callees = highestFirst(tally(bad.flatMap(({ callee }) => callee ?? [])));
+  if ((callees[0]?.[1] ?? 0) >= NEARLY_ALL * sumBy(callees, ([, count]) => count)) return undefined;
+  return { own: 1, note: ` calling ${listAndCount(callees, CALLEES_SHOWN, ([name]) => quote(name))}` };
+}
+
+/** @param bad requests of one operation, in order, with the same callee */
+export function blameFor(
+  bad: readonly [Request, ...Request[]],
+  problem: RequestProblem,
+  seen: RequestSurvey,
+): Blame {
+  const { usual } = seen;
+  const [{ operation, isUnanswered, callee: named }] = bad;
+  const all = seen.byOperation.get(operation) ?? [];
+  // A call without an answer may not name its callee, which the other calls of its operation do.
+  const callee =
+    named ?? (isUnanswered ? soleItem(distinct(all.flatMap((request) => request.callee ?? []))) : undefined);
+  const divide = (service: string | undefined, note: string, own: number, part: number): Blame =>
+    service === undefined || service === operation.service
+      ? UNDIVIDED
+      : { own, callee: { service, part }, note };
+  const isWaiting = median(bad.map(({ ownMs }) => ownMs)) > slowFrom(usual(operation).ownMs, FACTORS[2]);
+  const period = { startMs: bad[0].timeMs, endMs: bad.at(-1)?.timeMs };
+  const isOtherSuccess = (call: Request): boolean =>
+    call.outcome === 'ok' && call.operation !== operation && contains(period, call.timeMs);
+  if (callee === undefined) {
+    const next =
+      problem === 'failed' && isWaiting && !bad[0].isPoolWait ? unreachedCallee(bad, all) : undefined;
+    return divide(next, ` without reaching ${quote(next ?? '')}`, 1, OTHER_END);
+  }
+  const calling = ` calling ${quote(callee)}`;
+  // The request was wrong, or the callee has become stricter.
+  if (problem === 'rejected') return divide(callee, calling, OTHER_END, 1);
+  if (isUnanswered) {
+    const calls = seen.calls.filter((call) => call.callee === callee);
+    if (calls.some((call) => !call.isUnanswered))
+      return divide(callee, `${calling}, which recorded no span`, OTHER_END, 1);
+    // Of a callee that never records spans, such as a database, only the caller's side is known. A quick error in
+    // one of its operations is its answer to a wrong request.
+    const isAnswer = problem === 'failed' && bad[0].status < 500 && !isWaiting && calls.some(isOtherSuccess);
+    return isAnswer ? divide(callee, calling, 1, OTHER_END) : divide(callee, calling, OTHER_END, 1);
+  }
+  if (problem !== 'failed') {
+    const odds = calleeOdds(bad, seen.calls, usual);
+    const [own, part] = odds >= 1 ? [OTHER_END / odds ** 2, 1] : [1, OTHER_END * odds ** 2];
+    return divide(callee, ` in transit to ${quote(callee)}`, own, part);
+  }
+  const late = bad.filter((call) => call.children.some((child) => child.durationMs > call.durationMs));
+  return 2 * late.length >= bad.length
+    ? divide(callee, `${calling}, which answered too late`, OTHER_END, 1)
+    : UNDIVIDED;
+}
+
+/** The callee that most good requests call first, and the bad ones do not. They may have waited for a connection to it. */
+function unreachedCallee(bad: readonly Request[], all: readonly Request[]): string | undefined {
+  const firstCallee = (request: Request): string | undefined =>
+    request.children.find(({ callee }) => callee !== undefined)?.callee;
+  const good = all.filter(({ outcome }) => outcome === 'ok');
+  const [callee, count = 0] = maxBy(tally(good.map(firstCallee)), ([, times]) => times) ?? [];
+  return 2 * count > good.length && 2 * bad.filter(firstCallee).length < bad.length ? callee : undefined;
+}
+
+/** Time in transit belongs to the end whose calls with other services are slow at the same time. */
+function calleeOdds(bad: readonly [Request, ...Request[]], calls: readonly Request[], usual: Usual): number {
+  const [{ operation, callee }] = bad;
+  const startMs = entryOf(bad[0]).timeMs;
+  const lastEntry = entryOf(bad.at(-1) ?? bad[0]);
+  const endMs = lastEntry.timeMs + lastEntry.durationMs;
+  const during = calls.filter(
+    (request) =>
+      !request.trace.isBaseline &&
+      isAnsweredCall(request) &&
+      request.timeMs >= startMs &&
+      request.timeMs <= endMs,
+  );
+  const slowShare = (some: readonly Request[]): number =>
+    some.filter((request) => request.ownMs > slowFrom(usual(request.operation).ownMs, FACTORS[0])).length /
+    some.length;
+  const outgoing = groupBy(
+    during.filter((request) => request.operation.service === operation.service),
+    (request) => request.callee,
+  );
+  const incoming = groupBy(
+    during.filter((request) => request.callee === callee),
+    (request) => request.operation.service,
+  );
+  const ownShare = slowShare(outgoing.get(callee) ?? []) || 1;
+  outgoing.delete(callee);
+  incoming.delete(operation.service);
+  // The mean over a service's other edges, smoothed toward one half, which is all that is known without any.
+  const likeness = (edges: ReadonlyMap<unknown, readonly Request[]>): number =>
+    (sumBy(edges.values(), (edge) => Math.min(1, slowShare(edge) / ownShare)) + 0.5) / (edges.size + 1);
+  return likeness(incoming) / likeness(outgoing);
+}
+
+/** An instance or a callee has a fault alone if it takes part in this share of the bad requests. */
+const NEARLY_ALL = 0.9;
+const MAX_COMPARED = { requests: 1_000, spans: 200 };
+
+/** An instance or a host that has a fault alone, and the shares of bad requests through it and through its peers. */
+interface Apart {
+  readonly service: string;
+  readonly component: string;
+  readonly inside: Share;
+  readonly outside: Share;
+}
+
+/**
+ * The one instance, or else the one host, that nearly all bad requests pass through, unlike the good ones that its peers
+ * serve. It may belong to any service of their traces.
+ * @param during the requests of the fault's operations in its period
+ */
+export function placeApart(
+  during: readonly Request[],
+  isBad: (request: Request) => boolean,
+): Apart | undefined {
+  const sampled = evenSample(during, MAX_COMPARED.requests);
+  const bad = sampled.filter(isBad).length;
+  const passes = sampled.flatMap((request) =>
+    firstOfEach(
+      [request, ...request.trace.requests.slice(0, MAX_COMPARED.spans)],
+      ({ operation }) => operation.service,
+    ).map((through) => ({ through, bad: Number(isBad(request)) })),
+  );
+  const services = groupBy(passes, ({ through }) => through.operation.service);
+  const shareIn = (some: typeof passes): Share => ({
+    bad: sumBy(some, (pass) => pass.bad),
+    all: some.length,
+  });
+  const findBy = (placeOf: (request: Request) => string | undefined): Apart | undefined => {
+    const found = [...services].flatMap(([service, all]) => {
+      const places = groupBy(all, ({ through }) => placeOf(through));
+      return [...places].flatMap(([component, own]) => {
+        const inside = shareIn(own);
+        if (component === undefined || inside.bad < NEARLY_ALL * bad) return [];
+        const outside = shareIn(all.filter(({ through }) => placeOf(through) !== component));
+        const score = logLikelihoodRatio(inside.bad, inside.all, outside.bad, outside.all);
+        const isApart =
+          shareOf(inside) >= MIN_FACTOR * shareOf(outside) && score >= limitFor(services.size * places.size);
+        return isApart
+          ? { service: placeOf === hostOf ? component : service, component, inside, outside, score }
+          : [];
+      });
+    });
+    return maxBy(found, ({ score }) => score);
+  };
+  return findBy(instanceOf) ?? findBy(hostOf);
+}
+
+/** Whether the time on its way is known. A message to a consumer is not waited for. */
+export function isAnsweredCall({ children: [child] }: Request): boolean {
+  return child !== undefined && child.queueMs === undefined;
+}

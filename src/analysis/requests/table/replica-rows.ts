@@ -1,0 +1,65 @@
+/** The rows for replicas that report another value than their peers. */
+
+import { distinct, firstOfEach, groupBy, soleItem } from '#common/collections';
+import { oddOne } from '#common/statistics/peers';
+import type { Request } from '#telemetry/requests/request';
+import { isServed } from '#telemetry/requests/request';
+import { instanceOf } from '../context.ts';
+import type { Difference } from '../difference.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { quote } from './excess.ts';
+
+/** Fewer requests do not show that a value is constant. */
+const MIN_REQUESTS = 5;
+/** The last requests of each replica, which show its present value. */
+const LATEST = 20;
+/** A replica that differs does no harm by that alone, so it counts only beside harm. */
+const REPLICA_HARM = 0.5;
+
+/** An attribute on which the replicas of a service agreed at first, and for which each has a constant value at the end. */
+export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
+  const rows = [...byOperation].flatMap(([{ service }, all]) => {
+    const served = all.filter((request) => isServed(request) && !request.trace.isBaseline);
+    const replicas = [...groupBy(served, instanceOf)].flatMap(([instance, own]) =>
+      instance !== undefined && own.length >= 2 * MIN_REQUESTS ? { instance, own } : [],
+    );
+    const attributes =
+      replicas.length > 1 ? served.slice(-LATEST).flatMap((request) => request.attributes) : [];
+    return distinct(attributes.flatMap(({ name, role }) => (role === 'request' ? name : []))).flatMap(
+      (name) => {
+        const read = ({ attributes }: Request): string | undefined =>
+          attributes.find((attribute) => attribute.name === name)?.value;
+        const constantIn = (some: readonly Request[]): string | undefined =>
+          soleItem(distinct(some.flatMap((request) => read(request) ?? [])));
+        const first = constantIn(replicas.flatMap(({ own }) => own.slice(0, MIN_REQUESTS)));
+        const latest = replicas.map(({ own }) => constantIn(own.slice(-Math.min(LATEST, own.length >> 1))));
+        if (first === undefined || latest.includes(undefined)) return [];
+        const period = {
+          startMs: served.find((request) => (read(request) ?? first) !== first)?.timeMs ?? 0,
+          endMs: undefined,
+        };
+        const odd = oddOne([...latest.keys()], (i) => latest[i]);
+        return replicas.flatMap(({ instance, own }, i): Difference | [] => {
+          const theirValue = latest[i === 0 ? 1 : 0];
+          const { file = '', line = 0 } = own.at(-1) ?? {};
+          if (replicas.length > 2 ? i !== odd : latest[i] === theirValue) return [];
+          const [ours, theirs] = [latest[i], theirValue].map((value) => quote(`${name}=${value}`));
+          // Of two that differ, the one that missed a change is the likelier one.
+          const why = `it ${latest[i] === first ? 'still ' : ''}reports ${ours}, its peers ${theirs}`;
+          return {
+            measure: 'replica',
+            component: instance,
+            service,
+            harm: REPLICA_HARM * (latest[i] === first ? 1 : 0.8),
+            scope: 'circumstance',
+            period,
+            why,
+            file,
+            line,
+          };
+        });
+      },
+    );
+  });
+  return firstOfEach(rows, ({ component, why }) => `${component} ${why}`);
+}

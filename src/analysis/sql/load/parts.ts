@@ -1,0 +1,63 @@
+/** Decides from the words of a statement what must be loaded for it. In doubt, that is more than it reads. */
+
+import { distinct } from '#common/collections';
+import { tablesIn, wordsIn } from '../run/statement.ts';
+import { type SqlTerm, termsOf } from '../run/terms.ts';
+import { TABLE_NAMES, type TableName } from '../tables.ts';
+
+/** The rows of a table, or those of its columns that are costly to fill. The others are left empty. */
+export type LoadPart =
+  TableName | 'log templates' | 'log text' | 'log trace ids' | 'attributes' | `attribute ${string}`;
+
+const NAMED_ATTRIBUTE =
+  /\battr\s{0,80}\(\s{0,80}(?:\w{1,80}\.)?attrs\s{0,80},\s{0,80}'([^']{1,200})'\s{0,80}\)/gi;
+const ATTRIBUTE = 'attribute ';
+/** The tables behind the view `logs`, and those in which SQLite describes the file. */
+const INTERNAL = /^(?:log_records|log_templates|dbstat|sqlite_|pragma_)/;
+/** More may be nested too deeply to be analyzed. */
+const MAX_PARENTHESES = 500;
+
+/** The parts that a statement can read. Without one, the tables are described, which reads all. */
+export function partsFor(sql = ''): LoadPart[] {
+  const words = wordsIn(sql);
+  const isAll = sql === '' || [...words].some((word) => INTERNAL.test(word));
+  const parts: LoadPart[] = isAll || tablesIn(sql).length === 0 ? [...TABLE_NAMES] : tablesIn(sql);
+  const isTooDeep = sql.split('(').length > MAX_PARENTHESES;
+  const isWide = isAll || isTooDeep || words.has('natural') || readsAllColumns(termsOf(sql), sql);
+  const reads = (table: TableName, ...columns: string[]): boolean =>
+    parts.includes(table) && (isWide || columns.some((column) => words.has(column)));
+  if (reads('logs', 'template')) parts.push('log templates');
+  if (reads('logs', 'message', 'component')) parts.push('log text');
+  if (reads('logs', 'trace_id')) parts.push('log trace ids');
+  if (!reads('logs', 'attrs') && !reads('spans', 'attrs')) return parts;
+  if (isWide || wordsIn(sql.replace(NAMED_ATTRIBUTE, ' ')).has('attrs')) return [...parts, 'attributes'];
+  return distinct(
+    parts,
+    Array.from(sql.matchAll(NAMED_ATTRIBUTE), ([, key]): LoadPart => `${ATTRIBUTE}${key}`),
+  );
+}
+
+/** The keys of the attributes that are loaded; undefined if all are. */
+export function keysIn(parts: readonly LoadPart[]): string[] | undefined {
+  if (parts.includes('attributes')) return undefined;
+  return parts.flatMap((part) => (part.startsWith(ATTRIBUTE) ? part.slice(ATTRIBUTE.length) : []));
+}
+
+/** Whether a load of some parts has another. */
+export function hasPart(parts: readonly LoadPart[], part: LoadPart): boolean {
+  return parts.includes(part) || (part.startsWith(ATTRIBUTE) && parts.includes('attributes'));
+}
+
+/** Whether there is an `IN table`, or a `*` or `l.*` that selects from more than a subquery. */
+function readsAllColumns(terms: readonly SqlTerm[], sql: string): boolean {
+  const is = (term: SqlTerm | undefined, ...words: string[]): boolean =>
+    term !== undefined && words.includes(sql.slice(term.start, term.end).toLowerCase());
+  return terms.some(({ name, inner }, i) => {
+    const [next, source, after] = terms.slice(i + 1, i + 4);
+    if (inner) return readsAllColumns(inner, sql);
+    if (name === 'in') return next?.name !== '';
+    if (name !== '*') return false;
+    const isSubquery = is(source?.inner?.[0], 'select', 'with') && (!after || is(after, 'where', 'limit'));
+    return is(next, ',') || (is(next, 'from') && !isSubquery);
+  });
+}

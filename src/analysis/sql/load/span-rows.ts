@@ -1,0 +1,131 @@
+import { membersOf, objectsIn } from '#common/json';
+import type { InstanceNamer } from '#telemetry/node-names';
+import {
+  normalizeId,
+  type ServiceName,
+  type Span,
+  type SpanRecord,
+  UNKNOWN_SERVICE,
+} from '#telemetry/spans/span';
+import { SpanStore } from '#telemetry/spans/span-store';
+import { isSameTime } from '#telemetry/spans/tree';
+import { keysIn } from './parts.ts';
+import { StepRows } from './step-rows.ts';
+import type { TableWriter } from './table-writer.ts';
+import type { ValueMasker } from './value-masker.ts';
+
+/** Takes the place of a span store, which samples and drops attributes, and turns spans into rows of `spans`. */
+export class SpanRows extends SpanStore {
+  /** The number of spans that were exported more than once. */
+  copies = 0;
+  readonly #writer: TableWriter;
+  readonly #masker: ValueMasker;
+  readonly #nameNode: InstanceNamer;
+  readonly #keys: readonly string[] | undefined;
+  #heldRows = 0;
+  readonly #steps = new StepRows();
+  /** The duration of each span that was written, by its identity and start. */
+  readonly #seen = new Map<string, number>();
+  /** The spans whose service is named by an enclosing object that has not ended yet. */
+  readonly #waiting: { span: Span; members: string }[] = [];
+
+  constructor(writer: TableWriter, masker: ValueMasker, nameNode: InstanceNamer) {
+    super();
+    this.#nameNode = nameNode;
+    this.#keys = keysIn(writer.scope.parts);
+    this.#writer = writer;
+    this.#masker = masker;
+  }
+
+  override add(span: Span, record?: SpanRecord): void {
+    if (!this.#writer.scope.parts.includes('spans')) return;
+    // A step outside the time range may name the agent of one inside it.
+    if (span.step === undefined && !this.#writer.hasTime(span.startUs / 1000)) return;
+    const { attributes, tags, tag, binaryAnnotations, events, resource, process } = record?.value ?? {};
+    const exceptions = objectsIn(events).flatMap((event) =>
+      event.name === 'exception' ? [event.attributes] : [],
+    );
+    const resources = [membersOf(resource).attributes, membersOf(process).tags];
+    const members = this.#members([attributes, tags, tag, binaryAnnotations, ...exceptions, ...resources]);
+    if (span.service === '') this.#writer.checkRoom(this.#waiting.push({ span, members }));
+    else this.#accept(span, span, members);
+  }
+
+  override open(): number {
+    return this.#waiting.length;
+  }
+
+  override close(
+    mark: number,
+    resolveService: (processKey: string | undefined) => ServiceName | undefined,
+  ): void {
+    const resources = new Map<unknown, string>();
+    for (const waiting of this.#waiting.splice(mark)) {
+      const owner = resolveService(waiting.span.processKey);
+      if (owner === undefined) this.#waiting.push(waiting);
+      else {
+        const resource = resources.get(owner.attributes) ?? this.#members([owner.attributes]);
+        resources.set(owner.attributes, resource);
+        this.#accept(waiting.span, owner, [resource, waiting.members].filter(Boolean).join(','));
+      }
+    }
+  }
+
+  /** Writes the spans whose service was never named, and the steps of agents. */
+  finish(): void {
+    this.close(0, () => ({ service: UNKNOWN_SERVICE, host: undefined }));
+    for (const { span, members } of this.#steps.finish())
+      if (this.#writer.hasTime(span.startUs / 1000)) this.#write(span, span, members);
+  }
+
+  #members(lists: readonly unknown[]): string {
+    return this.#keys?.length === 0 ? '' : this.#masker.members(lists, this.#keys);
+  }
+
+  #accept(span: Span, owner: ServiceName, members: string): void {
+    const owned = span.step ? { ...span, service: owner.service, host: owner.host ?? span.host } : span;
+    const isInRange = this.#writer.hasTime(span.startUs / 1000);
+    if (!this.#steps.add({ span: owned, members: isInRange ? members : '' }))
+      this.#write(span, owner, members);
+    else if (
+      isInRange &&
+      this.#writer.hasNode('spans', owner.service, this.#nameNode(owner.service, owned.host))
+    )
+      this.#writer.checkRoom(++this.#heldRows);
+  }
+
+  /** Whether the span was written before. If not, it is remembered. */
+  #isCopy({ traceId, spanId, kind, startUs, durationUs }: Span, service: string): boolean {
+    const identity = [normalizeId(traceId), normalizeId(spanId), kind, service].join();
+    const isCopy = [startUs, startUs - 1, startUs + 1].some((start) =>
+      isSameTime(this.#seen.get(`${identity} ${start}`) ?? Infinity, durationUs),
+    );
+    if (!isCopy) this.#seen.set(`${identity} ${startUs}`, durationUs);
+    return isCopy;
+  }
+
+  #write(span: Span, owner: ServiceName, members: string): void {
+    const node = this.#nameNode(owner.service, owner.host ?? span.host);
+    if (!this.#writer.hasNode('spans', owner.service, node)) return;
+    if (!span.isPartial && this.#isCopy(span, owner.service)) {
+      this.copies++;
+      return;
+    }
+    const text = (value: string | undefined): string | undefined => this.#masker.text(value);
+    const id = (value: string | undefined): string | undefined =>
+      /^[\da-f]*$/.test(value ?? '') ? value : text(value);
+    this.#writer.add('spans', span.startUs / 1000, [
+      span.durationUs / 1000,
+      text(owner.service),
+      text(node),
+      text(span.operation),
+      span.kind,
+      Number(span.error),
+      text(span.message),
+      id(span.traceId),
+      id(span.spanId),
+      id(span.parentId),
+      `{${members}}`,
+    ]);
+  }
+}

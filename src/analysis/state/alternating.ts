@@ -1,0 +1,76 @@
+/** Lists in which names and values alternate, as in the replies to HGETALL, CONFIG GET and `etcdctl get`. */
+import { isSecretNeighbor } from '#common/safety/secrets/neighbors';
+import { looksSecret } from '#common/safety/secrets/values';
+import { isScalar, type Mapping, MappingBuilder, memberOf, sizeOf, type Value } from './value.ts';
+
+const SAMPLED_ITEMS = 200;
+
+/** Nothing marks such a list, so it is read as pairs only if that fits every snapshot. */
+export class AlternatingLists {
+  #firstNames: readonly string[] | undefined;
+  #isRefuted = false;
+
+  /** Whether a snapshot showed that the lists are plain lists. Those that were read as pairs must be read again. */
+  get isRefuted(): boolean {
+    return this.#isRefuted;
+  }
+
+  /**
+   * The pairs of a snapshot; undefined if it is no such list.
+   * @param isReply whether a client printed it. JSON could have used an object, so its lists need more evidence.
+   */
+  read(root: Value, isReply: boolean): Mapping | undefined {
+    if (this.#isRefuted || !Array.isArray(root) || (root.length === 0 && !isReply)) return undefined;
+    const pairs = pairUp(root);
+    this.#isRefuted = pairs === undefined || (sizeOf(pairs) > 0 && !this.#fits(root, pairs, isReply));
+    return this.#isRefuted ? undefined : pairs;
+  }
+
+  #fits(items: readonly Value[], pairs: Mapping, isReply: boolean): boolean {
+    const sample = items.slice(0, SAMPLED_ITEMS).map(String);
+    const names = sample.filter((_, i) => i % 2 === 0);
+    const values = sample.filter((_, i) => i % 2 === 1);
+    if (this.#firstNames !== undefined) {
+      // The members of a set change places; a name does not become a value.
+      const lacked = this.#firstNames.filter((name) => memberOf(pairs, name) === undefined);
+      return lacked.length < this.#firstNames.length && !lacked.some((name) => values.includes(name));
+    }
+    this.#firstNames = names;
+    const shapes = new Set(names.map(shapeOf));
+    const unlike = values.filter((value) => !shapes.has(shapeOf(value)));
+    return (
+      unlike.length * 2 >= values.length ||
+      (isReply && names.filter((name) => /\d/.test(name)).length * 2 < names.length)
+    );
+  }
+}
+
+/** Undefined unless every other item is a distinct name. */
+function pairUp(items: readonly Value[]): Mapping | undefined {
+  const builder = new MappingBuilder();
+  for (let i = 0; i < items.length; i += 2) {
+    const [name, value] = [items[i], items[i + 1]];
+    if (
+      typeof name !== 'string' ||
+      !/^[^\s{["][^\n]{0,500}$/.test(name) ||
+      !isScalar(value) ||
+      !builder.set(name, value)
+    )
+      return undefined;
+    // The names are in the other positions, and a secret would be shown as one.
+    if (
+      typeof value === 'string' &&
+      isSecretNeighbor(value, String(items[i + 2] ?? '')) &&
+      looksSecret(String(items[i + 2]))
+    )
+      return undefined;
+  }
+  return builder.build();
+}
+
+/** `user:17` and `cart:9` have one shape, and so have all hashes. */
+function shapeOf(item: string): string {
+  return item
+    .slice(0, 100)
+    .replace(/[\p{L}\d]+/gu, (word) => (/^\d+$/.test(word) ? '0' : /\d/.test(word) ? 'x' : 'a'));
+}

@@ -1,0 +1,70 @@
+/** Which values of a snapshot are secret because of where they are. A difference is shown without its surroundings. */
+import { isSecretField, isSecretName } from '#common/safety/mask-secrets';
+import { isCardField } from '#common/safety/secrets/cards';
+import { holdsSecretData } from '#common/safety/secrets/kubernetes';
+import { isSecretNeighbor, PAIR_NAME, PAIR_VALUE, pairName } from '#common/safety/secrets/neighbors';
+import type { PathStep } from './path.ts';
+import { isFields, isScalar, memberOf, type Value } from './value.ts';
+
+/** A place in the snapshots, with what the places around it say about it. */
+export interface Surroundings {
+  /** What the nodes have here. */
+  values: readonly (Value | undefined)[];
+  /** The names above it, outermost first. */
+  names: readonly string[];
+  /** The `kind` of the nearest object that has one, on each node. */
+  kinds: readonly Value[];
+  /** Whether everything here is secret, whatever it looks like. */
+  isSecret: boolean;
+}
+
+export function surroundingsAt(trees: readonly Value[], path: readonly PathStep[]): Surroundings {
+  return path.reduce(enter, { values: trees, names: [], kinds: [], isSecret: false });
+}
+
+/** The surroundings one step further down. */
+export function enter(outer: Surroundings, step: PathStep): Surroundings {
+  const parents = [...new Set(outer.values)];
+  if (typeof step === 'number' || (typeof step === 'object' && 'from' in step)) {
+    const at = typeof step === 'number' ? step : step.from;
+    const lists = parents.filter((parent) => Array.isArray(parent));
+    return {
+      ...outer,
+      values: lists.map((list) => (typeof step === 'number' ? list[at] : list.slice(at))),
+      isSecret: outer.isSecret || lists.some((list) => follows(list[at - 1], list[at])),
+    };
+  }
+  const name = typeof step === 'string' ? step : step.id;
+  const own = parents.flatMap((parent) => memberOf(parent, 'kind') ?? []);
+  const kinds = own.length > 0 ? own : outer.kinds;
+  const labels = (PAIR_VALUE.test(name) ? parents.filter(isFields) : []).flatMap((pair) =>
+    Object.entries(pair).flatMap(([key, label]) =>
+      PAIR_NAME.test(key) && typeof label === 'string' ? label : [],
+    ),
+  );
+  // A row without a header is a list.
+  const column = /^column_(\d{1,9})$/.exec(name)?.[1];
+  return {
+    values: parents.map((parent) => memberOf(parent, name)),
+    names: [...outer.names, ...[...labels, name].map(pairName)],
+    kinds,
+    isSecret:
+      outer.isSecret ||
+      kinds.some((kind) => holdsSecretData(kind, name)) ||
+      (column !== undefined &&
+        parents.some((row) => follows(memberOf(row, `column_${Number(column) - 1}`), memberOf(row, name)))),
+  };
+}
+
+function follows(name: Value | undefined, item: Value | undefined): boolean {
+  return typeof name === 'string' && isScalar(item) && isSecretNeighbor(pairName(name), String(item));
+}
+
+/** Whether a value is secret in these surroundings. Everything below `password` or `api_keys` is. */
+export function isSecretIn({ names, isSecret }: Surroundings, value: string): boolean {
+  if (value === '') return false;
+  if (isSecret || isCardField(names.join('.'), value)) return true;
+  return names
+    .flatMap((name) => [name, name.replace(/s$/i, '')])
+    .some((name) => isSecretName(name) && isSecretField(name, value));
+}

@@ -1,0 +1,88 @@
+import { increment } from '#common/counting';
+import type { StateDifference } from './differences.ts';
+import { RELATIONS, type Relation } from './relation.ts';
+import type { Value } from './value.ts';
+
+/** Distinct field names that are counted. */
+const MAX_FIELDS_COUNTED = 1000;
+
+/** Counts all differences, groups the nodes by them, and keeps the most telling ones. */
+export class DifferenceTally {
+  readonly totals = new Map<Relation, number>();
+  /** The number of differences in which each node is behind. */
+  readonly behind = new Map<number, number>();
+  /** The number of differences by the last name in their paths. */
+  readonly fields = new Map<string, number>();
+  total = 0;
+  /** How many of the differences are in versions alone. */
+  versionsOnly = 0;
+  /** How many are between different objects. */
+  unrelated = 0;
+  /** How many are in lists of objects that were compared by position. */
+  positional = 0;
+  /** The group of each node, named after its first member. */
+  #groups: number[];
+  readonly #byRank: StateDifference[][] = [...RELATIONS, 'version-only'].map(() => []);
+  readonly #kept: number;
+  /** Snapshots of a single row need no key. */
+  readonly #hasRows: boolean;
+
+  /** @param kept how many differences to keep */
+  constructor(trees: readonly Value[], kept: number) {
+    this.#hasRows = trees.some((tree) => Array.isArray(tree) && tree.length > 1);
+    this.#groups = new Array<number>(trees.length).fill(0);
+    this.#kept = kept;
+  }
+
+  add(difference: StateDifference): void {
+    const { relation, caveat, scope, path } = difference;
+    this.#split(difference);
+    const isVersion = caveat === 'version-only';
+    // Another difference already shows these versions.
+    if (isVersion && scope?.isUsed) return;
+    this.total++;
+    if (isVersion) this.versionsOnly++;
+    if (caveat === 'unrelated') this.unrelated++;
+    if (
+      path.some(
+        (step, i) =>
+          typeof step === 'number' &&
+          (i > 0 || this.#hasRows) &&
+          (i < path.length - 1 || typeof difference.sides[0]?.value === 'object'),
+      )
+    )
+      this.positional++;
+    increment(this.totals, relation);
+    for (const node of difference.behind) increment(this.behind, node);
+    const name = path.at(-1);
+    if (typeof name === 'string' && (this.fields.size < MAX_FIELDS_COUNTED || this.fields.has(name)))
+      increment(this.fields, name);
+    // Different objects always differ in their metadata.
+    const isExpected = isVersion || (caveat === 'unrelated' && name === 'metadata');
+    const ranked = this.#byRank[isExpected ? RELATIONS.length : RELATIONS.indexOf(relation)];
+    if (ranked !== undefined && ranked.length < this.#kept) ranked.push(difference);
+  }
+
+  /** The kept differences, most telling first. */
+  ranked(): StateDifference[] {
+    return this.#byRank.flat().slice(0, this.#kept);
+  }
+
+  /** The nodes that agree in everything, largest group first. */
+  groups(): number[][] {
+    const groups = [...new Set(this.#groups)].map((group) =>
+      this.#groups.flatMap((own, node) => (own === group ? node : [])),
+    );
+    return groups.sort((a, b) => b.length - a.length);
+  }
+
+  #split({ sides }: StateDifference): void {
+    const before = this.#groups;
+    const values: unknown[] = [];
+    for (const { node, value } of sides) values[node] = value;
+    if (before.every((group, node) => values[group] === values[node])) return;
+    this.#groups = before.map((group, node) =>
+      before.findIndex((other, first) => other === group && values[first] === values[node]),
+    );
+  }
+}

@@ -1,0 +1,56 @@
+import { z } from 'zod';
+import { maxBytesParam } from '#common/arguments';
+import { flag } from '#common/flags';
+import { pathsParam, timezoneParam, untilParam } from '#formats/logs/arguments';
+
+export const reconstructTraceInput = z.strictObject({
+  paths: pathsParam.describe('Trace exports or logs: files, folders, globs').register(flag, {
+    name: 'logs',
+    value: 'GLOB',
+    form: 'repeated',
+    help: 'Trace exports, logs or - for standard input',
+  }),
+  trace_id: z.string().describe('Trace to show; omit for an overview').optional(),
+  visualize: z
+    .enum(['none', 'tree', 'timeline', 'sequence', 'space-time', 'html'])
+    .default('none')
+    .describe('Diagram to draw')
+    .register(flag, { value: 'KIND', implied: 'tree', help: 'Draw a diagram; a tree if no KIND is given' }),
+  analyze_flow: z
+    .boolean()
+    .default(false)
+    .describe('Count messages between services')
+    .register(flag, { help: 'Analyze the message flow between services; --visualize draws it' }),
+  adjust_clock_skew: z.boolean().default(false).describe('Also show skew-corrected times'),
+  parser: z
+    .string()
+    .describe('Regex with groups host, clock, event for vector-clock logs')
+    .optional()
+    .register(flag, { value: 'REGEX' }),
+  execution_delimiter: z
+    .string()
+    .describe('Regex that separates executions')
+    .optional()
+    .register(flag, { value: 'REGEX' }),
+  baseline_paths: z
+    .array(z.string())
+    .describe('Traces of a healthy period')
+    .optional()
+    .register(flag, { value: 'GLOB', form: 'repeated' }),
+  since: z
+    .string()
+    .describe('ISO time (default UTC), or relative: 1h, yesterday')
+    .optional()
+    .register(flag, { value: 'TIME', help: 'Only traces that end at or after this time (ISO 8601, or 1h)' }),
+  until: untilParam.clone().register(flag, { help: 'Only traces that start at or before this time' }),
+  timezone: timezoneParam,
+  output_path: z
+    .string()
+    .describe('Write the diagram: .html or .svg')
+    .optional()
+    .register(flag, { value: 'FILE' }),
+  limit: z.int().min(1).max(200).default(10).describe('Maximum traces'),
+  max_bytes: maxBytesParam,
+});
+
+export type TraceArguments = z.output<typeof reconstructTraceInput>;

@@ -1,0 +1,109 @@
+/** Spans as requests, for the tests that they share with request lines. */
+
+import type { Attribute } from '#telemetry/requests/attributes';
+import type { Request, Trace } from '#telemetry/requests/request';
+import { GRPC_REJECTIONS, grpcCodeOf } from '#telemetry/requests/rpc-status';
+import { normalizeId, type Span } from '#telemetry/spans/span';
+import type { SpanNode, TraceTree } from '#telemetry/spans/tree';
+import type { OperationTable } from '../requests/operations.ts';
+import type { ExampleWeights } from './example-weights.ts';
+import { classifyCall, ownUs } from './usual-work.ts';
+
+const NONE: readonly never[] = [];
+const HTTP_STATUS: ReadonlySet<string> = new Set(['http.status_code', 'http.response.status_code']);
+const ERROR_TYPE = /^(?:error|exception)\.(?:type|kind)$/;
+const POOL_WAIT = /pool.{0,20}(?:connect|acquire|checkout|borrow|wait)|(?:get|acquire)[ ._]?conn/i;
+
+/** An error belongs to the deepest span that has it. Spans without a time are left out. */
+export function traceOf(
+  tree: TraceTree,
+  operations: OperationTable,
+  isBaseline: boolean,
+  weights?: ExampleWeights,
+): Trace {
+  const requests: Request[] = [];
+  const writtenId = tree.roots[0]?.span.traceId ?? '';
+  const trace = { id: normalizeId(writtenId), writtenId, requests, isBaseline };
+  const standsFor = weights?.add(tree.nodes.map(({ span }) => span));
+  const parents = new Map<SpanNode | undefined, { request: Request; children: Request[] }>();
+  for (const node of tree.nodes) {
+    const { span } = node;
+    if (Number.isNaN(span.startUs)) continue;
+    const status = statusOf(span);
+    const outcome = outcomeOf(span, status);
+    const { attributes = NONE, resource = NONE, file = '', line = 0 } = span.details ?? {};
+    const isPoolWait = POOL_WAIT.test(span.operation);
+    const call = isPoolWait ? undefined : classifyCall(node);
+    const callee = call?.callee;
+    // A service that fails because its call was rejected is where the failure starts.
+    const isPassedOn = ({ span: child }: SpanNode): boolean => {
+      const childOutcome = outcomeOf(child, statusOf(child));
+      return childOutcome === 'failed' || (childOutcome === outcome && statusOf(child) === status);
+    };
+    const { request: parent, children: siblings } = parents.get(node.parent) ?? {};
+    const timeMs = span.startUs / 1000;
+    const children = node.children.length > 0 ? [] : undefined;
+    const request: Request = {
+      operation: operations.ofSpan(span.service, span.operation, { attributes, callee, status }),
+      timeMs,
+      durationMs: span.durationUs / 1000,
+      // The gap around a callee's span does not depend on the two clocks.
+      ownMs: call?.gapMs ?? ownUs(node) / 1000,
+      outcome,
+      error: outcome !== 'ok' && !node.children.some(isPassedOn) ? errorOf(span, outcome, status) : undefined,
+      message: outcome === 'failed' ? errorOf(span, outcome, status) : undefined,
+      status,
+      callee,
+      isUnanswered: call?.unanswered === true,
+      isPoolWait,
+      queueMs:
+        span.kind === 'consumer' ? Math.max(0, timeMs - (parent ? endOf(parent) : Number.NaN)) : undefined,
+      spanId: normalizeId(span.spanId),
+      attributes,
+      resource,
+      parent,
+      children: children ?? NONE,
+      trace,
+      file,
+      line,
+      standsFor: standsFor?.(span),
+    };
+    if (children) parents.set(node, { request, children });
+    siblings?.push(request);
+    requests.push(request);
+  }
+  return trace;
+}
+
+function endOf({ timeMs, durationMs }: Request): number {
+  return timeMs + durationMs;
+}
+
+function attributeOf({ details }: Span, name: RegExp): Attribute | undefined {
+  return details?.attributes.find((attribute) => name.test(attribute.name));
+}
+
+/** gRPC's code comes before the HTTP status, which is 200 also for a call that failed. */
+function statusOf({ details }: Span): number {
+  let http = 0;
+  for (const { name, value } of details?.attributes ?? NONE) {
+    const code = grpcCodeOf(name, value);
+    if (code) return code;
+    if (HTTP_STATUS.has(name)) http ||= Number(value) || 0;
+  }
+  return http;
+}
+
+/** SDKs mark a client span as an error on any 4xx, although nothing failed. */
+function outcomeOf({ error }: Span, status: number): Request['outcome'] {
+  if ((status >= 400 && status < 500) || GRPC_REJECTIONS.has(status)) return 'rejected';
+  return error ? 'failed' : 'ok';
+}
+
+function errorOf(span: Span, outcome: Request['outcome'], status: number): string {
+  const code = status >= 400 ? `status ${status}` : outcome === 'rejected' ? `gRPC status ${status}` : '';
+  const type = attributeOf(span, ERROR_TYPE)?.value;
+  // What a tool returns to an agent is content.
+  const text = (span.step?.role !== 'tool' && span.message) || (type !== String(status) && type) || code;
+  return outcome === 'rejected' && !text.includes(String(status)) ? `${code}: ${text}` : text;
+}

@@ -1,0 +1,67 @@
+/** The input of `reconstruct_trace`. Unlike the other tools, it also builds spans from log records. */
+
+import { firstOfEach } from '#common/collections';
+import { checkTimezone } from '#formats/logs/times/parse-time';
+import { type LoggedOptions, readLoggedTraces } from '#telemetry/logged-traces';
+import { AttributeTable } from '#telemetry/requests/attributes';
+import type { LoadedTraces } from '#telemetry/spans/loaded';
+import { normalizeId } from '#telemetry/spans/span';
+import { SpanStore } from '#telemetry/spans/span-store';
+import { listFileWarnings } from '#telemetry/table/file-warnings';
+import { commonKindsOf } from '#telemetry/table/kinds';
+import { type SpanOptions, type Telemetry, withTelemetry } from '#telemetry/telemetry';
+import type { TableContext } from '#telemetry/with-table';
+import type { TraceArguments } from './arguments.ts';
+
+type Logged = Awaited<ReturnType<typeof readLoggedTraces>>;
+
+/**
+ * @returns the traces of the paths, and those of the baseline if there is one
+ * @throws UserError if a path or the parser cannot be used
+ */
+export async function readTraces(
+  args: TraceArguments,
+  context: TableContext,
+): Promise<[LoadedTraces, LoadedTraces | undefined]> {
+  const timezone = checkTimezone(args.timezone);
+  const attributes = new AttributeTable();
+  const read = (paths: readonly string[], logged: LoggedOptions, options: SpanOptions) => {
+    let found: Logged;
+    const deriveSpans: SpanOptions['deriveSpans'] = async (loaded, spans) => {
+      found = await readLoggedTraces(loaded, spans, logged, context);
+    };
+    const request = { from: { paths }, timezone };
+    return withTelemetry(request, context, { ...options, deriveSpans }, async (own) => ({ ...own, found }));
+  };
+  const baseline =
+    args.baseline_paths &&
+    (await read(args.baseline_paths, {}, { store: new SpanStore(undefined, undefined, attributes) }));
+  const requestedId = args.trace_id === undefined ? undefined : normalizeId(args.trace_id);
+  const store = new SpanStore(requestedId, undefined, attributes);
+  const input = await read(args.paths, args, { store, baseline });
+  const [kinds = [], baselineKinds = []] = commonKindsOf([
+    input.loaded,
+    ...(baseline ? [baseline.loaded] : []),
+  ]);
+  const [own, ofBaseline] = [kinds, baselineKinds].map((all) => all.map(({ template }) => template));
+  return [describe(input, own), baseline && describe(baseline, ofBaseline)];
+}
+
+function describe(
+  { loaded, spans, found }: Telemetry & { found: Logged },
+  templates: readonly string[] = [],
+): LoadedTraces {
+  const { root, map, files, others } = loaded.inputs;
+  const ofRecords = listFileWarnings(loaded.fileWarnings.filter(({ name }) => !found.clockFiles.has(name)));
+  const unread = files.filter(({ name }) => loaded.unread.includes(name));
+  return {
+    ...spans,
+    ...found,
+    root,
+    map,
+    templates,
+    files: firstOfEach([...files, ...others.map(({ file }) => file)], ({ path }) => path),
+    warnings: [...spans.warnings, ...loaded.inputWarnings, ...ofRecords],
+    unread: firstOfEach([...spans.unread, ...unread], ({ path }) => path),
+  };
+}

@@ -1,0 +1,281 @@
+/** The manifest of a recording: what ran, how it ended, and whether all of it was saved. */
+
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import * as z from 'zod';
+import { memoize } from '#common/collections';
+import type { Period } from '#common/interval';
+import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '#common/json';
+import { counted } from '#common/plural';
+import type { Failures } from '#common/statistics/fisher';
+import { fileContent, type Located, type OpenContent, openContent, readPart } from './content.ts';
+
+export const RECORDING_MANIFEST = 'dsdebug-recording.json';
+export const GIT_IGNORE = '.gitignore';
+/** Above the longest command line. */
+const MAX_MANIFEST_BYTES = 16 * 2 ** 20;
+
+/** How a process ended. */
+export interface Ending {
+  /** As a shell reports it: 128 plus its number for a signal. */
+  exit_status?: number;
+  /** The signal that killed it. */
+  signal?: string;
+}
+
+export interface ServiceRecord extends Ending {
+  /** Its output is in `NAME.log`. */
+  name: string;
+  /** With secrets masked. */
+  command: string;
+  /** Absent if it was running when the recording ended. */
+  ended_at?: string;
+  /** Set if the recorder ended it. */
+  stopped?: true;
+}
+
+/** A fault that was to be injected into a run, with the keys that its user gave. */
+const faultRecord = z.object({
+  action: z.enum(['hold', 'cut', 'pause', 'isolate', 'kill']),
+  /** With secrets masked. */
+  on: z.string(),
+  nth: z.number().optional(),
+  from: z.string().optional(),
+  to: z.string().optional(),
+  reply: z.boolean().optional(),
+  ms: z.number().optional(),
+  target: z.string().optional(),
+  fired: z.boolean(),
+  fired_at: z.string().optional(),
+  /** When its effect was over. For `kill`, when the service was ready again. */
+  ended_at: z.string().optional(),
+  /** What it fired at: `worker -> db #3: HSET job:7`, or `worker: a line of output`. */
+  at: z.string().optional(),
+  /** The service that it paused, isolated or killed, or both ends of the connection that it held or cut. */
+  hit: z.array(z.string()).optional(),
+  /** If it did not fire: how many messages matched, and those most like `on`. */
+  matches: z.number().optional(),
+  nearest: z.array(z.string()).optional(),
+});
+export type FaultRecord = z.infer<typeof faultRecord>;
+
+/** Its `Ending` is that of the command. */
+export interface RecordingManifest extends Ending {
+  format: 1;
+  /** With secrets masked. Empty if only OTLP was received. */
+  command: readonly string[];
+  /** The file of the command's output. */
+  command_log?: string;
+  started_at: string;
+  command_started_at?: string;
+  command_ended_at?: string;
+  /** When the recorder got its first signal. */
+  interrupted_at?: string;
+  /** When it began to stop the processes that were still running. */
+  stopping_at?: string;
+  ended_at?: string;
+  services?: readonly ServiceRecord[];
+  /** The number of a repeated command's run; 0 for the time outside the runs. */
+  run?: number;
+  /** The same in all folders of one repeated command. */
+  recording?: string;
+  faults?: readonly FaultRecord[];
+  /** Set if the recorder ended the command after this many seconds. The run has then failed. */
+  timed_out?: number;
+  /** Set if the command only printed the cached result of an earlier run. Its status is then no evidence. */
+  replayed?: true;
+  /** What the recording lacks, as clauses. */
+  missing?: readonly string[];
+  /** False until the recorder has ended without losing anything. */
+  complete: boolean;
+}
+
+/** The command or a service of a recording. */
+export interface ProcessState extends Ending {
+  readonly name: string;
+  /** The path of its output. */
+  readonly log: string;
+  /** Undefined if it was still running. */
+  readonly endMs: number | undefined;
+  readonly wasStopped: boolean;
+}
+
+/** One run of a recorded command. */
+export interface CommandRun {
+  readonly outcome: 'passed' | 'failed' | 'replayed' | 'unfinished';
+  readonly commandLine: string;
+  readonly isTimedOut: boolean;
+  /** Set for a repeated command. `saved` counts the runs in the folders around it, whether they are inputs or not. */
+  readonly series?: { readonly id: string; readonly number: number; readonly saved: Failures };
+}
+
+/** What a manifest tells an analysis. */
+export interface RecordingState {
+  readonly folder: string;
+  /** Why it may lack a part of the run, as a clause. */
+  readonly gap?: string;
+  /** How its command ended, unless it succeeded. It follows an article. */
+  readonly failure?: string;
+  /** When its services were taken for ready and the command was started. */
+  readonly readyMs?: number;
+  /** From the end of the command, or from Ctrl-C, to the end of the recording. */
+  readonly teardown?: Period;
+  /** From when the recorder stopped or interrupted its processes. Undefined if it did neither. */
+  readonly stopMs?: number;
+  /** Whether it is one folder of a repeated command. */
+  readonly isRepeat?: boolean;
+  readonly faults?: readonly FaultRecord[];
+  readonly command?: ProcessState;
+  /** Undefined without a command, and for the time outside the runs. */
+  readonly commandRun?: CommandRun;
+  readonly isUnreadable?: true;
+  readonly services?: readonly ProcessState[];
+}
+
+/** `exited with status 3` */
+export function describeEnding({ exit_status: status, signal }: Ending): string {
+  return signal === undefined ? `exited with status ${status}` : `was killed by ${signal}`;
+}
+
+/** Why a fault did not fire, as a clause. */
+export function whyUnfired({ action, matches = 0, nth = 1, reply, from, to, target }: FaultRecord): string {
+  if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
+  if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;
+  const needsService = action !== 'hold' && action !== 'cut' && target === undefined;
+  const ends = `${from ? ` from ${from}` : needsService ? ' from a service' : ''}${to ? ` to ${to}` : ''}`;
+  return `nothing${ends} matched`;
+}
+
+/** Whether a line is the one that the recorder adds to the log of a service that it kills. */
+export function isKillNote({ message }: { readonly message: string }): boolean {
+  return message.endsWith(' was killed by an injected fault');
+}
+
+/** Whether a file describes a recording or its folder, and so is no input. */
+export function isRecordingMetadata(path: string): boolean {
+  return [RECORDING_MANIFEST, GIT_IGNORE].includes(basename(path));
+}
+
+/**
+ * The states of the recordings among the inputs of a call.
+ * @param files all that were opened, which includes the manifests in folders and archives
+ * @param onDisk the files whose manifest may be beside them without having been passed
+ */
+export function readRecordings(
+  files: readonly Located[],
+  onDisk: readonly string[],
+  mayRead?: (realPath: string) => boolean,
+): RecordingState[] {
+  const manifests = new Map<string, Located>();
+  for (const folder of new Set(onDisk.map((path) => dirname(path)))) {
+    const path = join(folder, RECORDING_MANIFEST);
+    if (existsSync(path)) manifests.set(path, { path, content: fileContent(path, mayRead) });
+  }
+  for (const file of files) if (basename(file.path) === RECORDING_MANIFEST) manifests.set(file.path, file);
+  const savedIn = memoize((root: string): Failures => {
+    const [failed = 0, passed = 0] = ['failed', 'passed'].map((name) => countRuns(join(root, name), mayRead));
+    return { failed, runs: failed + passed };
+  });
+  return Array.from(manifests.values(), (file) => describe(file, savedIn));
+}
+
+/** 0 if the folder is missing, in an archive, or not to be read. */
+function countRuns(folder: string, mayRead?: (realPath: string) => boolean): number {
+  try {
+    if (mayRead?.(realpathSync.native(folder)) === false) return 0;
+    return readdirSync(folder).filter((name) => existsSync(join(folder, name, RECORDING_MANIFEST))).length;
+  } catch {
+    return 0;
+  }
+}
+
+function commandRunOf(manifest: JsonObject, folder: string, savedIn: (root: string) => Failures): CommandRun {
+  const [status, number] = [asNumber(manifest.exit_status), asNumber(manifest.run)];
+  const isTimedOut = manifest.timed_out !== undefined;
+  const isCutShort =
+    (timeOf(manifest.interrupted_at) ?? Infinity) < (timeOf(manifest.command_ended_at) ?? Infinity);
+  const isUnfinished = isCutShort || (status === undefined && !isTimedOut);
+  const passed = manifest.replayed === true ? 'replayed' : 'passed';
+  const root = basename(folder) === 'unfinished' ? dirname(folder) : dirname(dirname(folder));
+  return {
+    outcome: isUnfinished ? 'unfinished' : status !== 0 || isTimedOut ? 'failed' : passed,
+    commandLine: elementsOf(manifest.command).join(' '),
+    isTimedOut,
+    ...(number && { series: { id: asString(manifest.recording) ?? root, number, saved: savedIn(root) } }),
+  };
+}
+
+function describe(file: Located, savedIn: (root: string) => Failures): RecordingState {
+  const folder = dirname(file.path);
+  const name = basename(folder);
+  const manifest = parse(file);
+  if (!isObject(manifest) || manifest.format !== 1)
+    return {
+      folder,
+      isUnreadable: true,
+      gap: `the manifest in ${name} cannot be read, so the recording may be incomplete`,
+    };
+  const { complete, ended_at: end, exit_status: status, signal } = manifest;
+  const [missing = 'some data was not saved'] = elementsOf(manifest.missing).map(String);
+  const why = end === undefined ? 'its recorder was killed or is still running' : missing;
+  const isDue = end !== undefined && manifest.run === undefined && elementsOf(manifest.command).length > 0;
+  const ended = signal === undefined ? `failed with exit status ${status}` : `was killed by ${signal}`;
+  const failed = manifest.timed_out === undefined ? ended : `did not end within ${manifest.timed_out} s`;
+  const failure = status === undefined ? isDue && 'was never started' : status !== 0 && failed;
+  const [commandMs, interruptedMs] = [timeOf(manifest.command_ended_at), timeOf(manifest.interrupted_at)];
+  const teardown = {
+    startMs: Math.min(commandMs ?? Infinity, interruptedMs ?? Infinity),
+    endMs: timeOf(end) ?? 0,
+  };
+  // A manifest without `stopping_at` only shows that its services were stopped some time after the command.
+  const wasStopped = objectsIn(manifest.services).some(({ stopped }) => stopped === true);
+  const stoppingMs = timeOf(manifest.stopping_at) ?? (wasStopped ? commandMs : undefined);
+  const stopMs = Math.min(stoppingMs ?? Infinity, interruptedMs ?? Infinity);
+  const log = asString(manifest.command_log);
+  const hasRun = manifest.run !== 0 && elementsOf(manifest.command).length > 0;
+  const readyMs = manifest.services ? timeOf(manifest.command_started_at) : undefined;
+  return {
+    folder,
+    ...(complete !== true && { gap: `the recording in ${name} is incomplete (${why})` }),
+    ...(failure && { failure: `command recorded in ${name} ${failure}` }),
+    isRepeat: manifest.run !== undefined,
+    ...(hasRun && { commandRun: commandRunOf(manifest, folder, savedIn) }),
+    faults: objectsIn(manifest.faults).flatMap((fault) => faultRecord.safeParse(fault).data ?? []),
+    ...(readyMs !== undefined && { readyMs }),
+    ...(teardown.startMs <= teardown.endMs && { teardown }),
+    ...(stopMs <= teardown.endMs && { stopMs }),
+    ...(log && {
+      command: processOf(folder, basename(log, '.log'), { ...manifest, ended_at: manifest.command_ended_at }),
+    }),
+    services: objectsIn(manifest.services).map((service) => processOf(folder, String(service.name), service)),
+  };
+}
+
+function processOf(folder: string, name: string, record: JsonObject): ProcessState {
+  const [status, signal] = [asNumber(record.exit_status), asString(record.signal)];
+  return {
+    name,
+    log: join(folder, `${name}.log`),
+    endMs: timeOf(record.ended_at),
+    wasStopped: record.stopped === true,
+    ...(status !== undefined && { exit_status: status }),
+    ...(signal !== undefined && { signal }),
+  };
+}
+
+function timeOf(text: unknown): number | undefined {
+  return Date.parse(String(text)) || undefined;
+}
+
+/** Undefined if the file cannot be read or is not JSON. */
+function parse(file: Located): unknown {
+  let content: OpenContent | undefined;
+  try {
+    content = openContent(file);
+    return JSON.parse(readPart(content, 0, Math.min(content.size, MAX_MANIFEST_BYTES)).toString());
+  } catch {
+    return undefined;
+  } finally {
+    content?.close();
+  }
+}

@@ -1,0 +1,27 @@
+import type { LogEvent } from '../event.ts';
+import { isBlocking, wireMessageOf } from '../parsers/wire.ts';
+import { parseTarget, type ServedRequest } from './served-request.ts';
+
+/** The port of a client that has no name is another for each connection. */
+const CLIENT_PORT = /:\d{1,5}$/;
+
+/** The request that a message on the wire answers. Undefined if it is no reply. */
+export function readWireReply(event: LogEvent): ServedRequest | undefined {
+  const { from, to = '', outcome, operation = '', status, duration_ms } = wireMessageOf(event) ?? {};
+  if (outcome === undefined) return undefined;
+  return {
+    status,
+    target: parseTarget(operation) ?? operation,
+    service: from,
+    upstream: undefined,
+    failure: undefined,
+    durationMs: isBlocking(operation) ? undefined : duration_ms,
+    caller: callerName(to),
+    outcome: outcome === 'failed' || outcome === 'rejected' ? outcome : 'ok',
+  };
+}
+
+/** The name under which the requests of an end of a connection are counted. */
+export function callerName(end: string): string {
+  return end.replace(CLIENT_PORT, '');
+}

@@ -1,0 +1,31 @@
+import { distinct } from '#common/collections';
+import type { ApiObject, ObjectPlace } from './api-object.ts';
+
+/** A longer line is a whole document. Only the words that were found are quoted of it. */
+const MAX_LINE_CHARS = 1_000;
+
+/**
+ * The first line of an object that has one of some texts, which are tried in order. Without any, the line with its
+ * name, or else its first line.
+ */
+export function quote(
+  { passages, metadata }: Pick<ApiObject, 'passages'> & Partial<Pick<ApiObject, 'metadata'>>,
+  ...wanted: (string | undefined)[]
+): ObjectPlace {
+  const spellings = [...wanted, metadata?.name].flatMap((words) =>
+    words ? distinct([words, JSON.stringify(words).slice(1, -1)]) : [],
+  );
+  for (const words of spellings) {
+    for (const { file, line, lines } of passages) {
+      // This annotation repeats the whole object on one line.
+      const at = lines.findIndex(
+        (text) => text.includes(words) && (lines.length === 1 || !text.includes('"apiVersion":"')),
+      );
+      const text = lines[at]?.trim();
+      if (text !== undefined)
+        return { file, line: line + at, text: text.length > MAX_LINE_CHARS ? words : text };
+    }
+  }
+  const { file = '', line = 1, lines = [] } = passages[0] ?? {};
+  return { file, line, text: lines[0]?.trim().slice(0, 40) ?? '' };
+}

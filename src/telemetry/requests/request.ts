@@ -1,0 +1,88 @@
+import type { Period } from '#common/interval';
+import type { Attribute } from './attributes.ts';
+
+/** One kind of work of one service. Requests of the same kind share the object. */
+export interface Operation {
+  readonly service: string;
+  readonly name: string;
+}
+
+/** One piece of work: a span, or a request that a line of a log reports. */
+export interface Request {
+  readonly operation: Operation;
+  readonly timeMs: number;
+  /** NaN if unknown. `ownMs` is the part that it did not wait for other requests of its trace. */
+  readonly durationMs: number;
+  readonly ownMs: number;
+  /** `rejected`: it was answered with a client error. */
+  readonly outcome: 'ok' | 'rejected' | 'failed';
+  /** Why it was not `ok`. Undefined if it only passed on the failure of a request below it. */
+  readonly error: string | undefined;
+  /** What a failed span says of its error, wherever that arose. */
+  readonly message?: string | undefined;
+  /** The HTTP or gRPC status of its answer, or 0. */
+  readonly status: number;
+  /** It waited for a connection from a pool, which is no call. */
+  readonly isPoolWait?: boolean;
+  /** Set for a consumer: the time since its message was sent, or NaN. */
+  readonly queueMs?: number | undefined;
+  readonly spanId?: string;
+  readonly children: readonly Request[];
+  /** The service or server that it called, and whether that is known to have given no answer. */
+  readonly callee: string | undefined;
+  readonly isUnanswered: boolean;
+  readonly attributes: readonly Attribute[];
+  /** The attributes of the process. */
+  readonly resource: readonly Attribute[];
+  readonly parent: Request | undefined;
+  readonly trace: Trace;
+  readonly file: string;
+  readonly line: number;
+  /** Set if it is from a random sample: how many requests it stands for. */
+  readonly weight?: number;
+  /** Set if it is an example from a reduced capture: the requests like it, itself included. See `weights.ts`. */
+  readonly standsFor?: (Period & { readonly count: number; readonly kind: string }) | undefined;
+}
+
+/** The requests that one request from outside gave rise to. A line of a log is a trace by itself. */
+export interface Trace {
+  /** Normalized, and as the input has it. */
+  readonly id: string | undefined;
+  readonly writtenId?: string | undefined;
+  /** Parents come before their children. */
+  readonly requests: readonly Request[];
+  /** It is from a healthy run, which only shows what is normal. */
+  readonly isBaseline: boolean;
+}
+
+/** The request through which a trace entered the system. */
+export function entryOf(request: Request): Request {
+  return request.trace.requests[0] ?? request;
+}
+
+/** Whether a request came into its service from outside. */
+export function isServed({ parent, operation }: Request): boolean {
+  return parent?.operation.service !== operation.service;
+}
+
+/** The calls that a service made for a request, and its steps that have no parts. */
+export function stepsIn(visit: Request): Request[] {
+  const steps: Request[] = [];
+  const inner = [visit];
+  for (const { children } of inner)
+    for (const child of children) {
+      const isStep = child.callee !== undefined || child.children.length === 0 || isServed(child);
+      if (child.queueMs === undefined) (isStep ? steps : inner).push(child);
+    }
+  return steps;
+}
+
+/** Compares requests by time. Those of a baseline come first. */
+export function inOrder(a: Request, b: Request): number {
+  return Number(b.trace.isBaseline) - Number(a.trace.isBaseline) || a.timeMs - b.timeMs;
+}
+
+/** `checkout POST /orders`. */
+export function nameOf({ service, name }: Operation): string {
+  return `${service} ${name}`.trim();
+}

@@ -1,0 +1,60 @@
+/** Finds the owners in a header whose columns are named `owner-metric` or `owner_metric`. */
+
+import { groupBy, maxBy, tally } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { roleOf } from '../../metric-names.ts';
+
+const MAX_NAME_CHARS = 200;
+/** Words that qualify a quantity, as in `max_latency` or `read_errors`. */
+const QUALIFIER = /^(?:min|max|avg|mean|median|sum|total|p\d{1,4}|read|write|in|out|rx|tx|user|system)$/i;
+
+/**
+ * The owner at the start of each name that has one. An owner has several endings that recur under other owners. Of
+ * the possible starts of a name, the one whose endings recur most often wins.
+ */
+export function findOwnerPrefixes(names: readonly string[]): Map<string, string> {
+  const splits = names.flatMap((name) =>
+    name.length > MAX_NAME_CHARS || /[:{]/.test(name)
+      ? []
+      : Array.from(name.matchAll(/(?<=.)[-_](?=[a-z])/gi), ({ index }) => ({
+          name,
+          owner: name.slice(0, index),
+          ending: name.slice(index + 1),
+        })),
+  );
+  const uses = tally(splits.map(({ ending }) => ending));
+  const scores = new Map<string, number>();
+  for (const [owner, own] of groupBy(splits, ({ owner }) => owner)) {
+    const counts = own.map(({ ending }) => uses.get(ending) ?? 0).filter((count) => count > 1);
+    const most = maxBy(counts, (count) => count) ?? 0;
+    // Rare endings are those of a longer owner: `other-service-cpu` under `order`.
+    const score = sumBy(counts, (count) => (count * 2 > most ? count : 0));
+    // On a tie, a shared word belongs to the owner (`cart-service`), unless it is a quantity (`cart-cpu`).
+    const length = isQuantityName(owner.split(/[-_]/).at(-1) ?? '') ? -owner.length : owner.length;
+    if (counts.length > 1) scores.set(owner, score + length / (2 * MAX_NAME_CHARS));
+  }
+  const possible = splits.filter(({ owner }) => scores.has(owner));
+  const chosen = [...groupBy(possible, ({ name }) => name).values()].flatMap(
+    (same) => maxBy(same, ({ owner }) => scores.get(owner) ?? 0) ?? [],
+  );
+  const owners = [...new Set(chosen.map(({ owner }) => owner))];
+  const named = owners.filter((owner) => !isQuantityName(owner) && !QUALIFIER.test(owner));
+  // `cpu_max` and `disk_used` have the same structure, but there the quantity comes first.
+  const isOwned =
+    chosen.length * 2 > names.length &&
+    named.length > Math.max(1, owners.length / 2) &&
+    chosen.some(({ ending }) => isQuantityName(ending));
+  return new Map(isOwned ? chosen.map(({ name, owner }) => [name, owner]) : []);
+}
+
+/** Whether a file is named after a measure of requests and none of its columns is, so that they say whose it is. */
+export function areOwnersOf(title: string, names: readonly string[]): boolean {
+  return (
+    ['success', 'errors', 'latency'].includes(roleOf(title)) &&
+    names.every((name) => /^[a-z][^:{]*$/i.test(name) && !isQuantityName(name) && !QUALIFIER.test(name))
+  );
+}
+
+function isQuantityName(name: string): boolean {
+  return roleOf(name) !== 'other';
+}

@@ -1,0 +1,186 @@
+import { groupBy } from '#common/collections';
+import { UserError } from '#common/user-error';
+import type { MetricsFile } from '../metrics-file.ts';
+import { type Origin, timeInName } from '../origins.ts';
+import type { RowShape, RowSink } from '../row-sink.ts';
+import { sizeSpeller, startsSinceBoot } from './conventions.ts';
+import { layoutOf, SAMPLE_CELLS, SAMPLE_LINES, type TableLayout } from './layout.ts';
+import { TableReader } from './table.ts';
+
+interface WaitingRow {
+  readonly key: string;
+  readonly table: RowShape;
+  /** The time, then the cells of the table. */
+  readonly cells: string[];
+  readonly line: number;
+}
+
+/** Numbers the samples of a table without times. A sample ends where the labels of a row repeat. */
+class SampleCounter {
+  #count = 1;
+  readonly #seen = new Set<string>();
+
+  numberOf(labels: string): number {
+    if (this.#seen.has(labels) || this.#seen.size >= SAMPLE_CELLS) {
+      this.#count++;
+      this.#seen.clear();
+    }
+    this.#seen.add(labels);
+    return this.#count;
+  }
+}
+
+/** By family of tables. The files of one origin continue each other. */
+const countersByOrigin = new WeakMap<Origin, Map<string, SampleCounter>>();
+
+/** Reads the tables of one file. After the first row of a table, rows wait until there are enough to infer its layout. */
+export class TableSet implements RowSink {
+  readonly #input: MetricsFile;
+  readonly #kind: 'printed' | 'json' | 'delimited';
+  /** Undefined while the rows of the table wait. */
+  readonly #tables = new Map<string, ((row: WaitingRow) => void) | undefined>();
+  readonly #readers: TableReader[] = [];
+  /** The names of the table in which a series first occurred. */
+  readonly #firstUses = new Map<string, readonly string[]>();
+  #waiting: WaitingRow[] = [];
+  #waitingCells = 0;
+  #wantedRows = 0;
+
+  constructor(input: MetricsFile, kind: 'printed' | 'json' | 'delimited') {
+    this.#input = input;
+    this.#kind = kind;
+  }
+
+  row(table: RowShape, time: string, cells: readonly string[], line: number): void {
+    // Rows without a time cannot share a layout with those that have one.
+    const key = time === '' ? `\n${table.key}` : table.key;
+    const row = { key, table, cells: [time, ...cells], line };
+    if (!this.#tables.has(key)) {
+      if (this.#tables.size >= this.#input.load.store.limits.series) {
+        this.lack(
+          'has too many different sets of columns and labels; only the first were read. Export fewer series',
+        );
+        return;
+      }
+      this.#tables.set(key, undefined);
+      this.#wantedRows = SAMPLE_LINES;
+    }
+    if (this.#wantedRows === 0) this.#tables.get(key)?.(row);
+    else {
+      this.#waiting.push(row);
+      this.#waitingCells += row.cells.length;
+      if (--this.#wantedRows === 0 || this.#waitingCells > SAMPLE_CELLS) this.#flush();
+    }
+  }
+
+  skip(text: string, line: number): void {
+    if (this.#kind === 'json')
+      this.#input.tally('record', 'skipped for holding text, not measurements', line, text);
+    else this.#input.tally('line', 'skipped for not fitting the columns', line, text);
+  }
+
+  lack(problem: string): void {
+    this.#input.lack(problem);
+  }
+
+  end(): void {
+    this.#flush();
+    for (const reader of this.#readers) reader.finish();
+  }
+
+  #flush(): void {
+    const rows = this.#waiting;
+    [this.#waiting, this.#waitingCells, this.#wantedRows] = [[], 0, 0];
+    for (const [key, sample] of groupBy(rows, (row) => row.key)) {
+      if (this.#tables.get(key) !== undefined || sample[0] === undefined) continue;
+      try {
+        this.#tables.set(key, this.#open(sample[0].table, sample.slice(0, SAMPLE_LINES)));
+      } catch (error) {
+        if (!(error instanceof UserError)) throw error;
+        this.#tables.set(key, ({ cells, line }) => this.skip(cells.join(' ').trim(), line));
+      }
+    }
+    for (const row of rows) this.#tables.get(row.key)?.(row);
+  }
+
+  #open(table: RowShape, rows: readonly WaitingRow[]): (row: WaitingRow) => void {
+    const input = this.#input;
+    const spellSizes = this.#kind === 'printed' ? sizeSpeller(['', ...table.names]) : undefined;
+    for (const { cells } of rows) spellSizes?.(cells);
+    let layout = this.#layoutOf(table, rows);
+    const labelsOf = (cells: readonly string[]): string =>
+      [...layout.columns.labels, layout.columns.metric ?? -1].map((column) => cells[column]).join('\n');
+    const reports = new SampleCounter();
+    const secondReport = rows.findIndex(({ cells }) => reports.numberOf(labelsOf(cells)) > 1);
+    const time = this.#replacementTime(layout, rows, secondReport < 0);
+    if (time !== undefined) {
+      for (const { cells } of rows) cells[0] = time;
+      layout = this.#layoutOf(table, rows);
+    }
+    let sinceBoot = startsSinceBoot(table.names) && this.#kind !== 'delimited' ? secondReport : 0;
+    if (sinceBoot > 0)
+      input.warn('the first report was left out, since vmstat and iostat start with averages since boot');
+    if (table.isHeadless) input.warn('no header row was found, so the columns are named by position');
+    const counter = this.#counterOf(table.family ?? table.key);
+    const context = [...(table.context ?? [])].join('\n');
+    const numberOf = (cells: readonly string[]): number => counter.numberOf(context + labelsOf(cells));
+    layout = this.#withDistinctNames(table, layout, context);
+    const reader = new TableReader(input, layout, table.context, numberOf);
+    this.#readers.push(reader);
+    return ({ cells, line }) => {
+      if (time !== undefined) cells[0] = time;
+      spellSizes?.(cells);
+      if (sinceBoot-- > 0) reader.timeOf(cells);
+      else reader.read(cells, line);
+    };
+  }
+
+  #layoutOf(table: RowShape, rows: readonly WaitingRow[]): TableLayout {
+    const names = [rows[0]?.cells[0] ? 'timestamp' : '', ...table.names];
+    const header = { delimiter: ' ', names, units: [], width: names.length, dataLine: 0 };
+    const layout = layoutOf(
+      this.#input,
+      header,
+      rows.map(({ cells }) => cells),
+    );
+    return { ...layout, timeOptions: { ...layout.timeOptions, hasStartDate: table.hasStartDate } };
+  }
+
+  /** A single sample may have its time in the name of the file. A single time above many samples is not theirs. */
+  #replacementTime(
+    { columns }: TableLayout,
+    rows: readonly WaitingRow[],
+    isOneSample: boolean,
+  ): string | undefined {
+    const { file, load } = this.#input;
+    if (isOneSample) return columns.time ? undefined : timeInName(file.name, load.timezone)?.toString();
+    const first = rows[0]?.cells[0];
+    if (this.#kind !== 'printed' || !first || rows.some(({ cells }) => cells[0] !== first)) return undefined;
+    this.#input.warn('only the start has a time, so samples are numbered. Print a time with each sample');
+    return '';
+  }
+
+  /** Unrelated tables may use one name for different things, as sar does with `retrans/s` for NFS and TCP. */
+  #withDistinctNames(table: RowShape, layout: TableLayout, context: string): TableLayout {
+    if (this.#kind === 'json') return layout;
+    const { columns } = layout;
+    const labels = columns.labels.map((column) => columns.names[column]).join('\n');
+    const measured = columns.values.map((column) => columns.names[column] ?? '');
+    const names = [...columns.names];
+    for (const column of columns.values) {
+      const key = `${context}\n${labels}\n${names[column]}`;
+      const first = this.#firstUses.get(key) ?? measured;
+      this.#firstUses.set(key, first);
+      if (first !== measured && first.filter((name) => table.names.includes(name)).length * 2 < first.length)
+        names[column] += ' #2';
+    }
+    return { ...layout, columns: { ...columns, names } };
+  }
+
+  #counterOf(family: string): SampleCounter {
+    const counters = countersByOrigin.get(this.#input.origin) ?? new Map<string, SampleCounter>();
+    const counter = counters.get(family) ?? new SampleCounter();
+    countersByOrigin.set(this.#input.origin, counters.set(family, counter));
+    return counter;
+  }
+}

@@ -1,0 +1,82 @@
+/** Adds the zeros that exporters leave out. A counter has no point before its first event, and a delta none without one. */
+
+import { countBelow } from '#common/binary-search';
+import { groupBy, maxBy } from '#common/collections';
+import { concatenate } from '#common/statistics/robust';
+import { usualInterval } from '../signal.ts';
+import type { SeriesDraft } from './identity.ts';
+import { STREAM } from './streams.ts';
+
+/** A first value this many times the largest gain of any sibling was counted up before the series was collected. */
+const MAX_FIRST_GAINS = 10;
+/** Bounds the memory that many sparse series take. */
+const MAX_ADDED_POINTS = 2_000_000;
+
+/** Gives a counter or delta zeros at the times of its siblings: the series of the same metric, owner and stream. */
+export function withImpliedZeros(drafts: readonly SeriesDraft[]): SeriesDraft[] {
+  const counts = drafts.filter(
+    ({ kind, clock }) => (kind === 'counter' || kind === 'delta') && clock !== 'rows',
+  );
+  const filled = new Map<SeriesDraft, SeriesDraft>();
+  let room = MAX_ADDED_POINTS;
+  for (const family of groupBy(counts, ({ kind, clock, metric, node, group, labels }) =>
+    [kind, clock, metric, node, group, labels.get(STREAM)].join('\n'),
+  ).values()) {
+    // Thinning has dropped points that were not zero.
+    if (family.length < 2 || family.some(({ thinned }) => thinned)) continue;
+    const siblings = family.map(withoutMissing);
+    const longest = maxBy(siblings, ({ times }) => times.length)?.times ?? new Float64Array(0);
+    // The points of one export may differ slightly in time.
+    const nearMs = (usualInterval(longest) || 0) / 2;
+    const exports = distinctTimes(siblings, nearMs);
+    const old = siblings.filter(({ times }) => (times[0] ?? 0) <= (exports[0] ?? 0) + nearMs);
+    const oldEnd = old.reduce((end, { times }) => Math.max(end, times.at(-1) ?? end), -Infinity);
+    const gain = siblings.reduce(
+      (most, { values }) =>
+        values.reduce((max, value, i) => Math.max(max, value - (values[i - 1] ?? value)), most),
+      0,
+    );
+    for (const [i, own] of siblings.entries()) {
+      const [first = 0, isDelta] = [own.times[0], own.kind === 'delta'];
+      // A counter that begins where the others end belongs to a new process.
+      const isNew = oldEnd >= first - nearMs && (own.values[0] ?? 0) <= MAX_FIRST_GAINS * Math.max(1, gain);
+      if (room < exports.length || !(isDelta || isNew)) continue;
+      const zeros = exports.filter(
+        (time) => (own.times[isDelta ? countBelow(own.times, time - nearMs) : 0] ?? Infinity) > time + nearMs,
+      );
+      room -= zeros.length;
+      if (zeros.length > 0) filled.set(family[i] ?? own, withZerosAt(own, zeros));
+    }
+  }
+  return drafts.map((draft) => filled.get(draft) ?? draft);
+}
+
+export function withoutMissing(draft: SeriesDraft): SeriesDraft {
+  const keep = (column: Float64Array): Float64Array =>
+    column.filter((_, i) => !Number.isNaN(draft.values[i]));
+  return draft.values.includes(Number.NaN)
+    ? { ...draft, times: keep(draft.times), values: keep(draft.values) }
+    : draft;
+}
+
+/** The times of all drafts, less those that closely follow another. */
+export function distinctTimes(drafts: readonly SeriesDraft[], nearMs: number): Float64Array {
+  let last = -Infinity;
+  return concatenate(drafts.map(({ times }) => times))
+    .sort()
+    .filter((time) => {
+      const isNext = time - last > nearMs;
+      if (isNext) last = time;
+      return isNext;
+    });
+}
+
+function withZerosAt(draft: SeriesDraft, zeros: Float64Array): SeriesDraft {
+  const times = concatenate([draft.times, zeros]).sort();
+  let at = 0;
+  return {
+    ...draft,
+    times,
+    values: times.map((time) => (draft.times[at] === time ? (draft.values[at++] ?? 0) : 0)),
+  };
+}

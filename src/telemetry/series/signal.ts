@@ -1,0 +1,178 @@
+import { countBelow } from '#common/binary-search';
+import { sumBy } from '#common/counting';
+import { median } from '#common/statistics/quantile';
+import { counterHintOf, isTimeSince, meaningOf, type Role, roleOfSeries } from './metric-names.ts';
+import type { Reset, Series, Thinned } from './series.ts';
+
+/** Values without missing ones, and their times. */
+export interface Points {
+  readonly times: Float64Array;
+  readonly values: Float64Array;
+  readonly thinned?: Thinned | undefined;
+}
+
+/** A series as it is analyzed: a counter has become its rate per second, or per row if it has no times. */
+export interface MetricSignal extends Points {
+  readonly series: Series;
+  readonly role: Role;
+  readonly isRate: boolean;
+  /** Set for a running count of restarts, which is analyzed as recorded, and for values that are points in time. */
+  readonly meaning?: 'restarts' | 'timestamp' | undefined;
+  /** The values as recorded. */
+  readonly recorded: Points;
+  readonly resets: readonly Reset[];
+  /** The change that one event makes, if the series counts events; else 0. */
+  readonly quantum: number;
+}
+
+/** The time in question in epoch milliseconds. Both ends are inclusive. */
+export interface TimeWindow {
+  readonly sinceMs?: number | undefined;
+  readonly untilMs?: number | undefined;
+}
+
+/** @param infersCounters whether a series of no declared kind may be taken for a counter */
+export function toSignal(series: Series, infersCounters = true): MetricSignal {
+  const recorded = finitePoints(series);
+  const isCounter =
+    series.kind === 'counter' ||
+    (infersCounters && series.kind === 'unknown' && isEvidentCounter(series.metric, recorded.values)) ||
+    isUptime(series, recorded);
+  const meaning = meaningOf(series, recorded.values);
+  const common = { series, role: roleOfSeries(series), meaning, recorded };
+  const quantum = recorded.values.every(Number.isInteger) ? 1 : 0;
+  if (meaning || (!isCounter && series.kind !== 'delta') || recorded.values.length < 2)
+    return { ...common, ...recorded, isRate: false, resets: [], quantum };
+  const perInterval = quantum / (usualInterval(recorded.times) / timeUnit(series));
+  return { ...common, ...ratesOf(recorded, series), isRate: true, quantum: perInterval };
+}
+
+/** A total that stands still, as on an idle port, is known for a counter only by the other series of its metric. */
+export function toSignals(
+  all: readonly Series[],
+  infersCounters: (series: Series) => boolean = () => true,
+): MetricSignal[] {
+  const signals = all.map((series) => toSignal(series, infersCounters(series)));
+  const counters = new Set(
+    signals.flatMap(({ isRate, series }) => (isRate && series.kind === 'unknown' ? series.metric : [])),
+  );
+  return signals.map((signal) => {
+    const { series, isRate, values } = signal;
+    const isIdle =
+      !isRate && series.kind === 'unknown' && counters.has(series.metric) && movesOf(values).falls === 0;
+    return isIdle ? { ...toSignal({ ...series, kind: 'counter' }), series } : signal;
+  });
+}
+
+function finitePoints({ times, values, thinned }: Series): Points {
+  if (values.every(Number.isFinite)) return { times, values, thinned };
+  const keep = (column: Float64Array): Float64Array => column.filter((_, i) => Number.isFinite(values[i]));
+  return {
+    times: keep(times),
+    values: keep(values),
+    thinned: thinned && { min: keep(thinned.min), max: keep(thinned.max) },
+  };
+}
+
+/** A count per interval may rise this often in a row during an incident. */
+const MAX_CHANCE_RISES = 12;
+
+/** Whether the name suits a counter and the values only rise, except for rare falls to less than half. */
+function isEvidentCounter(metric: string, values: Float64Array): boolean {
+  const hint = counterHintOf(metric);
+  if (hint === undefined) return false;
+  if (
+    values.some((value, i) => value < 0 || (value < (values[i - 1] ?? 0) && value > (values[i - 1] ?? 0) / 2))
+  )
+    return false;
+  const { rises, falls } = movesOf(values);
+  return rises >= (hint === 'likely' ? 3 : MAX_CHANCE_RISES) && rises >= 4 * falls;
+}
+
+/** The units in which uptimes are counted, in milliseconds. SNMP counts hundredths of a second. */
+const TICKS = [1000, 10, 1];
+/** An uptime keeps the pace of the clock to within this share, over at least this many points. */
+const PACE = { tolerance: 0.05, points: 8 };
+
+/** Whether a series is the time since some event: it keeps the pace of the clock, but for one reset. */
+function isUptime({ metric, clock, kind }: Series, { times, values }: Points): boolean {
+  if (clock === 'rows' || kind === 'delta' || values.length < PACE.points) return false;
+  const { rises, falls } = movesOf(values);
+  if (falls > 1 || rises < (values.length - 1 - falls) * (1 - PACE.tolerance) || !isTimeSince(metric))
+    return false;
+  const steps = [...values.keys()].filter((i) => (values[i] ?? 0) >= (values[i - 1] ?? Infinity));
+  const paces = [steps.slice(0, steps.length >> 1), steps.slice(steps.length >> 1)].map((half) => {
+    const gain = (column: Float64Array): number =>
+      sumBy(half, (i) => (column[i] ?? 0) - (column[i - 1] ?? 0));
+    return gain(times) / gain(values);
+  });
+  return TICKS.some((ms) => paces.every((pace) => Math.abs(pace / ms - 1) <= PACE.tolerance));
+}
+
+/** How often a value is above and below the previous one. */
+export function movesOf(values: ArrayLike<number>): { rises: number; falls: number } {
+  let [rises, falls] = [0, 0];
+  for (let i = 1; i < values.length; i++) {
+    rises += Number((values[i] ?? 0) > (values[i - 1] ?? 0));
+    falls += Number((values[i] ?? 0) < (values[i - 1] ?? 0));
+  }
+  return { rises, falls };
+}
+
+const timeUnit = (series: Series): number => (series.clock === 'rows' ? 1 : 1000);
+
+/** The rate over each interval, at its end. The interval of a reset has no known rate and is left out. */
+export function ratesOf({ times, values }: Points, series: Series): Points & { resets: Reset[] } {
+  const rates = { times: new Float64Array(values.length), values: new Float64Array(values.length) };
+  const resets = [...(series.resets ?? [])];
+  const isDelta = series.kind === 'delta';
+  // A delta that was thinned still covers only one of the original intervals.
+  const unit = timeUnit(series) * (isDelta && series.thinned ? series.points / values.length : 1);
+  let count = 0;
+  for (let i = 1; i < values.length; i++) {
+    const [time, before, after] = [times[i] ?? 0, isDelta ? 0 : (values[i - 1] ?? 0), values[i] ?? 0];
+    if (after < before && !isDelta) resets.push({ time, before, after });
+    else {
+      rates.times[count] = time;
+      rates.values[count++] = ((after - before) * unit) / (time - (times[i - 1] ?? 0));
+    }
+  }
+  return { times: rates.times.subarray(0, count), values: rates.values.subarray(0, count), resets };
+}
+
+/** The median time between points. NaN for fewer than two. */
+export function usualInterval(times: Float64Array): number {
+  const count = Math.max(0, Math.min(times.length - 1, 200));
+  return median(
+    Float64Array.from({ length: count }, (_, sample) => {
+      const i = Math.floor((sample * (times.length - 1)) / count);
+      return (times[i + 1] ?? 0) - (times[i] ?? 0);
+    }),
+  );
+}
+
+/** The points within a window, as views. */
+export function pointsWithin(
+  points: Points,
+  { sinceMs = -Infinity, untilMs = Infinity }: TimeWindow,
+): Points {
+  const { times, values, thinned } = points;
+  const [from, next] = [countBelow(times, sinceMs), countBelow(times, untilMs)];
+  const to = times[next] === untilMs ? next + 1 : next;
+  return {
+    times: times.subarray(from, to),
+    values: values.subarray(from, to),
+    thinned: thinned && { min: thinned.min.subarray(from, to), max: thinned.max.subarray(from, to) },
+  };
+}
+
+/** The lowest and highest value, including those that thinning dropped. Infinite if there are no points. */
+export function extremesOf({ values, thinned }: Points): { min: number; max: number } {
+  const [lows, highs] = [thinned?.min ?? values, thinned?.max ?? values];
+  let [min, max] = [Infinity, -Infinity];
+  for (let i = 0; i < values.length; i++) {
+    if ((lows[i] ?? min) < min) min = lows[i] ?? min;
+    if ((highs[i] ?? max) > max) max = highs[i] ?? max;
+  }
+  return { min, max };
+}

@@ -1,0 +1,207 @@
+import { memoize, memoizeWeakly } from '#common/collections';
+import { hashText } from '#common/hash';
+import { membersOf, objectsIn } from '#common/json';
+import { readStratum } from '#formats/captures/stratum';
+import type { AttributeTable } from '../requests/attributes.ts';
+import { assignAgents } from './agents/assign-agents.ts';
+import { isContentName } from './agents/step.ts';
+import { internAttributes } from './readers/span-fields.ts';
+import {
+  normalizeId,
+  type ServiceName,
+  type Span,
+  type SpanDetails,
+  type SpanRecord,
+  type SpanSink,
+  UNKNOWN_SERVICE,
+} from './span.ts';
+
+/** Beyond this limit, entire traces are sampled by a hash of their id. */
+const MAX_SPANS = 1_000_000;
+/** Limits on the error messages outside the requested trace. */
+const MAX_MESSAGES = 5000;
+const MAX_MESSAGE_CHARS = 300;
+
+/**
+ * Stores spans by trace. Memory is bounded: past `maxSpans` it samples a half, a quarter, ... of the traces, with all
+ * spans of each. The requested trace is stored separately and never sampled.
+ */
+export class SpanStore implements SpanSink {
+  /** All spans added, including those dropped by sampling. */
+  added = 0;
+  /** The spans that are stored, without those of the requested trace. */
+  rows = 0;
+  /** One in this many traces is stored. */
+  sampling = 1;
+  /** Spans of the requested trace dropped because of the limit. */
+  requestedDropped = 0;
+  /** Whether any span is part of a run of agents. */
+  hasSteps = false;
+  /** Gives the name of the component at the address that a span calls. */
+  namePeer: (peer: string) => string = (peer) => peer;
+  readonly #requested: Span[] = [];
+  readonly #requestedId: string | undefined;
+  readonly #maxSpans: number;
+  readonly #attributes: AttributeTable | undefined;
+  /** By normalized id. */
+  readonly #traces = new Map<string, Span[]>();
+  /** The same lists by trace number, less one. */
+  #numbered: Span[][] = [];
+  /** One copy of each name and message, which all spans share. */
+  readonly #names = new Map<string, string>();
+  readonly #messages = new Map<string, string>();
+  /** The spans whose service an enclosing object may still name. */
+  readonly #unnamed: Span[] = [];
+
+  /**
+   * @param requestedId the normalized id of the requested trace
+   * @param attributes if given, spans keep their attributes and their place
+   */
+  constructor(requestedId?: string, maxSpans = MAX_SPANS, attributes?: AttributeTable) {
+    this.#attributes = attributes;
+    this.#requestedId = requestedId;
+    this.#maxSpans = maxSpans;
+  }
+
+  /** Takes over a span, and modifies it. */
+  add(span: Span, record?: SpanRecord): void {
+    this.added += 1;
+    this.hasSteps ||= span.step !== undefined;
+    const id = normalizeId(span.traceId);
+    if (id !== this.#requestedId) {
+      while (this.rows >= this.#maxSpans && this.sampling < 2 ** 30) this.#halve();
+      if (this.sampling > 1 && !isSampled(id, this.sampling)) return;
+      this.#keep(span, id);
+      span.details = this.#attributes && record && detailsOf(span, record, this.#attributes);
+    } else if (this.#requested.length < this.#maxSpans) this.#requested.push(span);
+    else this.requestedDropped += 1;
+    if (span.service === '') this.#unnamed.push(span);
+  }
+
+  #keep(span: Span, id: string): void {
+    const trace = this.#traces.get(id) ?? [];
+    if (trace.push(span) === 1) {
+      this.#traces.set(id, trace);
+      this.#numbered.push(trace);
+    }
+    this.rows += 1;
+    span.traceId = trace[0]?.traceId ?? id;
+    span.service = intern(this.#names, span.service);
+    span.operation = intern(this.#names, span.operation);
+    span.host &&= intern(this.#names, span.host);
+    span.peer &&= intern(this.#names, span.peer);
+    span.links = undefined;
+    const message = span.message?.slice(0, MAX_MESSAGE_CHARS);
+    const hasRoom = message && (this.#messages.size < MAX_MESSAGES || this.#messages.has(message));
+    span.message = hasRoom ? intern(this.#messages, message) : undefined;
+  }
+
+  /** Halves the sampling rate. */
+  #halve(): void {
+    this.sampling *= 2;
+    for (const [id, spans] of this.#traces) {
+      if (isSampled(id, this.sampling)) continue;
+      this.#traces.delete(id);
+      this.rows -= spans.length;
+    }
+    this.#numbered = [...this.#traces.values()];
+  }
+
+  readonly #resourceOf = memoizeWeakly(({ attributes }: ServiceName) =>
+    this.#attributes ? internAttributes(this.#attributes, [attributes], true) : [],
+  );
+
+  open(): number {
+    return this.#unnamed.length;
+  }
+
+  close(mark: number, resolveService: (processKey: string | undefined) => ServiceName | undefined): void {
+    const ownerOf = memoize(resolveService);
+    for (const span of this.#unnamed.splice(mark)) {
+      const owner = ownerOf(span.processKey);
+      if (owner === undefined) {
+        this.#unnamed.push(span);
+        continue;
+      }
+      span.service = owner.service;
+      span.host = owner.host ?? span.host;
+      span.processKey = undefined;
+      span.details &&= { ...span.details, resource: this.#resourceOf(owner) };
+    }
+  }
+
+  /** The spans of the requested trace, which has no trace number. */
+  requestedSpans(): Span[] {
+    return this.#named(this.#requested);
+  }
+
+  /** Whether there are spans with a normalized trace id. */
+  hasTrace(id: string): boolean {
+    return id === this.#requestedId ? this.#requested.length > 0 : this.#traces.has(id);
+  }
+
+  /** From 1, in input order. */
+  traceNumbers(): number[] {
+    return this.#numbered.map((_, i) => i + 1);
+  }
+
+  /** The first and the last start of a span, if any has one. */
+  period(): { startMs: number; endMs: number }[] {
+    let [startMs, endMs] = [Infinity, -Infinity];
+    for (const spans of this.#numbered)
+      for (const { startUs } of spans) {
+        if (!Number.isFinite(startUs)) continue;
+        startMs = Math.min(startMs, startUs / 1000);
+        endMs = Math.max(endMs, startUs / 1000);
+      }
+    return startMs <= endMs ? [{ startMs, endMs }] : [];
+  }
+
+  /** The ids of the stored traces, as first written. */
+  traceIds(): string[] {
+    return this.#numbered.flatMap(([first]) => first?.traceId ?? []);
+  }
+
+  /** The spans of a trace, in input order. */
+  getSpans(trace: number): Span[] {
+    return this.#named(this.#numbered[trace - 1] ?? []);
+  }
+
+  /** Copies of the spans of a trace, with the names of their services, peers and agents. */
+  #named(spans: readonly Span[]): Span[] {
+    return assignAgents(
+      spans.map((span) => ({
+        ...span,
+        service: span.service || UNKNOWN_SERVICE,
+        peer: span.peer ? this.namePeer(span.peer) : undefined,
+      })),
+    );
+  }
+}
+
+/** The copy of a text that is in a pool. */
+function intern(pool: Map<string, string>, text: string): string {
+  const known = pool.get(text);
+  if (known === undefined) pool.set(text, text);
+  return known ?? text;
+}
+
+function detailsOf({ step }: Span, { file, line, value }: SpanRecord, table: AttributeTable): SpanDetails {
+  const exceptions = objectsIn(value.events).flatMap(({ name, attributes }) =>
+    name === 'exception' ? [attributes] : [],
+  );
+  const resources = [membersOf(value.resource).attributes, membersOf(value.process).tags];
+  const attributes = internAttributes(table, [value.attributes, value.tags, value.tag, ...exceptions], false);
+  return {
+    file,
+    line,
+    attributes: step ? attributes.filter(({ name }) => !isContentName(name)) : attributes,
+    resource: internAttributes(table, resources, true),
+    stratum: readStratum(value),
+  };
+}
+
+/** Selects one in `sampling` traces by an FNV-1a hash of the id, so the result does not depend on input order. */
+function isSampled(trace: string, sampling: number): boolean {
+  return ((hashText(trace) >>> 4) & (sampling - 1)) === 0;
+}

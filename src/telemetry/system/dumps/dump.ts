@@ -1,0 +1,82 @@
+/** What all kinds of dumps are read into: threads, goroutines or sessions, and what each waits for. */
+
+import type { ObjectPlace } from '#formats/objects/api-object';
+
+/**
+ * `blocked`: it waits for a lock, a permit or a pooled connection. `waiting`: for a reply or a result. `idle`: for work.
+ * `unknown`: the dump does not tell.
+ */
+type ThreadState = 'blocked' | 'waiting' | 'running' | 'idle in transaction' | 'idle' | 'unknown';
+
+export interface Frame {
+  /** A function with its source line, or a statement. */
+  text: string;
+  /** A statement without its values. Statements of one form count as equal. */
+  readonly form?: string;
+  /** False for the runtime and the standard library. */
+  readonly isApplication: boolean;
+}
+
+export interface Thread {
+  /** As a sentence names it: `thread "main"`, `session 4100`. */
+  readonly name: string;
+  readonly place: ObjectPlace;
+  /** The innermost first. */
+  readonly frames: Frame[];
+  state: ThreadState;
+  /** What it waits for: `a mutex`. */
+  awaits?: string | undefined;
+  /** The identity of that lock, and the threads that the dump names as being in its way. */
+  lock?: string | undefined;
+  holders?: Thread[];
+  /** For a session this is the age of its statement, which is an upper bound. */
+  waitedMs?: number | undefined;
+}
+
+export interface DumpReader {
+  readonly noun: 'thread' | 'goroutine' | 'session';
+  /**
+   * Whether a line belongs to this dump.
+   * @param isAfterGap whether the last line that was not blank belongs to something else
+   */
+  take(text: string, place: ObjectPlace, isAfterGap: boolean): boolean;
+  /** Empty if the lines turn out to be no dump. */
+  finish(): Thread[];
+  /** What the dump says about itself. */
+  details?(): Partial<Pick<Dump, 'timeMs' | 'flaw'>>;
+}
+
+/** Returns a reader if a dump can begin with a line. The reader is then given that line. */
+export type DumpFormat = (text: string) => DumpReader | undefined;
+
+export interface Dump {
+  readonly noun: DumpReader['noun'];
+  readonly place: ObjectPlace;
+  readonly threads: readonly Thread[];
+  /** The container or host in the prefix of its lines, and the time there. */
+  readonly label: string | undefined;
+  readonly timeMs: number | undefined;
+  /** The time that HotSpot prints above it, which has no zone, read as if it were UTC. */
+  readonly localMs: number | undefined;
+  /** Why it may lack threads, as a predicate: `is cut off`. */
+  readonly flaw?: string;
+  /** The line in which the runtime says that no thread can go on. */
+  readonly deadlock: ObjectPlace | undefined;
+}
+
+/** A state, and what it waits for, if the frames above the application's code match. */
+export type WaitRule = readonly [frames: RegExp, state: ThreadState, awaits?: string];
+
+/** Sets the state of a thread by the first rule that matches what its own code called. False if none does. */
+export function applyRules(thread: Thread, rules: readonly WaitRule[]): boolean {
+  const own = thread.frames.findIndex(({ isApplication }) => isApplication);
+  const calls = thread.frames.slice(0, own < 0 ? undefined : Math.max(1, own)).map(({ text }) => text);
+  const rule = rules.find(([pattern]) => calls.some((call) => pattern.test(call)));
+  if (rule) [, thread.state, thread.awaits] = rule;
+  return rule !== undefined;
+}
+
+/** The last part of a path. */
+export function fileName(path: string): string {
+  return path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+}

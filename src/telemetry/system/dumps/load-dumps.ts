@@ -1,0 +1,109 @@
+/** Finds the dumps among some files and inside them, and keeps their lines out of the logs. */
+
+import { counted } from '#common/plural';
+import type { RunContext } from '#common/run-context';
+import { readText } from '#formats/files/read-bytes';
+import { readLines } from '#formats/files/read-lines';
+import type { LogFile } from '#formats/logs/event';
+
+import type { Dump } from './dump.ts';
+import { DumpSplitter } from './dump-splitter.ts';
+
+export interface LoadedDumps {
+  readonly dumps: Dump[];
+  /** The other files. Those that hold a dump too have `dumpLines`. */
+  readonly logs: LogFile[];
+  /** The files that hold nothing but dumps. */
+  readonly aside: LogFile[];
+  /** The number of lines of dumps. */
+  lines: number;
+  readonly warnings: string[];
+  /** What was not read completely, as clauses. */
+  readonly gaps: string[];
+}
+
+/**
+ * Every dump has one of these texts, on a line that passes its test. Searching bytes costs far less than reading lines,
+ * and least for a text that is long or begins with a rare character.
+ */
+const MARKERS: readonly (readonly [text: string, around?: RegExp])[] = [
+  ['java.lang.Thread.State: '],
+  [' Id=', / Id=\d{1,19} (?:RUNNABLE|BLOCKED|WAITING|TIMED_WAITING)/],
+  ['"threadDump"'],
+  // `Thread.dump_to_file` as text has no words of its own, but every virtual machine has this thread.
+  ['$ReferenceHandler.run('],
+  ['" virtual'],
+  ['(most recent call first)'],
+  ['(idle)', /Thread \w{1,20} \(idle/],
+  ['(active', /Thread \w{1,20} \(active/],
+  ['_event', /wait_event/],
+  ['WAIT_EVENT'],
+  ['Wait Event'],
+  // The trace of a panic has only a running goroutine.
+  ['goroutine ', /goroutine (?:profile: |\d{1,12} (?:gp=[\w =]{1,80})?\[(?!running))/],
+];
+const LEAD_BYTES = 32;
+const MARKER_BYTES = 128;
+
+/** @param skipped the paths of the files that are known to hold none */
+export async function loadDumps(
+  files: readonly LogFile[],
+  context: RunContext,
+  skipped: ReadonlySet<string> = new Set(),
+): Promise<LoadedDumps> {
+  const loaded: LoadedDumps = { dumps: [], logs: [], aside: [], lines: 0, warnings: [], gaps: [] };
+  const { signal, deadlineMs = Infinity } = context;
+  // The logs keep most of the time.
+  const options = { deadlineMs: (3 * performance.now() + deadlineMs) / 4, ...(signal && { signal }) };
+  let [cut, late] = [0, 0];
+  for (const file of files) {
+    const splitter = new DumpSplitter(file.name);
+    const isLate = performance.now() > options.deadlineMs;
+    const isSearched = !file.state && file.bytes > 0 && !isLate && !skipped.has(file.path);
+    if (isLate) late++;
+    const report =
+      isSearched && (await mayHoldDump(file, options)) && (await readLines(file, splitter.push, options));
+    splitter.end();
+    const { dumps, lines, hasLog } = splitter;
+    if (!report || dumps.length === 0) {
+      loaded.logs.push(file);
+      continue;
+    }
+    for (const dump of dumps) loaded.dumps.push(dump);
+    loaded.lines += hasLog ? lines.size : report.lines;
+    if (report.isIncomplete) cut++;
+    if (hasLog || report.isIncomplete) loaded.logs.push({ ...file, dumpLines: lines });
+    else {
+      loaded.aside.push(file);
+      loaded.warnings.push(...report.warnings);
+    }
+  }
+  if (late > 0 && performance.now() < deadlineMs)
+    loaded.warnings.push(
+      `The time budget left ${counted(late, 'file')} unsearched for thread dumps. Pass fewer files.`,
+    );
+  if (cut > 0) loaded.gaps.push(`${counted(cut, 'file')} with dumps could not be read to the end`);
+  return loaded;
+}
+
+async function mayHoldDump(file: LogFile, options: Parameters<typeof readText>[2]): Promise<boolean> {
+  let isFound = false;
+  let last = Buffer.alloc(0);
+  const search = (chunk: Buffer): boolean => {
+    isFound ||= hasMarker(chunk) || hasMarker(Buffer.concat([last, chunk.subarray(0, MARKER_BYTES)]));
+    last = Buffer.from(chunk.subarray(-MARKER_BYTES));
+    return !isFound;
+  };
+  await readText(file, search, options);
+  return isFound;
+}
+
+/** Whether some bytes have a text that only a dump is likely to have. */
+export function hasMarker(bytes: Buffer): boolean {
+  return MARKERS.some(([text, around]) => {
+    for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text, at + 1))
+      if (!around || around.test(bytes.toString('latin1', Math.max(0, at - LEAD_BYTES), at + MARKER_BYTES)))
+        return true;
+    return false;
+  });
+}

@@ -1,0 +1,108 @@
+/** Chooses between the label in a log's records and the name from its path. */
+
+import { append, groupBy, memoize, soleItem, tally } from '#common/collections';
+import { cleanName } from '#common/safety/clean-text';
+import { isOpaqueId, isPod } from '../../system/names.ts';
+import { areSuccessive, totalActivity } from './activity.ts';
+import { isGeneric } from './file-stems.ts';
+import { pathNames } from './path-names.ts';
+import { isDeclared, type Nodes, stated } from './sources.ts';
+import { isWrapped, type Log, type LogWriter } from './writers.ts';
+
+/** Names that any machine may have before it is configured. */
+const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|unknown)$/i;
+
+/** @param emptyFiles they show the layout too: `db1/repmgrd.log` belongs to db1 even if `db2/repmgrd.log` is empty */
+export function nameLogs(logs: readonly Log[], emptyFiles: readonly string[]): Nodes {
+  const byPath = namesByPath(logs, emptyFiles);
+  const labels = new LabelIndex(logs);
+  const nameOfPart = partNamer(logs);
+  const nodes: Nodes = new Map();
+  for (const log of logs) {
+    const pathName = byPath.get(log.path);
+    const fallback =
+      log.part === undefined ? pathName : (nameOfPart(log) ?? `${pathName ?? 'log'}(${log.part})`);
+    const { rows } = totalActivity(log.writers);
+    const nameOf = (writer: LogWriter): string | undefined => {
+      // The few lines without a label in a merged log, such as those of Compose itself, belong to no node.
+      if (log.writers.length > 1) return writer.label ?? (writer.rows > rows / 2 ? fallback : undefined);
+      return labels.isBetter(writer, log.part === undefined ? pathName : undefined) ? writer.label : fallback;
+    };
+    for (const writer of log.writers) {
+      const name = nameOf(writer);
+      // The name is the one that answers show, so that a filter accepts it.
+      if (name !== undefined) for (const source of writer.sources) append(nodes, cleanName(name), source);
+    }
+  }
+  return nodes;
+}
+
+function namesByPath(logs: readonly Log[], emptyFiles: readonly string[]): Map<string, string> {
+  const byPath = groupBy(logs, ({ path }) => path);
+  const written = Array.from(byPath, ([path, parts]) => {
+    const only = soleItem(parts.flatMap(({ writers }) => writers));
+    return { path, label: only?.label, addresses: stated(only?.sources ?? [], 'address') };
+  });
+  const empty = emptyFiles
+    .filter((path) => !byPath.has(path))
+    .map((path) => ({ path, label: undefined, addresses: [] }));
+  return pathNames([...written, ...empty]);
+}
+
+/** Where each label occurs. */
+class LabelIndex {
+  readonly #writers = new Map<string, LogWriter[]>();
+  /** A log with several nodes has to tell them apart, so its labels identify them. */
+  readonly #inMergedLogs = new Set<string>();
+
+  constructor(logs: readonly Log[]) {
+    for (const { writers } of logs)
+      for (const writer of writers) {
+        if (writer.label === undefined) continue;
+        append(this.#writers, writer.label, writer);
+        if (writers.length > 1) this.#inMergedLogs.add(writer.label);
+      }
+  }
+
+  /** Whether the label of a log's only writer names it better than its path. Several may share a default or a host. */
+  isBetter({ label, sources }: LogWriter, pathName: string | undefined): boolean {
+    if (label === undefined) return false;
+    const isUnique = this.#writers.get(label)?.length === 1;
+    const hasMetadata = sources.some(isDeclared);
+    const isFromWrapper = isWrapped({ sources });
+    if (!isUnique) return (hasMetadata || isFromWrapper || isPod(label)) && this.#isOneInstance(label);
+    if (isFromWrapper) return true;
+    // A file of state is named after the command that printed it.
+    if (pathName === undefined || isGeneric(pathName) || sources.some(({ stream }) => stream.file.log.state))
+      return true;
+    // The folder of a machine holds the logs of several services.
+    if (hasMetadata && label.endsWith(`@${pathName}`)) return true;
+    // An export such as `query-results.csv` is named after neither the instance nor its service.
+    return (
+      hasMetadata &&
+      !label.includes(pathName) &&
+      !sources.some(({ stream }) => stream.resource?.service === pathName)
+    );
+  }
+
+  /** Whether the logs with the name of a pod or an instance are all of that one: merged, exported, or a series. */
+  readonly #isOneInstance = memoize((label: string): boolean => {
+    const writers = this.#writers.get(label) ?? [];
+    const isExported = writers.some(({ sources }) =>
+      sources.some(({ stream }) => stream.resource?.isFromExport),
+    );
+    return (
+      !PLACEHOLDER.test(label) && (this.#inMergedLogs.has(label) || isExported || areSuccessive(writers))
+    );
+  });
+}
+
+/** Returns the name, or else the address, that only one log of the concatenated files states as its own. */
+function partNamer(logs: readonly Log[]): (log: Log) => string | undefined {
+  const namesOf = ({ writers }: Log): string[] => {
+    const sources = writers.flatMap((writer) => writer.sources);
+    return [...stated(sources, 'name').filter((name) => !isOpaqueId(name)), ...stated(sources, 'address')];
+  };
+  const claims = tally(logs.filter(({ part }) => part !== undefined).flatMap(namesOf));
+  return (log) => namesOf(log).find((name) => claims.get(name) === 1);
+}

@@ -1,0 +1,142 @@
+/** Drops the records that are in two files: in `combined.log` and `error.log`, or where rotated logs overlap. */
+
+import { posix } from 'node:path';
+import { append, distinct, groupBy, soleItem } from '#common/collections';
+import { ALL_TIME, overlap, type Period } from '#common/interval';
+import { RecordReader } from './record-reader.ts';
+import type { Table, TableFile } from './table.ts';
+
+/** In a file's name, a word that says that it holds some levels of a log. */
+const LEVELS =
+  /(?<![a-z])(?:err(?:ors?)?|stderr|warn(?:ings?)?|fatal|crit(?:ical)?|exceptions?|info|wf)(?![a-z])/gi;
+/** The other words that do not say whose log it is: dates, with glog's time and process id, and endings. */
+const INCIDENTAL =
+  /20\d\d-?\d\d-?\d\d(?:-\d{6}\.\d{1,9})?|(?<![a-z])(?:logs?|txt|jsonl?|out|stdout|debug|combined|all)(?![a-z])/gi;
+/** A file is compared with at most this many larger ones. */
+const MAX_COMPARED = 8;
+/** Rotated files that merely follow each other may share a second. */
+const MIN_OVERLAP_MS = 2_000;
+
+interface Log {
+  readonly file: TableFile;
+  readonly period: Period;
+  readonly folder: string;
+  /** What is left of its name without `LEVELS` and `INCIDENTAL`. */
+  readonly owner: string;
+  readonly isOfLevels: boolean;
+}
+
+/**
+ * Keeps each such record in the larger file alone, and makes a file with some levels of another's a part of that log.
+ * @param nodes the node of each stream
+ * @param mayBeRuns whether the files may be of several runs, whose nodes can write equal lines
+ * @returns whether any were dropped
+ */
+export function dropCopies(
+  table: Table,
+  files: readonly TableFile[],
+  nodes: readonly (string | undefined)[],
+  mayBeRuns: boolean,
+): boolean {
+  const logs = files.map((file) => logOf(table, file)).sort((a, b) => sizeOf(b) - sizeOf(a));
+  const nodesOf = new Map<TableFile, string[]>();
+  for (const [i, { file }] of table.streams.entries()) if (nodes[i]) append(nodesOf, file, nodes[i]);
+  const byFolder = groupBy(logs, ({ folder }) => folder);
+  const byNode = new Map<string, Log[]>();
+  const reader = new RecordReader(table);
+  const copies = new Set<number>();
+  const seen = new Set<Log>();
+  for (const log of logs) {
+    const names = distinct(nodesOf.get(log.file) ?? []);
+    const beside = log.isOfLevels ? (byFolder.get(log.folder) ?? []) : [];
+    const isDuring = (other: Log): boolean => seen.has(other) && overlap(log.period, other.period, 0);
+    const whole = beside.filter((other) => isDuring(other) && ['', other.owner].includes(log.owner));
+    const ofNode = names
+      .flatMap((name) => byNode.get(name)?.filter(isDuring) ?? [])
+      .filter(({ folder, owner }) => !mayBeRuns || (folder === log.folder && owner === log.owner));
+    const others = distinct(whole, ofNode).slice(0, MAX_COMPARED);
+    const twins = others.length === 0 ? new Map<number, Log>() : twinsOf(table, reader, log, others, whole);
+    for (const row of twins.keys()) copies.add(row);
+    const original = soleItem(distinct([...twins.values()]));
+    if (original !== undefined && whole.includes(original)) log.file.log.source = sourceOf(original.file);
+    seen.add(log);
+    for (const name of names) append(byNode, name, log);
+  }
+  if (copies.size > 0) table.dropCopies(copies);
+  return copies.size > 0;
+}
+
+function logOf(table: Table, file: TableFile): Log {
+  const name = posix.basename(sourceOf(file));
+  return {
+    file,
+    period: table.period(file.firstRow, file.endRow) ?? ALL_TIME,
+    folder: posix.dirname(file.log.name),
+    owner: (
+      name
+        .replace(LEVELS, '')
+        .replace(INCIDENTAL, '')
+        .match(/[^\s._-]+/g) ?? []
+    ).join(),
+    isOfLevels: name.search(LEVELS) >= 0,
+  };
+}
+
+const sourceOf = ({ log }: TableFile): string => log.source ?? log.name;
+const sizeOf = ({ file }: Log): number => file.endRow - file.firstRow;
+
+/**
+ * The rows of a log that others have too, each with such a log. Equal lines within a whole second, or without a time,
+ * may well be separate events. They count only if a log with more records, or another file of the same rotation, has all
+ * that this one has in its time.
+ * @param whole those of `others` of which it may hold some levels
+ */
+function twinsOf(
+  table: Table,
+  reader: RecordReader,
+  log: Log,
+  others: readonly Log[],
+  whole: readonly Log[],
+): Map<number, Log> {
+  const twins = new Map<number, Log>();
+  const isShared = (timeMs: number): boolean =>
+    others.some(({ period }) => !(timeMs < period.startMs || timeMs > period.endMs));
+  const rows = rowsOf(log, (row) => isShared(table.timeOf(row)));
+  const isExact = rows.some((row) => table.timeOf(row) % 1000 > 0);
+  const rotated = others
+    .filter(({ file, period }) => sourceOf(file) === sourceOf(log.file) && period !== ALL_TIME)
+    .filter(({ period }) => overlap(log.period, period, -MIN_OVERLAP_MS));
+  const fuller = whole.filter((other) => sizeOf(other) > rows.length);
+  const compared = isExact ? others : distinct(fuller, rotated);
+  // A rotation cuts within a second, so the other file has only a part of its first and its last.
+  const edges = rotated.flatMap(({ period }) => [period.startMs, period.endMs]);
+  if (compared.length === 0) return twins;
+  // Times and levels rule out most records without reading them.
+  const times = new Set(rows.map((row) => table.timeOf(row)));
+  const levels = new Set(rows.map((row) => table.formOf(row).level));
+  const textOf = (row: number): string => {
+    if (table.formOf(row).isScanned) return `${table.timeOf(row)} ${reader.firstLine(row)}`;
+    const { raw, rest = [] } = reader.event(row);
+    return `${table.timeOf(row)} ${[raw, ...rest].join('\n')}`;
+  };
+  const holders = new Map<string, Log[]>();
+  const shared = new Set<number>();
+  for (const other of compared)
+    for (const row of rowsOf(other, (own) => times.has(table.timeOf(own)))) {
+      if (!levels.has(table.formOf(row).level)) continue;
+      append(holders, textOf(row).trimEnd(), other);
+      shared.add(table.timeOf(row));
+    }
+  for (const row of rows) {
+    const holder = shared.has(table.timeOf(row)) ? holders.get(textOf(row).trimEnd())?.pop() : undefined;
+    if (holder !== undefined) twins.set(row, holder);
+    else if (!isExact && !edges.includes(table.timeOf(row))) return new Map();
+  }
+  return twins;
+}
+
+function rowsOf({ file }: Log, isWanted: (row: number) => boolean): number[] {
+  const rows: number[] = [];
+  for (let row = file.firstRow; row < file.endRow; row++) if (isWanted(row)) rows.push(row);
+  return rows;
+}

@@ -1,0 +1,266 @@
+/** Turns the lines of one file into rows, a chunk at a time. A line takes a shortcut if it has one, or else the parsers. */
+
+import { isUtf8 } from 'node:buffer';
+import { NEWLINE } from '#common/chars';
+import { increment } from '#common/counting';
+import { MIB } from '#common/quantity';
+import { fileContent } from '#formats/files/content';
+import { utf8MarkBytes } from '#formats/files/encoding';
+import { encodingOf, type KnownEncoding, LineDecoder, textEnd } from '#formats/files/line-decoder';
+import { isUnterminated } from '#formats/files/line-splitter';
+import type { FileReport, LogEvent, LogFile } from '#formats/logs/event';
+import { isJsonRecord, ownLine } from '#formats/logs/fields/record-values';
+import { judgeReading } from '#formats/logs/misreading';
+import { isPartialCriLine, oversizedWarnings } from '#formats/logs/parsers/envelopes/partial-lines';
+import { type FormatContext, skip } from '#formats/logs/parsers/format';
+import { type LoneRecord, parserState, readAlone } from '#formats/logs/parsers/records/lone-record';
+import { documentWarnings, type TimestampWarnings } from '#formats/logs/reading-warnings';
+import { holdsSpan } from '../../spans/readers/span-layout.ts';
+import { Hash, HashMap } from '../hashing.ts';
+import type { Form, Table, TableFile, Writer } from '../table.ts';
+import type { FormOrigin } from './forms.ts';
+import { type PipelineOptions, RecordPipeline } from './record-pipeline.ts';
+import type { LineSource, Shortcuts } from './shortcuts.ts';
+import { TraceFinder } from './trace-finder.ts';
+
+/** A longer line is cut. One line of JSON may be the entire response of a log store. */
+export const MAX_LINE_BYTES = 64 * MIB;
+/** A longer line may be a chunk of a split one, and only this much of it is scanned. */
+export const MAX_SCANNED_BYTES = 16_000;
+
+const scratch = Buffer.alloc(MAX_SCANNED_BYTES);
+
+export class FileScan implements LineSource {
+  readonly file: TableFile;
+  readonly context: FormatContext;
+  readonly streamsByHash = new HashMap<number>();
+  /** The number of lines so far. */
+  lines = 0;
+  readonly #table: Table;
+  readonly #shortcuts: Shortcuts;
+  readonly #decoder = new LineDecoder(MAX_LINE_BYTES);
+  readonly #streamsByName = new Map<string, number>();
+  #trial: FormatContext | undefined;
+  /** A hash of the parsers' state. Undefined while no line may take a shortcut. */
+  #seed: number | undefined;
+  #state: string | undefined;
+  #heading: string | undefined;
+  #endsMidLine = false;
+
+  constructor(
+    log: LogFile,
+    context: FormatContext,
+    options: PipelineOptions,
+    { table, shortcuts }: { table: Table; shortcuts: Shortcuts },
+  ) {
+    this.context = context;
+    this.#table = table;
+    this.#shortcuts = shortcuts;
+    this.file = {
+      log,
+      text: log.content ?? fileContent(log.path),
+      firstRow: table.rows,
+      endRow: table.rows,
+      endOffset: 0,
+      isNewestFirst: options.isReversed,
+      pipeline: new RecordPipeline(log, context, options, (event, offset) => this.#addParsed(event, offset)),
+      report: undefined,
+    };
+    shortcuts.times.startFile();
+  }
+
+  get trial(): FormatContext {
+    this.#trial ??= this.file.pipeline.newContext();
+    return this.#trial;
+  }
+
+  tryLine(line: string): LoneRecord | undefined {
+    const record = readAlone(line, this.trial);
+    if (parserState(this.trial) === this.#state) return record;
+    // The line teaches the parsers something, so they must see it in its place.
+    this.#trial = undefined;
+    return undefined;
+  }
+
+  /** Takes whole lines that start at an offset. Only the last line of the file may lack its line feed. */
+  push(bytes: Buffer, offset: number): void {
+    this.#addLines(bytes, offset);
+    const { file } = this;
+    if (bytes.at(-1) !== NEWLINE)
+      this.#endsMidLine = isUnterminated(
+        bytes.toString('latin1', bytes.lastIndexOf(NEWLINE) + 1).replaceAll('\0', ''),
+      );
+    file.endOffset = offset + bytes.length;
+    if (this.context.isReversed) file.pipeline.endPart(file.endOffset);
+    file.endRow = this.#table.rows;
+  }
+
+  /** Nothing follows the loop, since V8 would discard its compiled code there after each chunk. */
+  #addLines(bytes: Buffer, offset: number): void {
+    const table = this.#table;
+    const shortcuts = this.#shortcuts;
+    const { pipeline } = this.file;
+    const encoding = encodingOf(bytes);
+    this.#decoder.hasNul = bytes.includes(0);
+    const isClean = encoding !== undefined && !this.#decoder.hasNul;
+    const traces = new TraceFinder(bytes);
+    // The last line that took a shortcut: where it starts, the rows before it, and whether it is bare.
+    let [lastStart, rowsBefore, wasBare] = [-1, 0, false];
+    let start = offset === 0 ? utf8MarkBytes(bytes) : 0;
+    while (start < bytes.length) {
+      const feed = bytes.indexOf(NEWLINE, start);
+      const stop = feed < 0 ? bytes.length : feed;
+      const end = textEnd(bytes, start, stop);
+      const line = ++this.lines;
+      const seed = this.#seed;
+      const isShort =
+        seed !== undefined &&
+        !(pipeline.joiner.isInterleaved() && traces.isNear(start)) &&
+        // The next chunk may continue the last line of this one.
+        stop + 1 < bytes.length &&
+        end - start < MAX_SCANNED_BYTES &&
+        (isClean || isCleanLine(bytes.subarray(start, end))) &&
+        !isPartialCriLine(bytes, start, end) &&
+        shortcuts.read(bytes, start, end, seed, this) &&
+        (lastStart >= 0
+          ? wasBare || !shortcuts.isBare
+          : // Ending the open record uses the scanner, so the line is read again.
+            pipeline.endsHere(shortcuts.isBare) && shortcuts.read(bytes, start, end, seed, this));
+      const { form, timeMs, stream, isBare } = shortcuts;
+      if (isShort && form !== undefined) {
+        lastStart = start;
+        rowsBefore = table.rows;
+        wasBare = isBare;
+        table.add(timeMs, offset + start, line, form, stream, shortcuts.scanner.values);
+        if (shortcuts.learned !== undefined) table.kept.add(rowsBefore, shortcuts.learned, true);
+      } else {
+        // This line may continue the one before it, which must then be parsed too.
+        if (lastStart >= 0) {
+          table.truncate(rowsBefore);
+          this.#parse(bytes, lastStart, start - 1, offset, line - 1, encoding);
+        }
+        this.#parse(bytes, start, stop, offset, line, encoding);
+        lastStart = -1;
+      }
+      shortcuts.learned = undefined;
+      start = stop + 1;
+    }
+  }
+
+  /**
+   * Emits the last record, and reports on the file.
+   * @param problem why it was not read to its end
+   * @param warnings about its times
+   */
+  finish(problem: string | undefined, warnOfTimes: () => TimestampWarnings): void {
+    const { pipeline, log, firstRow, endOffset } = this.file;
+    const { joiner } = pipeline;
+    pipeline.end();
+    this.file.endRow = this.#table.rows;
+    const { warnings, topics } = warnOfTimes();
+    const report: FileReport = {
+      lines: this.lines,
+      bytes: endOffset,
+      events: this.file.endRow - firstRow,
+      endsMidLine: problem === undefined && this.#endsMidLine,
+      unparsed: joiner.unparsed,
+      formats: this.#countFormats(),
+      ...(this.context.skipped && { skipped: this.context.skipped }),
+      ...((problem !== undefined || this.#decoder.has('truncated', 'utf16')) && { isIncomplete: true }),
+      warnings: [
+        ...(problem === undefined ? [] : [`${log.name} ${problem}`]),
+        ...this.#decoder.warnings(log.name),
+        ...pipeline.warnings,
+        ...oversizedWarnings(log.name, joiner.oversized),
+        ...documentWarnings(log.name, this.context),
+        ...warnings,
+      ],
+      topics,
+    };
+    this.file.report = log.state ? report : judgeReading(log.name, report, joiner.doubts);
+  }
+
+  streamOf(event: LogEvent): number {
+    const { node, resource, origin, program } = event;
+    const key = `${node}\0${resource?.service}\0${resource?.host}\0${resource?.isDeclared}\0${origin}\0${program}`;
+    let stream = this.#streamsByName.get(key);
+    if (stream === undefined) {
+      // The names are copied, since a slice would keep its line or document in memory.
+      const writer: Writer = structuredClone({ node, resource, origin, program });
+      stream =
+        this.#table.streams.push({ ...writer, isWrapped: event.isWrapped === true, file: this.file }) - 1;
+      this.#streamsByName.set(key, stream);
+    }
+    return stream;
+  }
+
+  #parse(
+    bytes: Buffer,
+    start: number,
+    stop: number,
+    offset: number,
+    line: number,
+    encoding: KnownEncoding,
+  ): void {
+    const { context } = this;
+    const text = this.#decoder.decode(bytes, start, stop, line, encoding);
+    this.file.pipeline.push(text, line, offset + start, encoding !== undefined && !this.#decoder.hasNul);
+    const state =
+      this.file.pipeline.needsAllLines || this.file.pipeline.isHolding ? undefined : parserState(context);
+    if (context.labels?.size !== this.#trial?.labels?.size && context.labels !== undefined)
+      this.#trial = undefined;
+    if (state === this.#state && context.heading === this.#heading) return;
+    [this.#state, this.#heading, this.#trial] = [state, context.heading, undefined];
+    this.#seed = state === undefined ? undefined : new Hash().addText(`${state} ${context.heading}`).low;
+  }
+
+  #addParsed(event: LogEvent, offset: number): void {
+    if (holdsSpan(event)) skip('spans', this.context);
+    const table = this.#table;
+    const forms = table.forms.length;
+    const { parts } = this.file.pipeline;
+    // The lines after a batch may have joined its last record.
+    const part = event.rest === undefined ? parts.get(event) : undefined;
+    parts.delete(event);
+    const form = this.#formOf(event, part === undefined ? 'parsed' : 'batched');
+    const { timeMs = Number.NaN, line } = event;
+    table.add(timeMs, offset, line, form, this.streamOf(event), this.#shortcuts.scanner.values);
+    table.kept.add(table.rows - 1, event, form.id >= forms, part);
+  }
+
+  /** Scans the text of a parsed record, for its form and its values. */
+  #formOf(event: LogEvent, origin: FormOrigin): Form {
+    const { scanner, forms, times } = this.#shortcuts;
+    const length = scratch.write(scannedText(event));
+    scanner.scan(scratch, 0, length, 0);
+    if (forms.learnTextMembers(event)) scanner.scan(scratch, 0, length, 0);
+    const { timeMs } = event;
+    return forms.formOf(event, origin, () =>
+      timeMs === undefined ? undefined : times.find(timeMs, this.trial.time)[0],
+    );
+  }
+
+  /** The number of records in each format. */
+  #countFormats(): Map<string, number> {
+    const table = this.#table;
+    const formats = new Map<string, number>();
+    let [format, count] = ['', 0];
+    for (let row = this.file.firstRow; row < this.file.endRow; row++, count++) {
+      if (table.formOf(row).format === format) continue;
+      if (count > 0) increment(formats, format, count);
+      [format, count] = [table.formOf(row).format, 0];
+    }
+    if (count > 0) increment(formats, format, count);
+    return formats;
+  }
+}
+
+function isCleanLine(line: Buffer): boolean {
+  return isUtf8(line) && !line.includes(0);
+}
+
+/** The text of a parsed record that gives its form and its values. Of an indented object, the line is only that of its message. */
+export function scannedText(event: LogEvent): string {
+  const line = ownLine(event);
+  return isJsonRecord(event) && !line.includes('{"') ? JSON.stringify(event.fields) : line;
+}

@@ -1,0 +1,67 @@
+/** The members of the JSON objects in a log, and how the value of each goes into a form. */
+
+import { isErrorName } from '#formats/logs/fields/attributes';
+import { isStatusName } from '#formats/logs/parsers/json/content';
+import { roleOfKey } from '#formats/logs/parsers/json/keys';
+import { isTraceKey } from '#formats/logs/stack-trace';
+import { Hash, HashMap } from '../hashing.ts';
+
+/** Objects that have ids as their keys would add members without end. Further ones are nameless. */
+const MAX_MEMBERS = 20_000;
+
+export class JsonMember {
+  readonly id: number;
+  /** The keys that lead to it, joined by dots. Undefined for a nameless member, and for the outermost object. */
+  readonly name: string | undefined;
+  readonly parent: JsonMember | undefined;
+  /** Whether its words are part of the form. Set for a message once the parsers have taken it for one. */
+  isText: boolean;
+  /** Whether a small number in it may be a level, and is part of the form. */
+  readonly isLevel: boolean;
+  readonly isStatus: boolean;
+  readonly isTime: boolean;
+  /** Whether it may name the writer of its record. */
+  readonly isWriter: boolean;
+  readonly keyHash: number;
+  /** Whether any of its values has had a space. */
+  hasProse = false;
+  /** The member that followed it last. */
+  next: JsonMember | undefined = undefined;
+
+  constructor(id: number, keyHash: number, key?: string, parent?: JsonMember) {
+    const name = parent?.name === undefined || key === undefined ? key : `${parent.name}.${key}`;
+    const role = (roleOfKey(name ?? '') ?? roleOfKey(key ?? ''))?.role;
+    this.id = id;
+    this.keyHash = keyHash;
+    this.name = name;
+    this.parent = parent;
+    this.isLevel = role === 'level';
+    this.isText = this.isLevel || isErrorName(name ?? '') || isTraceKey(key ?? '');
+    this.isStatus = isStatusName(key ?? '');
+    this.isTime = role === 'time';
+    this.isWriter = role === 'node' || role === 'service';
+  }
+}
+
+export class JsonMembers {
+  readonly root = new JsonMember(0, 0);
+  readonly #known = new HashMap<JsonMember>();
+  readonly #hash = new Hash();
+
+  /** The names of the members that have had a value with a space. */
+  get withProse(): Set<string | undefined> {
+    return new Set(this.#known.values.flatMap(({ name, hasProse }) => (hasProse ? [name] : [])));
+  }
+
+  /** The member of an object whose key is in `[start, end)`. */
+  find(parent: JsonMember, keyHash: number, bytes: Buffer, start: number, end: number): JsonMember {
+    const hash = this.#hash.start(keyHash, parent.id);
+    const known = this.#known.get(hash);
+    if (known !== undefined) return known;
+    if (this.#known.size >= MAX_MEMBERS) return new JsonMember(-1, keyHash, undefined, parent);
+    return this.#known.add(
+      hash,
+      new JsonMember(this.#known.size + 1, keyHash, bytes.toString('utf8', start, end), parent),
+    );
+  }
+}
