@@ -75,9 +75,7 @@ function generate(path, count) {
     const spans = Array.from({ length: 40 }, (_, i) =>
       makeSpan(traceId, i, 1_700_000_000_000_000 + trace * 1000),
     );
-    const byService = Map.groupBy
-      ? Map.groupBy(spans, (_, i) => i % 8)
-      : new Map([...Array(8).keys()].map((service) => [service, spans.filter((_, i) => i % 8 === service)]));
+    const byService = Map.groupBy(spans, (_, i) => i % 8);
     const resourceSpans = [...byService].map(([service, own]) => ({
       resource: { attributes: [{ key: 'service.name', value: { stringValue: `service-${service}` } }] },
       scopeSpans: [{ scope: { name: 'bench' }, spans: own }],

@@ -33,7 +33,7 @@ function patternOf(text) {
   const parts = String(text)
     .split(/(\w*\d\w*)/)
     .map((part, i) =>
-      i % 2 === 1 && !/^[1-5]\d\d$/.test(part) ? '\\w*\\d\\w*' : part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'),
+      i % 2 === 1 && !/^[1-5]\d\d$/.test(part) ? '\\w*\\d\\w*' : RegExp.escape(part),
     );
   return quote(`^${parts.join('')}$`);
 }

@@ -1,6 +1,5 @@
 import type { z } from 'zod';
 import type { omissions, RowOf } from './answer-fields.ts';
-import { groupBy } from './collections.ts';
 import type { MarkdownStyle } from './safety/markup.ts';
 
 /** What was left out of an answer and how to see it. */
@@ -39,6 +38,6 @@ function renderItem(omissions: readonly Omission[], style: MarkdownStyle): strin
 
 /** What an answer left out, as Markdown, with one line for each call that shows more. */
 export function renderOmissions(omissions: readonly Omission[], style: MarkdownStyle): string {
-  const byCall = groupBy(omissions, ({ see }) => see && style.call(see));
+  const byCall = Map.groupBy(omissions, ({ see }) => see && style.call(see));
   return ['Left out:', ...[...byCall.values()].map((group) => renderItem(group, style))].join('\n');
 }

@@ -1,7 +1,6 @@
 /** Runs a command some times under the same faults, sorts the runs by their exit status, and says what they show. */
 
 import { join } from 'node:path';
-import { groupBy } from '#common/collections';
 import { counted } from '#common/plural';
 import { describeEnding } from '#formats/files/recording-manifest';
 import { type Failure, FailureReader } from './failure.ts';
@@ -65,7 +64,7 @@ export class Repeats {
   /** The command's own words for its most frequent failures. */
   get failedWith(): string[] {
     const groups = [
-      ...groupBy(
+      ...Map.groupBy(
         this.#failures.filter(({ isQuoted }) => isQuoted),
         ({ kind }) => kind,
       ).values(),

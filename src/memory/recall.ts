@@ -1,7 +1,6 @@
 /** The memories that an analysis or a pattern match brings up, and what they say is normal. */
 
 import type { RecalledMemory } from '#common/answer-fields';
-import { groupBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import { truncateText } from '#common/shorten';
@@ -115,7 +114,7 @@ function byFingerprint(
 ): RecallHit[] {
   const templates = changes.map(({ template }) => template);
   const current = weightIn(changes);
-  const wordings = groupBy(changes, ({ template }) => wordingOf(template));
+  const wordings = Map.groupBy(changes, ({ template }) => wordingOf(template));
   return findBySeq(db, findByTemplates(db, templates, place, nowMs, CANDIDATES)).flatMap((memory) => {
     const { incident: stored = [], cause, place: former } = memory.fingerprint ?? {};
     const isPlaced = isKnownByPlace && place !== undefined && former !== undefined;
@@ -263,8 +262,8 @@ function byQuote(store: Store, errors: readonly string[], nowMs: number): Recall
       ...evidence.map(({ text = '' }) => text),
       contentWords(content, is_json),
     ];
-    const own = ` ${texts.map((text) => constantWords(text).join(' ')).join(' | ')} `;
-    const [quote] = phrases.flatMap((words) => quotedPart(words, own) ?? []);
+    const wording = ` ${texts.map((text) => constantWords(text).join(' ')).join(' | ')} `;
+    const [quote] = phrases.flatMap((words) => quotedPart(words, wording) ?? []);
     if (quote === undefined || !isOfIncident(memory)) return [];
     return { memory, score: SCORE.quote, why: `it quotes "${truncateText(quote, MAX_QUOTE_CHARS)}"` };
   });
@@ -321,16 +320,16 @@ export async function recallForMatches(
 ): Promise<ReadonlyMap<string, RecalledMemory[]>> {
   const recalled = new Map<string, RecalledMemory[]>();
   for (const [rank, pattern] of patterns.slice(0, MAX_RECALLED).entries()) {
-    const own = rank === 0 ? await recallMemories(query) : [];
+    const ofQuery = rank === 0 ? await recallMemories(query) : [];
     const found = await searchMemory({ pattern, limit: MAX_RECALLED }, { quietly: true }).catch(
       () => undefined,
     );
     const linked = (found?.hits ?? [])
-      .filter(({ memory }) => !own.some(({ id }) => id === memory.id))
+      .filter(({ memory }) => !ofQuery.some(({ id }) => id === memory.id))
       .map(({ memory }) =>
         toRow({ memory, score: SCORE.pattern, why: 'it is linked to the pattern' }, undefined),
       );
-    const rows = [...own, ...linked].slice(0, rank === 0 ? MAX_RECALLED : 1);
+    const rows = [...ofQuery, ...linked].slice(0, rank === 0 ? MAX_RECALLED : 1);
     // The answer has room for one memory in full.
     const brief = rows.map((row, i) => (rank + i === 0 ? row : briefly(row)));
     if (rows.length > 0) recalled.set(pattern, brief);

@@ -27,8 +27,8 @@ const MAX_SIMILAR = 3;
  * words add no cost.
  */
 export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Similar[] {
-  const own = wordsByStem(indexText(record));
-  const longest = [...own.values()].sort((a, b) => b.length - a.length).slice(0, LONGEST_WORDS);
+  const recordWords = wordsByStem(indexText(record));
+  const longest = [...recordWords.values()].sort((a, b) => b.length - a.length).slice(0, LONGEST_WORDS);
   let postings = 0;
   const probes = rarestWords(db, longest, PROBES).flatMap(({ word, documents }) => {
     postings += documents;
@@ -36,7 +36,7 @@ export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Si
   });
   const { candidates } = findCandidates(db, probes, { nowMs }, CANDIDATES);
   return candidates
-    .map((found) => ({ ...nameView(found), score: jaccard(own, wordsByStem(found)) }))
+    .map((found) => ({ ...nameView(found), score: jaccard(recordWords, wordsByStem(found)) }))
     .filter(({ score }) => score >= MIN_SCORE)
     .sort((a, b) => b.score - a.score)
     .slice(0, MAX_SIMILAR);

@@ -1,6 +1,5 @@
 /** Orders and places the services of a map. */
 
-import { groupBy } from '#common/collections';
 
 export interface MapLink {
   readonly from: string;
@@ -16,7 +15,7 @@ interface LayoutStep<Edge> {
 
 /** Visits every edge once, starting at the services that nobody calls. It recurses, so pass at most a few hundred. */
 export function walkEdges<Edge extends MapLink>(edges: readonly Edge[]): LayoutStep<Edge>[] {
-  const outgoing = groupBy(edges, ({ from }) => from);
+  const outgoing = Map.groupBy(edges, ({ from }) => from);
   const called = new Set(edges.map(({ to }) => to));
   const steps: LayoutStep<Edge>[] = [];
   const [seen, open] = [new Set<string>(), new Set<string>()];
@@ -38,22 +37,21 @@ export function walkEdges<Edge extends MapLink>(edges: readonly Edge[]): LayoutS
 /** A layered layout: each service stands one column after its last caller, near the mean row of its callers. */
 export function placeServices(edges: readonly MapLink[]): { name: string; column: number; row: number }[] {
   const steps = walkEdges(edges);
-  const callers = groupBy(
+  const callers = Map.groupBy(
     steps.flatMap(({ edge, closesCycle }) => (closesCycle ? [] : edge)),
     ({ to }) => to,
   );
   const callersOf = (name: string): string[] => (callers.get(name) ?? []).map(({ from }) => from);
   const columns = new Map<string, number>();
   const columnOf = (name: string): number => {
-    const column = columns.get(name) ?? 1 + Math.max(-1, ...callersOf(name).map(columnOf));
-    columns.set(name, column);
+    const column = columns.getOrInsertComputed(name, () => 1 + Math.max(-1, ...callersOf(name).map(columnOf)));
     return column;
   };
   const names = [...new Set(steps.flatMap(({ edge }) => [edge.from, edge.to]))];
   const rows = new Map<string, number>();
   const pull = (name: string): number =>
     callersOf(name).reduce((sum, from, _, all) => sum + (rows.get(from) ?? 0) / all.length, 0);
-  return [...groupBy(names, columnOf)]
+  return [...Map.groupBy(names, columnOf)]
     .sort(([a], [b]) => a - b)
     .flatMap(([column, members]) =>
       members

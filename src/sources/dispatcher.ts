@@ -63,14 +63,14 @@ function forwardTo(proxy: string, server: URL, login: object): Dispatcher.Dispat
   return (dispatch) => (options, handler) => {
     const given = options.headers;
     // After a redirect, names and values alternate in one list.
-    const own = Array.isArray(given)
+    const givenHeaders = Array.isArray(given)
       ? Object.fromEntries(given.flatMap((name, i) => (i % 2 === 0 ? [[name, given[i + 1]]] : [])))
       : given;
     const forwarded = {
       ...options,
       origin: proxy,
       path: server.origin + options.path,
-      headers: { host: server.host, ...own, ...login },
+      headers: { host: server.host, ...givenHeaders, ...login },
     };
     return dispatch(forwarded, handler);
   };

@@ -55,12 +55,12 @@ export function endpointOf(
     // The name is not repeated: it may be the secret itself.
     throw new UserError(`The option "${option}" must name an environment variable, and that one is not set.`);
   };
-  const own = {
+  const explicitLogin = {
     user: options.user,
     password: variable('password_env'),
     token: variable('token_env') ?? readToken(options.token_file),
   };
-  const isOwn = Boolean(own.user || own.token);
+  const isOwn = Boolean(explicitLogin.user || explicitLogin.token);
   const extra = Object.keys(options).flatMap((option) => {
     const [, from, name] = HEADER_OPTION.exec(option) ?? [];
     return name
@@ -74,8 +74,8 @@ export function endpointOf(
   return {
     ...chosen,
     ...(isOwn
-      ? own
-      : { token: chosen?.token || readToken(chosen?.tokenFile), password: own.password ?? chosen?.password }),
+      ? explicitLogin
+      : { token: chosen?.token || readToken(chosen?.tokenFile), password: explicitLogin.password ?? chosen?.password }),
     url,
     tokenScheme: options.token_scheme ?? (chosen ?? first).tokenScheme ?? 'Bearer',
     caFile: options.ca_file ?? (chosen ?? first).caFile,

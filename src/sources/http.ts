@@ -171,9 +171,9 @@ export class HttpClient {
 
   /** Keeps to the first route that answers. If both refuse, the error is that of the endpoint's own. */
   async #onEitherRoute(send: (route: ServerRoute) => Promise<Readable>): Promise<Readable> {
-    const own = { path: this.#base.pathname.replace(/\/$/, ''), implied: '' };
+    const asConfigured = { path: this.#base.pathname.replace(/\/$/, ''), implied: '' };
     let refusal: HttpError | undefined;
-    for (const route of this.#route ? [this.#route] : [own, this.#endpoint.fallback ?? []].flat()) {
+    for (const route of this.#route ? [this.#route] : [asConfigured, this.#endpoint.fallback ?? []].flat()) {
       try {
         const body = await send(route);
         this.#route ??= route;

@@ -1,6 +1,6 @@
 /** Names and their values, as `describe` lists them. */
 
-import { groupBy, tally } from '#common/collections';
+import { tally } from '#common/collections';
 import type { LabelListing } from './source.ts';
 
 /** Each distinct value with the number of its occurrences. */
@@ -10,8 +10,8 @@ export function countedListing(name: string, values: readonly string[]): LabelLi
 
 /** A counted listing for each name among some pairs, the commonest name first. */
 export function labelListings(pairs: readonly [name: string, value: unknown][]): LabelListing[] {
-  const valuesOf = (own: typeof pairs): string[] => own.map(([, value]) => `${value}`);
-  return [...groupBy(pairs, ([name]) => name)]
+  const valuesOf = (named: typeof pairs): string[] => named.map(([, value]) => `${value}`);
+  return [...Map.groupBy(pairs, ([name]) => name)]
     .sort(([, a], [, b]) => b.length - a.length)
-    .map(([name, own]) => countedListing(name, valuesOf(own)));
+    .map(([name, named]) => countedListing(name, valuesOf(named)));
 }

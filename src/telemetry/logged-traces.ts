@@ -1,6 +1,5 @@
 /** What the records of a table say about traces: trace ids, messages, calls on the wire and vector clocks. */
 
-import { groupBy } from '#common/collections';
 import { asString } from '#common/json';
 import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
@@ -152,8 +151,8 @@ function addWireSpans(wire: WireSpans, { store, formats, warnings }: LoadedSpans
 function addLogSpans(records: readonly TraceRecord[], { store, formats, warnings }: LoadedSpans): void {
   const logOnly = records.filter(({ traceId }) => !store.hasTrace(traceId));
   let [spans, inferred] = [0, 0];
-  for (const own of groupBy(logOnly, ({ traceId }) => traceId).values()) {
-    const found = buildLogSpans(own);
+  for (const traceRecords of Map.groupBy(logOnly, ({ traceId }) => traceId).values()) {
+    const found = buildLogSpans(traceRecords);
     if (found.inferred) inferred++;
     for (const span of found.spans) store.add(span);
     spans += found.spans.length;

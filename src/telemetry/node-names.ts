@@ -1,6 +1,6 @@
 /** Gives the instances that export spans and series the names that they have in the logs. */
 
-import { append, distinct, memoize, soleItem } from '#common/collections';
+import { distinct, memoize, soleItem } from '#common/collections';
 import type { Series } from './series/series.ts';
 import type { LoadedTable } from './table/load-table.ts';
 
@@ -13,7 +13,7 @@ export function instanceNamer({ table, nodes }: LoadedTable): InstanceNamer {
   for (const [i, { node, resource }] of table.streams.entries()) {
     const name = nodes.byStream[i];
     if (name === undefined || resource?.service === undefined) continue;
-    for (const place of [node, resource.host]) append(byInstance, `${resource.service}\n${place}`, name);
+    for (const place of [node, resource.host]) byInstance.getOrInsert(`${resource.service}\n${place}`, []).push(name);
   }
   const named = memoize((key: string) => soleItem(distinct(byInstance.get(key) ?? [])));
   return (service, place) =>

@@ -1,6 +1,6 @@
 /** The one input of all tools: the table, the spans and the series of some paths, and the map that all of them give. */
 
-import { distinct, groupBy, memoize } from '#common/collections';
+import { distinct, memoize } from '#common/collections';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';
 import type { LogFile } from '#formats/logs/event';
@@ -120,11 +120,11 @@ export async function addSeries(
   const files = [...new Map(all.map((file) => [file.path, file])).values()];
   const nameNode = instanceNamer(loaded);
   const metrics: (Metrics | UserError)[] = [];
-  for (const own of groupBy(files, ({ name }) => runOf?.(name)).values()) {
+  for (const runFiles of Map.groupBy(files, ({ name }) => runOf?.(name)).values()) {
     const { readMetricsFiles } = await import('./series/read/read-metrics.ts');
     const options = { select, keep, limits, timezone, mayBeMixed: true, map: inputs.map };
     try {
-      const read = await readMetricsFiles({ root: inputs.root, files: own, warnings: [] }, options, context);
+      const read = await readMetricsFiles({ root: inputs.root, files: runFiles, warnings: [] }, options, context);
       metrics.push({
         ...read,
         series: withNodeNames(read.series, nameNode),

@@ -49,8 +49,7 @@ export class TableLoad {
     const statesAsLines = request.statesAsLines === true && files.some(({ state }) => state);
     const key = `${files.length} ${statesAsLines}`;
     const options = { ...request, statesAsLines, regex, limits: context.tableLimits };
-    const reading = this.#readings.get(key) ?? new TableReading(inputs, files, options);
-    this.#readings.set(key, reading);
+    const reading = this.#readings.getOrInsertComputed(key, () => new TableReading(inputs, files, options));
     return reading.advance(context);
   }
 
@@ -61,7 +60,7 @@ export class TableLoad {
     if (mayBeEmpty !== true && !inputs.files.some(({ bytes }) => bytes > 0) && inputs.others.length === 0)
       return false;
     // A log that is being written would never be finished if each call started over.
-    if ([...this.#readings.values()].some(({ isFinished }) => !isFinished))
+    if (this.#readings.values().some(({ isFinished }) => !isFinished))
       return hasOnlyGrown(this.#versions, now);
     return now.exact !== undefined && now.exact === this.#versions.exact;
   }

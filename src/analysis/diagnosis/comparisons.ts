@@ -47,7 +47,7 @@ export async function observeDifferences(compared: Compared): Promise<Difference
   // Reduced logs differ from any others by what was selected.
   if (compared.run.omitted.records > 0 || compared.healthy?.omitted.records) return [];
   const lists = [await ofRequests(compared), await ofBaseline(compared), await ofReplicas(compared.run)];
-  return [...lists.flatMap((own) => own.slice(0, 1)), ...lists.flatMap((own) => own.slice(1))].slice(
+  return [...lists.flatMap((list) => list.slice(0, 1)), ...lists.flatMap((list) => list.slice(1))].slice(
     0,
     MAX_ROWS,
   );
@@ -74,8 +74,8 @@ async function ofRequests({ run, traces, faults }: Compared): Promise<Difference
     endMs: period.endMs + REQUEST_MS,
   });
   if (rows.length > MAX_JOINED_ROWS) return [];
-  const own = traces.filter(({ isBaseline }) => !isBaseline);
-  const evidence = await evidenceOf([sideOf(run, rows, run)], own, run.context);
+  const currentTraces = traces.filter(({ isBaseline }) => !isBaseline);
+  const evidence = await evidenceOf([sideOf(run, rows, run)], currentTraces, run.context);
   const tested = kindsOfRoutes(fault, evidence.kinds);
   // The errors that a failed request logs restate its failure, and have rows of their own.
   const kinds = evidence.kinds.filter((kind) => tested.has(kind) || !kind.isProblem);

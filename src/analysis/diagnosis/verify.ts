@@ -70,9 +70,9 @@ async function verifyByLogs(
   );
   const injected = injectedTrigger(before);
   // Alone, a disturbance is the fault. Beside work that went wrong it is the trigger, which the test of a fix repeats.
-  const [shown = [], shownNow = []] = [earlier, later].map((own) =>
+  const [shown = [], shownNow = []] = [earlier, later].map((side) =>
     failuresOf(earlier).some(({ type }) => type === 'work')
-      ? findDisturbances(own).map(({ name }) => name)
+      ? findDisturbances(side).map(({ name }) => name)
       : [],
   );
   const logged = DISTURBANCES.find((name) => shown.includes(name));
@@ -137,7 +137,7 @@ function signsOf(
   const [requests, ofChief] = [requestFaults(earlier), chief ? ofFact(chief) : []];
   const main = [...ofChief, ...requests];
   // Failed requests count the work better than the lines of their errors do.
-  const isLeadMain = ofChief.length === 0 && !requests.some((own) => own.problem !== 'slow');
+  const isLeadMain = ofChief.length === 0 && !requests.some((candidate) => candidate.problem !== 'slow');
   if (isLeadMain) main.push(...ofLead);
   // An error that spans the run is a fault of its own, which the fix was not meant for.
   const isOfIncident = (change: Change): boolean =>
@@ -209,7 +209,7 @@ function subjectOf(fact: Failure): string | undefined {
 /** Those of the incident whose routes are known. One without an onset counts only if it is the incident. */
 function requestFaults({ requests, incident }: Judged): Extract<EarlierFault, { type: 'requests' }>[] {
   const during = faultsIn(requests.facts).filter(
-    (own) => harmOf(own) && (!incident?.period || overlap(own.period, incident.period)),
+    (candidate) => harmOf(candidate) && (!incident?.period || overlap(candidate.period, incident.period)),
   );
   return during
     .sort((a, b) => harmOf(b) - harmOf(a))

@@ -1,6 +1,6 @@
 /** The three comparisons: of runs, of two periods, and of requests. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
@@ -70,7 +70,7 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
   const odd = compareSettings(evidence.lines, kinds, (item) =>
     String(evidence.lines.fileOf(item).side),
   ).slice(0, MAX_RARE);
-  const ofSettings = new Set(odd.flatMap((own) => [own.odd, ...own.others].map(({ example }) => example[0])));
+  const ofSettings = new Set(odd.flatMap((setting) => [setting.odd, ...setting.others].map(({ example }) => example[0])));
   const settings = settingRows(odd, sides);
   if (stretches === undefined || tested?.detectable === undefined) {
     const { separations, ...rest } = await contrast(whole, { scale: 'run', context });
@@ -146,8 +146,8 @@ export async function compareRequests(
     });
     return { ...rest, groups: sizesOf(requests), rows };
   };
-  const [ofBad, ofGood] = [requests.bad, requests.good].map((own) =>
-    groupBy(own, (request) => requests.entryOf(request)[0]),
+  const [ofBad, ofGood] = [requests.bad, requests.good].map((group) =>
+    Map.groupBy(group, (request) => requests.entryOf(request)[0]),
   );
   const routes = Array.from(ofBad ?? [], ([kind, bad]) => {
     const good = ofGood?.get(kind) ?? [];
@@ -175,8 +175,8 @@ export async function compareRequests(
   });
   // The first rows of each route come before the further ones of any.
   const rows = within
-    .flatMap(({ rows: own, detectable }) =>
-      detectable === undefined ? [] : own.map((row, rank) => ({ row, rank })),
+    .flatMap(({ rows: testedRows, detectable }) =>
+      detectable === undefined ? [] : testedRows.map((row, rank) => ({ row, rank })),
     )
     .sort((a, b) => a.rank - b.rank)
     .map(({ row }) => row);

@@ -31,14 +31,14 @@ function follows(later: Separation, earlier: Separation): boolean {
 /** Keeps the order of the rows. */
 export function foldConsequences(separations: readonly Separation[]): Separation[] {
   const kept = new Map<Separation, { sort: string | undefined; followers: Separation[] }>();
-  for (const own of separations.toSorted((a, b) => a.when - b.when)) {
-    const sort = sortOf(own);
-    const earlier = [...kept].filter(([other, row]) => sort && row.sort === sort && follows(own, other));
-    if (sort && earlier.length >= KEPT[sort]) earlier[0]?.[1].followers.push(own);
-    else kept.set(own, { sort, followers: [] });
+  for (const separation of separations.toSorted((a, b) => a.when - b.when)) {
+    const sort = sortOf(separation);
+    const earlier = [...kept].filter(([other, row]) => sort && row.sort === sort && follows(separation, other));
+    if (sort && earlier.length >= KEPT[sort]) earlier[0]?.[1].followers.push(separation);
+    else kept.set(separation, { sort, followers: [] });
   }
-  return separations.flatMap((own) => {
-    const followers = kept.get(own)?.followers;
-    return followers ? { ...own, followers } : [];
+  return separations.flatMap((separation) => {
+    const followers = kept.get(separation)?.followers;
+    return followers ? { ...separation, followers } : [];
   });
 }

@@ -66,7 +66,7 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
   const measure = (probe: Probe): void => {
     const readings = units.map((unit) => probe.read(unit));
     for (const [i, feature] of probe.features.entries()) {
-      const values = Float64Array.from(readings, (own) => own[i]?.value ?? Number.NaN);
+      const values = Float64Array.from(readings, (reading) => reading[i]?.value ?? Number.NaN);
       const first = values.find((value) => !Number.isNaN(value));
       if (values.some((value) => value !== first && !Number.isNaN(value)))
         measured.push({
@@ -76,7 +76,7 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
           isFlag: isFlag(feature),
           ratio: isFlag(feature)
             ? ratioOfCounts(
-                readings.map((own) => own[i]?.count ?? 0),
+                readings.map((reading) => reading[i]?.count ?? 0),
                 bad.length,
               )
             : ratioOf(values, bad.length),
@@ -117,7 +117,7 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
   const doubt = ({ feature }: Separation): number =>
     detectable !== undefined ? 0 : !isFlag(feature) ? 2 : Number(feature.focus?.includes('=') === false);
   const common = kinds.filter((kind) =>
-    [bad, good].every((own) => own.some((unit) => unit.itemsOf(kind).length > 0)),
+    [bad, good].every((group) => group.some((unit) => unit.itemsOf(kind).length > 0)),
   );
   const sorted = fold(scale === 'run' ? withoutRecounts(found) : found, common).sort(
     (a, b) => doubt(a) - doubt(b) || ORDERS[scale](a, b, bad.length) || b.score - a.score,
@@ -147,9 +147,9 @@ function withoutRecounts(found: readonly Separation[]): Separation[] {
 }
 
 /** Whether it could be the cause: it separates the runs cleanly, or is an event that no bad run lacks. */
-function mayBeCause(own: Separation, bad: number): boolean {
+function mayBeCause(separation: Separation, bad: number): boolean {
   return (
-    isClean(own) || (isFlag(own.feature) && own.holders.length === bad && Math.abs(own.gap) >= NECESSARY_GAP)
+    isClean(separation) || (isFlag(separation.feature) && separation.holders.length === bad && Math.abs(separation.gap) >= NECESSARY_GAP)
   );
 }
 
@@ -186,7 +186,7 @@ const ORDERS: Record<Scale, (a: Separation, b: Separation, bad: number) => numbe
 function withFirstOmission(separations: readonly Separation[]): Separation[] {
   const omissions = separations.filter(({ feature, gap }) => feature.type === 'presence' && gap < 0);
   const first = maxBy(omissions.some(isClean) ? omissions.filter(isClean) : omissions, ({ when }) => -when);
-  return [...separations.filter((own) => !omissions.includes(own)), ...(first ? [first] : [])];
+  return [...separations.filter((separation) => !omissions.includes(separation)), ...(first ? [first] : [])];
 }
 
 /** The golden ratio keeps the choice from falling in step with a rotation among replicas. */
@@ -201,14 +201,14 @@ function sampleOf(group: Group): Unit[] {
 /** For a flag: of the mean number of items that have it. One is added to each sum, which may be zero. */
 function ratioOfCounts(counts: readonly number[], bad: number): number {
   const [ours = 1, theirs = 1] = [counts.slice(0, bad), counts.slice(bad)].map(
-    (own) => (sum(own) + 1) / own.length,
+    (groupCounts) => (sum(groupCounts) + 1) / groupCounts.length,
   );
   return Math.max(ours / theirs, theirs / ours);
 }
 
 function ratioOf(values: Float64Array, bad: number): number {
   const [low = 0, high = 0] = [values.subarray(0, bad), values.subarray(bad)]
-    .map((own) => Math.abs(median(own.filter((value) => !Number.isNaN(value)))))
+    .map((groupValues) => Math.abs(median(groupValues.filter((value) => !Number.isNaN(value)))))
     .sort((a, b) => a - b);
   // A rise from nothing has no ratio. It counts as one by the least that is reported, times its size if that is over 1.
   return low > 0 ? high / low : high > 0 ? MIN_RATIO * Math.max(1, high) : 1;
@@ -223,10 +223,10 @@ function exampleOf(
 ): Pick<Separation, 'shown' | 'unit' | 'when'> {
   const typical = (units: readonly Unit[], offset: number, isHigh: boolean) => {
     const read = (i: number): number => values[offset + i] ?? Number.NaN;
-    const own = [...units.keys()].filter((i) => (isHigh ? read(i) >= above : read(i) < above));
+    const extreme = [...units.keys()].filter((i) => (isHigh ? read(i) >= above : read(i) < above));
     // Counts are shown in the same unit, so that their times can be compared.
-    if (feature.type !== 'count') own.sort((a, b) => read(a) - read(b));
-    const unit = units[own[own.length >> 1] ?? -1];
+    if (feature.type !== 'count') extreme.sort((a, b) => read(a) - read(b));
+    const unit = units[extreme[extreme.length >> 1] ?? -1];
     if (unit === undefined) return undefined;
     // Two counts begin to differ at the first item that the group with fewer never reaches.
     const shown =

@@ -47,7 +47,7 @@ export function fold(all: readonly Separation[], common: readonly ItemKind[]): S
   });
   const isLine = ({ feature, shown }: Separation): boolean =>
     feature.type === 'presence' && shown[0]?.[0].store.noun === 'line';
-  return [...kept.filter((own) => !isLine(own)), ...foldBlocks(kept.filter(isLine), common)];
+  return [...kept.filter((separation) => !isLine(separation)), ...foldBlocks(kept.filter(isLine), common)];
 }
 
 /** `api-2` for both `upstream=api-2` and `node=api-2`. A short or common value means nothing without its name. */
@@ -84,7 +84,7 @@ function foldBlocks(separations: readonly Separation[], common: readonly ItemKin
   );
   const isApart = (unit: Unit | undefined, file: SourceFile, from: number, to: number): boolean =>
     to - from > BLOCK_GAP_LINES ||
-    (to - from > 1 && commonLinesOf(unit).some(([own, line]) => own === file && line > from && line < to));
+    (to - from > 1 && commonLinesOf(unit).some(([lineFile, line]) => lineFile === file && line > from && line < to));
   const blocks: (typeof placed)[] = [];
   for (const [i, entry] of placed.entries()) {
     const previous = placed[i - 1];
@@ -100,7 +100,7 @@ function foldBlocks(separations: readonly Separation[], common: readonly ItemKin
     chosen.filter(({ separation, quote }) => separation.gap > 0 && isHeading(quote())),
   );
   const isNamed = headings.size > 0 && chosen.some(({ quote }) => namesFailedTest(quote()));
-  return chosen.flatMap((own) => (isNamed && headings.has(own) ? [] : own.separation));
+  return chosen.flatMap((candidate) => (isNamed && headings.has(candidate) ? [] : candidate.separation));
 }
 
 /** The name of a failed test says more than a word of failure, and less than an exception. A heading says nothing. */

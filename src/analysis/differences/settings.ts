@@ -1,7 +1,7 @@
 /** Compares the `key=value` pairs of lines that a process logs once, such as its settings. No test can see those. */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
-import { distinct, groupBy, maxBy, tally } from '#common/collections';
+import { distinct, maxBy, tally } from '#common/collections';
 import { once } from '#common/once';
 import { isIdName, roleOfField } from '#formats/logs/fields/names';
 import { compactText } from '#telemetry/table/record-body';
@@ -47,11 +47,11 @@ export function compareSettings(
   kinds: readonly ItemKind[],
   partyOf: (item: number) => string,
 ): OddSetting[] {
-  const isRare = ({ items, isProblem, store: own }: ItemKind): boolean =>
-    own === store &&
+  const isRare = ({ items, isProblem, store: kindStore }: ItemKind): boolean =>
+    kindStore === store &&
     !isProblem &&
     items.length <= MAX_RECORDS &&
-    [...groupBy(items, (item) => `${item & 1} ${store.nodeOf(item)}`).values()].every(
+    [...Map.groupBy(items, (item) => `${item & 1} ${store.nodeOf(item)}`).values()].every(
       ({ length }) => length <= MAX_PER_NODE,
     );
   // Other rare lines report a state, such as a term, which differs among healthy replicas.
@@ -83,14 +83,14 @@ export function compareSettings(
       example,
     }));
   });
-  const found = [...groupBy(pairs, ({ id }) => id).values()].flatMap((own): OddSetting | [] => {
-    const { key = '' } = own[0] ?? {};
-    const parties = [...groupBy(own, ({ party }) => party).values()];
+  const found = [...Map.groupBy(pairs, ({ id }) => id).values()].flatMap((sameId): OddSetting | [] => {
+    const { key = '' } = sameId[0] ?? {};
+    const parties = [...Map.groupBy(sameId, ({ party }) => party).values()];
     // A value that changes within a party is no setting.
     if (!isSettingName(key) || parties.some((same) => distinct(same.map(({ plain }) => plain)).length > 1))
       return [];
     const camps = [
-      ...groupBy(
+      ...Map.groupBy(
         parties.flatMap((same) => same[0] ?? []),
         ({ plain }) => plain,
       ).values(),

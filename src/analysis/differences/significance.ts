@@ -3,7 +3,6 @@
  * shuffled labels seldom give any feature such a score, which allows for the search among features and cuts.
  */
 
-import { groupBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 
 /** The value of a feature in each unit, the bad ones first. NaN where it does not apply. */
@@ -82,11 +81,11 @@ function rank(values: Float64Array): Ranking {
 
 /** The score that chance exceeds with the probability `ALPHA`. */
 function limitFor(all: readonly Ranking[], isBad: Uint8Array, scorer: Scorer): number {
-  const alike = groupBy(
+  const alike = Map.groupBy(
     all,
     ({ units, steps }) => `${String.fromCharCode(...units)} ${String.fromCharCode(...steps)}`,
   );
-  const rankings = [...alike.values()].flatMap((own) => (own[0]?.steps.length ? own[0] : []));
+  const rankings = [...alike.values()].flatMap((group) => (group[0]?.steps.length ? group[0] : []));
   const cuts = Math.max(
     1,
     sumBy(rankings, ({ steps }) => steps.length),

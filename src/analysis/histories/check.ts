@@ -39,8 +39,7 @@ export class AnomalyList {
 
   /** @param summarize called only for the examples that are kept */
   add(type: string, operations: readonly ClientOperation[], summarize: () => string): void {
-    const kept = this.#byType.get(type) ?? [];
-    this.#byType.set(type, kept);
+    const kept = this.#byType.getOrInsert(type, []);
     increment(this.#counts, type);
     if (kept.length < MAX_EXAMPLES) kept.push({ type, summary: summarize(), operations });
   }

@@ -1,4 +1,4 @@
-import { groupBy, tally } from '#common/collections';
+import { tally } from '#common/collections';
 import { highestFirst } from '#common/counting';
 import { counted, plural } from '#common/plural';
 import { UserError } from '#common/user-error';
@@ -165,7 +165,7 @@ export function checkLongFork(
         written: [...values.values()].filter((value) => value !== null).length,
       });
   }
-  for (const group of groupBy(reads, ({ values }) => [...values.keys()].sort().join(' ')).values()) {
+  for (const group of Map.groupBy(reads, ({ values }) => [...values.keys()].sort().join(' ')).values()) {
     group.sort((a, b) => a.written - b.written);
     for (const [i, later] of group.entries()) {
       const earlier = group[i - 1];
@@ -287,7 +287,7 @@ export async function checkSet(
   if (!allowStale && anomalies.types.length === 0) findIncomparableReads(reads, anomalies);
   const check = toResult(anomalies, reads.length);
   const wasRead = allowStale
-    ? [...elements.values()].some(({ present }) => present !== undefined)
+    ? elements.values().some(({ present }) => present !== undefined)
     : reads.length > 0;
   if (wasRead || check.verdict === 'invalid') return check;
   return { ...check, verdict: 'unknown', progress: 'no element was ever read' };

@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 import { UserError } from '#common/user-error';
 import { formatValue, type HistoryValue, isList } from './value.ts';
@@ -120,8 +119,8 @@ export interface Partition {
  */
 export function partition(operations: readonly ClientOperation[]): Partition[] {
   const keyed = hasKeyValuePairs(operations) ? operations.map(extractKey) : operations;
-  const parts = groupBy(keyed, ({ key }) => (key === undefined ? undefined : formatValue(key)));
-  return Array.from(parts, ([key, own]) => ({ key, operations: own }));
+  const parts = Map.groupBy(keyed, ({ key }) => (key === undefined ? undefined : formatValue(key)));
+  return Array.from(parts, ([key, keyOperations]) => ({ key, operations: keyOperations }));
 }
 
 function hasKeyValuePairs(operations: readonly ClientOperation[]): boolean {

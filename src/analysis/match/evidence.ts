@@ -1,6 +1,5 @@
 import type { Catalog } from '#catalog/patterns/catalog';
 import type { PatternId, Signal } from '#catalog/patterns/names';
-import { groupBy } from '#common/collections';
 import type { SignalHit } from './read-log.ts';
 
 /** A part of the input that supports a pattern. */
@@ -112,9 +111,9 @@ export function signalEvidence(
   locate: (hit: SignalHit) => string,
   isTroubled = false,
 ): PatternEvidence[] {
-  const bySignal = groupBy(hits, ({ signal }) => signal);
+  const bySignal = Map.groupBy(hits, ({ signal }) => signal);
   const tone = (signal: Signal): string | undefined => signals.get(signal)?.tone;
-  const nothingBad = ![...bySignal.keys()].some((signal) => tone(signal) === 'bad');
+  const nothingBad = !bySignal.keys().some((signal) => tone(signal) === 'bad');
   const evidence: PatternEvidence[] = [];
   for (const [signal, [hit, ...repeats]] of bySignal) {
     if (hit === undefined) continue;

@@ -24,7 +24,7 @@ export function matchWithProject(
   };
   const lines = stripEscapes(logs.slice(0, MAX_LOG_CHARS)).split(/\r?\n/);
   const sentences = matcher.descriptions.read(symptoms.slice(0, MAX_SYMPTOM_CHARS)).observed.split(/\r?\n/);
-  const own = patterns.flatMap((pattern): PatternMatch[] => {
+  const projectMatches = patterns.flatMap((pattern): PatternMatch[] => {
     const { id, title, search, file } = pattern;
     const at = lines.findIndex(search.test);
     const finding = findings.find((each) => each.pattern === id && each.role !== 'background');
@@ -51,12 +51,12 @@ export function matchWithProject(
       },
     ];
   });
-  if (own.length === 0) return matchPatterns(matcher, known);
+  if (projectMatches.length === 0) return matchPatterns(matcher, known);
   const { hint, ...answer } = matchPatterns(matcher, { ...known, max_bytes: Infinity });
   const others = answer.verdict === 'none' ? [] : (answer.matches ?? []);
-  for (const match of own)
+  for (const match of projectMatches)
     if (match.score >= QUOTED_SCORE) match.score = Math.max(match.score, others[0]?.score ?? 0);
-  const matches = [...own, ...others].sort((a, b) => b.score - a.score).slice(0, limit);
-  const isClear = answer.verdict === 'match' || own.some(({ score }) => score >= MIN_CLEAR_SCORE);
+  const matches = [...projectMatches, ...others].sort((a, b) => b.score - a.score).slice(0, limit);
+  const isClear = answer.verdict === 'match' || projectMatches.some(({ score }) => score >= MIN_CLEAR_SCORE);
   return fitMatches({ ...answer, verdict: isClear ? 'match' : 'weak', matches }, max_bytes);
 }

@@ -1,5 +1,4 @@
 import { type Catalog, findPattern } from '#catalog/patterns/catalog';
-import { groupBy } from '#common/collections';
 import { increment } from '#common/counting';
 import type { MatchArguments } from './arguments.ts';
 import { findCauses, findUnexplained } from './causes.ts';
@@ -130,7 +129,7 @@ export function scorePatterns(
   requestShare = 0,
   errors: readonly LoggedError[] = [],
 ): ScoredPattern[] {
-  const byPattern = groupBy(evidence, ({ pattern }) => pattern);
+  const byPattern = Map.groupBy(evidence, ({ pattern }) => pattern);
   const sums = new Map<string, number>();
   for (const { pattern, weight } of evidence) increment(sums, pattern, weight);
   const totals = [...catalog.patterns.keys()]
@@ -156,10 +155,10 @@ export function scorePatterns(
   const scored = totals.map(([pattern, total]): ScoredPattern => {
     const failed = logistic((FAILURE.evidence * (max + (sums.get(pattern) ?? 0))) / 2 - doubt);
     const led = 1 - 0.5 ** (Math.max(0, total - typical) / EVEN_LEAD);
-    const own = (byPattern.get(pattern) ?? []).sort((a, b) => b.weight - a.weight);
-    const effectOf = findCauses(catalog, pattern, own, supported);
+    const patternEvidence = (byPattern.get(pattern) ?? []).sort((a, b) => b.weight - a.weight);
+    const effectOf = findCauses(catalog, pattern, patternEvidence, supported);
     const unexplained = findUnexplained(catalog, pattern, errors);
-    const printed = own.reduce((sum, { weight, isWording }) => sum + (isWording ? 0 : weight), 0);
+    const printed = patternEvidence.reduce((sum, { weight, isWording }) => sum + (isWording ? 0 : weight), 0);
     const isClear =
       printed >= SPECIFIC.units &&
       hasShare(pattern, SPECIFIC.share) &&
@@ -167,7 +166,7 @@ export function scorePatterns(
       unexplained.length === 0;
     const likelihood = failed * led * 0.5 ** ((first - total) / HALVING_GAP);
     const score = isClear ? likelihood : doubtful(likelihood);
-    return { pattern, score, evidence: own, effectOf, unexplained };
+    return { pattern, score, evidence: patternEvidence, effectOf, unexplained };
   });
   return causesFirst(scored);
 }

@@ -1,5 +1,4 @@
 import { findPattern } from '#catalog/patterns/catalog';
-import { groupBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { PatternEvidence } from './evidence.ts';
 import type { Matcher } from './matcher.ts';
@@ -53,8 +52,8 @@ function explainedShares(
     sumBy(some, (feature) => matcher.symptoms.information(feature));
   const all = informationOf(features);
   const shares = new Map<string, number>();
-  for (const [subject, own] of groupBy(matches, (match) => match.subject)) {
-    const matched = new Set(own.flatMap((match) => [...match.matched.keys()]));
+  for (const [subject, subjectMatches] of Map.groupBy(matches, (match) => match.subject)) {
+    const matched = new Set(subjectMatches.flatMap((match) => [...match.matched.keys()]));
     const excess = informationOf(matched) / all - MIN_EXPLAINED_SHARE;
     if (matched.size > 1) shares.set(subject, Math.max(0, excess / (1 - MIN_EXPLAINED_SHARE)));
   }
@@ -64,13 +63,13 @@ function explainedShares(
 /** Converts matches to evidence. Overlapping phrases of a subject count once: each adds only its new features. */
 function phraseEvidence(matches: readonly PhraseMatch[], text: string): PatternEvidence[] {
   const shares = ambiguityDiscounts(matches);
-  const bySubject = groupBy(matches, ({ subject }) => subject);
+  const bySubject = Map.groupBy(matches, ({ subject }) => subject);
   const evidence: PatternEvidence[] = [];
-  for (const [subject, own] of bySubject) {
-    own.sort((a, b) => b.weight - a.weight);
+  for (const [subject, subjectMatches] of bySubject) {
+    subjectMatches.sort((a, b) => b.weight - a.weight);
     const counted = new Set<string>();
     let factor = 1;
-    for (const match of own) {
+    for (const match of subjectMatches) {
       let fresh = 0;
       let all = 0;
       for (const [feature, weight] of match.matched) {
@@ -96,7 +95,7 @@ function ambiguityDiscounts(matches: readonly PhraseMatch[]): Map<PhraseMatch, n
       .sort()
       .join(' ');
   const shares = new Map<PhraseMatch, number>();
-  for (const alike of groupBy(matches, informativeFeatures).values()) {
+  for (const alike of Map.groupBy(matches, informativeFeatures).values()) {
     const rivals = new Set(alike.map(({ subject }) => subject)).size - 1;
     for (const match of alike) shares.set(match, 1 / (1 + SHARED_COST * rivals));
   }

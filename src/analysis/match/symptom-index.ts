@@ -1,6 +1,6 @@
 import type { PatternEntry } from '#catalog/patterns/pattern-schema';
 import type { OrdinaryEntry } from '#catalog/patterns/word-schema';
-import { append, maxBy, tally } from '#common/collections';
+import { maxBy, tally } from '#common/collections';
 import { increment, sum, sumBy } from '#common/counting';
 import { type Passage, readText, type WordUnit } from './read-text.ts';
 import type { Vocabulary } from './vocabulary.ts';
@@ -118,7 +118,7 @@ export class SymptomIndex {
     this.#phrases.push({ subject, text, name, units, weights, total });
     for (const [at, unit] of units.entries()) {
       for (const feature of unit.features) {
-        append(this.#postings, feature, { phrase: index, unit: at });
+        this.#postings.getOrInsert(feature, []).push({ phrase: index, unit: at });
       }
     }
   }

@@ -1,5 +1,5 @@
 import type { Catalog } from '#catalog/patterns/catalog';
-import { append, tally } from '#common/collections';
+import { tally } from '#common/collections';
 import { increment, sum } from '#common/counting';
 import { readText } from './read-text.ts';
 import { stem, type Vocabulary } from './vocabulary.ts';
@@ -108,7 +108,7 @@ export function countTerms(
 ): TermCounts {
   const distinctions = new Map<string, string[]>();
   for (const { confusable } of patterns.values())
-    for (const { pattern, tell } of confusable) append(distinctions, pattern, tell);
+    for (const { pattern, tell } of confusable) distinctions.getOrInsert(pattern, []).push(tell);
   const descriptions = new Map<string, readonly string[]>();
   const accounts = new Map<string, readonly string[]>();
   for (const [id, entry] of patterns) {
@@ -118,9 +118,9 @@ export function countTerms(
     descriptions.set(id, [...sentences, ...verify, ...titles, ...(distinctions.get(id) ?? [])]);
     accounts.set(id, entry.accounts);
   }
-  for (const { id, summary, symptoms, accounts: own } of ordinary) {
+  for (const { id, summary, symptoms, accounts: topicAccounts } of ordinary) {
     descriptions.set(id, [summary, ...symptoms]);
-    accounts.set(id, own);
+    accounts.set(id, topicAccounts);
   }
   const count = ([id, texts]: [string, readonly string[]]): SubjectTerms => {
     const counts = tally(texts.flatMap((text) => [...extractTerms(text, vocabulary)]));
@@ -134,10 +134,10 @@ function extractTerms(text: string, vocabulary: Vocabulary): Set<string> {
   const words = new Set<string>();
   let last = '';
   for (const [word] of text.toLowerCase().matchAll(/\p{L}+/gu)) {
-    const own = stem(word);
-    words.add(own);
-    if (last !== '' && last !== own) words.add(`${last} ${own}`);
-    last = own;
+    const wordStem = stem(word);
+    words.add(wordStem);
+    if (last !== '' && last !== wordStem) words.add(`${last} ${wordStem}`);
+    last = wordStem;
   }
   for (const { units } of readText(text, vocabulary)) {
     let before: readonly string[] = [];

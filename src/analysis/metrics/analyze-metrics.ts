@@ -1,6 +1,6 @@
 /** The analysis behind `analyze_metrics`: runs each step and assembles the answer. */
 
-import { groupBy, maxBy, memoize, soleItem } from '#common/collections';
+import { maxBy, memoize, soleItem } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { counted, countedOf } from '#common/plural';
 import { takeTurns } from '#common/take-turns';
@@ -375,7 +375,7 @@ function matchBaseline(
     ({ metric, node }) => JSON.stringify([metric, node]),
     ({ metric, group }) => JSON.stringify([metric, group]),
   ];
-  const lookups = keys.map((keyOf) => ({ keyOf, index: groupBy(baseline, keyOf) }));
+  const lookups = keys.map((keyOf) => ({ keyOf, index: Map.groupBy(baseline, keyOf) }));
   const matches = new Map<MetricSignal, MetricSignal>();
   for (const signal of signals) {
     const match = lookups
@@ -419,7 +419,7 @@ function summarize(signals: readonly MetricSignal[], searched: readonly Subject[
   const series = signals.map((signal) => signal.series);
   const dated = series.filter(({ clock }) => clock === 'epoch');
   const compared = searched.find(({ baseline }) => baseline !== undefined);
-  const own = searched.length > 0 ? 'the rest of each series' : undefined;
+  const selfBaseline = searched.length > 0 ? 'the rest of each series' : undefined;
   return {
     series: series.length,
     points: sumBy(series, ({ points }) => points),
@@ -428,6 +428,6 @@ function summarize(signals: readonly MetricSignal[], searched: readonly Subject[
       ? compared.isContinuous
         ? 'the points before the time in question'
         : 'the baseline files'
-      : own,
+      : selfBaseline,
   };
 }

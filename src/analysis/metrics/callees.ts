@@ -1,7 +1,7 @@
 /** Where no calls are known, infers from traffic which services a waiting one calls. */
 
 import { mean, sampleCorrelation } from 'simple-statistics';
-import { firstOfEach, groupBy } from '#common/collections';
+import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { serviceOf } from '#telemetry/series/series';
 import type { MetricSignal } from '#telemetry/series/signal';
@@ -21,13 +21,13 @@ function findCallees(
   signals: readonly MetricSignal[],
 ): { signal: MetricSignal; r: number }[] {
   const traffic = signals.filter(({ role, values }) => role === 'traffic' && values.length >= POINTS.min);
-  const services = groupBy(traffic, ({ series }) => serviceOf(series));
-  const own = new Map(
+  const services = Map.groupBy(traffic, ({ series }) => serviceOf(series));
+  const callerSignals = new Map(
     services.get(serviceOf(caller.series))?.map((signal) => [signal.series.metric, signal]),
   );
   services.delete(serviceOf(caller.series));
   const correlate = (signal: MetricSignal): number[] => {
-    const mine = own.get(signal.series.metric);
+    const mine = callerSignals.get(signal.series.metric);
     if (mine === undefined) return [];
     const times = [...mine.times.subarray(-POINTS.max)];
     const changesOf = (measured: MetricSignal): number[] =>
@@ -58,7 +58,7 @@ export function calleeRows(
   const waiting = new Set(waits.flatMap(([, { service, harm }]) => (2 * harm >= most ? service : [])));
   const isSlowItself = ({ measure, service, harm }: Difference): boolean =>
     measure === 'time' && !waiting.has(service) && harm > 0.75 * most;
-  if ([...rows.values()].some(isSlowItself)) return [];
+  if (rows.values().some(isSlowItself)) return [];
   const callers = firstOfEach(waits, ([, { service }]) => service).slice(
     0,
     Math.min(MAX_CALLERS, waiting.size),
@@ -71,11 +71,11 @@ export function calleeRows(
       return isCaller || (known.length > 0 && !known.includes(service)) ? [] : { row, service, r };
     });
   });
-  return [...groupBy(guesses, ({ service }) => service)].flatMap(([service, own]): Difference | [] => {
-    const [first] = own;
+  return [...Map.groupBy(guesses, ({ service }) => service)].flatMap(([service, serviceGuesses]): Difference | [] => {
+    const [first] = serviceGuesses;
     if (first === undefined) return [];
-    const harm = (first.row.harm * sumBy(own, ({ r }) => Math.sqrt(r))) / callers.length;
-    const names = own.map(({ row }) => row.service).join(' and ');
+    const harm = (first.row.harm * sumBy(serviceGuesses, ({ r }) => Math.sqrt(r))) / callers.length;
+    const names = serviceGuesses.map(({ row }) => row.service).join(' and ');
     const why = `the slow calls of ${names} may go here, since their traffic moves together (r ${twoDecimals(first.r)})`;
     return { ...first.row, component: service, service, harm, scope: 'other-end', why };
   });

@@ -1,6 +1,5 @@
 /** Percentiles by series, node and group, and nodes that stand out from their peers. */
 
-import { groupBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { limitFor, MIN_FACTOR } from '#common/statistics/change-test';
 import {
@@ -106,7 +105,7 @@ function metricOf(signal: MetricSignal): string {
  */
 export function groupRows(subjects: readonly Subject[], outliers: readonly Outlier[]): (() => GroupRow)[] {
   const outlierOf = new Map(outliers.map((outlier) => [outlier.signal, outlier]));
-  const metrics = groupBy(subjects, ({ signal }) => `${metricOf(signal)} ${unitOf(signal)}`);
+  const metrics = Map.groupBy(subjects, ({ signal }) => `${metricOf(signal)} ${unitOf(signal)}`);
   const rows: { rank: number; build: () => GroupRow }[] = [];
   for (const [order, members] of [...metrics.values()].filter((all) => all.length > 1).entries()) {
     const hasOutlier = members.some(({ signal }) => outlierOf.has(signal));
@@ -130,12 +129,12 @@ export function groupRows(subjects: readonly Subject[], outliers: readonly Outli
       rows.push({ rank: outlier ? -2 : hasOutlier && level === 'overall' ? -1 : order + place, build });
     };
     add('overall', undefined, members, 0);
-    const groups = [...groupBy(members, ({ signal }) => signal.series.group)].filter(
+    const groups = [...Map.groupBy(members, ({ signal }) => signal.series.group)].filter(
       ([name, part]) => name !== undefined && part.some(({ signal }) => signal.series.node !== name),
     );
     for (const [i, [name, part]] of groups.entries()) add('group', name, part, 1 + i);
     // A node with one series repeats the row of that series, so it comes last.
-    const nodes = [...groupBy(members, ({ signal }) => signal.series.node)].filter(
+    const nodes = [...Map.groupBy(members, ({ signal }) => signal.series.node)].filter(
       ([name]) => name !== undefined,
     );
     for (const [i, [name, part]] of nodes.entries())
@@ -153,7 +152,7 @@ export function findOutliers(subjects: readonly Subject[]): Outlier[] {
     ({ signal, window }) => window.values.length > 0 && isComparable(signal),
   );
   const families = [
-    ...groupBy(comparable, ({ signal }) => `${peerKey(signal.series)} ${unitOf(signal)}`).values(),
+    ...Map.groupBy(comparable, ({ signal }) => `${peerKey(signal.series)} ${unitOf(signal)}`).values(),
   ].filter(({ length }) => length > 1);
   return families.flatMap((family) => outlierAmong(family, families.length) ?? []);
 }

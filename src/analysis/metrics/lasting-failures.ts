@@ -1,6 +1,5 @@
 /** Requests that fail from the first point on. No change shows them, nor do peers that fail too or omit their zeros. */
 
-import { groupBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import { median } from '#common/statistics/quantile';
@@ -22,11 +21,11 @@ const SUCCESS = /succe(?:ss|eded)|availability|^up$/i;
 export function lastingFailures(subjects: readonly Subject[], told: ReadonlySet<MetricSignal>): Difference[] {
   const measured = subjects.filter(({ window }) => window.values.length > 0);
   const idle = new Set(
-    [...groupBy(measured.filter(isOfRequests), nodeOf)].flatMap(([node, own]) =>
-      own.every(({ window }) => window.sorted.at(-1) === 0) ? [node] : [],
+    [...Map.groupBy(measured.filter(isOfRequests), nodeOf)].flatMap(([node, nodeSignals]) =>
+      nodeSignals.every(({ window }) => window.sorted.at(-1) === 0) ? [node] : [],
     ),
   );
-  return [...groupBy(measured, ({ signal }) => signal.series.metric).values()]
+  return [...Map.groupBy(measured, ({ signal }) => signal.series.metric).values()]
     .flatMap((same) => [...failedCounts(same), ...failedShares(same.filter((one) => !idle.has(nodeOf(one))))])
     .filter(([{ signal }]) => !told.has(signal))
     .map(([{ signal }, why]) => ({
@@ -49,9 +48,9 @@ function failedCounts(same: readonly Subject[]): [Subject, string][] {
   const isFailed = ({ signal: { role, series } }: Subject): boolean =>
     role === 'errors' && roleOf(series.metric) !== 'errors';
   if (!same.some(isFailed)) return [];
-  const nodes = [...groupBy(same, nodeOf).values()].map((own) => {
-    const failed = own.filter(isFailed).sort((a, b) => levelOf(b) - levelOf(a));
-    return { worst: failed[0], share: sumBy(failed, levelOf) / sumBy(own, levelOf) };
+  const nodes = [...Map.groupBy(same, nodeOf).values()].map((nodeSignals) => {
+    const failed = nodeSignals.filter(isFailed).sort((a, b) => levelOf(b) - levelOf(a));
+    return { worst: failed[0], share: sumBy(failed, levelOf) / sumBy(nodeSignals, levelOf) };
   });
   // An export of nothing but errors may be the answer to a query for them.
   if (same.every(isFailed)) return [];

@@ -1,7 +1,7 @@
 /** The rows of the table that metrics give: each change in the harmful direction, sized by its harm. */
 
 import { mean } from 'simple-statistics';
-import { groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import {
   countsRequests,
   fullScaleOf,
@@ -45,7 +45,7 @@ export function anomalyRows(
   signals: readonly MetricSignal[],
 ): Map<Anomaly, Difference> {
   const reachOf = reaches(anomalies, signals);
-  const byService = groupBy(signals, ({ series }) => serviceOf(series));
+  const byService = Map.groupBy(signals, ({ series }) => serviceOf(series));
   return new Map(
     anomalies.flatMap((anomaly): [Anomaly, Difference][] => {
       const { signal, change, start, end, isSignificant, isOld, precedents = 0 } = anomaly;
@@ -114,7 +114,7 @@ function reaches(
   anomalies: readonly Anomaly[],
   signals: readonly MetricSignal[],
 ): (anomaly: Anomaly) => number {
-  const counts = groupBy(
+  const counts = Map.groupBy(
     signals.filter(
       ({ role, series, values }) => role === 'traffic' && countsRequests(series.metric) && values.length > 0,
     ),
@@ -124,9 +124,9 @@ function reaches(
   const busiest = Math.max(1e-9, ...[...counts.keys()].map(rateOf));
   const addedBy = ({ signal, before, during = before }: Anomaly): number =>
     (during - before) * rateOf(signal.series.node);
-  const byMetric = groupBy(anomalies, ({ signal }) => signal.series.metric);
+  const byMetric = Map.groupBy(anomalies, ({ signal }) => signal.series.metric);
   const most = memoize((metric: string) => Math.max(...(byMetric.get(metric) ?? []).map(addedBy)));
-  const traffic = groupBy(
+  const traffic = Map.groupBy(
     signals.filter(({ role }) => role === 'traffic'),
     ({ series }) => series.metric,
   );
@@ -156,14 +156,14 @@ function readGap(
   ofService: readonly MetricSignal[],
 ): Impact | undefined {
   const { node, metric } = signal.series;
-  const own = ofService.filter(({ series }) => series.node === node);
+  const ofNode = ofService.filter(({ series }) => series.node === node);
   const isReplaced =
     end === undefined &&
     ofService.some(
       ({ series, times }) => series.metric === metric && (times[0] ?? 0) > (signal.times[0] ?? start),
     );
   const isSilent =
-    2 * (1 + sharedWith.length) > own.length && sharedWith.every(({ series }) => series.node === node);
+    2 * (1 + sharedWith.length) > ofNode.length && sharedWith.every(({ series }) => series.node === node);
   return isSilent && !isReplaced ? { measure: 'uptime', harm: score, scope: 'own' } : undefined;
 }
 

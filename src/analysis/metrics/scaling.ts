@@ -7,7 +7,7 @@ import {
   weightedMean,
 } from 'simple-statistics';
 import { countBelow } from '#common/binary-search';
-import { append, groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { counted } from '#common/plural';
 import { median } from '#common/statistics/quantile';
 import { normalScore } from '#common/statistics/robust';
@@ -71,7 +71,7 @@ function curvesBySeries(
     ({ series }) => series.file,
     ({ series }) => series.clock,
   ];
-  const lookups = keys.map((keyOf) => ({ keyOf, sizesOf: groupBy(sizes, keyOf) }));
+  const lookups = keys.map((keyOf) => ({ keyOf, sizesOf: Map.groupBy(sizes, keyOf) }));
   const isSize = new Set(sizes);
   const pairs = signals.flatMap((signal) => {
     const size = lookups.map(({ keyOf, sizesOf }) => sizesOf.get(keyOf(signal))?.[0]).find(Boolean);
@@ -85,7 +85,7 @@ function curvesBySeries(
     measure: () => pairByTime(signal, size.recorded, time),
   }));
   // With one run per file or label, each series has one size, and the series of a metric form the curve.
-  const runs = groupBy(
+  const runs = Map.groupBy(
     curves.filter(({ isOneSize }) => isOneSize),
     ({ signals }) => signals[0]?.series.metric ?? '',
   );
@@ -94,7 +94,7 @@ function curvesBySeries(
     signals: parts.flatMap((part) => part.signals),
     measure(): Measurements {
       const all: Measurements = new Map();
-      for (const part of parts) for (const [size, costs] of part.measure()) append(all, size, median(costs));
+      for (const part of parts) for (const [size, costs] of part.measure()) all.getOrInsert(size, []).push(median(costs));
       return all;
     },
   }));
@@ -113,7 +113,7 @@ function pairByTime(signal: MetricSignal, size: Points, time: TimeWindow): Measu
     const next = countBelow(size.times, at);
     const latest = size.times[next] === at ? next : next - 1;
     const age = at - (size.times[latest] ?? -Infinity);
-    if (age === 0 || age < tolerance) append(measurements, size.values[latest] ?? 0, values[i] ?? 0);
+    if (age === 0 || age < tolerance) measurements.getOrInsert(size.values[latest] ?? 0, []).push(values[i] ?? 0);
   }
   return measurements;
 }
@@ -127,10 +127,10 @@ function curvesByLabel(signals: readonly MetricSignal[], scaleBy: string, time: 
     const name = `${signal.series.metric}${others.length > 0 ? `{${others.sort().join(',')}}` : ''}`;
     return Number.isFinite(size) ? [{ signal, size, name }] : [];
   });
-  const byName = groupBy(labeled, ({ name }) => name);
+  const byName = Map.groupBy(labeled, ({ name }) => name);
   // If the other labels change with the size, as the name of a run does, they do not tell curves apart.
-  const isSplit = [...byName.values()].every((parts) => parts.length === 1);
-  const curves = isSplit ? groupBy(labeled, ({ signal }) => signal.series.metric) : byName;
+  const isSplit = byName.values().every((parts) => parts.length === 1);
+  const curves = isSplit ? Map.groupBy(labeled, ({ signal }) => signal.series.metric) : byName;
   return [...curves].map(([name, parts]) => ({
     name,
     signals: parts.map(({ signal }) => signal),
@@ -138,7 +138,7 @@ function curvesByLabel(signals: readonly MetricSignal[], scaleBy: string, time: 
       const measurements: Measurements = new Map();
       for (const { signal, size } of parts) {
         const { values } = within(signal, signal, time);
-        if (values.length > 0) append(measurements, size, median(values));
+        if (values.length > 0) measurements.getOrInsert(size, []).push(median(values));
       }
       return measurements;
     },
@@ -267,7 +267,7 @@ export function fitModels(
 /** The median cost at each size. Neighboring sizes are merged if there are very many. */
 function toPoints(measurements: Measurements): Point[] {
   const sizes = [...measurements].filter(([size]) => size > 0).sort(([a], [b]) => a - b);
-  const bins = groupBy(sizes, (_, i) => Math.floor(i / Math.ceil(sizes.length / MAX_SIZES)));
+  const bins = Map.groupBy(sizes, (_, i) => Math.floor(i / Math.ceil(sizes.length / MAX_SIZES)));
   const points = [...bins.values()].map((bin) => ({
     size: median(bin.map(([size]) => size)),
     cost: median(bin.map(([, costs]) => median(costs))),

@@ -1,6 +1,6 @@
 /** The changes of state in the time in question, one for each thing that has states, and the cells that tell of a failure. */
 
-import { distinct, firstOfEach, groupBy } from '#common/collections';
+import { distinct, firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { listAndCount } from '#common/shorten';
@@ -35,7 +35,7 @@ export interface StateChange {
 export function findStateChanges(all: readonly State[], window: TimeWindow): StateChange[] {
   const asked = all.map((state) => within(state, window));
   const subjectOf = ({ node, of }: State): string => distinct([node ?? [], of].flat()).join(' ');
-  const subjects = groupBy(
+  const subjects = Map.groupBy(
     asked.filter(({ kind, values }) => !kind && values.length > 1),
     subjectOf,
   );
@@ -52,9 +52,9 @@ export function findStateChanges(all: readonly State[], window: TimeWindow): Sta
       : [];
   });
   return [...subjects]
-    .flatMap(([subject, own]): StateChange | [] => {
-      own.sort((a, b) => harmOf(b) - harmOf(a) || a.name.length - b.name.length);
-      const [state, ...others] = firstOfEach(own, ({ values }) =>
+    .flatMap(([subject, subjectStates]): StateChange | [] => {
+      subjectStates.sort((a, b) => harmOf(b) - harmOf(a) || a.name.length - b.name.length);
+      const [state, ...others] = firstOfEach(subjectStates, ({ values }) =>
         values.map(({ value, time }, i) => `${value} ${i && time}`).join(),
       );
       const [first, last] = [state?.values[1], state?.values.at(-1)];
@@ -101,7 +101,7 @@ export function describeStates({ states }: StateChange, at?: (timeMs: number) =>
       at && state.clock === 'epoch' ? at(time) : formatTime(time, state);
     const [first, last] = [state.values[0], state.values.at(-1)];
     if (first && last && state.kind === 'report') {
-      const [count, isVaried] = [state.values.length, state.values.some((own) => own.value !== first.value)];
+      const [count, isVaried] = [state.values.length, state.values.some((held) => held.value !== first.value)];
       const times = count > 1 ? `${count} times from ${when(first)} to` : 'at';
       return `${quoteLine(name)} ${isVaried ? 'like ' : ''}"${quoteLine(first.value, MAX_REPORT_CHARS)}" ${times} ${when(last)}`;
     }
@@ -111,15 +111,15 @@ export function describeStates({ states }: StateChange, at?: (timeMs: number) =>
       const others = peers.length > 0 ? `, against ${words} on ${counted(peers.length, 'other node')}` : '';
       return `${quoteLine(name)} ${wordOf(first)} from its first value at ${when(first)}${others}`;
     }
-    const steps = state.values.map((own, step) =>
-      step === 0 ? wordOf(own) : `${wordOf(own)} at ${when(own)}`,
+    const steps = state.values.map((held, step) =>
+      step === 0 ? wordOf(held) : `${wordOf(held)} at ${when(held)}`,
     );
     const further = steps.length - 1 - SHOWN.changes;
     const rest = further > 0 ? `, and ${counted(further, 'more change')}, last to ${steps.at(-1)}` : '';
     const failures = firstOfEach(state.values, ({ value }) => value)
-      .filter((own) => harmOfValue(state.name, own.value) > 0 && own.value !== last?.value)
-      .filter((own) => !state.values.slice(0, SHOWN.changes + 1).includes(own));
-    const between = listAndCount(failures, SHOWN.changes, (own) => `${wordOf(own)} at ${when(own)}`);
+      .filter((held) => harmOfValue(state.name, held.value) > 0 && held.value !== last?.value)
+      .filter((held) => !state.values.slice(0, SHOWN.changes + 1).includes(held));
+    const between = listAndCount(failures, SHOWN.changes, (held) => `${wordOf(held)} at ${when(held)}`);
     return `${quoteLine(name)} ${steps.slice(0, SHOWN.changes + 1).join(', then ')}${rest}${failures.length > 0 ? ` (in between ${between})` : ''}`;
   };
   const further = states.length - SHOWN.columns;

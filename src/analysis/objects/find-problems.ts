@@ -1,6 +1,6 @@
 /** Runs the checks, links the problems that explain each other, and folds those with one reason. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { andMore } from '#common/shorten';
 import type { ApiObject } from '#formats/objects/api-object';
 import { unboundClaim } from './checks/claims.ts';
@@ -71,7 +71,7 @@ export interface Fault extends Problem {
  */
 export function findFaults(scene: Scene, matters: (problem: Problem) => boolean): Fault[] {
   const problems = CHECKS.flatMap((check) => check(scene)).filter(matters);
-  const folded = [...groupBy(problems, (entry) => reasonOf(entry, scene)).values()].flatMap((members) =>
+  const folded = [...Map.groupBy(problems, (entry) => reasonOf(entry, scene)).values()].flatMap((members) =>
     members[0] ? { ...members[0], members } : [],
   );
   const depthOf = ({ depth }: Problem): number => DEPTHS.indexOf(depth);
@@ -171,7 +171,7 @@ function culpritsOf(members: readonly Problem[], { cluster, map }: Scene): strin
   };
   const whole = new Set(
     [
-      ...groupBy(
+      ...Map.groupBy(
         cluster.pods.filter((pod) => pods.has(pod)),
         cluster.ownerOf,
       ),

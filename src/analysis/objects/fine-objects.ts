@@ -1,6 +1,5 @@
 /** Counts the objects that were checked and have no fault. */
 
-import { groupBy } from '#common/collections';
 import { counted } from '#common/plural';
 import type { ApiObject } from '#formats/objects/api-object';
 import { type Cluster, WORKLOADS } from '#telemetry/system/objects/cluster';
@@ -36,7 +35,7 @@ export function describeFine(cluster: Cluster, faults: readonly Fault[]): string
     );
   };
   const counts = [
-    ...groupBy(
+    ...Map.groupBy(
       observed.filter((object) => !idle.has(object)),
       ({ kind }) => NOUNS[kind] ?? kind,
     ),

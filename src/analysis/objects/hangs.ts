@@ -1,6 +1,6 @@
 /** Folds the threads of a dump, and finds who waits for whom: cycles, and queues behind a lock. */
 
-import { distinct, groupBy, maxBy, tally } from '#common/collections';
+import { distinct, maxBy, tally } from '#common/collections';
 import { duration } from '#common/format-numbers';
 import { counted, plural } from '#common/plural';
 import { listAndCount } from '#common/shorten';
@@ -65,9 +65,9 @@ export function describeGroup(group: ThreadGroup, dump: Dump): string {
 
 /** `42 threads (40 idle, 2 running)`. */
 export function countStates(dumps: readonly Dump[]): string {
-  return [...groupBy(dumps, ({ noun }) => noun)]
-    .map(([noun, own]) => {
-      const states = own.flatMap(({ threads }) => threads.map(({ state }) => state));
+  return [...Map.groupBy(dumps, ({ noun }) => noun)]
+    .map(([noun, groups]) => {
+      const states = groups.flatMap(({ threads }) => threads.map(({ state }) => state));
       const counts = [...tally(states)]
         .sort((a, b) => b[1] - a[1])
         .map(([state, count]) => `${count} ${state}`);
@@ -133,7 +133,7 @@ export function findHang(dump: Dump): Hang | undefined {
 
 /** The largest first. */
 function groupsOf(threads: readonly Thread[], keyOf: (thread: Thread) => unknown): ThreadGroup[] {
-  return [...groupBy(threads, keyOf).values()]
+  return [...Map.groupBy(threads, keyOf).values()]
     .flatMap(([first, ...rest]): ThreadGroup[] => (first ? [[first, ...rest]] : []))
     .sort((a, b) => b.length - a.length);
 }

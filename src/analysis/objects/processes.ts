@@ -1,6 +1,5 @@
 /** Assigns dumps to the processes that they show, and makes faults of their hangs. */
 
-import { groupBy } from '#common/collections';
 import { type Dump, fileName } from '#telemetry/system/dumps/dump';
 import type { Fault } from './find-problems.ts';
 import { findHang, flawOf } from './hangs.ts';
@@ -24,9 +23,9 @@ export function processesOf(
   dumps: readonly Dump[],
   writerOf: (file: string) => string | undefined,
 ): DumpedProcess[] {
-  const byWriter = groupBy(dumps, ({ place, label, noun }) => [place.file, label, noun].join('\n'));
-  const processes = [...byWriter.values()].flatMap((own): DumpedProcess | [] => {
-    const judged = own.map((dump) => ({ dump, hang: findHang(dump) }));
+  const byWriter = Map.groupBy(dumps, ({ place, label, noun }) => [place.file, label, noun].join('\n'));
+  const processes = [...byWriter.values()].flatMap((writerDumps): DumpedProcess | [] => {
+    const judged = writerDumps.map((dump) => ({ dump, hang: findHang(dump) }));
     const chosen = judged.findLast(({ hang }) => hang) ?? judged.at(-1);
     if (chosen === undefined) return [];
     const { dump, hang } = chosen;
@@ -45,7 +44,7 @@ export function processesOf(
     return {
       name,
       dump,
-      dumpCount: own.length,
+      dumpCount: writerDumps.length,
       fault: problem && { ...problem, members: [problem], cause: undefined },
     };
   });

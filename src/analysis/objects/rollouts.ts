@@ -1,6 +1,6 @@
 /** What the last rollout of each workload changed in its pod template, and which of its ConfigMaps were edited. */
 
-import { distinct, groupBy, maxBy } from '#common/collections';
+import { distinct, maxBy } from '#common/collections';
 import { isObject, membersOf } from '#common/json';
 import { maskCommandLine, maskSetting } from '#common/safety/mask-settings';
 import { listAndCount, truncateText } from '#common/shorten';
@@ -30,8 +30,8 @@ export function rolloutsOf(cluster: Cluster): Rollout[] {
   const revisions = cluster
     .all('ReplicaSet', 'ControllerRevision')
     .filter((candidate) => candidate.spec?.template && revisionOf(candidate) > 0);
-  const released = [...groupBy(revisions, cluster.ownerOf)].flatMap(([object, own]): Rollout | [] => {
-    const [after, before] = own.toSorted((a, b) => revisionOf(b) - revisionOf(a));
+  const released = [...Map.groupBy(revisions, cluster.ownerOf)].flatMap(([object, objectRevisions]): Rollout | [] => {
+    const [after, before] = objectRevisions.toSorted((a, b) => revisionOf(b) - revisionOf(a));
     if (!after || !before || after.form !== before.form) return [];
     const changes = differences(fieldsOf(before), fieldsOf(after));
     const [first] = changes;
@@ -56,7 +56,7 @@ function editedConfigMaps(cluster: Cluster): Rollout[] {
     );
     return timeMs !== undefined && timeMs > (cluster.createdMs(object) ?? Infinity) ? { object, timeMs } : [];
   });
-  const uses = groupBy(
+  const uses = Map.groupBy(
     edited.length === 0 ? [] : cluster.all('Pod').flatMap(referencesOf),
     ({ kind, user, name }) => cluster.get(kind, user.metadata.namespace, name),
   );
@@ -114,10 +114,10 @@ function differences(
     const shared = old && value && path.endsWith('.image') && old.slice(0, old.lastIndexOf('/') + 1);
     const show = (text: string | undefined): string => {
       if (text === undefined) return 'none';
-      const own = shared && value.startsWith(shared) ? text.slice(shared.length) : text;
+      const remainder = shared && value.startsWith(shared) ? text.slice(shared.length) : text;
       // Other fields that mention a secret only name it.
       const name = /\.env\.([^.]{1,200})$/.exec(path)?.[1] ?? '';
-      return truncateText(maskSetting(name, own), VALUE_CHARS);
+      return truncateText(maskSetting(name, remainder), VALUE_CHARS);
     };
     return { text: `${path} ${show(old)} -> ${show(value)}`, value: value && show(value) };
   });

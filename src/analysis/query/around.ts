@@ -1,7 +1,6 @@
 /** Shows whole lines around one line of any text file under the paths. */
 
 import { partitionPoint } from '#common/binary-search';
-import { groupBy } from '#common/collections';
 import type { RunContext } from '#common/run-context';
 import { cleanName } from '#common/safety/clean-text';
 import { MAX_QUOTE_CHARS, quoteLine } from '#common/safety/quote-line';
@@ -48,7 +47,7 @@ export async function queryAround(
   const { texts, reached, problem } = await readLinesAround(log, windows, context);
   // The line numbers of a document count its records.
   if (file?.pipeline.context.isDocument) texts.clear();
-  const starts = groupBy(
+  const starts = Map.groupBy(
     file === undefined ? [] : rowsIn(access, file, windows),
     (row) => table.line[row] ?? 0,
   );
@@ -141,7 +140,7 @@ function linesOfNodes(
 function findFile({ root, files, others, skipped }: Inputs, wanted: string): LogFile {
   const name = wanted.replace(/\\/g, '/').replace(/^\.\//, '');
   const entries = [...files.map((file) => ({ ...file, file, reason: '' })), ...others, ...skipped];
-  const all = [...groupBy(entries, ({ path }) => path).values()].flatMap((same) => same[0] ?? []);
+  const all = [...Map.groupBy(entries, ({ path }) => path).values()].flatMap((same) => same[0] ?? []);
   const exact = all.filter(
     (file) => file.name === name || file.path === wanted || cleanName(file.name) === wanted,
   );

@@ -1,6 +1,5 @@
 /** Refers queries for logs to the tools of spans and metrics. */
 
-import { groupBy } from '#common/collections';
 import { plural } from '#common/plural';
 import { listAndCount } from '#common/shorten';
 import { UserError } from '#common/user-error';
@@ -32,7 +31,7 @@ export function otherFileWarnings(others: readonly OtherFile[]): string[] {
 }
 
 function byKind(others: readonly OtherFile[]): [OtherKind, OtherFile[]][] {
-  return [...groupBy(others, ({ kind }) => kind)];
+  return [...Map.groupBy(others, ({ kind }) => kind)];
 }
 
 function pathsToPass(files: readonly OtherFile[], given: readonly string[]): string[] {

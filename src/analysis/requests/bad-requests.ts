@@ -1,6 +1,6 @@
 /** Finds the periods in which requests began to fail or to be slow, where that arose, and for whom. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
 import {
   findShareRises,
@@ -99,10 +99,10 @@ export function findBadRequests(
   hasTime: () => boolean = () => true,
 ): BadRequests[] {
   const operations = [...byOperation.values()];
-  const services = [...groupBy(byOperation, ([{ service }]) => service).values()]
+  const services = [...Map.groupBy(byOperation, ([{ service }]) => service).values()]
     .filter(({ length }) => length > 1)
-    .map((own) => own.flatMap(([, requests]) => requests).sort(inOrder));
-  const isReduced = operations.some((own) => hasExamples(own) || isSampled(own));
+    .map((group) => group.flatMap(([, requests]) => requests).sort(inOrder));
+  const isReduced = operations.some((operation) => hasExamples(operation) || isSampled(operation));
   const told = new Set<Request>();
   const found: { hit: Hit; change: BadRequests; twins: Hit[] }[] = [];
   const search = (family: readonly MarkedSeries[]): void => {
@@ -176,8 +176,8 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
     const failed = all.filter(
       (request) => request.outcome === test.problem && request.error !== undefined && !told.has(request),
     );
-    for (const own of groupBy(failed, kindOf).values()) {
-      const counted = own.filter((request) => members.has(request));
+    for (const sameKind of Map.groupBy(failed, kindOf).values()) {
+      const counted = sameKind.filter((request) => members.has(request));
       const unit = unitOf(counted, all);
       const inside = countOf(counted.filter((request) => isIn(hit, request))) / unit;
       const outside = countOf(counted) / unit - inside;
@@ -185,8 +185,8 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
         inside > 0 &&
         inside * (1 - exposure) >= MIN_FACTOR * outside * exposure &&
         (outside === 0 || likelihoodRatio(inside, outside, exposure) >= limitFor(FAMILIES));
-      const belongs = hasRisen && (test.isMixed ? own.some(test.originOf) : areAlike(own[0], example));
-      for (const request of own) {
+      const belongs = hasRisen && (test.isMixed ? sameKind.some(test.originOf) : areAlike(sameKind[0], example));
+      for (const request of sameKind) {
         if (belongs) origins.set(request, request);
         else if (test.isMixed) origins.delete(request);
       }
@@ -241,9 +241,9 @@ function stillHolds(whole: Hit, told: ReadonlySet<Request>, tried: number): bool
     logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) / unitOfShare(bad, hit) < limitFor(tried)
   )
     return false;
-  const expected = sumBy(groupBy(hit.tested, ({ operation }) => operation).values(), (requests) => {
-    const own = sharesOf(requests, hit);
-    return own.during.all * shareOf(own.usual.all > 0 ? own.usual : usual);
+  const expected = sumBy(Map.groupBy(hit.tested, ({ operation }) => operation).values(), (requests) => {
+    const hitShares = sharesOf(requests, hit);
+    return hitShares.during.all * shareOf(hitShares.usual.all > 0 ? hitShares.usual : usual);
   });
   return during.bad >= MIN_FACTOR * expected;
 }
@@ -294,8 +294,8 @@ function describe(hit: Hit): BadRequests | undefined {
   const [first, ...later] = members.flatMap((request) => test.originOf(request) ?? []);
   if (first === undefined) return undefined;
   const period = { ...hit, startMs: members[0]?.timeMs ?? 0, endMs: members.at(-1)?.timeMs ?? 0 };
-  const own = sharesOf(segment, period);
-  if (shareOf(own.during) < MIN_FACTOR * shareOf(own.usual)) return undefined;
+  const segmentShares = sharesOf(segment, period);
+  if (shareOf(segmentShares.during) < MIN_FACTOR * shareOf(segmentShares.usual)) return undefined;
   const unit = unitOf([...bad], all);
   const isRiseIn = (requests: readonly Request[]): boolean => {
     const earlier = requests.filter(({ timeMs, trace }) => timeMs < period.startMs || trace.isBaseline);
@@ -318,7 +318,7 @@ function describe(hit: Hit): BadRequests | undefined {
     bad,
     startMs: period.startMs,
     endMs: period.endMs,
-    isOngoing: !hasEnded && afterward * shareOf(own.during) < MISSED_AT_RECOVERY * unitOf(members),
+    isOngoing: !hasEnded && afterward * shareOf(segmentShares.during) < MISSED_AT_RECOVERY * unitOf(members),
     ...sharesOf(all, period),
     hasHistory: isRiseIn(segment) || isRiseIn(all),
     factor: test.factor,

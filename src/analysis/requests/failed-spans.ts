@@ -1,6 +1,5 @@
 /** The kinds of failed spans, however rare. An error that is only passed up a trace is told once, where it arose. */
 
-import { append, groupBy } from '#common/collections';
 import { lengthOf } from '#common/interval';
 import { MIN_FACTOR } from '#common/statistics/change-test';
 import { shapeOf } from '#formats/logs/templates/shape';
@@ -44,7 +43,7 @@ export function findFailedSpans({ requests, span }: RequestSurvey): FailedSpans[
     const source = request.children.find((child) => child.outcome === 'failed' && repeats(request, child));
     const teller = (source && tellers.get(source)) ?? request;
     tellers.set(request, teller);
-    if (teller !== request) append(echoes, teller, request);
+    if (teller !== request) echoes.getOrInsert(teller, []).push(request);
   }
   const depths = new Map<Request | undefined, number>();
   for (const request of failed.length > 0 ? requests : [])
@@ -53,18 +52,18 @@ export function findFailedSpans({ requests, span }: RequestSurvey): FailedSpans[
     countOf(requests.filter(({ parent, trace }) => !parent && trace.isBaseline === isBaseline)),
   );
   const told = failed.filter((request) => tellers.get(request) === request).sort(inOrder);
-  const kinds = [...groupBy(told, kindOfSpan).values()].flatMap((all): FailedSpans | [] => {
-    const own = all.filter(({ trace }) => !trace.isBaseline);
-    const [first, ...later] = own;
+  const kinds = [...Map.groupBy(told, kindOfSpan).values()].flatMap((all): FailedSpans | [] => {
+    const current = all.filter(({ trace }) => !trace.isBaseline);
+    const [first, ...later] = current;
     if (first === undefined) return [];
-    const usual = countOf(all) - countOf(own);
-    const isUsual = usual > 0 && countOf(own) * usualTraces <= MIN_FACTOR * usual * traces;
-    const isSteady = usualTraces === 0 && isScattered(own, lengthOf(span));
+    const usual = countOf(all) - countOf(current);
+    const isUsual = usual > 0 && countOf(current) * usualTraces <= MIN_FACTOR * usual * traces;
+    const isSteady = usualTraces === 0 && isScattered(current, lengthOf(span));
     return {
       spans: [first, ...later],
-      example: largestFirst(own, peerNamedBy)[0]?.[1][0] ?? first,
-      isOrigin: own.some(({ error }) => error !== undefined),
-      passedTo: own.flatMap((request) => echoes.get(request) ?? []),
+      example: largestFirst(current, peerNamedBy)[0]?.[1][0] ?? first,
+      isOrigin: current.some(({ error }) => error !== undefined),
+      passedTo: current.flatMap((request) => echoes.get(request) ?? []),
       behavior: isUsual ? 'usual' : isSteady ? 'steady' : 'new',
     };
   });

@@ -50,8 +50,7 @@ export class OperationTable {
   #named(service: string, given: string): Operation {
     const names = this.#names(service);
     const name = names.has(given) || names.size < MAX_NAMES ? given : 'other operations';
-    const operation = names.get(name) ?? { service, name };
-    names.set(name, operation);
+    const operation = names.getOrInsertComputed(name, () => ({ service, name }));
     return operation;
   }
 }

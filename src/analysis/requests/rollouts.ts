@@ -1,6 +1,5 @@
 /** The releases that began to serve requests, from the versions that the requests carry. */
 
-import { groupBy } from '#common/collections';
 import { limitFor } from '#common/statistics/change-test';
 import type { Attribute } from '#telemetry/requests/attributes';
 import { inOrder, type Request } from '#telemetry/requests/request';
@@ -17,20 +16,20 @@ export interface Rollout {
 
 /** A version is new if too many requests without it precede it for its later share. */
 export function findRollouts(requests: readonly Request[]): Rollout[] {
-  const services = groupBy(
+  const services = Map.groupBy(
     requests.filter((request) => !request.trace.isBaseline && versionOf(request)),
     ({ operation }) => operation.service,
   );
   return [...services.values()].flatMap((all) => {
-    const versions = groupBy(all.sort(inOrder), versionOf);
-    return [...versions].flatMap(([version, own]): Rollout | [] => {
-      const [first] = own;
+    const versions = Map.groupBy(all.sort(inOrder), versionOf);
+    return [...versions].flatMap(([version, versionRequests]): Rollout | [] => {
+      const [first] = versionRequests;
       if (first === undefined || version === undefined) return [];
-      const [from, to] = [all.indexOf(first), all.lastIndexOf(own.at(-1) ?? first) + 1];
+      const [from, to] = [all.indexOf(first), all.lastIndexOf(versionRequests.at(-1) ?? first) + 1];
       // A few requests that happen to be close give no share, so one more gap is assumed.
-      const share = (own.length - 1) / (to - from + 1);
+      const share = (versionRequests.length - 1) / (to - from + 1);
       const isAbsentFrom = (count: number): boolean =>
-        -own.length * Math.log(1 - count / (count + to - from)) >= limitFor(services.size * versions.size) &&
+        -versionRequests.length * Math.log(1 - count / (count + to - from)) >= limitFor(services.size * versions.size) &&
         count * share >= limitFor(services.size);
       const [previous] = largestFirst(all.slice(0, from), versionOf)[0] ?? [];
       if (previous === undefined || !isAbsentFrom(from)) return [];
@@ -38,7 +37,7 @@ export function findRollouts(requests: readonly Request[]): Rollout[] {
         first,
         version,
         previous: previous.value,
-        count: countOf(own),
+        count: countOf(versionRequests),
       };
     });
   });

@@ -1,6 +1,6 @@
 /** The series in which requests are tested: the bad ones out of all, by operation, by service, and inside common values. */
 
-import { append, firstOfEach, groupBy, maxBy, memoize } from '#common/collections';
+import { firstOfEach, maxBy, memoize } from '#common/collections';
 import { increment, sumBy } from '#common/counting';
 import { median } from '#common/statistics/quantile';
 import { shapeOf } from '#formats/logs/templates/shape';
@@ -102,15 +102,15 @@ export function kindOf({ error = '', status }: Request): string {
 /** One test for each text with which requests fail, and for all errors with one status: of each operation, and of all. */
 export function errorTests(requests: readonly Request[]): Test[] {
   const bad = requests.filter(({ error }) => error !== undefined);
-  return [...groupBy(bad, ({ outcome, status }) => `${outcome} ${status}`).values()].flatMap((same) => {
-    const kinds = groupBy(same, kindOf);
-    const operations = [...groupBy(same, ({ operation }) => operation).values()];
+  return [...Map.groupBy(bad, ({ outcome, status }) => `${outcome} ${status}`).values()].flatMap((same) => {
+    const kinds = Map.groupBy(same, kindOf);
+    const operations = [...Map.groupBy(same, ({ operation }) => operation).values()];
     const mixed = (operations.length > 1 ? [...operations, same] : operations).filter(
-      (own) => new Set(own.map(kindOf)).size > 1,
+      (group) => new Set(group.map(kindOf)).size > 1,
     );
     const problem = same[0]?.outcome === 'failed' ? 'failed' : 'rejected';
-    return [...kinds.values(), ...mixed].flatMap((own, i): Test | [] =>
-      own.length < MIN_BAD ? [] : { problem, isMixed: i >= kinds.size, originOf: among(own) },
+    return [...kinds.values(), ...mixed].flatMap((group, i): Test | [] =>
+      group.length < MIN_BAD ? [] : { problem, isMixed: i >= kinds.size, originOf: among(group) },
     );
   });
 }
@@ -146,9 +146,9 @@ export function waitingTests(entries: readonly Request[], usual: Usual): Test[] 
     const spender = entry.parent === undefined && isSlow(entry, FACTORS[0]) ? spenderOf(entry, usual) : entry;
     return spender === entry ? [] : [[entry, spender] as const];
   });
-  return [...groupBy(spenders, ([, { operation }]) => operation).values()].flatMap((own) =>
+  return [...Map.groupBy(spenders, ([, { operation }]) => operation).values()].flatMap((group) =>
     FACTORS.flatMap((factor): Test | [] => {
-      const origins = new Map(own.filter(([entry]) => isSlow(entry, factor)));
+      const origins = new Map(group.filter(([entry]) => isSlow(entry, factor)));
       return origins.size < MIN_BAD
         ? []
         : { problem: 'slow', factor, originOf: (entry) => origins.get(entry) };
@@ -178,14 +178,14 @@ export function callTests(requests: readonly Request[], usual: Usual): Test[] {
   for (const visit of visits)
     for (const { operation, isPoolWait } of stepsIn(visit)) {
       if (isPoolWait) continue;
-      const own = counts.get(operation) ?? new Map<Request, number>();
-      counts.set(operation, own.set(visit, (own.get(visit) ?? 0) + 1));
+      const perRequest = counts.get(operation) ?? new Map<Request, number>();
+      counts.set(operation, perRequest.set(visit, (perRequest.get(visit) ?? 0) + 1));
     }
   const usualOf = usualAmong(requests);
-  const found = [...counts].flatMap(([called, own]) => {
-    const of = (visit: Request): number => own.get(visit) ?? 0;
-    const amount = { name: called.name, usual: 2 * own.size < requests.length ? 0 : usualOf(of), of };
-    return [...own].flatMap(([visit, count]) => {
+  const found = [...counts].flatMap(([called, perRequest]) => {
+    const of = (visit: Request): number => perRequest.get(visit) ?? 0;
+    const amount = { name: called.name, usual: 2 * perRequest.size < requests.length ? 0 : usualOf(of), of };
+    return [...perRequest].flatMap(([visit, count]) => {
       const extra = count - amount.usual;
       const extraMs = extra * (usual(called).durationMs || 0);
       const isMany = extra > Math.max(1, amount.usual);
@@ -198,8 +198,8 @@ export function callTests(requests: readonly Request[], usual: Usual): Test[] {
     found.sort((a, b) => b.extraMs - a.extraMs),
     ({ visit }) => visit,
   );
-  return [...groupBy(costliest, ({ amount }) => amount)].map(([amount, own]): Test => {
-    const bad = own.map(({ visit }) => visit);
+  return [...Map.groupBy(costliest, ({ amount }) => amount)].map(([amount, sameAmount]): Test => {
+    const bad = sameAmount.map(({ visit }) => visit);
     const originOf = among(bad);
     if (median(bad.map(amount.of)) > 1 || !beginsAtOnce(positionsWhere(requests, amount.of)))
       return { problem: 'calls', amount, originOf };
@@ -289,7 +289,7 @@ export function segmentSeries(wholes: readonly MarkedSeries[]): MarkedSeries[] {
       for (const attributes of segmentsOf(request))
         for (const attribute of attributes) increment(counts, attribute);
     for (const [attribute, count] of counts)
-      if (count >= least && !isOutcome(attribute)) append(wanted, attribute, { test, isBad });
+      if (count >= least && !isOutcome(attribute)) wanted.getOrInsert(attribute, []).push({ test, isBad });
   }
   // Many attributes name the same process, or the same route.
   const seen = new Set<string>();

@@ -1,6 +1,5 @@
 /** All tests on a set of traces. */
 
-import { groupBy } from '#common/collections';
 import type { Period } from '#common/interval';
 import { median } from '#common/statistics/quantile';
 import { inOrder, type Operation, type Request, type Trace } from '#telemetry/requests/request';
@@ -33,11 +32,11 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
   const requests = traces.flatMap((trace) => trace.requests);
   const span = spanOf(requests.flatMap(({ timeMs, trace }) => (trace.isBaseline ? [] : timeMs)));
   const cut = cutOff(requests, span);
-  const byOperation = groupBy(
+  const byOperation = Map.groupBy(
     cut.size > 0 ? requests.filter(({ trace }) => !cut.has(trace)) : requests,
     ({ operation }) => operation,
   );
-  for (const own of byOperation.values()) own.sort(inOrder);
+  for (const operationRequests of byOperation.values()) operationRequests.sort(inOrder);
   const usual = usualDurations(byOperation);
   return {
     requests,

@@ -1,6 +1,6 @@
 /** The one ranking. A suspect is abnormal, and nothing that it calls explains that. */
 
-import { distinct, firstOfEach, groupBy, maxBy, memoize, soleItem } from '#common/collections';
+import { distinct, firstOfEach, maxBy, memoize, soleItem } from '#common/collections';
 import { type Interval, overlap } from '#common/interval';
 import type { SystemMap } from '#telemetry/system/map';
 import type { Difference, Measurement } from './difference.ts';
@@ -173,8 +173,8 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
   const before = new Map(rows.map((weighed) => [weighed, weighed.weight]));
   for (const weighed of rows) weighed.weight *= 1 - (1 - KEPT.explained) * explained(weighed);
   const explainers = new Set<Weighed>();
-  for (const [effect, own] of causes) {
-    const best = maxBy(own, ({ cause, share }) => share * (1 - explained(cause)) * (before.get(cause) ?? 0));
+  for (const [effect, effectCauses] of causes) {
+    const best = maxBy(effectCauses, ({ cause, share }) => share * (1 - explained(cause)) * (before.get(cause) ?? 0));
     if (best === undefined || explained(effect) < 0.5) continue;
     const moved = (before.get(effect) ?? 0) * best.share * (1 - explained(best.cause));
     best.cause.weight = Math.max(best.cause.weight, moved);
@@ -219,10 +219,10 @@ function weighCircumstances(rows: readonly Weighed[], explainers: ReadonlySet<We
 
 /** The rows of each service. Findings and objects name their own components, which stay apart. */
 function byComponent<Row extends Measurement>(rows: readonly Weighed<Row>[]): Weighed<Row>[][] {
-  return [...groupBy(rows, ({ row }) => row.service).values()].flatMap((own) => {
-    const stated = distinct(own.flatMap(({ row }) => (row.measure === 'state' ? row.component : [])));
+  return [...Map.groupBy(rows, ({ row }) => row.service).values()].flatMap((serviceRows) => {
+    const stated = distinct(serviceRows.flatMap(({ row }) => (row.measure === 'state' ? row.component : [])));
     return [
-      ...groupBy(own, ({ row }) => (stated.includes(row.component) ? row.component : stated[0])).values(),
+      ...Map.groupBy(serviceRows, ({ row }) => (stated.includes(row.component) ? row.component : stated[0])).values(),
     ];
   });
 }
@@ -275,8 +275,8 @@ function withSharedHost<Row extends Measurement>(
     (period?.startMs ?? 0) <= startMs + Math.max(SLACK_MS, (lastMs - startMs) / 3);
   const hosted = abnormal.filter((suspect) => hostOf(suspect) === host && isTimely(suspect));
   if (!first || !host || hosted.length < 2 || hosted.length < 0.75 * abnormal.length) return [...suspects];
-  const own = suspects.find(({ component }) => component === host);
-  if (topology.shareOn(host) ** (hosted.length - 1) > HOST_CHANCE[own ? 'abnormal' : 'alone'])
+  const hostSuspect = suspects.find(({ component }) => component === host);
+  if (topology.shareOn(host) ** (hosted.length - 1) > HOST_CHANCE[hostSuspect ? 'abnormal' : 'alone'])
     return [...suspects];
   const names = hosted.map(({ service }) => service);
   const why = `it runs ${hosted.length} of the ${abnormal.length} abnormal services: ${names.slice(0, 5).join(', ')}`;
@@ -286,10 +286,10 @@ function withSharedHost<Row extends Measurement>(
     score: suspects[0]?.score ?? first.score,
     reasons: [
       { ...first.reasons[0], component: host, service: host, why },
-      ...(own?.reasons ?? []),
+      ...(hostSuspect?.reasons ?? []),
       ...first.reasons,
     ],
     suffering: distinct(names, ...hosted.map(({ suffering }) => suffering)),
   };
-  return [shared, ...suspects.filter((suspect) => suspect !== own)];
+  return [shared, ...suspects.filter((suspect) => suspect !== hostSuspect)];
 }

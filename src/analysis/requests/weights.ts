@@ -3,7 +3,6 @@
  * other requests, each function gives the plain count or quantile.
  */
 
-import { groupBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { Period } from '#common/interval';
 import type { Cell } from '#common/statistics/change-test';
@@ -77,7 +76,7 @@ export function largestFirst<Key>(
   requests: readonly Request[],
   keyOf: (request: Request) => Key,
 ): [Key, Request[]][] {
-  return Array.from(groupBy(requests, keyOf), (group) => ({ group, count: countOf(group[1]) }))
+  return Array.from(Map.groupBy(requests, keyOf), (group) => ({ group, count: countOf(group[1]) }))
     .sort((a, b) => b.count - a.count)
     .map(({ group }) => group);
 }
@@ -87,8 +86,8 @@ export function binsOf(requests: readonly Request[], { startMs, endMs }: Period,
   const bins = Array.from({ length: parts }, () => ({ from: Infinity, to: -Infinity, count: 0 }));
   const widthMs = Math.ceil((endMs - startMs + 1) / parts);
   for (const request of requests) {
-    const own = request.standsFor ?? { startMs: request.timeMs, endMs: request.timeMs };
-    const [from, to] = [own.startMs - startMs, own.endMs - startMs];
+    const covered = request.standsFor ?? { startMs: request.timeMs, endMs: request.timeMs };
+    const [from, to] = [covered.startMs - startMs, covered.endMs - startMs];
     for (let i = Math.max(0, Math.floor(from / widthMs)); i < parts && i * widthMs <= to; i++) {
       const part = { from: Math.max(from, i * widthMs), to: Math.min(to, (i + 1) * widthMs - 1) };
       const bin = bins[i];

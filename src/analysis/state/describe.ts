@@ -1,6 +1,5 @@
 /** Puts differences and the result of a comparison into words. */
 
-import { append } from '#common/collections';
 import { counted, plural } from '#common/plural';
 import { MAX_QUOTE_CHARS, quoteLine } from '#common/safety/quote-line';
 import type { DifferenceRow, ValueRow } from './answer-schema.ts';
@@ -37,7 +36,7 @@ export function describeDifference(
   const { path, relation, behind, sides, caveat } = difference;
   const scope = caveat === 'version-only' ? undefined : difference.scope;
   const byValue = new Map<Value | undefined, number[]>();
-  for (const { node, value } of sides) append(byValue, value, node);
+  for (const { node, value } of sides) byValue.getOrInsert(value, []).push(node);
   const holders = [...byValue].sort(([, a], [, b]) => b.length - a.length);
   const versionsOf = (members: readonly number[]): string[] => [
     ...new Set(members.flatMap((node) => (scope?.versions[node] ? formatVersion(scope.versions[node]) : []))),

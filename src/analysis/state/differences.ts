@@ -141,7 +141,7 @@ function scopeOf(sides: readonly NodeValue[], { path, scope }: WalkPosition): Ve
     if (isMapping(value) && !found.has(value)) found.set(value, findVersion(value));
     versions[node] = value === undefined ? undefined : found.get(value);
   }
-  const origins = [...found.keys()].some(findOrigin) ? originsOf(sides) : undefined;
+  const origins = found.keys().some(findOrigin) ? originsOf(sides) : undefined;
   return origins || versions.some((version) => version !== undefined)
     ? new VersionScope(path, versions, scope, origins)
     : scope;
@@ -150,8 +150,8 @@ function scopeOf(sides: readonly NodeValue[], { path, scope }: WalkPosition): Ve
 function* visitObjects(sides: readonly NodeValue[], place: WalkPosition): Differences {
   const { path } = place;
   const scope = scopeOf(sides, place);
-  const own = scope !== place.scope && scope !== undefined && areComparable(sides, scope) ? scope : undefined;
-  const skipped = [...place.skipped, ...versionPaths(own)];
+  const innerScope = scope !== place.scope && scope !== undefined && areComparable(sides, scope) ? scope : undefined;
+  const skipped = [...place.skipped, ...versionPaths(innerScope)];
   const isUnrelated = sides.some(({ node }) => scope?.areUnrelated(sides[0]?.node ?? 0, node));
   const isEntry =
     path.length > 0 &&
@@ -176,7 +176,7 @@ function* visitObjects(sides: readonly NodeValue[], place: WalkPosition): Differ
     else yield* visit(members, { path: [...path, name], scope, skipped: below });
   }
   if (fields.length > 0) yield entryDifference(sides, fields, { ...place, scope });
-  if (own !== undefined) yield* versionDifference(sides, own);
+  if (innerScope !== undefined) yield* versionDifference(sides, innerScope);
 }
 
 /** Whether all nodes have versions of one kind in the same fields. Otherwise those fields are compared as data. */
@@ -229,7 +229,7 @@ function project(sides: readonly NodeValue[], select: (value: Value | undefined)
   return sides.map(({ node, value }) => {
     if (!results.has(value)) {
       const part = select(value);
-      results.set(value, [...results.values()].find((other) => isEqual(part, other)) ?? part);
+      results.set(value, results.values().find((other) => isEqual(part, other)) ?? part);
     }
     return { node, value: results.get(value) };
   });
@@ -260,10 +260,10 @@ function* versionDifference(sides: readonly NodeValue[], scope: VersionScope): D
     return { node, value: same };
   });
   const parts = project(values, (node) => {
-    const own = scope.versions[Number(node)]?.fields ?? [];
-    return own.length === 1
-      ? (own[0]?.value ?? null)
-      : Object.fromEntries(own.map(({ name, value }) => [name, value]));
+    const nodeFields = scope.versions[Number(node)]?.fields ?? [];
+    return nodeFields.length === 1
+      ? (nodeFields[0]?.value ?? null)
+      : Object.fromEntries(nodeFields.map(({ name, value }) => [name, value]));
   });
   const lags = (a: number, b: number): boolean => {
     const [mine, theirs] = [scope.versions[a]?.reading, scope.versions[b]?.reading];

@@ -182,6 +182,6 @@ export class SnapshotColumns {
 
   /** Whether a column that was removed from a snapshot is data after all. The files must then be read again. */
   tookData(snapshots: readonly StateSnapshot[]): boolean {
-    return snapshots.some(({ columns }) => [...columns.keys()].some((name) => this.#data.has(name)));
+    return snapshots.some(({ columns }) => columns.keys().some((name) => this.#data.has(name)));
   }
 }

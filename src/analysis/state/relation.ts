@@ -157,12 +157,12 @@ function weighMissing(
       : nearestOrder(holder.node, lacking.node, scope);
   if (around.order === 'before' || around.order === 'after') return around;
   if (isTombstone(holder.value)) return { order: lag, caveat: 'tombstone' };
-  const own = scope?.versions[lacking.node] === undefined ? scope?.versions[holder.node] : undefined;
-  if (own === undefined) return around;
+  const holderVersion = scope?.versions[lacking.node] === undefined ? scope?.versions[holder.node] : undefined;
+  if (holderVersion === undefined) return around;
   if (around.order === undefined) return { order: lag, scope, caveat: 'never-seen' };
   // Of two concurrent snapshots, one whose clock does not cover the entry has yet to receive it.
   const seen = around.order === 'concurrent' ? around.scope?.versions[lacking.node] : undefined;
-  const order = seen?.reading.kind === 'vector' ? compareVersions(seen, own) : undefined;
+  const order = seen?.reading.kind === 'vector' ? compareVersions(seen, holderVersion) : undefined;
   return order === 'before' || order === 'concurrent' ? { order: lag, scope } : around;
 }
 

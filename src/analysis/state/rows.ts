@@ -136,8 +136,8 @@ function idOf(row: Fields, key: readonly string[]): string {
 }
 
 function idPart(row: Fields, name: string): string | undefined {
-  const own = row[name];
-  if (typeof own === 'string') return own || undefined;
+  const cell = row[name];
+  if (typeof cell === 'string') return cell || undefined;
   let value = memberOf(row, name);
   if (value === undefined && name.includes('.'))
     value = name.split('.').reduce<Value | undefined>(memberOf, row);

@@ -35,8 +35,8 @@ export function enter(outer: Surroundings, step: PathStep): Surroundings {
     };
   }
   const name = typeof step === 'string' ? step : step.id;
-  const own = parents.flatMap((parent) => memberOf(parent, 'kind') ?? []);
-  const kinds = own.length > 0 ? own : outer.kinds;
+  const parentKinds = parents.flatMap((parent) => memberOf(parent, 'kind') ?? []);
+  const kinds = parentKinds.length > 0 ? parentKinds : outer.kinds;
   const labels = (PAIR_VALUE.test(name) ? parents.filter(isFields) : []).flatMap((pair) =>
     Object.entries(pair).flatMap(([key, label]) =>
       PAIR_NAME.test(key) && typeof label === 'string' ? label : [],

@@ -71,7 +71,7 @@ export class DifferenceTally {
   /** The nodes that agree in everything, largest group first. */
   groups(): number[][] {
     const groups = [...new Set(this.#groups)].map((group) =>
-      this.#groups.flatMap((own, node) => (own === group ? node : [])),
+      this.#groups.flatMap((nodeGroup, node) => (nodeGroup === group ? node : [])),
     );
     return groups.sort((a, b) => b.length - a.length);
   }

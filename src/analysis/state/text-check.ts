@@ -45,8 +45,7 @@ export async function findTextDifference(
       if (!(error instanceof MalformedSnapshot)) throw error;
       return `${file.name} could not be read a second time, and may differ`;
     }
-    const first = firsts.get(file.format) ?? words;
-    firsts.set(file.format, first);
+    const first = firsts.getOrInsert(file.format, words);
     if (words.frame !== first.frame || words.sums.some((sum, i) => sum !== first.sums[i]))
       return `${locate(first, words)} and ${locate(words, first)} differ`;
   }
@@ -96,6 +95,6 @@ function forEachWord(text: string, onWord: (hash: number, line: number, isQuoted
 
 /** A file, with the first line known to have a word that the other file lacks. */
 function locate({ file, lines }: Words, other: Words): string {
-  const [line] = lines.filter((own, i) => own > 0 && other.lines[i] === 0).sort();
+  const [line] = lines.filter((lineNumber, i) => lineNumber > 0 && other.lines[i] === 0).sort();
   return line === undefined ? file : `${file} (line ${line})`;
 }

@@ -1,4 +1,4 @@
-import { firstOfEach, groupBy } from '#common/collections';
+import { firstOfEach } from '#common/collections';
 import { highestFirst, sumBy } from '#common/counting';
 import { duration } from '#common/format-numbers';
 import { counted } from '#common/plural';
@@ -69,7 +69,7 @@ function errorOrigins(tree: TraceTree): TraceAnomaly[] {
     return `${nameOf(node)} failed${where}; none of its child spans failed`;
   };
   const propagated = failed.length - origins.length;
-  const groups = groupBy(origins, (node) => `${summarize(node)}\n${node.span.message}`);
+  const groups = Map.groupBy(origins, (node) => `${summarize(node)}\n${node.span.message}`);
   return [...groups.values()].flatMap((group, i): TraceAnomaly | [] => {
     const [first] = group;
     if (first === undefined) return [];
@@ -170,7 +170,7 @@ function outsideParent(node: SpanNode): TraceAnomaly | undefined {
 /** Repeated operations under one parent: retries, N+1 calls and fan-outs. */
 function repeatedCalls(parent: SpanNode): TraceAnomaly[] {
   if (parent.children.length < 2) return [];
-  return [...groupBy(parent.children, nameOf).values()].flatMap(
+  return [...Map.groupBy(parent.children, nameOf).values()].flatMap(
     (calls) => classifyRepeats(parent, calls) ?? [],
   );
 }

@@ -39,8 +39,7 @@ export class SkewMeter {
   }
 
   #addBounds(key: string, low: number, high: number): void {
-    const bounds = this.#pairs.get(key) ?? { calls: 0, low, high, lowest: low, estimates: new Reservoir() };
-    this.#pairs.set(key, bounds);
+    const bounds = this.#pairs.getOrInsertComputed(key, () => ({ calls: 0, low, high, lowest: low, estimates: new Reservoir() }));
     bounds.calls += 1;
     bounds.low = Math.max(bounds.low, low);
     bounds.high = Math.min(bounds.high, high);

@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { increment, sumBy } from '#common/counting';
 import { durationUs, isAsyncChild, type SpanNode, type TraceTree } from '#telemetry/spans/tree';
 import type { Bottleneck } from './answer-schema.ts';
@@ -79,7 +78,7 @@ export function findBottlenecks(tree: TraceTree, path: readonly PathSection[]): 
   const totalUs = Math.max(1, sumBy(path, durationUs));
   const replay = createReplay(tree, path);
   const actualUs = replay(() => false);
-  return [...groupBy(path, ({ node }) => `${node.span.service}\n${node.span.operation}`).values()]
+  return [...Map.groupBy(path, ({ node }) => `${node.span.service}\n${node.span.operation}`).values()]
     .flatMap((sections) =>
       sections[0] ? { span: sections[0].node.span, us: sumBy(sections, durationUs) } : [],
     )

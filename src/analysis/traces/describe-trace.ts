@@ -1,4 +1,4 @@
-import { groupBy, tally } from '#common/collections';
+import { tally } from '#common/collections';
 import { highestFirst, sumBy } from '#common/counting';
 import { quoteLine } from '#common/safety/quote-line';
 import { median } from '#common/statistics/quantile';
@@ -151,7 +151,7 @@ function spanRow(node: SpanNode, shiftUs = Number.NaN): SpanRow {
 
 function skewByService(shifts: ReadonlyMap<SpanNode, number>): { service: string; skew_ms: number }[] {
   return Array.from(
-    groupBy(shifts, ([{ span }]) => span.service),
+    Map.groupBy(shifts, ([{ span }]) => span.service),
     ([service, moved]) => ({
       service,
       skew_ms: median(moved.map(([, us]) => -us / 1000)),

@@ -3,7 +3,6 @@
  * to be drawn, so all its spans stand for few (Horvitz and Thompson 1952), and failed traces do not distort the rest.
  */
 
-import { append } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { Request } from '#telemetry/requests/request';
 import type { Span } from '#telemetry/spans/span';
@@ -24,7 +23,7 @@ export class ExampleWeights {
       if (details?.stratum === undefined) return undefined;
       const { kind, part: period, count, startMs, endMs, isDrawn } = details.stratum;
       const part = { kind, startMs, endMs, count: isDrawn ? oneIn : 1 };
-      if (count > 0) append(this.#strata, `${kind} ${period} ${count}`, { total: count, part });
+      if (count > 0) this.#strata.getOrInsert(`${kind} ${period} ${count}`, []).push({ total: count, part });
       else this.#uncounted.push({ part, counted });
       if (count > 0) counted.push(part);
       return part;

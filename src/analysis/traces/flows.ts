@@ -85,15 +85,14 @@ export class FlowCounter {
   /** Counts a message, and returns its edge. */
   #count(from: string, to: string): EdgeTotals {
     const key = `${from}\n${to}`;
-    const edge = this.#edges.get(key) ?? {
+    const edge = this.#edges.getOrInsertComputed(key, () => ({
       from,
       to,
       count: 0,
       errors: 0,
       ms: new Reservoir(),
       deliveries: [],
-    };
-    this.#edges.set(key, edge);
+    }));
     edge.count += 1;
     return edge;
   }

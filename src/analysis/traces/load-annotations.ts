@@ -1,4 +1,4 @@
-import { groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { JsonObject } from '#common/json';
 import { counted } from '#common/plural';
@@ -79,7 +79,7 @@ class Collector implements SpanInspector {
   #mayHaveParts = false;
 
   constructor(spans: readonly Span[]) {
-    this.#wanted = groupBy(spans, spanKey);
+    this.#wanted = Map.groupBy(spans, spanKey);
     this.#count = spans.length;
   }
 
@@ -151,14 +151,14 @@ export function matchLogRecords(
   records: readonly TraceRecord[],
 ): { record: TraceRecord; span: Span | undefined }[] {
   const traces = new Set(spans.map(({ traceId }) => normalizeId(traceId)));
-  const own = records.filter(({ traceId }) => traces.has(traceId));
-  if (own.length === 0) return [];
-  const byId = groupBy(spans, spanKey);
-  const inferred = groupBy(
+  const ofTraces = records.filter(({ traceId }) => traces.has(traceId));
+  if (ofTraces.length === 0) return [];
+  const byId = Map.groupBy(spans, spanKey);
+  const inferred = Map.groupBy(
     spans.filter(({ fromLog }) => fromLog),
     ({ traceId, service }) => `${normalizeId(traceId)} ${service}`,
   );
-  return own.map((record) => {
+  return ofTraces.map((record) => {
     const timeUs = Math.round(record.timeMs * 1000);
     const candidates =
       record.spanId === undefined

@@ -1,6 +1,6 @@
 /** The attributes, events and log lines of the spans that explain one trace, as an answer shows them. */
 
-import { firstOfEach, groupBy } from '#common/collections';
+import { firstOfEach } from '#common/collections';
 import { highestFirst } from '#common/counting';
 import { truncateText } from '#common/shorten';
 import { leadingRows } from '#common/size/choose-rows';
@@ -74,7 +74,7 @@ export function detailSpans(
   };
   const seen = new Set<string>();
   const eventsOf = (span: Span, { events }: Annotations): EventRow[] => {
-    const alike = groupBy(events, ({ name, attributes }) => JSON.stringify([name, attributes]));
+    const alike = Map.groupBy(events, ({ name, attributes }) => JSON.stringify([name, attributes]));
     const rows = [...alike].flatMap(([key, group]): EventRow[] => {
       const [first] = group;
       if (first === undefined || (seen.has(key) && first.attributes.length > 0)) return [];
@@ -90,31 +90,31 @@ export function detailSpans(
     );
   };
   const found = chosen.flatMap((node) => {
-    const own = annotations.get(node.span);
-    return own ? { node, own, events: eventsOf(node.span, own), position: tree.nodes.indexOf(node) } : [];
+    const spanAnnotations = annotations.get(node.span);
+    return spanAnnotations ? { node, spanAnnotations, events: eventsOf(node.span, spanAnnotations), position: tree.nodes.indexOf(node) } : [];
   });
   const inherited = new Map<SpanNode, ReadonlyMap<string, string>>();
   const resources = new Map<string, ReadonlyMap<string, string>>();
   const rows: SpanDetailsRow[] = [];
-  for (const { node, own, events } of found.sort((a, b) => a.position - b.position)) {
+  for (const { node, spanAnnotations, events } of found.sort((a, b) => a.position - b.position)) {
     const { span } = node;
     let above = node.parent;
     while (above !== undefined && !inherited.has(above)) above = above.parent;
     const [fromAbove, fromService] = [above && inherited.get(above), resources.get(span.service)];
-    const fresh = shorten(own.attributes)
+    const fresh = shorten(spanAnnotations.attributes)
       .filter(
         ([key, value]) => fromAbove?.get(key) !== value && !(key === 'error' && value === `${span.error}`),
       )
       .sort(([a], [b]) => Number(OUTCOME.test(b)) - Number(OUTCOME.test(a)));
     const attributes = fit(fresh, partBytes);
     inherited.set(node, new Map([...(fromAbove ?? []), ...attributes]));
-    const process = identify(own.resource, span.service);
+    const process = identify(spanAnnotations.resource, span.service);
     const resource = fit(
       process.filter(([key, value]) => fromService?.get(key) !== value),
       partBytes / 2,
     );
     resources.set(span.service, new Map(process));
-    omitted += own.omitted;
+    omitted += spanAnnotations.omitted;
     if (attributes.length + events.length + resource.length === 0) continue;
     rows.push({
       span_id: span.spanId,
@@ -130,7 +130,7 @@ export function detailSpans(
 
 /** One short value for each key. A stack trace gives way to its summary. */
 function shorten(attributes: readonly Attribute[]): Attribute[] {
-  const byKey = groupBy(
+  const byKey = Map.groupBy(
     attributes.filter(([key, value]) => value !== '' && !REDUNDANT.test(key)),
     ([key]) => key,
   );
@@ -160,7 +160,7 @@ export function listLogs(
 ): { items: LogRow[]; priority: number[]; total: number } {
   const spans = nodes.map(({ span }) => span);
   const matched = matchLogRecords(spans, records).sort((a, b) => a.record.timeMs - b.record.timeMs || 0);
-  const alike = groupBy(
+  const alike = Map.groupBy(
     matched,
     ({ record, span }) => `${record.service}\n${span?.spanId}\n${record.message}`,
   );

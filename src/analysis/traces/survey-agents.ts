@@ -2,7 +2,6 @@
 
 import type { z } from 'zod';
 import type { agentFields, RowOf } from '#common/answer-fields';
-import { append } from '#common/collections';
 import { increment } from '#common/counting';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
@@ -83,11 +82,10 @@ export class AgentSurvey {
     if (outer !== undefined && outer.row.depth >= MAX_DEPTH) return outer;
     const siblings = outer?.children ?? this.#roots;
     const place = outer ? { parent: outer.row.agent, depth: outer.row.depth + 1 } : { depth: 0 };
-    const node = siblings.get(agent) ?? {
+    const node = siblings.getOrInsertComputed(agent, () => ({
       row: { agent, ...place, runs: 0, model_calls: 0, tool_calls: 0, input_tokens: 0, output_tokens: 0 },
       children: new Map(),
-    };
-    siblings.set(agent, node);
+    }));
     return node;
   }
 
@@ -119,9 +117,8 @@ export class AgentSurvey {
         for (const ended of [run, HANDOFFS]) endStreak(ended);
       if (!isComparable) continue;
       seen.add(key);
-      const streak = streaks.get(owner) ?? new Map<string, AgentSpan[]>();
-      streaks.set(owner, streak);
-      append(streak, key, span);
+      const streak = streaks.getOrInsertComputed(owner, () => new Map<string, AgentSpan[]>());
+      streak.getOrInsert(key, []).push(span);
     }
     for (const run of [...streaks.keys()]) endStreak(run);
   }

@@ -1,4 +1,3 @@
-import { append } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { median } from '#common/statistics/quantile';
 import type { TimeRange } from '#formats/logs/times/parse-time';
@@ -74,7 +73,7 @@ export function surveyTraces(
     flows?.add(tree);
     counters.graph?.add(tree);
     summaries.push(summary);
-    append(durations, summary.rootOperation, summary.durationUs);
+    durations.getOrInsert(summary.rootOperation, []).push(summary.durationUs);
   }
   const medians = new Map([...durations].map(([rootOperation, list]) => [rootOperation, median(list)]));
   for (const summary of summaries) {

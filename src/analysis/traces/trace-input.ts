@@ -31,7 +31,7 @@ export async function readTraces(
       found = await readLoggedTraces(loaded, spans, logged, context);
     };
     const request = { from: { paths }, timezone };
-    return withTelemetry(request, context, { ...options, deriveSpans }, async (own) => ({ ...own, found }));
+    return withTelemetry(request, context, { ...options, deriveSpans }, async (telemetry) => ({ ...telemetry, found }));
   };
   const baseline =
     args.baseline_paths &&
@@ -43,8 +43,8 @@ export async function readTraces(
     input.loaded,
     ...(baseline ? [baseline.loaded] : []),
   ]);
-  const [own, ofBaseline] = [kinds, baselineKinds].map((all) => all.map(({ template }) => template));
-  return [describe(input, own), baseline && describe(baseline, ofBaseline)];
+  const [ofRun, ofBaseline] = [kinds, baselineKinds].map((all) => all.map(({ template }) => template));
+  return [describe(input, ofRun), baseline && describe(baseline, ofBaseline)];
 }
 
 function describe(

@@ -55,8 +55,7 @@ export function traceSuspects(
   const lines = sets.flatMap(({ loaded }) =>
     loaded.records.map((record): LoggedLine => {
       const text = loaded.templates[record.form] ?? '';
-      const template = ids.get(text) ?? ids.size;
-      ids.set(text, template);
+      const template = ids.getOrInsert(text, ids.size);
       const spanId = record.spanId && normalizeId(record.spanId);
       return {
         ...record,

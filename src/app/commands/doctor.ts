@@ -86,7 +86,7 @@ function catalogCheck(): DoctorCheck {
   try {
     const { patterns, signals } = loadCatalog();
     let cases = 0;
-    for (const { cases: own } of signals.values()) cases += own.says.length + own.silent.length;
+    for (const { cases: signalCases } of signals.values()) cases += signalCases.says.length + signalCases.silent.length;
     return {
       ok: patterns.size > 0,
       text: `catalog: ${counted(patterns.size, 'failure pattern')}, ${counted(signals.size, 'signal')} with ${counted(cases, 'test case')}`,

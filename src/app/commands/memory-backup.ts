@@ -79,7 +79,7 @@ async function writeExport(path: string, name: string, database: string): Promis
   const isStdout = isSameFile(target, stdout);
   const file = isStdout || (target !== undefined && !target.isFile()) ? undefined : followLinks(path);
   const isDatabase = databaseFiles(database).some(
-    (own) => own === file || isSameFile(target, statIfExists(own)),
+    (candidate) => candidate === file || isSameFile(target, statIfExists(candidate)),
   );
   if (isDatabase || (file !== undefined && target !== undefined && isSqliteFile(file))) {
     throw new UserError(

@@ -2,7 +2,6 @@
 
 import { existsSync } from 'node:fs';
 import { Command, CommanderError, Option } from 'commander';
-import { append } from '#common/collections';
 import { packageVersion } from '#common/package-files';
 import { UserError } from '#common/user-error';
 import type { CommandGroup, CommandInput, CommandSpec, Terminal } from './define-command.ts';
@@ -74,7 +73,7 @@ function declareInput(command: Command, spec: CommandSpec, argv: readonly string
       const isPath =
         given && choices?.includes(given) === false && (!/^\w[\w-]*$/.test(given) || existsSync(given));
       if (isPath) displaced.push(given);
-      append(values, name, (isPath ? undefined : given) ?? choices?.[0] ?? 'true');
+      values.getOrInsert(name, []).push((isPath ? undefined : given) ?? choices?.[0] ?? 'true');
     });
   }
   return () => {

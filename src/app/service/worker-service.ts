@@ -135,7 +135,7 @@ export class WorkerService implements Service {
 
   /** Sends the held calls, unless only canceled calls keep the worker busy. It is then replaced if they do not stop. */
   #dispatch(): void {
-    if (this.#running.size > 0 && [...this.#running.values()].every(({ isCanceled }) => isCanceled)) {
+    if (this.#running.size > 0 && this.#running.values().every(({ isCanceled }) => isCanceled)) {
       this.#grace ??= setTimeout(() => {
         this.#terminate();
         this.#dispatch();

@@ -11,7 +11,7 @@ type WordList = keyof WordsEntry['outcomes'];
 const MAX_WORDS = 3;
 
 const lists = once(
-  () => new Map(Object.entries(loadCatalog().words.outcomes).map(([list, own]) => [list, new Set(own)])),
+  () => new Map(Object.entries(loadCatalog().words.outcomes).map(([list, words]) => [list, new Set(words)])),
 );
 
 /** A name or a value as its words. */

@@ -31,14 +31,13 @@ export class OutputReader {
   ): void {
     const go = runners().find(({ name }) => name === 'go test');
     if (go === undefined) return;
-    const reader = this.#packages.get(Package) ?? new RunnerReader(go);
-    this.#packages.set(Package, reader);
+    const reader = this.#packages.getOrInsertComputed(Package, () => new RunnerReader(go));
     const add = (text: string): void => reader.add({ ...line, texts: [text] });
     if (Action === 'run') add(`=== RUN   ${Test}`);
     else if (typeof Output === 'string') {
       const text = stripEscapes(Output.slice(0, MAX_LINE_CHARS)).trim();
       if (GO_RESULT.test(text)) add('PASS');
-      else for (const own of Test ? [`=== NAME  ${Test}`, text] : [text]) add(own);
+      else for (const outputLine of Test ? [`=== NAME  ${Test}`, text] : [text]) add(outputLine);
     } else if (Action === 'pass' || Action === 'fail' || Action === 'skip') {
       if (Test) add(`--- ${Action.toUpperCase()}: ${Test} (${Elapsed}s)`);
       else if (Action !== 'skip') add(`${Action === 'pass' ? 'ok  ' : 'FAIL'}\t${Package}\t${Elapsed}s`);
@@ -52,7 +51,7 @@ export class OutputReader {
       );
     const known = [
       ...resultsOf(false),
-      ...[...this.#packages.values()].flatMap((own) => own.results() ?? []),
+      ...[...this.#packages.values()].flatMap((packageReader) => packageReader.results() ?? []),
     ];
     const all = known.some(hasTests) ? known : [...known, ...resultsOf(true)];
     return all.filter((results) => hasTests(results) || results.failures.length > 0);

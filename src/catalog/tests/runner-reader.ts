@@ -169,8 +169,8 @@ export class RunnerReader {
     // A runner that streams its output names each test in one way.
     const test =
       this.#open.get(name) ??
-      (this.#runner.streams ? [] : this.#failed.slice(-MAX_SEARCHED)).find((own) =>
-        isSame(testKey(own.name)),
+      (this.#runner.streams ? [] : this.#failed.slice(-MAX_SEARCHED)).find((failed) =>
+        isSame(testKey(failed.name)),
       ) ??
       newTest(name);
     if (name.length > test.name.length) test.name = name;
@@ -260,7 +260,7 @@ export class RunnerReader {
       total = 0,
       passed = Math.max(0, total - failed - skipped),
     } = this.#totals;
-    const countOf = (unit: TestFailure['unit']): number => failures.filter((own) => own.unit === unit).length;
+    const countOf = (unit: TestFailure['unit']): number => failures.filter((failure) => failure.unit === unit).length;
     const counts: Counts = { ...this.#counts, failed: countOf('test'), failedSuites: countOf('suite') };
     if (hasTotals) {
       // Some runners count the failed attempt of a flaky test, and others do not.

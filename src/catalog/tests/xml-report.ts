@@ -65,7 +65,7 @@ export class XmlReportReader {
       start,
       elapsed,
     } = attributes;
-    const [parent, own, { line }] = [this.#path.at(-1), this.#case, this.#parser];
+    const [parent, testCase, { line }] = [this.#path.at(-1), this.#case, this.#parser];
     this.#path.push(element);
     if (!isOutput(element)) this.#ownLines.push(line);
     if (element === 'robot') this.#runner = 'Robot Framework';
@@ -77,40 +77,40 @@ export class XmlReportReader {
       const isEstimated = period !== undefined && timestamp === undefined;
       this.#case = { name: full, line, outcome: 'passed', message: '', output: [], period, isEstimated };
       this.#logged = [];
-    } else if (own && parent === 'kw' && element === 'status' && this.#logged) {
+    } else if (testCase && parent === 'kw' && element === 'status' && this.#logged) {
       // The keyword that fails is the assertion, whose words are the message. The output is what led to it.
-      if (status !== 'FAIL') own.output = [...own.output, ...this.#logged].slice(-OUTPUT_LINES);
+      if (status !== 'FAIL') testCase.output = [...testCase.output, ...this.#logged].slice(-OUTPUT_LINES);
       this.#logged = status === 'FAIL' ? undefined : [];
-    } else if (own && parent === 'testcase') {
-      if (element === 'skipped') own.outcome = 'skipped';
-      if (element === 'flakyFailure' || element === 'flakyError') own.isFlaky = true;
+    } else if (testCase && parent === 'testcase') {
+      if (element === 'skipped') testCase.outcome = 'skipped';
+      if (element === 'flakyFailure' || element === 'flakyError') testCase.isFlaky = true;
       // A test that is yet to be done may fail.
-      if (own.outcome === 'skipped' || (element !== 'failure' && element !== 'error')) return;
-      own.outcome = 'failed';
-      own.type ??= type;
-      own.message ||= linesOf(message ?? '')
+      if (testCase.outcome === 'skipped' || (element !== 'failure' && element !== 'error')) return;
+      testCase.outcome = 'failed';
+      testCase.type ??= type;
+      testCase.message ||= linesOf(message ?? '')
         .slice(0, MESSAGE_LINES)
         .join(' | ');
-    } else if (own && parent === 'test' && element === 'status') {
-      own.outcome = status === 'FAIL' ? 'failed' : status === 'PASS' ? 'passed' : 'skipped';
+    } else if (testCase && parent === 'test' && element === 'status') {
+      testCase.outcome = status === 'FAIL' ? 'failed' : status === 'PASS' ? 'passed' : 'skipped';
       const [startMs, endMs] = [this.#timeOf(starttime ?? start), this.#timeOf(endtime)];
-      own.period =
+      testCase.period =
         startMs !== undefined && endMs !== undefined ? { startMs, endMs } : periodFrom(startMs, elapsed);
     }
   }
 
   #read(text: string): void {
-    const [own, parent, element] = [this.#case, this.#path.at(-2), this.#path.at(-1) ?? ''];
+    const [testCase, parent, element] = [this.#case, this.#path.at(-2), this.#path.at(-1) ?? ''];
     if (isOutput(element))
       for (const i of text.split('\n').keys()) this.#printedLines.add(this.#parser.line - i);
-    if (own === undefined) return;
+    if (testCase === undefined) return;
     if (element === 'msg') this.#logged?.push(...linesOf(text.slice(-MAX_TEXT_CHARS)).slice(-OUTPUT_LINES));
-    if (own.outcome === 'skipped' && element === 'failure')
+    if (testCase.outcome === 'skipped' && element === 'failure')
       for (const i of text.split('\n').keys()) this.#ownLines.push(this.#parser.line - i);
     if (parent === 'testcase' && element.startsWith('system-'))
-      own.output = [...own.output, ...linesOf(text.slice(-MAX_TEXT_CHARS))].slice(-OUTPUT_LINES);
+      testCase.output = [...testCase.output, ...linesOf(text.slice(-MAX_TEXT_CHARS))].slice(-OUTPUT_LINES);
     else if (parent === 'test' ? element === 'status' : element === 'failure' || element === 'error')
-      own.message ||= linesOf(text.slice(0, MAX_TEXT_CHARS))[0] ?? '';
+      testCase.message ||= linesOf(text.slice(0, MAX_TEXT_CHARS))[0] ?? '';
   }
 
   #close(element: string): void {

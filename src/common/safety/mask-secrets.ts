@@ -124,9 +124,9 @@ export function maskSecrets(text: string): string {
     if (rememberedChars > MAX_REMEMBERED.all) remembered.clear();
     rememberedChars = (remembered.size === 0 ? 0 : rememberedChars) + text.length + ENTRY_CHARS;
     // A slice would keep its whole line in memory.
-    const own = detach(text);
-    masked = maskAnew(own);
-    remembered.set(own, masked);
+    const detached = detach(text);
+    masked = maskAnew(detached);
+    remembered.set(detached, masked);
   }
   return masked;
 }

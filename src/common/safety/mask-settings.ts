@@ -93,8 +93,8 @@ export class SettingLines {
       return this.#maskValue(text, variable, written, lead + variable + gap + REDACTED);
     if (this.#block?.text === 'data:' && SHORT_KEY.test(text))
       return text.replace(SHORT_KEY, `$1${REDACTED}`);
-    const maskPair = (pair: string, own: string, given: string): string =>
-      maskSetting(own, given) === REDACTED ? `${pair.slice(0, -given.length - 1)}${REDACTED}"` : pair;
+    const maskPair = (pair: string, pairName: string, given: string): string =>
+      maskSetting(pairName, given) === REDACTED ? `${pair.slice(0, -given.length - 1)}${REDACTED}"` : pair;
     return text.includes('"') ? text.replace(ASSIGNED, maskPair).replace(INLINE_PAIR, maskPair) : text;
   }
 

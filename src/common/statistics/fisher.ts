@@ -18,10 +18,10 @@ export function fisherTest(higher: Failures, lower: Failures): number {
     logChoose(lower.runs, lower.failed) -
     logChoose(higher.runs + lower.runs, failed);
   let chance = 0;
-  for (let own = higher.failed; own <= Math.min(failed, higher.runs); own++) {
+  for (let failures = higher.failed; failures <= Math.min(failed, higher.runs); failures++) {
     chance += Math.exp(logChance);
-    const other = failed - own;
-    logChance += Math.log(((higher.runs - own) * other) / ((own + 1) * (lower.runs - other + 1)));
+    const other = failed - failures;
+    logChance += Math.log(((higher.runs - failures) * other) / ((failures + 1) * (lower.runs - other + 1)));
   }
   return Math.min(1, chance);
 }

@@ -1,6 +1,5 @@
 /** Decides whether one of several peers stands far apart from the others, and states it. */
 
-import { groupBy } from '../collections.ts';
 import { sumBy } from '../counting.ts';
 import { listAndCount } from '../shorten.ts';
 import { MIN_FACTOR } from './change-test.ts';
@@ -76,7 +75,7 @@ export function findApart<Member extends Peer>(
 ): Apart<Member> | undefined {
   const measured = peers.filter(({ values }) => values.length > 0);
   const standingsBy = (nameOf: (peer: Member) => string | undefined): Standing<Member>[] => {
-    const pools = groupBy(measured, nameOf);
+    const pools = Map.groupBy(measured, nameOf);
     pools.delete(undefined);
     return Array.from(pools.size > 1 ? pools : [], ([name = '', members]) => {
       const values = concatenate(members.map((member) => member.values));
@@ -160,7 +159,7 @@ function isBeyondChance({ odd, others }: Apart, scale: Scale): boolean {
 
 /** For values without a size, such as hashes: the only peer whose value differs, if all others agree. */
 export function oddOne<Item>(peers: readonly Item[], valueIn: (peer: Item) => unknown): Item | undefined {
-  const groups = [...groupBy(peers, valueIn).values()];
+  const groups = [...Map.groupBy(peers, valueIn).values()];
   return groups.length === 2 && peers.length >= MIN_PEERS
     ? groups.find(({ length }) => length === 1)?.[0]
     : undefined;

@@ -37,7 +37,7 @@ export class RecordingFolder {
   }
 
   get isEmpty(): boolean {
-    return [...this.#files.values()].every(({ bytes }) => bytes === 0);
+    return this.#files.values().every(({ bytes }) => bytes === 0);
   }
 
   /** Marks the recording as incomplete until `finish`. */

@@ -1,6 +1,5 @@
 /** The environment that makes an OpenTelemetry SDK export to a recording. */
 
-import { append } from '#common/collections';
 import { SIGNALS } from '#formats/otlp/schema';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -49,7 +48,7 @@ export function exporterWarnings(endpoint: string, env: Environment): string[] {
       !(env[exporter] || 'otlp').includes('otlp') && `${exporter} does not include otlp`,
       !isSameServer(env[address] || endpoint, endpoint) && `${address} is not ${endpoint}`,
     ];
-    for (const cause of causes) if (cause) append(lost, cause, signal);
+    for (const cause of causes) if (cause) lost.getOrInsert(cause, []).push(signal);
   }
   return Array.from(
     lost,

@@ -1,7 +1,6 @@
 /** Runs the system for a search, one trial at a time and within its budget. */
 
 import { join } from 'node:path';
-import { append } from '#common/collections';
 import { increment } from '#common/counting';
 import type { Fault } from '#common/fault';
 import type { FaultRecord } from '#formats/files/recording-manifest';
@@ -109,7 +108,7 @@ export class Lab {
       Date.parse(outcome.command_ended_at ?? '') - Date.parse(outcome.command_started_at ?? '');
     const failure = this.#failures.read(outcome);
     if (faults.length === 0) this.plainRuns++;
-    if (faults.length === 0 && failure) append(this.flakyKinds, failure.kind, failure);
+    if (faults.length === 0 && failure) this.flakyKinds.getOrInsert(failure.kind, []).push(failure);
     else if (faults.length === 0) {
       this.plainMs = commandMs;
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);

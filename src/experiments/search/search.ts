@@ -161,7 +161,7 @@ export class Search {
 
   /** @returns the attempts that did not fire, if the run had others */
   async #try(attempts: readonly Attempt[]): Promise<Attempt[]> {
-    if (this.#options.isNamed && [...this.found.keys()].some((key) => this.#isSettled(key))) return [];
+    if (this.#options.isNamed && this.found.keys().some((key) => this.#isSettled(key))) return [];
     const candidates = firstOfEach(attempts.flat(), ({ fault }) => JSON.stringify(fault));
     const faults = candidates.flatMap(({ fault }) => scaled([fault], this.#scales.get(fault.action) ?? 1));
     const trial = await this.#lab.run(faults);

@@ -1,7 +1,7 @@
 /** Decides by exit statuses whether a recorded command that failed is fixed. */
 
 import { basename } from 'node:path';
-import { distinct, groupBy, maxBy } from '#common/collections';
+import { distinct, maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
@@ -59,7 +59,7 @@ export function verifyByExperiment(
 
   const known = new Set(failed.map(wordingOf));
   const again = later.filter(hasFailed);
-  const novel = groupBy(
+  const novel = Map.groupBy(
     again.filter((trial) => !known.has(wordingOf(trial))),
     wordingOf,
   );
@@ -182,7 +182,7 @@ function selectionOf(earlier: readonly Trial[], later: readonly Trial[]): string
 
 /** The runs of the same recordings that were not passed to the analysis. Those that only a gap in the numbers shows count as passed. */
 function leftOutOf(trials: readonly Trial[]): Failures {
-  const recordings = groupBy(
+  const recordings = Map.groupBy(
     trials.filter(({ series }) => series),
     ({ series }) => series?.id,
   );

@@ -59,8 +59,7 @@ export class CaptureWriter {
     const parts = new Map<string, { texts: string[]; records: number }>();
     for (const { file, text, records = 1 } of entries) {
       const key = JSON.stringify(file);
-      const part = parts.get(key) ?? { texts: [], records: 0 };
-      parts.set(key, part);
+      const part = parts.getOrInsertComputed(key, () => ({ texts: [], records: 0 }));
       part.texts.push(text);
       part.records += records;
     }

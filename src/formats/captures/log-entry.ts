@@ -67,8 +67,8 @@ export function logEntry({
 
 /** A JSON line with more members, which reads better than the line in an envelope. False for other text or a clash. */
 function withMembers(text: string, members: readonly [string, unknown][]): string | false {
-  const own = text.startsWith('{"') && text.endsWith('}') && parseJson(text);
-  if (!isObject(own) || members.some(([name]) => Object.hasOwn(own, name) || OWN_KEYS.has(name)))
+  const record = text.startsWith('{"') && text.endsWith('}') && parseJson(text);
+  if (!isObject(record) || members.some(([name]) => Object.hasOwn(record, name) || OWN_KEYS.has(name)))
     return false;
   return `${text.slice(0, -1)},${JSON.stringify(Object.fromEntries(members)).slice(1)}`;
 }

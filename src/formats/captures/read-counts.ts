@@ -1,7 +1,6 @@
 /** Reads the counts files of the reduced captures that some logs belong to. */
 
 import { join } from 'node:path';
-import { append } from '#common/collections';
 import { errorReason } from '#common/problems';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';
@@ -36,7 +35,7 @@ export async function readCounts(
       const step = parseCounts(line);
       if (step === undefined) throw new Error('a line is damaged');
       const name = nameOf.get(JSON.stringify(step.file));
-      if (name !== undefined) append(counts, name, step);
+      if (name !== undefined) counts.getOrInsert(name, []).push(step);
     };
     try {
       const file = { path, name: COUNTS_FILE, content: fileContent(path, mayRead) };

@@ -1,5 +1,5 @@
 import { errorCode } from '#common/problems';
-import { pipeline, Readable, type Transform } from 'node:stream';
+import { pipeline, Readable } from 'node:stream';
 import { constants, createGunzip, createZstdDecompress, gunzipSync, zstdDecompressSync } from 'node:zlib';
 
 export type Compression = 'gzip' | 'zstd' | 'bzip2' | 'xz';
@@ -66,13 +66,19 @@ function zstdHead(head: Buffer): Buffer {
 /** Errors surface in the iteration, so the callback has nothing to do. */
 async function* decompressWithZlib(compression: 'gzip' | 'zstd', chunks: Chunks): AsyncGenerator<Uint8Array> {
   const create = compression === 'gzip' ? createGunzip : createZstdDecompress;
-  const decoder: Transform = create({ chunkSize: INFLATED_CHUNK_BYTES });
+  const decoder = create({ chunkSize: INFLATED_CHUNK_BYTES });
+  let givenBytes = 0;
+  const input = Readable.from(chunks, { highWaterMark: 1 }).on('data', (chunk: Buffer) => {
+    givenBytes += chunk.length;
+  });
   try {
-    yield* pipeline(Readable.from(chunks, { highWaterMark: 1 }), decoder, () => {});
+    yield* pipeline(input, decoder, () => {});
   } catch (error) {
     if (errorCode(error) !== 'ZSTD_error_frameParameter_windowTooLarge') throw error;
     throw new Error('it needs more than 128 MiB of memory; decompress it first');
   }
+  // The decoder ends quietly at such data. With `rejectGarbageAfterEnd` it would drop the last text before it.
+  if (compression === 'zstd' && decoder.bytesWritten < givenBytes) throw new Error('data that is not a zstd frame');
 }
 
 /** The library stops at the end of the first stream, so each stream of the file gets a decoder of its own. */

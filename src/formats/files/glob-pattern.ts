@@ -46,11 +46,11 @@ export function globUnder(folder: string, glob: string, isWindows: boolean = IS_
   if (!isWindows && posix.isAbsolute(glob)) return posix.normalize(glob);
   const slashed = (path: string): string =>
     isWindows ? withoutLongPrefix(path).replaceAll('\\', '/') : path;
-  const own = slashed(glob);
+  const withSlashes = slashed(glob);
   // `\logs` and `C:logs` depend on the folder too.
-  const start = isWindows ? win32.parse(own).root : '';
+  const start = isWindows ? win32.parse(withSlashes).root : '';
   const [root, rest] = splitRoot(slashed(start === '' ? folder : win32.resolve(folder, start)));
   // A backslash cannot escape on Windows, where the result may be given again as a path.
   const literal = escapeGlob(rest, { magicalBraces: true, windowsPathsNoEscape: isWindows });
-  return root + posix.join('/', literal, own.slice(start.length));
+  return root + posix.join('/', literal, withSlashes.slice(start.length));
 }

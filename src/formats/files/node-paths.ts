@@ -3,7 +3,7 @@
  * The last pair names the node, and those before it tell namesakes apart.
  */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 
 const NODE_PATH_KEYS = [
   'cluster',
@@ -51,7 +51,7 @@ export function readNodePaths(files: readonly string[], root: string): Map<strin
   const hasServices = varies(all, 'service');
   const taken = new Set(files);
   const sources = new Map<string, string>();
-  for (const namesakes of groupBy(all, ({ above, name }) => above + name).values()) {
+  for (const namesakes of Map.groupBy(all, ({ above, name }) => above + name).values()) {
     const differing = new Set(NODE_PATH_KEYS.filter((key) => varies(namesakes, key)));
     for (const { file, above, name, isHost, qualifiers, log } of namesakes) {
       // The name of a host does not say what runs on it.
@@ -98,14 +98,14 @@ function parse(file: string, root: string): NodeFile | undefined {
   const pairs: [keyof NodeParts, string][] = [];
   for (let key = keyOf(segments.at(-1)); key !== undefined; key = keyOf(segments.at(-1)))
     pairs.push([key, segments.pop()?.slice(key.length + 1) ?? '']);
-  const [own, ...others] = pairs;
-  if (own === undefined) return undefined;
+  const [first, ...others] = pairs;
+  if (first === undefined) return undefined;
   const above = `${segments.join('/')}/`.slice(root.length + 1);
   return {
     file,
     above,
-    name: own[1],
-    isHost: own[0] === 'host',
+    name: first[1],
+    isHost: first[0] === 'host',
     qualifiers: Object.fromEntries(others),
     log,
   };

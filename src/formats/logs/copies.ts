@@ -50,7 +50,7 @@ export async function findCopies<File extends Sized>(
  * A copy has the name of its original, perhaps with more words or folders.
  */
 function areReplicas(path: string, other: string): boolean {
-  const [own = [], others = []] = [path, other].map((full) =>
+  const [parts = [], others = []] = [path, other].map((full) =>
     readRotation(full.replaceAll('\\', '/'), () => false).source.split('/'),
   );
   const differ = (name: string, depth: number): boolean => {
@@ -58,10 +58,10 @@ function areReplicas(path: string, other: string): boolean {
     const [a = [], b = []] = names.map((text) => text.split(/[\s._-]+/));
     const [onlyA, onlyB] = [a.filter((word) => !b.includes(word)), b.filter((word) => !a.includes(word))];
     // Two bundles may share the word, but a service that is called `backup` has numbered logs of its own.
-    const isOfCopy = OF_COPY.test((depth < own.length - 1 ? names : [...onlyA, ...onlyB]).join(' '));
+    const isOfCopy = OF_COPY.test((depth < parts.length - 1 ? names : [...onlyA, ...onlyB]).join(' '));
     return onlyA.length > 0 && onlyB.length > 0 && !isOfCopy;
   };
-  return own.length === others.length && own.some(differ);
+  return parts.length === others.length && parts.some(differ);
 }
 
 async function isCopy(file: Sized, other: Sized, signal: AbortSignal | undefined): Promise<boolean> {

@@ -79,8 +79,8 @@ export function summarizeStack(lines: readonly string[]): StackTrace | undefined
     ? pythonChain(lines)
     : causedByChain(lines);
   if (outer < 0) return undefined;
-  const own = frames.filter(isFrame);
-  const frame = own.find((line) => !LIBRARY_FRAME.test(line)) ?? own[0];
+  const realFrames = frames.filter(isFrame);
+  const frame = realFrames.find((line) => !LIBRARY_FRAME.test(line)) ?? realFrames[0];
   const textAt = (index: number): string =>
     (lines[index] ?? '').replace(CAUSED_BY, '').trim().slice(0, MAX_LINE_CHARS);
   return {

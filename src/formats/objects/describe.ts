@@ -335,13 +335,13 @@ function conditions(top: DescribedEntry): Condition[] | undefined {
  */
 function customConditions(parent: DescribedEntry): Condition[] {
   if (parent.key !== 'Conditions') return parent.entries.flatMap(customConditions);
-  const own = new Map<string, string>();
+  const sectionFields = new Map<string, string>();
   return parent.entries.flatMap(({ key, value }): Condition | [] => {
-    own.set(key, value);
+    sectionFields.set(key, value);
     if (key !== 'Type') return [];
-    const [status, reason, message] = ['Status', 'Reason', 'Message'].map((name) => own.get(name));
-    const observedGeneration = numberIn(own.get('Observed Generation'), LEADING_NUMBER);
-    own.clear();
+    const [status, reason, message] = ['Status', 'Reason', 'Message'].map((name) => sectionFields.get(name));
+    const observedGeneration = numberIn(sectionFields.get('Observed Generation'), LEADING_NUMBER);
+    sectionFields.clear();
     return { type: value, status, reason, message, observedGeneration };
   });
 }

@@ -60,16 +60,16 @@ export function readTable(passage: Passage, hints: Hints, into: Snapshot): void 
     index,
   }));
   const names = new Set(columns.map(({ name }) => name));
-  const tableKind = SIGNATURES.find(([, ...own]) => own.every((name) => names.has(name)))?.[0];
+  const tableKind = SIGNATURES.find(([, ...columns]) => columns.every((name) => names.has(name)))?.[0];
   const scopes = new Map<string | undefined, string>();
   for (const [i, text] of lines.entries()) {
     if (i === 0 || text.startsWith('--')) continue;
     const row = cellsOf(text, columns);
-    const own = { file, line: line + i, lines: [text] };
+    const rowLine = { file, line: line + i, lines: [text] };
     if (names.has('COMMAND')) {
       const [name, status] = [row.NAME ?? row.NAMES, row.STATUS ?? row.STATE];
       if (name && status)
-        into.objects.push(listedContainer({ name, status, service: row.SERVICE, image: row.IMAGE }, own));
+        into.objects.push(listedContainer({ name, status, service: row.SERVICE, image: row.IMAGE }, rowLine));
       continue;
     }
     // `kubectl get all` puts the kind before the name, and a default class has a remark after it.
@@ -88,7 +88,7 @@ export function readTable(passage: Passage, hints: Hints, into: Snapshot): void 
       metadata: { name, namespace, labels: row.LABELS ? parseLabels(row.LABELS) : undefined },
       ...(isCustom ? readiness(row) : FIELDS[kind]?.(row)),
       form: 'table',
-      passages: [own],
+      passages: [rowLine],
       ageMs: parseAge(row.AGE),
       changedAgoMs: parseAge(row.RESTARTS?.split('(')[1]),
     });

@@ -5,7 +5,6 @@
 
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { sep } from 'node:path';
-import { append } from '#common/collections';
 import { isObject } from '#common/json';
 import { MIB } from '#common/quantity';
 import { mapStrings } from '#common/safety/safe-output';
@@ -41,7 +40,7 @@ export function listFiles(folder: string | undefined): SharedListing {
     if (id === undefined) {
       if (name.endsWith('.json')) listing.misnamed.push(name);
     } else if (action === undefined) listing.files.set(id, folder + sep + name);
-    else append(listing.feedback, id, { action, at_ms: Number(at), details: undefined });
+    else listing.feedback.getOrInsert(id, []).push({ action, at_ms: Number(at), details: undefined });
   }
   return listing;
 }

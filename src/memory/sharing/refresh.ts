@@ -158,9 +158,9 @@ function prepareLoad(
 ): () => void {
   const { id, root } = file;
   const isPrivate = (other: string): boolean => sharingOf(db, other) === 'private';
-  const own = isPrivate(id) ? findMemory(db, id) : undefined;
+  const privateMemory = isPrivate(id) ? findMemory(db, id) : undefined;
   // The very same text is the user's own file, after an interrupted sync or a restored backup.
-  if (own && formatSharedFile(own, root, isPrivate) !== text) {
+  if (privateMemory && formatSharedFile(privateMemory, root, isPrivate) !== text) {
     throw new Error(
       `a private memory has its id. To share yours instead, run dsdebug memory sync ${id}; to use the file, delete yours`,
     );
@@ -170,9 +170,9 @@ function prepareLoad(
     if (sharingOf(db, id) === 'deleted') return;
     const edits = editsOf(db, id, root);
     const version = digest(text + (edits ?? ''));
-    if (record && !own && !isLoaded(db, id, version))
+    if (record && !privateMemory && !isLoaded(db, id, version))
       storeVersion(db, mergeEdits(record, edits, () => fullHistory(db, id)).record);
-    if (own) addHistory(db, id, Date.now(), 'shared');
+    if (privateMemory) addHistory(db, id, Date.now(), 'shared');
     if (record && mergeHistory(db, id, feedback) > 0) countFeedback(db, id);
     saveEntry(db, { ...file, version, state: record ? 'present' : 'tombstone' });
   };

@@ -145,7 +145,7 @@ function planSync(db: Database, project: Project, name: string, { ids }: SyncReq
   );
   steps.push(...planDeletions(db, project, new Map([...files].filter(([id]) => !chosen.has(id))), problems));
   const kept = unshared.filter(({ id }) => !chosen.has(id)).length;
-  const shared = new Set([...present, ...[...chosen].filter((id) => !problems.has(id))]).size;
+  const shared = new Set([...present, ...chosen.difference(problems)]).size;
   return { steps, shared, private: kept, absent, warnings: [...problems.values()] };
 }
 

@@ -81,11 +81,7 @@ export class Database {
   }
 
   #statement(sql: string): PreparedStatement {
-    let statement = this.#prepared.get(sql);
-    if (statement === undefined) {
-      statement = this.#connection.prepare(sql);
-      this.#prepared.set(sql, statement);
-    }
+    const statement = this.#prepared.getOrInsertComputed(sql, () => this.#connection.prepare(sql));
     return statement;
   }
 }

@@ -1,7 +1,7 @@
 /** Loki, Tempo and Prometheus behind Grafana, each read by its own client. */
 
 import * as z from 'zod';
-import { groupBy, soleItem } from '#common/collections';
+import { soleItem } from '#common/collections';
 import { iso } from '#common/iso';
 import { listAndCount } from '#common/shorten';
 import { UserError } from '#common/user-error';
@@ -93,7 +93,7 @@ class Grafana implements SourceReader {
     const { usable, warnings } = await this.#list();
     const scopes = namesListing('data source', usable);
     if (request.scope === undefined && usable.length > 1) {
-      const types = [...groupBy(usable, ({ type, client }) => `${type} (${client.signal})`)];
+      const types = [...Map.groupBy(usable, ({ type, client }) => `${type} (${client.signal})`)];
       const labels = types.map(([name, group]) => namesListing(name, group));
       return { scopes, labels, warnings, nextScopes: labels.flatMap(({ values }) => values[0]?.value ?? []) };
     }

@@ -1,7 +1,7 @@
 /** Traces from Jaeger's query service, through `api/v3` or the older API of its UI. */
 
 import * as z from 'zod';
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { membersOf, objectsIn, parseJson } from '#common/json';
 import { UserError } from '#common/user-error';
 import type { Missing } from '#formats/captures/entry';
@@ -155,10 +155,10 @@ class Jaeger implements SourceReader {
     );
     const query = isV3 ? Object.fromEntries(renamed) : all;
     const { spans, missing } = await this.#read({ path: '/traces', query, mayShrink: true });
-    const hits = [...groupBy(spans, ({ traceId }) => traceId)].map(([id, own]) => ({
+    const hits = [...Map.groupBy(spans, ({ traceId }) => traceId)].map(([id, traceSpans]) => ({
       id,
-      startUs: own.reduce((us, { startUs }) => Math.min(us, startUs), Infinity),
-      load: () => ({ spans: own, missing: findCut(id, own) }),
+      startUs: traceSpans.reduce((us, { startUs }) => Math.min(us, startUs), Infinity),
+      load: () => ({ spans: traceSpans, missing: findCut(id, traceSpans) }),
     }));
     return { hits, missing };
   }

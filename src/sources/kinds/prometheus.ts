@@ -284,8 +284,8 @@ function toSeries(metric: Readonly<Record<string, string>>, query: PromQuery): S
 
 /** The `# TYPE` line of a metric. A gauge `jobs` says nothing about `jobs_total`. */
 function declare(name: string, types: PromQuery['types']): string | undefined {
-  const own = types.get(name) ?? (name.endsWith('_total') ? 'counter' : undefined);
-  if (own !== undefined) return `# TYPE ${quoteName(name)} ${own}`;
+  const declaredType = types.get(name) ?? (name.endsWith('_total') ? 'counter' : undefined);
+  if (declaredType !== undefined) return `# TYPE ${quoteName(name)} ${declaredType}`;
   const family = name.replace(/_(?:bucket|sum|count)$/, '');
   const type = types.get(family);
   return type === 'histogram' || type === 'summary' ? `# TYPE ${quoteName(family)} ${type}` : undefined;

@@ -41,13 +41,13 @@ export async function loadExecutions(
   for (const file of files) {
     if (file.bytes === 0) continue;
     const { text: head } = await readStart(file, HEAD_BYTES, signal);
-    const own = requested === undefined ? readParserHeader(head) : undefined;
-    if (requested === undefined && own === undefined && !looksLikeClockLog(head)) continue;
+    const headerParser = requested === undefined ? readParserHeader(head) : undefined;
+    if (requested === undefined && headerParser === undefined && !looksLikeClockLog(head)) continue;
     const layout = await detectSpanLayout(file, signal);
     if (layout === 'nested' || layout === 'bare') continue;
     const text = await readLimited(file, loaded.warnings, signal);
     const parser =
-      requested ?? (own && (await compileParser(own.parser, given.execution_delimiter ?? own.delimiter)));
+      requested ?? (headerParser && (await compileParser(headerParser.parser, given.execution_delimiter ?? headerParser.delimiter)));
     for (const found of parseExecutions(text, parser)) {
       if (found.events.length === 0 && found.unreadable === 0) continue;
       loaded.files.add(file.name);

@@ -71,8 +71,7 @@ export class AttributeTable {
       value = String(Number(Number(value).toPrecision(2)));
     }
     if (values.size >= 2 * MAX_VALUES) return values.get(value);
-    const added = values.get(value) ?? { name, value, role };
-    values.set(value, added);
+    const added = values.getOrInsertComputed(value, () => ({ name, value, role }));
     return added;
   }
 }

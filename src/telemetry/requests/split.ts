@@ -1,6 +1,6 @@
 /** For whom: the attribute values that separate the bad requests of a period from the good ones. */
 
-import { groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { limitFor, MIN_FACTOR } from '#common/statistics/change-test';
 import { logLikelihoodRatio } from '#common/statistics/significance';
@@ -120,7 +120,7 @@ export function splitByAttributes<Item>({
   const minBad = Math.min(goodWeight, whole.bad * MAJOR_VALUE_SHARE);
   const withoutChanceValues = (choice: Choice | undefined): Choice | undefined => {
     if (choice === undefined || choice.range || minBad <= 1) return choice;
-    const badWith = groupBy(inside.filter(isBad), (item) => readValue(item, choice.name));
+    const badWith = Map.groupBy(inside.filter(isBad), (item) => readValue(item, choice.name));
     const values = choice.values.filter(
       (value, i) => i === 0 || count(badWith.get(value) ?? []).bad >= minBad,
     );
@@ -206,11 +206,9 @@ function bestChoice(rows: readonly JudgedItem[], passed: ReadonlySet<string>): C
   for (const { view, isBad } of rows)
     for (const [name, { value, role }] of view) {
       if (isOutcome({ role }) || passed.has(name)) continue;
-      const known = byName.get(name) ?? { role, tallies: new Map<string, Tally>() };
-      byName.set(name, known);
+      const known = byName.getOrInsertComputed(name, () => ({ role, tallies: new Map<string, Tally>() }));
       if (role === 'related') known.role = role;
-      const tally = known.tallies.get(value) ?? { value, bad: 0, all: 0 };
-      known.tallies.set(value, tally);
+      const tally = known.tallies.getOrInsertComputed(value, () => ({ value, bad: 0, all: 0 }));
       tally.all++;
       tally.bad += Number(isBad);
     }

@@ -153,8 +153,7 @@ export function mergePartialSpans(given: readonly Span[]): readonly Span[] {
   for (const entry of ranked) {
     const { span, at } = entry;
     const id = normalizeId(span.spanId);
-    const known = byId.get(id) ?? [];
-    byId.set(id, known);
+    const known = byId.getOrInsert(id, []);
     const fitting = span.isPartial ? known.filter((other) => isSameSpan(other.span, span)) : [];
     const base = fitting.find((other) => other.span.shared === span.shared) ?? fitting[0];
     if (base === undefined) {

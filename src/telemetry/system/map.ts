@@ -93,8 +93,8 @@ export class SystemMap {
 
   /** The hosts on which an instance, or the instances of a service, are known to run. */
   hostsOf(name: string): string[] {
-    const own = this.get(name)?.kind === 'service' ? this.instancesOf(name) : [name];
-    return distinct(own.flatMap((member) => this.get(member)?.host ?? []));
+    const instances = this.get(name)?.kind === 'service' ? this.instancesOf(name) : [name];
+    return distinct(instances.flatMap((member) => this.get(member)?.host ?? []));
   }
 
   /** The share of the instances with a known host that run on one. */

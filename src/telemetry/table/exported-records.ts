@@ -1,7 +1,7 @@
 /** Finds the records of log files that an OpenTelemetry SDK also exported, so that they count once. */
 
 import { partitionPoint } from '#common/binary-search';
-import { groupBy, soleItem } from '#common/collections';
+import { soleItem } from '#common/collections';
 import { ALL_TIME, contains, type Period, spanOf } from '#common/interval';
 import { membersOf } from '#common/json';
 import type { RunContext } from '#common/run-context';
@@ -57,7 +57,7 @@ export function dropExported(
 ): string[] {
   const signalOf = ({ log }: TableFile): string =>
     OTLP_START.exec(fileHead(log))?.[1]?.toLowerCase() ?? 'none';
-  const bySignal = groupBy(files.length > 1 ? files : [], signalOf);
+  const bySignal = Map.groupBy(files.length > 1 ? files : [], signalOf);
   const [exports, logs] = [bySignal.get('logs'), bySignal.get('none')];
   if (exports === undefined || logs === undefined) return [];
   const untilMs = performance.now() + (deadlineMs - performance.now()) * BUDGET_SHARE;

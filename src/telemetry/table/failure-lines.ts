@@ -66,7 +66,7 @@ export function innerFailureOf(
   const isTold = ({ offset, text }: FailureLine): boolean => {
     const line = rest[offset - 1] ?? '';
     if (offset === errorOffset || text === event.message) return true;
-    const isOfTrace = [trace?.exception, trace?.cause].some((own) => own && line.trim().startsWith(own));
+    const isOfTrace = [trace?.exception, trace?.cause].some((part) => part && line.trim().startsWith(part));
     return isTraced
       ? isOfTrace || isCauseLine(line) || /^\s/.test(line)
       : isOfTrace && isProblem(event.level);
@@ -125,7 +125,7 @@ export function linesBeyond(
   lines: readonly FailureLine[],
   texts: readonly (string | undefined)[],
 ): FailureLine[] {
-  const told = texts.map((own) => own && lines.find(({ text }) => text.includes(own)));
+  const told = texts.map((part) => part && lines.find(({ text }) => text.includes(part)));
   return lines.filter((line) => !told.includes(line));
 }
 

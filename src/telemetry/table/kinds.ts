@@ -132,7 +132,7 @@ function fewValuedMembers(forms: readonly Form[], counts: ArrayLike<number>): Se
     }
   const isFew = (name: string, { size }: Set<string>): boolean =>
     size < FEW_VALUES && (rows.get(name) ?? 0) >= 2 * size;
-  return new Set([...values].flatMap(([name, own]) => (isFew(name, own) ? name : [])));
+  return new Set([...values].flatMap(([name, nameValues]) => (isFew(name, nameValues) ? name : [])));
 }
 
 /** The few-valued members come first, since they tell the kinds apart and a long template is cut. */

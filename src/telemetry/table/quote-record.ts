@@ -246,7 +246,7 @@ function quoteLines(rest: readonly string[]): string[] {
 
 /** Whether a quote has a text. A structured record has its error in quotation marks, with escapes. */
 function includesText(quote: string, text: string): boolean {
-  const [outer = '', inner = ''] = [quote, text].map((own) => oneSpaced(own.replace(/[\\"…]/g, '')));
+  const [outer = '', inner = ''] = [quote, text].map((version) => oneSpaced(version.replace(/[\\"…]/g, '')));
   return outer.includes(inner);
 }
 

@@ -1,7 +1,7 @@
 /** Drops the records that are in two files: in `combined.log` and `error.log`, or where rotated logs overlap. */
 
 import { posix } from 'node:path';
-import { append, distinct, groupBy, soleItem } from '#common/collections';
+import { distinct, soleItem } from '#common/collections';
 import { ALL_TIME, overlap, type Period } from '#common/interval';
 import { RecordReader } from './record-reader.ts';
 import type { Table, TableFile } from './table.ts';
@@ -40,8 +40,8 @@ export function dropCopies(
 ): boolean {
   const logs = files.map((file) => logOf(table, file)).sort((a, b) => sizeOf(b) - sizeOf(a));
   const nodesOf = new Map<TableFile, string[]>();
-  for (const [i, { file }] of table.streams.entries()) if (nodes[i]) append(nodesOf, file, nodes[i]);
-  const byFolder = groupBy(logs, ({ folder }) => folder);
+  for (const [i, { file }] of table.streams.entries()) if (nodes[i]) nodesOf.getOrInsert(file, []).push(nodes[i]);
+  const byFolder = Map.groupBy(logs, ({ folder }) => folder);
   const byNode = new Map<string, Log[]>();
   const reader = new RecordReader(table);
   const copies = new Set<number>();
@@ -60,7 +60,7 @@ export function dropCopies(
     const original = soleItem(distinct([...twins.values()]));
     if (original !== undefined && whole.includes(original)) log.file.log.source = sourceOf(original.file);
     seen.add(log);
-    for (const name of names) append(byNode, name, log);
+    for (const name of names) byNode.getOrInsert(name, []).push(log);
   }
   if (copies.size > 0) table.dropCopies(copies);
   return copies.size > 0;
@@ -122,9 +122,9 @@ function twinsOf(
   const holders = new Map<string, Log[]>();
   const shared = new Set<number>();
   for (const other of compared)
-    for (const row of rowsOf(other, (own) => times.has(table.timeOf(own)))) {
+    for (const row of rowsOf(other, (candidate) => times.has(table.timeOf(candidate)))) {
       if (!levels.has(table.formOf(row).level)) continue;
-      append(holders, textOf(row).trimEnd(), other);
+      holders.getOrInsert(textOf(row).trimEnd(), []).push(other);
       shared.add(table.timeOf(row));
     }
   for (const row of rows) {

@@ -23,7 +23,7 @@ export function secretPositions(access: TableAccess, row: number): readonly numb
   let positions = known.get(form);
   if (positions === undefined) {
     const rows = namePositions(form).length === 0 ? [row] : (rowsByName(access.loaded).get(form) ?? [row]);
-    positions = [...new Set(rows.flatMap((own) => maskedPositions(access, own)))];
+    positions = [...new Set(rows.flatMap((sampleRow) => maskedPositions(access, sampleRow)))];
     known.set(form, positions);
   }
   return positions;

@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { groupBy } from '#common/collections';
 import { CaptureWriter } from '#formats/captures/capture-writer';
 import { countsEntry } from '#formats/captures/counts';
 import { logEntry } from '#formats/captures/log-entry';
@@ -34,7 +33,7 @@ async function capture({ times = HOUR, gaps = [], aheadMs = 0, textAt }: Log): P
     const text = `${new Date(START_MS + ms + aheadMs).toISOString()} ${textAt?.(ms) ?? `INFO stored batch seq=${ms / STEP_MS}`}`;
     return logEntry({ node: 'worker', timeNs: BigInt(START_MS + ms) * 1_000_000n, text });
   });
-  const omitted = groupBy(
+  const omitted = Map.groupBy(
     times.filter((ms) => !isKept(ms)),
     (ms) => Math.floor(ms / BUCKET_MS),
   );

@@ -204,6 +204,13 @@ describe('readLines', () => {
     expect(warnings).toEqual([expect.stringContaining('truncated or corrupt')]);
   });
 
+  it('reads a zstd frame whole, and warns of other data after it', async () => {
+    const frame = zstdCompressSync('one\ntwo\n');
+    const { texts, warnings } = await read(Buffer.concat([frame, Buffer.from('three\n'), frame]));
+    expect(texts).toEqual(['one', 'two']);
+    expect(warnings).toEqual([expect.stringContaining('data that is not a zstd frame')]);
+  });
+
   it('refuses a zstd frame that claims a huge window', async () => {
     const frame = Buffer.from([0x28, 0xb5, 0x2f, 0xfd, 0, 0xa0, 1, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
     const { texts, warnings } = await read(frame);

@@ -62,7 +62,7 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   if (isEmpty(judged)) return [`Undecided: the input has no records ${describeAskedTime(question)}`.trim()];
   const complaints = complaintsOf(judged);
   const [excused = [], steady = []] = [true, false].map((isExcused) =>
-    complaints.filter((own) => isError(own) && own.behavior in EXCUSES === isExcused),
+    complaints.filter((complaint) => isError(complaint) && complaint.behavior in EXCUSES === isExcused),
   );
   const { failedSpans = 0 } = countsOf(judged);
   const { areFailuresUsual, rejectedSpans } = judged.requests;
@@ -76,9 +76,9 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
       `No failure found in ${amount}${run.rows.length > 0 ? ': no errors or warnings' : ''}`,
       ...rejections,
     ];
-  const records = (own: readonly Change[]): number => sumBy(own, ({ rows }) => recordsOf(run, rows));
-  const errors = (own: readonly Change[]): string =>
-    `${counted(records(own), 'error')} ${plural(records(own), 'occurs', 'occur')}`;
+  const records = (listed: readonly Change[]): number => sumBy(listed, ({ rows }) => recordsOf(run, rows));
+  const errors = (listed: readonly Change[]): string =>
+    `${counted(records(listed), 'error')} ${plural(records(listed), 'occurs', 'occur')}`;
   const chief = maxBy(steady, ({ rows }) => rows.length);
   const { message } = factsOf(judged, 'failed-spans')[0]?.example ?? {};
   const spanQuote = message ? `, such as with "${quoteLine(message, SHORT_QUOTE_CHARS)}"` : '';
@@ -93,7 +93,7 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
     run.rows.length > 0 &&
       describeWarnings(
         run,
-        complaints.filter((own) => !isError(own)),
+        complaints.filter((complaint) => !isError(complaint)),
       ),
   ];
   const told = clauses.filter(Boolean).join('; ');
@@ -118,8 +118,8 @@ function isNoticed({ changes }: Judged, fact: FactOf<'downtime' | 'leaders'>): b
 function complaintsOf({ run, question, changes, tests }: Judged): Change[] {
   const byKind = new Map(changes.map((change) => [change.log, change]));
   return run.kinds.flatMap((log): Change | [] => {
-    const { behavior = 'steady', rows: own = untilLastRise(run, log) ?? log.rows } = byKind.get(log) ?? {};
-    const rows = log.gravity >= COMPLAINT ? askedRows(run, question, own) : undefined;
+    const { behavior = 'steady', rows: kindRows = untilLastRise(run, log) ?? log.rows } = byKind.get(log) ?? {};
+    const rows = log.gravity >= COMPLAINT ? askedRows(run, question, kindRows) : undefined;
     return rows?.length && !rows.every(tests.isOfRunner)
       ? { behavior, log, rows, period: periodOf(run.table, rows) }
       : [];

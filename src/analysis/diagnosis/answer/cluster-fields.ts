@@ -1,6 +1,5 @@
 /** The `peers` and the `timeline` of an answer. The most important rows come first, since a long list is cut at its end. */
 
-import { groupBy } from '#common/collections';
 import { duration } from '#common/format-numbers';
 import { lengthOf } from '#common/interval';
 import { iso } from '#common/iso';
@@ -31,16 +30,16 @@ export function peerRows(run: Run, losses: readonly Loss[]): PeerRow[] {
   const reports = new Set(losses.flatMap((loss) => [...loss.reports, ...loss.answers]));
   const timeOf = (row: number | undefined): string => iso(run.table.timeOf(row ?? 0));
   return [...reports].slice(0, MAX_ROWS).flatMap(({ link: { from, to }, rows }) =>
-    [...groupBy(rows, (row) => problemOf(run, row))].flatMap(([problem, own]) =>
+    [...Map.groupBy(rows, (row) => problemOf(run, row))].flatMap(([problem, problemRows]) =>
       from.name === undefined || problem === undefined
         ? []
         : {
             from: from.name,
             to,
             problem,
-            count: own.length,
-            time: timeOf(own[0]),
-            last: timeOf(own.at(-1)),
+            count: problemRows.length,
+            time: timeOf(problemRows[0]),
+            last: timeOf(problemRows.at(-1)),
           },
     ),
   );

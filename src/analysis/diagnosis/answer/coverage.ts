@@ -29,7 +29,7 @@ export function gapsOf({ run, sources, incident, tests }: Judged): string[] {
   const misread = reports.filter(
     ({ misread }) => misread && !(misread.isPlain && (incident || tests.files.has(misread.file))),
   );
-  const bytesOf = (own: typeof reports): number => sumBy(own, ({ bytes }) => bytes);
+  const bytesOf = (fileReports: typeof reports): number => sumBy(fileReports, ({ bytes }) => bytes);
   const names = misread.map((report) => `${report.misread?.file} (${report.misread?.reason})`);
   const isMisread = misread.length > 0 && bytesOf(misread) >= MISREAD_SHARE * bytesOf(reports);
   return [

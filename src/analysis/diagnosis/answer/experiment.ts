@@ -1,6 +1,6 @@
 /** Words what the recorder did: the faults that it injected, and the runs of a repeated command. */
 
-import { distinct, groupBy, maxBy } from '#common/collections';
+import { distinct, maxBy } from '#common/collections';
 import { iso } from '#common/iso';
 import { quoteLine } from '#common/safety/quote-line';
 import { type FaultRecord, whyUnfired } from '#formats/files/recording-manifest';
@@ -28,7 +28,7 @@ function plannedFaults(run: Run): Planned[] {
     JSON.stringify([action, on, nth, from, to, reply, ms, target]);
   // A run may have the same fault twice.
   const all = runs.flatMap(({ faults = [] }) => faults.map((fault, i) => ({ fault, key: i + keyOf(fault) })));
-  return [...groupBy(all, ({ key }) => key).values()].flatMap((same) => {
+  return [...Map.groupBy(all, ({ key }) => key).values()].flatMap((same) => {
     const records = same.map(({ fault }) => fault);
     const fired = records.filter((record) => record.fired);
     const fault = fired[0] ?? maxBy(records, ({ matches = 0 }) => matches);
@@ -64,7 +64,7 @@ export function describeInjected(run: Run): string[] {
     if (fired.length === 0) return [];
     const { action, ms, hit = [], at = fault.on, reply } = fault;
     const whom =
-      action === 'hold' || action === 'cut' ? [] : distinct(fired.flatMap((own) => own.hit ?? hit));
+      action === 'hold' || action === 'cut' ? [] : distinct(fired.flatMap((record) => record.hit ?? hit));
     const what = [
       DONE[action],
       quoteLine(whom.join(' or ')),
@@ -104,13 +104,13 @@ export function failingRow(run: Run): number | undefined {
       log.path === path ? [...run.rows.filter((row) => row >= firstRow && row < endRow)] : [],
     );
   const passed = new Set(repeats.flatMap(({ failure, command }) => (failure ? [] : command?.log)));
-  const own = rowsOf(repeats.find(({ failure }) => failure)?.command?.log);
+  const commandRows = rowsOf(repeats.find(({ failure }) => failure)?.command?.log);
   const telling = new Set(
-    distinct(own.map((row) => run.kindOf(row))).filter(
+    distinct(commandRows.map((row) => run.kindOf(row))).filter(
       ({ rows }) => !rows.some((row) => passed.has(run.table.fileOf(row).log.path)),
     ),
   );
-  const rows = own.filter((row) => telling.has(run.kindOf(row)));
+  const rows = commandRows.filter((row) => telling.has(run.kindOf(row)));
   const gravest = maxBy(rows, (row) => run.kindOf(row).gravity);
   return gravest !== undefined && run.kindOf(gravest).gravity >= COMPLAINT ? gravest : rows.at(-1);
 }

@@ -1,6 +1,6 @@
 /** The rows of a page that state facts, in the order in which they get room. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { partsOf } from '../faults/fault.ts';
 import type { Judged } from '../faults/judge.ts';
 import { coincide } from '../faults/rules/from-rows.ts';
@@ -64,8 +64,8 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
     }),
   );
 
-  const facts = [...factsByTopic(diagnosis)].flatMap(([topic, own]) =>
-    own.map((fact, order) => factRow(topic, fact, order, diagnosis)),
+  const facts = [...factsByTopic(diagnosis)].flatMap(([topic, topicFacts]) =>
+    topicFacts.map((fact, order) => factRow(topic, fact, order, diagnosis)),
   );
   const notes = notesOf(diagnosis).map(
     (warning, order): PageRow => ({
@@ -97,14 +97,14 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
 export function factsByTopic({ facts, faults, incident }: Judged): Map<Topic, Fact[]> {
   const harms = new Map(partsOf(faults).map(({ fact, harm }) => [fact, harm]));
   const isNear = ({ period }: Fact): number => Number(coincide(period, incident?.period));
-  const byTopic = groupBy(facts, sectionOf);
+  const byTopic = Map.groupBy(facts, sectionOf);
   return new Map(
     TOPICS.flatMap((topic): [Topic, Fact[]][] => {
-      const own = byTopic.get(topic);
+      const topicFacts = byTopic.get(topic);
       // Objects come in the order of their depth, leaders and tests in that of time, and spans in that of their news.
       const isFixed = topic === 'objects' || topic === 'leaders' || topic === 'tests' || topic === 'spans';
-      if (!isFixed) own?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0) || isNear(b) - isNear(a));
-      return own ? [[topic, own]] : [];
+      if (!isFixed) topicFacts?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0) || isNear(b) - isNear(a));
+      return topicFacts ? [[topic, topicFacts]] : [];
     }),
   );
 }

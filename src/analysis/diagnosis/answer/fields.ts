@@ -61,8 +61,8 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
     for (const name of names.slice(maxNames)) cutNames.add(name);
     return names.slice(0, maxNames);
   };
-  const facts = [...factsByTopic(diagnosis)].flatMap(([topic, own]) =>
-    topic === 'objects' ? [] : own.map((fact) => ({ topic, fact })),
+  const facts = [...factsByTopic(diagnosis)].flatMap(([topic, topicFacts]) =>
+    topic === 'objects' ? [] : topicFacts.map((fact) => ({ topic, fact })),
   );
   const injected = describeInjected(run).map((text) => ({ topic: 'injected', text }));
   const lists = {

@@ -88,14 +88,14 @@ function evidenceRow(run: Run, item: NamedFault['evidence'][number]): FindingRow
 
 function adviceFor(
   { clock }: Run,
-  { pattern, advice: own, period, isLasting, culprits }: NamedFault,
+  { pattern, advice: givenAdvice, period, isLasting, culprits }: NamedFault,
 ): string[] {
   const entry = findPattern(loadCatalog(), pattern);
   // The advice of a project is quoted as it is written.
-  if (entry === undefined) return [...(own ?? [])];
+  if (entry === undefined) return [...(givenAdvice ?? [])];
   const { advice, mitigations } = entry;
   const general = advice && (isLasting || !period ? [advice.lasting, ...mitigations.slice(1)] : advice.over);
-  return (own ?? general ?? mitigations)
+  return (givenAdvice ?? general ?? mitigations)
     .slice(0, MAX_ADVICE)
     .map((step) =>
       step

@@ -56,8 +56,8 @@ export function aroundIncident(
 export function listKinds(changes: readonly Change[], { id, isPiped }: Identity): SuggestedCall | undefined {
   if (id === undefined || isPiped || changes.length === 0) return undefined;
   // Among all kinds, the errors would be far down the list. So those come first, then the warnings.
-  const listed = [changes.filter(isError), changes].map((own) =>
-    own.map(({ log }) => log.kind.level).filter(isProblem),
+  const listed = [changes.filter(isError), changes].map((candidates) =>
+    candidates.map(({ log }) => log.kind.level).filter(isProblem),
   );
   const levels = distinct(listed.find(({ length }) => length > 0) ?? []);
   return {

@@ -1,6 +1,6 @@
 /** Counts what a page has no row for. Every line that is worded as a failure is in a row or in these counts. */
 
-import { groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import type { SuggestedCall } from '#common/safety/markup';
@@ -59,16 +59,16 @@ export class LeftOut {
     rows: readonly PageRow[],
     chosen: readonly PageRow[],
   ): { text: string; call: SuggestedCall | undefined }[] {
-    const shown = groupBy(
+    const shown = Map.groupBy(
       chosen.flatMap((row) => row.kinds?.map((log) => ({ log, row })) ?? []),
       ({ log }) => log,
     );
     const omitted = this.#complaints.filter(({ log }) => !shown.has(log));
     const kinds = (['error', 'warning'] as const).flatMap((noun) => {
-      const own = omitted.filter((change) => isError(change) === (noun === 'error'));
-      const records = sumBy(own, ({ log }) => this.#recordsOf(log));
-      return own.length > 0
-        ? `${counted(own.length, 'kind')} of ${noun} (${counted(records, 'record')})`
+      const matching = omitted.filter((change) => isError(change) === (noun === 'error'));
+      const records = sumBy(matching, ({ log }) => this.#recordsOf(log));
+      return matching.length > 0
+        ? `${counted(matching.length, 'kind')} of ${noun} (${counted(records, 'record')})`
         : [];
     });
     const others = (['span', 'fact', 'note'] as const).flatMap((noun) => {
@@ -108,8 +108,8 @@ export class LeftOut {
     { form, isWorded, has }: Source,
     rows: readonly PageRow[],
   ): { lines: number; line?: number | undefined } {
-    const own = rows.find(({ quoted }) => quoted !== undefined && has(quoted));
-    if (own !== undefined) return { lines: this.#unquoted(own).length, line: this.#unquoted(own)[0] };
+    const quotingRow = rows.find(({ quoted }) => quoted !== undefined && has(quoted));
+    if (quotingRow !== undefined) return { lines: this.#unquoted(quotingRow).length, line: this.#unquoted(quotingRow)[0] };
     // The records of a kind have the same exception and cause, so any row of it stands for those lines.
     return { lines: Number(isWorded) + (rows.length > 0 ? form.otherFailureLines : form.failureLines) };
   }
@@ -133,14 +133,14 @@ function sourcesOf(run: Run, asked: ReadonlySet<KindLog>): Source[] {
     if ((!form.isWorded && form.failureLines === 0 && !varying.has(form)) || isKillNote(form)) return [];
     const isWorded = (row: number): boolean =>
       run.kindOf(row).gravity < COMPLAINT && (form.isWorded || wordedRows.has(row));
-    return [...groupBy(run.rowsByForm[form.id] ?? [], (row) => run.kindOf(row))]
+    return [...Map.groupBy(run.rowsByForm[form.id] ?? [], (row) => run.kindOf(row))]
       .filter(([log]) => asked.has(log))
       .flatMap(([log, rows]) =>
-        [...groupBy(rows, isWorded)].map(([worded, own]) => ({
+        [...Map.groupBy(rows, isWorded)].map(([worded, sameRows]) => ({
           log,
           form,
-          firstRow: own[0] ?? 0,
-          records: own.length,
+          firstRow: sameRows[0] ?? 0,
+          records: sameRows.length,
           isWorded: worded,
           has: (row: number) => run.table.form[row] === form.id && isWorded(row) === worded,
         })),

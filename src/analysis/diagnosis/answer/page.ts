@@ -1,6 +1,6 @@
 /** The page: a diagnosis as plain text. Its rows get room in the order of their worth. */
 
-import { groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '#common/safety/markup';
 import { jsonBytes, sanitizeLine, sanitizeRow } from '#common/safety/safe-output';
 import { describeReading } from './coverage.ts';
@@ -86,7 +86,7 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
 }
 
 function sectionsOf(chosen: readonly PageRow[], textOf: (row: PageRow) => string): Page['sections'] {
-  const bySection = groupBy(chosen, ({ section }) => section);
+  const bySection = Map.groupBy(chosen, ({ section }) => section);
   return SECTIONS.flatMap((section) => {
     const rows = bySection.get(section)?.sort((a, b) => a.order - b.order);
     return rows ? { section, rows: rows.map((row) => textOf(row)) } : [];

@@ -1,6 +1,5 @@
 /** The counts of what was read, by format and by node. */
 
-import { groupBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { Period } from '#common/interval';
 import { formatTime } from '#common/iso';
@@ -16,7 +15,7 @@ const MAX_FILES_OF_NODE = 3;
 export function summaryOf(judged: Judged): Summary {
   const { run } = judged;
   const reports = run.table.files.flatMap(({ report }) => report ?? []);
-  const formats = groupBy(
+  const formats = Map.groupBy(
     reports.flatMap((report) => [...report.formats]),
     ([format]) => format,
   );
@@ -29,10 +28,10 @@ export function summaryOf(judged: Judged): Summary {
     events: allRecords(run),
     unparsed_lines: sumBy(reports, ({ unparsed }) => unparsed),
     ...timesOf(periodRead(judged)),
-    formats: Array.from(formats, ([format, own]) => ({
+    formats: Array.from(formats, ([format, formatFiles]) => ({
       format,
-      files: own.length,
-      lines: sumBy(own, ([, lines]) => lines),
+      files: formatFiles.length,
+      lines: sumBy(formatFiles, ([, lines]) => lines),
     })),
     nodes: run.nodes
       .flatMap((node) => nodeRow(run, node) ?? [])

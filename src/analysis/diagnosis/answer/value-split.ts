@@ -171,7 +171,7 @@ function variantReader({ table, access }: Run, variant: Variant, name: string): 
     });
   const known = new Map<string, Value>();
   return (row) => {
-    const key = positions.map((own) => table.valueAt(row, own)).join();
+    const key = positions.map((at) => table.valueAt(row, at)).join();
     if (!known.has(key) && known.size < MAX_PARSED)
       known.set(key, valueIn(row, outcomesOf(access, row).find(isNamed)));
     return known.get(key) ?? { row, weight, text: UNREAD, size: 0 };

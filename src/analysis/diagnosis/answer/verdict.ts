@@ -141,8 +141,8 @@ function describeIncident(diagnosis: Diagnosis, incident: Incident, writer: RowW
 function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
   const { run, faults, changes, tests } = diagnosis;
   const { failure, episode } = incident;
-  const own = faults.filter((fault) => isPartOf(incident, fault));
-  const requests = own.find(({ fact }) => fact.type === 'requests');
+  const ofIncident = faults.filter((fault) => isPartOf(incident, fault));
+  const requests = ofIncident.find(({ fact }) => fact.type === 'requests');
   const { status, exception } = episode?.lead.log.kind ?? {};
   // The line of a failed request says nothing that the count of requests does not.
   const lead = (status !== undefined && exception === undefined && requests) || episode?.lead;
@@ -158,13 +158,13 @@ function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
   const isAboutFailure = episode !== undefined && run.signals.of(firstRow(episode.lead)).some(isAboutPeer);
   // A new error of a span is told before any slowness, also if it is of another time.
   const candidates =
-    failure && isSlowness(failure) ? [...own, ...faults.filter(({ isSteady }) => !isSteady)] : own;
+    failure && isSlowness(failure) ? [...ofIncident, ...faults.filter(({ isSteady }) => !isSteady)] : ofIncident;
   const [ofSpans] = factsOf(diagnosis, 'failed-spans').flatMap((error) =>
     candidates.filter(({ fact }) => fact === error),
   );
   const subjects = [
     lead ? undefined : ofSpans,
-    own[0] && subjectOf(own[0]),
+    ofIncident[0] && subjectOf(ofIncident[0]),
     ...(isAboutFailure ? [failure, lead] : [lead, failure]),
   ].filter((subject) => subject !== undefined);
   const fuller = subjects.map((subject) => withDowntime(subject, faults));

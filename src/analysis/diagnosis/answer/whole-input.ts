@@ -1,6 +1,6 @@
 /** All of a short input as rows, in order, with its repeats folded. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { periodOf } from '#common/time-order';
 import { isWire } from '#formats/logs/parsers/wire';
 import { furtherLines, MAX_RECORD_CHARS } from '#telemetry/table/quote-record';
@@ -56,7 +56,7 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
 }
 
 function distinctLines({ run }: Diagnosis, writer: RowWriter): Line[] {
-  const equal = groupBy(run.rows, (row) => {
+  const equal = Map.groupBy(run.rows, (row) => {
     const event = quotedEvent(run, row);
     const lines = [compactText(event, MAX_RECORD_CHARS), ...furtherLines(event)];
     return [event.level, run.table.formOf(row).cause, ...lines].join('\n');

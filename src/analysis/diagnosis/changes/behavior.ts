@@ -155,9 +155,9 @@ function spansInput(cells: readonly BucketCell[], { from, length }: BucketRange)
 
 /** Whether a few records cover less than half of the time. The axis shortens quiet stretches, so they may still span it. */
 function isBrief(run: Run, rows: Rows): boolean {
-  const own = periodOf(run.table, rows);
-  if (own === undefined || run.period === undefined || recordsOf(run, rows) >= MIN_SURGE) return false;
-  return 2 * lengthOf(own) < lengthOf(run.period);
+  const rowsPeriod = periodOf(run.table, rows);
+  if (rowsPeriod === undefined || run.period === undefined || recordsOf(run, rows) >= MIN_SURGE) return false;
+  return 2 * lengthOf(rowsPeriod) < lengthOf(run.period);
 }
 
 /** The records of the strongest rise after the warm-up. */

@@ -38,7 +38,7 @@ export function findEpisodes(context: ChangeContext, changes: readonly Change[])
     context.run.rows.length < MIN_HISTORY
       ? [asWritten(context.run, complaints)]
       : groupByStart(context, complaints);
-  const hasError = ({ changes: own }: Episode): number => Number(own.some(isError));
+  const hasError = ({ changes: episodeChanges }: Episode): number => Number(episodeChanges.some(isError));
   return groups
     .flatMap((group) => episodeOf(context, group) ?? [])
     .sort((a, b) => hasError(b) - hasError(a) || b.weight - a.weight);

@@ -1,6 +1,6 @@
 /** Kinds that take one row together: near-duplicates, and the lines of a start-up banner. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import type { KindLog } from '../run/run.ts';
 import type { ChangeContext } from './behavior.ts';
 import { byStart, type Change, firstRow, isBackground, isComplaint, isError } from './change.ts';
@@ -69,11 +69,11 @@ export function foldBanners(
 ): Fold[] {
   const isBanner = (change: Change): boolean =>
     !isComplaint(change) && fit(change.log) === 0 && change.rows.every((row) => phaseOf(row) === 'start-up');
-  const groups = groupBy(changes, (change) => (isBanner(change) ? run.nodeOf(firstRow(change)) : change));
+  const groups = Map.groupBy(changes, (change) => (isBanner(change) ? run.nodeOf(firstRow(change)) : change));
   return [...groups.values()].flatMap((group): Fold[] => {
     const [change, ...others] = group.toSorted(byStart);
     return change !== undefined && group.length >= MIN_FOLDED
       ? [{ change, others, isBanner: true }]
-      : group.map((own) => ({ change: own, others: [] }));
+      : group.map((member) => ({ change: member, others: [] }));
   });
 }

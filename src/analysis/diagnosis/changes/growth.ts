@@ -1,6 +1,6 @@
 /** The memory of a process that keeps growing for as long as it is logged. */
 
-import { firstOfEach, groupBy } from '#common/collections';
+import { firstOfEach } from '#common/collections';
 import type { Period } from '#common/interval';
 import { unitOfSuffix } from '#common/quantity';
 import { periodOf, type Rows } from '#common/time-order';
@@ -36,7 +36,7 @@ export function observeGrowth(run: Run): Observations<GrowthFact> {
     )
     .flatMap(([log, forms]) => seriesOf(run, log, forms, isMemoryInUse))
     .flatMap((series) =>
-      [...groupBy(series.rows, run.nodeOf).values()].flatMap(
+      [...Map.groupBy(series.rows, run.nodeOf).values()].flatMap(
         (rows) => growthOf(run, series, Int32Array.from(rows)) ?? [],
       ),
     );

@@ -1,6 +1,6 @@
 /** Compares the numbers that nodes of one kind log in the same line. */
 
-import { firstOfEach, groupBy, memoize, numbersFrom } from '#common/collections';
+import { firstOfEach, memoize, numbersFrom } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 import { limitFor } from '#common/statistics/change-test';
 import { describeApart, findApart, finiteOf, oddName, type Scale } from '#common/statistics/peers';
@@ -54,10 +54,10 @@ function loggedApart(run: Run, isRequest: (row: number) => boolean): Difference[
     .filter(({ unit, rows }) => unit !== 'ms' || !isRequest(rows[0] ?? 0));
   const [{ stream }, { byStream }] = [run.table, run.loaded.nodes];
   return numbers.flatMap((series) => {
-    const logs = [...groupBy(series.rows, (row) => byStream[stream[row] ?? 0])].flatMap(([name, rows]) =>
+    const logs = [...Map.groupBy(series.rows, (row) => byStream[stream[row] ?? 0])].flatMap(([name, rows]) =>
       name === undefined ? [] : { name, rows },
     );
-    return [...groupBy(logs, ({ name }) => familyOf(name)).values()].flatMap(
+    return [...Map.groupBy(logs, ({ name }) => familyOf(name)).values()].flatMap(
       (family) => compare(run, series, family, numbers.length) ?? [],
     );
   });
@@ -86,7 +86,7 @@ function compare(
   const [[odd], [nearest]] = [apart.odd, apart.others];
   // A total, such as an uptime, only shows which node has run the longest.
   if (nearest.members.some(({ values }) => isCounter(values, []))) return undefined;
-  const row = odd.members.flatMap(({ rows }) => rows).find((own) => numberAt(own) === odd.level) ?? 0;
+  const row = odd.members.flatMap(({ rows }) => rows).find((candidate) => numberAt(candidate) === odd.level) ?? 0;
   const component = oddName(apart);
   const levels = describeApart(
     `median ${unit === 'ms' && NO_NAME.test(label) ? 'duration' : quoteLine(label)}`,

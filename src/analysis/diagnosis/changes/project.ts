@@ -46,15 +46,15 @@ export async function observeProject(run: Run, baseline: Baseline | undefined): 
   const matches = searches
     .filter(({ found }) => found.length > 0)
     .map(({ pattern, found }): ProjectMatch => {
-      const own = inTimeOrder(run.table, Int32Array.from(found));
+      const sortedRows = inTimeOrder(run.table, Int32Array.from(found));
       return {
         type: 'project',
         pattern,
-        rows: own,
-        isUsual: isThroughout(run, own) || isInBaseline(run, own, baseline),
-        place: run.placeOf(own[0] ?? 0),
-        period: periodOf(run.table, own),
-        nodes: writersOf(run, own),
+        rows: sortedRows,
+        isUsual: isThroughout(run, sortedRows) || isInBaseline(run, sortedRows, baseline),
+        place: run.placeOf(sortedRows[0] ?? 0),
+        period: periodOf(run.table, sortedRows),
+        nodes: writersOf(run, sortedRows),
       };
     });
   return {

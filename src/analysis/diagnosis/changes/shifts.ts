@@ -1,7 +1,7 @@
 /** Numbers in regular lines that are several times larger or smaller for a time. */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
-import { firstOfEach, groupBy, maxBy, memoize, memoizeWeakly, numbersFrom } from '#common/collections';
+import { firstOfEach, maxBy, memoize, memoizeWeakly, numbersFrom } from '#common/collections';
 import { sum } from '#common/counting';
 import { duration } from '#common/format-numbers';
 import type { Period } from '#common/interval';
@@ -63,8 +63,8 @@ export function findShifts(context: ChangeContext): Shift[] {
   const { run } = context;
   const kinds = regularForms(run);
   return [...kinds]
-    .flatMap(([log, own]) => {
-      const shifts = seriesOf(run, log, own).flatMap(
+    .flatMap(([log, kindRows]) => {
+      const shifts = seriesOf(run, log, kindRows).flatMap(
         (series) => shiftOf(context, log, series, kinds.size) ?? [],
       );
       return maxBy(shifts, sizeOf) ?? [];
@@ -78,7 +78,7 @@ export function regularForms(run: Run, maxForms: number = MAX_FORMS): Map<KindLo
     .filter((rows) => rows.length > 0 && run.kindOf(rows[0] ?? 0).rows.length >= MIN_RECORDS)
     .sort((a, b) => b.length - a.length)
     .slice(0, maxForms);
-  return groupBy(forms, (rows) => run.kindOf(rows[0] ?? 0));
+  return Map.groupBy(forms, (rows) => run.kindOf(rows[0] ?? 0));
 }
 
 /** Whether a label names an amount that rises and falls, such as `heapUsedMB`. */
@@ -127,8 +127,8 @@ export function numbersOf(
   const numbers = forms.flatMap((rows) =>
     numbersByRow(run.access)(run.access.sampleOf(rows[0] ?? 0)).map((number) => ({ ...number, rows })),
   );
-  return [...groupBy(numbers, ({ label, unit }) => `${label} ${unit}`).values()].flatMap((own) => {
-    const byForm = new Map(own.map((number) => [table.form[number.rows[0] ?? 0], number]));
+  return [...Map.groupBy(numbers, ({ label, unit }) => `${label} ${unit}`).values()].flatMap((sameField) => {
+    const byForm = new Map(sameField.map((number) => [table.form[number.rows[0] ?? 0], number]));
     const numberAt = (row: number): number => {
       const number = byForm.get(table.form[row]);
       if (number === undefined) return 0;
@@ -137,8 +137,8 @@ export function numbersOf(
       for (let i = 0; i < factors.length; i++) total += (factors[i] ?? 0) * table.valueAt(row, position + i);
       return total;
     };
-    return own[0]
-      ? { label: own[0].label, unit: own[0].unit, lists: own.map(({ rows }) => rows), numberAt }
+    return sameField[0]
+      ? { label: sameField[0].label, unit: sameField[0].unit, lists: sameField.map(({ rows }) => rows), numberAt }
       : [];
   });
 }
@@ -182,7 +182,7 @@ function shiftOf(
   const start = countBefore(table, series.rows, period.startMs);
   const [earlier, later] = [series.rows.subarray(0, start), series.rows.subarray(start + rows.length)];
   if (earlier.length < MIN_SIDE || rows.length < MIN_SIDE) return undefined;
-  const medianOf = (own: Rows): number => median(numbersFrom(own, series.numberAt));
+  const medianOf = (part: Rows): number => median(numbersFrom(part, series.numberAt));
   const [before, during] = [medianOf(earlier), medianOf(rows)];
   if (Math.abs(Math.log((during + 1) / (before + 1))) < Math.log(MIN_FACTOR)) return undefined;
   const typicalRow = maxBy(rows, (row) => -Math.abs(series.numberAt(row) - during)) ?? 0;
@@ -219,11 +219,11 @@ function oddBuckets(
  * has grown for a while, except that an uptime grows by as much as a gap in its records.
  */
 function leaps({ table }: Run, rows: readonly number[], msAt: (row: number) => number): boolean {
-  const streams = groupBy(rows, (row) => table.stream[row]);
-  return [...streams.values()].some((own) => {
+  const streams = Map.groupBy(rows, (row) => table.stream[row]);
+  return streams.values().some((streamRows) => {
     let [longestMs, rises] = [0, 0];
-    return own.some((row, i) => {
-      const [ms, previous = row] = [msAt(row), own[i - 1]];
+    return streamRows.some((row, i) => {
+      const [ms, previous = row] = [msAt(row), streamRows[i - 1]];
       const gapMs = table.timeOf(row) - table.timeOf(previous);
       const isUptime = Math.abs(ms - msAt(previous) - gapMs) <= LEAP.gapError * gapMs;
       const isLeap = rises >= COUNTER.rises && ms >= LEAP.factor * longestMs && !isUptime;

@@ -1,6 +1,6 @@
 /** Regular lines that stop while their nodes go on logging. */
 
-import { groupBy, soleItem } from '#common/collections';
+import { soleItem } from '#common/collections';
 import type { Period } from '#common/interval';
 import { countBefore, nextPause, type Rows, rowsWithin, timedRows } from '#common/time-order';
 import { COMPLAINT } from '../run/gravity.ts';
@@ -47,8 +47,8 @@ function stopOfOne(context: ChangeContext, log: KindLog): Stop | undefined {
     !hasPausingStream(context, log.rows)
   )
     return undefined;
-  const lists = [...groupBy(log.rows, (row) => run.table.stream[row]).values()].map((own) =>
-    Int32Array.from(own),
+  const lists = [...Map.groupBy(log.rows, (row) => run.table.stream[row]).values()].map((streamRows) =>
+    Int32Array.from(streamRows),
   );
   const stop = soleItem(lists.flatMap((rows) => stopOf(context, log, rows) ?? []));
   if (stop === undefined) return undefined;
@@ -76,12 +76,12 @@ function hasPausingStream({ run, axis }: ChangeContext, all: Rows): boolean {
   for (let i = 0; i < rows.length; i++) {
     const row = rows[i] ?? 0;
     const timeMs = time[row] ?? 0;
-    const own = seen.get(streams[row] ?? 0);
-    if (own === undefined) seen.set(streams[row] ?? 0, { count: 1, lastMs: timeMs, row });
-    else if (own.count++ >= MIN_RECORDS && timeMs - own.lastMs >= leastMs) return true;
-    else own.lastMs = timeMs;
+    const ofStream = seen.get(streams[row] ?? 0);
+    if (ofStream === undefined) seen.set(streams[row] ?? 0, { count: 1, lastMs: timeMs, row });
+    else if (ofStream.count++ >= MIN_RECORDS && timeMs - ofStream.lastMs >= leastMs) return true;
+    else ofStream.lastMs = timeMs;
   }
-  return [...seen.values()].some(
+  return seen.values().some(
     ({ count, lastMs, row }) =>
       count >= MIN_RECORDS && (run.nodeOf(row).period?.endMs ?? 0) - lastMs >= leastMs,
   );

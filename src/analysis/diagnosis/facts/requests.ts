@@ -89,8 +89,8 @@ export async function observeRequests(
     if (isLate) gaps.add('the time budget ran out before all tests of requests were made');
     return !isLate;
   };
-  const [traced, own] = [new Set<string>(), spans.traces.filter(({ isBaseline }) => !isBaseline)];
-  for (const { requests } of own) for (const { operation } of requests) traced.add(operation.service);
+  const [traced, currentTraces] = [new Set<string>(), spans.traces.filter(({ isBaseline }) => !isBaseline)];
+  for (const { requests } of currentTraces) for (const { operation } of requests) traced.add(operation.service);
   const context = { run, question, traced, hasTime, phaseOf };
   const ofSpans = traced.size > 0 ? await observeSpans(context, spans) : NOTHING;
   // The lines of reduced logs favor failed and slow requests, so their shares say nothing.
@@ -99,7 +99,7 @@ export async function observeRequests(
   const ofLines = lines ? observeLines(context, lines, faultsIn(ofSpans.facts)) : NOTHING;
   const empty = lines ? findEmptyResults(run, hasTime) : [];
   const usual = spans.traces.filter(({ isBaseline }) => isBaseline);
-  const failedSpans = countWith('failed', own);
+  const failedSpans = countWith('failed', currentTraces);
   return {
     facts: [...ofSpans.facts, ...ofLines.facts, ...changesIn(empty, run.period?.endMs ?? 0)],
     ofSpans: ofSpans.deviations,
@@ -107,11 +107,11 @@ export async function observeRequests(
     gaps: [...gaps],
     warnings: spans.warnings,
     counts: { spans: spans.count, failedSpans },
-    rejectedSpans: countWith('rejected', own),
+    rejectedSpans: countWith('rejected', currentTraces),
     traced,
     hasRoute: (row) => lines?.hasRoute(row) === true,
     areFailuresUsual:
-      failedSpans * usual.length <= MIN_FACTOR * countWith('failed', usual) * own.length && usual.length > 0,
+      failedSpans * usual.length <= MIN_FACTOR * countWith('failed', usual) * currentTraces.length && usual.length > 0,
   };
 }
 

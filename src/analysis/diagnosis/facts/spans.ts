@@ -76,12 +76,12 @@ export function observeSpanErrors(context: SpanContext): (FailedSpansFact | Sile
   const kinds = findFailedSpans(survey).map((kind, i): FailedSpansFact => {
     const { spans, example } = kind;
     const nodes = distinct(spans.map(nodeOf));
-    const own = new Set(nodes);
+    const nodeNames = new Set(nodes);
     return {
       ...kind,
       ...common,
       type: 'failed-spans',
-      passedTo: distinct(kind.passedTo.map(nodeOf)).filter((node) => !own.has(node)),
+      passedTo: distinct(kind.passedTo.map(nodeOf)).filter((node) => !nodeNames.has(node)),
       phase: i < MAX_COMPARED.spans ? phaseOfSpans(context, spans) : undefined,
       isCounted:
         spans.some(({ operation }) => counted.has(`${operation.service}\n${operation.name}`)) ||

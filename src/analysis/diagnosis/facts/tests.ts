@@ -2,7 +2,7 @@
 
 import { hasTests } from '#catalog/tests/output-reader';
 import { COUNTS, type Counts, noCounts, type TestFailure, testKey } from '#catalog/tests/results';
-import { groupBy, memoizeWeakly } from '#common/collections';
+import { memoizeWeakly } from '#common/collections';
 import type { TableFile } from '#telemetry/table/table';
 import { type FoundTests, readTestResults } from '#telemetry/table/test-results';
 import { type FactBase, type Observations, UNPLACED } from '../run/observations.ts';
@@ -40,10 +40,10 @@ export interface TestFacts extends Observations<TestFact> {
 export async function observeTests({ table, access, aside }: Run): Promise<TestFacts> {
   const logs = table.files.filter(({ log }) => !aside.files.has(log.name));
   const { found, gaps, reports } = await readTestResults(access, logs);
-  const byFile = groupBy(found, ({ file }) => file);
+  const byFile = Map.groupBy(found, ({ file }) => file);
   const isPass = ({ results }: Found[number]): boolean =>
     results.isComplete && results.failures.length + results.counts.failed === 0;
-  const passed = new Set([...byFile].flatMap(([file, own]) => (own.every(isPass) ? file : [])));
+  const passed = new Set([...byFile].flatMap(([file, fileResults]) => (fileResults.every(isPass) ? file : [])));
   const ownLinesOf = memoizeWeakly(
     (file: TableFile) => new Set(byFile.get(file)?.flatMap(({ results }) => results.ownLines)),
   );
@@ -61,11 +61,11 @@ type Found = FoundTests['found'];
 
 function totalsOf(found: Found): TestTotals[] {
   const withTests = found.filter(({ results }) => hasTests(results));
-  return [...groupBy(withTests, ({ results }) => results.runner)].map(([runner, own]) => {
+  return [...Map.groupBy(withTests, ({ results }) => results.runner)].map(([runner, runnerResults]) => {
     const counts = noCounts();
-    for (const key of COUNTS) for (const { results } of own) counts[key] += results.counts[key];
-    const files = new Set(own.map(({ file }) => file)).size;
-    const isComplete = own.every(({ results }) => results.isComplete);
+    for (const key of COUNTS) for (const { results } of runnerResults) counts[key] += results.counts[key];
+    const files = new Set(runnerResults.map(({ file }) => file)).size;
+    const isComplete = runnerResults.every(({ results }) => results.isComplete);
     return { ...UNPLACED, type: 'test-totals', runner, counts, files, isComplete };
   });
 }
@@ -79,14 +79,14 @@ function failuresOf(found: Found): FailedTest[] {
     (a, b) =>
       isJob(a) - isJob(b) || endOf(a) - endOf(b) || (a.file === b.file ? a.failure.line - b.failure.line : 0),
   );
-  const equal = groupBy(all, ({ failure: { name, message, output } }) =>
+  const equal = Map.groupBy(all, ({ failure: { name, message, output } }) =>
     [testKey(name), message, name ? '' : output.at(-1)].join('\n'),
   );
-  return [...equal.values()].flatMap((own) =>
-    own.slice(0, 1).map(({ file, failure }) => ({
+  return [...equal.values()].flatMap((copies) =>
+    copies.slice(0, 1).map(({ file, failure }) => ({
       type: 'test-failure',
       failure,
-      files: new Set(own.map((other) => other.file)).size,
+      files: new Set(copies.map((other) => other.file)).size,
       place: { file: file.log.name, line: failure.line },
       period: failure.period,
       nodes: [],

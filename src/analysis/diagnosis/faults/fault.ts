@@ -75,8 +75,8 @@ export interface Fault {
 export type Rule = (observed: Observed, failures: readonly Fault[]) => Fault[];
 
 /** By default it has no name, and the time and the nodes of its fact. */
-export function faultOf(fact: Fault['fact'], own: Partial<Fault>): Fault {
-  const { harm = 0, evidence = [] } = own;
+export function faultOf(fact: Fault['fact'], details: Partial<Fault>): Fault {
+  const { harm = 0, evidence = [] } = details;
   return {
     fact,
     pattern: undefined,
@@ -89,7 +89,7 @@ export function faultOf(fact: Fault['fact'], own: Partial<Fault>): Fault {
     isLasting: false,
     evidence,
     evidenceCount: evidence.length,
-    ...own,
+    ...details,
   };
 }
 

@@ -1,7 +1,7 @@
 /** Joins the faults that tell one fault. */
 
 import { SEVERITIES } from '#catalog/patterns/categories';
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { overlap, spanOf } from '#common/interval';
 import type { Run } from '../run/run.ts';
 import { CONFIDENCE, type Fault, partsOf } from './fault.ts';
@@ -14,10 +14,10 @@ export function mergeFaults(run: Run, faults: readonly Fault[]): Fault[] {
   const surestFirst = faults.toSorted(
     (a, b) => b.confidence - a.confidence || b.culprits.length - a.culprits.length,
   );
-  return [...groupBy(surestFirst, ({ pattern }) => pattern).values()].flatMap((own) => {
-    if (own[0]?.pattern === undefined) return own;
+  return [...Map.groupBy(surestFirst, ({ pattern }) => pattern).values()].flatMap((samePattern) => {
+    if (samePattern[0]?.pattern === undefined) return samePattern;
     const merged: Fault[] = [];
-    for (const fault of own) {
+    for (const fault of samePattern) {
       const at = merged.findIndex((other) => isSameFault(other, fault));
       const first = merged[at];
       if (first === undefined) merged.push(fault);

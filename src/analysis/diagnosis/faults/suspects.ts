@@ -57,7 +57,7 @@ export function findOrigins({ run, requests, metrics }: Observed, incident: Inci
   const deviations = distinct<Deviation<Fact>>([...measured], requests.ofLines);
   // Spans and metrics may go on after the logs, or come without any.
   const endMs = deviations.reduce(
-    (latestMs, own) => Math.max(latestMs, own.period?.endMs ?? own.period?.startMs ?? latestMs),
+    (latestMs, member) => Math.max(latestMs, member.period?.endMs ?? member.period?.startMs ?? latestMs),
     Math.max(run.period?.endMs ?? 0, period?.endMs ?? 0),
   );
   const ranked = rankSuspects(deviations, run.loaded.inputs.map, { endMs, episode: period });
@@ -97,8 +97,8 @@ export function suspectsOf(
   origins: readonly Origin[],
 ): Suspect[] {
   const measured = origins.filter(({ isMeasured }) => isMeasured);
-  const suspectsIn = (own: readonly Fault[]): Suspect[] =>
-    own.flatMap((fault) =>
+  const suspectsIn = (candidates: readonly Fault[]): Suspect[] =>
+    candidates.flatMap((fault) =>
       MEASURED.includes(fault.fact.type) ? measured : (suspectOf(run, fault, faults) ?? []),
     );
   // Of a deadlock or a failed call, a line only says who noticed it. Spans and metrics show whose work it hits.
@@ -128,12 +128,12 @@ function suspectOf(run: Run, fault: Fault, all: readonly Fault[]): Suspect | und
   if (component === undefined && (confidence < CONFIDENCE.agreed || culprits.length === 0)) return undefined;
   const servicesOf = (names: readonly string[]): string[] =>
     distinct(names.map((name) => run.loaded.inputs.map.serviceOf(name)));
-  const [name, own] = [component?.name ?? listAndCount(culprits, MAX_SUSPECTS), servicesOf(culprits)];
+  const [name, services] = [component?.name ?? listAndCount(culprits, MAX_SUSPECTS), servicesOf(culprits)];
   return {
     component: name,
-    service: soleItem(own) ?? name,
+    service: soleItem(services) ?? name,
     nodes: culprits,
-    suffering: component?.suffering ?? servicesOf(nodes).filter((service) => !own.includes(service)),
+    suffering: component?.suffering ?? servicesOf(nodes).filter((service) => !services.includes(service)),
     place: fact.place,
     reasons: distinct(
       [fault],

@@ -1,7 +1,7 @@
 /** The runs of a recorded command, each with what disturbed it and what it failed with. */
 
 import { dirname } from 'node:path';
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { hasFailed, type Trial } from '#experiments/verification/trials';
 import { describeEnding } from '#formats/files/recording-manifest';
 import { quoteRecord } from '#telemetry/table/quote-record';
@@ -17,14 +17,14 @@ export function trialsOf(observed: Observed): Trial[] {
   if (!recordings.some(({ commandRun }) => commandRun)) return [];
   const failureRows = findFailureRows(run);
   const failures = new Set<number | undefined>(failureRows.values());
-  const byFolder = groupBy(
+  const byFolder = Map.groupBy(
     // The line with which a command fails tells the fault, whatever its words.
     findDisturbances(observed).filter(({ row }) => !failures.has(row)),
     ({ row }) => (row === undefined ? '' : dirname(run.table.fileOf(row).log.path)),
   );
   return recordings.flatMap(({ folder, commandRun, command, faults = [] }) => {
     if (commandRun === undefined) return [];
-    const own = [folder, ''].flatMap((key) => byFolder.get(key) ?? []);
+    const runRows = [folder, ''].flatMap((key) => byFolder.get(key) ?? []);
     const row = failureRows.get(command?.log ?? '');
     const textOf = (): string => {
       if (commandRun.isTimedOut) return 'a time-out';
@@ -34,7 +34,7 @@ export function trialsOf(observed: Observed): Trial[] {
     return {
       ...commandRun,
       fired: faults.filter(({ fired }) => fired),
-      disturbances: distinct(own.map(({ name }) => name)),
+      disturbances: distinct(runRows.map(({ name }) => name)),
       text: hasFailed(commandRun) ? textOf() : '',
     };
   });

@@ -77,8 +77,8 @@ function hasInOrder(words: string, parts: readonly string[]): boolean {
 
 /** Whether a record's text names the entry's peers, and its codes if it has any. */
 export function hasValues({ codes, peers }: ExpectedLine, text: string): boolean {
-  const own = codes.length > 0 ? codesIn(text) : [];
-  const hasCodes = own.length === 0 || codes.every((code) => own.includes(code));
+  const textCodes = codes.length > 0 ? codesIn(text) : [];
+  const hasCodes = textCodes.length === 0 || codes.every((code) => textCodes.includes(code));
   return hasCodes && peers.every((peer) => names(text, peer));
 }
 

@@ -1,6 +1,6 @@
 /** Separates the complaints that memories call harmless from the others. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { lengthOf, spanOf } from '#common/interval';
 import type { Rows } from '#common/time-order';
@@ -43,12 +43,12 @@ export async function withExpected(run: Run, expectations: readonly Expectation[
   };
   const parts = new Map<KindLog, Map<string | undefined, KindLog>>();
   for (const log of worded) {
-    const own = [...groupBy(log.rows, sourceOf)].map(
+    const bySource = [...Map.groupBy(log.rows, sourceOf)].map(
       ([expectedBy, rows]): KindLog => ({ ...log, rows: Int32Array.from(rows), expectedBy }),
     );
-    const expected = own.filter(({ expectedBy }) => expectedBy !== undefined);
+    const expected = bySource.filter(({ expectedBy }) => expectedBy !== undefined);
     if (expected.length > 0 && !expected.some((part) => isSharpRise(context, part)))
-      parts.set(log, new Map(own.map((part) => [part.expectedBy, part])));
+      parts.set(log, new Map(bySource.map((part) => [part.expectedBy, part])));
   }
   if (parts.size === 0) return run;
   const kindOf = (row: number): KindLog => {

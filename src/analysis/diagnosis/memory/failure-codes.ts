@@ -53,7 +53,7 @@ export function failureCodes(text: string): string[] {
 function mayHaveCodes(event: LogEvent): boolean {
   if (event.rest !== undefined) return true;
   const text = recordBody(event).slice(0, MAX_READ_CHARS);
-  return [text, text.replace(/\d+/g, ANY_STATUS)].some((own) => failureCodes(own).length > 0);
+  return [text, text.replace(/\d+/g, ANY_STATUS)].some((spelling) => failureCodes(spelling).length > 0);
 }
 
 /** The codes that the records of one line have, each entry those of a record: `137`, `200 503`. */

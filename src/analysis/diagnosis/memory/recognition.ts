@@ -1,6 +1,6 @@
 /** What identifies the incident and the system of an analysis, without times, ids or host names. */
 
-import { distinct, firstOfEach, groupBy, memoize } from '#common/collections';
+import { distinct, firstOfEach, memoize } from '#common/collections';
 import { overlap, type Period } from '#common/interval';
 import {
   constantWords,
@@ -80,11 +80,11 @@ export function recognitionOf(
   const standing = chief?.changes.some(isError) ? [] : standingErrors(changes, isFaulty, remaining ?? []);
   const told = distinct(chief?.changes ?? [], isFaulty && !isKnownByOthers(observed) ? standing : []);
   const around = [...told.map(lineOfChange), ...circumstances(observed)];
-  const own = [...linesOfWork(observed), ...around];
+  const workLines = [...linesOfWork(observed), ...around];
   // Earlier releases labeled broken work with the pattern of its finding.
   const relabeled = roots[0] ? linesOfWork(observed, roots[0].pattern) : [];
   const incidents = [
-    own,
+    workLines,
     ...(relabeled.length > 0 ? [[...relabeled, ...around]] : []),
     ...others.map((episode) => episode.changes.map(lineOfChange)),
     ...(standing.length > 0 ? [standing.map(lineOfChange)] : []),
@@ -152,7 +152,7 @@ function isKnownByOthers({ incident }: Judged): boolean {
 
 /** Adds its codes to the line of a complaint. Kinds with the same words are one line, in which the usual ones count last. */
 function codeReader({ run, changes }: Judged): (line: FingerprintLine) => FingerprintLine {
-  const byWords = groupBy(changes.filter(isComplaint), ({ log }) => constantWords(textOf(log)).join());
+  const byWords = Map.groupBy(changes.filter(isComplaint), ({ log }) => constantWords(textOf(log)).join());
   const codesOf = memoize((words: string): string[] => {
     const all = byWords.get(words) ?? [];
     const unusual = all.filter((change) => !isBackground(change));
@@ -257,8 +257,8 @@ function isKnownByPlace(judged: Judged): boolean {
 /** The messages of the log records that a finding cites. */
 function citedMessages({ table, access }: Run, finding: FindingRow | undefined): string[] {
   return (finding?.evidence ?? []).slice(0, MAX_QUOTED).flatMap(({ file, line }) => {
-    const own = table.files.find(({ log }) => log.name === file);
-    const index = own ? table.line.subarray(own.firstRow, own.endRow).indexOf(line) : -1;
-    return own && index >= 0 ? access.reader.event(own.firstRow + index).message : [];
+    const tableFile = table.files.find(({ log }) => log.name === file);
+    const index = tableFile ? table.line.subarray(tableFile.firstRow, tableFile.endRow).indexOf(line) : -1;
+    return tableFile && index >= 0 ? access.reader.event(tableFile.firstRow + index).message : [];
   });
 }

@@ -33,8 +33,8 @@ export async function register(
   const analyzed = { id, root, files, nodeFrom: args.node_from, ...(timezone !== undefined && { timezone }) };
   if (versions === undefined) return analyzed;
   // A pasted or piped run is not saved: it cannot be read again, and a paste's path is a digest of its text.
-  const onDisk = async (own: readonly string[]): Promise<string[]> =>
-    own.some(streamName) ? [] : Promise.all(own.map((path) => absolutePattern(path, context.baseFolder)));
+  const onDisk = async (given: readonly string[]): Promise<string[]> =>
+    given.some(streamName) ? [] : Promise.all(given.map((path) => absolutePattern(path, context.baseFolder)));
   const { baseline_paths, before_paths, date_order, node_from, check, max_findings } = args;
   const paths = await onDisk(given);
   if (knownId === undefined)

@@ -1,6 +1,5 @@
 /** Reads the lines around those that a report quotes, and makes a detail of each. */
 
-import { groupBy } from '#common/collections';
 import type { RunContext } from '#common/run-context';
 import { quoteEvidence } from '#common/safety/quote-line';
 import { sanitize, sanitizeLine } from '#common/safety/safe-output';
@@ -62,7 +61,7 @@ export class ContextLines {
       title,
       blocks: [this.block(quote)],
     }));
-    for (const [name, wanted] of groupBy(this.#pending, ({ quote }) => quote.file)) {
+    for (const [name, wanted] of Map.groupBy(this.#pending, ({ quote }) => quote.file)) {
       const file = this.#files.get(name);
       const windows = wanted.map(({ quote }) => ({ first: quote.line - AROUND, last: quote.line + AROUND }));
       const isInTime = performance.now() < (context.deadlineMs ?? Infinity);

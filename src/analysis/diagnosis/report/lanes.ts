@@ -1,6 +1,5 @@
 /** The lanes of a timeline: the state of each node over time, and how much it logged. */
 
-import { groupBy } from '#common/collections';
 import { overlap, type Period } from '#common/interval';
 import { rowsWithin } from '#common/time-order';
 import { isProblem, type Level } from '#formats/logs/event';
@@ -21,8 +20,8 @@ const MAX_STATES = 200;
 
 /** @param whole the period that holds all `views` */
 export function lanesOf({ run, cluster }: Diagnosis, views: readonly Period[], whole: Period): Lane[] {
-  const lifetimes = groupBy(cluster.lifetimes, ({ node }) => node);
-  const downtimes = groupBy(cluster.downtimes, ({ node }) => node);
+  const lifetimes = Map.groupBy(cluster.lifetimes, ({ node }) => node);
+  const downtimes = Map.groupBy(cluster.downtimes, ({ node }) => node);
   const leading = cluster.leaderships.flatMap(({ tenures }) =>
     tenures.flatMap(({ leader, startMs, endMs }, i) =>
       startMs === undefined ? [] : { leader, startMs, endMs: endMs ?? tenures[i + 1]?.startMs ?? Infinity },
@@ -30,17 +29,17 @@ export function lanesOf({ run, cluster }: Diagnosis, views: readonly Period[], w
   );
   return run.nodes.flatMap((node): Lane | [] => {
     if (node.period === undefined) return [];
-    const own = lifetimes.get(node) ?? [];
+    const nodeLifetimes = lifetimes.get(node) ?? [];
     const states: State[] = [
-      ...(own.length > 0
-        ? own.flatMap((lifetime) => lifetimeStates(lifetime, whole))
+      ...(nodeLifetimes.length > 0
+        ? nodeLifetimes.flatMap((lifetime) => lifetimeStates(lifetime, whole))
         : [{ state: 'running' as const, ...node.period }]),
       ...(downtimes.get(node) ?? []).flatMap(silenceState),
       // A tenure ends with the process at the latest.
       ...leading
         .filter(({ leader }) => leader === node.name)
         .map(({ startMs, endMs }): State => {
-          const lastMs = own.findLast(({ period }) => period.startMs <= startMs)?.period.endMs ?? startMs;
+          const lastMs = nodeLifetimes.findLast(({ period }) => period.startMs <= startMs)?.period.endMs ?? startMs;
           return { state: 'leader', startMs, endMs: Math.max(startMs, Math.min(endMs, lastMs)) };
         }),
     ];

@@ -33,8 +33,8 @@ export function mapFigure(
   const blamed = components.map((names) => distinct(names.map(drawn)));
   const [first = []] = blamed;
   const suffering = (suspects[0]?.suffering ?? []).flatMap((name) => {
-    const own = map.instancesOf(name).filter((one) => members.has(one));
-    return own.length > 0 ? own : drawn(name);
+    const instances = map.instancesOf(name).filter((one) => members.has(one));
+    return instances.length > 0 ? instances : drawn(name);
   });
   const roleOf = (name: string): MapRole | undefined => {
     if (first.includes(name)) return 'first suspect';

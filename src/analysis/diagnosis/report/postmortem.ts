@@ -124,8 +124,8 @@ function events({ answer: { timeline = [] }, clock, lines }: ReportDraft): Block
 
 /** The facts of the page, by topic. */
 function facts({ diagnosis, lines }: ReportDraft): Block[] {
-  return [...factsByTopic(diagnosis)].flatMap(([topic, own]) => {
-    const rows = own
+  return [...factsByTopic(diagnosis)].flatMap(([topic, topicFacts]) => {
+    const rows = topicFacts
       .slice(0, MAX_FACTS)
       .map((fact) => ({ text: describeFact(diagnosis.run, fact).row, place: fact.place }));
     const list = rows.map(

@@ -114,11 +114,11 @@ function orderLanes(
 function sumLanes(lanes: readonly Lane[]): Lane {
   const rates: Lane['rates'] = [];
   for (const lane of lanes) {
-    for (const [view, own] of lane.rates.entries()) {
+    for (const [view, laneRates] of lane.rates.entries()) {
       const sums = rates[view] ?? { lines: [], problems: [] };
       rates[view] = sums;
       for (const key of ['lines', 'problems'] as const)
-        for (const [bin, count] of own[key].entries()) sums[key][bin] = (sums[key][bin] ?? 0) + count;
+        for (const [bin, count] of laneRates[key].entries()) sums[key][bin] = (sums[key][bin] ?? 0) + count;
     }
   }
   return { node: counted(lanes.length, 'other node'), states: [], rates };

@@ -4,7 +4,6 @@ import { loadCatalog } from '#catalog/patterns/load-catalog';
 import type { Signal } from '#catalog/patterns/names';
 import { catalogMatcher } from '#catalog/signals/catalog-matcher';
 import type { SignalMatch } from '#catalog/signals/signal';
-import { append } from '#common/collections';
 import { mergeRows, type Rows } from '#common/time-order';
 import type { LogEvent } from '#formats/logs/event';
 import type { TableAccess } from '#telemetry/table/table-access';
@@ -46,7 +45,7 @@ export class FormSignals {
     this.#stated = stated;
     this.#rowsByVariant = rowsByVariant;
     for (const id of rowsByVariant.keys())
-      for (const signal of this.#ofVariant(id)) append(this.#variants, signal, id);
+      for (const signal of this.#ofVariant(id)) this.#variants.getOrInsert(signal, []).push(id);
   }
 
   /** The same signals for a part of each variant's rows. A variant without any then has none. */

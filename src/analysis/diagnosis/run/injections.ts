@@ -50,15 +50,15 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
   const kills = periods.filter(({ fault }) => fault.action === 'kill');
   const writerOf = (row: number): string | undefined => loaded.nodes.byStream[table.stream[row] ?? -1];
   const isLoss = (signals: readonly Signal[]): boolean =>
-    signals.some(isAboutPeer) && !signals.some((own) => ALWAYS_GRAVE.includes(own));
-  const leftUnanswered = (own: Injection, row: number): boolean => {
+    signals.some(isAboutPeer) && !signals.some((signal) => ALWAYS_GRAVE.includes(signal));
+  const leftUnanswered = (injection: Injection, row: number): boolean => {
     const message = wireMessageOf(run.access.reader.event(row));
     if (message === undefined || !isNoAnswer(message)) return false;
-    const { action, at = '' } = own.fault;
+    const { action, at = '' } = injection.fault;
     const isHit =
       action === 'hold' || action === 'cut'
         ? at.split(' ', 4)[3] === `#${message.connection}:`
-        : hits(own, message.from) || hits(own, message.to);
+        : hits(injection, message.from) || hits(injection, message.to);
     // A delay closes no connection, but may make the asker give up.
     return isHit && (action === 'cut' || action === 'kill' || isGivenUp(message));
   };
@@ -69,19 +69,19 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
       const during = periods.filter(({ startMs, endMs }) => timeMs >= startMs && timeMs <= endMs + NOTICE_MS);
       if (during.length === 0) return false;
       if (isKillNote(table.formOf(row))) return true;
-      if (isWire(table.formOf(row))) return during.some((own) => leftUnanswered(own, row));
+      if (isWire(table.formOf(row))) return during.some((injection) => leftUnanswered(injection, row));
       // Anybody may miss a process, but only its two ends notice what happens to a connection.
-      const isConcerned = (own: Injection): boolean =>
-        !['hold', 'cut'].includes(own.fault.action) || hits(own, writerOf(row));
+      const isConcerned = (injection: Injection): boolean =>
+        !['hold', 'cut'].includes(injection.fault.action) || hits(injection, writerOf(row));
       return isLoss(run.signals.of(row)) && during.some(isConcerned);
     },
     isRestarting: (row) =>
       kills.some((kill) => contains(kill, table.timeOf(row)) && hits(kill, writerOf(row))),
     wasKilled: (node, period) => kills.some((kill) => overlap(kill, period, NOTICE_MS) && hits(kill, node)),
-    delays: (period) => periods.some((own) => overlap(own, period)),
+    delays: (period) => periods.some((injection) => overlap(injection, period)),
     explains: (wait, usualMs = 0) =>
-      periods.some((own) =>
-        [wait.startMs, wait.endMs].every((timeMs) => contains(own, timeMs, NOTICE_MS + 2 * usualMs)),
+      periods.some((injection) =>
+        [wait.startMs, wait.endMs].every((timeMs) => contains(injection, timeMs, NOTICE_MS + 2 * usualMs)),
       ),
   };
 });

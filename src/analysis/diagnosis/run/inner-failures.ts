@@ -35,26 +35,26 @@ export function byInnerFailure(forms: readonly Form[], kinds: readonly Kind[]): 
  * since it may only have joined the record for lack of a header.
  */
 export function withInnerFailure(
-  own: Severity,
+  lineSeverity: Severity,
   row: number,
   { loaded, reader }: TableAccess,
   signals: readonly Signal[],
 ): Severity {
-  if (own.gravity >= ERROR || loaded.table.formOf(row).cause === undefined) return own;
+  if (lineSeverity.gravity >= ERROR || loaded.table.formOf(row).cause === undefined) return lineSeverity;
   const inner = innerFailureOf(reader.event(row));
-  if (inner === undefined) return own;
+  if (inner === undefined) return lineSeverity;
   const { text, level, exception } = inner;
   // Below a line that states a failure itself, anything less than an error only explains it.
   if (exception === undefined && !isProblem(level) && statesFailure(loaded.table.formOf(row).message))
-    return own;
+    return lineSeverity;
   const severity = severityOf(
     { template: text, level, exception, status: undefined, cause: undefined },
     text,
     signals,
   );
   return {
-    ...own,
-    gravity: Math.max(COMPLAINT, own.gravity, severity.gravity),
-    isFailedWork: own.isFailedWork || severity.isFailedWork,
+    ...lineSeverity,
+    gravity: Math.max(COMPLAINT, lineSeverity.gravity, severity.gravity),
+    isFailedWork: lineSeverity.isFailedWork || severity.isFailedWork,
   };
 }

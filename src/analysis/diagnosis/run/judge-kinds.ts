@@ -3,7 +3,7 @@
 import { Words } from '#catalog/signals/outcome-words';
 import { WEIGHTS } from '#catalog/signals/outcomes';
 import { reportedWording } from '#catalog/signals/reported-wording';
-import { append, groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { mergeRows, periodOf, rowsWithin } from '#common/time-order';
 import { isKillNote } from '#formats/files/recording-manifest';
@@ -61,13 +61,13 @@ export function judgeKinds(access: TableAccess, { variants }: SplitForms): (Judg
     return { id, variant, kind, line, worst: maxBy(adverse, ({ weight }) => weight) };
   });
   const byKind = new Map<Kind, { member: Member; judged: Judgment }[]>();
-  for (const line of groupBy(members, (member) => member.line).values()) {
+  for (const line of Map.groupBy(members, (member) => member.line).values()) {
     const judge = judgeOfLine(access, line);
-    for (const member of line) append(byKind, member.kind, { member, judged: judge(member) });
+    for (const member of line) byKind.getOrInsert(member.kind, []).push({ member, judged: judge(member) });
   }
   const result: (JudgedKind | undefined)[] = variants.map(() => undefined);
-  for (const own of byKind.values())
-    for (const part of groupBy(own, ({ judged }) => gradeOf(judged)).values()) {
+  for (const kindVariants of byKind.values())
+    for (const part of Map.groupBy(kindVariants, ({ judged }) => gradeOf(judged)).values()) {
       const gravest = maxBy(part, ({ judged }) => judged.gravity + Number(judged.isFailedWork))?.judged;
       const whole = gravest && { ...gravest, variants: part.map(({ member }) => member.variant) };
       for (const { member } of part) result[member.id] = whole;
@@ -94,7 +94,7 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
   const isLesser = (weight: number) => (member: Member) => (member.worst?.weight ?? 0) < weight;
   const onsets = new Map<number, boolean>();
   const setsIn = (weight: number): boolean => {
-    const [lesser, others] = [line.filter(isLesser(weight)), line.filter((own) => !isLesser(weight)(own))];
+    const [lesser, others] = [line.filter(isLesser(weight)), line.filter((candidate) => !isLesser(weight)(candidate))];
     onsets.set(weight, onsets.get(weight) ?? hasOnset(table, lesser, others));
     return onsets.get(weight) === true;
   };
@@ -106,8 +106,8 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
     if (isWire(form) || isKillNote(form)) return { kind, ...severityOfMessage(kind) };
     const text = form.members ? kind.template : variant.message;
     const judged: Kind = variant.endsInError ? { ...kind, level: 'error' } : kind;
-    const own = severityOf(judged, reportedWording(text), variant.signals);
-    const severity = withInnerFailure(own, first, access, variant.signals);
+    const ofVariant = severityOf(judged, reportedWording(text), variant.signals);
+    const severity = withInnerFailure(ofVariant, first, access, variant.signals);
     if (worst === undefined || severity.gravity >= ERROR || kind.status !== undefined)
       return { kind, ...severity };
     const { name, type, weight } = worst;

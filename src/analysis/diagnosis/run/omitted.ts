@@ -4,7 +4,7 @@
  */
 
 import { partitionPoint } from '#common/binary-search';
-import { append, groupBy, memoizeWeakly, tally } from '#common/collections';
+import { memoizeWeakly, tally } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { ALL_TIME, contains, lengthOf, type Period, sharedMs, unionOf } from '#common/interval';
 import type { RunContext } from '#common/run-context';
@@ -69,8 +69,8 @@ export class Omitted {
     this.examples = examples;
     this.records = Math.round(sumBy(batches, ({ count }) => count));
     this.#batches = new Map<KindLog | NodeLog | undefined, Batch[]>([
-      ...groupBy(batches, ({ log }) => log),
-      ...groupBy(batches, ({ node }) => node),
+      ...Map.groupBy(batches, ({ log }) => log),
+      ...Map.groupBy(batches, ({ node }) => node),
     ]);
     this.#gaps = gaps;
   }
@@ -167,8 +167,8 @@ export async function readOmitted(run: OpeningRun): Promise<Omitted> {
         for (const row of examples.flatMap(({ rows }) => rows)) exampleRows.add(row);
         for (const { series, rows } of examples)
           for (const batch of batchesOf(run, step, series, { rows, node, offsetMs })) batches.push(batch);
-        const own = step.gaps.map(([from, to]) => ({ startMs: from + offsetMs, endMs: to + offsetMs }));
-        for (const gap of own) append(gaps, node, gap);
+        const shiftedGaps = step.gaps.map(([from, to]) => ({ startMs: from + offsetMs, endMs: to + offsetMs }));
+        for (const gap of shiftedGaps) gaps.getOrInsert(node, []).push(gap);
       }
       firstLine += step.lines;
     }

@@ -87,11 +87,11 @@ export async function openRun(telemetry: Telemetry, context: RunContext): Promis
   const split = await splitForms(access, rowsByForm);
   const rowsByVariant = split.variants.map((variant) => variant?.rows ?? new Int32Array());
   const judged = judgeKinds(access, split);
-  const kinds = groupRows(rows, split.column, judged, (kind, own) => kind && { ...kind, rows: own });
-  const nodes = groupRows(rows, table.stream, loaded.nodes.byStream, (name, own) => ({
+  const kinds = groupRows(rows, split.column, judged, (kind, kindRows) => kind && { ...kind, rows: kindRows });
+  const nodes = groupRows(rows, table.stream, loaded.nodes.byStream, (name, nodeRows) => ({
     name,
-    rows: own,
-    period: periodOf(table, own),
+    rows: nodeRows,
+    period: periodOf(table, nodeRows),
   }));
   const timed = timedRows(table, rows).length;
   return {
@@ -109,8 +109,8 @@ export async function openRun(telemetry: Telemetry, context: RunContext): Promis
     kinds: kinds.groups,
     // A test report is no node.
     nodes: nodes.groups.filter(
-      ({ name, rows: own }) =>
-        name !== undefined || own.some((row) => !isXmlReport(table, table.fileOf(row))),
+      ({ name, rows: nodeRows }) =>
+        name !== undefined || nodeRows.some((row) => !isXmlReport(table, table.fileOf(row))),
     ),
     signals: new FormSignals(access, split, rowsByVariant),
     omitted: await readOmitted({ table, context, aside, kindOf: kinds.groupOf, nodeOf: nodes.groupOf }),

@@ -35,12 +35,12 @@ export async function setAside(
   const reader = new RecordReader(table);
   for (const file of table.files) {
     const { log, firstRow, endRow } = file;
-    const own = logs.get(log.path);
-    if (own === undefined) continue;
-    const isMixed = own.state !== undefined || own.dumpLines !== undefined;
+    const ofLog = logs.get(log.path);
+    if (ofLog === undefined) continue;
+    const isMixed = ofLog.state !== undefined || ofLog.dumpLines !== undefined;
     const isReport = isXmlReport(table, file);
     for (let row = firstRow; row < endRow; row++)
-      if (isReport ? !isMarkup(reader.linesOf(row)) : !isMixed || isOfLog(table, row, own))
+      if (isReport ? !isMarkup(reader.linesOf(row)) : !isMixed || isOfLog(table, row, ofLog))
         rows[count++] = row;
   }
   // A report that embeds no text is no empty input, so its first record stands for it.

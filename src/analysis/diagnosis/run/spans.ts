@@ -31,11 +31,11 @@ export function readSpans(run: Run, { baseline, period }: Question): Spans {
   const gaps = inputs.flatMap(({ spans }) => gapsOfSpans(spans));
   const warnings = inputs.flatMap(({ spans }) => spans.warnings);
   const operations = new OperationTable();
-  const found = inputs.map((own) => {
-    const isTeardown = unionOf(teardownsOf(own.loaded.inputs));
-    const untilMs = own === telemetry ? period.endMs : Infinity;
+  const found = inputs.map((input) => {
+    const isTeardown = unionOf(teardownsOf(input.loaded.inputs));
+    const untilMs = input === telemetry ? period.endMs : Infinity;
     const counts = (timeMs: number): boolean => timeMs <= untilMs && !isTeardown(timeMs);
-    return tracesOf(own.spans.store, operations, own !== telemetry, counts);
+    return tracesOf(input.spans.store, operations, input !== telemetry, counts);
   });
   const count = store.added - (found[0]?.mergedRecords ?? 0);
   // A trace that waited for an injected fault is evidence only if it failed.

@@ -73,7 +73,7 @@ export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[
   let [column, unjudged] = [table.form, 0];
   const readings = new Map<number, Reading>();
   // In the order of the files, so that each part of them is read once.
-  const firstRows = rowsByForm.flatMap((own) => own[0] ?? []).sort((a, b) => a - b);
+  const firstRows = rowsByForm.flatMap((formRows) => formRows[0] ?? []).sort((a, b) => a - b);
   await access.forEach(firstRows, (row) => {
     const { id, isScanned, isWorded } = table.formOf(row);
     const rows = rowsByForm[id] ?? new Int32Array();
@@ -98,9 +98,9 @@ export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[
     for (const [i, row] of rows.entries()) column[row] = indexes[i] ?? 0;
     const lists = splitRows(rows, column, Int32Array.from(parts.readings.keys()), parts.readings.length);
     for (const [index, reading] of parts.readings.entries()) {
-      const [own = rows, variant] = [lists[index], index === 0 ? id : variants.length];
-      variants[variant] = { ...reading, rows: own };
-      for (const row of own) column[row] = variant;
+      const [variantRows = rows, variant] = [lists[index], index === 0 ? id : variants.length];
+      variants[variant] = { ...reading, rows: variantRows };
+      for (const row of variantRows) column[row] = variant;
     }
   }
   return { column, variants, unjudged };
@@ -150,8 +150,7 @@ class Parts {
 
   #parse(row: number): number {
     const reading = read(this.#access, row, true);
-    const index = this.#byKey.get(reading.key) ?? this.readings.push(reading) - 1;
-    this.#byKey.set(reading.key, index);
+    const index = this.#byKey.getOrInsertComputed(reading.key, () => this.readings.push(reading) - 1);
     return index;
   }
 }

@@ -59,9 +59,9 @@ const MAX_STEM_CHARS = 2;
 /** `h0`, `h0 or h1` or `one of h0 to h5`. Undefined if the owner can be called by its own name. */
 export function nameOfOwner(owner: string, nodes: readonly string[]): string | undefined {
   if (owner === '' || owner.length > MAX_STEM_CHARS || nodes.includes(owner)) return undefined;
-  const own = distinct(nodes.filter((node) => baseName(node) === owner));
-  own.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-  const name = own.length > 2 ? `one of ${own[0]} to ${own.at(-1)}` : own.join(' or ');
+  const replicas = distinct(nodes.filter((node) => baseName(node) === owner));
+  replicas.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const name = replicas.length > 2 ? `one of ${replicas[0]} to ${replicas.at(-1)}` : replicas.join(' or ');
   return quoteLine(name) || undefined;
 }
 

@@ -1,6 +1,6 @@
 /** The fields of a kind of line: its variable words, the keys and fixed words in which its forms differ, and its writer. */
 
-import { distinct, groupBy, memoize, tally } from '#common/collections';
+import { distinct, memoize, tally } from '#common/collections';
 import { highestFirst } from '#common/counting';
 import { quoteLine } from '#common/safety/quote-line';
 import { roleOf } from '#telemetry/requests/attributes';
@@ -69,21 +69,21 @@ function slotFields(
       .filter(({ isInBody }) => isInBody);
   const names = distinct(models.flatMap(([, item]) => slotsOf(item).map(({ name }) => name)));
   // A negative JSON number is named by its own key, and a positive one by all keys that lead to it.
-  const withPath = (slot: NamedSlot, _: number, own: readonly NamedSlot[]): NamedSlot => {
+  const withPath = (slot: NamedSlot, _: number, siblings: readonly NamedSlot[]): NamedSlot => {
     if (slot.factor > 0) return slot;
     const paths = names.filter(
-      (name) => name.endsWith(`.${slot.name}`) && !own.some((other) => other.name === name),
+      (name) => name.endsWith(`.${slot.name}`) && !siblings.some((other) => other.name === name),
     );
     return paths.length === 1 ? { ...slot, name: paths[0] ?? slot.name } : slot;
   };
   const all = models.flatMap(([form, item]) => {
     const slots = slotsOf(item).map(withPath);
-    return [...groupBy(slots, ({ name }) => name).values()].flatMap((own) =>
-      own.map((slot, i) => ({ form, slot, key: [slot.name, i, slot.isNumber, slot.unit].join() })),
+    return [...Map.groupBy(slots, ({ name }) => name).values()].flatMap((sameName) =>
+      sameName.map((slot, i) => ({ form, slot, key: [slot.name, i, slot.isNumber, slot.unit].join() })),
     );
   });
-  return [...groupBy(all, ({ key }) => key).values()].flatMap((own) => {
-    const slots = new Map<number, NamedSlot>(own.map(({ form, slot }) => [form, slot]));
+  return [...Map.groupBy(all, ({ key }) => key).values()].flatMap((sameKey) => {
+    const slots = new Map<number, NamedSlot>(sameKey.map(({ form, slot }) => [form, slot]));
     const [{ name, isKeyed, isNumber, unit } = NO_SLOT] = slots.values();
     const read = (item: number): number => {
       const slot = slots.get(formOf(item));
@@ -108,7 +108,7 @@ function slotFields(
       return describeField({ name: quoteLine(name), isNumber: false, read: readText, labelOf }, items);
     }
     const field = describeField({ name: quoteLine(name), isNumber, unit, read, labelOf }, items);
-    if (field === undefined || !own.some(({ slot }) => slot.factor < 0)) return field;
+    if (field === undefined || !sameKey.some(({ slot }) => slot.factor < 0)) return field;
     const phrase = `a negative ${name ? `"${field.name}"` : 'number'}`;
     return [field, flagField(field.name, field.name, phrase, (item) => Number(read(item) < 0))];
   });
@@ -144,7 +144,7 @@ function keyFields(
 
 /** Those that not all forms have, the most frequent first. */
 function varyingWords(forms: readonly Iterable<string>[]): string[] {
-  return highestFirst(tally(forms.flatMap((own) => [...own])))
+  return highestFirst(tally(forms.flatMap((formNames) => [...formNames])))
     .flatMap(([word, count]) => (count < forms.length ? word : []))
     .slice(0, MAX_WORDS);
 }

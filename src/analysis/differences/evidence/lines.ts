@@ -1,6 +1,6 @@
 /** Sorts the records of one or two tables into kinds. */
 
-import { append, distinct, memoize } from '#common/collections';
+import { distinct, memoize } from '#common/collections';
 import { once } from '#common/once';
 import { quoteLine } from '#common/safety/quote-line';
 import { isProblem } from '#formats/logs/event';
@@ -25,7 +25,7 @@ export function lineKinds(store: LineStore): ItemKind[] {
     const lists = owners[i]?.map(listsOf) ?? [];
     for (const row of rows) {
       const key = requests.kindOf(row)?.route ?? tableKinds[i]?.[table.form[row] ?? 0];
-      append(lists[table.stream[row] ?? 0] ?? listsOf(''), key, itemOf(row, i));
+      (lists[table.stream[row] ?? 0] ?? listsOf('')).getOrInsert(key, []).push(itemOf(row, i));
     }
   }
   const nameOf = memoize((owner: string) =>

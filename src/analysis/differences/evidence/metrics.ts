@@ -1,7 +1,7 @@
 /** Series of metrics as evidence. An item is a position in the list of all their points. */
 
 import { partitionPoint } from '#common/binary-search';
-import { groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import { iso } from '#common/iso';
 import { quoteLine } from '#common/safety/quote-line';
 import { listAndCount } from '#common/shorten';
@@ -23,14 +23,14 @@ import { QUOTE_CHARS } from './line-store.ts';
 export function metricKinds(sides: readonly (readonly Series[])[]): ItemKind[] {
   const signals = sides.flatMap((series, side) => {
     const fileOf = memoize((name: string): SourceFile => ({ side, name }));
-    const signals = toSignals(series.filter((own) => !isOfSdk(own)));
+    const signals = toSignals(series.filter((candidate) => !isOfSdk(candidate)));
     return signals.map((signal) => ({ ...signal, file: fileOf(signal.series.file), first: 0 }));
   });
   let points = 0;
   for (const signal of signals) [signal.first, points] = [points, points + signal.values.length];
   const [times, values] = [
-    concatenate(signals.map((own) => own.times)),
-    concatenate(signals.map((own) => own.values)),
+    concatenate(signals.map((signal) => signal.times)),
+    concatenate(signals.map((signal) => signal.values)),
   ];
   const signalOf = (item: number) =>
     signals[partitionPoint(signals.length, (i) => (signals[i]?.first ?? 0) <= item) - 1];
@@ -48,23 +48,23 @@ export function metricKinds(sides: readonly (readonly Series[])[]): ItemKind[] {
   };
   const ownerOf = (series: Series): string => baseName(serviceOf(series) ?? '');
   const nameOf = (series: Series): string => withoutIncidentals(quantityOf(series));
-  const groups = groupBy(
-    signals.filter(({ meaning, values: own }) => meaning !== 'timestamp' && own.length > 0),
+  const groups = Map.groupBy(
+    signals.filter(({ meaning, values: points }) => meaning !== 'timestamp' && points.length > 0),
     ({ series, isRate }) => [ownerOf(series), nameOf(series), isRate].join('\n'),
   );
-  return Array.from(groups, ([key, own]): ItemKind => {
+  return Array.from(groups, ([key, group]): ItemKind => {
     const [owner = '', name = ''] = key.split('\n').map((part) => quoteLine(part, QUOTE_CHARS));
-    const field = { name: own[0]?.isRate ? 'rate' : 'value', read, isNumber: true, isId: false };
+    const field = { name: group[0]?.isRate ? 'rate' : 'value', read, isNumber: true, isId: false };
     return {
       store,
       owner,
       ownerName: nameOfOwner(
         owner,
-        own.map(({ series }) => serviceOf(series) ?? ''),
+        group.map(({ series }) => serviceOf(series) ?? ''),
       ),
       name,
       isProblem: false,
-      items: own.flatMap(({ first, values: { length } }) => Array.from({ length }, (_, i) => first + i)),
+      items: group.flatMap(({ first, values: { length } }) => Array.from({ length }, (_, i) => first + i)),
       fields: () => [{ ...field, amount: { unit: '' }, labels: new Map() }],
     };
   });

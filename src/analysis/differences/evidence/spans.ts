@@ -1,6 +1,6 @@
 /** The spans of one or two sides as evidence. An item is a position in the list of all their requests. */
 
-import { groupBy, memoize, memoizeWeakly } from '#common/collections';
+import { memoize, memoizeWeakly } from '#common/collections';
 import { duration } from '#common/format-numbers';
 import { once } from '#common/once';
 import { isSecretField } from '#common/safety/mask-secrets';
@@ -51,7 +51,7 @@ export function spanKinds(traces: readonly Trace[], hashOfId: (id: string) => nu
     },
   };
   return Array.from(
-    groupBy(spans.keys(), (item) => sameInAnyRun(spanOf(item).operation)),
+    Map.groupBy(spans.keys(), (item) => sameInAnyRun(spanOf(item).operation)),
     ([{ service, name }, items]) => ({
       store,
       owner: quoteLine(service),
@@ -87,7 +87,7 @@ const masked = memoizeWeakly((attribute: Attribute): Attribute => {
 });
 
 function attributeOf({ attributes, resource }: Request, name: string): string | undefined {
-  const attribute = attributes.find((own) => own.name === name) ?? resource.find((own) => own.name === name);
+  const attribute = attributes.find((candidate) => candidate.name === name) ?? resource.find((candidate) => candidate.name === name);
   return attribute && masked(attribute).value;
 }
 
@@ -97,7 +97,7 @@ function instanceOf({ resource, operation }: Request): string {
 
 /** A field of `where`. */
 function fieldOf(span: Request, name: string): FieldValue | undefined {
-  const own: Readonly<Record<string, () => FieldValue | undefined>> = {
+  const builtIn: Readonly<Record<string, () => FieldValue | undefined>> = {
     duration_ms: () => (span.durationMs >= 0 ? span.durationMs : undefined),
     status: () => span.status || (span.outcome === 'ok' ? 'ok' : 'error'),
     outcome: () => span.outcome,
@@ -107,17 +107,17 @@ function fieldOf(span: Request, name: string): FieldValue | undefined {
     name: () => span.operation.name,
     route: () => span.operation.name,
   };
-  return Object.hasOwn(own, name) ? own[name]?.() : attributeOf(span, name);
+  return Object.hasOwn(builtIn, name) ? builtIn[name]?.() : attributeOf(span, name);
 }
 
 /** A span's own time is compared, since its duration also grows with that of any span below it. */
 function spanFields(spanOf: (item: number) => Request, items: readonly number[]): ItemField[] {
   const isNumeric = new Map<string, boolean>();
   for (const item of items)
-    for (const own of [...spanOf(item).resource, ...spanOf(item).attributes])
+    for (const attribute of [...spanOf(item).resource, ...spanOf(item).attributes])
       isNumeric.set(
-        own.name,
-        isNumeric.get(own.name) !== false && Number.isFinite(Number(masked(own).value)),
+        attribute.name,
+        isNumeric.get(attribute.name) !== false && Number.isFinite(Number(masked(attribute).value)),
       );
   const ofText = (
     name: string,

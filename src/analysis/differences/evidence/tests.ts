@@ -1,7 +1,6 @@
 /** Failed tests as evidence. Each is a kind, which takes the place of the lines in which its runner tells of it. */
 
 import { testKey } from '#catalog/tests/results';
-import { groupBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 import { lineNumberAt } from '#formats/logs/event';
 import { type FoundTests, readTestResults } from '#telemetry/table/test-results';
@@ -36,7 +35,7 @@ export async function readTests(sides: readonly Side[]): Promise<TestEvidence> {
     lineOf: (item) => at(item).line,
     quote: (item) => quoteLine(at(item).message || at(item).output.join(' | ') || at(item).name),
   };
-  const byTest = groupBy([...failures.keys()], (item) => testKey(at(item).name));
+  const byTest = Map.groupBy([...failures.keys()], (item) => testKey(at(item).name));
   const kinds = Array.from(byTest.values(), (items): ItemKind => {
     const { unit, name } = at(items[0] ?? 0);
     return { store, owner: '', name: `${unit} ${quoteLine(name)}`, isProblem: true, items, fields: () => [] };
@@ -54,9 +53,9 @@ function withoutResults(side: Side, { found, reports }: FoundTests): Side {
     reader,
   } = side.access;
   const told = new Set<number>();
-  for (const [file, own] of groupBy(found, ({ file }) => file)) {
-    const results = new Set(own.flatMap(({ results }) => results.resultLines));
-    const ownLines = new Set(own.flatMap(({ results }) => results.ownLines));
+  for (const [file, fileResults] of Map.groupBy(found, ({ file }) => file)) {
+    const results = new Set(fileResults.flatMap(({ results }) => results.resultLines));
+    const ownLines = new Set(fileResults.flatMap(({ results }) => results.ownLines));
     const isTold = (row: number): boolean => {
       const line = table.line[row] ?? 0;
       const isResult = (_: string, i: number): boolean => results.has(lineNumberAt(reader.event(row), i + 1));

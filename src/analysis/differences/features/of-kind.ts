@@ -60,9 +60,9 @@ function labelProbe(kind: ItemKind, field: ItemField, scale: Scale): Probe {
   const plain = (label: string): string => (isExact ? label : withoutIncidentals(label));
   const labels = distinct([...field.labels.values()].flat().map(plain));
   const positions = new Map(
-    Array.from(field.labels, ([value, own]) => [
+    Array.from(field.labels, ([value, valueLabel]) => [
       value,
-      distinct(own.map((label) => labels.indexOf(plain(label)))),
+      distinct(valueLabel.map((label) => labels.indexOf(plain(label)))),
     ]),
   );
   const features = labels.flatMap((label): Feature[] => {
@@ -86,10 +86,10 @@ function labelProbe(kind: ItemKind, field: ItemField, scale: Scale): Probe {
       const [counts, firsts] = [labels.map(() => 0), labels.map((): number | undefined => undefined)];
       let of = 0;
       for (const item of items) {
-        const own = positions.get(field.read(item));
-        if (own === undefined) continue;
+        const position = positions.get(field.read(item));
+        if (position === undefined) continue;
         of++;
-        for (const i of own) {
+        for (const i of position) {
           counts[i] = (counts[i] ?? 0) + 1;
           firsts[i] ??= item;
         }

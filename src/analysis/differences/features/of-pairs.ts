@@ -53,7 +53,7 @@ export function probesOfPairs(
     return joined <= MAX_JOINED_ITEMS;
   });
   const linked = pairsOf(affordable).filter(([a, b]) => {
-    const unit = a.having.find((own) => own.itemsOf(b.kind).length > 0);
+    const unit = a.having.find((candidate) => candidate.itemsOf(b.kind).length > 0);
     if (unit === undefined || a.kind === b.kind) return false;
     const [ours, theirs] = [firstsOf(a, unit), firstsOf(b, unit)];
     return (

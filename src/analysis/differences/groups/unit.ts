@@ -1,7 +1,6 @@
 /** The units that are compared: runs, stretches of time, or requests. */
 
 import { partitionPoint } from '#common/binary-search';
-import { append } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { ItemKind } from '../evidence/evidence.ts';
 
@@ -16,7 +15,7 @@ export class Unit {
     const timeMs = kind.store.timeOf(item);
     const last = this.#items.get(kind)?.at(-1);
     if (last !== undefined && timeMs < kind.store.timeOf(last)) this.#unsorted.add(kind);
-    append(this.#items, kind, item);
+    this.#items.getOrInsert(kind, []).push(item);
     if (timeMs < this.startMs) this.startMs = timeMs;
     if (timeMs > this.endMs) this.endMs = timeMs;
   }

@@ -214,10 +214,10 @@ function ofLines(pair: RunPair, { row, period, hasFailed, isExcused }: FaultOf<'
   if (kind?.name && (outcome === 'failed' || outcome === 'rejected'))
     return ofRoute(pair, kind, { problem: outcome, slowMs: 0, period });
   const all = [EARLIER, LATER].map((side) => pair.itemsOf(pair.linesLike(item, hasFailed), side));
-  const unexcused = all.map((items, side) => items.filter((own) => !isExcused(rowOf(own), side)));
+  const unexcused = all.map((items, side) => items.filter((item) => !isExcused(rowOf(item), side)));
   const [old = [], again = []] = unexcused[EARLIER]?.length ? unexcused : all;
   // A line that is also logged on success is its own step.
-  const isOwnStep = hasFailed && kind?.items.some((own) => !hasFailed(rowOf(own), own & 1));
+  const isOwnStep = hasFailed && kind?.items.some((item) => !hasFailed(rowOf(item), item & 1));
   const steps = isOwnStep && kind ? [kind] : stepsOf(pair, old, period?.startMs ?? -Infinity);
   const [step] = steps;
   const trials = (items: number[], side: number): Trials => ({
@@ -225,10 +225,10 @@ function ofLines(pair: RunPair, { row, period, hasFailed, isExcused }: FaultOf<'
     all: step ? pair.timesOf(step, side) : [],
   });
   const [earlier, later] = [trials(old, EARLIER), trials(again, LATER)];
-  const [before, after] = [earlier, later].map(({ bad, all: own }, side) => {
+  const [before, after] = [earlier, later].map(({ bad, all: tried }, side) => {
     const excused = (all[side]?.length ?? 0) - bad.length;
     const aside = excused > 0 ? ` (and ${excused} at a start or a stop)` : '';
-    return `${counted(bad.length, 'time')}${aside}${step ? ` in ${counted(own.length, 'step')}` : ''}`;
+    return `${counted(bad.length, 'time')}${aside}${step ? ` in ${counted(tried.length, 'step')}` : ''}`;
   }) as [string, string];
   const quote = `lines like ${pair.quote(item)}`;
   const what = step ? `${quote} (step: ${pair.nameOf(step)})` : quote;
@@ -252,7 +252,7 @@ function ofLevel(
 ): Sign {
   const hasValue = (item: number): boolean => !Number.isNaN(field?.read(item) ?? Number.NaN);
   const medianIf = (isIn: (timeMs: number) => boolean): number => {
-    const items = kind ? pair.itemsOf(kind, EARLIER).filter((own) => isIn(kind.store.timeOf(own))) : [];
+    const items = kind ? pair.itemsOf(kind, EARLIER).filter((item) => isIn(kind.store.timeOf(item))) : [];
     const values = items.filter(hasValue).map((item) => field?.read(item) ?? 0);
     return values.length > 0 ? median(values) : Number.NaN;
   };

@@ -34,13 +34,13 @@ const COMMON_WORDS = new Set(
 export function stepsOf(pair: RunPair, errors: readonly number[], onsetMs: number): ItemKind[] {
   const stride = Math.ceil(errors.length / MAX_ERRORS);
   const sample = errors.filter((_, i) => i % stride === 0);
-  const own = new Set(sample.map((item) => pair.kindOf(rowOf(item), EARLIER)));
-  const owners = new Set([...own].map((kind) => kind?.owner));
+  const sampleKinds = new Set(sample.map((item) => pair.kindOf(rowOf(item), EARLIER)));
+  const owners = new Set([...sampleKinds].map((kind) => kind?.owner));
   const timesOf = memoize((kind: ItemKind) => pair.timesOf(kind, EARLIER));
   const textOf = ({ name, items: [first = 0] }: ItemKind): string =>
     name || pair.lines.sideOf(first).table.formOf(rowOf(first)).message;
   const ordinary = pair.kinds.filter(
-    (kind) => kind.store === pair.lines && owners.has(kind.owner) && !own.has(kind) && !kind.isProblem,
+    (kind) => kind.store === pair.lines && owners.has(kind.owner) && !sampleKinds.has(kind) && !kind.isProblem,
   );
   const regular = ordinary.filter((kind) => timesOf(kind).length >= MIN_ROUTINE && !PROBE.test(textOf(kind)));
   // A line that begins with the fault, such as that of a retry, may end with it.
@@ -54,7 +54,7 @@ export function stepsOf(pair: RunPair, errors: readonly number[], onsetMs: numbe
       .slice(0, MAX_ROUTINES),
   );
 
-  const words = wordsOf([...own].flatMap((kind) => (kind ? textOf(kind) : [])).join(' '));
+  const words = wordsOf([...sampleKinds].flatMap((kind) => (kind ? textOf(kind) : [])).join(' '));
   const alike = [...routines].filter((kind) => wordsOf(textOf(kind)).some((word) => words.includes(word)));
   const step =
     byRequestId(pair, sample) ??
@@ -152,7 +152,7 @@ function byPosition(
       }),
     ),
   );
-  const [best, count = 0] = maxBy(tally(votes), ([, own]) => own) ?? [];
+  const [best, count = 0] = maxBy(tally(votes), ([, voteCount]) => voteCount) ?? [];
   return count >= MOSTLY * errors.length ? best : undefined;
 }
 

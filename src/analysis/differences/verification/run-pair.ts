@@ -1,6 +1,6 @@
 /** The evidence of an earlier and a later run, as verification looks things up in it. */
 
-import { append, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import { contains, type Period } from '#common/interval';
 import { once } from '#common/once';
 import { baseName, isPod } from '#telemetry/system/names';
@@ -33,8 +33,8 @@ export class RunPair {
     this.#kindAt = new Int32Array(2 * Math.max(...lines.sides.map(({ table }) => table.rows)));
     for (const [i, { store, items }] of kinds.entries())
       if (store === lines) for (const item of items) this.#kindAt[item] = i + 1;
-    this.#wordings = commonKindsOf(lines.sides.map(({ access }) => access.loaded)).map((own) =>
-      own.map(memoize(({ template, status, exception }) => [template, status, exception].join('\n'))),
+    this.#wordings = commonKindsOf(lines.sides.map(({ access }) => access.loaded)).map((sideKinds) =>
+      sideKinds.map(memoize(({ template, status, exception }) => [template, status, exception].join('\n'))),
     );
   }
 
@@ -59,14 +59,14 @@ export class RunPair {
     const items = this.#byWording().get(this.#wordingOf(item)) ?? [];
     return {
       store: this.lines,
-      items: hasFailed ? items.filter((own) => hasFailed(rowOf(own), own & 1)) : items,
+      items: hasFailed ? items.filter((item) => hasFailed(rowOf(item), item & 1)) : items,
     };
   }
 
   readonly #byWording = once(() => {
     const lists = new Map<string, number[]>();
     for (const [side, { rows }] of this.lines.sides.entries())
-      for (const row of rows) append(lists, this.#wordingOf(itemOf(row, side)), itemOf(row, side));
+      for (const row of rows) lists.getOrInsert(this.#wordingOf(itemOf(row, side)), []).push(itemOf(row, side));
     return lists;
   });
 

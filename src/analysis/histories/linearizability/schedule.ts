@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import type { ClientOperation } from '../operation.ts';
 import { canonicalize, type HistoryValue } from '../value.ts';
 import type { ModelAction, ObjectModel } from './models.ts';
@@ -40,11 +39,7 @@ export class Transitions {
   internAction(action: ModelAction): number {
     const { f, input, output } = action;
     const name = `${f} ${canonicalize(input)} ${output === undefined ? '?' : canonicalize(output)}`;
-    let id = this.#actionIds.get(name);
-    if (id === undefined) {
-      id = this.#actions.push(action) - 1;
-      this.#actionIds.set(name, id);
-    }
+    const id = this.#actionIds.getOrInsertComputed(name, () => this.#actions.push(action) - 1);
     return id;
   }
 
@@ -143,7 +138,7 @@ function calledAt(steps: readonly ScheduledOperation[], index: number): number {
 
 function groupIndeterminate(steps: readonly ScheduledOperation[]): Schedule['indeterminate'] {
   const indeterminate = steps.filter(({ endedAt }) => endedAt === Infinity);
-  return [...groupBy(indeterminate, ({ actionId }) => actionId)].map(([actionId, same]) => ({
+  return [...Map.groupBy(indeterminate, ({ actionId }) => actionId)].map(([actionId, same]) => ({
     actionId,
     calls: same.map((step) => step.calledAt).sort((a, b) => a - b),
   }));

@@ -83,8 +83,7 @@ export function pairEvents(events: readonly HistoryEvent[]): ClientOperation[] {
   for (const [position, event] of events.entries()) {
     const { process, type, f, key, value, line } = event;
     if (process === 'nemesis' || (numbered && !isNumber(process) && process !== 'nil')) continue;
-    const pending = open.get(process) ?? [];
-    open.set(process, pending);
+    const pending = open.getOrInsert(process, []);
     if (type === 'invoke') {
       const operation: ClientOperation = {
         process,

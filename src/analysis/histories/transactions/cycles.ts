@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { counted } from '#common/plural';
 import type { CheckBudget, HistoryAnomaly } from '../check.ts';
 import type { ClientOperation } from '../operation.ts';
@@ -40,7 +39,7 @@ export async function findCycles(
   const component = new Graph(size, dependencies).components();
   const inside = dependencies.filter(({ from, to }) => component[from] === component[to]);
   const cycles: Cycle[] = [];
-  for (const group of groupBy(inside, ({ from }) => component[from]).values()) {
+  for (const group of Map.groupBy(inside, ({ from }) => component[from]).values()) {
     for (const cycle of await findComponentCycles(group, orders, budget)) cycles.push(cycle);
     if (budget.isExpired) return { cycles, isComplete: false };
   }
@@ -54,8 +53,7 @@ async function findComponentCycles(
 ): Promise<Cycle[]> {
   const numbers = new Map<number, number>();
   const localId = (node: number): number => {
-    const known = numbers.get(node) ?? numbers.size;
-    numbers.set(node, known);
+    const known = numbers.getOrInsert(node, numbers.size);
     return known;
   };
   const links = dependencies.map(
@@ -107,7 +105,7 @@ async function findCycleOfType(
 function shortestCycle(size: number, links: readonly DependencyEdge[]): TransactionDependency[] | undefined {
   const graph = new Graph(size, links);
   const component = graph.components();
-  const members = groupBy(component.keys(), (node) => component[node]);
+  const members = Map.groupBy(component.keys(), (node) => component[node]);
   const groups = [...members.values()].filter((list) => list.length > 1).sort((a, b) => a.length - b.length);
   let best: number[] | undefined;
   for (const start of groups[0]?.slice(0, MAX_STARTS) ?? []) {

@@ -130,7 +130,7 @@ export function forbidden(levels: readonly string[], anomalies: readonly string[
 export function ruledOut(types: readonly string[]): string[] {
   const violated = [...FORBIDDEN].filter(([, forbids]) => types.some((type) => forbids.has(type)));
   const isWeaker = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean =>
-    a.size < b.size && [...a].every((type) => b.has(type));
+    a.size < b.size && a.isSubsetOf(b);
   return violated
     .filter(([, forbids]) => !violated.some(([, others]) => isWeaker(others, forbids)))
     .map(([name]) => name);

@@ -1,4 +1,4 @@
-import { append, firstOfEach, maxBy } from '#common/collections';
+import { firstOfEach, maxBy } from '#common/collections';
 import type { AnomalyList } from '../check.ts';
 import type { ClientOperation } from '../operation.ts';
 import { formatValue, type HistoryValue, isList, valueKey } from '../value.ts';
@@ -34,7 +34,7 @@ export function analyzeListAppend(
     checkInternalLists(transaction, anomalies);
     for (const { f, key, value } of transaction.ops) {
       if (f !== 'read') continue;
-      append(reads, key, { transaction, list: isList(value) ? value : value === null ? [] : [value] });
+      reads.getOrInsert(key, []).push({ transaction, list: isList(value) ? value : value === null ? [] : [value] });
     }
   }
   const keys = new Set([...reads.keys(), ...writers.keys()]);

@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import type { HistoryArguments } from '../arguments.ts';
 import type { AnomalyList } from '../check.ts';
 import { formatValue, type HistoryValue, valueKey } from '../value.ts';
@@ -169,8 +168,8 @@ function orderVersions(
 /** The members of a cyclic component, if there is one. */
 function findCycle(size: number, edges: readonly { from: number; to: number }[]): number[] | undefined {
   const component = new Graph(size, edges).components();
-  const groups = groupBy(component.keys(), (version) => component[version]);
-  return [...groups.values()].find((members) => members.length > 1);
+  const groups = Map.groupBy(component.keys(), (version) => component[version]);
+  return groups.values().find((members) => members.length > 1);
 }
 
 function reportCycle(

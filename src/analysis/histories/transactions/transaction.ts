@@ -101,8 +101,7 @@ export function indexWriters(transactions: readonly Transaction[]): {
       if (before !== undefined) before.isOverwritten = true;
       const writer: ValueWriter = { transaction, value, isOverwritten: false };
       latest.set(key, writer);
-      const forKey = writers.get(key) ?? new Map<string | number, ValueWriter>();
-      writers.set(key, forKey);
+      const forKey = writers.getOrInsertComputed(key, () => new Map<string | number, ValueWriter>());
       const other = forKey.get(valueKey(value));
       const failed = transaction.operation.outcome === 'fail';
       if (other !== undefined && !failed && other.transaction.operation.outcome !== 'fail') {

@@ -1,7 +1,6 @@
 /** Runs the detectors on one series and names what they find. */
 
 import { countBelow } from '#common/binary-search';
-import { groupBy } from '#common/collections';
 import { median, sortedCopy } from '#common/statistics/quantile';
 import { blockMedians, concatenate, robustSpread, stepSpread } from '#common/statistics/robust';
 import { fullScaleOf } from '#telemetry/series/metric-names';
@@ -204,13 +203,13 @@ function findShift(
     Math.abs(value - before) > UNSETTLED.spreads * spread;
   let to = episode.to - offset;
   while (isUnsettled(values[to])) to++;
-  const own = values.subarray(from, to);
+  const stretch = values.subarray(from, to);
   // One or two ordinary points at the very end do not show that a long episode is over.
-  const lasts = values.length - to <= Math.min(2, own.length / 10);
-  const isShort = own.length <= Math.max(SPIKE.points, SPIKE.share * signal.values.length);
-  const isTrend = isGradual(own, before) && (lasts || !isShort);
-  const change = isTrend ? 'trend' : own.length === 1 || (isShort && !lasts) ? 'spike' : 'step';
-  const { min, max } = extremesOf({ times: window.times, values: own });
+  const lasts = values.length - to <= Math.min(2, stretch.length / 10);
+  const isShort = stretch.length <= Math.max(SPIKE.points, SPIKE.share * signal.values.length);
+  const isTrend = isGradual(stretch, before) && (lasts || !isShort);
+  const change = isTrend ? 'trend' : stretch.length === 1 || (isShort && !lasts) ? 'spike' : 'step';
+  const { min, max } = extremesOf({ times: window.times, values: stretch });
   const [points, count = points] = [(lasts ? values.length : to) - from, episode.count];
   const score = scoreOf(episode, spread, sensitivity);
   // The series may have drifted between the baseline files and the window, as far as it does within them.
@@ -222,7 +221,7 @@ function findShift(
     ...spanOf(window, from, lasts ? values.length : to),
     before,
     during: change === 'step' ? episode.during : episode.during > before ? max : min,
-    score: (score * (own.length === 1 ? 0.8 : 1)) / Math.sqrt(1 + precedents),
+    score: (score * (stretch.length === 1 ? 0.8 : 1)) / Math.sqrt(1 + precedents),
     isSignificant: episode.isSignificant && !isDrift,
     precedents,
     affected: count < points ? [count, points] : undefined,
@@ -324,13 +323,13 @@ export function mergeInterruptions(
   anomalies: readonly Anomaly[],
   signals: readonly MetricSignal[],
 ): Anomaly[] {
-  const seriesOfFile = groupBy(signals, ({ series }) => series.file);
+  const seriesOfFile = Map.groupBy(signals, ({ series }) => series.file);
   const moment = ({ change, start, end, signal }: Anomaly): string =>
     `${change} ${start} ${end} ${signal.series.file}`;
-  return [...groupBy(anomalies, moment).values()].flatMap((same) => {
+  return [...Map.groupBy(anomalies, moment).values()].flatMap((same) => {
     const isEverywhere =
       same[0]?.change === 'gap' && same.length === seriesOfFile.get(same[0].signal.series.file)?.length;
-    const parts = isEverywhere ? [same] : [...groupBy(same, ({ signal }) => signal.series.node).values()];
+    const parts = isEverywhere ? [same] : [...Map.groupBy(same, ({ signal }) => signal.series.node).values()];
     return parts.flatMap(([first, ...others]) =>
       first === undefined ? [] : { ...first, sharedWith: others.map(({ signal }) => signal) },
     );

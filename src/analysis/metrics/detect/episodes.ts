@@ -217,11 +217,11 @@ function testRate(
   const rises = findShareRises(events, values.length, sensitivity.tried).map((rise) =>
     rise.events.filter((i) => i >= baselineLength),
   );
-  const own = maxBy(rises, ({ length }) => length) ?? [];
-  if (own.length < MIN_BASELINE_POINTS) return undefined;
-  const [from, to] = [own[0] ?? 0, (own.at(-1) ?? 0) + 1];
-  const during = median(own.map((i) => values[i] ?? 0));
-  return { from, to, before, during, isSignificant: true, precedents: rises.length - 1, count: own.length };
+  const longestRise = maxBy(rises, ({ length }) => length) ?? [];
+  if (longestRise.length < MIN_BASELINE_POINTS) return undefined;
+  const [from, to] = [longestRise[0] ?? 0, (longestRise.at(-1) ?? 0) + 1];
+  const during = median(longestRise.map((i) => values[i] ?? 0));
+  return { from, to, before, during, isSignificant: true, precedents: rises.length - 1, count: longestRise.length };
 }
 
 /** A ramp is sought in the medians of at most this many blocks, and spans at least that many. */

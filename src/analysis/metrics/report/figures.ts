@@ -1,6 +1,5 @@
 /** Chooses what a report plots, and reduces it to the data of charts and a few sentences. */
 
-import { groupBy } from '#common/collections';
 import { counted } from '#common/plural';
 import { quantileOfSorted, sortedCopy } from '#common/statistics/quantile';
 import type { AxisRange, ScalingChart, SeriesChart, Trace } from '#reports/metrics-charts';
@@ -84,12 +83,12 @@ export function seriesFigures({
     ...checks.flatMap(([first]) => (first?.holds ? fromCheck(first) : [])),
   ];
   const keyOf = ({ signal, isRate }: Topic): string => `${isRate} ${signal.series.id}`;
-  const checksOf = groupBy(checks.flat().map(fromCheck), keyOf);
-  const charts = [...groupBy(topics, keyOf)];
+  const checksOf = Map.groupBy(checks.flat().map(fromCheck), keyOf);
+  const charts = [...Map.groupBy(topics, keyOf)];
   const subjectOf = new Map(subjects.map((subject) => [subject.signal, subject]));
-  const ofFile = groupBy(subjects, ({ signal }) => signal.series.file);
-  const shown = charts.slice(0, MAX_FIGURES).flatMap(([key, own]) => {
-    const [first] = own;
+  const ofFile = Map.groupBy(subjects, ({ signal }) => signal.series.file);
+  const shown = charts.slice(0, MAX_FIGURES).flatMap(([key, chartSeries]) => {
+    const [first] = chartSeries;
     if (first === undefined) return [];
     const { signal, isRate } = first;
     // The series of a file share an axis, so that onsets can be compared and one that stops is seen to stop.
@@ -100,8 +99,8 @@ export function seriesFigures({
       range: rangeOf([signal, ...neighbors].map(({ recorded }) => recorded)),
       time: signal.series.clock === 'epoch' ? time : {},
       subject: isRate === signal.isRate ? subjectOf.get(signal) : undefined,
-      anomalies: own.flatMap(({ anomaly }) => anomaly ?? []),
-      outlier: own.find(({ outlier }) => outlier)?.outlier,
+      anomalies: chartSeries.flatMap(({ anomaly }) => anomaly ?? []),
+      outlier: chartSeries.find(({ outlier }) => outlier)?.outlier,
       checks: (checksOf.get(key) ?? []).flatMap(({ check }) => check ?? []),
       isPartial,
     });

@@ -1,6 +1,6 @@
 /** The check of claims that have no volume. */
 
-import { groupBy, memoizeWeakly } from '#common/collections';
+import { memoizeWeakly } from '#common/collections';
 import { listAndCount } from '#common/shorten';
 import type { ApiObject } from '#formats/objects/api-object';
 import { quote } from '#formats/objects/quote';
@@ -10,7 +10,7 @@ import { brief, type Check, clauses, describeLabels, lastWarning, lines, type Pr
 import { ownersOf, usesIn } from './references.ts';
 
 const volumesByClass = memoizeWeakly((cluster: Cluster) =>
-  groupBy(cluster.all('PersistentVolume'), ({ spec }) => spec?.storageClassName ?? ''),
+  Map.groupBy(cluster.all('PersistentVolume'), ({ spec }) => spec?.storageClassName ?? ''),
 );
 
 /** Says who has the volumes that a claim names or could use, if none is free. A released volume still has its claim. */

@@ -1,6 +1,6 @@
 /** Checks of pods and their containers: waiting, crashing, evicted, not ready, or restarted. */
 
-import { distinct, groupBy, maxBy } from '#common/collections';
+import { distinct, maxBy } from '#common/collections';
 import { duration } from '#common/format-numbers';
 import { iso } from '#common/iso';
 import { counted } from '#common/plural';
@@ -429,7 +429,7 @@ const MIN_SHARING = 3;
 /** The service that several workloads call which all crash with one error. Of several, the one that fewest others call. */
 export const sharedDependency: Check = ({ cluster, map, lastErrors }) => {
   const crashed = [...lastErrors].filter(([pod]) => crashOf(pod));
-  return [...groupBy(crashed, ([, { error }]) => error.replace(/\d+/g, '0')).values()].flatMap(
+  return [...Map.groupBy(crashed, ([, { error }]) => error.replace(/\d+/g, '0')).values()].flatMap(
     (same): Problem | [] => {
       const workloads = distinct(same.map(([pod]) => cluster.nameOf(cluster.ownerOf(pod))));
       const common = map

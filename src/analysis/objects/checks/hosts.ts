@@ -1,7 +1,7 @@
 /** Checks of machines: their units and their conditions. */
 
 import type { PatternId } from '#catalog/patterns/names';
-import { distinct, groupBy, maxBy, memoizeWeakly, soleItem } from '#common/collections';
+import { distinct, maxBy, memoizeWeakly, soleItem } from '#common/collections';
 import { duration } from '#common/format-numbers';
 import { listAndCount } from '#common/shorten';
 import { type ApiObject, type ObjectPlace, timeOf } from '#formats/objects/api-object';
@@ -78,8 +78,8 @@ function lastWords({ passages: [passage], status }: ApiObject): ObjectPlace | un
       journal.findLastIndex(({ text }) => / systemd\[1\]: Start(?:ing|ed) /.test(text)),
     ),
   );
-  const own = run.filter(({ text }) => !text.includes(' systemd[1]: '));
-  return own.find(({ text }) => FAILURE.test(text)) ?? own.at(-1);
+  const unitLines = run.filter(({ text }) => !text.includes(' systemd[1]: '));
+  return unitLines.find(({ text }) => FAILURE.test(text)) ?? unitLines.at(-1);
 }
 
 /** The conditions of a node that are bad if they hold. `Ready` is bad if it does not. */
@@ -178,7 +178,7 @@ export const rebootsOf = memoizeWeakly((cluster: Cluster) => {
     return timeMs === undefined || !pod.spec?.nodeName ? [] : { pod, timeMs };
   });
   return new Map(
-    [...groupBy(ends, ({ pod }) => pod.spec?.nodeName)].flatMap(([host, all]) => {
+    [...Map.groupBy(ends, ({ pod }) => pod.spec?.nodeName)].flatMap(([host, all]) => {
       const lastMs = maxBy(all, ({ timeMs }) => timeMs)?.timeMs ?? 0;
       const together = all.filter(({ timeMs }) => lastMs - timeMs <= REBOOT_SPREAD_MS);
       const firstMs = maxBy(together, ({ timeMs }) => -timeMs)?.timeMs ?? 0;
@@ -213,7 +213,7 @@ const MAX_CHANCE = 0.05;
 /** A node whose pods, of several workloads, all restarted together by the ages in a table, which shows no reason. */
 export const restartsOnOneNode: Check = ({ cluster }) => {
   const running = cluster.all('Pod').filter((pod) => !isRetired(pod));
-  return [...groupBy(running, ({ spec }) => spec?.nodeName)].flatMap(([name, pods]): Problem | [] => {
+  return [...Map.groupBy(running, ({ spec }) => spec?.nodeName)].flatMap(([name, pods]): Problem | [] => {
     const [first] = pods;
     if (!name || first?.changedAgoMs === undefined || rebootsOf(cluster).has(name)) return [];
     const agoMs = first.changedAgoMs;
@@ -241,7 +241,7 @@ export const failuresOnOneNode: Check = ({ cluster }) => {
   const placed = cluster.pods.filter((pod) => pod.spec?.nodeName && !isRetired(pod));
   const down = placed.filter((pod) => isDown(pod) && pod.status?.phase !== 'Failed');
   const host = soleItem(down.map(({ spec }) => spec?.nodeName));
-  const services = [...groupBy(down, cluster.ownerOf).keys()].map((object) => cluster.nameOf(object));
+  const services = [...Map.groupBy(down, cluster.ownerOf).keys()].map((object) => cluster.nameOf(object));
   const hosted = placed.filter(({ spec }) => spec?.nodeName === host).length;
   const [first] = down;
   if (

@@ -1,6 +1,6 @@
 /** Checks of what keeps a pod from reaching a Service that is in order: network policies, and its DNS settings. */
 
-import { distinct, firstOfEach, groupBy } from '#common/collections';
+import { distinct, firstOfEach } from '#common/collections';
 import { listAndCount } from '#common/shorten';
 import type { ApiObject, LabelSelector, Spec } from '#formats/objects/api-object';
 import { quote } from '#formats/objects/quote';
@@ -49,7 +49,7 @@ function maySelect(selector: LabelSelector, namespace: string | undefined, clust
 }
 
 /** Whether a rule of a policy in a namespace may admit a peer. Address blocks and named ports count as admitting it. */
-function mayAdmit(rule: PolicyRule, own: string | undefined, peer: Peer, cluster: Cluster): boolean {
+function mayAdmit(rule: PolicyRule, podNamespace: string | undefined, peer: Peer, cluster: Cluster): boolean {
   const { from = [], to = [], ports = [] } = rule;
   const fitsPort = ports.some(
     ({ port, endPort = Number(port), protocol = 'TCP' }) =>
@@ -61,7 +61,7 @@ function mayAdmit(rule: PolicyRule, own: string | undefined, peer: Peer, cluster
       ipBlock ||
       (peer.isSelectedBy(podSelector) &&
         peer.namespaces.some((candidate) =>
-          namespaceSelector ? maySelect(namespaceSelector, candidate, cluster) : candidate === own,
+          namespaceSelector ? maySelect(namespaceSelector, candidate, cluster) : candidate === podNamespace,
         )),
   );
   return (
@@ -87,7 +87,7 @@ function peerOf(pod: ApiObject, call: ServiceCall, cluster: Cluster): Peer {
 
 /** A configured call, or the lookup of its host, that network policies forbid: some isolate one end, and no rule admits the other. */
 export const blockedByPolicy: Check = ({ cluster }) => {
-  const policies = groupBy(
+  const policies = Map.groupBy(
     cluster.all('NetworkPolicy').filter(({ form }) => form !== 'table'),
     ({ metadata }) => metadata.namespace,
   );
@@ -118,15 +118,15 @@ export const blockedByPolicy: Check = ({ cluster }) => {
     const policy = asksDns && blocking(caller, DNS, 'Egress');
     return policy ? { policy, call, text: `${from} to DNS (53/UDP)`, isolated: from } : [];
   });
-  return [...groupBy(blocked, ({ policy }) => policy)].map(([policy, own]) => ({
+  return [...Map.groupBy(blocked, ({ policy }) => policy)].map(([policy, policyCalls]) => ({
     depth: 'service',
     pattern: 'network-partition',
     object: policy,
-    text: `allows no call from ${listAndCount(distinct(own.map(({ text }) => text)), 3)}`,
-    culprits: distinct(own.map(({ isolated }) => isolated)),
+    text: `allows no call from ${listAndCount(distinct(policyCalls.map(({ text }) => text)), 3)}`,
+    culprits: distinct(policyCalls.map(({ isolated }) => isolated)),
     evidence: [
       quote(policy, 'podSelector', 'PodSelector'),
-      ...own.slice(0, 1).map(({ call }) => placeOfCall(call)),
+      ...policyCalls.slice(0, 1).map(({ call }) => placeOfCall(call)),
     ],
     affects: [],
     certainty: 'likely',
@@ -158,7 +158,7 @@ const LOOKUP_FAILURE =
 
 /** A workload that fails to resolve a name and does not use the cluster's DNS. `describe` omits that, but a manifest has it. */
 export const ownResolver: Check = ({ cluster, map, lastErrors, errors }) => {
-  const failures = groupBy(
+  const failures = Map.groupBy(
     [...lastErrors.values(), ...errors].filter(({ error }) => LOOKUP_FAILURE.test(error)),
     ({ node }) => map.serviceOf(node),
   );

@@ -1,6 +1,6 @@
 /** Checks of what pods and manifests refer to: Secrets, ConfigMaps, accounts, claims and quotas. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { editDistance, nearestName } from '#common/nearest-name';
 import { listAndCount } from '#common/shorten';
 import type { ApiObject } from '#formats/objects/api-object';
@@ -66,7 +66,7 @@ export function usesIn(cluster: Cluster): Reference[][] {
     ...cluster.all(...WORKLOADS).filter((object) => object.spec?.replicas !== 0),
   ];
   return [
-    ...groupBy(
+    ...Map.groupBy(
       users.flatMap(referencesOf),
       ({ user, kind, name, key }) => `${kind}/${user.metadata.namespace}/${name}/${key}`,
     ).values(),

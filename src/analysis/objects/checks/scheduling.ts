@@ -1,6 +1,6 @@
 /** The check of pods that have no node. */
 
-import { groupBy, memoizeWeakly } from '#common/collections';
+import { memoizeWeakly } from '#common/collections';
 import { listAndCount } from '#common/shorten';
 import type { ApiObject } from '#formats/objects/api-object';
 import { quote } from '#formats/objects/quote';
@@ -17,7 +17,7 @@ function hostPortsOf(pod: ApiObject): string[] {
 
 /** The pods that hold each host port: they have a node, and have not ended. */
 const holdersByPort = memoizeWeakly((cluster: Cluster) =>
-  groupBy(
+  Map.groupBy(
     cluster
       .all('Pod')
       .filter(

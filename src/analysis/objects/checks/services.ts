@@ -1,6 +1,6 @@
 /** Checks of the way from a caller to a pod: host names, and Services with their selectors and ports. */
 
-import { distinct, firstOfEach, groupBy, memoizeWeakly } from '#common/collections';
+import { distinct, firstOfEach, memoizeWeakly } from '#common/collections';
 import { nearestName } from '#common/nearest-name';
 import { listAndCount } from '#common/shorten';
 import { allMatches } from '#common/text-search';
@@ -22,7 +22,7 @@ import { nearestTypo } from './references.ts';
 type ServicePort = NonNullable<Spec['ports']>[number];
 
 const slicesByService = memoizeWeakly((cluster: Cluster) =>
-  groupBy(
+  Map.groupBy(
     cluster.all('EndpointSlice').filter(({ form }) => form === 'api'),
     ({ metadata }) => `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`,
   ),
@@ -127,8 +127,8 @@ export const wrongTargetPort: Check = ({ cluster }) =>
     const pods = backendsOf(service, cluster);
     const ports = service.spec?.ports ?? [];
     const containers = pods.flatMap(containersOf);
-    const all = containers.flatMap(({ ports: own = [] }) => own);
-    const declared = containers.flatMap(({ name, ports: own = [] }) => (SIDECAR.test(name) ? [] : own));
+    const all = containers.flatMap(({ ports: containerPorts = [] }) => containerPorts);
+    const declared = containers.flatMap(({ name, ports: containerPorts = [] }) => (SIDECAR.test(name) ? [] : containerPorts));
     const target = ({ targetPort, port }: ServicePort): string => targetPort ?? String(port);
     const isNamed = (port: ServicePort): boolean => !/^\d+$/.test(target(port));
     const fits = (port: ServicePort): boolean =>
@@ -157,8 +157,8 @@ export const wrongTargetPort: Check = ({ cluster }) =>
     const mayListen = pods
       .flatMap((pod) => podSpecOf(pod).containers ?? [])
       .some(
-        ({ name, ports: own = [], readinessProbe: { httpGet, tcpSocket, grpc } = {} }) =>
-          (!SIDECAR.test(name) && own.every((object) => object.name?.includes('metrics'))) ||
+        ({ name, ports: containerPorts = [], readinessProbe: { httpGet, tcpSocket, grpc } = {} }) =>
+          (!SIDECAR.test(name) && containerPorts.every((object) => object.name?.includes('metrics'))) ||
           ((wrong.protocol ?? 'TCP') === 'TCP' && (httpGet ?? tcpSocket ?? grpc)?.port === target(wrong)),
       );
     const offered = distinct(
@@ -268,7 +268,7 @@ const HOST_AND_PORT = /(?<![\w.-])([a-z\d][a-z\d.-]{0,252}):(\d{2,5})(?![\w.])/g
 
 /** A Service that callers fail to reach at a port, or over a protocol, that it does not offer. */
 export const calledAtWrongPort: Check = ({ cluster, errors }) => {
-  const byHost = groupBy(
+  const byHost = Map.groupBy(
     cluster
       .all('Service')
       .flatMap((service) =>

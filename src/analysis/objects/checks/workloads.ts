@@ -1,6 +1,5 @@
 /** Checks of controllers: pods that they do not create. */
 
-import { groupBy } from '#common/collections';
 import { type ApiObject, timeOf } from '#formats/objects/api-object';
 import { kindNamed } from '#formats/objects/kinds';
 import { quote } from '#formats/objects/quote';
@@ -19,18 +18,18 @@ export function ofWorkload(
 
 /** A workload that lacks ready pods although none of its pods is down: they were refused, or were not read. */
 export const podsNotCreated: Check = ({ cluster }) => {
-  const controllers = groupBy(cluster.all(...WORKLOADS, 'ReplicaSet', 'Job'), cluster.ownerOf);
-  return [...controllers].flatMap(([workload, own]): Problem | [] => {
+  const controllers = Map.groupBy(cluster.all(...WORKLOADS, 'ReplicaSet', 'Job'), cluster.ownerOf);
+  return [...controllers].flatMap(([workload, workloadControllers]): Problem | [] => {
     const { wanted, ready = 0 } = replicasOf(workload) ?? {};
     const pods = cluster.podsOf(workload).filter((pod) => !isRetired(pod) && pod.status?.phase !== 'Failed');
     // An event is outdated if the workload has all its pods.
-    const failure = own
+    const failure = workloadControllers
       .filter(({ form }) => form !== 'events' || wanted === undefined || ready < wanted)
       .map((object) => conditionOf(object, 'ReplicaFailure'))
       .find((object) => object?.status === 'True');
     const isShort = wanted !== undefined && ready < wanted && pods.length < wanted;
     if (!failure && !isShort) return [];
-    const events = own
+    const events = workloadControllers
       .flatMap((object) => cluster.eventsOf(object))
       .sort((a, b) => (a.lastMs ?? 0) - (b.lastMs ?? 0));
     const event = lastWarning(events, 'FailedCreate');

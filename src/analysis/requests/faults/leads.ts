@@ -1,6 +1,5 @@
 /** The groups of bad requests that are worth counting: those that began at some time, and those that need no onset. */
 
-import { groupBy } from '#common/collections';
 import type { Period } from '#common/interval';
 import { contains } from '#common/interval';
 import { MIN_FACTOR } from '#common/statistics/change-test';
@@ -49,9 +48,9 @@ export function findLeads(survey: RequestSurvey): Lead[] {
     return { problem, bad: origins, all, onset: { startMs, endMs }, selector: selectors[0], factor, tested };
   });
   const told = new Set(begun.flatMap(({ all, problem }) => all.filter(({ outcome }) => outcome === problem)));
-  const byService = groupBy(survey.byOperation, ([{ service }]) => service);
-  const steady = [...byService.values()].flatMap((own) => {
-    const operations = own.map(([, requests]) => requests);
+  const byService = Map.groupBy(survey.byOperation, ([{ service }]) => service);
+  const steady = [...byService.values()].flatMap((serviceOperations) => {
+    const operations = serviceOperations.map(([, requests]) => requests);
     return [...steadyFailures(operations, told), ...steadyRejections(operations, told)];
   });
   return [...begun, ...steady];
@@ -78,7 +77,7 @@ function steadyFailures(operations: Operations, told: ReadonlySet<Request>): Lea
   const leadFrom = (share: number): Lead =>
     steadyLead(
       'failed',
-      operations.filter((own) => exceeds(own, isBad, share)),
+      operations.filter((operation) => exceeds(operation, isBad, share)),
       isBad,
     );
   const lead = leadFrom(STEADY_SHARE);
@@ -98,7 +97,7 @@ function steadyRejections(operations: Operations, told: ReadonlySet<Request>): L
     !told.has(request);
   const lead = steadyLead(
     'rejected',
-    operations.filter((own) => exceeds(own, isBad, STEADY_SHARE)),
+    operations.filter((operation) => exceeds(operation, isBad, STEADY_SHARE)),
     isBad,
   );
   const isMost = countOf(lead.bad) >= REJECTED_SHARE * countOf(operations.flat().filter(isOfRun));

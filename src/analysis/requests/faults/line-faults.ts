@@ -117,7 +117,7 @@ function countLines(lines: RequestLines, { usual }: RequestSurvey, lead: Lead): 
   );
   const rows = rowsWithin(table, bad, counts.period);
   const ranked = highestFirst(
-    [...byOperation].map(([operation, own]) => [operation, rowsWithin(table, own, counts.period).length]),
+    [...byOperation].map(([operation, operationRows]) => [operation, rowsWithin(table, operationRows, counts.period).length]),
   ).map(([operation]) => operation);
   const [worst] = ranked;
   if (worst === undefined || rows[0] === undefined) return undefined;

@@ -1,6 +1,5 @@
 /** The request lines that are tested, as objects. The tests only find leads, which are then counted over all lines. */
 
-import { append } from '#common/collections';
 import { median } from '#common/statistics/quantile';
 import type { Rows } from '#common/time-order';
 import type { Trace } from '#telemetry/requests/request';
@@ -15,7 +14,7 @@ const MAX_DURATIONS = 200;
 /** A request is a trace by itself. Of a large class of requests, one stands for its neighbors. */
 export function sampleLines(lines: RequestLines): Trace[] {
   const classes = [...lines.byOperation].flatMap(([operation, rows]) =>
-    classify(lines, rows).map((own) => ({ operation, rows: own })),
+    classify(lines, rows).map((classRows) => ({ operation, rows: classRows })),
   );
   const level = Math.max(MIN_KEPT, fairLevel(classes.map(({ rows }) => rows.length)));
 
@@ -66,7 +65,7 @@ function classify({ kindOf, durationOf }: RequestLines, rows: Rows): number[][] 
     const { outcome, status = 0 } = kindOf(row);
     let passed = 0;
     while (durationOf(row) > (limitsMs[passed] ?? Infinity)) passed++;
-    append(classes, outcome === 'ok' ? -1 - passed : status, row);
+    classes.getOrInsert(outcome === 'ok' ? -1 - passed : status, []).push(row);
   }
   return [...classes.values()];
 }

@@ -1,6 +1,5 @@
 /** Finds requests that a node logged twice: in two files, such as its output and an export, or in two layouts. */
 
-import { append, groupBy } from '#common/collections';
 import type { Rows, Times } from '#common/time-order';
 import { inTimeOrder, periodOf, rowsWithin } from '#common/time-order';
 
@@ -18,13 +17,13 @@ export function withoutTwins(table: Times, rows: Rows, kindOf: KindOf): Rows {
   const byKind = new Map<ReturnType<KindOf>, number[]>();
   const { source } = rows.length > 0 ? kindOf(rows[0] ?? 0) : { source: '' };
   if (rows.every((row) => kindOf(row).source === source)) return rows;
-  for (const row of rows) append(byKind, kindOf(row), row);
+  for (const row of rows) byKind.getOrInsert(kindOf(row), []).push(row);
   const twins = new Set<number>();
-  for (const kinds of groupBy(byKind.keys(), ({ node }) => node).values()) {
-    const bySource = groupBy(kinds, (kind) => kind.source);
+  for (const kinds of Map.groupBy(byKind.keys(), ({ node }) => node).values()) {
+    const bySource = Map.groupBy(kinds, (kind) => kind.source);
     if (bySource.size === 1) continue;
     const sources = [...bySource.values()]
-      .map((own) => inTimeOrder(table, Int32Array.from(own.flatMap((kind) => byKind.get(kind) ?? []))))
+      .map((kinds) => inTimeOrder(table, Int32Array.from(kinds.flatMap((kind) => byKind.get(kind) ?? []))))
       .sort((a, b) => b.length - a.length);
     for (const [i, smaller] of sources.entries())
       for (const larger of sources.slice(0, Math.min(i, MAX_COMPARED)))
@@ -45,12 +44,12 @@ function twinsAmong(table: Times, smaller: Rows, larger: Rows, kindOf: KindOf): 
   ];
   // The files of a rotated log only touch.
   if (2 * sharedWith(smaller, larger, 0).length < smaller.length) return [];
-  const others = groupBy(theirs, (row) => kindOf(row).status);
+  const others = Map.groupBy(theirs, (row) => kindOf(row).status);
   const twins: number[] = [];
-  for (const [status, own] of groupBy(ours, (row) => kindOf(row).status)) {
+  for (const [status, statusRows] of Map.groupBy(ours, (row) => kindOf(row).status)) {
     const times = (others.get(status) ?? []).map((row) => table.timeOf(row));
     let next = 0;
-    for (const row of own) {
+    for (const row of statusRows) {
       while ((times[next] ?? Infinity) < table.timeOf(row) - MAX_APART_MS) next++;
       if ((times[next] ?? Infinity) > table.timeOf(row) + MAX_APART_MS) continue;
       twins.push(row);

@@ -106,12 +106,12 @@ function countSpans({ usual }: RequestSurvey, lead: Lead, isEstimate: boolean): 
     called: undefined,
     routes: [
       ...new Set([
-        ...byOperation.map(([own]) => own.name),
+        ...byOperation.map(([operation]) => operation.name),
         ...items.map((request) => request.operation.name),
       ]),
     ],
     errors: largestFirst(problem === 'slow' ? [] : lead.bad, kindOf).flatMap(
-      ([, own]) => own[0]?.error || [],
+      ([, badRequests]) => badRequests[0]?.error || [],
     ),
     times:
       problem === 'slow'

@@ -1,6 +1,6 @@
 /** Compares the request lines of each route among the nodes that log it, and among the upstreams that answer it. */
 
-import { groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import { contains } from '#common/interval';
 import type { Difference } from '../difference.ts';
 import type { RequestFault } from '../faults/fault.ts';
@@ -18,8 +18,7 @@ export function linePeerRows(lines: RequestLines, faults: readonly RequestFault[
   const workers = new Map<string, Worker>();
   const workerOf = (name: string, labels: Worker['labels']): Worker => {
     const key = labels.reduce((text, label) => `${text}\n${label.name}=${label.value}`, name);
-    const worker = workers.get(key) ?? { name, service: serviceOf(name), labels };
-    workers.set(key, worker);
+    const worker = workers.getOrInsertComputed(key, () => ({ name, service: serviceOf(name), labels }));
     return worker;
   };
   const nameOf = memoize((upstream: string) => map.nameOf(upstream));
@@ -33,12 +32,12 @@ export function linePeerRows(lines: RequestLines, faults: readonly RequestFault[
         return value === undefined ? [] : { name, value };
       });
   };
-  const routes = groupBy(lines.byOperation, ([{ name }, [row = 0]]) => {
+  const routes = Map.groupBy(lines.byOperation, ([{ name }, [row = 0]]) => {
     const { writer, called = '' } = kindOf(row);
     return [familyOfName(writer), familyOfName(called), name].join('\n');
   });
-  const comparisons = [...routes.values()].flatMap((own): Comparison<number>[] => {
-    const [operation, items] = [own[0]?.[0].name ?? '', own.flatMap(([, rows]) => Array.from(rows))];
+  const comparisons = [...routes.values()].flatMap((route): Comparison<number>[] => {
+    const [operation, items] = [route[0]?.[0].name ?? '', route.flatMap(([, rows]) => Array.from(rows))];
     // Without a route, nothing shows that the requests are alike.
     if (operation === '') return [];
     const labelsOf = labelReader(items);

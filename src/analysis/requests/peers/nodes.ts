@@ -1,6 +1,6 @@
 /** The nodes that recorded spans, under the names that a reader knows them by. */
 
-import { append, distinct, firstOfEach, groupBy, memoize, soleItem } from '#common/collections';
+import { distinct, firstOfEach, memoize, soleItem } from '#common/collections';
 import { once } from '#common/once';
 import type { Request } from '#telemetry/requests/request';
 import { isOpaqueId } from '#telemetry/system/names';
@@ -19,7 +19,7 @@ export function nodeNamer(requests: readonly Request[]): NodeNamer {
       const known = replicas.get(service) ?? new Set();
       if (replica === undefined || known.has(replica)) continue;
       replicas.set(service, known.add(replica));
-      append(services, replica, service);
+      services.getOrInsert(replica, []).push(service);
     }
     return { replicas, services };
   });
@@ -52,7 +52,7 @@ export function hostFinder(requests: readonly Request[]): (address: string) => s
       requests.filter(({ trace }) => !trace.isBaseline),
       ({ resource }) => resource,
     );
-    return groupBy(processes, ({ resource }) => resource.find(({ name }) => name === 'host.ip')?.value);
+    return Map.groupBy(processes, ({ resource }) => resource.find(({ name }) => name === 'host.ip')?.value);
   });
   return memoize((address: string) => soleItem(distinct(hosts().get(address)?.map(hostOf) ?? [])));
 }

@@ -1,6 +1,6 @@
 /** The rows for nodes, servers and versions whose requests take far longer, or fail far more often, than their peers'. */
 
-import { append, distinct, groupBy, memoize, numbersFrom } from '#common/collections';
+import { distinct, memoize, numbersFrom } from '#common/collections';
 import { duration, percent } from '#common/format-numbers';
 import { listAndCount } from '#common/shorten';
 import { limitFor } from '#common/statistics/change-test';
@@ -84,7 +84,7 @@ export function peerRows<Item>(
     }),
   );
   found.sort((a, b) => b.harm - a.harm);
-  return [...groupBy(found, ({ measure, component }) => `${measure} ${component}`).values()].flatMap(
+  return [...Map.groupBy(found, ({ measure, component }) => `${measure} ${component}`).values()].flatMap(
     ([first, ...further]) => {
       const others = distinct(further.map(({ operation = '' }) => quote(operation)));
       const also = others.length > 0 ? ` (likewise ${listAndCount(others, OPERATIONS_SHOWN)})` : '';
@@ -98,14 +98,14 @@ function membersOf<Item>(
   { items, workerOf }: Comparison<Item>,
   names: Names,
 ): Omit<Member<Item>, 'values'>[] {
-  const byWorker = groupBy(items, workerOf);
+  const byWorker = Map.groupBy(items, workerOf);
   const alike = new Map<string, { worker: Worker; items: Item[] }[]>();
-  for (const [whole, own] of byWorker) {
+  for (const [whole, workerRows] of byWorker) {
     if (whole === undefined) continue;
     const worker = { ...whole, labels: whole.labels.filter(({ name }) => names.divides(name)) };
-    append(alike, [worker.name, ...worker.labels.map(({ value }) => value)].join('\n'), {
+    alike.getOrInsert([worker.name, ...worker.labels.map(({ value }) => value)].join('\n'), []).push({
       worker,
-      items: own,
+      items: workerRows,
     });
   }
   const ways = distinct(

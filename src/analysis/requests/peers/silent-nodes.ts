@@ -1,7 +1,7 @@
 /** Nodes that are called and record no spans, and nodes whose spans end while those of others go on. */
 
 import { countBelow } from '#common/binary-search';
-import { groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import { quantile } from '#common/statistics/quantile';
 import { inOrder, isServed, type Request } from '#telemetry/requests/request';
 import { hostOf } from '#telemetry/system/address';
@@ -54,9 +54,9 @@ const STORAGE = /^(?:db|messaging)\./;
 export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
   const { requests, nodeOf, hostAt } = survey;
   if (hasExamples(requests) || isSampled(requests)) return [];
-  const own = requests.filter(({ trace }) => !trace.isBaseline).sort(inOrder);
-  const isOfAny = unplacedTest(own, nodeOf);
-  const reporters = [...groupBy(own, nodeOf)].flatMap(([node, spans]) =>
+  const current = requests.filter(({ trace }) => !trace.isBaseline).sort(inOrder);
+  const isOfAny = unplacedTest(current, nodeOf);
+  const reporters = [...Map.groupBy(current, nodeOf)].flatMap(([node, spans]) =>
     isOfAny(node) ? [] : reporterOf(node, spans, nodeOf),
   );
   const names = new Map(
@@ -68,12 +68,12 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
   });
   const isCall = ({ isUnanswered, outcome, error, callee }: Request): boolean =>
     isUnanswered || (outcome === 'failed' && (error !== undefined || callee === undefined));
-  const calls = groupBy(own.filter(isCall), (call) => {
+  const calls = Map.groupBy(current.filter(isCall), (call) => {
     const peer = peerNamedBy(call);
     return peer && resolve(peer);
   });
-  const families = groupBy(reporters, ({ service }) => familyOfName(service));
-  const entries = Float64Array.from(own.flatMap(({ parent, timeMs }) => (parent ? [] : timeMs)));
+  const families = Map.groupBy(reporters, ({ service }) => familyOfName(service));
+  const entries = Float64Array.from(current.flatMap(({ parent, timeMs }) => (parent ? [] : timeMs)));
   const stopped = reporters
     .filter(
       ({ spans, visits, endMs }) =>

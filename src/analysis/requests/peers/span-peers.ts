@@ -1,6 +1,6 @@
 /** Compares the spans of each operation among the nodes that record it, and among the servers that it calls. */
 
-import { groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import type { Request } from '#telemetry/requests/request';
 import type { Difference } from '../difference.ts';
 import type { RequestSurvey } from '../survey.ts';
@@ -28,14 +28,14 @@ export function spanPeerRows({ requests, faults, nodeOf }: RequestSurvey): Diffe
     isExplained: (odd, others) => isAbove(odd, others, nodeOf),
     isOfFault: (odd) => 2 * odd.filter((request) => waiting.has(request)).length > odd.length,
   };
-  const [own = [], usual = []] = [false, true].map((isBaseline) => {
+  const [current = [], usual = []] = [false, true].map((isBaseline) => {
     const some = requests.filter(({ trace }) => trace.isBaseline === isBaseline);
     return peerRows([...byNode(some, nodeOf), ...byServer(some)], reader);
   });
   const keyOf = ({ measure, component }: Difference): string => `${measure} ${component}`;
   const known = new Set(usual.map(keyOf));
   const calls = requests.filter((request) => request.callee !== undefined && !request.trace.isBaseline);
-  return [...own.filter((row) => !known.has(keyOf(row))), ...transitRows(calls, reader)];
+  return [...current.filter((row) => !known.has(keyOf(row))), ...transitRows(calls, reader)];
 }
 
 /** The requests of other nodes that wait for some requests. */
@@ -57,17 +57,16 @@ function byNode(requests: readonly Request[], nodeOf: NodeNamer): Comparison<Req
   const workerOf = (request: Request): Worker | undefined => {
     const [name, known] = [nodeOf(request), workers(request.resource)];
     if (isOfAny(name)) return undefined;
-    const own = request.attributes.filter((attribute) => divides(attribute.name));
-    const key = own.reduce((text, label) => `${text}\n${label.name}=${label.value}`, name);
-    const worker = known.get(key) ?? {
+    const dividing = request.attributes.filter((attribute) => divides(attribute.name));
+    const key = dividing.reduce((text, label) => `${text}\n${label.name}=${label.value}`, name);
+    const worker = known.getOrInsertComputed(key, () => ({
       name,
       service: request.operation.service,
-      labels: [...request.resource, ...own],
-    };
-    known.set(key, worker);
+      labels: [...request.resource, ...dividing],
+    }));
     return worker;
   };
-  const families = groupBy(requests, ({ operation }) => `${familyOf(operation.service)}\n${operation.name}`);
+  const families = Map.groupBy(requests, ({ operation }) => `${familyOf(operation.service)}\n${operation.name}`);
   return Array.from(families.values(), (items) => ({
     operation: items[0]?.operation.name ?? '',
     items,
@@ -82,7 +81,7 @@ function byServer(requests: readonly Request[]): Comparison<Request>[] {
   // An operation may be named after the server that it calls.
   const nameOf = ({ operation, callee = '' }: Request): string => operation.name.replace(callee, '').trim();
   const calls = requests.filter(({ isUnanswered, callee }) => isUnanswered && callee !== undefined);
-  const families = groupBy(calls, (call) => `${familyOf(call.callee ?? '')}\n${nameOf(call)}`);
+  const families = Map.groupBy(calls, (call) => `${familyOf(call.callee ?? '')}\n${nameOf(call)}`);
   return Array.from(families.values(), (items) => ({
     operation: `${items[0] ? nameOf(items[0]) : ''} calls`.trim(),
     items,

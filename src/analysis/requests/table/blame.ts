@@ -1,6 +1,6 @@
 /** Divides the blame for bad requests between their service and the one that they call. */
 
-import { distinct, firstOfEach, groupBy, maxBy, soleItem, tally } from '#common/collections';
+import { distinct, firstOfEach, maxBy, soleItem, tally } from '#common/collections';
 import { highestFirst, sumBy } from '#common/counting';
 import { contains } from '#common/interval';
 import { listAndCount } from '#common/shorten';
@@ -109,11 +109,11 @@ function calleeOdds(bad: readonly [Request, ...Request[]], calls: readonly Reque
   const slowShare = (some: readonly Request[]): number =>
     some.filter((request) => request.ownMs > slowFrom(usual(request.operation).ownMs, FACTORS[0])).length /
     some.length;
-  const outgoing = groupBy(
+  const outgoing = Map.groupBy(
     during.filter((request) => request.operation.service === operation.service),
     (request) => request.callee,
   );
-  const incoming = groupBy(
+  const incoming = Map.groupBy(
     during.filter((request) => request.callee === callee),
     (request) => request.operation.service,
   );
@@ -155,16 +155,16 @@ export function placeApart(
       ({ operation }) => operation.service,
     ).map((through) => ({ through, bad: Number(isBad(request)) })),
   );
-  const services = groupBy(passes, ({ through }) => through.operation.service);
+  const services = Map.groupBy(passes, ({ through }) => through.operation.service);
   const shareIn = (some: typeof passes): Share => ({
     bad: sumBy(some, (pass) => pass.bad),
     all: some.length,
   });
   const findBy = (placeOf: (request: Request) => string | undefined): Apart | undefined => {
     const found = [...services].flatMap(([service, all]) => {
-      const places = groupBy(all, ({ through }) => placeOf(through));
-      return [...places].flatMap(([component, own]) => {
-        const inside = shareIn(own);
+      const places = Map.groupBy(all, ({ through }) => placeOf(through));
+      return [...places].flatMap(([component, componentPlaces]) => {
+        const inside = shareIn(componentPlaces);
         if (component === undefined || inside.bad < NEARLY_ALL * bad) return [];
         const outside = shareIn(all.filter(({ through }) => placeOf(through) !== component));
         const score = logLikelihoodRatio(inside.bad, inside.all, outside.bad, outside.all);

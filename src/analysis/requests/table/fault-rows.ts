@@ -1,6 +1,5 @@
 /** The rows for requests that fail, are slow, make more calls, wait in a queue or come back empty. */
 
-import { groupBy } from '#common/collections';
 import { duration } from '#common/format-numbers';
 import { plural } from '#common/plural';
 import { likelihoodRatio, limitFor, MIN_FACTOR } from '#common/statistics/change-test';
@@ -70,8 +69,8 @@ function faultOf(tested: BadRequests, { byOperation }: RequestSurvey): CountedFa
 /** The baseline fixes the time of a change, so this needs fewer requests than a search for it. */
 function againstBaseline({ requests, byOperation, usual }: RequestSurvey): CountedFault[] {
   if (!requests.some(({ trace }) => trace.isBaseline)) return [];
-  const services = [...groupBy(requests, ({ operation }) => operation.service).values()];
-  const groups = [...byOperation.values(), ...services.map((own) => own.sort(inOrder))];
+  const services = [...Map.groupBy(requests, ({ operation }) => operation.service).values()];
+  const groups = [...byOperation.values(), ...services.map((serviceRequests) => serviceRequests.sort(inOrder))];
   const series = groups.flatMap((all) =>
     [errorTests(all), ownTimeTests(all, usual)].flatMap((tests) => wholeSeries(all, tests)),
   );

@@ -1,6 +1,6 @@
 /** The rows for replicas that report another value than their peers. */
 
-import { distinct, firstOfEach, groupBy, soleItem } from '#common/collections';
+import { distinct, firstOfEach, soleItem } from '#common/collections';
 import { oddOne } from '#common/statistics/peers';
 import type { Request } from '#telemetry/requests/request';
 import { isServed } from '#telemetry/requests/request';
@@ -20,8 +20,8 @@ const REPLICA_HARM = 0.5;
 export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
   const rows = [...byOperation].flatMap(([{ service }, all]) => {
     const served = all.filter((request) => isServed(request) && !request.trace.isBaseline);
-    const replicas = [...groupBy(served, instanceOf)].flatMap(([instance, own]) =>
-      instance !== undefined && own.length >= 2 * MIN_REQUESTS ? { instance, own } : [],
+    const replicas = [...Map.groupBy(served, instanceOf)].flatMap(([instance, instanceRequests]) =>
+      instance !== undefined && instanceRequests.length >= 2 * MIN_REQUESTS ? { instance, instanceRequests } : [],
     );
     const attributes =
       replicas.length > 1 ? served.slice(-LATEST).flatMap((request) => request.attributes) : [];
@@ -31,17 +31,17 @@ export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
           attributes.find((attribute) => attribute.name === name)?.value;
         const constantIn = (some: readonly Request[]): string | undefined =>
           soleItem(distinct(some.flatMap((request) => read(request) ?? [])));
-        const first = constantIn(replicas.flatMap(({ own }) => own.slice(0, MIN_REQUESTS)));
-        const latest = replicas.map(({ own }) => constantIn(own.slice(-Math.min(LATEST, own.length >> 1))));
+        const first = constantIn(replicas.flatMap(({ instanceRequests }) => instanceRequests.slice(0, MIN_REQUESTS)));
+        const latest = replicas.map(({ instanceRequests }) => constantIn(instanceRequests.slice(-Math.min(LATEST, instanceRequests.length >> 1))));
         if (first === undefined || latest.includes(undefined)) return [];
         const period = {
           startMs: served.find((request) => (read(request) ?? first) !== first)?.timeMs ?? 0,
           endMs: undefined,
         };
         const odd = oddOne([...latest.keys()], (i) => latest[i]);
-        return replicas.flatMap(({ instance, own }, i): Difference | [] => {
+        return replicas.flatMap(({ instance, instanceRequests }, i): Difference | [] => {
           const theirValue = latest[i === 0 ? 1 : 0];
-          const { file = '', line = 0 } = own.at(-1) ?? {};
+          const { file = '', line = 0 } = instanceRequests.at(-1) ?? {};
           if (replicas.length > 2 ? i !== odd : latest[i] === theirValue) return [];
           const [ours, theirs] = [latest[i], theirValue].map((value) => quote(`${name}=${value}`));
           // Of two that differ, the one that missed a change is the likelier one.

@@ -1,6 +1,6 @@
 /** The rows for what requests call and log. A fault that changes no status and no duration shows only there. */
 
-import { append, groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { once } from '#common/once';
 import type { Operation, Request } from '#telemetry/requests/request';
 import { shareOf } from '#telemetry/requests/split';
@@ -17,7 +17,7 @@ function holders<Key>(
   const found = new Map<Key, Set<Request>>();
   for (const request of requests)
     for (const key of keysOf(request)) found.set(key, (found.get(key) ?? new Set<Request>()).add(request));
-  return [...found].filter(([, own]) => own.size >= MIN_BAD);
+  return [...found].filter(([, members]) => members.size >= MIN_BAD);
 }
 
 /** Releases and settings also change what is called and logged, so without an error this is the most that it weighs. */
@@ -49,19 +49,19 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
   const series = [...byOperation.values()].flatMap((all) => {
     const done = all.filter(({ outcome }) => outcome === 'ok');
     const called = holders(done, childrenOf);
-    return called.flatMap(([child, own]) => (wentWrong([...own]) ? [] : { done, called, child, own }));
+    return called.flatMap(([child, members]) => (wentWrong([...members]) ? [] : { done, called, child, members }));
   });
-  return series.flatMap(({ done, called, child, own }): Difference | [] => {
+  return series.flatMap(({ done, called, child, members }): Difference | [] => {
     const { service, name } = child;
     const isConsumer = byOperation.get(child)?.[0]?.queueMs !== undefined;
     const predicate = isConsumer
       ? `send a message for which ${quote(service)} records no "${quote(name)}" span`
       : `skip their usual step "${quote(name)}" on ${quote(service)}`;
-    const excess = findRareRise(done, (request) => !own.has(request), series.length);
+    const excess = findRareRise(done, (request) => !members.has(request), series.length);
     if (excess) {
       const lacking = new Set(excess.origins);
       const isReplaced = called.some(([, other]) => {
-        const shared = [...other].filter((request) => lacking.has(request)).length;
+        const shared = other.intersection(lacking).size;
         return shared >= NEARLY_ALL * other.size && 2 * shared >= lacking.size;
       });
       if (isReplaced) return [];
@@ -69,7 +69,7 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
     }
     // Every message should be consumed, so a loss needs no beginning.
     const current = done.filter(({ trace }) => !trace.isBaseline);
-    const origins = current.filter((request) => !own.has(request));
+    const origins = current.filter((request) => !members.has(request));
     const lost = origins.length;
     if (!isConsumer || lost < MIN_BAD || 2 * lost > current.length) return [];
     const sender = quote(`${current[0]?.operation.service} ${current[0]?.operation.name}`);
@@ -109,17 +109,17 @@ export interface LoggedLine {
 
 /** A line whose span is unknown counts for the first request of its service in the trace. */
 function byRequest(requests: readonly Request[], lines: readonly LoggedLine[]): Map<Request, LoggedLine[]> {
-  const traces = groupBy(lines, ({ traceId }): string | undefined => traceId);
+  const traces = Map.groupBy(lines, ({ traceId }): string | undefined => traceId);
   const logged = new Map<Request, LoggedLine[]>();
   for (const trace of new Set(requests.map((request) => request.trace))) {
-    const own = (traces.get(trace.id) ?? []).filter(
+    const traceRequests = (traces.get(trace.id) ?? []).filter(
       ({ isBaseline = false }) => isBaseline === trace.isBaseline,
     );
-    const bySpan = new Map(own.length > 0 ? trace.requests.map((request) => [request.spanId, request]) : []);
-    const byService = once(() => groupBy(trace.requests, ({ operation }) => operation.service));
-    for (const line of own) {
+    const bySpan = new Map(traceRequests.length > 0 ? trace.requests.map((request) => [request.spanId, request]) : []);
+    const byService = once(() => Map.groupBy(trace.requests, ({ operation }) => operation.service));
+    for (const line of traceRequests) {
       const request = bySpan.get(line.spanId ?? '') ?? byService().get(line.service)?.[0];
-      if (request) append(logged, request, line);
+      if (request) logged.getOrInsert(request, []).push(line);
     }
   }
   return logged;
@@ -152,10 +152,10 @@ export function statementRows(
     const used = holders(counted, (request) => logged.get(request)?.map(idOf).concat(ANY) ?? []);
     // Logs may be sampled by trace, so a line is missing only from a trace that has others.
     const sampled = counted.filter(({ trace, outcome }) => withLogs.has(trace) && outcome === 'ok');
-    return used.map(([id, own]) => ({ counted, sampled, id, own }));
+    return used.map(([id, members]) => ({ counted, sampled, id, members }));
   });
-  const changes = series.flatMap(({ counted, sampled, id, own }) => {
-    const example = [...own]
+  const changes = series.flatMap(({ counted, sampled, id, members }) => {
+    const example = [...members]
       .slice(0, 1)
       .flatMap((request) => logged.get(request) ?? [])
       .find(({ template }) => template === id);
@@ -176,32 +176,32 @@ export function statementRows(
     const began =
       id === ANY
         ? undefined
-        : findRareRise(counted, (request) => own.has(request) && isOwnNews(request), tried);
+        : findRareRise(counted, (request) => members.has(request) && isOwnNews(request), tried);
     const ceased =
-      errors.has(id) || wentWrong([...own])
+      errors.has(id) || wentWrong([...members])
         ? undefined
-        : findRareRise(sampled, (request) => !own.has(request), tried);
+        : findRareRise(sampled, (request) => !members.has(request), tried);
     return [
       change(began, `log ${text}`, errors.has(id) ? LOGGED_ERROR : HARMLESS),
       change(ceased, `do not log ${text}`, HARMLESS),
     ].flat();
   });
   // One change of a code path changes many templates.
-  return [...groupBy(changes, ({ service }) => service).values()].flatMap(
-    (own) => maxBy(own, ({ harm }) => harm) ?? [],
+  return [...Map.groupBy(changes, ({ service }) => service).values()].flatMap(
+    (group) => maxBy(group, ({ harm }) => harm) ?? [],
   );
 }
 
 /** Whether a request is from a time that the logs cover, in the input or in the baseline. */
 function coverage(logging: readonly Request[]): (request: Request) => boolean {
   const times = new Map(
-    [...groupBy(logging, ({ trace }) => trace.isBaseline)].map(([isBaseline, own]) => [
+    [...Map.groupBy(logging, ({ trace }) => trace.isBaseline)].map(([isBaseline, sideRequests]) => [
       isBaseline,
-      own.map(({ timeMs }) => timeMs).sort((a, b) => a - b),
+      sideRequests.map(({ timeMs }) => timeMs).sort((a, b) => a - b),
     ]),
   );
   return ({ trace, timeMs }) => {
-    const own = times.get(trace.isBaseline) ?? [];
-    return timeMs >= (own[0] ?? Infinity) && timeMs <= (own.at(-1) ?? -Infinity);
+    const sideTimes = times.get(trace.isBaseline) ?? [];
+    return timeMs >= (sideTimes[0] ?? Infinity) && timeMs <= (sideTimes.at(-1) ?? -Infinity);
   };
 }

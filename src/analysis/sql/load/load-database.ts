@@ -34,16 +34,16 @@ export type Overview = ReturnType<typeof overviewOf>;
 
 /** What an answer says about the input. It covers only the given tables, whichever others are loaded. */
 export function overviewOf({ root, counts, reports, notices }: LoadedDatabase, tables: readonly TableName[]) {
-  const own = tables.map((table) => reports[table]);
-  const missing = own
+  const tableReports = tables.map((table) => reports[table]);
+  const missing = tableReports
     .map((report) => report.missingNodes)
     .reduce((a, b) => a.filter((name) => b.includes(name)));
   const aboutNodes = missing.length > 0 ? [`"nodes": no row is from ${missing.join(', ')}.`] : [];
   return {
     root,
     counts: Object.fromEntries(tables.map((table) => [table, counts[table]])),
-    notices: distinct(notices, own.some(({ isPartial }) => isPartial) ? [PARTIAL] : []),
-    warnings: distinct(aboutNodes, ...own.map(({ warnings }) => warnings)),
+    notices: distinct(notices, tableReports.some(({ isPartial }) => isPartial) ? [PARTIAL] : []),
+    warnings: distinct(aboutNodes, ...tableReports.map(({ warnings }) => warnings)),
   };
 }
 

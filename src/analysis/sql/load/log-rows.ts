@@ -113,8 +113,8 @@ export class LogRows {
       const key = this.#masker.text(name);
       if (typeof value === 'object') {
         const maskText = (text: string): string => this.#masker.text(text);
-        const own = maskFields({ [name]: record === undefined ? value : maskedIn(record, value) })[name];
-        masked[key] = mapStrings(own, maskText, maskText);
+        const maskedValue = maskFields({ [name]: record === undefined ? value : maskedIn(record, value) })[name];
+        masked[key] = mapStrings(maskedValue, maskText, maskText);
       } else if (record?.quote(name, String(value)) === REDACTED) masked[key] = REDACTED;
       else {
         const text = record === undefined ? String(value) : maskRewritten(String(value), record.event.raw);

@@ -64,8 +64,7 @@ export class SpanRows extends SpanStore {
       const owner = resolveService(waiting.span.processKey);
       if (owner === undefined) this.#waiting.push(waiting);
       else {
-        const resource = resources.get(owner.attributes) ?? this.#members([owner.attributes]);
-        resources.set(owner.attributes, resource);
+        const resource = resources.getOrInsertComputed(owner.attributes, () => this.#members([owner.attributes]));
         this.#accept(waiting.span, owner, [resource, waiting.members].filter(Boolean).join(','));
       }
     }

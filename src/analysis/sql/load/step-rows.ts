@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { membersOf, parseJson } from '#common/json';
 import { assignAgents, TOKEN_NAMES } from '#telemetry/spans/agents/assign-agents';
 import type { Span } from '#telemetry/spans/span';
@@ -28,7 +27,7 @@ export class StepRows {
 
   /** The rows with the agent as the service, and without token counts that are totals of other rows. */
   *finish(): Generator<StoredSpan> {
-    for (const rows of groupBy(this.#rows, ({ span }) => span.traceId).values()) {
+    for (const rows of Map.groupBy(this.#rows, ({ span }) => span.traceId).values()) {
       const assigned = assignAgents(rows.map(({ span }) => ({ ...span, parentId: this.#stepAbove(span) })));
       for (const [i, { span, members }] of rows.entries()) {
         const { service = span.service, step } = assigned[i] ?? {};

@@ -43,14 +43,14 @@ export class ValueMasker {
   members(lists: readonly unknown[], keys?: readonly string[]): string {
     const members: Record<string, unknown> = Object.create(null);
     for (const list of lists) {
-      const own: Record<string, unknown> = Object.create(null);
+      const copy: Record<string, unknown> = Object.create(null);
       for (const [given, text] of flatten(list)) {
         if (keys?.includes(given) === false) continue;
         const [key, value] = [this.text(given), typed(this.attribute(given, text))];
         this.measures.add(key, value);
-        own[key] = key in own ? [own[key], value].flat() : value;
+        copy[key] = key in copy ? [copy[key], value].flat() : value;
       }
-      for (const key in own) members[key] ??= own[key];
+      for (const key in copy) members[key] ??= copy[key];
     }
     return JSON.stringify(members).slice(1, -1);
   }

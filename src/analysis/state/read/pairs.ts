@@ -113,9 +113,9 @@ class NestedNames {
 
   build(): Mapping {
     this.#children?.forEach((child, name) => {
-      const own = this.#builder.get(name);
-      if (own !== undefined && child.#builder.get(OWN_VALUE) === undefined)
-        child.#builder.set(OWN_VALUE, own);
+      const existing = this.#builder.get(name);
+      if (existing !== undefined && child.#builder.get(OWN_VALUE) === undefined)
+        child.#builder.set(OWN_VALUE, existing);
       this.#builder.set(name, child.build());
     });
     return this.#builder.build();

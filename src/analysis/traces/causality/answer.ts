@@ -1,4 +1,3 @@
-import { append } from '#common/collections';
 import type { ClockEvent, Execution } from '#telemetry/clocks/vector-clock';
 import type { CausalityAnswer, ExecutionAnswer, ExecutionDifferences, Motif } from '../answer-schema.ts';
 import { type CausalOrder, causalOrder, eventName } from './causal-order.ts';
@@ -47,8 +46,8 @@ function compareExecutions(first: Execution, second: Execution): ExecutionDiffer
   const [hostsA, hostsB] = [hostSet(first), hostSet(second)];
   return {
     between: [first.label || 'first', second.label || 'second'],
-    hosts_only_in_first: [...hostsA].filter((host) => !hostsB.has(host)),
-    hosts_only_in_second: [...hostsB].filter((host) => !hostsA.has(host)),
+    hosts_only_in_first: [...hostsA.difference(hostsB)],
+    hosts_only_in_second: [...hostsB.difference(hostsA)],
     events_only_in_first: surplus(a, b),
     events_only_in_second: surplus(b, a),
   };
@@ -93,8 +92,8 @@ function findMotifs(order: CausalOrder): ExecutionAnswer['motifs'] {
   const sends: Partners = new Map();
   const receives: Partners = new Map();
   for (const { from, to } of order.messages) {
-    append(sends, from, to);
-    append(receives, to, from);
+    sends.getOrInsert(from, []).push(to);
+    receives.getOrInsert(to, []).push(from);
   }
   return {
     request_response: requestResponse(order, sends, receives),
@@ -105,10 +104,10 @@ function findMotifs(order: CausalOrder): ExecutionAnswer['motifs'] {
 
 function requestResponse({ byHost }: CausalOrder, sends: Partners, receives: Partners): Motif {
   const motif: Motif = { count: 0 };
-  for (const own of byHost.values()) {
+  for (const hostEvents of byHost.values()) {
     /** The latest request of each client that has no response yet. */
     const open = new Map<string, ClockEvent[]>();
-    for (const event of own) {
+    for (const event of hostEvents) {
       for (const request of receives.get(event) ?? []) open.set(request.host, [request, event]);
       for (const response of sends.get(event) ?? []) {
         const request = open.get(response.host);

@@ -1,5 +1,5 @@
 import { partitionPoint } from '#common/binary-search';
-import { append, firstOfEach, groupBy, tally } from '#common/collections';
+import { firstOfEach, tally } from '#common/collections';
 import { increment, sum, sumBy } from '#common/counting';
 import { counted, plural } from '#common/plural';
 import { type ClockEvent, type Execution, findDecrease } from '#telemetry/clocks/vector-clock';
@@ -37,9 +37,9 @@ const MAX_VIOLATIONS_PER_TYPE = 20;
  * transitively. Gaps in the log are reported, and the rest is analyzed.
  */
 export function causalOrder({ events }: Execution): CausalOrder {
-  const byHost = groupBy(events, ({ host }) => host);
+  const byHost = Map.groupBy(events, ({ host }) => host);
   const violations = [...byHost.values()].flatMap(checkClocks);
-  for (const own of byHost.values()) own.sort((a, b) => ownCounter(a) - ownCounter(b));
+  for (const hostEvents of byHost.values()) hostEvents.sort((a, b) => ownCounter(a) - ownCounter(b));
   const gaps = findGaps(events, byHost);
   const messages = findMessages(byHost, violations, gaps);
   // A causally later clock has a larger sum.
@@ -103,14 +103,14 @@ function findGaps(events: readonly ClockEvent[], byHost: EventsByHost): string[]
   const highest = new Map<string, number>();
   for (const { clock } of events)
     for (const [host, count] of clock) highest.set(host, Math.max(highest.get(host) ?? 0, count));
-  for (const [host, own] of byHost) {
-    const [first, last] = [ownCounter(own[0]), ownCounter(own.at(-1))];
+  for (const [host, hostEvents] of byHost) {
+    const [first, last] = [ownCounter(hostEvents[0]), ownCounter(hostEvents.at(-1))];
     if (first > 1)
       gaps.push(
         `${host}: the start of the log is missing (${first === 2 ? 'event 1' : `events 1 to ${first - 1}`})`,
       );
-    const holes = own
-      .map((event, i) => ({ from: ownCounter(event) + 1, to: ownCounter(own[i + 1]) - 1 }))
+    const holes = hostEvents
+      .map((event, i) => ({ from: ownCounter(event) + 1, to: ownCounter(hostEvents[i + 1]) - 1 }))
       .filter(({ from, to }) => from <= to);
     const examples = holes
       .slice(0, MAX_GAP_EXAMPLES)
@@ -132,14 +132,14 @@ function findMessages(byHost: EventsByHost, violations: ClockViolation[], gaps: 
   const messages: InferredMessage[] = [];
   const unknown = new Map<string, string[]>();
   const unsent = new Map<string, number>();
-  for (const own of byHost.values()) {
-    for (const [i, to] of own.entries()) {
+  for (const hostEvents of byHost.values()) {
+    for (const [i, to] of hostEvents.entries()) {
       const learned: ClockEvent[] = [];
       for (const [host, count] of to.clock) {
-        if (host === to.host || count <= (own[i - 1]?.clock.get(host) ?? 0)) continue;
+        if (host === to.host || count <= (hostEvents[i - 1]?.clock.get(host) ?? 0)) continue;
         const theirs = byHost.get(host);
         const from = theirs?.[countUpTo(theirs, count) - 1];
-        if (theirs === undefined) append(unknown, host, eventName(to));
+        if (theirs === undefined) unknown.getOrInsert(host, []).push(eventName(to));
         else if (from === undefined || ownCounter(from) !== count) increment(unsent, host);
         else learned.push(from);
       }
@@ -188,7 +188,7 @@ function countEarlier(event: ClockEvent, byHost: EventsByHost): number {
 
 /** The number of events in the longest happens-before chain. */
 function longestChain(ordered: readonly ClockEvent[], messages: readonly InferredMessage[]): number {
-  const received = groupBy(messages, ({ to }) => to);
+  const received = Map.groupBy(messages, ({ to }) => to);
   /** The length of the longest chain that ends in an event, and in the latest event of a host. */
   const lengths = new Map<ClockEvent | string, number>();
   let longest = 0;

@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { counted } from '#common/plural';
 import { type Detail, type PageDocument, section } from '#reports/document';
 import type { ClockEvent } from '#telemetry/clocks/vector-clock';
@@ -10,8 +9,8 @@ import { spaceTimeChart } from '../render/space-time.ts';
 export function buildSpaceTimePage(order: CausalOrder, executions: number): PageDocument {
   const chart = spaceTimeChart(order);
   const [received, sent] = [
-    groupBy(order.messages, ({ to }) => to),
-    groupBy(order.messages, ({ from }) => from),
+    Map.groupBy(order.messages, ({ to }) => to),
+    Map.groupBy(order.messages, ({ from }) => from),
   ];
   const nameOf = (event: ClockEvent): string => label(eventName(event));
   const details = chart.events.flatMap(({ opens }, row): Detail[] => {

@@ -1,6 +1,5 @@
 /** The page of `reconstruct_trace`: one trace, or the overview of many. */
 
-import { groupBy } from '#common/collections';
 import { flagsOf } from '#common/flags';
 import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
@@ -42,7 +41,7 @@ export async function buildTracePage(
   const spans = traces.flatMap(({ shown }) => shown.map(({ span }) => span));
   await loadAnnotations(found, spans, context);
   const roots = new Map(spans.toReversed().map((span) => [normalizeId(span.traceId), span]));
-  const logs = groupBy(
+  const logs = Map.groupBy(
     matchLogRecords(spans, found.loaded.records),
     ({ record, span }) => span ?? (record.spanId === undefined ? roots.get(record.traceId) : undefined),
   );

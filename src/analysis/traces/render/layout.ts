@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 import type { SpanNode } from '#telemetry/spans/tree';
 import type { PathSection } from '../critical-path.ts';
@@ -24,7 +23,7 @@ export function chooseSpans({ tree, nodesByWeight }: DescribedTrace, max: number
 
 /** The sections of the critical path, by span. */
 export function criticalSections({ path }: DescribedTrace): Map<SpanNode, PathSection[]> {
-  return groupBy(path, ({ node }) => node);
+  return Map.groupBy(path, ({ node }) => node);
 }
 
 /** Makes text safe for a diagram: sanitized, redacted, on one line and truncated. */

@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { counted } from '#common/plural';
 import { escapeMarkup } from '#common/safety/markup';
 import type { SpaceTimeChart } from '#reports/trace-charts';
@@ -72,7 +71,7 @@ export function drawSpaceTime(chart: SpaceTimeChart): string {
 
 /** A space-time diagram as text: one column per host, and one row per event with the senders of what it received. */
 export function writeSpaceTime(order: CausalOrder, maxBytes: number): string {
-  const received = groupBy(order.messages, ({ to }) => to);
+  const received = Map.groupBy(order.messages, ({ to }) => to);
   const width = Math.max(3, Math.min(12, Math.floor(100 / Math.max(1, order.hosts.length))));
   const cell = (text: string): string => text.slice(0, width - 1).padEnd(width);
   const lines = [order.hosts.map((host) => cell(label(host))).join('')];

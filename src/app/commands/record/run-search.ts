@@ -71,7 +71,7 @@ function readSearch(input: CommandInput, { system, out }: RecordSettings): Provo
 function readActions(input: CommandInput): Action[] | undefined {
   const names = input.all('actions').flatMap((list) => list.split(','));
   const actions = names.map((name) => {
-    const action = ACTIONS.find((own) => own === name.trim());
+    const action = ACTIONS.find((known) => known === name.trim());
     if (action === undefined) throw new UserError(unknownValue('--actions', name, ACTIONS));
     return action;
   });

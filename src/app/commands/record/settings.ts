@@ -82,14 +82,14 @@ function readServices(input: CommandInput, ofFile: readonly ServiceSpec[]): Serv
     if (!names.includes(name))
       throw new UserError(`--ready names ${name}, but there is no --service ${name}=COMMAND`);
   return names.map((name) => {
-    const [own, sign, tap] = [known.get(name), signs.get(name), taps.get(name)];
+    const [declared, sign, tap] = [known.get(name), signs.get(name), taps.get(name)];
     const isPort = sign !== undefined && /^\d+$/.test(sign);
     return {
       name,
-      command: commands.get(name) ?? own?.command,
-      folder: commands.has(name) ? undefined : own?.folder,
-      ready: isPort ? wholeNumber(`the port of --ready ${name}`, sign, 1, MAX_PORT) : (sign ?? own?.ready),
-      tap: tap === undefined ? own?.tap : readTap(name, tap),
+      command: commands.get(name) ?? declared?.command,
+      folder: commands.has(name) ? undefined : declared?.folder,
+      ready: isPort ? wholeNumber(`the port of --ready ${name}`, sign, 1, MAX_PORT) : (sign ?? declared?.ready),
+      tap: tap === undefined ? declared?.tap : readTap(name, tap),
     };
   });
 }
@@ -123,7 +123,7 @@ function valuesByName(input: CommandInput, option: string, form: string): Map<st
       throw new UserError(
         `--${option} must be ${form}, but got "${given}". A name has letters, digits, "_", "-" and ".".`,
       );
-    if ([...values.keys()].some((other) => other.toLowerCase() === name.toLowerCase()))
+    if (values.keys().some((other) => other.toLowerCase() === name.toLowerCase()))
       throw new UserError(`--${option} names ${name} twice; give each service a name of its own, once`);
     values.set(name, value);
   }

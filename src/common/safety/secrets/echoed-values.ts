@@ -92,11 +92,11 @@ function findParameters(text: string, isSecret: NameTest): TextRange[] {
   while (PARAMETERS.test(text)) {
     const before = text.slice(from, PARAMETERS.lastIndex);
     // The list belongs to the last statement that begins a line.
-    const own = before.split(STATEMENT_LINE).at(-1) ?? '';
-    const start = own.search(STATEMENT);
+    const statement = before.split(STATEMENT_LINE).at(-1) ?? '';
+    const start = statement.search(STATEMENT);
     from = PARAMETERS.lastIndex;
     if (start < 0) continue;
-    const { ranges, end } = parametersAt(text, from, secretPositions(own.slice(start), isSecret));
+    const { ranges, end } = parametersAt(text, from, secretPositions(statement.slice(start), isSecret));
     for (const range of ranges) found.push(range);
     from = PARAMETERS.lastIndex = end;
   }

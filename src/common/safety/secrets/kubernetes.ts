@@ -116,11 +116,11 @@ function findInlineData(text: string): TextRange[] {
       at = value.end;
     }
     KIND_AFTER.lastIndex = at;
-    const own = KIND_AFTER.exec(text)?.[1];
+    const declaredKind = KIND_AFTER.exec(text)?.[1];
     const member = /^d/i.test(match[3]) ? 'data' : 'stringData';
     for (const value of values)
-      if (isSecretData(own ?? kind, member, text.slice(value.start, value.end))) ranges.push(value);
-    KIND_OR_DATA.lastIndex = own === undefined ? at : KIND_AFTER.lastIndex;
+      if (isSecretData(declaredKind ?? kind, member, text.slice(value.start, value.end))) ranges.push(value);
+    KIND_OR_DATA.lastIndex = declaredKind === undefined ? at : KIND_AFTER.lastIndex;
   }
   return ranges;
 }

@@ -119,7 +119,7 @@ export function findPairedSecrets(text: string): TextRange[] {
   const close = (): void => {
     const { names = [], values = [] } = open.pop() ?? {};
     for (const value of values)
-      if ([...names.values()].some((name) => isSecretField(name, value.text)))
+      if (names.values().some((name) => isSecretField(name, value.text)))
         ranges.push({ start: value.start, end: endOfSecret(text, value) });
   };
   for (const { 0: token, 1: quoted, 2: bare = '', index } of text.matchAll(MEMBER_OR_BRACE)) {

@@ -1,7 +1,6 @@
 /** Turns the body of an OTLP request into a line of OTLP JSON. */
 
 import { gunzipSync } from 'node:zlib';
-import { groupBy } from '#common/collections';
 import { grouped } from '#common/format-numbers';
 import { elementsOf, isObject, type JsonObject, membersOf } from '#common/json';
 import { errorCode, errorMessage } from '#common/problems';
@@ -93,7 +92,7 @@ export function splitExport<Key>(
     if (name === undefined) return [[keyOfItem(object), object]];
     const parts = elementsOf(memberIn(object, name)).flatMap((each) => split(membersOf(each), inner));
     return Array.from(
-      groupBy(parts, ([key]) => key),
+      Map.groupBy(parts, ([key]) => key),
       ([key, own]) => [key, { ...object, [snakeCase(name)]: undefined, [name]: own.map(([, part]) => part) }],
     );
   };

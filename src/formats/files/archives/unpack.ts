@@ -93,9 +93,9 @@ async function unpackLevel(
   }
   const under = (name: string): string => (name === '' ? prefix : posix.join(prefix, name));
   for (const { name, problem } of writer.problems) unpacking.problems.push({ name: under(name), problem });
-  for (const { name: own, content } of writer.finish()) {
-    if (own.split('/').some(isIgnoredFolder)) continue;
-    const name = under(own);
+  for (const { name: memberName, content } of writer.finish()) {
+    if (memberName.split('/').some(isIgnoredFolder)) continue;
+    const name = under(memberName);
     const member = { path: name || file.path, content };
     const inspection = inspectFile(member);
     if (inspection.packed === undefined) unpacking.members.push({ name, content });

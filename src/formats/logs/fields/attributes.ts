@@ -64,11 +64,11 @@ function attributesOf(
 
 /** Attributes from an envelope, less those that describe the writer or the collection. Undefined if none is left. */
 export function withoutMetadata(attributes: JsonObject): JsonObject | undefined {
-  const own = Object.entries(attributes).filter(([key, value]) => {
+  const kept = Object.entries(attributes).filter(([key, value]) => {
     const name = isObject(value) ? `${key}.` : key;
     return !METADATA.test(name) && !RESERVED.test(name);
   });
-  return own.length === 0 ? undefined : Object.fromEntries(own);
+  return kept.length === 0 ? undefined : Object.fromEntries(kept);
 }
 
 const TRACE_NAME = /(?:^|\.)(?:(?:trace|span|parent(?:[_.-]?span)?)[_.-]?(?:id|flags)|traceparent)$/i;

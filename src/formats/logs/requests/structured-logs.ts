@@ -141,7 +141,7 @@ function createHttpReader(
 ): FieldReader | undefined {
   const fieldFor = (of: keyof typeof NAMES): FieldPath | undefined => findField(paths, of);
   const holding = (test: (key: string, value: unknown) => boolean): FieldPath | undefined =>
-    [...paths.values()].find((each) => test(each.at(-1) ?? '', fieldText({ fields }, each)));
+    paths.values().find((each) => test(each.at(-1) ?? '', fieldText({ fields }, each)));
   const method = fieldFor('method') ?? holding((_, value) => holdsMethod(value));
   // Without an HTTP method, a path may be a file and a code may be any program's.
   const request = holding((_, value) => holdsRequestLine(value));

@@ -1,7 +1,7 @@
 /** What a memory keeps of an analysis. It is made of templates, so it holds in another run on other hosts. */
 
 import { z } from 'zod';
-import { groupBy, memoize, tally } from '#common/collections';
+import { memoize, tally } from '#common/collections';
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 
@@ -104,7 +104,7 @@ export function templateFinder<Item>(
     const holder = { item, size: words.size };
     return [...words].map((word) => ({ word, holder }));
   });
-  const byWord = groupBy(entries, ({ word }) => word);
+  const byWord = Map.groupBy(entries, ({ word }) => word);
   return memoize((template: string): Item[] => {
     const words = new Set(constantWords(template));
     const common = tally([...words].flatMap((word) => byWord.get(word) ?? []).map(({ holder }) => holder));

@@ -76,10 +76,10 @@ export async function inferDateOrders(
   return files.map((file, index) => {
     // Reading a file without `dates` decides them from that file alone.
     if (index >= surveyed) return given === undefined ? file : { ...file, dates: { byLayout: {}, given } };
-    const own = byFile.get(file) ?? [];
-    const byLayout = Object.fromEntries(own.map((choice) => [choice.evidence.layout, bestOrder(choice)]));
-    const ambiguous = own.find(isAmbiguous);
-    const overruled = own.find((choice) => isOverruled(choice, given));
+    const fileDates = byFile.get(file) ?? [];
+    const byLayout = Object.fromEntries(fileDates.map((choice) => [choice.evidence.layout, bestOrder(choice)]));
+    const ambiguous = fileDates.find(isAmbiguous);
+    const overruled = fileDates.find((choice) => isOverruled(choice, given));
     const notes = {
       ...(ambiguous && { ambiguity: describeAmbiguity(ambiguous) }),
       ...(overruled && { overruledBy: bestOrder(overruled) }),
@@ -163,8 +163,7 @@ function createSurvey(file: LogFile, writtenMs: number): Survey {
   let found: string | undefined;
   let count = 0;
   context.time.numericDates.onTimestamp = (date, clockMs) => {
-    const evidence = byLayout.get(date.layout) ?? new DateEvidence(date, current, writtenMs);
-    byLayout.set(date.layout, evidence);
+    const evidence = byLayout.getOrInsertComputed(date.layout, () => new DateEvidence(date, current, writtenMs));
     evidence.add(date, clockMs);
     found = date.text;
   };
@@ -175,7 +174,7 @@ function createSurvey(file: LogFile, writtenMs: number): Survey {
       return found;
     },
     isConclusive: (layouts) =>
-      byLayout.size >= layouts && [...byLayout.values()].every(({ isConclusive }) => isConclusive),
+      byLayout.size >= layouts && byLayout.values().every(({ isConclusive }) => isConclusive),
     end() {
       records.end();
       return [...byLayout.values()];

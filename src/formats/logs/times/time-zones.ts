@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import type { LogFile } from '../event.ts';
 import { latestTimeMs } from '../file-context.ts';
 import type { FormatContext } from '../parsers/format.ts';
@@ -56,8 +55,8 @@ export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
     if (ownOffset !== undefined) revealed.set(file.source ?? file.name, ownOffset);
   return files.map((file) => {
     const period = periods.find((each) => each.file === file);
-    const own = period?.ownOffset ?? revealed.get(file.source ?? file.name);
-    if (own !== undefined) return { ...file, timezone: fixedZone(own) };
+    const fileOffset = period?.ownOffset ?? revealed.get(file.source ?? file.name);
+    if (fileOffset !== undefined) return { ...file, timezone: fixedZone(fileOffset) };
     if (period === undefined || !period.zoneless) return file;
     const fitting = offsetFromReference(period, reference, periods) ?? atEnd.get(period);
     const others = reference.filter((other) => other !== period && (fitting || !overlaps(period, other)));
@@ -83,7 +82,7 @@ function statedPeriod(file: LogFile): LogPeriod | undefined {
 /** By log: the UTC offset of the times inside envelopes that state their zone. */
 function offsetsFromEnvelopes(files: readonly LogFile[], periods: readonly LogPeriod[]): Map<string, number> {
   const offsets = new Map<string, number>();
-  for (const [source, pieces] of groupBy(files, ({ name, source = name }) => source)) {
+  for (const [source, pieces] of Map.groupBy(files, ({ name, source = name }) => source)) {
     if (pieces.every((piece) => periods.some(({ file, zoneless }) => file === piece && !zoneless))) continue;
     for (const file of pieces.length > 1 ? pieces : []) {
       const context = utcContext(file);
@@ -120,9 +119,9 @@ function sampleEnds(file: LogFile, context: FormatContext): SampledRecord[][] {
 }
 
 function timesOf(file: LogFile, samples: readonly SampledRecord[][]): number[] {
-  return samples.flatMap((own) =>
+  return samples.flatMap((sample) =>
     withoutStrays(
-      own.map(({ timeMs }) => timeMs),
+      sample.map(({ timeMs }) => timeMs),
       latestTimeMs(file),
     ),
   );

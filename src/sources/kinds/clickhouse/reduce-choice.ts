@@ -175,8 +175,7 @@ class Windows {
         if (whole.has(from - 1)) continue;
         let to = from;
         while (whole.has(to + 1)) to++;
-        const window = windows.get(`${from} ${to}`) ?? { from, to, nodes: [] };
-        windows.set(`${from} ${to}`, window);
+        const window = windows.getOrInsertComputed(`${from} ${to}`, () => ({ from, to, nodes: [] }));
         window.nodes.push(node);
       }
     }
@@ -189,8 +188,7 @@ function findCues({ nodes, series, bucketMs, buckets }: StepHistograms): Cue[] {
   const cues = new Map<number, Cue>();
   const add = (node: NodeCounts, changed: readonly number[], weight: number): void => {
     for (const bucket of changed) {
-      const cue = cues.get(bucket) ?? { bucket, score: 0, nodes: new Map<NodeCounts, number>() };
-      cues.set(bucket, cue);
+      const cue = cues.getOrInsertComputed(bucket, () => ({ bucket, score: 0, nodes: new Map<NodeCounts, number>() }));
       increment(cue.nodes, node, weight / changed.length);
     }
   };

@@ -4,7 +4,6 @@
  */
 
 import { z } from 'zod';
-import { groupBy } from '#common/collections';
 import { toNanos } from '#formats/captures/log-entry';
 import { type ClickHouseClient, hashOf, literal, number } from './client.ts';
 import type { RecordColumn } from './columns.ts';
@@ -204,7 +203,7 @@ export class StepQueries {
       return `(_ds_ms >= ${from * counts.bucketMs} AND _ds_ms < ${(to + 1) * counts.bucketMs} AND _ds_node IN (${hashes}))`;
     });
     for (let query = 0; query === 0 || query * MAX_LISTED < listed.length; query++) {
-      const part = groupBy(listed.slice(query * MAX_LISTED, (query + 1) * MAX_LISTED), ({ key }) => key);
+      const part = Map.groupBy(listed.slice(query * MAX_LISTED, (query + 1) * MAX_LISTED), ({ key }) => key);
       const among = (key: ListedValue['key']): string[] => {
         const values = part.get(key)?.map(({ value }) => value);
         return values ? [`${key} IN (${values.join(',')})`] : [];
@@ -250,8 +249,8 @@ function listConditions(
   { nodes, series, bucketMs }: StepHistograms,
   { rare, windows, gaps }: RecordChoice,
 ): ListedValue[] {
-  const windowsOf = groupBy(
-    windows.flatMap(({ from, to, nodes: own }) => own.map((node) => ({ from, to, node }))),
+  const windowsOf = Map.groupBy(
+    windows.flatMap(({ from, to, nodes: windowNodes }) => windowNodes.map((node) => ({ from, to, node }))),
     ({ node }) => node,
   );
   const isWhole = (node: NodeCounts, fromMs: number, toMs = fromMs): boolean =>

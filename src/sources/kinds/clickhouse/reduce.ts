@@ -6,7 +6,6 @@
 
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { groupBy } from '#common/collections';
 import { increment, sum, sumBy } from '#common/counting';
 import { iso } from '#common/iso';
 import { counted } from '#common/plural';
@@ -238,14 +237,14 @@ function toEntries(
   rows: readonly WrittenRow[],
   startMs: number,
 ): { entries: CaptureEntry[]; mixedRecords: number } {
-  const rowsByNode = groupBy(rows, ({ node }) => node);
-  const seriesOf = groupBy(counts.series, ({ node }) => node);
+  const rowsByNode = Map.groupBy(rows, ({ node }) => node);
+  const seriesOf = Map.groupBy(counts.series, ({ node }) => node);
   let mixedRecords = 0;
   const entries = counts.nodes.flatMap((node) => {
-    const own = rowsByNode.get(node.hash) ?? [];
-    const [first] = own;
+    const nodeRows = rowsByNode.get(node.hash) ?? [];
+    const [first] = nodeRows;
     const templates = seriesOf.get(node) ?? [];
-    const { lines, series, mixed } = subtractRows(node, templates, own, startMs, counts.bucketMs);
+    const { lines, series, mixed } = subtractRows(node, templates, nodeRows, startMs, counts.bucketMs);
     mixedRecords += sum(mixed.counts);
     if (first === undefined) return [];
     const step = {
@@ -258,7 +257,7 @@ function toEntries(
         .sort(([a], [b]) => a - b),
       series: [...series, mixed].filter(({ buckets }) => buckets.length > 0),
     };
-    return [...own.map(({ entry }) => ({ ...entry, file: step.file })), countsEntry(step)];
+    return [...nodeRows.map(({ entry }) => ({ ...entry, file: step.file })), countsEntry(step)];
   });
   return { entries, mixedRecords };
 }
@@ -276,20 +275,20 @@ function subtractRows(
   const mixed = rest(node);
   let lines = 0;
   for (const { entry, series, timeNs } of rows) {
-    const own = byHash.get(series);
-    increment((own ?? mixed).counts, Math.floor((Number(timeNs / 1_000_000n) - startMs) / bucketMs), -1);
-    own?.lines.push(lines);
+    const ofSeries = byHash.get(series);
+    increment((ofSeries ?? mixed).counts, Math.floor((Number(timeNs / 1_000_000n) - startMs) / bucketMs), -1);
+    ofSeries?.lines.push(lines);
     lines += entry.text.split('\n').length;
   }
   // Without a row nothing is known of a template, so its records stay among the mixed ones.
   const known = [...byHash.values()].filter((template) => template.lines.length > 0);
   for (const { of } of known)
     for (const [bucket, count] of of.counts) increment(mixed.counts, bucket, -count);
-  const toCounts = ({ of, lines: own, counts }: ReturnType<typeof rest>): OmittedTemplate => {
+  const toCounts = ({ of, lines: lineCount, counts }: ReturnType<typeof rest>): OmittedTemplate => {
     // Rows that arrive between two queries can make a count negative.
     const left = [...counts].filter(([, count]) => count > 0).sort(([a], [b]) => a - b);
     return {
-      lines: own,
+      lines: lineCount,
       firstMs: startMs + of.firstMs,
       lastMs: startMs + of.lastMs,
       buckets: left.map(([bucket]) => bucket),

@@ -1,6 +1,5 @@
 /** The selector language of ClickHouse sources: `column=value` pairs. */
 
-import { append } from '#common/collections';
 import { UserError } from '#common/user-error';
 import { literal } from './client.ts';
 
@@ -22,7 +21,7 @@ export function selectorConditions(selector: string, textOf: (column: string) =>
     const column = textOf(key === undefined ? name : `${name}.${key}`);
     const test = comparison(column, single ?? double ?? bare);
     if (operator === '!=') exclusions.push(`NOT (${test})`);
-    else append(alternatives, column, test);
+    else alternatives.getOrInsert(column, []).push(test);
   }
   return [...[...alternatives.values()].map((tests) => `(${tests.join(' OR ')})`), ...exclusions];
 }

@@ -38,8 +38,8 @@ export async function openTables(
   const { table, traces_table: configured } = options;
   const isConfigured = scope !== undefined && `.${configured}`.endsWith(`.${scope}`);
   const named = isConfigured ? configured : scope ? await tableOfScope(client, options, scope) : table;
-  const own = named ? await describeSpans(client, named) : undefined;
-  if (own) return { spans: own };
+  const spanTable = named ? await describeSpans(client, named) : undefined;
+  if (spanTable) return { spans: spanTable };
   if (scope) return { logs: await openTable(client, options, scope) };
   let failure: unknown;
   const logs = await openTable(client, options).catch((error: unknown) => {

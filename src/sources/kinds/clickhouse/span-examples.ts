@@ -107,9 +107,9 @@ export async function drawExamples(
         LIMIT ${MAX_KINDS_PER_OPERATION} BY _o, _p LIMIT ${limit}`,
       { _h: number, _o: number, _p: number, _c: z.tuple([z.array(number), z.array(number)]) },
     );
-    const kinds = rows.map(({ _h, _o, _p, _c: [buckets, own] }): KindCounts => {
+    const kinds = rows.map(({ _h, _o, _p, _c: [buckets, bucketCounts] }): KindCounts => {
       const counts = new Array<number>(BUCKETS).fill(0);
-      for (const [i, at] of buckets.entries()) counts[at] = own[i] ?? 0;
+      for (const [i, at] of buckets.entries()) counts[at] = bucketCounts[i] ?? 0;
       return { hash: _h, operation: _o, isProblem: _p === 1, counts };
     });
     return phasesOf(kinds);
@@ -122,15 +122,15 @@ export async function drawExamples(
   for (const { phase, others, isOverTime } of table.hasMaps ? contrastsOf(phases) : []) {
     const within = `${bucket} >= ${phase.from} AND ${bucket} < ${phase.to}`;
     const [ofKind, pairs] = [`${plain} = ${phase.kind.hash}`, 'Array(Tuple(String, String))'];
-    const [own = 0, rest = 0] = [phase.count, others].map((count) => Math.min(count, SEARCH.spans));
+    const [ofPhase = 0, rest = 0] = [phase.count, others].map((count) => Math.min(count, SEARCH.spans));
     const rows = await ask(
       `SELECT any(_ds_service) AS _s, _ds_pair.1 AS _k, _ds_pair.2 AS _v, countIf(_ds_own) AS _b, countIf(NOT _ds_own) AS _g
         FROM (SELECT ${SERVICE} AS _ds_service, ${ofKind} AND ${within} AS _ds_own,
           arrayJoin(arrayConcat(CAST(SpanAttributes, '${pairs}'), CAST(ResourceAttributes, '${pairs}'))) AS _ds_pair
           ${source} AND ${OPERATION} = ${phase.kind.operation} AND ${isOverTime ? ofKind : within}
-          AND ${TRACE_HASH} < ${2 ** 48} * if(_ds_own, ${own / phase.count}, ${rest / others}))
-        GROUP BY _k, _v HAVING _g > 0 AND length(_v) < 200 AND _b >= ${Math.max(SEARCH.least, SEARCH.share * own)}
-          AND _b * ${rest} >= ${SEARCH.factor * own} * _g
+          AND ${TRACE_HASH} < ${2 ** 48} * if(_ds_own, ${ofPhase / phase.count}, ${rest / others}))
+        GROUP BY _k, _v HAVING _g > 0 AND length(_v) < 200 AND _b >= ${Math.max(SEARCH.least, SEARCH.share * ofPhase)}
+          AND _b * ${rest} >= ${SEARCH.factor * ofPhase} * _g
         ORDER BY _b * _b / (_b + _g) DESC, _k, _v LIMIT 1 BY _b, _g LIMIT ${SEARCH.values}`,
       { _s: number, _k: z.string(), _v: z.string() },
     );
@@ -173,8 +173,8 @@ export async function drawExamples(
     .filter(({ rise }) => rise > 0)
     .sort((a, b) => a.from - b.from)
     .flatMap(({ kind: { hash }, from }) => {
-      const own = strata.find(({ _k, _a }) => hashes[_k - 1] === hash && _a * BUCKETS >= from * lengthMs);
-      return own?._f ?? [];
+      const stratum = strata.find(({ _k, _a }) => hashes[_k - 1] === hash && _a * BUCKETS >= from * lengthMs);
+      return stratum?._f ?? [];
     });
   const process = ['service.version', 'k8s.pod.name'].map((key) => table.textOf('ResourceAttributes', key));
   const releases = await ask(
@@ -190,6 +190,6 @@ export async function drawExamples(
     strata: strata.map(({ _k, _r, _a, _z }) => [hashes[_k - 1] ?? 0, _r, sinceMs + _a, sinceMs + _z]),
     timeless: [0, ...hashesOf(pooled.filter((phase) => !phase.kind.isProblem))],
     drawn: [...drawn],
-    firsts: [...firsts].filter((hash) => !drawn.has(hash)),
+    firsts: [...firsts.difference(drawn)],
   };
 }

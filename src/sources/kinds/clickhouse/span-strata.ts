@@ -1,6 +1,6 @@
 /** Divides each kind of span into periods, so that one example from each tells what happened. Times are buckets. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { likelihoodRatio, limitFor } from '#common/statistics/change-test';
 
@@ -81,7 +81,7 @@ function cut(counts: readonly number[], from: number, to: number, limit: number,
 
 /** The starts of about `strata` periods. The cube root keeps a busy kind from taking all. */
 export function divide(phases: readonly RatePhase[], strata: number): { kind: KindCounts; at: number }[] {
-  const rises = groupBy(mainRises(phases), ({ kind }) => kind.operation);
+  const rises = Map.groupBy(mainRises(phases), ({ kind }) => kind.operation);
   // The other spans of an operation end where its rise does, so that the shares in and outside of it are exact.
   const parts = phases.flatMap(({ kind, from: start, to: end, rise }) => {
     const main = rises.get(kind.operation) ?? [];
@@ -116,8 +116,8 @@ export function contrastsOf(phases: readonly RatePhase[]): SpanContrast[] {
   const kinds = distinct(phases.map(({ kind }) => kind));
   const largest = phases.filter(({ rise }) => rise === 0).sort((a, b) => b.count - a.count);
   const inOperation = (phase: RatePhase): SpanContrast => {
-    const own = kinds.filter(({ operation }) => operation === phase.kind.operation);
-    const others = sumBy(own, ({ counts }) => sum(counts, phase.from, phase.to)) - phase.count;
+    const operationKinds = kinds.filter(({ operation }) => operation === phase.kind.operation);
+    const others = sumBy(operationKinds, ({ counts }) => sum(counts, phase.from, phase.to)) - phase.count;
     return { phase, others, isOverTime: false };
   };
   const surges = largest.flatMap((phase) => {

@@ -1,7 +1,6 @@
 /** Fetches whole traces: all that have a selected span in the window or, if those are too many, examples. */
 
 import { z } from 'zod';
-import { groupBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { toNanos } from '#formats/captures/log-entry';
 import { writeStratum } from '#formats/captures/stratum';
@@ -61,7 +60,7 @@ export function fetchSpans(
       toEntry: table.toEntry,
     });
   const { segments, strata, timeless, drawn, firsts } = plan.examples;
-  const byKind = groupBy(strata, ([kind]) => kind);
+  const byKind = Map.groupBy(strata, ([kind]) => kind);
   const added = new Set(firsts);
   const toEntry = (row: SelectedRow) => {
     const [own = 0, pool = 0, trace = 0, isCounted] = z.array(number).parse(row._f1);

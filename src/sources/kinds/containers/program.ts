@@ -206,8 +206,8 @@ function errorMessage(stderr: string): string {
     .split('\n')
     .slice(stderr.length < MAX_ERROR_CHARS ? 0 : 1)
     .filter((line) => line.trim() !== '');
-  const own = lines.filter((line) => !DIAGNOSTIC.test(line));
-  const text = (own.length > 0 ? own : lines.filter((line) => !/^\d/.test(line)))
+  const messages = lines.filter((line) => !DIAGNOSTIC.test(line));
+  const text = (messages.length > 0 ? messages : lines.filter((line) => !/^\d/.test(line)))
     .slice(-3)
     .join(' ')
     .slice(0, 600)

@@ -1,7 +1,6 @@
 /** The containers of an engine, without their commands, and which of them a selector means. */
 
 import { z } from 'zod';
-import { groupBy } from '#common/collections';
 import type { Program } from '../containers/program.ts';
 
 export const PROJECT_LABEL = 'com.docker.compose.project';
@@ -91,16 +90,16 @@ export function matcherOf(selector: string): (name: string, labels: ContainerLab
     const at = term.indexOf('=');
     return { key: term.slice(0, Math.max(0, at)), value: term.slice(at + 1) };
   });
-  const groups = [...groupBy(terms, ({ key }) => key)];
+  const groups = [...Map.groupBy(terms, ({ key }) => key)];
   return (name, labels) => {
     const service = labels?.[SERVICE_LABEL];
-    const own = new Map([
+    const containerLabels = new Map([
       ['', [name, service]],
       ['name', [name]],
       ['service', [service]],
     ]);
     return groups.every(([key, all]) =>
-      all.some(({ value }) => own.get(key)?.includes(value) || labels?.[key] === value),
+      all.some(({ value }) => containerLabels.get(key)?.includes(value) || labels?.[key] === value),
     );
   };
 }

@@ -36,14 +36,14 @@ export async function readEvents(
 ): Promise<Required<Pick<FetchedPage, 'entries' | 'missing' | 'warnings'>>> {
   const text = await docker.text(['events', '--since=1', `--until=${now}`, '--format={{json .}}']);
   const all = (text.match(/[^\n]+/g) ?? []).map((line) => docker.parse(line, eventSchema));
-  const own = all.filter(({ name, labels, timeMs }) => timeMs >= sinceMs && isSelected(name, labels));
-  const items = own.flatMap(({ action, name, labels, timeMs }) => {
+  const selected = all.filter(({ name, labels, timeMs }) => timeMs >= sinceMs && isSelected(name, labels));
+  const items = selected.flatMap(({ action, name, labels, timeMs }) => {
     const [isWarning, message] = wordsOf(action, name, labels) ?? [];
     if (message === undefined || timeMs >= untilMs) return [];
     const type = isWarning ? 'Warning' : 'Normal';
     return { involvedObject: { kind: 'Container', name }, type, message, eventTime: iso(timeMs) };
   });
-  const missing = own
+  const missing = selected
     .filter(({ action }) => action === 'destroy')
     .map(({ name }) => ({
       what: `log of the removed container ${name}`,

@@ -48,10 +48,10 @@ export async function findDependencies(
     if (namespace === '*' || podsIn(namespace, pods).length === 0)
       found.push(await namespacesOfWorkloads(kubectl, namespace, selector));
   const isWhole = selector === '' && isList(namespaces) && found.flat().length > 0;
-  const own = distinct(...found, isWhole ? namespaces : []);
-  const called = (await calledNamespaces(kubectl, configured, pods)).filter((name) => !own.includes(name));
+  const candidates = distinct(...found, isWhole ? namespaces : []);
+  const called = (await calledNamespaces(kubectl, configured, pods)).filter((name) => !candidates.includes(name));
   const barred = isList(configured) ? called.filter((name) => !configured.includes(name)) : [];
-  const wanted = [...own, ...called.filter((name) => !barred.includes(name))];
+  const wanted = [...candidates, ...called.filter((name) => !barred.includes(name))];
   const [saved, rest] = [wanted.slice(0, MAX_NAMESPACES), wanted.slice(MAX_NAMESPACES)];
   const list = (names: string[]): string =>
     `${counted(names.length, 'namespace')} (${listAndCount(names, NAMES_SHOWN)})`;

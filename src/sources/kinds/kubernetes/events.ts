@@ -1,7 +1,7 @@
 /** The events of the selected pods, of what they depend on and of their machines, and the deleted pods that they reveal. */
 
 import { z } from 'zod';
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import type { Missing } from '#formats/captures/entry';
 import type { FetchRequest } from '../../source.ts';
 import { asRefusal, type Program } from '../containers/program.ts';
@@ -82,13 +82,13 @@ export async function readEvents(
   for (const namespace of namespaces) {
     const all = await list('events', namespaceFlags(namespace));
     if (all === undefined) continue;
-    const own = await ofSelection(kubectl, namespace, all, podsIn(namespace, pods), request);
+    const selected = await ofSelection(kubectl, namespace, all, podsIn(namespace, pods), request);
     const around = all.filter(
       (event) => saved.includes(event.involvedObject.namespace) && isOfDependency(event),
     );
-    keep(distinct(own.events, around));
-    report.missing.push(...own.missing);
-    isAnyPodGone ||= own.hasGonePod;
+    keep(distinct(selected.events, around));
+    report.missing.push(...selected.missing);
+    isAnyPodGone ||= selected.hasGonePod;
     if (sinceMs < Date.now() - EVENT_TTL_MS && !all.some((event) => lastMs(event) <= sinceMs))
       report.warnings = [
         'Kubernetes keeps events for an hour by default, so those of the start of the window may be gone.',
@@ -165,12 +165,12 @@ function inWindow(events: readonly ClusterEvent[], { sinceMs, untilMs }: FetchRe
  */
 function relatedTo(pods: readonly Pod[]): (event: ClusterEvent) => boolean {
   const owners = new Set(pods.flatMap(({ metadata }) => metadata.ownerReferences.map(({ uid }) => uid)));
-  const workloads = groupBy(pods, ({ metadata }) => workloadOf(metadata.name));
+  const workloads = Map.groupBy(pods, ({ metadata }) => workloadOf(metadata.name));
   return ({ involvedObject: { kind, name, namespace, uid = '' } }) => {
     if (kind !== 'Pod' && !ROLLOUT_KIND.test(kind)) return owners.has(uid);
-    const isNamed = ([workload, own]: [string, Pod[]]): boolean =>
+    const isNamed = ([workload, workloadPods]: [string, Pod[]]): boolean =>
       (kind === 'Pod' ? workloadOf(name) === workload : `-${name}-`.includes(`-${workload}-`)) &&
-      own.some(({ metadata }) => metadata.namespace === namespace);
+      workloadPods.some(({ metadata }) => metadata.namespace === namespace);
     return pods.length === 0 || owners.has(uid) || [...workloads].some(isNamed);
   };
 }

@@ -66,11 +66,11 @@ export async function describeCluster(
     return [];
   };
   const known = await knownNamespaces(kubectl, configured).catch(refused);
-  const own = known.filter((name) => !name.startsWith('kube-'));
-  const isFew = own.length <= MAX_SURVEYED.namespaces && own.join().length <= MAX_SURVEYED.chars;
+  const userNamespaces = known.filter((name) => !name.startsWith('kube-'));
+  const isFew = userNamespaces.length <= MAX_SURVEYED.namespaces && userNamespaces.join().length <= MAX_SURVEYED.chars;
   let chosen = namespacesIn(scope, configured);
-  const isOpen = !scope && own.length > 0 && (chosen[0] === '*' || (chosen[0] === '' && !contextNamespace));
-  if (isOpen) chosen = isFew ? own : [''];
+  const isOpen = !scope && userNamespaces.length > 0 && (chosen[0] === '*' || (chosen[0] === '' && !contextNamespace));
+  if (isOpen) chosen = isFew ? userNamespaces : [''];
   if (isOpen && !isFew)
     warnings.push('Only the namespace of the context was described. Choose another with "scope".');
   const lists: Pod[][] = [];

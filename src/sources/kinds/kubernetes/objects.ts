@@ -1,7 +1,6 @@
 /** The objects of some namespaces, and the nodes, as one file for each kind and namespace. */
 
 import { z } from 'zod';
-import { groupBy } from '#common/collections';
 import { asNumber, type JsonObject, membersOf, objectsIn } from '#common/json';
 import { errorMessage } from '#common/problems';
 import type { CaptureEntry } from '#formats/captures/entry';
@@ -94,7 +93,7 @@ export async function readObjects(
     const why = error instanceof CommandRefusal ? error.reason : errorMessage(error);
     return { entries: [], missing: [{ what, why }] };
   }
-  const byNamespace = groupBy(items, ({ metadata }) => membersOf(metadata).namespace ?? '');
+  const byNamespace = Map.groupBy(items, ({ metadata }) => membersOf(metadata).namespace ?? '');
   return {
     entries: namespaces.map((name) => listEntry(kind, name, byNamespace.get(name) ?? [])),
     missing: [],
@@ -121,13 +120,13 @@ function lastRevisions(all: readonly JsonObject[]): JsonObject[] {
     asNumber(revision ?? membersOf(membersOf(metadata).annotations)[REVISION_ANNOTATION]) ?? 0;
   const hasPods = ({ spec, status }: JsonObject): boolean =>
     Boolean(membersOf(spec).replicas || membersOf(status).replicas);
-  const byOwner = groupBy(
+  const byOwner = Map.groupBy(
     all,
     (revision) => objectsIn(membersOf(revision.metadata).ownerReferences)[0]?.uid ?? revision,
   );
-  return [...byOwner.values()].flatMap((own) =>
-    own
+  return [...byOwner.values()].flatMap((ownerObjects) =>
+    ownerObjects
       .sort((a, b) => numberOf(a) - numberOf(b))
-      .filter((revision, index) => index >= own.length - KEPT_REVISIONS || hasPods(revision)),
+      .filter((revision, index) => index >= ownerObjects.length - KEPT_REVISIONS || hasPods(revision)),
   );
 }

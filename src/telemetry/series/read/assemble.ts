@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { increment, sumBy } from '#common/counting';
 import { type Period, spanOf } from '#common/interval';
 import { counted } from '#common/plural';
@@ -44,7 +43,7 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
       ? origin.name
       : undefined;
   const units = commonUnits(parts);
-  const drafts = [...groupBy(parts, (part) => `${fileNode(part)}\n${part.key}`).values()].flatMap((same) =>
+  const drafts = [...Map.groupBy(parts, (part) => `${fileNode(part)}\n${part.key}`).values()].flatMap((same) =>
     same[0] === undefined
       ? []
       : join({ ...same[0], unit: units.get(unitKey(same[0])) ?? same[0].unit }, same, fileNode(same[0])),
@@ -58,7 +57,7 @@ const unitKey = ({ identity, unit }: FinishedTrack): string => `${identity.metri
 /** The base unit of each metric whose series have different units, so that its nodes can be compared. */
 function commonUnits(parts: readonly FinishedTrack[]): Map<string, Unit> {
   const units = new Map<string, Unit>();
-  for (const [name, [first, ...others]] of groupBy(parts, unitKey)) {
+  for (const [name, [first, ...others]] of Map.groupBy(parts, unitKey)) {
     if (first?.unit && others.some(({ unit }) => unit?.factor !== first.unit?.factor))
       units.set(name, baseUnit(first.unit));
   }
@@ -67,14 +66,14 @@ function commonUnits(parts: readonly FinishedTrack[]): Map<string, Unit> {
 
 function warnOfEmptyColumns(tracks: readonly Track[], warn: Warn): void {
   // Beside several labels, an empty column is more likely one more label.
-  const byHeader = groupBy(tracks, ({ identity }) => identity.header);
+  const byHeader = Map.groupBy(tracks, ({ identity }) => identity.header);
   const empty = [...byHeader].flatMap(([header, same]) =>
     header === undefined ||
     same.some(({ points, identity }) => points.present > 0 || identity.labels.size > 2)
       ? []
       : { header, file: same[0]?.file ?? '' },
   );
-  for (const [file, columns] of groupBy(empty, ({ file }) => file)) {
+  for (const [file, columns] of Map.groupBy(empty, ({ file }) => file)) {
     warn(`no numbers under ${listAndCount(columns, NAMES_SHOWN, ({ header }) => quote(header))}`, file);
   }
 }
@@ -101,15 +100,15 @@ function withDistinctTimes(parts: readonly FinishedTrack[], warn: Warn): Finishe
 
 /** Numbered files that follow each other in time are parts of one origin. Those that cover the same time are not. */
 function withWholeOrigins(parts: readonly FinishedTrack[]): FinishedTrack[] {
-  const periodOf = (own: readonly FinishedTrack[]): Period =>
-    spanOf(own.map(({ column: { times } }) => ({ startMs: times[0] ?? 0, endMs: times.at(-1) ?? 0 })));
+  const periodOf = (group: readonly FinishedTrack[]): Period =>
+    spanOf(group.map(({ column: { times } }) => ({ startMs: times[0] ?? 0, endMs: times.at(-1) ?? 0 })));
   const joined = new Set<Origin | undefined>();
-  for (const [whole, own] of groupBy(parts, ({ origin }) => origin.whole)) {
-    const byOrigin = groupBy(own, ({ origin }) => origin);
+  for (const [whole, wholeParts] of Map.groupBy(parts, ({ origin }) => origin.whole)) {
+    const byOrigin = Map.groupBy(wholeParts, ({ origin }) => origin);
     const periods = [...byOrigin.values()].map(periodOf).sort((a, b) => a.startMs - b.startMs);
     const follows = ({ startMs, endMs }: Period, i: number): boolean =>
       (periods[i - 1]?.endMs ?? -Infinity) - startMs < MAX_OVERLAP * (endMs - startMs);
-    const areDated = own.every(({ identity }) => identity.clock === 'epoch');
+    const areDated = wholeParts.every(({ identity }) => identity.clock === 'epoch');
     if (byOrigin.size > 1 && areDated && periods.every(follows)) joined.add(whole);
   }
   return parts.map((part) =>
@@ -122,7 +121,7 @@ function findNodeOrigins(parts: readonly FinishedTrack[]): Set<Origin> {
   const nodes = new Set<Origin>();
   const start = ({ column }: FinishedTrack): number => column.times[0] ?? 0;
   const end = ({ column }: FinishedTrack): number => column.times.at(-1) ?? 0;
-  for (const same of groupBy(parts, ({ key }) => key).values()) {
+  for (const same of Map.groupBy(parts, ({ key }) => key).values()) {
     if (same.length < 2) continue;
     const [first, ...later] = same.toSorted((a, b) => start(a) - start(b));
     let longest = first;
@@ -155,10 +154,10 @@ function join(
   fileNode: string | undefined,
 ): SeriesDraft {
   const { identity, owner, unit, file } = first;
-  const columns = parts.map(({ column, unit: own }) => {
-    if (unit === undefined || own?.base !== unit.base || own.factor === unit.factor) return column;
+  const columns = parts.map(({ column, unit: partUnit }) => {
+    if (unit === undefined || partUnit?.base !== unit.base || partUnit.factor === unit.factor) return column;
     const converted = (values: Float64Array): Float64Array =>
-      values.map((value) => convert(value, own, unit));
+      values.map((value) => convert(value, partUnit, unit));
     const { times, values, thinned } = column;
     return {
       times,
@@ -219,7 +218,7 @@ function toSeries(drafts: readonly SeriesDraft[]): Series[] {
 function uniqueIds(drafts: readonly SeriesDraft[]): Map<SeriesDraft, string> {
   const ids = new Map<SeriesDraft, string>();
   const uses = new Map<string, number>();
-  for (const same of groupBy(
+  for (const same of Map.groupBy(
     drafts,
     ({ prefix, metric, shown }) => prefix + metric + formatLabels(shown),
   ).values()) {

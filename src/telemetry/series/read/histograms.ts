@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { movesOf } from '../signal.ts';
 import type { SeriesDraft, SeriesIdentity } from './identity.ts';
 import { formatLabels, type Labels } from './labels.ts';
@@ -40,7 +39,7 @@ function withoutBound(labels: Labels): Labels {
  * mean per interval. The count stays.
  */
 export function summarizeHistograms(drafts: readonly SeriesDraft[]): SeriesDraft[] {
-  const families = groupBy(drafts, (draft) => {
+  const families = Map.groupBy(drafts, (draft) => {
     const part = histogramPart(draft);
     if (part === undefined) return draft;
     return `${draft.clock} ${draft.node} ${part.family}${formatLabels(withoutBound(draft.labels))}`;

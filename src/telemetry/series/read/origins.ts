@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import type { LogFile } from '#formats/logs/event';
 import { epochTextToMs } from '#formats/logs/times/epoch';
 import { localClock } from '#formats/logs/times/zones';
@@ -42,13 +41,13 @@ export function findOrigins(files: readonly LogFile[]): Origin[] {
 }
 
 function originsBy(files: readonly LogFile[], pathOf: (name: string) => string): Origin[] {
-  const groups = [...groupBy(files, ({ name }) => pathOf(name))].map(([path, members]) => {
+  const groups = [...Map.groupBy(files, ({ name }) => pathOf(name))].map(([path, members]) => {
     const parts = path.split('/').map((part) => tidy(part.replace(FILLER, '')));
     const telling = parts.filter((part) => part !== '');
     return { path, members, title: parts.at(-1) || 'value', short: telling.at(-1) ?? tidy(path), telling };
   });
-  const byShort = groupBy(groups, ({ short }) => short);
-  const byFolder = groupBy(groups, ({ short, telling }) => `${telling.at(-2)}/${short}`);
+  const byShort = Map.groupBy(groups, ({ short }) => short);
+  const byFolder = Map.groupBy(groups, ({ short, telling }) => `${telling.at(-2)}/${short}`);
   return groups.map(({ path, members, title, short, telling }) => {
     const folder = telling.at(-2);
     const isShortUnique = short !== '' && byShort.get(short)?.length === 1;

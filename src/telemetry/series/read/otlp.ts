@@ -162,13 +162,13 @@ export class OtlpExport implements JsonFormat {
     return (suffix, kind, value, label) => {
       const part = `${stream}${suffix} ${label?.[1] ?? ''}`;
       if (!tracks.has(part)) {
-        const own = label === undefined ? [...attributes] : [...attributes, label];
-        if (stream > 0) own.push([STREAM, String(stream + 1)]);
-        const labels = new Map([...resource, ...own]);
+        const labeled = label === undefined ? [...attributes] : [...attributes, label];
+        if (stream > 0) labeled.push([STREAM, String(stream + 1)]);
+        const labels = new Map([...resource, ...labeled]);
         const { instance, group } = ownerOf(labels);
         const owner = instance ?? group;
         const unit = typeof unitText === 'string' && suffix !== '_count' ? parseUnit(unitText) : undefined;
-        const shown = new Map(own.filter(([attribute]) => !isOwnerKey(attribute)));
+        const shown = new Map(labeled.filter(([attribute]) => !isOwnerKey(attribute)));
         const prefix = owner === undefined ? '' : `${owner}:`;
         // Quantiles do not add up, and each process has exponential buckets of its own.
         const isAdditive = type === 'histogram' || (type !== 'gauge' && label === undefined);

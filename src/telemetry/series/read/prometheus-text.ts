@@ -51,7 +51,7 @@ export function kindOfName(metric: string): Series['kind'] {
 
 function scrapesOf(origin: Origin): Scrapes {
   const { files } = origin;
-  const scrapes = scrapesByOrigin.get(origin) ?? {
+  const scrapes = scrapesByOrigin.getOrInsertComputed(origin, () => ({
     count: 0,
     hasModificationTimes:
       files.length > 1 &&
@@ -61,8 +61,7 @@ function scrapesOf(origin: Origin): Scrapes {
     entries: new NameCache<ScrapedName>(),
     types: new Map(),
     units: new Map(),
-  };
-  scrapesByOrigin.set(origin, scrapes);
+  }));
   return scrapes;
 }
 

@@ -1,6 +1,5 @@
 /** Follows the columns of a table that hold a state, such as `up` or `leader`, and keeps those that change or fail. */
 
-import { groupBy } from '#common/collections';
 import type { Series, State, StateValue } from '../series.ts';
 import { formatLabels, isOwnerKey, type Labels, normalKey, ownerOf } from './labels.ts';
 import type { Origin } from './origins.ts';
@@ -96,7 +95,7 @@ export class StateStore {
         ? { ...state, kind: 'report', values: values.sort((a, b) => a.time - b.time) }
         : [];
     });
-    const columns = groupBy(
+    const columns = Map.groupBy(
       all.filter(({ kind }) => !kind),
       ({ name }) => name,
     );
@@ -118,7 +117,7 @@ function lastingAmong(column: readonly State[]): State[] {
   if (bad.length === 0) return [];
   const badNodes = new Set(bad.map(({ node }) => node));
   const isRare = badNodes.size <= Math.max(1, MAX_ODD_SHARE * new Set(column.map(({ node }) => node)).size);
-  const sound = groupBy(
+  const sound = Map.groupBy(
     column.filter((state) => !badNodes.has(state.node) && harmOf(state) === 0),
     ({ of }) => of.join(),
   );

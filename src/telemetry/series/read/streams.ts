@@ -57,8 +57,8 @@ export class Streams {
     const isFree = (writer: StreamWriter): boolean =>
       Math.min(timeMs, writer.lastMs) - Math.max(startMs, writer.startMs) <=
       OVERLAP_SHARE * Math.max(0, timeMs - startMs);
-    const own = this.#writers.findIndex((writer) => writer.lastMs === startMs || writer.startMs === startMs);
-    const stream = own >= 0 ? own : this.#firstOrNew(isFree);
+    const writerIndex = this.#writers.findIndex((writer) => writer.lastMs === startMs || writer.startMs === startMs);
+    const stream = writerIndex >= 0 ? writerIndex : this.#firstOrNew(isFree);
     if (stream < MAX_STREAMS) this.#writers[stream] = { startMs, lastMs: timeMs, points: 1 };
     write(stream);
   }
@@ -69,8 +69,7 @@ export class Streams {
       this.#write(stream, point);
       return;
     }
-    const points = this.#waiting.get(point.startMs) ?? [];
-    this.#waiting.set(point.startMs, points);
+    const points = this.#waiting.getOrInsert(point.startMs, []);
     backlog.points++;
     if (points.push(point) >= POINTS_TO_DECIDE) this.flush(backlog, point.startMs);
     else if (backlog.points > MAX_WAITING && this.#waiting.size > 1)

@@ -1,7 +1,7 @@
 /** Adds up the processes that write one OTLP series. Each exports at its own moments, so they are first aligned. */
 
 import { countBelow } from '#common/binary-search';
-import { groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import type { Reset } from '../series.ts';
 import { usualInterval } from '../signal.ts';
 import type { SeriesDraft } from './identity.ts';
@@ -19,7 +19,7 @@ export function sumStreams(drafts: readonly SeriesDraft[]): readonly SeriesDraft
   if (!drafts.some(({ labels }) => labels.has(STREAM))) return drafts;
   const keyOf = ({ metric, node, labels, isAdditive }: SeriesDraft): string =>
     `${node} ${metric}${formatLabels(new Map([...withoutStream(labels)].filter(([name]) => isAdditive || name !== 'le')))}`;
-  return [...groupBy(drafts, keyOf).values()].flatMap((streams) => {
+  return [...Map.groupBy(drafts, keyOf).values()].flatMap((streams) => {
     if (!streams.some(({ labels }) => labels.has(STREAM))) return streams;
     if (streams[0]?.isAdditive) return sumOf(streams.map(withoutMissing));
     const numbered = (labels: Labels): Labels => new Map([[STREAM, '1'], ...labels]);
@@ -38,7 +38,7 @@ function sumOf(streams: readonly SeriesDraft[]): SeriesDraft | [] {
   const aligned = streams.map((stream) => inPhase(stream, longest.times, interval));
   const all = distinctTimes(aligned, interval / 2);
   // An export may begin between the points of two processes, and then has no total for its first moment.
-  const times = all.subarray(Number(aligned.some((own) => nearest(all, own.times[0] ?? 0) === 1)));
+  const times = all.subarray(Number(aligned.some((stream) => nearest(all, stream.times[0] ?? 0) === 1)));
   const values = new Float64Array(times.length);
   const resets: Reset[] = [];
   for (const stream of aligned) {
@@ -98,14 +98,14 @@ function addDeltas(stream: SeriesDraft, times: Float64Array, sums: Float64Array,
 
 /** Interpolates between the points of a stream. After its last, a counter keeps its value, and a level is gone. */
 function addLevels(stream: SeriesDraft, times: Float64Array, sums: Float64Array, interval: number): void {
-  const { times: own, values, kind } = stream;
+  const { times: streamTimes, values, kind } = stream;
   const valueAt = (time: number): number => {
-    const [near, next] = [nearest(own, time), countBelow(own, time)];
-    const distance = Math.abs((own[near] ?? 0) - time);
-    const isOutside = next === 0 || next === own.length;
+    const [near, next] = [nearest(streamTimes, time), countBelow(streamTimes, time)];
+    const distance = Math.abs((streamTimes[near] ?? 0) - time);
+    const isOutside = next === 0 || next === streamTimes.length;
     if (distance <= interval * (isOutside ? 1 / 2 : SNAP)) return values[near] ?? 0;
     if (isOutside) return kind === 'counter' ? (values[next - 1] ?? 0) : 0;
-    const [start = 0, end = 0, from = 0, to = 0] = [own[next - 1], own[next], values[next - 1], values[next]];
+    const [start = 0, end = 0, from = 0, to = 0] = [streamTimes[next - 1], streamTimes[next], values[next - 1], values[next]];
     return from + ((to - from) * (time - start)) / (end - start);
   };
   for (const [i, time] of times.entries()) sums[i] = (sums[i] ?? 0) + valueAt(time);

@@ -1,7 +1,7 @@
 /** Adds the zeros that exporters leave out. A counter has no point before its first event, and a delta none without one. */
 
 import { countBelow } from '#common/binary-search';
-import { groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { concatenate } from '#common/statistics/robust';
 import { usualInterval } from '../signal.ts';
 import type { SeriesDraft } from './identity.ts';
@@ -19,7 +19,7 @@ export function withImpliedZeros(drafts: readonly SeriesDraft[]): SeriesDraft[] 
   );
   const filled = new Map<SeriesDraft, SeriesDraft>();
   let room = MAX_ADDED_POINTS;
-  for (const family of groupBy(counts, ({ kind, clock, metric, node, group, labels }) =>
+  for (const family of Map.groupBy(counts, ({ kind, clock, metric, node, group, labels }) =>
     [kind, clock, metric, node, group, labels.get(STREAM)].join('\n'),
   ).values()) {
     // Thinning has dropped points that were not zero.
@@ -36,16 +36,16 @@ export function withImpliedZeros(drafts: readonly SeriesDraft[]): SeriesDraft[] 
         values.reduce((max, value, i) => Math.max(max, value - (values[i - 1] ?? value)), most),
       0,
     );
-    for (const [i, own] of siblings.entries()) {
-      const [first = 0, isDelta] = [own.times[0], own.kind === 'delta'];
+    for (const [i, sibling] of siblings.entries()) {
+      const [first = 0, isDelta] = [sibling.times[0], sibling.kind === 'delta'];
       // A counter that begins where the others end belongs to a new process.
-      const isNew = oldEnd >= first - nearMs && (own.values[0] ?? 0) <= MAX_FIRST_GAINS * Math.max(1, gain);
+      const isNew = oldEnd >= first - nearMs && (sibling.values[0] ?? 0) <= MAX_FIRST_GAINS * Math.max(1, gain);
       if (room < exports.length || !(isDelta || isNew)) continue;
       const zeros = exports.filter(
-        (time) => (own.times[isDelta ? countBelow(own.times, time - nearMs) : 0] ?? Infinity) > time + nearMs,
+        (time) => (sibling.times[isDelta ? countBelow(sibling.times, time - nearMs) : 0] ?? Infinity) > time + nearMs,
       );
       room -= zeros.length;
-      if (zeros.length > 0) filled.set(family[i] ?? own, withZerosAt(own, zeros));
+      if (zeros.length > 0) filled.set(family[i] ?? sibling, withZerosAt(sibling, zeros));
     }
   }
   return drafts.map((draft) => filled.get(draft) ?? draft);

@@ -1,5 +1,4 @@
 import { partitionPoint } from '#common/binary-search';
-import { groupBy } from '#common/collections';
 import type { Span } from '../span.ts';
 import { buildTree, type SpanNode } from '../tree.ts';
 import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS } from './step.ts';
@@ -71,7 +70,7 @@ const isTwin = (a: Span, b: Span): boolean =>
  */
 function findOwners(spans: readonly Span[]): Map<Span, Span> {
   const owners = new Map<Span, Span>();
-  for (const siblings of groupBy(spans, ({ parentId }) => parentId).values()) {
+  for (const siblings of Map.groupBy(spans, ({ parentId }) => parentId).values()) {
     const runs = siblings.filter(({ step }) => step?.role === 'agent').sort((a, b) => a.startUs - b.startUs);
     const byResponse = new Map(runs.map((run) => [run.step?.responseId, run]));
     const calls = siblings.filter(({ step }) => step?.role === 'model' || step?.role === 'tool');

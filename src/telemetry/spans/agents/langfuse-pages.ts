@@ -1,6 +1,5 @@
 /** Tells whether the pages of a list from Langfuse's API are all in the input. */
 
-import { groupBy } from '#common/collections';
 import { asNumber, asString, isObject, type JsonObject, objectsIn } from '#common/json';
 import { agentConverterOf } from './exports.ts';
 
@@ -23,7 +22,7 @@ export function findPartialLists<File extends { pages?: readonly ListPage[] }>(
 ): [File, string][] {
   const all = files.flatMap((file) => (file.pages ?? []).map((page) => ({ ...page, file })));
   const advice = 'so calls and tokens are missing; add the other pages to the paths';
-  return [...groupBy(all, ({ total }) => total)].flatMap(([total, pages]): [File, string][] => {
+  return [...Map.groupBy(all, ({ total }) => total)].flatMap(([total, pages]): [File, string][] => {
     const file = pages.at(-1)?.file;
     const count = new Set(pages.map(({ number }) => number)).size;
     const isPartial = total === undefined ? pages.every(({ hasCursor }) => hasCursor) : count < total;

@@ -1,6 +1,5 @@
 /** The requests in Claude Desktop's MCP logs. A connection is a trace, and its server stands for the agent. */
 
-import { append } from '#common/collections';
 import { asString, membersOf, parseJson } from '#common/json';
 import { quoteLongIds } from '#formats/json/text';
 import { readMcpLine } from '#formats/logs/parsers/mcp';
@@ -84,7 +83,7 @@ export class McpLogReader implements ConversationReader {
         attributes: { ...openCall(isTool ? params.arguments : undefined), 'mcp.method.name': method },
       };
       this.drafts.push(draft);
-      append(this.#requests, request, draft);
+      this.#requests.getOrInsert(request, []).push(draft);
       connection.open.set(id, draft);
     }
     if (connection) connection.root.endMs = timeMs;

@@ -65,9 +65,9 @@ export function readStep(span: Span, { value, file, line }: SpanRecord): AgentSt
   if (!isStep) return undefined;
   const all = new Map<string, unknown>();
   forEachAttribute(list, (key, found) => all.set(key, found));
-  const own = isClaude ? readClaudeSpan(span.operation, all) : {};
+  const claudeFields = isClaude ? readClaudeSpan(span.operation, all) : {};
   const get = (name: keyof typeof NAMES): unknown =>
-    own[name] ??
+    claudeFields[name] ??
     NAMES[name].map((key) => all.get(key)).find((found) => found !== undefined && found !== null);
   const [inputTokens, outputTokens] = [asNumber(get('inputTokens')), asNumber(get('outputTokens'))];
   if (inputTokens !== undefined && !all.has(INPUT_TOKENS)) addAttribute(list, INPUT_TOKENS, inputTokens);
@@ -90,7 +90,7 @@ export function readStep(span: Span, { value, file, line }: SpanRecord): AgentSt
     cachedTokens: asNumber(get('cachedTokens')) ?? 0,
     responseId: asString(all.get('gen_ai.response.id')),
     isConversation: CONVERSATIONS.has(value.format),
-    ...(isClaude && { callee: asString(own.callee), isExecution: span.operation === CLAUDE_EXECUTION }),
+    ...(isClaude && { callee: asString(claudeFields.callee), isExecution: span.operation === CLAUDE_EXECUTION }),
     file,
     line,
   };

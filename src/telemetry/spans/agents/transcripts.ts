@@ -1,6 +1,5 @@
 /** Session files of Claude Code and the Agent SDK, and their `stream-json` output. A session is a trace. */
 
-import { append } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { asNumber, asString, digestOf, type JsonObject, membersOf, objectsIn, parseJson } from '#common/json';
 import { counted } from '#common/plural';
@@ -45,8 +44,7 @@ export class TranscriptReader implements ConversationReader {
       const known = this.#last.file === place.file ? this.#last.id : place.file;
       const id = asString(record.sessionId ?? record.session_id) ?? known;
       this.#last = { file: place.file, id };
-      const session = this.#sessions.get(id) ?? new TranscriptSession(id, this.drafts);
-      this.#sessions.set(id, session);
+      const session = this.#sessions.getOrInsertComputed(id, () => new TranscriptSession(id, this.drafts));
       session.add(record, place);
     }
     return value !== undefined || text.trim() === '';
@@ -283,7 +281,7 @@ class TranscriptSession {
       ([thread, run]) => thread !== MAIN && !link(run, this.#callOfAgent.get(thread) ?? thread),
     );
     const byPrompt = new Map<string | undefined, unknown[]>();
-    for (const [id, { prompt }] of unclaimed) append(byPrompt, prompt, id);
+    for (const [id, { prompt }] of unclaimed) byPrompt.getOrInsert(prompt, []).push(id);
     for (const [, run] of unlinked) link(run, byPrompt.get(run.prompt)?.shift());
     return [...unclaimed.values()].map(({ call }) => call);
   }

@@ -1,6 +1,6 @@
 /** Chrome's trace events, as PyTorch, Node.js, Bazel and Perfetto write them. */
 
-import { append, distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { hashText } from '#common/hash';
 import { asNumber, asString, type JsonObject, membersOf } from '#common/json';
 import { counted } from '#common/plural';
@@ -55,7 +55,7 @@ export class ChromeEvents {
     } else if (!/^[XBEiIben]$/.test(String(ph)) || asNumber(event.ts) === undefined) this.#others++;
     else if (++this.#count <= MAX_EVENTS) {
       const track = /[ben]/.test(String(ph)) ? [pid, cat, id ?? id2] : [pid, tid];
-      append(this.#tracks, JSON.stringify(track), { event, line });
+      this.#tracks.getOrInsert(JSON.stringify(track), []).push({ event, line });
     }
   }
 
@@ -113,9 +113,9 @@ export class ChromeEvents {
     const stem = this.#file.replace(EXTENSIONS, '');
     const isOne = pids.length <= 1 || 'deviceProperties' in this.#envelope;
     const resources = new Map<unknown, JsonObject>([[undefined, { attributes: { 'service.name': stem } }]]);
-    for (const [name = stem, own] of groupBy(pids, (pid) => this.#processNames.get(pid)))
-      for (const pid of own) {
-        const node = isOne ? stem : own.length > 1 ? `${name}-${pid}` : name;
+    for (const [name = stem, namedPids] of Map.groupBy(pids, (pid) => this.#processNames.get(pid)))
+      for (const pid of namedPids) {
+        const node = isOne ? stem : namedPids.length > 1 ? `${name}-${pid}` : name;
         const attributes = { 'service.name': name, 'service.instance.id': node, 'process.pid': pid };
         resources.set(pid, { attributes });
       }

@@ -59,8 +59,8 @@ function findParent(
   traceId: string,
 ): { id: string | undefined; follows: boolean; links: string[] | undefined } {
   const references = objectsIn(value.references).filter(({ spanID }) => asString(spanID) !== undefined);
-  const own = references.filter(({ traceID }) => (asString(traceID) ?? traceId) === traceId);
-  const parent = own.find(({ refType }) => refType !== 'FOLLOWS_FROM') ?? own[0];
+  const inTrace = references.filter(({ traceID }) => (asString(traceID) ?? traceId) === traceId);
+  const parent = inTrace.find(({ refType }) => refType !== 'FOLLOWS_FROM') ?? inTrace[0];
   const links = references
     .filter((reference) => reference !== parent)
     .map(({ traceID, spanID }) =>

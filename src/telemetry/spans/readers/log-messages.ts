@@ -1,4 +1,3 @@
-import { append } from '#common/collections';
 import { asString } from '#common/json';
 import type { LogEvent } from '#formats/logs/event';
 
@@ -54,7 +53,7 @@ export class LogMessages {
       return;
     }
     message.sender ??= found.peer;
-    append(message.received, service, timeMs);
+    message.received.getOrInsert(service, []).push(timeMs);
   }
 
   #getMessage(id: string): Deliveries | undefined {

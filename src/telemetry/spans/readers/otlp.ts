@@ -40,7 +40,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
     }
   }
   const known = readAttributes(value.attributes);
-  const own = readResource(value.resource);
+  const resource = readResource(value.resource);
   const status = membersOf(value.status);
   const failed = hasStatus(status.code, 2, 'error');
   const message = failed ? (asString(status.message) ?? known.message) : known.message;
@@ -48,7 +48,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
   const kind = parseSpanKind(value.kind) ?? 'internal';
   return createSpan(traceId, spanId, {
     parentId: readId(value.parentSpanId ?? value.parent_span_id),
-    service: known.service ?? own?.service ?? '',
+    service: known.service ?? resource?.service ?? '',
     operation: asString(value.name) ?? '',
     kind,
     startUs,
@@ -56,7 +56,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
     // An explicit "ok" outweighs the attributes.
     error: failed || (known.error && !hasStatus(status.code, 1, 'ok')),
     message: message ?? (failed ? exceptionMessage(value.events) : undefined),
-    host: known.host ?? own?.host,
+    host: known.host ?? resource?.host,
     peer: peerOf(known, kind),
     links,
   });

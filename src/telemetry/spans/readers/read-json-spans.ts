@@ -100,8 +100,8 @@ export async function readJsonSpans(
 
   const addSpan = (given: unknown, line = layout === 'printed' ? printedLine : splitter.line): void => {
     if (isTraceHeader(given)) return;
-    const own = membersOf(given);
-    const value = chrome ? own : (consoleSpanToOtlp(own) ?? table.convertObject(own) ?? own);
+    const members = membersOf(given);
+    const value = chrome ? members : (consoleSpanToOtlp(members) ?? table.convertObject(members) ?? members);
     const record = { file: file.name, line, value };
     const found = readSpan(record, onUnit);
     if (found === undefined) {

@@ -1,6 +1,6 @@
 /** Turns the messages that the taps of a recording delivered into spans. */
 
-import { append, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { hashText } from '#common/hash';
 import { quoteLine } from '#common/safety/quote-line';
 import type { LogEvent, LogFile } from '#formats/logs/event';
@@ -77,7 +77,7 @@ export class WireSpans {
       const request = takeRequest(this.#waiting.get(key) ?? [], call);
       const isLost = request?.isCut === true && isNoAnswer(message);
       this.#calls.push(isLost ? { ...call, isAnswered: false, isCut: true, error: CUT } : call);
-    } else append(this.#waiting, key, call);
+    } else this.#waiting.getOrInsert(key, []).push(call);
     return true;
   }
 
@@ -105,7 +105,7 @@ export class WireSpans {
       serving.set(call.from, open.slice(-MAX_CANDIDATES));
       const parent = open.length === 1 ? open.find((other) => other.call.endUs >= call.endUs) : undefined;
       const traceId = parent?.traceId ?? call.id;
-      if (call.isAnswered) append(serving, call.to, { call, traceId });
+      if (call.isAnswered) serving.getOrInsert(call.to, []).push({ call, traceId });
       for (const span of spansOf(call, traceId, parent && `${parent.call.id}2`)) store.add(span);
     }
     return { spans: store.added - before, traced: all.length - calls.length };

@@ -66,8 +66,7 @@ export class DumpSplitter {
 
   readonly push = (written: string, line: number): void => {
     const { text, label, time } = unwrap(written);
-    const stream = this.#streams.get(label) ?? { gap: 0 };
-    this.#streams.set(label, stream);
+    const stream = this.#streams.getOrInsertComputed(label, () => ({ gap: 0 }));
     const trimmed = text.trim();
     const place = { file: this.#file, line, text: written.includes(trimmed) ? trimmed : written };
     const [, day, clock] = LOCAL_TIME.exec(trimmed) ?? [];

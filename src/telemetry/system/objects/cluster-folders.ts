@@ -1,6 +1,6 @@
 /** Keeps apart the objects of several clusters that were saved side by side, each in its own folder. */
 
-import { groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import type { ApiObject } from '#formats/objects/api-object';
 import { isNamespaced } from '#formats/objects/kinds';
 
@@ -15,7 +15,7 @@ export class ClusterFolders {
   /** @param namesakes the printings of each kind, namespace and name */
   constructor(namesakes: readonly (readonly ApiObject[])[]) {
     this.#folders = findFolders(namesakes);
-    const byName = groupBy(namesakes.flat(), ({ kind, metadata, spec }) =>
+    const byName = Map.groupBy(namesakes.flat(), ({ kind, metadata, spec }) =>
       isNamespaced(kind) || kind === 'Unit' ? spec?.nodeName : metadata.name,
     );
     const isShared = (all: ApiObject[]): boolean => new Set(all.map(fileOf).map(this.#clusterOf)).size > 1;
@@ -84,7 +84,7 @@ function findFolders(namesakes: readonly (readonly ApiObject[])[]): Set<string> 
       last.set(printing.form, printing);
     }
   }
-  return new Set([...apart].filter((folder) => !joined.has(folder)));
+  return apart.difference(joined);
 }
 
 /** Whether two printings differ in what an object keeps for life. */

@@ -1,6 +1,6 @@
 /** The objects of a snapshot as one state: each once, keyed by namespace, with the relations between them. */
 
-import { append, groupBy, maxBy, memoize, soleItem, tally } from '#common/collections';
+import { maxBy, memoize, soleItem, tally } from '#common/collections';
 import {
   type ApiObject,
   FORMS,
@@ -51,11 +51,11 @@ export class Cluster {
     const printed = snapshot.objects.map((object) =>
       withPlace(withoutIgnored(object), namespaceOf, snapshot),
     );
-    const folders = new ClusterFolders([...groupBy(printed, identityOf).values()]);
+    const folders = new ClusterFolders([...Map.groupBy(printed, identityOf).values()]);
     const placed = printed.map((object) => folders.qualify(object));
     this.intended = placed.filter(({ form }) => form === 'manifest');
     this.#intended = new Map(this.intended.map((object) => [identityOf(object), object]));
-    const observed = groupBy(
+    const observed = Map.groupBy(
       placed.filter(({ form }) => form !== 'manifest'),
       identityOf,
     );
@@ -74,7 +74,7 @@ export class Cluster {
         lastMs: this.#timeAt(event.last),
       }))
       .sort((a, b) => (a.lastMs ?? 0) - (b.lastMs ?? 0));
-    this.#events = groupBy(events, ({ kind, namespace, name }) => keyOf(kind, namespace, name));
+    this.#events = Map.groupBy(events, ({ kind, namespace, name }) => keyOf(kind, namespace, name));
     const namespaces = new Set(printed.map(({ metadata }) => metadata.namespace));
     const scopeOf = (object: ObjectListing): string =>
       keyOf(
@@ -90,18 +90,18 @@ export class Cluster {
     const unknown = [...this.#events].filter(
       ([key, [first]]) => first && !objects.has(key) && !this.isListed(first.kind, first.namespace),
     );
-    for (const object of objectsFromEvents(unknown.map(([, own]) => own)))
+    for (const object of objectsFromEvents(unknown.map(([, objectEvents]) => objectEvents)))
       objects.set(identityOf(object), object);
     this.#objects = objects;
-    this.#byKind = groupBy(objects.values(), ({ kind }) => kind);
-    this.#podsOf = groupBy(this.pods, this.ownerOf);
+    this.#byKind = Map.groupBy(objects.values(), ({ kind }) => kind);
+    this.#podsOf = Map.groupBy(this.pods, this.ownerOf);
     const named = new Map(
       [...objects.values(), ...this.#podsOf.keys()].map((object) => [identityOf(object), object]),
     );
     this.#namesakes = tally([...named.values()].map(({ kind, metadata }) => `${kind}/${metadata.name}`));
     for (const pod of this.all('Pod'))
       for (const [key, value] of Object.entries(this.labelsOf(pod) ?? {}))
-        append(this.#podsByLabel, keyOf('Pod', pod.metadata.namespace, `${key}=${value}`), pod);
+        this.#podsByLabel.getOrInsert(keyOf('Pod', pod.metadata.namespace, `${key}=${value}`), []).push(pod);
   }
 
   #timeAt(moment: Moment): number | undefined {
@@ -144,7 +144,7 @@ export class Cluster {
   }
 
   readonly #sharingLabel = memoize((kind: string) => {
-    const lists = [...groupBy(this.all(kind), ({ metadata }) => metadata.namespace)];
+    const lists = [...Map.groupBy(this.all(kind), ({ metadata }) => metadata.namespace)];
     const sharing = lists.filter(([, all]) =>
       Object.entries(all[0]?.metadata.labels ?? {}).some(([key, value]) =>
         all.every(({ metadata }) => metadata.labels?.[key] === value),
@@ -192,8 +192,8 @@ export class Cluster {
     form,
     metadata: { name, namespace, ownerReferences, labels },
   }: ApiObject): ApiObject | undefined {
-    const stub = (ownKind: string, own: string): ApiObject =>
-      this.get(ownKind, namespace, own) ?? this.#stub(keyOf(ownKind, namespace, own));
+    const stub = (ownKind: string, stubName: string): ApiObject =>
+      this.get(ownKind, namespace, stubName) ?? this.#stub(keyOf(ownKind, namespace, stubName));
     const service = labels?.[COMPOSE_SERVICE];
     if (kind === 'Container') return service ? stub('Compose service', service) : undefined;
     const [owner] = ownerReferences ?? [];
@@ -276,8 +276,8 @@ function identityOf({ kind, metadata, spec, passages }: ApiObject): string {
 function mergeByUid(key: string, same: ApiObject[]): [string, ApiObject][] {
   const identified = same.filter(({ metadata }) => metadata.uid);
   const newest = maxBy(identified, ({ metadata }) => timeOf(metadata.creationTimestamp) ?? 0)?.metadata.uid;
-  const byUid = groupBy(same, ({ metadata }) => metadata.uid || newest);
-  return [...byUid].map(([uid, own]) => [uid === newest ? key : `${key}/${uid}`, merge(own)]);
+  const byUid = Map.groupBy(same, ({ metadata }) => metadata.uid || newest);
+  return [...byUid].map(([uid, printings]) => [uid === newest ? key : `${key}/${uid}`, merge(printings)]);
 }
 
 /** One object from several printings. Each field comes from the most complete form that has it, and from its latest version. */
@@ -311,8 +311,8 @@ function namespaceFinder({ objects, events }: Snapshot): (file: string) => strin
     ...events.map(({ kind, name, namespace, place }) => ({ kind, name, namespace, file: place.file })),
   ].filter(({ kind }) => isNamespaced(kind));
   const stated = rows.filter(({ namespace }) => namespace !== undefined);
-  const byName = groupBy(stated, ({ name }) => name);
-  const byFile = groupBy(rows, ({ file }) => file);
+  const byName = Map.groupBy(stated, ({ name }) => name);
+  const byFile = Map.groupBy(rows, ({ file }) => file);
   const only = soleItem(stated.map(({ namespace }) => namespace));
   return memoize((file: string) => {
     const votes = tally(

@@ -1,4 +1,4 @@
-import { distinct, groupBy, soleItem } from '#common/collections';
+import { distinct, soleItem } from '#common/collections';
 import type { ApiObject } from '#formats/objects/api-object';
 import { isAddress } from '../address.ts';
 import type { SystemMap } from '../map.ts';
@@ -19,7 +19,7 @@ export function componentOf(service: ApiObject, cluster: Cluster): string {
 function numberedGroups(cluster: Cluster): Map<ApiObject, string> {
   const ownerOf = (pod: ApiObject): string => cluster.nameOf(cluster.ownerOf(pod));
   const single = cluster.pods.filter((pod) => pod.kind === 'Container' || cluster.ownerOf(pod) === pod);
-  const groups = groupBy(single, (pod) => (/\d$/.test(ownerOf(pod)) ? baseName(ownerOf(pod)) : ''));
+  const groups = Map.groupBy(single, (pod) => (/\d$/.test(ownerOf(pod)) ? baseName(ownerOf(pod)) : ''));
   return new Map(
     [...groups]
       .filter(

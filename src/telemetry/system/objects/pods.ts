@@ -1,6 +1,6 @@
 /** What the status of a pod or a workload means. */
 
-import { groupBy, memoize, memoizeWeakly } from '#common/collections';
+import { memoize, memoizeWeakly } from '#common/collections';
 import {
   type ApiObject,
   type Condition,
@@ -76,7 +76,7 @@ export function replicasOf({
 }
 
 const completedJobs = memoizeWeakly((cluster: Cluster) =>
-  groupBy(
+  Map.groupBy(
     cluster.all('Job').filter((job) => conditionOf(job, 'Complete')?.status === 'True'),
     cluster.ownerOf,
   ),
@@ -129,10 +129,10 @@ function firstReadyMs(pod: ApiObject, cluster: Cluster): number | undefined {
 export function firstReadyTimes(cluster: Cluster, map: SystemMap): (node: string) => number | undefined {
   const pods = new Map(cluster.pods.map((pod) => [cluster.nameOf(pod), pod]));
   return memoize((node: string) => {
-    const own = [node, ...(map.get(node)?.kind === 'service' ? map.instancesOf(node) : [])].flatMap(
+    const nodePods = [node, ...(map.get(node)?.kind === 'service' ? map.instancesOf(node) : [])].flatMap(
       (name) => pods.get(name) ?? [],
     );
-    const times = own.map((pod) => firstReadyMs(pod, cluster));
-    return own.length > 0 && times.every((ms) => ms !== undefined) ? Math.max(...times) : undefined;
+    const times = nodePods.map((pod) => firstReadyMs(pod, cluster));
+    return nodePods.length > 0 && times.every((ms) => ms !== undefined) ? Math.max(...times) : undefined;
   });
 }

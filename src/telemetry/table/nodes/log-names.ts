@@ -1,6 +1,6 @@
 /** Chooses between the label in a log's records and the name from its path. */
 
-import { append, groupBy, memoize, soleItem, tally } from '#common/collections';
+import { memoize, soleItem, tally } from '#common/collections';
 import { cleanName } from '#common/safety/clean-text';
 import { isOpaqueId, isPod } from '../../system/names.ts';
 import { areSuccessive, totalActivity } from './activity.ts';
@@ -31,14 +31,14 @@ export function nameLogs(logs: readonly Log[], emptyFiles: readonly string[]): N
     for (const writer of log.writers) {
       const name = nameOf(writer);
       // The name is the one that answers show, so that a filter accepts it.
-      if (name !== undefined) for (const source of writer.sources) append(nodes, cleanName(name), source);
+      if (name !== undefined) for (const source of writer.sources) nodes.getOrInsert(cleanName(name), []).push(source);
     }
   }
   return nodes;
 }
 
 function namesByPath(logs: readonly Log[], emptyFiles: readonly string[]): Map<string, string> {
-  const byPath = groupBy(logs, ({ path }) => path);
+  const byPath = Map.groupBy(logs, ({ path }) => path);
   const written = Array.from(byPath, ([path, parts]) => {
     const only = soleItem(parts.flatMap(({ writers }) => writers));
     return { path, label: only?.label, addresses: stated(only?.sources ?? [], 'address') };
@@ -59,7 +59,7 @@ class LabelIndex {
     for (const { writers } of logs)
       for (const writer of writers) {
         if (writer.label === undefined) continue;
-        append(this.#writers, writer.label, writer);
+        this.#writers.getOrInsert(writer.label, []).push(writer);
         if (writers.length > 1) this.#inMergedLogs.add(writer.label);
       }
   }

@@ -1,6 +1,5 @@
 /** Decides once, for all tools, which node wrote each stream of a table. */
 
-import { append } from '#common/collections';
 import type { SystemMap } from '../../system/map.ts';
 import type { Table } from '../table.ts';
 import { isXmlReport } from '../xml-reports.ts';
@@ -52,20 +51,20 @@ export function nameNodes(table: Table, map: SystemMap, nodeFrom?: NodeFrom): No
   const directory = new Directory(nodes, { pods, machines }, map);
   for (const { host, alias } of findTies(table)) directory.tie(host, alias);
   const byStream: (string | undefined)[] = table.streams.map(() => undefined);
-  for (const [name, own] of nodes) for (const { index } of own) byStream[index] = name;
+  for (const [name, nodeStreams] of nodes) for (const { index } of nodeStreams) byStream[index] = name;
   return { byStream, runs, named: (name) => directory.named(name) };
 }
 
 /** The caller's names replace the inferred ones wherever there is one. */
 function withGivenNames(inferred: Nodes, sources: readonly StreamSource[], nodeFrom: NodeFrom): Nodes {
   const usual = new Map(
-    [...inferred].flatMap(([name, own]) => own.map(({ index }) => [index, name] as const)),
+    [...inferred].flatMap(([name, nodeStreams]) => nodeStreams.map(({ index }) => [index, name] as const)),
   );
   const nodes: Nodes = new Map();
   for (const source of sources) {
     const given = source.stream.given ?? nodeFrom.nameOfFile(source.stream.file);
     const name = given === undefined ? usual.get(source.index) : givenName(given);
-    if (name !== undefined) append(nodes, name, source);
+    if (name !== undefined) nodes.getOrInsert(name, []).push(source);
   }
   return nodes;
 }

@@ -1,6 +1,6 @@
 /** Finds what each stream states about its writer, from a few of its rows. */
 
-import { append, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import { MIB } from '#common/quantity';
 import { UserError } from '#common/user-error';
 import { isWire } from '#formats/logs/parsers/wire';
@@ -28,7 +28,7 @@ export function ownStatements(table: Table): Map<number, StatedIdentity[]> {
   for (const row of rowsToRead(table)) {
     const stream = table.stream[row] ?? 0;
     const statements = statementsIn(lineOf(reader, row).slice(0, LINE_CHARS));
-    for (const statement of statements) append(found, stream, statement);
+    for (const statement of statements) found.getOrInsert(stream, []).push(statement);
   }
   return found;
 }

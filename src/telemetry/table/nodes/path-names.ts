@@ -1,6 +1,6 @@
 /** Names the writer of each log after the part of its path that tells it from the others. */
 
-import { distinct, groupBy, memoize, tally } from '#common/collections';
+import { distinct, memoize, tally } from '#common/collections';
 import { baseName, isOpaqueId } from '../../system/names.ts';
 import { isGeneric, isKindOfLog, isNoFile, stemsOf } from './file-stems.ts';
 
@@ -66,8 +66,8 @@ class FolderLayout {
   readonly #machinesIn: Map<string, number>;
 
   constructor(files: readonly File[]) {
-    this.#byFolder = groupBy(files, ({ folder }) => folder);
-    this.#byStem = groupBy(files, ({ stem }) => stem);
+    this.#byFolder = Map.groupBy(files, ({ folder }) => folder);
+    this.#byStem = Map.groupBy(files, ({ stem }) => stem);
     for (const file of files) {
       const machine = this.#machineOf(file);
       if (machine !== undefined)

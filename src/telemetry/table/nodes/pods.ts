@@ -1,6 +1,5 @@
 /** Joins pods that replace each other, and finds the node that an event about a pod belongs to. */
 
-import { append, groupBy } from '#common/collections';
 import { cleanName } from '#common/safety/clean-text';
 import type { SystemMap } from '../../system/map.ts';
 import { isPod, workloadOf } from '../../system/names.ts';
@@ -13,7 +12,7 @@ import type { Nodes, StreamSource } from './sources.ts';
  */
 export function joinSuccessivePods(nodes: Nodes): Map<string, string> {
   const joined = new Map<string, string>();
-  for (const [workload, pods] of groupBy([...nodes.keys()].filter(isPod), workloadOf)) {
+  for (const [workload, pods] of Map.groupBy([...nodes.keys()].filter(isPod), workloadOf)) {
     const sources = pods.map((pod) => nodes.get(pod) ?? []);
     if (pods.length < 2 || nodes.has(workload) || !areSuccessive(sources.map(totalActivity))) continue;
     nodes.set(workload, sources.flat());
@@ -42,10 +41,7 @@ export function addEvents(nodes: Nodes, events: readonly StreamSource[], map: Sy
       map.serviceOf(label),
       workloadOf(label),
     ];
-    append(
-      nodes,
-      candidates.find((name) => name !== undefined && logged.has(name)) ?? cleanName(label),
-      source,
+    nodes.getOrInsert(candidates.find((name) => name !== undefined && logged.has(name)) ?? cleanName(label), []).push(source,
     );
   }
 }

@@ -1,7 +1,7 @@
 /** Which files are one run, and whether the two sides consist of runs at all. */
 
 import { posix } from 'node:path';
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 
 /** The files of a side. */
 export interface SideFiles {
@@ -49,7 +49,7 @@ function commonFolderOf([first = '', ...others]: readonly string[]): string {
 
 /** Whether a side has several runs in folders. Folders that both sides have are nodes, unless they are named as runs. */
 export function hasRunFolders(side: SideFiles, other: SideFiles): boolean {
-  const runs = groupBy(side.files, folderOfRun(side));
+  const runs = Map.groupBy(side.files, folderOfRun(side));
   runs.delete(undefined);
   const names = [...runs.keys()].map((folder = '') => posix.basename(folder));
   const ofOther = new Set(other.files.flatMap((file) => file.split('/').slice(0, -1)));

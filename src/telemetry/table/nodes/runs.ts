@@ -1,7 +1,7 @@
 /** Finds the files of one input that may be separate runs of a system, such as the suites of a CI job. */
 
 import { posix } from 'node:path';
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { isPod } from '../../system/names.ts';
 import { areSuccessive, totalActivity } from './activity.ts';
 import { stemOf } from './file-stems.ts';
@@ -31,20 +31,20 @@ export function findRuns(sources: readonly StreamSource[]): Runs {
       const run = runOf(logOf(source));
       if (run !== undefined) byStream.set(source.index, run);
     }
-    return { byStream, areFolders, areNamed: [...byStream.values()].every(isNamedAsRun) };
+    return { byStream, areFolders, areNamed: byStream.values().every(isNamedAsRun) };
   };
   if (hasRunFolders(side, NO_SIDE)) {
     const runs = runsBy(folderOfRun(side), true);
-    const folders = groupBy(sources, ({ index }) => runs.byStream.get(index));
+    const folders = Map.groupBy(sources, ({ index }) => runs.byStream.get(index));
     folders.delete(undefined);
-    const hasPods = [...folders.keys()].some((folder = '') => posix.basename(folder).split('_').some(isPod));
+    const hasPods = folders.keys().some((folder = '') => posix.basename(folder).split('_').some(isPod));
     if (runs.areNamed || (!hasPods && areSuccessive([...folders.values()].map(totalActivity)))) return runs;
   }
   if (hasRunFiles(side, NO_SIDE) && side.files.every(isNamedAsRun)) return runsBy((log) => log, false);
   // Each log with several writers may be the output of a whole system.
-  const byLog = groupBy(sources, logOf);
-  const isMerged = (own: StreamSource[] = []): boolean =>
-    new Set(own.flatMap(({ label, stream }) => stream.given ?? label ?? [])).size > 1;
+  const byLog = Map.groupBy(sources, logOf);
+  const isMerged = (group: StreamSource[] = []): boolean =>
+    new Set(group.flatMap(({ label, stream }) => stream.given ?? label ?? [])).size > 1;
   const merged = new Set(side.files.filter((log) => isMerged(byLog.get(log))));
   return runsBy((log) => (merged.has(log) ? log : undefined), false);
 }

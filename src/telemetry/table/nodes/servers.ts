@@ -2,7 +2,7 @@
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { parseRegexEntry } from '#catalog/patterns/regex-entry';
-import { append, groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import type { Nodes, StreamSource } from './sources.ts';
 
 /**
@@ -14,16 +14,16 @@ export function splitServers(nodes: Nodes): Map<string, string> {
   const machines = new Map<string, string>();
   const serverOf = memoize(serverNamed);
   for (const [machine, sources] of [...nodes]) {
-    const programs = groupBy(sources, (source) => programOf(source, machine));
+    const programs = Map.groupBy(sources, (source) => programOf(source, machine));
     if (programs.size < 2) continue;
     const servers = new Set([...programs.keys()].flatMap((program) => serverOf(program) ?? []));
     if (servers.size < 2) continue;
     nodes.delete(machine);
-    for (const [program, own] of programs) {
+    for (const [program, programStreams] of programs) {
       const server = serverOf(program);
       const name = server === undefined ? machine : `${server}@${machine}`;
       if (server !== undefined) machines.set(name, machine);
-      for (const source of own) append(nodes, name, source);
+      for (const source of programStreams) nodes.getOrInsert(name, []).push(source);
     }
   }
   return machines;

@@ -1,7 +1,6 @@
 /** Describes each stream of a table by the log that it is in and the label that its records have. */
 
 import { posix } from 'node:path';
-import { groupBy } from '#common/collections';
 import { readRotation } from '#formats/files/rotation';
 import { hostInName } from '#formats/logs/parsers/json/instance';
 import { addressInHostName } from '../../system/address.ts';
@@ -83,7 +82,7 @@ function labeler(streams: readonly Stream[]): (stream: Stream) => string | undef
   const qualified = streams.filter((stream) => hostInName(stream) !== undefined);
   const services = new Set(qualified.map(({ resource }) => resource?.service));
   const hosts = new Map<string | undefined, string>();
-  for (const [host = '', all] of groupBy(qualified, hostInName)) {
+  for (const [host = '', all] of Map.groupBy(qualified, hostInName)) {
     const isGenerated = isOpaqueId(host) || addressInHostName(host) !== undefined;
     const isAlone = all.every(({ node }) => node === all[0]?.node);
     if (isAlone && !(isGenerated && services.size > 1)) hosts.set(all[0]?.node, host);

@@ -1,6 +1,5 @@
 /** Decides which labels in a log name its writers. A field such as `host` or `node` may also name a peer. */
 
-import { groupBy } from '#common/collections';
 import { isOpaqueId } from '../../system/names.ts';
 import { type Activity, areSuccessive, totalActivity } from './activity.ts';
 import { stemOf } from './file-stems.ts';
@@ -30,21 +29,21 @@ const MIN_SHARE_AMONG_UNLABELED = 0.05;
 const REPLICA = /[a-z][-_]\d{1,3}$/;
 
 export function logsOf(sources: readonly StreamSource[]): Log[] {
-  const logs = [...groupBy(sources, ({ path, part }) => `${part} ${path}`).values()];
+  const logs = [...Map.groupBy(sources, ({ path, part }) => `${part} ${path}`).values()];
   const stems = new Set(logs.map(([first]) => stemOf(first?.path ?? '').toLowerCase()));
-  return logs.map((own) => {
-    const { path = '', part } = own[0] ?? {};
+  return logs.map((logStreams) => {
+    const { path = '', part } = logStreams[0] ?? {};
     const stem = stemOf(path).toLowerCase();
     const hasOtherLog = (label: string): boolean =>
       label.toLowerCase() !== stem && stems.has(label.toLowerCase());
-    return { path, part, writers: writersOf(own, hasOtherLog) };
+    return { path, part, writers: writersOf(logStreams, hasOtherLog) };
   });
 }
 
 function writersOf(sources: readonly StreamSource[], hasOtherLog: (label: string) => boolean): LogWriter[] {
   const all = Array.from(
-    groupBy(sources, ({ label }) => label),
-    ([label, own]) => writer(label, own),
+    Map.groupBy(sources, ({ label }) => label),
+    ([label, labelStreams]) => writer(label, labelStreams),
   );
   if (all.length === 1) return all;
   const named = namedWriters(all, hasOtherLog);

@@ -129,19 +129,19 @@ export class FormReader {
   /** A reader with the same plan for another form with the same members. Undefined if the plan does not hold there. */
   adaptedTo(row: number): FormReader | undefined {
     const { access } = this.#shared;
-    const own = this.#plan;
-    if (own === undefined || this.layout !== undefined) return undefined;
+    const knownPlan = this.#plan;
+    if (knownPlan === undefined || this.layout !== undefined) return undefined;
     const { slots } = access.loaded.table.formOf(row);
     const move = (position: number): number => {
-      const name = own.slots[position]?.member;
+      const name = knownPlan.slots[position]?.member;
       return name === undefined ? -1 : slots.findIndex(({ member }) => member === name);
     };
     const plan: Plan = {
       slots,
-      known: own.known,
-      positions: own.positions.map(move),
-      untargeted: own.untargeted.map(move),
-      duration: own.duration && { ...own.duration, position: move(own.duration.position) },
+      known: knownPlan.known,
+      positions: knownPlan.positions.map(move),
+      untargeted: knownPlan.untargeted.map(move),
+      duration: knownPlan.duration && { ...knownPlan.duration, position: move(knownPlan.duration.position) },
     };
     if ([...plan.positions, ...plan.untargeted, plan.duration?.position].includes(-1)) return undefined;
     // The unit of `"12ms"` is part of the form.

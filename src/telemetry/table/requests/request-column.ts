@@ -1,6 +1,6 @@
 /** The request that each row of a table logs: its route, its status, its duration, and who logged it. */
 
-import { distinct, groupBy, memoize, memoizeWeakly, soleItem } from '#common/collections';
+import { distinct, memoize, memoizeWeakly, soleItem } from '#common/collections';
 import { Routes } from '#formats/logs/requests/routes';
 import type { Request } from '../../requests/request.ts';
 import { baseName, serviceCalled } from '../../system/names.ts';
@@ -68,8 +68,7 @@ async function readColumn(access: TableAccess): Promise<RequestColumn> {
     const source = `${table.fileOf(row).firstRow} ${layouts.get(layout)}`;
     const node = exchange.caller ?? nodes.byStream[table.stream[row] ?? 0];
     const key = `${source}\n${node}\n${Object.values(exchange).join('\n')}`;
-    const id = idsByText.get(key) ?? logged.push({ ...exchange, node, source });
-    idsByText.set(key, id);
+    const id = idsByText.getOrInsertComputed(key, () => logged.push({ ...exchange, node, source }));
     return id;
   };
   const visited = await access.forEach({ first: 0, end: table.rows }, (row) => {
@@ -104,7 +103,7 @@ function withRoutes(loaded: LoadedTable, all: readonly Logged[]): RequestKind[] 
   const serviceOf = memoize((node: string | undefined) =>
     node === undefined ? '' : serviceOfNode(loaded, node),
   );
-  for (const [service, ofService] of groupBy(all, ({ node }) => serviceOf(node))) {
+  for (const [service, ofService] of Map.groupBy(all, ({ node }) => serviceOf(node))) {
     const writer = soleItem(distinct(ofService.map(({ node }) => node))) ?? service;
     // A sidecar names the service beside it.
     const calledBy = (logged: Logged): string | undefined => {
@@ -112,12 +111,12 @@ function withRoutes(loaded: LoadedTable, all: readonly Logged[]): RequestKind[] 
       const called = serviceCalled(logged.service);
       return called === service ? undefined : called;
     };
-    for (const [called, own] of groupBy(ofService, calledBy)) {
-      const routes = own.some(({ isTargetUnread }) => isTargetUnread) ? undefined : new Routes();
+    for (const [called, calledRows] of Map.groupBy(ofService, calledBy)) {
+      const routes = calledRows.some(({ isTargetUnread }) => isTargetUnread) ? undefined : new Routes();
       // A rejected request creates no route, but belongs to one that any other request has.
-      for (const logged of own) if (!isCommand(logged)) routes?.routeOf(logged);
-      const complete = targetCompleter(own);
-      for (const logged of own) {
+      for (const logged of calledRows) if (!isCommand(logged)) routes?.routeOf(logged);
+      const complete = targetCompleter(calledRows);
+      for (const logged of calledRows) {
         const target = complete(logged.target);
         const route = (isCommand(logged) ? target : routes?.routeOf({ ...logged, target })) ?? '';
         kinds.set(logged, { ...logged, writer, called, route, outcome: logged.outcome ?? outcomeOf(logged) });
@@ -135,7 +134,7 @@ function isCommand({ caller, target = '' }: Logged): boolean {
 /** A gRPC call that is logged without its service (`POST //Get`) belongs to the only service that has its method. */
 function targetCompleter(all: readonly Logged[]): (target: string | undefined) => string | undefined {
   const targets = distinct(all.flatMap(({ target }) => target ?? []));
-  const byMethod = groupBy(targets, (target) => target.replace(/^POST \/[^/]{1,300}\//, 'POST //'));
+  const byMethod = Map.groupBy(targets, (target) => target.replace(/^POST \/[^/]{1,300}\//, 'POST //'));
   return (target) =>
     (target && soleItem((byMethod.get(target) ?? []).filter((other) => other !== target))) ?? target;
 }

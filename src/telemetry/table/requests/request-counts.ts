@@ -15,7 +15,7 @@ export class RequestCounts {
     for (const id of kindIds) rows[id] = (rows[id] ?? 0) + 1;
     for (const [i, { writer, called, route, outcome }] of kinds.entries()) {
       const key = keyOf(serviceOfNode(loaded, writer), called, route);
-      for (const own of [key, `${key}\n${outcome}`]) increment(this.#counts, own, rows[i + 1] ?? 0);
+      for (const countKey of [key, `${key}\n${outcome}`]) increment(this.#counts, countKey, rows[i + 1] ?? 0);
     }
   }
 

@@ -1,6 +1,6 @@
 /** Says which nodes the addresses and member ids in a quote stand for. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { addressesIn, joinHostPort } from '#telemetry/system/address';
 import { OPAQUE_IDS } from '#telemetry/system/names';
 import type { Run } from '../../run/run.ts';
@@ -24,9 +24,9 @@ export function explainAliases(run: Run, quote: string, row: number): string {
     return isNews ? { alias, name } : [];
   });
   const clauses = Array.from(
-    groupBy(known.slice(0, MAX_ALIASES), ({ name }) => name),
-    ([name, own]) =>
-      `${own.map(({ alias }) => alias).join(' and ')} ${own.length > 1 ? 'are' : 'is'} ${name}`,
+    Map.groupBy(known.slice(0, MAX_ALIASES), ({ name }) => name),
+    ([name, known]) =>
+      `${known.map(({ alias }) => alias).join(' and ')} ${known.length > 1 ? 'are' : 'is'} ${name}`,
   );
   return clauses.length === 0 ? '' : ` (${clauses.join(', ')})`;
 }

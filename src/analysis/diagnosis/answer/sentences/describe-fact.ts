@@ -60,7 +60,7 @@ export const TOPICS: readonly Topic[] = Object.keys(TYPES).filter((name): name i
 
 /** Undefined for what has no row of its own. */
 export function topicOf({ type }: Fault['fact']): Topic | undefined {
-  return TOPICS.find((topic) => TYPES[topic].some((own) => own === type));
+  return TOPICS.find((topic) => TYPES[topic].some((member) => member === type));
 }
 
 /** Like `topicOf`, but all comparisons of peers stand together, whatever their source. */

@@ -18,30 +18,30 @@ const TENURES_SHOWN = 6;
 
 export function describeDowntime(run: Run, { downtime, nodes }: FactOf<'downtime'>): Wording {
   const { loss } = downtime;
-  const own = (maxChars?: number): string =>
+  const describeLine = (maxChars?: number): string =>
     `${nameAll(nodes)} ${whatHappened(run, downtime, quoted(run, downtime.row, maxChars))}`;
   const reported = loss ? `; ${whoReported(run, loss, loss.peer === nodes[0] ? 'it' : loss.peer)}` : '';
-  if (downtime.type !== 'silence') return { sentence: own(SHORT_QUOTE_CHARS) + reported, row: own() };
+  if (downtime.type !== 'silence') return { sentence: describeLine(SHORT_QUOTE_CHARS) + reported, row: describeLine() };
   const { usualMs, isAlone } = downtime.silence;
   const details = [
     isAlone && 'others went on',
     run.omitted.records === 0 && `gaps just before: up to ${duration(usualMs)}`,
     `last line: ${quoted(run, downtime.row)}`,
   ];
-  return { sentence: own() + reported, row: [own(), ...details].filter(Boolean).join('; ') };
+  return { sentence: describeLine() + reported, row: [describeLine(), ...details].filter(Boolean).join('; ') };
 }
 
 function whatHappened({ clock, table }: Run, downtime: Downtime, quote: string): string {
   const { period } = downtime;
-  const startOf = ({ start, period: own }: Lifetime): number =>
-    start ? table.timeOf(start.row) : own.startMs;
+  const startOf = ({ start, period: lived }: Lifetime): number =>
+    start ? table.timeOf(start.row) : lived.startMs;
   switch (downtime.type) {
     case 'end': {
-      const { end, next, period: own } = downtime.lifetime;
+      const { end, next, period: lived } = downtime.lifetime;
       const again = next && clock.at(startOf(next));
       if (end === undefined)
-        return `logged a new start at ${again} with no shutdown before it (previous record: ${clock.at(own.endMs)})`;
-      const last = clock.at(own.endMs) === clock.at(end.timeMs) ? 'that' : clock.at(own.endMs);
+        return `logged a new start at ${again} with no shutdown before it (previous record: ${clock.at(lived.endMs)})`;
+      const last = clock.at(lived.endMs) === clock.at(end.timeMs) ? 'that' : clock.at(lived.endMs);
       const sequel = again ? `a new start at ${again}` : `nothing after ${last}`;
       return `logged ${end.how === 'stop' ? 'a shutdown' : quote} at ${clock.at(end.timeMs)}${end.how === 'stop' ? ` (${quote})` : ''} and ${sequel}`;
     }

@@ -30,7 +30,7 @@ export function describeFailedSpans(run: Run, fact: FailedSpansFact): Wording {
   const names = listAndCount(nodes, NAMES_SHOWN, named);
   const isCounted = nodes.length > NAMES_SHOWN || (nodes.length > 1 && names.length > NAME_CHARS);
   const who = isCounted ? `${nodes.length} nodes${service ? ` of ${named(service)}` : ''}` : names;
-  const peers = largestFirst(spans, peerOf).flatMap(([peer, own]) => (peer ? { peer, own } : []));
+  const peers = largestFirst(spans, peerOf).flatMap(([peer, peerSpans]) => (peer ? { peer, peerSpans } : []));
   const isToOne = peers.length === 1 && callee !== undefined && peers[0]?.own.length === spans.length;
   const what =
     named(operation.name) + (isToOne && !operation.name.includes(callee) ? ` to ${named(callee)}` : '');
@@ -54,7 +54,7 @@ export function describeFailedSpans(run: Run, fact: FailedSpansFact): Wording {
   ];
   const ofPeers =
     (peers.length > 1 || (callee !== undefined && !isToOne)) &&
-    `peers: ${listAndCount(peers, NAMES_SHOWN, ({ peer, own }) => `${named(peer)} ${count(countOf(own))}x`)}`;
+    `peers: ${listAndCount(peers, NAMES_SHOWN, ({ peer, peerSpans }) => `${named(peer)} ${count(countOf(peerSpans))}x`)}`;
   const above = passedTo.length > 0 && `passed up to ${listAndCount(passedTo, NAMES_SHOWN, named)}`;
   const often = countOf(spans) > 1 ? ` ${about}${counted(countOf(spans), 'time')}` : '';
   const isVaried = spans.some((span) => span.message !== example.message);

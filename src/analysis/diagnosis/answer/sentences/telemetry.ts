@@ -1,6 +1,6 @@
 /** Words the facts about metrics, agents and the processes of a recording. */
 
-import { groupBy, soleItem, tally } from '#common/collections';
+import { soleItem, tally } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
@@ -73,7 +73,7 @@ export function describeProcesses(
   services: readonly ProcessState[],
   clock: Clock,
 ): string {
-  const alike = groupBy(services, (service) => describeServices([service], clock, ''));
+  const alike = Map.groupBy(services, (service) => describeServices([service], clock, ''));
   const ofServices = Array.from(alike.values(), (same) => describeServices(same, clock));
   return [describeCommands(commands, clock), ...ofServices].filter(Boolean).join('; ');
 }

@@ -1,6 +1,5 @@
 /** Words what the checks of work found: counts, a time, and one real example. */
 
-import { groupBy } from '#common/collections';
 import { duration } from '#common/format-numbers';
 import type { Period } from '#common/interval';
 import { counted, countedOf, plural } from '#common/plural';
@@ -131,7 +130,7 @@ function describeDivergence(lines: Lines, anomaly: Divergence, period: Period, c
   const label = quoteLine(field.label, NAME_CHARS);
   if (versions !== undefined) {
     const share = countedOf(versions.differing, versions.compared, 'shared version');
-    const sides = [...groupBy(reports, textOf)].sort(([, a], [, b]) => a.length - b.length);
+    const sides = [...Map.groupBy(reports, textOf)].sort(([, a], [, b]) => a.length - b.length);
     const values = listAndCount(sides, NAMES_SHOWN, ([text, rows]) => `${text}${on(run, rows)}`);
     return [
       `${namesOf(run, reports)} disagreed on the ${label} of ${share}, ${clock.during(period)}`,

@@ -1,6 +1,6 @@
 /** Nodes whose clocks seem to be off, because they log the same events as others by a constant time earlier or later. */
 
-import { append, groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { lengthOf } from '#common/interval';
 import { median } from '#common/statistics/quantile';
 import { timedRows } from '#common/time-order';
@@ -39,19 +39,19 @@ export function findClockOffsets(run: Run, { phaseOf }: Phases): ClockOffset[] {
     const times = rows.map((row) => table.timeOf(row));
     const usualMs = rows.length > 2 ? median(times) : Math.min(...times);
     for (const row of rows)
-      append(lags, run.nodeOf(row).name ?? '', { row, lagMs: table.timeOf(row) - usualMs });
+      lags.getOrInsert(run.nodeOf(row).name ?? '', []).push({ row, lagMs: table.timeOf(row) - usualMs });
   }
-  const offsets = [...lags].flatMap(([node, own]): ClockOffset | [] => {
+  const offsets = [...lags].flatMap(([node, nodeLags]): ClockOffset | [] => {
     const like = ({ lagMs }: Lag): Lag[] =>
-      own.filter((other) => Math.abs(other.lagMs - lagMs) <= TOLERANCE_MS);
-    const [first, ...others] = maxBy(own.map(like), ({ length }) => length) ?? [];
+      nodeLags.filter((other) => Math.abs(other.lagMs - lagMs) <= TOLERANCE_MS);
+    const [first, ...others] = maxBy(nodeLags.map(like), ({ length }) => length) ?? [];
     if (first === undefined || Math.abs(first.lagMs) < MIN_OFFSET_MS) return [];
     // Two runs of one job also log the same events, one after the other.
     const { period } = run.nodeOf(first.row);
     if (period === undefined || 2 * Math.abs(first.lagMs) > lengthOf(period)) return [];
     const agreeing = [first, ...others];
     const moments = new Set(agreeing.map(({ row }) => Math.floor(table.timeOf(row) / MOMENT_MS)));
-    if (moments.size < MIN_MOMENTS || 2 * agreeing.length <= own.length) return [];
+    if (moments.size < MIN_MOMENTS || 2 * agreeing.length <= nodeLags.length) return [];
     return {
       type: 'clock-offset',
       lagMs: first.lagMs,
@@ -75,13 +75,13 @@ function sharedEvents(run: Run, isCounted: (row: number) => boolean): number[][]
   const rows: number[] = [];
   for (const kind of kinds)
     if (rows.length + kind.rows.length <= MAX_RECORDS) rows.push(...timedRows(run.table, kind.rows));
-  const byText = groupBy(
+  const byText = Map.groupBy(
     rows.sort((a, b) => a - b),
     (row) => recordBody(run.access.reader.event(row)),
   );
-  return [...byText].flatMap(([text, own]) => {
-    const nodes = new Set(own.map((row) => run.nodeOf(row).name));
-    const isShared = own.length > 1 && nodes.size === own.length && !nodes.has(undefined);
-    return isShared && /\d/.test(text) && own.every(isCounted) ? [own] : [];
+  return [...byText].flatMap(([text, textRows]) => {
+    const nodes = new Set(textRows.map((row) => run.nodeOf(row).name));
+    const isShared = textRows.length > 1 && nodes.size === textRows.length && !nodes.has(undefined);
+    return isShared && /\d/.test(text) && textRows.every(isCounted) ? [textRows] : [];
   });
 }

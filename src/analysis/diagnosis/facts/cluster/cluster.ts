@@ -1,6 +1,6 @@
 /** The facts about a cluster: what happened to its nodes, who led, and who lost whom. */
 
-import { distinct, groupBy, maxBy } from '#common/collections';
+import { distinct, maxBy } from '#common/collections';
 import type { Period } from '#common/interval';
 import { counted } from '#common/plural';
 import type { FactBase, Observations, Phase } from '../../run/observations.ts';
@@ -63,9 +63,9 @@ const TOO_MANY =
 export async function observeCluster(run: Run): Promise<ClusterFacts> {
   const peers = new PeerFinder(run);
   const runs: { own: Run; lifetimes: Lifetime[]; phases: Phases }[] = [];
-  for (const own of separateRuns(run)) {
-    const lifetimes = await findLifetimes(own, peers);
-    runs.push({ own, lifetimes, phases: findPhases(own, lifetimes) });
+  for (const separateRun of separateRuns(run)) {
+    const lifetimes = await findLifetimes(separateRun, peers);
+    runs.push({ separateRun, lifetimes, phases: findPhases(separateRun, lifetimes) });
   }
   const lifetimes = runs.flatMap((part) => part.lifetimes);
   const phases = joinPhases(run, runs);
@@ -103,13 +103,13 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
 }
 
 function downtimeFacts(run: Run, downtimes: readonly Downtime[]): ClusterFact[] {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     downtimes.toSorted((a, b) => a.period.startMs - b.period.startMs),
     (downtime) =>
       downtime.type === 'silence' && !downtime.loss ? run.clock.span(downtime.period) : downtime,
   );
   return [...groups.values()].flatMap((same) => {
-    const downtime = maxBy(same, (own) => (own.type === 'silence' ? own.silence.usualMs : 0));
+    const downtime = maxBy(same, (candidate) => (candidate.type === 'silence' ? candidate.silence.usualMs : 0));
     if (downtime === undefined) return [];
     const nodes = same.flatMap(({ node }) => node.name ?? []);
     return { type: 'downtime', downtime, place: run.placeOf(downtime.row), period: downtime.period, nodes };

@@ -1,6 +1,6 @@
 /** Finds the times in which a node was down or silent, and that nobody planned. */
 
-import { groupBy, tally } from '#common/collections';
+import { tally } from '#common/collections';
 import { lengthOf, overlap, type Period, unionOf } from '#common/interval';
 import { rowsWithin } from '#common/time-order';
 import { injectionsOf } from '../../run/injections.ts';
@@ -44,7 +44,7 @@ export function findDowntimes(
   losses: readonly Loss[],
   phases: Phases,
 ): Downtime[] {
-  const lossesOf = groupBy(losses, ({ peer }): string | undefined => peer);
+  const lossesOf = Map.groupBy(losses, ({ peer }): string | undefined => peer);
   const names = new Set(run.nodes.map(({ name }) => name));
   const unknown = losses.filter(({ peer }) => !names.has(peer));
   const serviceOf = ({ name = '' }: NodeLog): string => run.loaded.inputs.map.serviceOf(name);
@@ -58,12 +58,12 @@ export function findDowntimes(
   const { explains, wasKilled } = injectionsOf(run);
   const isKilled = ({ node, period, next }: Lifetime): boolean =>
     next !== undefined && wasKilled(node.name, { startMs: period.endMs, endMs: next.period.startMs });
-  return [...groupBy(lifetimes, ({ node }) => node)].flatMap(([node, own]) => {
+  return [...Map.groupBy(lifetimes, ({ node }) => node)].flatMap(([node, nodeLifetimes]) => {
     const lost = lossesOf.get(node.name) ?? [];
     const comeAndGo = (earlyEnds.get(serviceOf(node)) ?? 0) > MAX_EARLY_ENDS;
     const lossIn = (period: Period): Loss | undefined =>
       lost.find((loss) => overlap(loss.period, period, SLACK_MS));
-    const silences = own
+    const silences = nodeLifetimes
       .flatMap((lifetime) => findSilences(run, lifetime, phases))
       .filter((silence) => lossIn(silence.period) || !(silence.isFinal && comeAndGo))
       .filter(({ period, usualMs }) => !explains(period, usualMs))
@@ -80,12 +80,12 @@ export function findDowntimes(
       });
     const missedIn: MissedIn = (period, hasReturned) =>
       lossIn(period) ?? lostAddress(period, hasReturned, unknown);
-    const restarted = own.filter(
+    const restarted = nodeLifetimes.filter(
       (lifetime) => lifetime.next && !phases.planned.has(lifetime) && !isKilled(lifetime),
     );
     const loop = restarted.length >= MIN_LOOP ? loopOf(restarted, missedIn) : exitsOf(run, node, lost);
     if (loop !== undefined) return [loop, ...silences];
-    const ends = own
+    const ends = nodeLifetimes
       .filter((lifetime) => !lifetime.next || restarted.includes(lifetime))
       .flatMap((lifetime) => endOf(run, lifetime, missedIn, goesOn) ?? []);
     return [...ends, ...silences];

@@ -1,6 +1,6 @@
 /** Joins the complaints about connections into losses: who was lost by whom, when, and whether it came back. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import { lengthOf, overlap, type Period, spanOf } from '#common/interval';
 import { countBefore, mergeRows, periodOf, type Rows, rowsWithin } from '#common/time-order';
 import type { NodeLog, Run } from '../../run/run.ts';
@@ -72,22 +72,22 @@ export function findLosses(
   lifetimes: readonly Lifetime[],
   phases: Phases,
 ): Loss[] {
-  const byName = groupBy(lifetimes, ({ node }) => node.name);
+  const byName = Map.groupBy(lifetimes, ({ node }) => node.name);
   const lifetimesOf = (reports: readonly LossReport[]): Lifetime[] =>
     byName.get(reports[0]?.link.to ?? '') ?? [];
   const reports = links.flatMap((link) =>
     reportsOf(run, link, firstUpMs(run, byName.get(link.to)?.[0]), phases),
   );
-  const byWriter = groupBy(reports, ({ link }) => link.from.name);
-  const groups = [...groupBy(reports, ({ link }) => link.to).values()].flatMap((own) =>
-    concurrent(run, own, lifetimesOf(own)[0]?.node),
+  const byWriter = Map.groupBy(reports, ({ link }) => link.from.name);
+  const groups = [...Map.groupBy(reports, ({ link }) => link.to).values()].flatMap((peerReports) =>
+    concurrent(run, peerReports, lifetimesOf(peerReports)[0]?.node),
   );
   // A server that has no log, and that is named once or twice, is as likely a client that went away.
-  const isNotable = (own: readonly LossReport[]): boolean =>
-    lifetimesOf(own).length > 0 || own.length > 1 || (own[0]?.rows.length ?? 0) >= MIN_COMPLAINTS;
+  const isNotable = (group: readonly LossReport[]): boolean =>
+    lifetimesOf(group).length > 0 || group.length > 1 || (group[0]?.rows.length ?? 0) >= MIN_COMPLAINTS;
   const losses = groups
     .filter(isNotable)
-    .flatMap((own) => lossOf(run, own, byWriter.get(own[0]?.link.to) ?? [], lifetimesOf(own)) ?? [])
+    .flatMap((group) => lossOf(run, group, byWriter.get(group[0]?.link.to) ?? [], lifetimesOf(group)) ?? [])
     .sort((a, b) => reportersOf(b).length - reportersOf(a).length || lengthOf(b.period) - lengthOf(a.period));
   // A node that is cut off loses all others. That is told as part of its own loss. A loss that is more than that is kept
   // whole, so that it names all who report it.
@@ -175,7 +175,7 @@ function concurrent(run: Run, reports: readonly LossReport[], peer: NodeLog | un
 function lossOf(
   run: Run,
   reports: readonly LossReport[],
-  own: readonly LossReport[],
+  peerLines: readonly LossReport[],
   lifetimes: readonly Lifetime[],
 ): Loss | undefined {
   const rows = mergeRows(
@@ -187,7 +187,7 @@ function lossOf(
   const samples = new Map<number | undefined, number>();
   for (const row of rows) samples.set(run.table.form[row], row);
   const problems = distinct([...samples.values()].flatMap((row) => problemOf(run, row) ?? []));
-  const isDeclared = [...samples.values()].some((row) => hasSignal(run, row, DECLARATIONS));
+  const isDeclared = samples.values().some((row) => hasSignal(run, row, DECLARATIONS));
   const latestMs = reports.reduce((ms, report) => Math.max(ms, report.returnMs ?? Infinity), -Infinity);
   const returnMs = Number.isFinite(latestMs) ? latestMs : undefined;
   const lastedMs = isDeclared ? (returnMs ?? run.period?.endMs ?? 0) - period.startMs : lengthOf(period);
@@ -195,7 +195,7 @@ function lossOf(
   if (lastedMs < MIN_LOSS_MS || (!isDeclared && isSlight)) return undefined;
   const reporters = new Set(reportersOf({ reports }));
   const whole = spanOf([period, { startMs: period.startMs, endMs: returnMs ?? period.endMs }]);
-  const answers = own.filter(
+  const answers = peerLines.filter(
     (report) => reporters.has(report.link.to) && overlap(report.period, whole, NOTICE_MS),
   );
   const times = reports.reduce((most, report) => Math.max(most, report.times), 1);

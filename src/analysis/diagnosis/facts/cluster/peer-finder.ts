@@ -1,7 +1,7 @@
 /** Finds the other node that a record is about. */
 
 import type { SignalMatch } from '#catalog/signals/signal';
-import { append, distinct, memoize, soleItem } from '#common/collections';
+import { distinct, memoize, soleItem } from '#common/collections';
 import { once } from '#common/once';
 import { quoteLine } from '#common/safety/quote-line';
 import { allMatches } from '#common/text-search';
@@ -47,7 +47,7 @@ export class PeerFinder {
     // A machine may run several servers, of which only one logs the address.
     const isOthersPort = (node: string, port: string): boolean => {
       const services = listeners().get(port) ?? [];
-      const isKnown = [...listeners().values()].some((own) => own.includes(inputs.map.serviceOf(node)));
+      const isKnown = [...listeners().values()].some((services) => services.includes(inputs.map.serviceOf(node)));
       return isKnown && services.length > 0 && !services.includes(inputs.map.serviceOf(node));
     };
     this.#nodesNamed = memoize((spelling) => {
@@ -128,7 +128,7 @@ function listenersOf({ table, loaded }: Run): Map<string, string[]> {
   for (const [stream, statements] of ownStatements(table))
     for (const { kind, value } of statements)
       if (kind === 'port')
-        append(listeners, value, loaded.inputs.map.serviceOf(loaded.nodes.byStream[stream] ?? ''));
+        listeners.getOrInsert(value, []).push(loaded.inputs.map.serviceOf(loaded.nodes.byStream[stream] ?? ''));
   return listeners;
 }
 

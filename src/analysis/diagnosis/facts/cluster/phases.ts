@@ -1,7 +1,7 @@
 /** Finds the times in which complaints are to be expected: start-up, teardown and planned restarts. */
 
 import type { Signal } from '#catalog/patterns/names';
-import { append, groupBy, soleItem } from '#common/collections';
+import { soleItem } from '#common/collections';
 import { contains, lengthOf, type Period, unionOf } from '#common/interval';
 import { once } from '#common/once';
 import { countBefore, rowsWithin, timedRows } from '#common/time-order';
@@ -48,11 +48,11 @@ const MAX_TRANSFER_LINES = 50;
 const FORMING: readonly Signal[] = [...LOSS_SIGNALS, 'leader-lost', 'election-started', 'quorum-lost'];
 
 export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
-  const byNode = [...groupBy(lifetimes, ({ node }) => node).values()];
+  const byNode = [...Map.groupBy(lifetimes, ({ node }) => node).values()];
   const setUps = new Set(
     byNode.flatMap(([lifetime]) => (lifetime && isSetUp(run, lifetime) ? lifetime : [])),
   );
-  const serving = byNode.map((own) => own.filter((lifetime) => !setUps.has(lifetime)));
+  const serving = byNode.map((nodeLifetimes) => nodeLifetimes.filter((lifetime) => !setUps.has(lifetime)));
   const startUp = startUpOf(run, serving);
   const restarts = plannedRestarts(run, serving);
   const around = restarts.flatMap(aroundRestart);
@@ -80,7 +80,7 @@ export function joinPhases({ table }: Run, runs: readonly { own: Run; phases: Ph
   const only = soleItem(runs);
   if (only !== undefined) return only.phases;
   const byStream = new Map(
-    runs.flatMap(({ own, phases }) => [...(own.streams ?? [])].map((stream) => [stream, phases] as const)),
+    runs.flatMap(({ separateRun, phases }) => [...(separateRun.streams ?? [])].map((stream) => [stream, phases] as const)),
   );
   return {
     phaseOf: (row) => byStream.get(table.stream[row] ?? 0)?.phaseOf(row),
@@ -92,9 +92,9 @@ export function joinPhases({ table }: Run, runs: readonly { own: Run; phases: Ph
 /** Takes logarithmic time, however many stretches there are. */
 function lookUpIn(run: Run, stretches: readonly Stretch[]): (row: number) => Phase | undefined {
   const tests = new Map<NodeLog | undefined, [Stretch, (timeMs: number) => boolean][]>();
-  for (const [node, own] of groupBy(stretches, (stretch) => stretch.node))
-    for (const same of groupBy(own, ({ phase, isSettling }) => `${phase} ${isSettling}`).values())
-      if (same[0]) append(tests, node, [same[0], unionOf(same)]);
+  for (const [node, nodeStretches] of Map.groupBy(stretches, (stretch) => stretch.node))
+    for (const same of Map.groupBy(nodeStretches, ({ phase, isSettling }) => `${phase} ${isSettling}`).values())
+      if (same[0]) tests.getOrInsert(node, []).push([same[0], unionOf(same)]);
   const isInAny = unionOf(stretches);
   const shared = tests.get(undefined) ?? [];
   return (row) => {
@@ -161,15 +161,15 @@ function plannedRestarts(run: Run, byNode: readonly (readonly Lifetime[])[]): Li
     const overdue = { startMs: period.endMs + MAX_PLANNED_DOWN_MS, endMs: next?.period.startMs ?? 0 };
     return lengthOf(overdue) <= 0 || rowsWithin(run.table, losses(), overdue).length === 0;
   };
-  const exits = byNode.flatMap((own) => (own.at(-1)?.end?.how === 'exit' ? (own.at(-1) ?? []) : []));
+  const exits = byNode.flatMap((nodeLifetimes) => (nodeLifetimes.at(-1)?.end?.how === 'exit' ? (nodeLifetimes.at(-1) ?? []) : []));
   // A restart is not harmless if another process dies during it and stays down.
   const endsAnother = ({ node, end, period, next }: Lifetime): boolean => {
     const upMs = next?.start?.upMs ?? period.endMs;
     const down = { startMs: end?.timeMs ?? period.endMs, endMs: upMs + IN_FLIGHT_MS };
     return exits.some((other) => other.node !== node && other.end && contains(down, other.end.timeMs));
   };
-  const orderly = byNode.flatMap((own) => {
-    const stopped = own.filter((lifetime) => lifetime.next && lifetime.end?.how === 'stop');
+  const orderly = byNode.flatMap((nodeLifetimes) => {
+    const stopped = nodeLifetimes.filter((lifetime) => lifetime.next && lifetime.end?.how === 'stop');
     const short = stopped.filter(({ period }) => lengthOf(period) <= MAX_LOOP_LIFETIME_MS);
     return short.length >= MIN_LOOP ? [] : stopped;
   });
@@ -232,11 +232,11 @@ function teardownOf(run: Run, lifetimes: readonly Lifetime[]): { stretches: Stre
     ({ lifetime, timeMs }) => !followsError(run, lifetime, timeMs > firstMs ? firstMs : Infinity),
   );
   const isOrderly = orderly.some(({ timeMs }) => timeMs === firstMs);
-  const own = orderly.map(
+  const teardowns = orderly.map(
     ({ lifetime: { node }, timeMs }): Stretch => ({ phase: 'teardown', startMs: timeMs, endMs, node }),
   );
   return {
-    stretches: isOrderly ? [{ phase: 'teardown', startMs: firstMs, endMs }] : own,
+    stretches: isOrderly ? [{ phase: 'teardown', startMs: firstMs, endMs }] : teardowns,
     stopped: orderly.map(({ lifetime }) => lifetime),
   };
 }

@@ -57,7 +57,7 @@ export async function readSignalRows<Reading extends object>(
     const found = access.dependencies(row, ({ event }) => JSON.stringify(readEvent(event)));
     return found?.map(({ position }) => position);
   };
-  const rows = forms.sort((a, b) => a.length - b.length).flatMap((own) => Array.from(own));
+  const rows = forms.sort((a, b) => a.length - b.length).flatMap((formRows) => Array.from(formRows));
   let [form, positions, readings]: [number, number[] | undefined, Map<string, Reading>] = [
     -1,
     undefined,

@@ -1,6 +1,6 @@
 /** Finds the sides of a partition, and the replicas that had no part in a loss. */
 
-import { append, distinct } from '#common/collections';
+import { distinct } from '#common/collections';
 import { overlap, type Period, spanOf } from '#common/interval';
 import { rowsWithin } from '#common/time-order';
 import type { Run } from '../../run/run.ts';
@@ -35,9 +35,9 @@ export function findSplits(
     const isRelated = (other: Loss): boolean =>
       overlap(other.period, loss.period) &&
       reportersOf(other).some((name) => reportersOf(loss).includes(name));
-    append(groups, [...groups.keys()].find(isRelated) ?? loss, loss);
+    groups.getOrInsert(groups.keys().find(isRelated) ?? loss, []).push(loss);
   }
-  return [...groups.values()].flatMap((own) => splitOf(run, own, links, successions) ?? []);
+  return [...groups.values()].flatMap((group) => splitOf(run, group, links, successions) ?? []);
 }
 
 /** Undefined if the complaints fit no sides, as when the sides changed or only some links failed. */

@@ -2,7 +2,6 @@
 
 import type { Signal } from '#catalog/patterns/names';
 import type { SignalMatch } from '#catalog/signals/signal';
-import { groupBy } from '#common/collections';
 import { contains, overlap } from '#common/interval';
 import type { LogEvent } from '#formats/logs/event';
 import { recordBody } from '#telemetry/table/record-body';
@@ -85,7 +84,7 @@ export async function findTenures(
       claims.push({ says: 'resigns', node: node.name, isOwn: false, term: undefined, row, timeMs });
   claims.sort((a, b) => a.timeMs - b.timeMs || a.row - b.row);
   return groupsOf(run, isComplete ? claims : [])
-    .map((own) => tenuresOf(withoutRumors(run, own)))
+    .map((groupClaims) => tenuresOf(withoutRumors(run, groupClaims)))
     .filter((tenures) => isOneGroup(run, tenures));
 }
 
@@ -102,7 +101,7 @@ function groupsOf(run: Run, claims: readonly Claim[]): Claim[][] {
   for (const { says, node, writer = node } of claims)
     if (says === 'leads' && winners.has(writer) && groupOf(writer) !== groupOf(node))
       joined.set(groupOf(writer), groupOf(node));
-  return [...groupBy(claims, ({ node }) => groupOf(node)).values()];
+  return [...Map.groupBy(claims, ({ node }) => groupOf(node)).values()];
 }
 
 function winnersOf(claims: readonly Claim[]): Set<string> {
@@ -130,17 +129,17 @@ function tenuresOf(claims: readonly Claim[]): Tenure[] {
   // A leader that is first named when it is replaced may be down by then.
   const downMs = new Map<string, number>();
   for (const { says, node, isOwn, term, row, timeMs } of claims) {
-    const [current, own] = [tenures.at(-1), latest.get(node)];
+    const [current, ofNode] = [tenures.at(-1), latest.get(node)];
     if (says === 'resigns') {
-      if (own) own.endMs ??= timeMs;
+      if (ofNode) ofNode.endMs ??= timeMs;
       if (!isOwn) downMs.set(node, timeMs);
       continue;
     }
-    const isNewTerm = term !== undefined && own?.term !== undefined && term > own.term;
-    const goesOn = own !== undefined && !isNewTerm && own.endMs === undefined && (isOwn || own === current);
+    const isNewTerm = term !== undefined && ofNode?.term !== undefined && term > ofNode.term;
+    const goesOn = ofNode !== undefined && !isNewTerm && ofNode.endMs === undefined && (isOwn || ofNode === current);
     // A node that was cut off names a leader late.
-    const isStale = !isOwn && (term === undefined ? own !== undefined : term <= (current?.term ?? -1));
-    if (goesOn && isOwn && says === 'leads') own.claimMs = timeMs;
+    const isStale = !isOwn && (term === undefined ? ofNode !== undefined : term <= (current?.term ?? -1));
+    if (goesOn && isOwn && says === 'leads') ofNode.claimMs = timeMs;
     if (goesOn || isStale || (says === 'led' && current !== undefined)) continue;
     const startMs = says === 'leads' ? timeMs : undefined;
     const tenure = {

@@ -1,6 +1,6 @@
 /** Reads the innermost error at the end of the log of each container that crashed. */
 
-import { distinct, groupBy, maxBy } from '#common/collections';
+import { distinct, maxBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 import { isProblem, type LogEvent, lineNumberAt } from '#formats/logs/event';
 import { errorLine, isFrame, parseStackTrace } from '#formats/logs/stack-trace';
@@ -84,10 +84,10 @@ function lastError(
 
 /** The rows of a node by file, in the order of the files. Those of its pod's other containers are left out. */
 function logsOf({ table }: Run, { rows }: NodeLog, container: string): [TableFile, number[]][] {
-  const all = [...groupBy(rows.toSorted(), (row) => table.fileOf(row))];
-  const own = all.filter(([{ log }]) => log.source?.endsWith(`#${container}`));
+  const all = [...Map.groupBy(rows.toSorted(), (row) => table.fileOf(row))];
+  const ofContainer = all.filter(([{ log }]) => log.source?.endsWith(`#${container}`));
   const unnamed = all.filter(([{ log }]) => !log.source?.includes('#'));
-  return [own, unnamed].find(({ length }) => length > 0) ?? all;
+  return [ofContainer, unnamed].find(({ length }) => length > 0) ?? all;
 }
 
 /** The cause in the last stack trace, else the last error, else the last output of a run that ended, unless it is routine. */

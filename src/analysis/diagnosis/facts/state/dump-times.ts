@@ -21,9 +21,9 @@ export function dumpPeriods({ table, rows }: Run, timezone: string | undefined):
 
   const between = ({ file: name, line }: Dump['place']): Period => {
     const { firstRow = 0, endRow = 0 } = files.get(name) ?? {};
-    const own = timed.subarray(indexOf(firstRow), indexOf(endRow));
-    const next = partitionPoint(own.length, (i) => (table.line[own[i] ?? 0] ?? 0) < line);
-    const [startMs, endMs = Infinity] = [own[next - 1], own[next]].map((row) =>
+    const dumpRows = timed.subarray(indexOf(firstRow), indexOf(endRow));
+    const next = partitionPoint(dumpRows.length, (i) => (table.line[dumpRows[i] ?? 0] ?? 0) < line);
+    const [startMs, endMs = Infinity] = [dumpRows[next - 1], dumpRows[next]].map((row) =>
       row === undefined ? undefined : table.timeOf(row),
     );
     // A dump above all records was probably pasted there.

@@ -1,6 +1,6 @@
 /** What is wrong with the objects of a cluster, and what was last changed in them. */
 
-import { distinct, groupBy } from '#common/collections';
+import { distinct } from '#common/collections';
 import type { Cluster } from '#telemetry/system/objects/cluster';
 import type { Fault } from '../../../objects/find-problems.ts';
 import { describeFine } from '../../../objects/fine-objects.ts';
@@ -36,7 +36,7 @@ export function observeObjects(run: Run, cluster: Cluster, question: Question): 
   const { map } = run.loaded.inputs;
   const { faults, rollouts } = checkCluster(run, cluster, question);
   const all = faults.map(({ fault }) => fault);
-  const effects = groupBy(
+  const effects = Map.groupBy(
     all.filter(({ cause }) => cause),
     rootOf,
   );

@@ -80,10 +80,8 @@ export class Counters {
           explainedAt = index;
         if (counter === undefined || step.isSetback || !isOwner(lines, item, row)) continue;
         const key = this.#seriesKey(lines.layoutOf(row));
-        const series = all.get(key) ?? { counter, step, moves: [] };
-        all.set(key, series);
-        const views = previous.get(series) ?? new Map();
-        previous.set(series, views);
+        const series = all.getOrInsertComputed(key, () => ({ counter, step, moves: [] }));
+        const views = previous.getOrInsertComputed(series, () => new Map());
         const [last, value] = [views.get(viewOf(row)), table.valueAt(row, counter.field.position)];
         views.set(viewOf(row), { row, index, value });
         if (last === undefined) continue;

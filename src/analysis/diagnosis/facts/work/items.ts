@@ -70,7 +70,7 @@ export async function followIds(
     capacity += idType.mentions;
     followed.add(idType);
   }
-  const byVariant = sources.map((own) => own.filter(({ idType }) => followed.has(idType)));
+  const byVariant = sources.map((formSources) => formSources.filter(({ idType }) => followed.has(idType)));
 
   const rows = timedRows(table, lines.run.rows);
   const [mentionRows, mentionIds] = [new Int32Array(capacity), new Int32Array(capacity).fill(-1)];

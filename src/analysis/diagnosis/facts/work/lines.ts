@@ -1,6 +1,6 @@
 /** What the rows say about work: which step each one is, who took it, and which of its values are ids. */
 
-import { groupBy, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import { COMPLAINT } from '../../run/gravity.ts';
 import type { KindLog, Run } from '../../run/run.ts';
 import { fieldsOf, prefixOf, textAt, type WorkField } from './fields.ts';
@@ -48,7 +48,7 @@ export class Lines {
     const lines = new Lines(run);
     const firstRows = run.rowsByVariant.flatMap((rows) => rows[0] ?? []);
     const withValues = firstRows.filter((row) => run.table.formOf(row).slots.length > 0);
-    const byKind = [...groupBy(withValues, run.kindOf)].sort(
+    const byKind = [...Map.groupBy(withValues, run.kindOf)].sort(
       ([a, formsOfA], [b, formsOfB]) => b.rows.length / formsOfB.length - a.rows.length / formsOfA.length,
     );
     const chosen: number[] = [];
@@ -80,8 +80,7 @@ export class Lines {
   textOf(row: number, { position, isNumber, noun }: WorkField): string {
     const value = this.run.table.valueAt(row, position);
     if (isNumber) return `${noun} ${value}`;
-    const text = this.#texts.get(value) ?? textAt(this.run, row, position);
-    this.#texts.set(value, text);
+    const text = this.#texts.getOrInsertComputed(value, () => textAt(this.run, row, position));
     return text;
   }
 
@@ -101,8 +100,7 @@ export class Lines {
     const actions = actionsIn(wording);
     const isSetback = gravity >= COMPLAINT || SETBACKS.some((action) => actions.has(action));
     const key = `${isSetback} ${[...actions].sort()} ${kind.template}`;
-    const step = this.#steps.get(key) ?? { actions, isSetback };
-    this.#steps.set(key, step);
+    const step = this.#steps.getOrInsertComputed(key, () => ({ actions, isSetback }));
     return step;
   }
 }

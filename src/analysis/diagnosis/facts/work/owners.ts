@@ -1,6 +1,6 @@
 /** Tasks that two workers hold at once. */
 
-import { groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { once } from '#common/once';
 import { isClockName } from '#formats/logs/fields/names';
 import type { DoubleClaim, IdAnomaly } from './anomaly.ts';
@@ -18,8 +18,8 @@ const SHORTEST_LEASE_MS = 5_000;
 export function findTwoOwners(lines: Lines, family: Family): IdAnomaly[] {
   const claimed = family.items.filter(({ steps }) => steps.some(isClaim));
   const all = claimed.flatMap((item) => doubleClaimOf(lines, item) ?? []);
-  const byStep = groupBy(all, ({ row }) => lines.layoutOf(row).step);
-  const [step, cases = []] = maxBy(byStep, ([, own]) => own.length) ?? [];
+  const byStep = Map.groupBy(all, ({ row }) => lines.layoutOf(row).step);
+  const [step, cases = []] = maxBy(byStep, ([, stepCases]) => stepCases.length) ?? [];
   if (step === undefined) return [];
   const having = claimed.filter(({ steps }) => steps.includes(step));
   const contested = new Set(cases.map(({ item }) => item));

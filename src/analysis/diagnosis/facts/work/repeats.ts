@@ -1,6 +1,6 @@
 /** Ids that take a step twice which the others take once, and ids that go round in a loop. */
 
-import { append, maxBy, memoize, tally } from '#common/collections';
+import { maxBy, memoize, tally } from '#common/collections';
 import type { CasePair, IdAnomaly } from './anomaly.ts';
 import { MIN_IDS, rowsAt, type WorkItem } from './items.ts';
 import { does, type Lines, type WorkStep } from './lines.ts';
@@ -23,7 +23,7 @@ export function findRepeated(lines: Lines, { family, closing }: Routine): IdAnom
   const having = new Map<WorkStep, WorkItem[]>();
   for (const item of family.items)
     for (const step of new Set(item.steps))
-      if (step === closing || isDoneOnce(step)) append(having, step, item);
+      if (step === closing || isDoneOnce(step)) having.getOrInsert(step, []).push(item);
   const found = [...having].flatMap(([step, items]): IdAnomaly | [] => {
     if (items.length < MIN_IDS) return [];
     const rowLists = items.map((item) => rowsAt(item, step));

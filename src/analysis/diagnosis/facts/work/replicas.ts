@@ -1,6 +1,6 @@
 /** Replicas whose reports of their state differ: at the same version, or for good after they had agreed. */
 
-import { append, groupBy, maxBy } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { oddOne } from '#common/statistics/peers';
 import { countBefore, mergeRows, type Rows, timedRows } from '#common/time-order';
 import { isClockName, isGaugeName, roleOfField } from '#formats/logs/fields/names';
@@ -42,15 +42,15 @@ function reportsOf(lines: Lines): Reports[] {
   for (const [variant, layout] of nodes.length > 1 ? lines.layouts.entries() : [])
     for (const field of layout?.fields ?? [])
       if (layout && isReport(layout.step) && (isHash(field) || isCount(field, layout)))
-        append(byStep, layout.step, { variant, field });
+        byStep.getOrInsert(layout.step, []).push({ variant, field });
   return [...byStep].flatMap(([step, all]) =>
-    [...groupBy(all, ({ field }) => `${field.label} ${field.unit}`).values()].flatMap((own): Reports | [] => {
-      const positions = new Map(own.map(({ variant, field }) => [variant, field.position]));
+    [...Map.groupBy(all, ({ field }) => `${field.label} ${field.unit}`).values()].flatMap((sameField): Reports | [] => {
+      const positions = new Map(sameField.map(({ variant, field }) => [variant, field.position]));
       const lists = [...positions.keys()].flatMap((variant) => [rowsByVariant[variant] ?? new Int32Array()]);
       const rows = timedRows(table, mergeRows(table, lists));
       const valueIn = (row: number): number =>
         table.valueAt(row, positions.get(lines.run.variant[row] ?? 0) ?? 0);
-      return own[0] ? { lines, step, field: own[0].field, rows, valueIn } : [];
+      return sameField[0] ? { lines, step, field: sameField[0].field, rows, valueIn } : [];
     }),
   );
 }
@@ -84,15 +84,15 @@ function differAtVersion({ lines, step, field, rows, valueIn }: Reports): Diverg
   const { run } = lines;
   const keyOf = (row: number): string => {
     const layout = lines.layoutOf(row);
-    const parts = layout.fields.filter((own) => means(own, 'part', 'object') && !isHash(own));
+    const parts = layout.fields.filter((candidate) => means(candidate, 'part', 'object') && !isHash(candidate));
     const fields = [...layout.ids, ...parts, ...versionFields(layout)];
     const values = fields.map(({ label, position }) => `${label}=${run.table.valueAt(row, position)}`);
     return `${layout.wording} ${values.sort()}`;
   };
-  const compared = [...groupBy(rows, keyOf).values()]
-    .map((own) => latestByNode(run, own))
+  const compared = [...Map.groupBy(rows, keyOf).values()]
+    .map((group) => latestByNode(run, group))
     .filter(({ length }) => length > 1);
-  const differing = compared.filter((own) => new Set(own.map(valueIn)).size > 1);
+  const differing = compared.filter((group) => new Set(group.map(valueIn)).size > 1);
   const reports = maxBy(differing, ({ length }) => length);
   // Hashes that never agree may be of something that each node has for itself.
   if (reports === undefined || (differing.length === compared.length && !means(field, 'state')))
@@ -100,7 +100,7 @@ function differAtVersion({ lines, step, field, rows, valueIn }: Reports): Diverg
   const oddNodes = new Set(
     differing
       .filter(({ length }) => length > 2)
-      .map((own) => oddOne(own, valueIn))
+      .map((group) => oddOne(group, valueIn))
       .map((row) => (row === undefined ? undefined : run.nodeOf(row))),
   );
   const odd = oddNodes.size === 1 ? oddOne(reports, valueIn) : undefined;
@@ -114,16 +114,16 @@ function driftApart(reports: Reports): Divergence | undefined {
   if (isHash(field) && (!means(field, 'state') || lines.layoutOf(rows[0] ?? 0).ids.length > 0))
     return undefined;
   const logs = logsToEnd(reports);
-  const last = logs.map((own) => own.at(-1) ?? 0);
+  const last = logs.map((nodeRows) => nodeRows.at(-1) ?? 0);
   const odd = oddOne(last, valueIn);
-  const [own, other] = [logs.find((log) => log.at(-1) === odd), logs.find((log) => log.at(-1) !== odd)];
-  if (own === undefined || other === undefined) return undefined;
+  const [oddLog, other] = [logs.find((log) => log.at(-1) === odd), logs.find((log) => log.at(-1) !== odd)];
+  if (oddLog === undefined || other === undefined) return undefined;
   const values = new Set([...other].map(valueIn));
   // A replica that merely lags reports hashes that the others had before.
   const agrees = (row: number): boolean =>
     isHash(field) ? values.has(valueIn(row)) : isNear(reports, other, row);
-  const apart = [...own.subarray(own.findLastIndex(agrees) + 1)];
-  if (apart.length < LASTING || !own.subarray(0, LASTING).every(agrees)) return undefined;
+  const apart = [...oddLog.subarray(oddLog.findLastIndex(agrees) + 1)];
+  if (apart.length < LASTING || !oddLog.subarray(0, LASTING).every(agrees)) return undefined;
   // A count that does not grow, or that starts again, belongs to the process and not to the data.
   const [start, end] = [valueIn(other[0] ?? 0), valueIn(other.at(-1) ?? 0)];
   const isOfData = end >= Math.max(MIN_COUNT, 2 * start) && apart.every((row) => valueIn(row) > start);
@@ -141,12 +141,12 @@ function isNear({ lines: { run }, valueIn }: Reports, other: Rows, row: number):
 
 /** The reports of each named node that still reports when the others make their last ones. */
 function logsToEnd({ lines: { run }, rows }: Reports): Rows[] {
-  const logs = [...groupBy(rows, run.nodeOf)].flatMap(([{ name }, own]) =>
-    name !== undefined && own.length > LASTING ? [Int32Array.from(own)] : [],
+  const logs = [...Map.groupBy(rows, run.nodeOf)].flatMap(([{ name }, nodeRows]) =>
+    name !== undefined && nodeRows.length > LASTING ? [Int32Array.from(nodeRows)] : [],
   );
-  const timeAt = (own: Rows, index: number): number => run.table.timeOf(own.at(index) ?? 0);
-  const latest = maxBy(logs, (own) => timeAt(own, -1));
-  return logs.filter((own) => latest && timeAt(own, -1) >= timeAt(latest, -2));
+  const timeAt = (nodeRows: Rows, index: number): number => run.table.timeOf(nodeRows.at(index) ?? 0);
+  const latest = maxBy(logs, (nodeRows) => timeAt(nodeRows, -1));
+  return logs.filter((nodeRows) => latest && timeAt(nodeRows, -1) >= timeAt(latest, -2));
 }
 
 function latestByNode(run: Run, rows: readonly number[]): number[] {

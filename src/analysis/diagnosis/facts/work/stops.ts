@@ -1,6 +1,6 @@
 /** Ids that never reach the step that ends the others. */
 
-import { append, memoize } from '#common/collections';
+import { memoize } from '#common/collections';
 import type { Period } from '#common/interval';
 import { quantile } from '#common/statistics/quantile';
 import type { Run } from '../../run/run.ts';
@@ -59,7 +59,7 @@ function waitsOf({ table }: Run, items: readonly WorkItem[], closing: WorkStep):
   const waits = new Map<WorkStep, number[]>();
   for (const { rows, steps } of items)
     for (const [i, step] of steps.slice(0, Math.max(0, steps.indexOf(closing))).entries())
-      append(waits, step, table.timeOf(rows[i + 1] ?? 0) - table.timeOf(rows[i] ?? 0));
+      waits.getOrInsert(step, []).push(table.timeOf(rows[i + 1] ?? 0) - table.timeOf(rows[i] ?? 0));
   return waits;
 }
 

@@ -40,7 +40,7 @@ export function findReordered(run: Run, { family, path }: Routine): IdAnomaly[] 
     const usuallyFirst = path[i - 1];
     if (usuallyFirst === undefined) continue;
     const pairs = family.items.flatMap((item): CasePair | [] => {
-      const [earlier, row] = [usuallyFirst, step].map((own) => item.rows[item.steps.indexOf(own)]);
+      const [earlier, row] = [usuallyFirst, step].map((wanted) => item.rows[item.steps.indexOf(wanted)]);
       return earlier === undefined || row === undefined ? [] : { item, earlier, row };
     });
     const positions = positionsOf(pairs, ({ earlier, row }) => {

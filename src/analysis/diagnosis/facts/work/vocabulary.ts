@@ -2,7 +2,6 @@
 
 import type { CoordinationEntry } from '#catalog/patterns/coordination-schema';
 import { loadCatalog } from '#catalog/patterns/load-catalog';
-import { append } from '#common/collections';
 import { once } from '#common/once';
 import { isSecretName } from '#common/safety/mask-secrets';
 import { wordsOfName } from '#formats/logs/fields/names';
@@ -62,6 +61,6 @@ export function means({ meanings }: Pick<FieldName, 'meanings'>, ...anyOf: Meani
 
 function byWord<Key extends string>(entries: Partial<Record<Key, string[]>>): Map<string, Key[]> {
   const keys = new Map<string, Key[]>();
-  for (const key in entries) for (const word of entries[key] ?? []) append(keys, word, key);
+  for (const key in entries) for (const word of entries[key] ?? []) keys.getOrInsert(word, []).push(key);
   return keys;
 }

@@ -3,7 +3,7 @@
 import type { Signal } from '#catalog/patterns/names';
 import type { Stated } from '#catalog/patterns/pattern-schema';
 import type { SignalMatch } from '#catalog/signals/signal';
-import { distinct, firstOfEach, groupBy } from '#common/collections';
+import { distinct, firstOfEach } from '#common/collections';
 import type { Rows } from '#common/time-order';
 import type { LogEvent } from '#formats/logs/event';
 import type { PeerFinder } from '../../facts/cluster/peer-finder.ts';
@@ -31,8 +31,8 @@ export function readReports(run: Run, peers: PeerFinder, rows: Rows, stated: rea
     const event = run.access.reader.event(row);
     const matches = run.signals.matchesIn(event);
     const { name: writer } = run.nodeOf(row);
-    const own = matches.filter(({ signal }) => stated.includes(signal));
-    const peer = peers.peerOf(peers.mentionsIn(event, own), writer);
+    const stating = matches.filter(({ signal }) => stated.includes(signal));
+    const peer = peers.peerOf(peers.mentionsIn(event, stating), writer);
     const isRelayed = matches.some((match) => showsRelay(event, match));
     return { row, writer, peer, isRelayed, signals: matches.map(({ signal }) => signal) };
   });
@@ -60,8 +60,8 @@ export function culpritsOf(reports: readonly Report[], rule: Stated['culprit']):
 /** Of two nodes that state a fault, one that names the other only reports it. Undefined if all only report it. */
 function ownWriters(reports: readonly Report[]): string[] | undefined {
   const writers = new Set(reports.map(({ writer }) => writer));
-  const own = reports.filter(({ isRelayed, peer }) => !isRelayed && !(peer && writers.has(peer)));
-  return own.length > 0 ? distinct(own.flatMap(({ writer }) => writer ?? [])) : undefined;
+  const direct = reports.filter(({ isRelayed, peer }) => !isRelayed && !(peer && writers.has(peer)));
+  return direct.length > 0 ? distinct(direct.flatMap(({ writer }) => writer ?? [])) : undefined;
 }
 
 /** A peer that says the same of another is not where the fault is. */
@@ -89,8 +89,8 @@ type NodePair = readonly [node: string | undefined, other: string | undefined];
 
 /** The nodes that are paired with the most others. */
 function mostConnected(pairs: readonly NodePair[]): string[] {
-  const counts = [...groupBy(pairs, ([node]) => node)].flatMap(([node, own]) =>
-    node === undefined ? [] : { node, others: new Set(own.map(([, other]) => other)).size },
+  const counts = [...Map.groupBy(pairs, ([node]) => node)].flatMap(([node, nodePairs]) =>
+    node === undefined ? [] : { node, others: new Set(nodePairs.map(([, other]) => other)).size },
   );
   const most = Math.max(...counts.map(({ others }) => others));
   return counts.filter(({ others }) => others === most).map(({ node }) => node);

@@ -36,16 +36,16 @@ export function programErrors(observed: Observed, failures: readonly Fault[]): F
       rows,
       log: { kind },
     } = error;
-    const [fact, own] = [{ type: 'error', rows, ...aboutRows(run, rows) } as const, fromRows(run, rows)];
+    const [fact, details] = [{ type: 'error', rows, ...aboutRows(run, rows) } as const, fromRows(run, rows)];
     const isPlain = isOfProgram(error) || kind.exception !== undefined || kind.level === 'fatal';
     const isSteady = error.behavior === 'failing';
     // Healthy systems log exceptions too.
     const hasHarmed =
       isConfirmed(failures, fact.period) ||
-      (rank === 0 && (kind.level === 'fatal' || (own.isLasting && !isSteady)));
+      (rank === 0 && (kind.level === 'fatal' || (details.isLasting && !isSteady)));
     const isExcused = rows.every((row) => phaseOf(row) !== undefined);
     return faultOf(fact, {
-      ...own,
+      ...details,
       pattern: 'program-error',
       severity: isPlain && hasHarmed && !isExcused ? 'high' : 'medium',
       confidence: isPlain ? CONFIDENCE.stated : CONFIDENCE.lead,

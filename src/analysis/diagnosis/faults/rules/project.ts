@@ -17,18 +17,18 @@ export function projectFaults({ run, project }: Observed, failures: readonly Fau
   const [lead] = failures.flatMap(({ fact }) => (fact.type === 'episode' ? fact.episode.lead : []));
   return project.matches.map((match) => {
     const { pattern, rows, isUsual } = match;
-    const own = fromRows(run, rows);
+    const details = fromRows(run, rows);
     // The project says that such a line is a failure, and the logs show that an incident began with it.
     const opensIncident = lead !== undefined && rows.includes(firstRow(lead));
     return faultOf(match, {
-      ...own,
+      ...details,
       pattern: pattern.id,
       category: pattern.category,
       harm: isUsual ? 0 : HARM,
       severity: isUsual ? 'low' : pattern.severity,
       confidence: opensIncident ? CONFIDENCE.agreed : CONFIDENCE.stated,
       culprits: match.nodes,
-      evidence: own.evidence.map((row) => (typeof row === 'number' ? matchingLine(run, match, row) : row)),
+      evidence: details.evidence.map((row) => (typeof row === 'number' ? matchingLine(run, match, row) : row)),
       role: isUsual ? 'background' : undefined,
       advice: adviceOf(pattern),
     });

@@ -22,8 +22,8 @@ export function snapshotFaults(observed: Observed): Fault[] {
       ofProblem(fact, false, { name: fact.process.name, suffering: [] }),
     ),
     ...roots.map((fact, deeper) => {
-      const own = servicesOf(fact.fault);
-      const suffering = distinct(fact.effects.flatMap(servicesOf)).filter((name) => !own.includes(name));
+      const services = servicesOf(fact.fault);
+      const suffering = distinct(fact.effects.flatMap(servicesOf)).filter((name) => !services.includes(name));
       return { ...ofProblem(fact, fact.isCited, { name: suspectName(fact.fault), suffering }), deeper };
     }),
   ];

@@ -82,7 +82,7 @@ interface Burst {
 function statedFault(observed: Observed, failures: readonly Fault[], burst: Burst): Fault {
   const { pattern, stated, rows, reports, isSteady } = burst;
   const { run } = observed;
-  const [facts, own] = [aboutRows(run, rows), fromRows(run, rows)];
+  const [facts, details] = [aboutRows(run, rows), fromRows(run, rows)];
   const culprits = culpritsOf(reports, stated.culprit);
   const isOwn =
     stated.culprit === 'none' || (stated.culprit === 'writer' && reports.some(({ isRelayed }) => !isRelayed));
@@ -100,13 +100,13 @@ function statedFault(observed: Observed, failures: readonly Fault[], burst: Burs
   const isLoose = run.isTimed && facts.period === undefined && isWarning;
   // Any system has warnings that pass, and a few failed calls. Only a fact shows that they did harm.
   const isSlight =
-    ((isWarning && !own.isLasting && run.rows.length >= MIN_HISTORY) ||
+    ((isWarning && !details.isLasting && run.rows.length >= MIN_HISTORY) ||
       (isSymptom({ pattern: pattern.id }) && (isSteady || rows.length < MANY_LINES))) &&
     !isConfirmed(failures, facts.period);
   return faultOf(
     { type: 'stated', rows, title, subjects, ...facts },
     {
-      ...own,
+      ...details,
       pattern: pattern.id,
 
       severity:
@@ -118,7 +118,7 @@ function statedFault(observed: Observed, failures: readonly Fault[], burst: Burs
       culprits,
       nodes: distinct(culprits, facts.nodes),
       role: stated.risk ? 'risk' : undefined,
-      advice: reason?.over && !own.isLasting ? [reason.over, ...reason.advice.slice(1)] : reason?.advice,
+      advice: reason?.over && !details.isLasting ? [reason.over, ...reason.advice.slice(1)] : reason?.advice,
     },
   );
 }

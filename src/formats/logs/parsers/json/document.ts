@@ -93,9 +93,9 @@ function locate(
   const ranges = locateElements(document, root, new Set(lists.map(({ elements }) => elements)));
   const batch = context.batch?.text === document ? context.batch : undefined;
   const entries = lists.flatMap(({ elements, reader }) => {
-    const own = ranges.get(elements) ?? [];
+    const elementRanges = ranges.get(elements) ?? [];
     return elements.map((element, i) => {
-      const { start, end, byte } = own[i] ?? { start: 0, end: 0, byte: 0 };
+      const { start, end, byte } = elementRanges[i] ?? { start: 0, end: 0, byte: 0 };
       // The concatenation makes a copy. A slice would keep the whole document in memory.
       const text = ` ${document.slice(start, end)}`.trim();
       const read = (): LogEvent => {

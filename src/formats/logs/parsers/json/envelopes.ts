@@ -23,9 +23,9 @@ export function recordOfObject(
 ): LogEvent {
   const inner = nestedRecord(object, members);
   if (inner !== undefined) {
-    const own = JSON.stringify(inner);
-    const record = readRecord(inner, own, context, findMembers(inner), { ...shared, ...object });
-    record.own ??= { raw: own, rest: undefined, lacksFields: false };
+    const innerText = JSON.stringify(inner);
+    const record = readRecord(inner, innerText, context, findMembers(inner), { ...shared, ...object });
+    record.own ??= { raw: innerText, rest: undefined, lacksFields: false };
     return record;
   }
   return readRecord(object, text, context, members, shared);
@@ -82,14 +82,14 @@ function loggedRecord(object: JsonObject, members: Members, depth: number = 1): 
     if (!isObject(value) || isErrorName(key)) continue;
     const inner = findMembers(value);
     const { message, level } = inner;
-    const own = isOwn(value, level) && hasOwnLevel(inner) ? levelOfMembers(inner, value) : undefined;
-    const isLogged = own !== undefined && isOwn(value, message) && MESSAGE_KEY.test(message?.name ?? '');
+    const innerLevel = isOwn(value, level) && hasOwnLevel(inner) ? levelOfMembers(inner, value) : undefined;
+    const isLogged = innerLevel !== undefined && isOwn(value, message) && MESSAGE_KEY.test(message?.name ?? '');
     if (!isLogged) {
       const deeper = depth < MAX_RECORD_DEPTH ? loggedRecord(value, inner, depth + 1) : undefined;
       if (deeper === undefined || isProblem(outer)) continue;
       return deeper;
     }
-    const isOuterGraver = isProblem(outer) && LEVELS.indexOf(outer ?? own) > LEVELS.indexOf(own);
+    const isOuterGraver = isProblem(outer) && LEVELS.indexOf(outer ?? innerLevel) > LEVELS.indexOf(innerLevel);
     if (!isOuterGraver) return value;
   }
   return undefined;

@@ -183,9 +183,9 @@ function readerOf(shared: JsonObject | undefined, columns: readonly string[]): E
           undefined,
           context,
         );
-      const own = object === element && !text.includes('\n') ? text : JSON.stringify(object);
-      const record = recordOfObject(object, own, context, findMembers(object), shared);
-      if (own !== text) record.own ??= { raw: own, rest: undefined, lacksFields: false };
+      const objectText = object === element && !text.includes('\n') ? text : JSON.stringify(object);
+      const record = recordOfObject(object, objectText, context, findMembers(object), shared);
+      if (objectText !== text) record.own ??= { raw: objectText, rest: undefined, lacksFields: false };
       return record;
     },
   };

@@ -39,7 +39,7 @@ export class Interleaving {
   readonly #complete: LogEvent[] = [];
 
   get expectsMore(): boolean {
-    return [...this.#waiting.values()].some(({ event }) => expectsMore(event));
+    return this.#waiting.values().some(({ event }) => expectsMore(event));
   }
 
   note(writer: string): void {

@@ -161,12 +161,12 @@ export function createRecordJoiner(
     context.continues = context.isBare = false;
     const [first = raw, ...rest] = raw.split('\n');
     const found = (header.kind === 'w3c' ? recordOfW3cRow : recordOfRow)(text, header, context);
-    const own = found && context.messageLines?.length === rest.length ? context.messageLines : undefined;
+    const messageLines = found && context.messageLines?.length === rest.length ? context.messageLines : undefined;
     const isOpen =
       found === undefined
         ? pushText(trimEnd(stripEscapes(first)), first, line)
         : pushFound(found, first, line);
-    for (const [index, each] of rest.entries()) append(each, line + 1 + index, own?.[index]);
+    for (const [index, each] of rest.entries()) append(each, line + 1 + index, messageLines?.[index]);
     return isOpen;
   }
 

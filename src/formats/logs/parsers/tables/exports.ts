@@ -70,11 +70,11 @@ const OF_STORE =
 
 /** The columns that tell what happened, as opposed to who wrote it and where it is stored. */
 function attributesOfRow(labels: JsonObject, outer: EventParts): JsonObject | undefined {
-  const own = eventAttributes({ ...outer, fields: labels, message: '' }).flatMap(({ name, value }) =>
+  const labelPairs = eventAttributes({ ...outer, fields: labels, message: '' }).flatMap(({ name, value }) =>
     OF_STORE.test(name) || (roleOfKey(name) && outer.node?.includes(String(value))) ? [] : [[name, value]],
   );
   const nested = attributesIn(labels, '');
-  return own.length === 0 ? nested : { ...withNumbers(Object.fromEntries(own)), ...nested };
+  return labelPairs.length === 0 ? nested : { ...withNumbers(Object.fromEntries(labelPairs)), ...nested };
 }
 
 interface RowEnvelope {
@@ -103,11 +103,7 @@ function envelopeOfRow(
   let key = '';
   for (let i = 0; i < cells.length; i++)
     key += i === message || header.times.includes(i) ? '\0' : `${cells[i]?.value}\0`;
-  let envelope = known.get(key);
-  if (envelope === undefined) {
-    envelope = read();
-    known.set(key, envelope);
-  }
+  const envelope = known.getOrInsertComputed(key, () => read());
   return envelope;
 }
 

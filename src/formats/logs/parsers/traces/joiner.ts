@@ -104,13 +104,13 @@ export class TraceJoiner {
     if (text === undefined) return undefined;
     // Only the blank line or the link that ends an exception's message confirms the lines held as part of it.
     if (current !== record && text !== '' && !linksTraces(text)) return undefined;
-    const own = grammar.take(text);
-    if (own === undefined) return undefined;
+    const taken = grammar.take(text);
+    if (taken === undefined) return undefined;
     for (const held of [...this.#held.splice(0), current].slice(1)) {
       appendLine(record, held.raw, held.line, strip(held));
       for (const [i, raw] of (held.rest ?? []).entries()) appendLine(record, raw, lineNumberAt(held, i + 1));
     }
-    appendLine(record, line.raw, line.line, own);
+    appendLine(record, line.raw, line.line, taken);
     trace.last = line;
     return record;
   }

@@ -72,7 +72,7 @@ function visit(object: JsonObject, outer: RowScope, isRepeated: boolean): number
   const isSample =
     time?.isTimeNamed || lists.size === 0 || (found === FOUND.rows ? isRepeated : time !== undefined);
   if (found === FOUND.times) return found;
-  const hasRow = isSample && [...cells.values()].some(isQuantity);
+  const hasRow = isSample && cells.values().some(isQuantity);
   if (hasRow) {
     const isNamed = (key: string, cell: string): boolean =>
       scope.prefix === '' ||
@@ -127,12 +127,12 @@ function visitLists({ cells, lists }: SortedMembers, outer: RowScope): number {
 }
 
 /** Passes the text of an object on to the rows in its lists. */
-function inherit(own: Labels, scope: RowScope): RowScope {
+function inherit(labels: Labels, scope: RowScope): RowScope {
   const [cells, context] = [new Map(scope.cells), new Map(scope.context)];
-  const keys = [...own.keys()];
+  const keys = [...labels.keys()];
   const [seriesKey] = SERIES_KEYS.flatMap((pattern) => keys.filter((key) => pattern.test(key)));
   let { date } = scope;
-  for (const [key, cell] of own) {
+  for (const [key, cell] of labels) {
     if (key === 'date') date = cell;
     if (
       cell === '' ||

@@ -1,4 +1,4 @@
-import { groupBy, tally } from '#common/collections';
+import { tally } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { isSecretField } from '#common/safety/mask-secrets';
 import { listFirst } from '#common/shorten';
@@ -189,11 +189,11 @@ function sampledTimes(
 
 /** Whether elapsed times go back to their start within a series, as those that count from each round of a job do. */
 function startsOver(times: readonly number[], labels: readonly Pick<SampledColumn, 'cells'>[]): boolean {
-  const series = groupBy([...times.keys()], (row) => labels.map(({ cells }) => cells[row]).join('\n'));
-  return [...series.values()].some((rows) => {
-    const own = rows.map((row) => times[row] ?? 0);
-    const falls = own.filter((time, i) => time < (own[i - 1] ?? 0) / 2).length;
-    return falls > 0 && own.filter((time, i) => time > (own[i - 1] ?? Infinity)).length >= 4 * falls;
+  const series = Map.groupBy([...times.keys()], (row) => labels.map(({ cells }) => cells[row]).join('\n'));
+  return series.values().some((rows) => {
+    const rowTimes = rows.map((row) => times[row] ?? 0);
+    const falls = rowTimes.filter((time, i) => time < (rowTimes[i - 1] ?? 0) / 2).length;
+    return falls > 0 && rowTimes.filter((time, i) => time > (rowTimes[i - 1] ?? Infinity)).length >= 4 * falls;
   });
 }
 

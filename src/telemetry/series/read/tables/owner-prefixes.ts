@@ -1,6 +1,6 @@
 /** Finds the owners in a header whose columns are named `owner-metric` or `owner_metric`. */
 
-import { groupBy, maxBy, tally } from '#common/collections';
+import { maxBy, tally } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { roleOf } from '../../metric-names.ts';
 
@@ -24,8 +24,8 @@ export function findOwnerPrefixes(names: readonly string[]): Map<string, string>
   );
   const uses = tally(splits.map(({ ending }) => ending));
   const scores = new Map<string, number>();
-  for (const [owner, own] of groupBy(splits, ({ owner }) => owner)) {
-    const counts = own.map(({ ending }) => uses.get(ending) ?? 0).filter((count) => count > 1);
+  for (const [owner, ownerSplits] of Map.groupBy(splits, ({ owner }) => owner)) {
+    const counts = ownerSplits.map(({ ending }) => uses.get(ending) ?? 0).filter((count) => count > 1);
     const most = maxBy(counts, (count) => count) ?? 0;
     // Rare endings are those of a longer owner: `other-service-cpu` under `order`.
     const score = sumBy(counts, (count) => (count * 2 > most ? count : 0));
@@ -34,7 +34,7 @@ export function findOwnerPrefixes(names: readonly string[]): Map<string, string>
     if (counts.length > 1) scores.set(owner, score + length / (2 * MAX_NAME_CHARS));
   }
   const possible = splits.filter(({ owner }) => scores.has(owner));
-  const chosen = [...groupBy(possible, ({ name }) => name).values()].flatMap(
+  const chosen = [...Map.groupBy(possible, ({ name }) => name).values()].flatMap(
     (same) => maxBy(same, ({ owner }) => scores.get(owner) ?? 0) ?? [],
   );
   const owners = [...new Set(chosen.map(({ owner }) => owner))];

@@ -1,4 +1,3 @@
-import { groupBy } from '#common/collections';
 import { UserError } from '#common/user-error';
 import type { MetricsFile } from '../metrics-file.ts';
 import { type Origin, timeInName } from '../origins.ts';
@@ -91,7 +90,7 @@ export class TableSet implements RowSink {
   #flush(): void {
     const rows = this.#waiting;
     [this.#waiting, this.#waitingCells, this.#wantedRows] = [[], 0, 0];
-    for (const [key, sample] of groupBy(rows, (row) => row.key)) {
+    for (const [key, sample] of Map.groupBy(rows, (row) => row.key)) {
       if (this.#tables.get(key) !== undefined || sample[0] === undefined) continue;
       try {
         this.#tables.set(key, this.#open(sample[0].table, sample.slice(0, SAMPLE_LINES)));
@@ -169,8 +168,7 @@ export class TableSet implements RowSink {
     const names = [...columns.names];
     for (const column of columns.values) {
       const key = `${context}\n${labels}\n${names[column]}`;
-      const first = this.#firstUses.get(key) ?? measured;
-      this.#firstUses.set(key, first);
+      const first = this.#firstUses.getOrInsert(key, measured);
       if (first !== measured && first.filter((name) => table.names.includes(name)).length * 2 < first.length)
         names[column] += ' #2';
     }
