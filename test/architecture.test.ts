@@ -34,7 +34,7 @@ const LAYERS = {
     ['observe.ts', 'verify.ts', 'report'],
     ['answer'],
     ['memory'],
-    ['faults'],
+    ['problems'],
     ['observed.ts'],
     ['comparisons.ts'],
     ['changes', 'facts'],

@@ -117,7 +117,7 @@ describe('the manual', () => {
   });
 
   it('says which patterns no finding names', () => {
-    const code = ['src/analysis/diagnosis/faults', 'src/analysis/objects'].flatMap(sourcesOf).join('\n');
+    const code = ['src/analysis/diagnosis/problems', 'src/analysis/objects'].flatMap(sourcesOf).join('\n');
     const unnamed = PATTERNS.filter(
       ({ category, slug }) =>
         !code.includes(`'${slug}'`) && !/^stated:/m.test(read(`patterns/${category}/${slug}.yaml`)),

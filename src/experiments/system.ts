@@ -5,7 +5,7 @@ import { dirname, resolve } from 'node:path';
 import * as z from 'zod';
 import { keysOf, parseSettings } from '#catalog/patterns/parse-settings';
 import { ACTIONS, type Action, type Fault, faultSchema } from '#common/fault';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { MAX_SECONDS } from './arguments.ts';
 import { checkFault } from './faults/check.ts';

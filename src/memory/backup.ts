@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { counted, countedOf } from '#common/plural';
 import { UserError } from '#common/user-error';
-import { changeMemory, explainFault } from './connection.ts';
+import { changeMemory, explainFailure } from './connection.ts';
 import { indexText } from './content.ts';
 import { describeFault, deserialize, type MemoryWithHistory, serialize } from './serialize.ts';
 import type { Database } from './store/database.ts';
-import { storeFault, unlessDamaged } from './store/driver.ts';
+import { storeFailure, unlessDamaged } from './store/driver.ts';
 import { storeLocation } from './store/location.ts';
 import {
   addHistory,
@@ -56,10 +56,10 @@ export async function exportMemories(write: Write, replaced?: AsyncIterable<stri
     const result = await writeLines(source, write);
     return replaced && !result.damage ? { ...result, loss: await findLoss(source.db, replaced) } : result;
   } catch (error) {
-    const fault = storeFault(error);
+    const fault = storeFailure(error);
     const isWriteError = source !== undefined && error instanceof Error && 'syscall' in error;
     if (fault === undefined || isWriteError) throw error;
-    if (fault !== 'damaged') throw new UserError(explainFault(fault, location.path, error));
+    if (fault !== 'damaged') throw new UserError(explainFailure(fault, location.path, error));
     throw new UserError(
       `The memory at ${location.path} is damaged and none of it can be read (${String(error)}); nothing was exported. Move it away and restore a backup with dsdebug memory import FILE.`,
     );

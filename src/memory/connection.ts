@@ -2,11 +2,11 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { currentRoots, projectFolders } from '#common/project-folders';
 import { UserError } from '#common/user-error';
 import { refreshShared } from './sharing/refresh.ts';
-import { type StoreFault, storeFault } from './store/driver.ts';
+import { type StoreFailure, storeFailure } from './store/driver.ts';
 import { loadDriver } from './store/load-driver.ts';
 import { type StoreLocation, storeLocation } from './store/location.ts';
 import { openStore, repair, type Store } from './store/open.ts';
@@ -87,16 +87,16 @@ async function run<T>(
       store.notices.push(...repairs);
       return { value, warnings: quietly ? [] : [...store.notices.splice(0), ...problems] };
     } catch (error) {
-      const fault = storeFault(error);
-      if (fault === undefined) throw error;
-      if (fault === 'busy' && busy < BUSY_TRIES) {
+      const failure = storeFailure(error);
+      if (failure === undefined) throw error;
+      if (failure === 'busy' && busy < BUSY_TRIES) {
         busy += 1;
         await sleep(50 * Math.random());
-      } else if (fault === 'damaged' && !repaired && whyReadOnly(location.path) === undefined) {
+      } else if (failure === 'damaged' && !repaired && whyReadOnly(location.path) === undefined) {
         repaired = true;
         await closeMemory(location.path);
         repairs = await repair(await loadDriver(), location.path);
-      } else throw new UserError(explainFault(fault, location.path, error));
+      } else throw new UserError(explainFailure(failure, location.path, error));
     }
   }
 }
@@ -121,10 +121,10 @@ export async function closeMemory(path?: string): Promise<void> {
   }
 }
 
-/** The message for a fault of the database at `path`, with what to do about it. */
-export function explainFault(fault: StoreFault, path: string, error: unknown): string {
+/** The message for a failure of the database at `path`, with what to do about it. */
+export function explainFailure(failure: StoreFailure, path: string, error: unknown): string {
   const reason = errorMessage(error);
-  switch (fault) {
+  switch (failure) {
     case 'busy':
       return `The memory at ${path} was locked by another process for more than 15 s; nothing was changed. Try again, or run dsdebug doctor.`;
     case 'read-only':

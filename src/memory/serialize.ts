@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { faultSchema } from '#common/fault';
 import { formatTime, iso } from '#common/iso';
 import { isObject } from '#common/json';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
 import { readContent, safeJson, safeLine, safeStrings } from './content.ts';
 import {

@@ -2,7 +2,7 @@
 
 import type { NextStep } from '#common/answer-fields';
 import { iso } from '#common/iso';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { jsonBytes } from '#common/safety/safe-output';
 import { truncateText } from '#common/shorten';

@@ -13,7 +13,7 @@ import {
   request,
   Socks5ProxyAgent,
 } from 'undici';
-import { errorCode } from '#common/problems';
+import { errorCode } from '#common/errors';
 import { UserError } from '#common/user-error';
 import type { ProxyServer } from './proxy.ts';
 import type { Endpoint } from './source.ts';

@@ -1,7 +1,7 @@
 /** Where a source's requests go, and with which login. A login goes only to the server that it was set for. */
 
 import { readFileSync } from 'node:fs';
-import { errorCode } from '#common/problems';
+import { errorCode } from '#common/errors';
 import { UserError } from '#common/user-error';
 import type { Endpoint, Environment, SourceConfig } from './source.ts';
 

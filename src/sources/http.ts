@@ -4,7 +4,7 @@ import { unescape as percentDecode } from 'node:querystring';
 import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { type Dispatcher, errors } from 'undici';
-import { errorCode, errorMessage } from '#common/problems';
+import { errorCode, errorMessage } from '#common/errors';
 import { isSecretName, removeSecrets } from '#common/safety/mask-secrets';
 import { UserError } from '#common/user-error';
 import { dispatcherFor, pauseAskedBy, requestWithRetries } from './dispatcher.ts';

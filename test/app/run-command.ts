@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { vi } from 'vitest';
 import { main } from '#app/commands/main';
 import { closeMemory } from '#memory/connection';
-import { type Surroundings, within } from './surroundings.ts';
+import { type ProcessSettings, within } from './process-settings.ts';
 
 /**
  * Runs `dsdebug ARGS` in this process, with `input` on standard input. `serve`, `memory export` to standard output and
@@ -11,7 +11,7 @@ import { type Surroundings, within } from './surroundings.ts';
  */
 export async function runCommand(
   args: readonly string[],
-  { input = '', ...surroundings }: Surroundings & { input?: string | Buffer | Readable } = {},
+  { input = '', ...settings }: ProcessSettings & { input?: string | Buffer | Readable } = {},
 ): Promise<{ status: number; stdout: string; stderr: string }> {
   const output = { stdout: '', stderr: '' };
   const capture = (stream: keyof typeof output) =>
@@ -27,7 +27,7 @@ export async function runCommand(
     vi.spyOn(process, 'stdin', 'get').mockReturnValue(stdin),
   ];
   try {
-    const status = await within(surroundings, () => main(args));
+    const status = await within(settings, () => main(args));
     return { status, ...output };
   } finally {
     for (const spy of spies) spy.mockRestore();

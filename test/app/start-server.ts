@@ -9,7 +9,7 @@ import { createService, type Service } from '#app/service/service';
 import { packageVersion } from '#common/package-files';
 import { allowedFolders } from '#common/safety/allowed-paths';
 import { closeMemory } from '#memory/connection';
-import { within } from './surroundings.ts';
+import { within } from './process-settings.ts';
 import { expectValidAnswer } from './tools/valid-answer.ts';
 
 /** A time limit that no machine is slow enough to reach. */

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { warmUp } from '#app/service/warm-up';
 import { analyzeLogs } from '#index';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
-import { within } from './surroundings.ts';
+import { within } from './process-settings.ts';
 
 describe('a warm-up', () => {
   it('writes nothing and changes no later analysis', async () => {

@@ -11,11 +11,11 @@ function needsProcess(command: string): boolean {
 
 describe('a shell block of the documents works', () => {
   it.each(SHELL_BLOCKS.filter(({ commands }) => !commands.some(needsProcess)))('$name', (block) =>
-    expectBlockWorks(block, (command, surroundings) =>
+    expectBlockWorks(block, (command, settings) =>
       // A recording takes over the signals of its process.
       command.startsWith('dsdebug ') && !command.startsWith('dsdebug record')
-        ? runCommand(shellWords(command, surroundings.cwd).slice(1), surroundings)
-        : runInShell(command, surroundings),
+        ? runCommand(shellWords(command, settings.cwd).slice(1), settings)
+        : runInShell(command, settings),
     ),
   );
 });

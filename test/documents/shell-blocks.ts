@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { z } from 'zod';
-import type { Surroundings } from '../app/surroundings.ts';
+import type { ProcessSettings } from '../app/process-settings.ts';
 import { CLI } from '../e2e/built-program.ts';
 import { type FencedBlock, fencedBlocks } from '../fenced-blocks.ts';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
@@ -44,7 +44,7 @@ export const SHELL_BLOCKS: ShellBlock[] = DOCUMENTS.flatMap((path) =>
 );
 
 /** Runs a line in a shell, in which `dsdebug` is the built program. */
-export function runInShell(command: string, { cwd, env }: Surroundings) {
+export function runInShell(command: string, { cwd, env }: ProcessSettings) {
   const script = `dsdebug() { "$NODE" "$CLI" "$@"; }; ${command}`;
   const variables = { ...process.env, ...env, NODE: process.execPath, CLI };
   return spawnSync('sh', ['-c', script], { cwd, encoding: 'utf8', env: variables });

@@ -35,7 +35,7 @@ const finding = z.object({
   summary: text,
   role: z.enum(['root-cause', 'consequence', 'background', 'risk']),
   caused_by: strings,
-  /** Where the fault is. `nodes` are all that are affected. */
+  /** Where the problem is. `nodes` are all that are affected. */
   culprits: texts,
   nodes: texts,
   start: optionalString,

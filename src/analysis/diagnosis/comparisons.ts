@@ -15,15 +15,15 @@ import { type Judge, Requests } from '../differences/groups/requests.ts';
 import { evidenceOf } from '../differences/read-evidence.ts';
 import { type ContrastRow, showing } from '../differences/rows.ts';
 import { compareSettings, MAX_PER_NODE } from '../differences/settings.ts';
-import type { RequestFault } from '../requests/faults/fault.ts';
-import { harmOf } from '../requests/faults/fault.ts';
+import type { RequestProblem } from '../requests/problems/problem.ts';
+import { harmOf } from '../requests/problems/problem.ts';
 import type { FactBase } from './run/observations.ts';
 import { UNPLACED } from './run/observations.ts';
 import type { Place, Run } from './run/run.ts';
 
 export type DifferenceFact = FactBase &
   (
-    | { readonly type: 'bad-requests'; readonly problem: RequestFault['problem']; readonly row: ContrastRow }
+    | { readonly type: 'bad-requests'; readonly failureMode: RequestProblem['failureMode']; readonly row: ContrastRow }
     | { readonly type: 'against-baseline'; readonly row: ContrastRow }
     | { readonly type: 'odd-setting'; readonly setting: ReturnType<typeof compareSettings>[number] }
   );
@@ -39,7 +39,7 @@ interface Compared {
   readonly healthy: Run | undefined;
   /** Those of both runs. */
   readonly traces: readonly Trace[];
-  readonly faults: readonly RequestFault[];
+  readonly problems: readonly RequestProblem[];
 }
 
 /** The first row of each comparison gets room before the further ones of any. */
@@ -63,12 +63,12 @@ function at({ file, line }: Place): FactBase {
   return { ...UNPLACED, place: { file, line } };
 }
 
-/** What the requests of the gravest fault share, against the good ones of the same routes and time. */
-async function ofRequests({ run, traces, faults }: Compared): Promise<DifferenceFact[]> {
-  const fault = maxBy(faults.filter(harmOf), harmOf);
-  if (fault === undefined || fault.during.bad === fault.during.all || fault.isEstimate || !fault.routes[0])
+/** What the requests of the worst problem share, against the good ones of the same routes and time. */
+async function ofRequests({ run, traces, problems }: Compared): Promise<DifferenceFact[]> {
+  const problem = maxBy(problems.filter(harmOf), harmOf);
+  if (problem === undefined || problem.during.bad === problem.during.all || problem.isEstimate || !problem.routes[0])
     return [];
-  const { period, problem, apart } = fault;
+  const { period, failureMode, apart } = problem;
   const rows = rowsWithin(run.table, run.rows, {
     startMs: period.startMs - REQUEST_MS,
     endMs: period.endMs + REQUEST_MS,
@@ -76,10 +76,10 @@ async function ofRequests({ run, traces, faults }: Compared): Promise<Difference
   if (rows.length > MAX_JOINED_ROWS) return [];
   const currentTraces = traces.filter(({ isBaseline }) => !isBaseline);
   const evidence = await evidenceOf([sideOf(run, rows, run)], currentTraces, run.context);
-  const tested = kindsOfRoutes(fault, evidence.kinds);
+  const tested = kindsOfRoutes(problem, evidence.kinds);
   // The errors that a failed request logs restate its failure, and have rows of their own.
   const kinds = evidence.kinds.filter((kind) => tested.has(kind) || !kind.isProblem);
-  const requests = new Requests(kinds, judgeOf(fault, tested));
+  const requests = new Requests(kinds, judgeOf(problem, tested));
   const isGiven = (kind: ItemKind, field: ItemField): boolean => {
     const labels = [...field.labels.values()].flat();
     // The row of the requests has its attribute already.
@@ -89,7 +89,7 @@ async function ofRequests({ run, traces, faults }: Compared): Promise<Difference
   const found = await compareRequests(evidence, requests, isGiven);
   return found.rows.slice(0, found.detectable === undefined ? 0 : 1).map((make) => {
     const row = make();
-    return { type: 'bad-requests', problem, row, ...at(row) };
+    return { type: 'bad-requests', failureMode, row, ...at(row) };
   });
 }
 
@@ -102,7 +102,7 @@ function isOutcome({ name, isNumber }: ItemField, labels: readonly string[], isO
   return roleOf(name) === 'outcome' || labels.some(isWordedAsFailure) || (isOwnLine && isNumber && !isKeyed);
 }
 
-function kindsOfRoutes({ writer, routes }: RequestFault, kinds: readonly ItemKind[]): Set<ItemKind> {
+function kindsOfRoutes({ writer, routes }: RequestProblem, kinds: readonly ItemKind[]): Set<ItemKind> {
   const names = new Set(routes.flatMap((route) => [route, withoutIncidentals(route)]));
   const ofRoutes = kinds.filter(
     ({ owner, name }) => baseName(owner) === baseName(writer) && name !== '' && names.has(name),
@@ -112,14 +112,14 @@ function kindsOfRoutes({ writer, routes }: RequestFault, kinds: readonly ItemKin
   return new Set(ofSpans.length > 0 ? ofSpans : ofRoutes);
 }
 
-function judgeOf({ problem, period, limitMs, times }: RequestFault, tested: ReadonlySet<ItemKind>): Judge {
+function judgeOf({ failureMode, period, limitMs, times }: RequestProblem, tested: ReadonlySet<ItemKind>): Judge {
   const [outcomeOf, durationOf] = ['outcome', 'duration_ms'].map((name) =>
     [...tested][0]?.store.requests?.field(name, true),
   );
   const slowMs = limitMs ?? Math.sqrt((times?.before ?? 0) * (times?.during ?? 0));
   return (kind, item) => {
     if (!tested.has(kind) || !contains(period, kind.store.timeOf(item))) return undefined;
-    return (problem === 'slow' ? Number(durationOf?.(item)) > slowMs : outcomeOf?.(item) === problem)
+    return (failureMode === 'slow' ? Number(durationOf?.(item)) > slowMs : outcomeOf?.(item) === failureMode)
       ? 'bad'
       : 'good';
   };

@@ -28,7 +28,7 @@ import { severityOfRun } from './answer/severity.ts';
 import type { DiagnosisAnswer } from './answer-schema.ts';
 import type { AnalyzeArguments } from './arguments.ts';
 import { baselineOf } from './changes/baseline.ts';
-import type { Judged } from './faults/judge.ts';
+import type { Judged } from './problems/judge.ts';
 import type { AnalysisContext, KeptAnalysis } from './memory/kept-analysis.ts';
 import { applyNormals } from './memory/normals.ts';
 import { recognitionOf, recognitionOfEarlier } from './memory/recognition.ts';
@@ -168,7 +168,7 @@ async function readBaseline(
   }
 }
 
-/** The run that had the fault is diagnosed as a whole, in at most half of the time that is left. */
+/** The run that had the problem is diagnosed as a whole, in at most half of the time that is left. */
 async function readEarlier(
   request: TableRequest,
   { symptom = '' }: AnalyzeArguments,

@@ -18,15 +18,15 @@ import { observeAgents } from './facts/agents.ts';
 import { observeCluster } from './facts/cluster/cluster.ts';
 import { observeMetrics } from './facts/metrics/metrics.ts';
 import { observeProcesses } from './facts/processes.ts';
-import { faultsIn, observeRequests, peerFacts } from './facts/requests.ts';
+import { problemsIn, observeRequests, peerFacts } from './facts/requests.ts';
 import { observeState } from './facts/state/state.ts';
 import { observeTests } from './facts/tests.ts';
 import { observeWork } from './facts/work/work.ts';
-import type { Judged } from './faults/judge.ts';
-import { judge } from './faults/judge.ts';
+import type { Judged } from './problems/judge.ts';
+import { judge } from './problems/judge.ts';
 import type { Fact } from './observed.ts';
 import { Clock } from './run/clock.ts';
-import { ERROR } from './run/gravity.ts';
+import { ERROR } from './run/error-score.ts';
 import { injectionsOf } from './run/injections.ts';
 import type { Observations, Phase } from './run/observations.ts';
 import type { Question } from './run/question.ts';
@@ -52,7 +52,7 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
     if (injections.isReport(row)) return 'injected';
     const isStarting =
       state.isBeforeReady(row) ||
-      (run.kindOf(row).gravity < ERROR && (isPreparing(row) || injections.isRestarting(row))) ||
+      (run.kindOf(row).errorScore < ERROR && (isPreparing(row) || injections.isRestarting(row))) ||
       (isRepeated && isPreparing(row));
     return isStarting ? 'start-up' : cluster.phaseOf(row);
   };
@@ -60,7 +60,7 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
   const project = await observeProject(run, baseline);
   const metrics = await observeMetrics(run, question, requests.traced);
   const tests = await observeTests(run);
-  const compared = { run, healthy: baseline?.run, traces: spans.traces, faults: faultsIn(requests.facts) };
+  const compared = { run, healthy: baseline?.run, traces: spans.traces, problems: problemsIn(requests.facts) };
   const sources: Observations<Fact>[] = [
     tests,
     observeProcesses(run),

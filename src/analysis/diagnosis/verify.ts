@@ -17,32 +17,32 @@ import {
 } from '#experiments/verification/trials';
 import { workloadOf } from '#telemetry/system/names';
 import { readEvidence } from '../differences/read-evidence.ts';
-import type { EarlierFault } from '../differences/verification/faults.ts';
+import type { EarlierProblem } from '../differences/verification/problems.ts';
 import { EARLIER, type RowTest, RunPair } from '../differences/verification/run-pair.ts';
 import type { Sign } from '../differences/verification/sign.ts';
 import { type Findings, MIN_REPEATS, verify } from '../differences/verification/verify.ts';
 import { describeObject, isFirm } from '../objects/find-problems.ts';
-import { harmOf } from '../requests/faults/fault.ts';
+import { harmOf } from '../requests/problems/problem.ts';
 import { gapsOf } from './answer/coverage.ts';
 import type { Topic } from './answer/sentences/describe-fact.ts';
 import { describeFact, topicOf } from './answer/sentences/describe-fact.ts';
 import { type Change, firstRow, isBackground, isError } from './changes/change.ts';
 import { sideOf } from './comparisons.ts';
-import { faultsIn } from './facts/requests.ts';
+import { problemsIn } from './facts/requests.ts';
 import type { Anomaly } from './facts/work/anomaly.ts';
-import { disturbanceAt, disturbanceOf, findDisturbances } from './faults/disturbances.ts';
-import type { Fault } from './faults/fault.ts';
-import { isShownByFact, partsOf } from './faults/fault.ts';
-import type { Judged } from './faults/judge.ts';
-import { trialsOf } from './faults/trials.ts';
+import { disturbanceAt, disturbanceOf, findDisturbances } from './problems/disturbances.ts';
+import type { Problem } from './problems/problem.ts';
+import { isShownByFact, partsOf } from './problems/problem.ts';
+import type { Judged } from './problems/judge.ts';
+import { trialsOf } from './problems/trials.ts';
 import { factsOf } from './observed.ts';
-import { ERROR, WARNING } from './run/gravity.ts';
+import { ERROR, WARNING } from './run/error-score.ts';
 import { isPhase } from './run/observations.ts';
 import { failedCommands } from './run/recordings.ts';
 import { writersOf } from './run/run.ts';
 
 /** A fact that makes an incident. */
-type Failure = Fault['fact'];
+type Failure = Problem['fact'];
 
 /** The most kinds of error, and of warning, of one run that are compared. */
 const MAX_KINDS = 20;
@@ -69,7 +69,7 @@ async function verifyByLogs(
     { context: run.context, gaps, warnings: [] },
   );
   const injected = injectedTrigger(before);
-  // Alone, a disturbance is the fault. Beside work that went wrong it is the trigger, which the test of a fix repeats.
+  // Alone, a disturbance is the problem. Beside work that went wrong it is the trigger, which the test of a fix repeats.
   const [shown = [], shownNow = []] = [earlier, later].map((side) =>
     failuresOf(earlier).some(({ type }) => type === 'work')
       ? findDisturbances(side).map(({ name }) => name)
@@ -100,7 +100,7 @@ async function verifyByLogs(
   });
 }
 
-/** @param isTriggered whether disturbances are the trigger, and so no fault */
+/** @param isTriggered whether disturbances are the trigger, and so no problem */
 function signsOf(
   earlier: Judged,
   later: Judged,
@@ -110,7 +110,7 @@ function signsOf(
   const failure = earlier.incident?.failure?.fact;
   const ofWork = failuresOf(earlier).find(({ type }) => type === 'work');
   const isTrigger = (fact: Failure): boolean => isTriggered && disturbanceOf(fact) !== undefined;
-  const isFaultIn =
+  const isProblemIn =
     ({ run }: Judged) =>
     (change: Change): boolean =>
       !(isTriggered && disturbanceAt(run, firstRow(change)));
@@ -118,10 +118,10 @@ function signsOf(
   const [oldFailures = [], newFailures = []] = [earlier, later].map((diagnosis) =>
     failuresOf(diagnosis).filter((fact) => !isTrigger(fact)),
   );
-  const ofFact = (fact: Failure): (EarlierFault | Sign)[] => faultsOfFact(fact, earlier, later);
+  const ofFact = (fact: Failure): (EarlierProblem | Sign)[] => problemsOfFact(fact, earlier, later);
   const failedTest = ({ log }: Change): RowTest | undefined =>
     log.decidedBy && ((row, side) => (side === EARLIER ? earlier : later).run.hasBadValue(row));
-  const ofChange = (change: Change): EarlierFault => ({
+  const ofChange = (change: Change): EarlierProblem => ({
     type: 'lines',
     row: firstRow(change),
     period: change.period,
@@ -129,17 +129,17 @@ function signsOf(
     isExcused: (row, side) => (side === EARLIER ? earlier : later).phaseOf(row) !== undefined,
   });
 
-  const errors = complaintsOf(earlier, ERROR).filter(isFaultIn(earlier));
+  const errors = complaintsOf(earlier, ERROR).filter(isProblemIn(earlier));
   // The start of an incident is often logged once.
   const repeated = episode?.changes.find((change) => isError(change) && change.rows.length >= MIN_REPEATS);
   const lead = repeated ?? episode?.lead ?? (failure ? undefined : errors[0]);
-  const ofLead = lead && (!chief || chief === failure) && isFaultIn(earlier)(lead) ? [ofChange(lead)] : [];
-  const [requests, ofChief] = [requestFaults(earlier), chief ? ofFact(chief) : []];
+  const ofLead = lead && (!chief || chief === failure) && isProblemIn(earlier)(lead) ? [ofChange(lead)] : [];
+  const [requests, ofChief] = [requestProblems(earlier), chief ? ofFact(chief) : []];
   const main = [...ofChief, ...requests];
   // Failed requests count the work better than the lines of their errors do.
-  const isLeadMain = ofChief.length === 0 && !requests.some((candidate) => candidate.problem !== 'slow');
+  const isLeadMain = ofChief.length === 0 && !requests.some((candidate) => candidate.failureMode !== 'slow');
   if (isLeadMain) main.push(...ofLead);
-  // An error that spans the run is a fault of its own, which the fix was not meant for.
+  // An error that spans the run is a problem of its own, which the fix was not meant for.
   const isOfIncident = (change: Change): boolean =>
     episode?.changes.includes(change) === true &&
     (change.behavior !== 'failing' || lead?.behavior === 'failing');
@@ -163,7 +163,7 @@ function signsOf(
       complaintsOf(later, ERROR),
       complaintsOf(later, WARNING),
     )
-      .filter(isFaultIn(later))
+      .filter(isProblemIn(later))
       .map((change) => ({
         row: firstRow(change),
         hasFailed: failedTest(change),
@@ -176,19 +176,19 @@ function signsOf(
   };
 }
 
-function failuresOf({ faults }: Judged): Failure[] {
-  return partsOf(faults).flatMap((fault) => (isShownByFact(fault) ? fault.fact : []));
+function failuresOf({ problems }: Judged): Failure[] {
+  return partsOf(problems).flatMap((problem) => (isShownByFact(problem) ? problem.fact : []));
 }
 
 /** Those of a start or a stop are left out. The ones that are not background come first. */
-function complaintsOf({ changes }: Judged, minGravity: number): Change[] {
+function complaintsOf({ changes }: Judged, minErrorScore: number): Change[] {
   return changes
-    .filter((change) => change.log.gravity >= minGravity && !isPhase(change.behavior))
+    .filter((change) => change.log.errorScore >= minErrorScore && !isPhase(change.behavior))
     .sort((a, b) => Number(isBackground(a)) - Number(isBackground(b)) || b.rows.length - a.rows.length)
     .slice(0, MAX_KINDS);
 }
 
-/** A fault of a cluster may hit another node in each run, and show as a node, a link or a leader that is lost. */
+/** A problem of a cluster may hit another node in each run, and show as a node, a link or a leader that is lost. */
 function isSame(old: Failure, now: Failure): boolean {
   if (CLUSTER_TOPICS.includes(topicOf(old))) return CLUSTER_TOPICS.includes(topicOf(now));
   if (old.type === 'object')
@@ -202,13 +202,13 @@ function isSame(old: Failure, now: Failure): boolean {
 function subjectOf(fact: Failure): string | undefined {
   if (fact.type === 'request-change') return [fact.difference.service, fact.difference.measure].join('\n');
   if (fact.type !== 'requests') return undefined;
-  const { problem, writer, called, routes } = fact.fault;
-  return [problem, writer, called, routes[0]].join('\n');
+  const { failureMode, writer, called, routes } = fact.problem;
+  return [failureMode, writer, called, routes[0]].join('\n');
 }
 
 /** Those of the incident whose routes are known. One without an onset counts only if it is the incident. */
-function requestFaults({ requests, incident }: Judged): Extract<EarlierFault, { type: 'requests' }>[] {
-  const during = faultsIn(requests.facts).filter(
+function requestProblems({ requests, incident }: Judged): Extract<EarlierProblem, { type: 'requests' }>[] {
+  const during = problemsIn(requests.facts).filter(
     (candidate) => harmOf(candidate) && (!incident?.period || overlap(candidate.period, incident.period)),
   );
   return during
@@ -217,9 +217,9 @@ function requestFaults({ requests, incident }: Judged): Extract<EarlierFault, { 
       ({ routes, before, place }) =>
         routes[0] && (before || place.line === incident?.failure?.fact.place?.line),
     )
-    .map(({ problem, writer, called, routes, period, limitMs, times, before }) => ({
+    .map(({ failureMode, writer, called, routes, period, limitMs, times, before }) => ({
       type: 'requests',
-      problem,
+      failureMode,
       writer,
       called,
       routes,
@@ -229,14 +229,14 @@ function requestFaults({ requests, incident }: Judged): Extract<EarlierFault, { 
 }
 
 /** A run without an incident may still have had a number that only grew, such as the size of a heap. */
-function lastingRise({ shifts, incident }: Judged): EarlierFault[] {
+function lastingRise({ shifts, incident }: Judged): EarlierProblem[] {
   const rise = shifts.find(({ before, during, after }) => during > before && after === undefined);
   return rise && !incident
     ? [{ type: 'number', row: rise.typicalRow, label: rise.label, period: rise.period }]
     : [];
 }
 
-function faultsOfFact(fact: Failure, earlier: Judged, later: Judged): (EarlierFault | Sign)[] {
+function problemsOfFact(fact: Failure, earlier: Judged, later: Judged): (EarlierProblem | Sign)[] {
   const { type, nodes, period } = fact;
   const { sentence: what, row: text } = describeFact(earlier.run, fact);
   if (type === 'object') return objectSigns(earlier, later);
@@ -245,7 +245,7 @@ function faultsOfFact(fact: Failure, earlier: Judged, later: Judged): (EarlierFa
     { what, before: 'found', after, outcome, sentence: again ? after : `${after}. Before: ${what}` },
   ];
   // Requests are counted by their routes, where these are known.
-  if (type === 'requests' && fact.fault.routes[0]) return [];
+  if (type === 'requests' && fact.problem.routes[0]) return [];
   if (again) return sign('still there', describeFact(later.run, again).sentence);
   if (CLUSTER_TOPICS.includes(topicOf(fact))) return [{ type: 'nodes', what, nodes, period }];
   if (topicOf(fact) === 'metrics') return [{ type: 'metric', service: nodes[0] ?? '', text, period }];
@@ -272,14 +272,14 @@ function rowsOfAnomaly(anomaly: Anomaly): { rows: readonly number[]; steps: read
 
 /** An object is fine only if the later state lists its workload, and nothing of that workload is broken. */
 function objectSigns(earlier: Judged, later: Judged): Sign[] {
-  const broken = factsOf(later, 'object').map(({ fault }) => fault);
+  const broken = factsOf(later, 'object').map(({ problem }) => problem);
   const listed = later.run.loaded.inputs.system.cluster?.objects.filter(({ form }) => form !== 'events');
   const roots = factsOf(earlier, 'object')
-    .map(({ fault }) => fault)
-    .filter((fault) => isFirm(fault) && !fault.cause);
-  return roots.map((fault): Sign => {
-    const { kind, metadata } = fault.object;
-    const names = new Set([metadata.name, ...fault.culprits].map(workloadOf));
+    .map(({ problem }) => problem)
+    .filter((problem) => isFirm(problem) && !problem.cause);
+  return roots.map((problem): Sign => {
+    const { kind, metadata } = problem.object;
+    const names = new Set([metadata.name, ...problem.culprits].map(workloadOf));
     const left = broken.find(({ culprits, object }) =>
       [object.metadata.name, ...culprits].some((name) => names.has(workloadOf(name))),
     );
@@ -289,8 +289,8 @@ function objectSigns(earlier: Judged, later: Judged): Sign[] {
         other.metadata.namespace === metadata.namespace &&
         names.has(workloadOf(other.metadata.name)),
     );
-    const what = describeObject(fault);
-    const row = { what, before: fault.text };
+    const what = describeObject(problem);
+    const row = { what, before: problem.text };
     if (left)
       return {
         ...row,

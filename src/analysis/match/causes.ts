@@ -3,7 +3,7 @@ import type { Signal } from '#catalog/patterns/names';
 import type { PatternEvidence } from './evidence.ts';
 import type { LoggedError } from './read-log.ts';
 
-/** What nearly any fault leads to: timeouts, failed connections and requests, retries and restarts. */
+/** What nearly any problem leads to: timeouts, failed connections and requests, retries and restarts. */
 const EFFECT_SIGNALS: ReadonlySet<string> = new Set<Signal>([
   'request-timeout',
   'connection-timeout',

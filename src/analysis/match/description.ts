@@ -30,7 +30,7 @@ const UNSEEN =
 /** A search for a hidden quotation that found nothing. */
 const VAIN_SEARCH =
   /\b(?:i |we )?(?:grep|search|look|check)\w{0,4} (?:\w{1,20} ){0,3}for _[^\n]{0,600}?\b(?:nothing|none|no|not|zero)\b/i;
-/** What precedes a quotation that is somebody's name for the fault, and no output: `they say it is "x"`. */
+/** What precedes a quotation that is somebody's name for the problem, and no output: `they say it is "x"`. */
 const NAMING = /\b(?:it is|it's|it was|this is|called|calls? it)(?: an?)? $/i;
 const NAMING_CHARS = 16;
 

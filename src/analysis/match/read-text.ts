@@ -8,15 +8,15 @@ export interface WordUnit {
 }
 
 /** A sentence or line, reduced to its features. */
-export interface Passage extends TextRange {
+export interface Sentence extends TextRange {
   units: readonly WordUnit[];
   features: ReadonlySet<string>;
   /** Whether it requests a software change (`Add a limit of retries`) instead of reporting an event. */
   isRequest: boolean;
 }
 
-/** Longer passages are split. */
-const MAX_PASSAGE_CHARS = 600;
+/** Longer sentences are split. */
+const MAX_SENTENCE_CHARS = 600;
 /** The number of following words that a negation affects. */
 const NEGATION_REACH = 3;
 /** Words at which a negation ends. */
@@ -28,9 +28,9 @@ const SENTENCE_NEGATORS: ReadonlySet<string> = new Set(
   ['no', 'nothing', 'none', 'nobody', 'neither', 'nor'].map(stem),
 );
 
-/** Splits text into passages and extracts their features, in linear time. */
-export function readText(text: string, vocabulary: Vocabulary): Passage[] {
-  const passages: Passage[] = [];
+/** Splits text into sentences and extracts their features, in linear time. */
+export function readText(text: string, vocabulary: Vocabulary): Sentence[] {
+  const sentences: Sentence[] = [];
   for (const { start, end } of splitSentences(text)) {
     const sentence = text.slice(start, end);
     const words = splitWords(sentence);
@@ -40,9 +40,9 @@ export function readText(text: string, vocabulary: Vocabulary): Passage[] {
     for (const unit of units) for (const feature of unit.features) features.add(feature);
     const isRequest =
       vocabulary.opensRequest(opening(sentence)) || vocabulary.opensRequest(opening(stripPrefix(sentence)));
-    passages.push({ start, end, units, features, isRequest });
+    sentences.push({ start, end, units, features, isRequest });
   }
-  return passages;
+  return sentences;
 }
 
 /** A sentence ends at a line break, or at `.`, `?`, `!` or `;` followed by whitespace. */
@@ -60,7 +60,7 @@ export function splitSentences(text: string): TextRange[] {
     const ends =
       code === 10 ||
       ((code === 46 || code === 63 || code === 33 || code === 59) && isSpace(text.charCodeAt(i + 1)));
-    if (ends || (i - start >= MAX_PASSAGE_CHARS && isSpace(code))) close(i + 1);
+    if (ends || (i - start >= MAX_SENTENCE_CHARS && isSpace(code))) close(i + 1);
   }
   close(text.length);
   return sentences;

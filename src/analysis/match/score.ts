@@ -39,13 +39,13 @@ export function scoreRequest(
     setAside,
     quotations,
   } = matcher.descriptions.read(symptoms.slice(0, MAX_SYMPTOM_CHARS));
-  const passages = readText(description, vocabulary);
+  const sentences = readText(description, vocabulary);
   const log = readLog(
     logs.slice(0, MAX_LOG_CHARS),
     signals,
     (signal) => catalog.signals.get(signal)?.tone === 'bad',
   );
-  const reports = passages.filter(({ isRequest }) => !isRequest);
+  const reports = sentences.filter(({ isRequest }) => !isRequest);
   const quoted = findSignals(reports.length > 0 ? quotations : [], signals);
   const unquoted = findSignals(
     reports.map(({ start, end }) => description.slice(start, end)),
@@ -55,7 +55,7 @@ export function scoreRequest(
     signalEvidence(hits, signalWeights, catalog.signals, () => 'symptoms');
   const inLog = ({ line }: SignalHit): string => `logs:${line}`;
   const evidence: PatternEvidence[] = [
-    ...symptomEvidence(matcher, description, passages),
+    ...symptomEvidence(matcher, description, sentences),
     ...inDescription(quoted),
     ...inDescription(unquoted).map(
       (each): PatternEvidence => ({ ...each, weight: each.weight * UNQUOTED_SIGNAL_FACTOR, isWording: true }),
@@ -68,7 +68,7 @@ export function scoreRequest(
   const messages = log.messages.slice(0, MAX_MESSAGES).map((text) => text.slice(0, MAX_MESSAGE_CHARS));
   for (const [pattern, fit] of words.fit(messages.join('\n')))
     increment(fits, pattern, fit * EXCERPT_FIT_FACTOR);
-  const requestShare = passages.length === 0 ? 0 : 1 - reports.length / passages.length;
+  const requestShare = sentences.length === 0 ? 0 : 1 - reports.length / sentences.length;
   const scored = scorePatterns(catalog, evidence, fits, requestShare, log.errors);
   return { scored, setAside, records: log.records };
 }
@@ -79,7 +79,7 @@ export interface ScoredPattern {
   score: number;
   /** Strongest first. */
   evidence: PatternEvidence[];
-  /** Set if it is an effect: the supported patterns that cause it, or none if nearly any fault does. */
+  /** Set if it is an effect: the supported patterns that cause it, or none if nearly any problem does. */
   effectOf: string[] | undefined;
   /** The excerpt's errors that it does not explain, if they keep it from being a clear match. */
   unexplained: LoggedError[];
@@ -179,7 +179,7 @@ function doubtful(score: number): number {
 
 /**
  * Moves each cause above its effects, with at least their score, and makes the scores non-increasing. What nearly any
- * fault leads to goes below every weak or clear match that is no effect itself.
+ * problem leads to goes below every weak or clear match that is no effect itself.
  */
 function causesFirst(scored: readonly ScoredPattern[]): ScoredPattern[] {
   const isCause = (other: ScoredPattern, { effectOf }: ScoredPattern) =>

@@ -2,7 +2,7 @@ import { findPattern } from '#catalog/patterns/catalog';
 import { sumBy } from '#common/counting';
 import type { PatternEvidence } from './evidence.ts';
 import type { Matcher } from './matcher.ts';
-import type { Passage } from './read-text.ts';
+import type { Sentence } from './read-text.ts';
 import type { PhraseMatch } from './symptom-index.ts';
 
 /** Each further phrase of a subject counts this share of the previous one. */
@@ -17,7 +17,7 @@ const MIN_EXPLAINED_SHARE = 0.4;
  * An ordinary topic counts in full in a text of up to this many sentences, or one that opens with a request. In
  * longer texts it is discounted.
  */
-const BRIEF_PASSAGES = 2;
+const BRIEF_SENTENCES = 2;
 /** Weaker evidence is dropped. */
 const MIN_WEIGHT = 0.4;
 
@@ -25,12 +25,12 @@ const MIN_WEIGHT = 0.4;
 export function symptomEvidence(
   matcher: Matcher,
   text: string,
-  passages: readonly Passage[],
+  sentences: readonly Sentence[],
 ): PatternEvidence[] {
-  const matches = matcher.symptoms.match(passages);
-  const explained = explainedShares(matcher, matches, passages);
-  const brief = passages[0]?.isRequest === true || passages.length <= BRIEF_PASSAGES;
-  const ordinaryShare = brief ? 1 : Math.sqrt(BRIEF_PASSAGES / passages.length);
+  const matches = matcher.symptoms.match(sentences);
+  const explained = explainedShares(matcher, matches, sentences);
+  const brief = sentences[0]?.isRequest === true || sentences.length <= BRIEF_SENTENCES;
+  const ordinaryShare = brief ? 1 : Math.sqrt(BRIEF_SENTENCES / sentences.length);
   return phraseEvidence(matches, text).map((each) => ({
     ...each,
     isWording: true,
@@ -45,9 +45,9 @@ export function symptomEvidence(
 function explainedShares(
   matcher: Matcher,
   matches: readonly PhraseMatch[],
-  passages: readonly Passage[],
+  sentences: readonly Sentence[],
 ): Map<string, number> {
-  const features = new Set(passages.flatMap((passage) => [...passage.features]));
+  const features = new Set(sentences.flatMap((sentence) => [...sentence.features]));
   const informationOf = (some: Iterable<string>) =>
     sumBy(some, (feature) => matcher.symptoms.information(feature));
   const all = informationOf(features);
@@ -80,7 +80,7 @@ function phraseEvidence(matches: readonly PhraseMatch[], text: string): PatternE
       const weight = match.weight * factor * (shares.get(match) ?? 1) * (all === 0 ? 0 : fresh / all);
       if (weight < MIN_WEIGHT) continue;
       factor *= FURTHER_PHRASE_FACTOR;
-      const quote = text.slice(match.passage.start, match.passage.end);
+      const quote = text.slice(match.sentence.start, match.sentence.end);
       evidence.push({ pattern: subject, weight, signal: match.phrase, quote, where: 'symptoms' });
     }
   }

@@ -2,7 +2,7 @@ import type { PatternEntry } from '#catalog/patterns/pattern-schema';
 import type { OrdinaryEntry } from '#catalog/patterns/word-schema';
 import { maxBy, tally } from '#common/collections';
 import { increment, sum, sumBy } from '#common/counting';
-import { type Passage, readText, type WordUnit } from './read-text.ts';
+import { type Sentence, readText, type WordUnit } from './read-text.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 /** A failure pattern, or an ordinary topic that is not a failure. */
@@ -32,19 +32,19 @@ export interface PhraseMatch {
   weight: number;
   /** The matched features, with their information. */
   matched: ReadonlyMap<string, number>;
-  /** The passage that contains most of the phrase. */
-  passage: Passage;
+  /** The sentence that contains most of the phrase. */
+  sentence: Sentence;
 }
 
 /** The share of a phrase's information that must match. */
 const MIN_COVERAGE = 0.45;
 /** A match's weight rises linearly from zero at this coverage. */
 const ZERO_WEIGHT_COVERAGE = 0.3;
-/** Discounts for a phrase that is spread over two adjacent passages, or over the whole text. */
+/** Discounts for a phrase that is spread over two adjacent sentences, or over the whole text. */
 const ADJACENT_FACTOR = 0.85;
 const WHOLE_TEXT_FACTOR = 0.6;
 /** Longer texts are not matched as a whole. */
-const MAX_WHOLE_TEXT_PASSAGES = 14;
+const MAX_WHOLE_TEXT_SENTENCES = 14;
 /** A subject with this many occurrences of a feature adds one half to its document frequency. */
 const HALF_SATURATION_COUNT = 1;
 /** Bounds of a feature's affinity to a subject, and the lift at which the affinity is 1. */
@@ -144,28 +144,28 @@ export class SymptomIndex {
   }
 
   /** Finds the phrases in a text and returns the best match of each. */
-  match(passages: readonly Passage[]): PhraseMatch[] {
-    const contextFactor = passages[0]?.isRequest ? AFTER_REQUEST_FACTOR : 1;
+  match(sentences: readonly Sentence[]): PhraseMatch[] {
+    const contextFactor = sentences[0]?.isRequest ? AFTER_REQUEST_FACTOR : 1;
     const best = new Map<number, PhraseMatch>();
-    const scan = (window: readonly Passage[], factor: number): void => {
+    const scan = (window: readonly Sentence[], factor: number): void => {
       for (const [index, match] of this.#matchWindow(window, factor, contextFactor)) {
         const known = best.get(index);
         if (known === undefined || known.weight < match.weight) best.set(index, match);
       }
     };
-    for (const [at, passage] of passages.entries()) {
-      scan([passage], 1);
-      const next = passages[at + 1];
-      if (next !== undefined) scan([passage, next], ADJACENT_FACTOR);
+    for (const [at, sentence] of sentences.entries()) {
+      scan([sentence], 1);
+      const next = sentences[at + 1];
+      if (next !== undefined) scan([sentence, next], ADJACENT_FACTOR);
     }
-    if (passages.length > 2 && passages.length <= MAX_WHOLE_TEXT_PASSAGES) scan(passages, WHOLE_TEXT_FACTOR);
+    if (sentences.length > 2 && sentences.length <= MAX_WHOLE_TEXT_SENTENCES) scan(sentences, WHOLE_TEXT_FACTOR);
     return [...best.values()];
   }
 
-  #matchWindow(window: readonly Passage[], factor: number, contextFactor: number): Map<number, PhraseMatch> {
+  #matchWindow(window: readonly Sentence[], factor: number, contextFactor: number): Map<number, PhraseMatch> {
     const matched = new Map<number, Map<number, string>>();
-    for (const passage of window) {
-      for (const feature of passage.features) {
+    for (const sentence of window) {
+      for (const feature of sentence.features) {
         for (const { phrase, unit } of this.#postings.get(feature) ?? []) {
           const units = matched.get(phrase);
           if (units === undefined) matched.set(phrase, new Map([[unit, feature]]));
@@ -192,18 +192,18 @@ export class SymptomIndex {
         factor *
         (alone ? SINGLE_WORD_FACTOR : 1) *
         (phrase.name && !isContiguous(phrase.units, window) ? SCATTERED_NAME_FACTOR : 1);
-      const passage = maxBy(window, (each) =>
+      const sentence = maxBy(window, (each) =>
         sumBy(features, ([feature, held]) => (each.features.has(feature) ? held : 0)),
       );
-      if (passage !== undefined)
+      if (sentence !== undefined)
         matches.set(index, {
           subject: phrase.subject.id,
           phrase: phrase.text,
           weight: phrase.subject.ordinary
             ? weight
-            : weight * (passage.isRequest ? REQUEST_FACTOR : contextFactor),
+            : weight * (sentence.isRequest ? REQUEST_FACTOR : contextFactor),
           matched: features,
-          passage,
+          sentence,
         });
     }
     return matches;
@@ -222,8 +222,8 @@ function parsePhrases(
   }));
 }
 
-/** Whether the words of a name are adjacent, in any order, in one of the passages. */
-function isContiguous(name: readonly WordUnit[], window: readonly Passage[]): boolean {
+/** Whether the words of a name are adjacent, in any order, in one of the sentences. */
+function isContiguous(name: readonly WordUnit[], window: readonly Sentence[]): boolean {
   const wanted = new Set(name.flatMap(({ features }) => features));
   for (const { units } of window) {
     let run = 0;

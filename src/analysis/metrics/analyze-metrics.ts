@@ -147,7 +147,7 @@ export async function analyzeSeries(
   const found = [...changes, ...mergeInterruptions(interruptions, signals)];
   const rows = anomalyRows(found, signals);
   const focus = focusOf(signals, sinceMs);
-  // A change in the harmless direction is often the recovery from an earlier fault.
+  // A change in the harmless direction is often the recovery from an earlier problem.
   const importance = memoize((anomaly: Anomaly): number => {
     const row = rows.get(anomaly);
     return (row ? row.harm * timeliness(row, focus) : 0) + anomaly.score / 10;

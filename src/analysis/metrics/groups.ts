@@ -216,7 +216,7 @@ function outlierAmong(family: readonly Subject[], tried: number): Outlier | unde
       isLow,
       origin,
       minGap: Math.max(
-        // A flag that is set on one node, such as "is leader", is a role and not a fault.
+        // A flag that is set on one node, such as "is leader", is a role and not a problem.
         first.role === 'success'
           ? 0
           : isErrorShare
@@ -281,7 +281,7 @@ export function outlierRow(outlier: Outlier): Difference {
     return { ...common, measure: 'errors', harm: HARM.errors, scope: 'own' };
   // Many slow ones may be waiting for the others, so they are only stated. In a job, they may be one of its stages.
   if (role === 'latency' && isWorse && !isFew && OF_REQUESTS.test(series.metric))
-    return { ...common, measure: 'time', harm: HARM.notable, scope: 'circumstance' };
+    return { ...common, measure: 'time', harm: HARM.notable, scope: 'contributing' };
   if (role === 'latency') {
     const harm = isWorse && isFew ? HARM.time + HARM.timeByRatio * (1 - peerLevel / level) : 0;
     return { ...common, measure: 'time', harm, scope: 'own' };
@@ -293,7 +293,7 @@ export function outlierRow(outlier: Outlier): Difference {
     level * NOTABLE.ratio <= peerLevel &&
     peerLevel >= MIN_SERVED
   )
-    return { ...common, measure: 'traffic', harm: HARM.notable, scope: 'circumstance' };
+    return { ...common, measure: 'traffic', harm: HARM.notable, scope: 'contributing' };
   const full = role === 'resource' ? fullScaleOf(series, level) : undefined;
   const isLarge =
     full === undefined
@@ -305,6 +305,6 @@ export function outlierRow(outlier: Outlier): Difference {
     ...common,
     measure: 'resource',
     harm: isNotable ? HARM.notable : HARM.slight,
-    scope: 'circumstance',
+    scope: 'contributing',
   };
 }

@@ -171,12 +171,12 @@ function read(anomaly: Anomaly, reach: number): Impact | undefined {
   const { signal, change, score, before, during = before } = anomaly;
   const { role, series, meaning } = signal;
   if (meaning === 'restarts') return { measure: 'uptime', harm: score, scope: 'own' };
-  if (change === 'reset') return { measure: 'resource', harm: score, scope: 'circumstance' };
+  if (change === 'reset') return { measure: 'resource', harm: score, scope: 'contributing' };
   const [low = 0, high = 0] = [Math.abs(before), Math.abs(during)].sort((a, b) => a - b);
   const growth = change === 'saturation' ? Math.max(0.5, 1 - low / high) : 1 - low / high;
   if (role === 'traffic')
-    return { measure: 'traffic', harm: (score * growth * reach) / 1.5, scope: 'circumstance' };
-  if (role === 'other') return { measure: 'resource', harm: (score * growth) / 3, scope: 'circumstance' };
+    return { measure: 'traffic', harm: (score * growth * reach) / 1.5, scope: 'contributing' };
+  if (role === 'other') return { measure: 'resource', harm: (score * growth) / 3, scope: 'contributing' };
   if ((during > before || change === 'saturation') === (role === 'success')) return undefined;
   const full = fullScaleOf(series, extremesOf(signal).max);
   const unit = knownUnit(series.unit ?? unitOfName(series.metric)?.name ?? '');
@@ -206,7 +206,7 @@ function readResource(
   factor: number | undefined,
 ): Impact | undefined {
   const kind = resourceOf(series.metric);
-  const short = (harm: number): Impact => ({ measure: 'saturation', harm, scope: 'circumstance' });
+  const short = (harm: number): Impact => ({ measure: 'saturation', harm, scope: 'contributing' });
   if (kind === 'throttling') return during >= MIN_THROTTLED ? short(Math.min(1, during) * growth) : undefined;
   if (kind === 'waiting' || kind === 'pauses') {
     const isFelt = factor === undefined ? kind === 'waiting' && during > 1 : during * factor >= MIN_PAUSE_MS;
@@ -219,5 +219,5 @@ function readResource(
   const isHeap = kind === 'memory' && HEAP.test([series.metric, ...Object.keys(series.labels)].join());
   if (isHeap && (change !== 'trend' || isHeadroom(series.metric))) return undefined;
   const use = isShare ? Math.min(1, Math.abs(during) / (NOTICEABLE_USE * full)) ** (1 / 4) : 1;
-  return { measure: 'resource', harm: (score * Math.sqrt(growth) * use) / 1.5, scope: 'circumstance' };
+  return { measure: 'resource', harm: (score * Math.sqrt(growth) * use) / 1.5, scope: 'contributing' };
 }

@@ -21,7 +21,7 @@ export interface StateChange {
   readonly node: string | undefined;
   /** The node and the labels: `leaf4 eth0`. It may be empty. */
   readonly subject: string;
-  /** The gravest first. Of the columns that change alike, only the one with the shortest name. */
+  /** The worst first. Of the columns that change alike, only the one with the shortest name. */
   readonly states: readonly [State, ...State[]];
   /** The first change of the first state, or the first cell of a failure. */
   readonly first: StateValue;
@@ -31,7 +31,7 @@ export interface StateChange {
   readonly harm: number;
 }
 
-/** The gravest first. */
+/** The worst first. */
 export function findStateChanges(all: readonly State[], window: TimeWindow): StateChange[] {
   const asked = all.map((state) => within(state, window));
   const subjectOf = ({ node, of }: State): string => distinct([node ?? [], of].flat()).join(' ');

@@ -25,7 +25,7 @@ import {
   wrongTargetPort,
 } from './checks/services.ts';
 import { podsNotCreated, scaledToZero } from './checks/workloads.ts';
-import { type Check, DEPTHS, type Problem, type Scene } from './problem.ts';
+import { type Check, DEPTHS, type ObjectProblem, type Scene } from './problem.ts';
 
 const CHECKS: readonly Check[] = [
   unitDown,
@@ -59,30 +59,30 @@ const CHECKS: readonly Check[] = [
 ];
 
 /** The problems of one or more objects that have the same reason. Its own fields are those of the first. */
-export interface Fault extends Problem {
-  readonly members: readonly Problem[];
-  /** The deeper fault that explains it. */
-  readonly cause: Fault | undefined;
+export interface ProblemGroup extends ObjectProblem {
+  readonly members: readonly ObjectProblem[];
+  /** The deeper group that explains it. */
+  readonly cause: ProblemGroup | undefined;
 }
 
 /**
  * What is wrong in a cluster, the deepest first.
  * @param matters whether a problem is kept. Leftovers and history depend on what the logs show.
  */
-export function findFaults(scene: Scene, matters: (problem: Problem) => boolean): Fault[] {
+export function findProblems(scene: Scene, matters: (problem: ObjectProblem) => boolean): ProblemGroup[] {
   const problems = CHECKS.flatMap((check) => check(scene)).filter(matters);
   const folded = [...Map.groupBy(problems, (entry) => reasonOf(entry, scene)).values()].flatMap((members) =>
     members[0] ? { ...members[0], members } : [],
   );
-  const depthOf = ({ depth }: Problem): number => DEPTHS.indexOf(depth);
-  const servicesOf = (entry: Pick<Fault, 'members'>): string[] =>
+  const depthOf = ({ depth }: ObjectProblem): number => DEPTHS.indexOf(depth);
+  const servicesOf = (entry: Pick<ProblemGroup, 'members'>): string[] =>
     distinct(entry.members.flatMap(({ culprits }) => culprits.map((name) => scene.map.serviceOf(name))));
   const broken = new Set(folded.filter(isFirm).flatMap(servicesOf));
   // Among equals, a service comes before those that call it, the cluster's own pods before the
   // applications, and a reason that many share before others.
-  const callsBroken = (entry: Pick<Fault, 'members'>): number =>
+  const callsBroken = (entry: Pick<ProblemGroup, 'members'>): number =>
     Number(servicesOf(entry).some((name) => scene.map.calleesOf(name).some((callee) => broken.has(callee))));
-  const isApplication = ({ object }: Problem): number =>
+  const isApplication = ({ object }: ObjectProblem): number =>
     Number(object.metadata.namespace?.split('.')[0] !== 'kube-system');
   const ordered = folded
     .map((entry) => ({
@@ -100,9 +100,9 @@ export function findFaults(scene: Scene, matters: (problem: Problem) => boolean)
     }))
     .sort((a, b) => a.keys.map((key, i) => key - (b.keys[i] ?? 0)).find(Boolean) ?? 0)
     .map(({ entry }) => entry);
-  const faults: Fault[] = [];
-  const explainedBy = new Map<Problem['object'], Fault>();
-  const faultOf = new Map<string, Fault>();
+  const groups: ProblemGroup[] = [];
+  const explainedBy = new Map<ObjectProblem['object'], ProblemGroup>();
+  const problemOf = new Map<string, ProblemGroup>();
   for (const entry of ordered) {
     const causes = entry.members.map(({ object, culprits, pattern, depth }) => {
       // A program that runs may fail because of what it calls.
@@ -111,29 +111,29 @@ export function findFaults(scene: Scene, matters: (problem: Problem) => boolean)
         isRunning && depth !== 'past' && depth !== 'unit' && depth !== 'node'
           ? culprits.flatMap((name) => scene.map.calleesOf(name))
           : [];
-      return explainedBy.get(object) ?? called.map((name) => faultOf.get(name)).find(Boolean);
+      return explainedBy.get(object) ?? called.map((name) => problemOf.get(name)).find(Boolean);
     });
-    const fault = {
+    const group = {
       ...entry,
       culprits: culpritsOf(entry.members, scene),
       cause: causes.every(Boolean) ? causes[0] : undefined,
     };
-    faults.push(fault);
+    groups.push(group);
     if (!isFirm(entry)) continue;
     for (const object of entry.members.flatMap(({ affects }) => affects))
-      if (!explainedBy.has(object)) explainedBy.set(object, fault);
-    for (const name of servicesOf(entry)) if (!faultOf.has(name)) faultOf.set(name, fault);
+      if (!explainedBy.has(object)) explainedBy.set(object, group);
+    for (const name of servicesOf(entry)) if (!problemOf.has(name)) problemOf.set(name, group);
   }
-  return faults;
+  return groups;
 }
 
 /** Whether a problem counts without support from the logs. */
-export function isFirm({ certainty }: Problem): boolean {
+export function isFirm({ certainty }: ObjectProblem): boolean {
   return certainty === 'stated' || certainty === 'likely';
 }
 
 /** The text of a problem without its own names and numbers. Pods of different workloads can then have one reason. */
-function reasonOf({ object, text, depth, certainty, culprits }: Problem, { map }: Scene): string {
+function reasonOf({ object, text, depth, certainty, culprits }: ObjectProblem, { map }: Scene): string {
   const isPod = object.kind === 'Pod' || object.kind === 'Container';
   const names = [
     object.metadata.name,
@@ -155,7 +155,7 @@ function reasonOf({ object, text, depth, certainty, culprits }: Problem, { map }
 }
 
 /** The culprits of some problems. A workload stands for its pods if none of their revision is spared, except replacements. */
-function culpritsOf(members: readonly Problem[], { cluster, map }: Scene): string[] {
+function culpritsOf(members: readonly ObjectProblem[], { cluster, map }: Scene): string[] {
   const names = distinct(members.flatMap(({ culprits }) => culprits));
   const pods = new Set(members.map(({ object }) => object));
   const isWhole = (pod: ApiObject): boolean => {
@@ -184,7 +184,7 @@ function culpritsOf(members: readonly Problem[], { cluster, map }: Scene): strin
 export function describeObject({
   object,
   members = [],
-}: Pick<Problem, 'object'> & Partial<Pick<Fault, 'members'>>): string {
+}: Pick<ObjectProblem, 'object'> & Partial<Pick<ProblemGroup, 'members'>>): string {
   const {
     kind,
     metadata: { name, namespace },

@@ -1,10 +1,10 @@
-/** Counts the objects that were checked and have no fault. */
+/** Counts the objects that were checked and have no problem. */
 
 import { counted } from '#common/plural';
 import type { ApiObject } from '#formats/objects/api-object';
 import { type Cluster, WORKLOADS } from '#telemetry/system/objects/cluster';
 import { isDown, isRetired, replicasOf } from '#telemetry/system/objects/pods';
-import type { Fault } from './find-problems.ts';
+import type { ProblemGroup } from './find-problems.ts';
 
 /** The noun under which each kind that has a check is counted. */
 const NOUNS: Readonly<Record<string, string>> = {
@@ -18,8 +18,8 @@ const NOUNS: Readonly<Record<string, string>> = {
 };
 
 /** `10 of 11 pods, 12 Services, 4 nodes`. Events show only some objects, and not that these are fine. */
-export function describeFine(cluster: Cluster, faults: readonly Fault[]): string {
-  const broken = new Set(faults.flatMap(({ members }) => members.map(({ object }) => object)));
+export function describeFine(cluster: Cluster, problems: readonly ProblemGroup[]): string {
+  const broken = new Set(problems.flatMap(({ members }) => members.map(({ object }) => object)));
   const observed = cluster.all(...Object.keys(NOUNS)).filter(({ form }) => form !== 'events');
   const idle = new Set(
     cluster.pods.filter(

@@ -5,9 +5,9 @@ import { duration } from '#common/format-numbers';
 import { counted, plural } from '#common/plural';
 import { listAndCount } from '#common/shorten';
 import type { Dump, Frame, Thread } from '#telemetry/system/dumps/dump';
-import { brief, clauses, lines, type Problem } from './problem.ts';
+import { brief, clauses, lines, type ObjectProblem } from './problem.ts';
 
-export type Hang = Pick<Problem, 'pattern' | 'text' | 'evidence' | 'certainty'>;
+export type Hang = Pick<ObjectProblem, 'pattern' | 'text' | 'evidence' | 'certainty'>;
 type ThreadGroup = readonly [Thread, ...Thread[]];
 
 /** Chosen, not fitted: a busy process has a few threads at a lock at any moment, and none for a minute. */

@@ -23,7 +23,7 @@ export const DEPTHS = [
   'past',
 ] as const;
 
-export interface Problem {
+export interface ObjectProblem {
   readonly depth: (typeof DEPTHS)[number];
   readonly pattern: PatternId;
   /** What is wrong. An object that does not exist has only a kind and a name. */
@@ -65,7 +65,7 @@ export interface Scene {
   readonly errors: readonly LoggedError[];
 }
 
-export type Check = (scene: Scene) => Problem[];
+export type Check = (scene: Scene) => ObjectProblem[];
 
 /** What ended longer ago than this is history. Kubernetes keeps events as long. */
 export const RECENT_MS = 3_600_000;
@@ -113,6 +113,6 @@ export function lastWarning(events: readonly ClusterEvent[], ...reasons: string[
 }
 
 /** The lines that exist, after one that always does. */
-export function lines(first: ObjectPlace, ...more: (ObjectPlace | false | undefined)[]): Problem['evidence'] {
+export function lines(first: ObjectPlace, ...more: (ObjectPlace | false | undefined)[]): ObjectProblem['evidence'] {
   return [first, ...more.flatMap((place) => place || [])];
 }

@@ -1,7 +1,7 @@
-/** Assigns dumps to the processes that they show, and makes faults of their hangs. */
+/** Assigns dumps to the processes that they show, and makes problems of their hangs. */
 
 import { type Dump, fileName } from '#telemetry/system/dumps/dump';
-import type { Fault } from './find-problems.ts';
+import type { ProblemGroup } from './find-problems.ts';
 import { findHang, flawOf } from './hangs.ts';
 
 /** The kind of the object of a hang. */
@@ -12,7 +12,7 @@ export interface DumpedProcess {
   /** Its last dump with a hang, or else its last. Counts are never added up over dumps. */
   readonly dump: Dump;
   readonly dumpCount: number;
-  readonly fault: Fault | undefined;
+  readonly problem: ProblemGroup | undefined;
 }
 
 /**
@@ -45,11 +45,11 @@ export function processesOf(
       name,
       dump,
       dumpCount: writerDumps.length,
-      fault: problem && { ...problem, members: [problem], cause: undefined },
+      problem: problem && { ...problem, members: [problem], cause: undefined },
     };
   });
-  const weight = ({ fault }: DumpedProcess): number =>
-    ['weak', 'likely', 'stated'].indexOf(fault?.certainty ?? '');
+  const weight = ({ problem }: DumpedProcess): number =>
+    ['weak', 'likely', 'stated'].indexOf(problem?.certainty ?? '');
   return processes.sort((a, b) => weight(b) - weight(a));
 }
 

@@ -24,7 +24,7 @@ import {
   type MarkedSeries,
   MIN_BAD,
   ownTimeTests,
-  type RequestProblem,
+  type FailureMode,
   type RequestSeries,
   segmentSeries,
   type Test,
@@ -45,7 +45,7 @@ import {
 
 /** A period in which far more requests than usual were bad in one way. */
 export interface BadRequests {
-  readonly problem: RequestProblem;
+  readonly failureMode: FailureMode;
   /** The requests at which the error arose or the time was spent, in time order. */
   readonly origins: readonly [Request, ...Request[]];
   /** All requests of the operations that were tested, in order, and which of them are bad in this way, at any time. */
@@ -76,7 +76,7 @@ interface Hit extends RequestSeries {
   readonly score: number;
 }
 
-/** For each problem. No answer has room for more. */
+/** For each failure mode. No answer has room for more. */
 const MAX_FOUND = 40;
 /** Five kinds of tests on operations and three on services, as wholes and in segments. They share one chance of a false alarm. */
 const FAMILIES = 16;
@@ -89,7 +89,7 @@ const SAME_WORDS = 0.5;
 
 /**
  * Tests operations before their services, errors before slowness, and own time before calls. A bad request counts
- * for the first series that explains it, so each fault is found once and at its origin.
+ * for the first series that explains it, so each problem is found once and at its origin.
  * @param byOperation each list in order
  * @param hasTime whether to begin another family of tests
  */
@@ -111,12 +111,12 @@ export function findBadRequests(
     for (const hit of hits.sort(
       (a, b) => Number(a.test.isMixed ?? 0) - Number(b.test.isMixed ?? 0) || b.score - a.score,
     )) {
-      const alike = found.filter(({ change }) => change.problem === hit.test.problem);
+      const alike = found.filter(({ change }) => change.failureMode === hit.test.failureMode);
       if (alike.length >= MAX_FOUND || !stillHolds(hit, told, tried)) continue;
       const untold = focus({ ...hit, test: narrow(hit, told) }, byOperation);
       const change = describe(untold);
       if (!change) continue;
-      const twin = alike.find((other) => isSameFault(other.change, change, hit.test));
+      const twin = alike.find((other) => isSameProblem(other.change, change, hit.test));
       if (twin) twin.twins.push(untold);
       else found.push({ hit: untold, change, twins: [] });
       for (const origin of change.origins) told.add(origin);
@@ -152,7 +152,7 @@ function hitsOf(series: MarkedSeries, tried: number, isReduced: boolean): Hit[] 
   return rises.flatMap(({ events: run, score }) => {
     const times = run.flatMap((i) => (tested[i]?.trace.isBaseline === false ? tested[i].timeMs : []));
     const [startMs = 0, endMs = 0] = [times[0], times.at(-1)];
-    const isHiccup = !isRefusal(test.problem) && endMs - startMs < HICCUP_MS;
+    const isHiccup = !isRefusal(test.failureMode) && endMs - startMs < HICCUP_MS;
     return times.length < MIN_BAD || isHiccup ? [] : { ...series, startMs, endMs, score };
   });
 }
@@ -169,12 +169,12 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
     const origin = test.originOf(request);
     if (origin && !told.has(origin)) origins.set(request, origin);
   }
-  if (isRefusal(test.problem)) {
+  if (isRefusal(test.failureMode)) {
     const [example] = origins.keys();
     const exposure = sumBy(tested, (request) => weightIn(hit, request)) / sumBy(tested, weightOf);
     const members = new Set(tested);
     const failed = all.filter(
-      (request) => request.outcome === test.problem && request.error !== undefined && !told.has(request),
+      (request) => request.outcome === test.failureMode && request.error !== undefined && !told.has(request),
     );
     for (const sameKind of Map.groupBy(failed, kindOf).values()) {
       const counted = sameKind.filter((request) => members.has(request));
@@ -222,7 +222,7 @@ function sharesOf(requests: readonly Request[], hit: Hit): { during: Share; usua
   return { during, usual };
 }
 
-/** Whether what is left of a hit passes, also against each operation's own share: a shift in their mix is no fault. */
+/** Whether what is left of a hit passes, also against each operation's own share: a shift in their mix is no problem. */
 function stillHolds(whole: Hit, told: ReadonlySet<Request>, tried: number): boolean {
   const originOf = (request: Request): Request | undefined => {
     const origin = whole.test.originOf(request);
@@ -230,7 +230,7 @@ function stillHolds(whole: Hit, told: ReadonlySet<Request>, tried: number): bool
   };
   // Failures displace rejections, which would then seem high at all other times.
   const tested =
-    whole.test.problem === 'rejected'
+    whole.test.failureMode === 'rejected'
       ? whole.tested.filter(({ outcome }) => outcome !== 'failed')
       : whole.tested;
   const hit = { ...whole, tested, test: { ...whole.test, originOf } };
@@ -248,7 +248,7 @@ function stillHolds(whole: Hit, told: ReadonlySet<Request>, tried: number): bool
   return during.bad >= MIN_FACTOR * expected;
 }
 
-/** Limits a hit to the operations that it is about. One that exists only during the fault is counted among its callers. */
+/** Limits a hit to the operations that it is about. One that exists only during the problem is counted among its callers. */
 function focus(hit: Hit, byOperation: ReadonlyMap<Operation, readonly Request[]>): Hit {
   const bad = hit.tested.filter((request) => isIn(hit, request) && hit.test.originOf(request));
   const operations = new Set(bad.map(({ operation }) => operation));
@@ -312,7 +312,7 @@ function describe(hit: Hit): BadRequests | undefined {
     (all.at(-1)?.timeMs ?? 0) - (segment.at(-1)?.timeMs ?? 0) >
     10 * ((period.endMs - period.startMs) / members.length);
   return {
-    problem: test.problem,
+    failureMode: test.failureMode,
     origins: [first, ...later],
     all,
     bad,
@@ -329,8 +329,8 @@ function describe(hit: Hit): BadRequests | undefined {
 }
 
 /**
- * The bad requests of a segment from the likeliest start of the fault to its likeliest end (Kadane's maximal segment).
- * The test sees coarse cells, and a usual error just before a fault would date it early.
+ * The bad requests of a segment from the likeliest start of the problem to its likeliest end (Kadane's maximal segment).
+ * The test sees coarse cells, and a usual error just before a problem would date it early.
  */
 function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hit): Request[] {
   const { during, usual } = sharesOf(segment, hit);
@@ -338,7 +338,7 @@ function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hi
   const [high, low] = [during.bad / (during.all + unit), (usual.bad + unit / 2) / (usual.all + unit)];
   const differsOutside =
     logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) / unitOf(segment) >= limitFor(1);
-  // A segment that exists only during the fault, such as a release, has no usual share and is bad throughout.
+  // A segment that exists only during the problem, such as a release, has no usual share and is bad throughout.
   if (!differsOutside && existsOnlyDuring(segment, hit)) return segment.filter((request) => bad.has(request));
   // The ends cannot be dated better without a clear rise, or from the few examples of a reduced capture.
   if (high < MIN_FACTOR * low || hasExamples(segment))
@@ -372,26 +372,26 @@ function mainError(origins: BadRequests['origins']): Request {
   return largestFirst(origins, kindOf)[0]?.[1][0] ?? origins[0];
 }
 
-/** One fault can show in several operations of a service, at several limits of duration, or in several wordings. */
-function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
+/** One problem can show in several operations of a service, at several limits of duration, or in several wordings. */
+function isSameProblem(a: BadRequests, b: BadRequests, test: Test): boolean {
   const [ours, theirs] = [mainOperation(a), mainOperation(b)];
   const sharedMs = Math.min(a.endMs, b.endMs) - Math.max(a.startMs, b.startMs);
   const lengths = [a, b].map(({ startMs, endMs }) => endMs - startMs);
   if (ours.service !== theirs.service || a.amount?.name !== b.amount?.name) return false;
   const [error, other] = [mainError(a.origins), mainError(b.origins)];
   const isReworded = test.isMixed && ours === theirs && error.status === other.status;
-  if (isRefusal(a.problem) && !areAlike(error, other) && !isReworded) return false;
+  if (isRefusal(a.failureMode) && !areAlike(error, other) && !isReworded) return false;
   if (a.amount && ours !== theirs) return false;
   // The requests that an operation serves and those that wait for it cannot be counted together.
   if ((a.all[0]?.operation.service === ours.service) !== (b.all[0]?.operation.service === ours.service))
     return false;
-  if (ours === theirs || a.problem !== 'slow') return sharedMs >= 0;
+  if (ours === theirs || a.failureMode !== 'slow') return sharedMs >= 0;
   const [first = [], second = []] = [a, b].map(({ selectors }) =>
     selectors.flatMap(({ name, values }) =>
       name === 'operation' ? [] : values.map((value) => `${name}=${value}`),
     ),
   );
-  // A slow call and slow work of the service itself are one fault only if the same requests have both.
+  // A slow call and slow work of the service itself are one problem only if the same requests have both.
   const isUnselected = (first.length === 0 || second.length === 0) && error.callee === other.callee;
   const isSameSegment = isUnselected || first.some((pair) => second.includes(pair));
   return (
@@ -414,7 +414,7 @@ function join(first: Hit, others: readonly Hit[]): Hit {
     tested: all,
     segment: first.segment,
     test: {
-      problem: first.test.problem,
+      failureMode: first.test.failureMode,
       ...(first.test.amount && { amount: first.test.amount }),
       ...(factors.length > 0 && { factor: Math.min(...factors) }),
       originOf: (request) => origins.get(request),

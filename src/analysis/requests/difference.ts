@@ -31,13 +31,13 @@ export interface Measurement {
   readonly component: string;
   /** The service of an instance. Any other component stands for itself. */
   readonly service: string;
-  /** From 0 to 1: the harm that it shows or, for a circumstance, can do. */
+  /** From 0 to 1: the harm that it shows or, for a contributing factor, can do. */
   readonly harm: number;
   /**
    * `own`: it arises in the component. `inclusive`: it may be passed on from what the component calls. `other-end`:
-   * the component is the less likely end of a call. `circumstance`: it counts only beside harm.
+   * the component is the less likely end of a call. `contributing`: it counts only beside harm.
    */
-  readonly scope: 'own' | 'inclusive' | 'other-end' | 'circumstance';
+  readonly scope: 'own' | 'inclusive' | 'other-end' | 'contributing';
   /** Undefined if it fills the input or has no time. */
   readonly period: Interval | undefined;
   /**
@@ -51,7 +51,7 @@ export interface Measurement {
   /** The services that are known to fail or wait because of it. */
   readonly suffering?: readonly string[];
   /** The requests that it is about, if it passed their test. */
-  readonly fault?: BadRequests | undefined;
+  readonly problem?: BadRequests | undefined;
 }
 
 export interface Difference extends Measurement {

@@ -12,10 +12,10 @@ import { segmentsOf } from './context.ts';
 import { countOf, medianOf, weightOf } from './weights.ts';
 
 /** `calls`: it makes more of them. `queued`: it waited long for its consumer. `empty`: it succeeded with little. */
-export type RequestProblem = 'failed' | 'rejected' | 'slow' | 'calls' | 'queued' | 'empty';
+export type FailureMode = 'failed' | 'rejected' | 'slow' | 'calls' | 'queued' | 'empty';
 
-export function isRefusal(problem: RequestProblem): boolean {
-  return problem === 'failed' || problem === 'rejected';
+export function isRefusal(failureMode: FailureMode): boolean {
+  return failureMode === 'failed' || failureMode === 'rejected';
 }
 
 /** The number by which a request is bad, other than its own time: calls of one operation, a delay or a size. */
@@ -28,7 +28,7 @@ export interface Amount {
 
 /** One way in which a request can be bad. */
 export interface Test {
-  readonly problem: RequestProblem;
+  readonly failureMode: FailureMode;
   /** For a bad request, the request of its trace at which the error arose or the time was spent. */
   originOf(request: Request): Request | undefined;
   /** For a slow one: how many times the usual duration it takes at least. */
@@ -64,7 +64,7 @@ export const OPENING = { share: 1 / 8, requests: 12 };
 /** The usual durations of an operation, in all and without the time that it waits for others. */
 export type Usual = (operation: Operation) => { readonly durationMs: number; readonly ownMs: number };
 
-/** The median among the first requests, or among all if that is better. A fault may fill most of the time, and a cold start its beginning. */
+/** The median among the first requests, or among all if that is better. A problem may fill most of the time, and a cold start its beginning. */
 function usualAmong(
   requests: readonly Request[],
   better: (a: number, b: number) => number = Math.min,
@@ -108,9 +108,9 @@ export function errorTests(requests: readonly Request[]): Test[] {
     const mixed = (operations.length > 1 ? [...operations, same] : operations).filter(
       (group) => new Set(group.map(kindOf)).size > 1,
     );
-    const problem = same[0]?.outcome === 'failed' ? 'failed' : 'rejected';
+    const failureMode = same[0]?.outcome === 'failed' ? 'failed' : 'rejected';
     return [...kinds.values(), ...mixed].flatMap((group, i): Test | [] =>
-      group.length < MIN_BAD ? [] : { problem, isMixed: i >= kinds.size, originOf: among(group) },
+      group.length < MIN_BAD ? [] : { failureMode, isMixed: i >= kinds.size, originOf: among(group) },
     );
   });
 }
@@ -131,7 +131,7 @@ export function ownTimeTests(requests: readonly Request[], usual: Usual): Test[]
         outcome !== 'failed' &&
         ownMs > slowFrom(usual(operation)[isUnanswered ? 'durationMs' : 'ownMs'], factor),
     );
-    return { problem: 'slow', factor, originOf: among(slow) };
+    return { failureMode: 'slow', factor, originOf: among(slow) };
   });
 }
 
@@ -151,7 +151,7 @@ export function waitingTests(entries: readonly Request[], usual: Usual): Test[] 
       const origins = new Map(group.filter(([entry]) => isSlow(entry, factor)));
       return origins.size < MIN_BAD
         ? []
-        : { problem: 'slow', factor, originOf: (entry) => origins.get(entry) };
+        : { failureMode: 'slow', factor, originOf: (entry) => origins.get(entry) };
     }),
   );
 }
@@ -202,7 +202,7 @@ export function callTests(requests: readonly Request[], usual: Usual): Test[] {
     const bad = sameAmount.map(({ visit }) => visit);
     const originOf = among(bad);
     if (median(bad.map(amount.of)) > 1 || !beginsAtOnce(positionsWhere(requests, amount.of)))
-      return { problem: 'calls', amount, originOf };
+      return { failureMode: 'calls', amount, originOf };
     // One call that was never made before is slow itself.
     const slowest = (visit: Request): Request | undefined => {
       const below = stepsIn(visit).filter(({ operation }) => operation.name === amount.name);
@@ -210,7 +210,7 @@ export function callTests(requests: readonly Request[], usual: Usual): Test[] {
       return maxBy(below, ({ ownMs }) => ownMs);
     };
     return {
-      problem: 'slow',
+      failureMode: 'slow',
       factor: FACTORS[0],
       originOf: memoize((visit: Request) => originOf(visit) && slowest(visit)),
     };
@@ -241,14 +241,14 @@ export function amountTests(requests: readonly Request[]): Test[] {
   const done = requests.filter(({ outcome, status }) => outcome === 'ok' && status <= 200);
   const sizes = (done[0]?.attributes ?? []).filter(({ role }) => role === 'size');
   return [
-    { problem: 'queued', amount: wait, originOf: among(late) },
+    { failureMode: 'queued', amount: wait, originOf: among(late) },
     ...sizes.flatMap(({ name }): Test | [] => {
       const of = ({ attributes }: Request): number =>
         Number(attributes.find((attribute) => attribute.name === name)?.value);
       const sized = done.filter((request) => of(request) >= 0);
       const amount = { name, usual: usualAmong(sized, Math.max)(of), of };
       const empty = sized.filter((request) => of(request) <= amount.usual * COLLAPSED);
-      return amount.usual > 0 ? { problem: 'empty', amount, originOf: among(empty) } : [];
+      return amount.usual > 0 ? { failureMode: 'empty', amount, originOf: among(empty) } : [];
     }),
   ];
 }
@@ -257,7 +257,7 @@ export function amountTests(requests: readonly Request[]): Test[] {
 export function wholeSeries(requests: readonly Request[], tests: readonly Test[]): MarkedSeries[] {
   // A request that failed is neither slow nor fast.
   const all =
-    tests[0]?.problem === 'slow' ? requests.filter(({ outcome }) => outcome !== 'failed') : requests;
+    tests[0]?.failureMode === 'slow' ? requests.filter(({ outcome }) => outcome !== 'failed') : requests;
   return tests
     .map((test) => ({ test, all, tested: all, badAt: positionsWhere(all, test.originOf) }))
     .filter(({ badAt }) => badAt.length >= MIN_BAD);
@@ -276,7 +276,7 @@ const MAX_SEGMENT_SHARE = 0.5;
 /** A value is worth its own series if it has this share of a test's bad requests, or ten times the least number. */
 const MIN_SEGMENT_BAD_SHARE = 0.05;
 
-/** The series inside each common value of an attribute. A fault in a small segment is significant only there. */
+/** The series inside each common value of an attribute. A problem in a small segment is significant only there. */
 export function segmentSeries(wholes: readonly MarkedSeries[]): MarkedSeries[] {
   const all = wholes[0]?.all ?? [];
   const wanted = new Map<Attribute, { test: Test; isBad: Uint8Array }[]>();

@@ -17,7 +17,7 @@ export interface RequestSurvey {
   /** The time of the requests, without those of a baseline. */
   readonly span: Period;
   readonly usual: Usual;
-  readonly faults: readonly BadRequests[];
+  readonly problems: readonly BadRequests[];
   readonly rollouts: readonly Rollout[];
   readonly nodeOf: NodeNamer;
   /** The name of the host with an IP address, as the spans state it. */
@@ -44,7 +44,7 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
     calls: requests.filter(({ callee }) => callee !== undefined),
     span,
     usual,
-    faults: findBadRequests(byOperation, usual, hasTime),
+    problems: findBadRequests(byOperation, usual, hasTime),
     rollouts: findRollouts(requests),
     nodeOf: nodeNamer(requests),
     hostAt: hostFinder(requests),

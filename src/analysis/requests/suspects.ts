@@ -42,13 +42,13 @@ const MIN_SHARE_OF_FIRST = 0.1;
 const MAX_ROWS = 300;
 /** What a row keeps of its weight if another explains it, if it is long over, outside the episode, and if it follows another. */
 const KEPT = { explained: 0.05, past: 0.2, elsewhen: 0.3, follower: 0.75 };
-/** What a circumstance keeps of its weight if nothing suffers. */
+/** What a contributing factor keeps of its weight if nothing suffers. */
 const ALONE: Partial<Record<Measurement['measure'], number>> = {
   saturation: 0.5,
   resource: 0.2,
   traffic: 0.2,
 };
-/** Nobody could have noticed a fault and exported its data in less time. */
+/** Nobody could have noticed a problem and exported its data in less time. */
 const RECENT_MS = 60_000;
 /** Rows this close in time are concurrent. */
 const SLACK_MS = 15_000;
@@ -71,7 +71,7 @@ export function rankSuspects<Row extends Measurement>(
     .sort((a, b) => b.weight - a.weight)
     .slice(0, MAX_ROWS);
   discountFollowers(rows);
-  weighCircumstances(rows, explain(rows, topology));
+  weighFactors(rows, explain(rows, topology));
   const weighty = rows.filter(({ weight }) => weight >= MIN_WEIGHT).sort((a, b) => b.weight - a.weight);
   const suspects = byComponent(weighty)
     .flatMap(suspectOf)
@@ -105,15 +105,15 @@ function isJustBefore(a: Measurement, b: Measurement): boolean {
 
 /**
  * An inclusive row that begins well after another of about its weight is more likely an effect. So is any change in the
- * steps of requests during a weightier fault.
+ * steps of requests during a weightier problem.
  */
 function discountFollowers(rows: readonly Weighed[]): void {
   const kept = rows.map(({ row, weight }) => {
     const others = rows.filter(
-      (other) => areConcurrent(row, other.row) && other.row.scope !== 'circumstance',
+      (other) => areConcurrent(row, other.row) && other.row.scope !== 'contributing',
     );
     if (row.measure === 'steps')
-      return others.some((other) => other.row.fault && other.weight > weight && !beginsLater(other.row, row))
+      return others.some((other) => other.row.problem && other.weight > weight && !beginsLater(other.row, row))
         ? KEPT.elsewhen
         : 1;
     const follows = (other: Weighed): boolean =>
@@ -195,17 +195,17 @@ function explainedShare(cause: Measurement, effect: Measurement): number {
       ? 0
       : Math.min(1, (3 * ours) / theirs) * comparable * Math.sqrt(covered);
   }
-  if (cause.scope === 'circumstance') return cause.measure === 'saturation' ? 1 : 0;
+  if (cause.scope === 'contributing') return cause.measure === 'saturation' ? 1 : 0;
   return comparable;
 }
 
-/** A circumstance counts in full if it explains a row, or if its component does harm at the same time. */
-function weighCircumstances(rows: readonly Weighed[], explainers: ReadonlySet<Weighed>): void {
+/** A contributing factor counts in full if it explains a row, or if its component does harm at the same time. */
+function weighFactors(rows: readonly Weighed[], explainers: ReadonlySet<Weighed>): void {
   for (const weighed of rows) {
     const { scope, measure, component, service } = weighed.row;
-    if (scope !== 'circumstance' || explainers.has(weighed)) continue;
+    if (scope !== 'contributing' || explainers.has(weighed)) continue;
     const isBeside = (other: Weighed): boolean =>
-      (other.row.scope !== 'circumstance' || explainers.has(other)) &&
+      (other.row.scope !== 'contributing' || explainers.has(other)) &&
       (other.row.component === component ||
         (other.row.component === service &&
           (measure !== 'replica' || isJustBefore(weighed.row, other.row)))) &&
@@ -232,7 +232,7 @@ function suspectOf<Row extends Measurement>(rows: readonly Weighed<Row>[]): Susp
   if (first === undefined) return [];
   const { service } = first.row;
   // Rows of one measure are seldom independent, unless they are about different requests. Each further one counts half.
-  const measures = firstOfEach(rows, ({ row }) => row.fault ?? row.measure);
+  const measures = firstOfEach(rows, ({ row }) => row.problem ?? row.measure);
   const doubt = measures.reduce((product, { weight }, i) => product * (1 - weight * 0.5 ** i), 1);
   const comparable = rows
     .filter(

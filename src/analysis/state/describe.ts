@@ -7,7 +7,7 @@ import type { StateDifference } from './differences.ts';
 import { formatPath } from './path.ts';
 import { type Caveat, RELATIONS, type Relation } from './relation.ts';
 import { numberByValue } from './scalars.ts';
-import { surroundingsAt } from './secrecy.ts';
+import { contextAt } from './secrecy.ts';
 import { showValues } from './show-value.ts';
 import type { DifferenceTally } from './tally.ts';
 import { isScalar, rowKeyOf, type Value } from './value.ts';
@@ -45,7 +45,7 @@ export function describeDifference(
   const isShared = versions.length === 1 && relation === 'same-version';
   const shown = showValues(
     holders.map(([value]) => value),
-    surroundingsAt(trees, path),
+    contextAt(trees, path),
     maxChars,
   );
   const values = holders.map(([, members], i): ValueRow => {

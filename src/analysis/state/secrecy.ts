@@ -7,7 +7,7 @@ import type { PathStep } from './path.ts';
 import { isFields, isScalar, memberOf, type Value } from './value.ts';
 
 /** A place in the snapshots, with what the places around it say about it. */
-export interface Surroundings {
+export interface PathContext {
   /** What the nodes have here. */
   values: readonly (Value | undefined)[];
   /** The names above it, outermost first. */
@@ -18,12 +18,12 @@ export interface Surroundings {
   isSecret: boolean;
 }
 
-export function surroundingsAt(trees: readonly Value[], path: readonly PathStep[]): Surroundings {
+export function contextAt(trees: readonly Value[], path: readonly PathStep[]): PathContext {
   return path.reduce(enter, { values: trees, names: [], kinds: [], isSecret: false });
 }
 
 /** The surroundings one step further down. */
-export function enter(outer: Surroundings, step: PathStep): Surroundings {
+export function enter(outer: PathContext, step: PathStep): PathContext {
   const parents = [...new Set(outer.values)];
   if (typeof step === 'number' || (typeof step === 'object' && 'from' in step)) {
     const at = typeof step === 'number' ? step : step.from;
@@ -61,7 +61,7 @@ function follows(name: Value | undefined, item: Value | undefined): boolean {
 }
 
 /** Whether a value is secret in these surroundings. Everything below `password` or `api_keys` is. */
-export function isSecretIn({ names, isSecret }: Surroundings, value: string): boolean {
+export function isSecretIn({ names, isSecret }: PathContext, value: string): boolean {
   if (value === '') return false;
   if (isSecret || isCardField(names.join('.'), value)) return true;
   return names

@@ -6,7 +6,7 @@ import { MAX_QUOTE_CHARS } from '#common/safety/quote-line';
 import { sanitizeLine } from '#common/safety/safe-output';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { truncateText } from '#common/shorten';
-import { enter, isSecretIn, type Surroundings } from './secrecy.ts';
+import { enter, isSecretIn, type PathContext } from './secrecy.ts';
 import { isCommandLine, isMapping, memberOf, namesOf, rowKeyOf, sizeOf, type Value } from './value.ts';
 
 export interface ShownValue {
@@ -28,7 +28,7 @@ const MAX_PARTS = 40;
 /** Shows the distinct values at a path. Long strings are shown from where they begin to differ. */
 export function showValues(
   values: readonly (Value | undefined)[],
-  around: Surroundings,
+  around: PathContext,
   maxChars: number = MAX_QUOTE_CHARS,
 ): ShownValue[] {
   const texts = values.map((value) =>
@@ -46,7 +46,7 @@ export function showValues(
   });
 }
 
-function maskString(text: string, around: Surroundings): string {
+function maskString(text: string, around: PathContext): string {
   const head = text.slice(0, MAX_MASKED_CHARS);
   return isSecretIn(around, head) ? REDACTED : sanitizeLine(head);
 }
@@ -60,11 +60,11 @@ function firstDifference([first = '', ...others]: readonly string[]): number {
   return length;
 }
 
-function showStructure(root: Value, aroundRoot: Surroundings, maxChars: number): ShownValue {
+function showStructure(root: Value, aroundRoot: PathContext, maxChars: number): ShownValue {
   let parts = 0;
   let isCut = false;
   let isPlain = true;
-  const write = (value: Value, around: Surroundings): string => {
+  const write = (value: Value, around: PathContext): string => {
     if (value === null || value === '' || typeof value === 'bigint') isPlain = false;
     if (typeof value === 'string') {
       const text = maskString(value.slice(0, maxChars * 4), around);

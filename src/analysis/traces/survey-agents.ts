@@ -9,7 +9,7 @@ import { UNNAMED_SUBAGENT } from '#telemetry/spans/agents/step';
 import type { AgentStep, Span } from '#telemetry/spans/span';
 import { hasFailedChild, type SpanNode, type TraceTree } from '#telemetry/spans/tree';
 
-/** The gravest first. `pending` is no fault if the run is still going on. */
+/** The worst first. `pending` is no problem if the run is still going on. */
 const TYPES = ['failed', 'repeated', 'no-result', 'failing-tool', 'pending'] as const;
 
 type AgentRow = RowOf<z.output<typeof agentFields.agents>>;

@@ -8,7 +8,7 @@ import { distinct } from '#common/collections';
 import { sum } from '#common/counting';
 import { builtFile, packageVersion } from '#common/package-files';
 import { counted } from '#common/plural';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import {
   type AllowedFolders,
   allowedFolders,

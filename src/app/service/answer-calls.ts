@@ -1,5 +1,5 @@
 import type { MessagePort } from 'node:worker_threads';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { watchTemporaryFiles } from '#common/safety/output-file';
 import { UserError } from '#common/user-error';
 import { type FromWorker, processClockMs, type RunMessage, type ToWorker } from './messages.ts';

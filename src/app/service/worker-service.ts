@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
 import { removeQuietly } from '#common/cache/private-folder';
-import { errorCode } from '#common/problems';
+import { errorCode } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { log } from '../tools/logger.ts';
 import { runExperimentTool } from '../tools/run-experiment.ts';

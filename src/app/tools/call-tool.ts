@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { inProject } from '#common/project-folders';
 import { renderAnswer } from '#common/render-answer';
 import { type FolderStatus, HOW_TO_ALLOW } from '#common/safety/allowed-paths';

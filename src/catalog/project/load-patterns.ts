@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { type ProjectContext, projectFolders } from '#common/project-folders';
 import { quoteLine } from '#common/safety/quote-line';
 import { loadCatalog } from '../patterns/load-catalog.ts';

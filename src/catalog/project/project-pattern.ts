@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { sanitizeLine } from '#common/safety/safe-output';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { entrySearch, type TextSearch } from '#formats/logs/text-search';

@@ -46,8 +46,8 @@ const SHARE_WORD = /^(?:rate|ratio|percent|percentage|pct)$/;
 const ERROR_DETAIL = /(?:^| )(?:err|error|exception|failure)(s)?(?: (?:message|msg|type|reason))?$/;
 /** How shells and Python report SIGINT and SIGTERM, which stop a process on purpose. */
 const STOP_CODES: readonly number[] = [130, 143, -2, -15];
-/** gRPC's codes for the faults of a server (`google/rpc/code.proto`). */
-const GRPC_FAULTS: readonly number[] = [2, 4, 8, 12, 13, 14, 15];
+/** gRPC's codes for the problems of a server (`google/rpc/code.proto`). */
+const GRPC_PROBLEMS: readonly number[] = [2, 4, 8, 12, 13, 14, 15];
 /** Linux's EINTR, EAGAIN and EINPROGRESS, which ask the caller to try again. */
 const RETRY_ERRNOS: readonly number[] = [4, 11, 115];
 const MAX_OUTCOME_WORDS = 4;
@@ -185,7 +185,7 @@ function weightOfCode({ all }: Words, code: number): number {
     code >= 200 && code < 400 && !all.some((word) => word.startsWith('exit')) && code !== 255;
   const isStop = STOP_CODES.includes(code) && !all.some((word) => word.startsWith('err'));
   if (code === 0 || isHttpSuccess || isStop) return WEIGHTS.fine;
-  const isOfCaller = all.includes('grpc') ? !GRPC_FAULTS.includes(code) : code >= 400 && code < 500;
+  const isOfCaller = all.includes('grpc') ? !GRPC_PROBLEMS.includes(code) : code >= 400 && code < 500;
   return isOfCaller ? WEIGHTS.setback : WEIGHTS.likely;
 }
 

@@ -1,5 +1,5 @@
 import { counted } from '../plural.ts';
-import { errorMessage } from '../problems.ts';
+import { errorMessage } from '../errors.ts';
 import { MIB } from '../quantity.ts';
 import { DiskCache } from './disk-cache.ts';
 import { cacheSettings } from './settings.ts';

@@ -1,7 +1,7 @@
 import { realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { errorCode } from '../problems.ts';
+import { errorCode } from '../errors.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -4,7 +4,7 @@ import { lstat, open, readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { errorCode, errorMessage } from '../problems.ts';
+import { errorCode, errorMessage } from '../errors.ts';
 import { UserError } from '../user-error.ts';
 
 /** The first line of an output holds the SHA-256 of everything after it. */

@@ -1,6 +1,6 @@
 import { closeSync, ftruncateSync, mkdirSync, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { errorCode, errorReason } from '#common/problems';
+import { errorCode, errorReason } from '#common/errors';
 import { maskArguments, maskSecrets } from '#common/safety/mask-secrets';
 import { RECORDING_MANIFEST, type RecordingManifest } from '#formats/files/recording-manifest';
 

@@ -3,7 +3,7 @@
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { partitionPoint } from '#common/binary-search';
-import { errorCode, errorReason } from '#common/problems';
+import { errorCode, errorReason } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { GIT_IGNORE, RECORDING_MANIFEST } from '#formats/files/recording-manifest';
 import { RecordingFolder } from './folder.ts';

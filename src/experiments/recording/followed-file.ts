@@ -2,7 +2,7 @@
 
 import { closeSync, fstatSync, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { MIB } from '#common/quantity';
 import { UserError } from '#common/user-error';
 import { readRotation } from '#formats/files/rotation';

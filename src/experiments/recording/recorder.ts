@@ -3,7 +3,7 @@
 import type { Socket } from 'node:net';
 import { parse } from 'node:path';
 import type { Fault } from '#common/fault';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { programName, UNNAMED, wordsOf } from '#formats/files/program-name';
 import type { Ending, FaultRecord } from '#formats/files/recording-manifest';
 import { Injector } from '../faults/injector.ts';

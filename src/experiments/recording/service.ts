@@ -1,7 +1,7 @@
 /** A named process that runs beside the command, with its tap. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { quoteLine } from '#common/safety/quote-line';
 import { UserError } from '#common/user-error';

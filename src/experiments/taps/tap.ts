@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorCode, errorReason } from '#common/problems';
+import { errorCode, errorReason } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { LOOPBACK } from './loopback.ts';
 import type { Wire } from './wire.ts';

@@ -1,7 +1,7 @@
 /** Reads the counts files of the reduced captures that some logs belong to. */
 
 import { join } from 'node:path';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';
 import { findCaptureFolders, META_FOLDER } from '../files/capture-layout.ts';

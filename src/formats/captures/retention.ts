@@ -4,7 +4,7 @@ import { existsSync, lstatSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path';
 import { makePrivateFolder, ownFolder } from '#common/cache/private-folder';
 import { sumBy } from '#common/counting';
-import { errorCode } from '#common/problems';
+import { errorCode } from '#common/errors';
 import { type Manifest, readManifest } from '../files/capture-manifest.ts';
 import { type CaptureSettings, captureSettings } from './settings.ts';
 

@@ -3,7 +3,7 @@ import { readdir, realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { nearestName } from '#common/nearest-name';
-import { errorCode, errorReason } from '#common/problems';
+import { errorCode, errorReason } from '#common/errors';
 import { listAndCount } from '#common/shorten';
 import { UserError } from '#common/user-error';
 import type { GlobPattern } from './glob-pattern.ts';
@@ -182,7 +182,7 @@ async function resolveRealPath(given: string, path: string, options: CollectOpti
   } catch (error) {
     const code = errorCode(error);
     if (code === 'ENOENT' || code === 'ENOTDIR')
-      throw new UserError(`No such file or folder: ${given}. ${await describeSurroundings(path, options)}`);
+      throw new UserError(`No such file or folder: ${given}. ${await describeNeighbors(path, options)}`);
     throw new UserError(`Cannot access ${given}: ${errorReason(error)}.`);
   }
 }
@@ -190,7 +190,7 @@ async function resolveRealPath(given: string, path: string, options: CollectOpti
 async function emptyMessage(given: string, options: CollectOptions): Promise<string> {
   const [pattern] = (await patternsOf(given, options.baseFolder)) ?? [];
   if (pattern === undefined) return `${given} contains no files to read.`;
-  return `No file matches ${given}. ${await describeSurroundings(join(pattern.base, '*'), options)}`;
+  return `No file matches ${given}. ${await describeNeighbors(join(pattern.base, '*'), options)}`;
 }
 
 function outsideError(given: string, baseFolder: string): UserError {
@@ -200,10 +200,10 @@ function outsideError(given: string, baseFolder: string): UserError {
 }
 
 /** Describes the nearest existing folder above a missing path, if it may be read: a similar name, else its first ones. */
-async function describeSurroundings(path: string, options: CollectOptions): Promise<string> {
+async function describeNeighbors(path: string, options: CollectOptions): Promise<string> {
   const folder = dirname(path);
   const stats = await stat(folder).catch(() => undefined);
-  if (!stats?.isDirectory() && folder !== path) return describeSurroundings(folder, options);
+  if (!stats?.isDirectory() && folder !== path) return describeNeighbors(folder, options);
   if (options.mayRead?.(await realpath(folder).catch(() => folder)) === false)
     return 'Paths must be files, folders or globs under the allowed folders.';
   const names = (await readdir(folder).catch(() => [])).slice(0, MAX_NAMES_READ).sort();

@@ -1,4 +1,4 @@
-import { errorCode } from '#common/problems';
+import { errorCode } from '#common/errors';
 import { pipeline, Readable } from 'node:stream';
 import { constants, createGunzip, createZstdDecompress, gunzipSync, zstdDecompressSync } from 'node:zlib';
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { errorReason, type GroupedWarnings } from '#common/problems';
+import { errorReason, type GroupedWarnings } from '#common/errors';
 import { listAndCount } from '#common/shorten';
 import { takeTurns } from '#common/take-turns';
 import { UserError } from '#common/user-error';

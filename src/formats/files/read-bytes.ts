@@ -1,4 +1,4 @@
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { takeTurns } from '#common/take-turns';
 import { type ChunkSink, type Compression, decompress, detectCompression } from './compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from './content.ts';

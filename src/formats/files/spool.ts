@@ -1,6 +1,6 @@
 import { close, ftruncateSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { MIB } from '#common/quantity';
 import { openUnlinkedFile } from '#common/safety/unlinked-file';
 import { type Content, fileRange } from './content.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, fstatSync } from 'node:fs';
 import { LRUCache } from 'lru-cache';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { bufferContent, type Content } from './content.ts';
 import { type Spool, SpoolError } from './spool.ts';

@@ -1,7 +1,7 @@
 import type { Dirent } from 'node:fs';
 import { opendir, realpath, stat } from 'node:fs/promises';
 import { join, posix } from 'node:path';
-import { errorReason, type GroupedWarnings } from '#common/problems';
+import { errorReason, type GroupedWarnings } from '#common/errors';
 import type { GlobPattern } from './glob-pattern.ts';
 
 const IGNORED_FOLDERS = new Set(['.git', '.hg', '.svn', 'node_modules', 'dsdebug-entries', '__MACOSX']);

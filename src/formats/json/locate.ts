@@ -20,8 +20,8 @@ export function splitObjects(text: string): string[] {
         if (typeof part === 'string' && part.startsWith('{')) parts.push(part);
       },
       leave: () => {},
-      fault: (_place, fault) => {
-        if (fault === 'truncated') parts.push(bytes.toString('utf8', reader.offset));
+      defect: (_place, defect) => {
+        if (defect === 'truncated') parts.push(bytes.toString('utf8', reader.offset));
       },
     },
     AS_WRITTEN,
@@ -82,7 +82,7 @@ export function locateElements(
         parent.ranges.push({ start, end, byte: reader.offset });
       },
       leave: () => {},
-      fault: () => {},
+      defect: () => {},
     },
     AS_WRITTEN,
   );

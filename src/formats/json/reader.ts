@@ -16,7 +16,7 @@ import {
 import { parseJson } from '#common/json';
 import { ChunkBuffer } from './chunk-buffer.ts';
 import { allowsValue, decodeString, parseWord, ValueScanner } from './scan.ts';
-import { ELEMENT, type JsonFault, type JsonOptions, type JsonToken, type JsonVisitor } from './visitor.ts';
+import { ELEMENT, type JsonDefect, type JsonOptions, type JsonToken, type JsonVisitor } from './visitor.ts';
 
 /** An open object or array, or the level of documents. */
 interface Nesting<Place> {
@@ -69,7 +69,7 @@ export class JsonReader<Place> {
     this.#nesting = createNesting(undefined, visitor.root, true);
   }
 
-  /** During a call of the visitor: the line, from 1, on which the value, bracket or fault starts. */
+  /** During a call of the visitor: the line, from 1, on which the value, bracket or defect starts. */
   get line(): number {
     return this.#startLine;
   }
@@ -97,11 +97,11 @@ export class JsonReader<Place> {
       this.#scan();
     }
     if (!this.#isInValue) this.#mark();
-    if (this.#isInDocument()) this.#fault('truncated');
+    if (this.#isInDocument()) this.#defect('truncated');
     else {
       // Even a valid number may have lost digits.
-      if (this.#isInValue) this.#fault('scalar');
-      if (this.#nesting.parent !== undefined) this.#fault('unclosed');
+      if (this.#isInValue) this.#defect('scalar');
+      if (this.#nesting.parent !== undefined) this.#defect('unclosed');
     }
     this.#leaveAll();
   }
@@ -150,14 +150,14 @@ export class JsonReader<Place> {
     this.#mark();
     this.#at++;
     if (byte === COMMA) {
-      if (nesting.expected !== 'comma') this.#fault('punctuation');
+      if (nesting.expected !== 'comma') this.#defect('punctuation');
       nesting.expected = nesting.isArray ? 'value' : 'name';
       if (!nesting.isArray) nesting.key = undefined;
     } else if (byte === COLON) {
-      if (nesting.expected !== 'colon') this.#fault('punctuation');
+      if (nesting.expected !== 'colon') this.#defect('punctuation');
       nesting.expected = 'value';
     } else if (byte === CLOSE_BRACE || byte === CLOSE_BRACKET) this.#close(byte === CLOSE_BRACKET);
-    else if (byte < SPACE || isByteOrderMark(byte)) this.#fault('punctuation');
+    else if (byte < SPACE || isByteOrderMark(byte)) this.#defect('punctuation');
     else this.#begin(byte);
   }
 
@@ -165,11 +165,11 @@ export class JsonReader<Place> {
     const nesting = this.#nesting;
     // A damaged element may leave a brace behind, and the rest of its array can still be read.
     if (nesting.parent === undefined || (nesting.isArray && !isArray)) {
-      this.#fault('unmatched');
+      this.#defect('unmatched');
       return;
     }
     if (isArray !== nesting.isArray || (nesting.expected !== 'comma' && !nesting.isEmpty))
-      this.#fault('punctuation');
+      this.#defect('punctuation');
     this.#nesting = nesting.parent;
     this.#visitor.leave(nesting.place, true);
   }
@@ -182,12 +182,12 @@ export class JsonReader<Place> {
       nesting.key === undefined
         ? nesting.expected === 'name' && first === QUOTE
         : nesting.expected === 'value';
-    if (!fits) this.#fault('punctuation');
+    if (!fits) this.#defect('punctuation');
     nesting.isEmpty = false;
     this.#isSkipped = false;
     if (isContainer) {
       // Without its name, no visitor can use the value.
-      if (nesting.key === undefined) this.#fault('scalar');
+      if (nesting.key === undefined) this.#defect('scalar');
       nesting.key ??= '';
       const isArray = first === OPEN_BRACKET;
       this.#isSkipped = this.#visitor.skips?.(nesting.place, nesting.key, isArray) === true;
@@ -229,7 +229,7 @@ export class JsonReader<Place> {
       value = parse(this.#buffer.text(this.#start, this.#at));
     }
     this.#endValue();
-    if (value === undefined) this.#fault(isContainer ? 'container' : 'scalar');
+    if (value === undefined) this.#defect(isContainer ? 'container' : 'scalar');
     if (key === undefined) {
       if (first === QUOTE) nesting.key = typeof value === 'string' ? value : '';
       nesting.expected = 'colon';
@@ -275,7 +275,7 @@ export class JsonReader<Place> {
   /** Gives up the document. Resumes earlier if the current value swallowed the start of the next one. */
   #breakOff(): void {
     if (!this.#isInValue) this.#mark();
-    this.#fault('cut');
+    this.#defect('cut');
     if (this.#restart !== undefined) {
       this.#at = this.#restart.offset - this.#buffer.offset;
       this.#line = this.#restart.line;
@@ -307,8 +307,8 @@ export class JsonReader<Place> {
     this.#restart = undefined;
   }
 
-  #fault(fault: JsonFault): void {
-    this.#visitor.fault(this.#nesting.place, fault, this.#nesting.expected);
+  #defect(defect: JsonDefect): void {
+    this.#visitor.defect(this.#nesting.place, defect, this.#nesting.expected);
   }
 }
 

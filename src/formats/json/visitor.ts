@@ -9,7 +9,7 @@ export const ELEMENT = '*';
  * - `truncated`: the input ends inside a document.
  * - `unclosed`: the input ends between the elements of an array of documents.
  */
-export type JsonFault =
+export type JsonDefect =
   'scalar' | 'container' | 'punctuation' | 'unmatched' | 'cut' | 'truncated' | 'unclosed';
 
 /** What the grammar calls for next. A closing bracket may stand for a comma. */
@@ -29,7 +29,7 @@ export interface JsonVisitor<Place> {
   value(parent: Place, key: string, value: unknown): void;
   /** Called for each place that `enter` returned, even if its document breaks off. */
   leave(place: Place, isComplete: boolean): void;
-  fault(place: Place, fault: JsonFault, expected: JsonToken): void;
+  defect(place: Place, defect: JsonDefect, expected: JsonToken): void;
 }
 
 export interface JsonOptions {

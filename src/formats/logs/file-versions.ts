@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
-import { errorReason, GroupedWarnings } from '#common/problems';
+import { errorReason, GroupedWarnings } from '#common/errors';
 import type { RunContext } from '#common/run-context';
 import { type Collected, collectPaths } from '../files/collect-paths.ts';
 import { fileVersion, type Located, readPart } from '../files/content.ts';

@@ -1,7 +1,7 @@
 /** Substrings and regular expressions that users give, for queries and for a project's patterns. */
 
 import type { RE2JS } from 're2js';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { UserError } from '#common/user-error';
 import type { LogEvent } from './event.ts';
 import { requiredTexts } from './required-text.ts';

@@ -204,7 +204,7 @@ export interface ObjectPlace {
 }
 
 /** Consecutive lines of a file. `line` is the number of the first. */
-export interface Passage {
+export interface Excerpt {
   readonly file: string;
   readonly line: number;
   readonly lines: readonly string[];
@@ -216,7 +216,7 @@ export const FORMS = ['events', 'table', 'describe', 'api', 'manifest'] as const
 export interface ApiObject extends ApiShape {
   readonly form: (typeof FORMS)[number];
   /** Where it was read, the most complete form first. */
-  readonly passages: readonly Passage[];
+  readonly excerpts: readonly Excerpt[];
   /** Times that were printed as ages: since its creation, and since its last restart or change of state. */
   readonly ageMs?: number | undefined;
   readonly changedAgoMs?: number | undefined;

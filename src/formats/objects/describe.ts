@@ -6,7 +6,7 @@ import {
   type Container,
   type ContainerStatus,
   type Hints,
-  type Passage,
+  type Excerpt,
   type PodSpec,
   type Probe,
   parseLabels,
@@ -58,7 +58,7 @@ class DescribedEntry {
 
 const NONE = new DescribedEntry('', 0);
 
-function outlineOf({ line, lines }: Passage): DescribedEntry {
+function outlineOf({ line, lines }: Excerpt): DescribedEntry {
   const root = new DescribedEntry('', line);
   const open = [{ indent: -1, entry: root }];
   /** A container's termination message continues without indentation, up to its exit code. */
@@ -114,9 +114,9 @@ function kindOf(top: DescribedEntry): string | undefined {
 const EVENT =
   /^(Normal|Warning) {1,9}(\w{1,80}) {1,80}(\S{1,12})(?: \(x\d{1,9} over (\S{1,12})\))? {1,40}\S{1,300}(?:, \S{1,300})?(?: {1,300}|$)/;
 
-export function readDescriptions(passage: Passage, hints: Hints, into: Snapshot): void {
-  const { file } = passage;
-  const parts = splitAt(passage, (text) => DESCRIBE_START.test(text));
+export function readDescriptions(excerpt: Excerpt, hints: Hints, into: Snapshot): void {
+  const { file } = excerpt;
+  const parts = splitAt(excerpt, (text) => DESCRIBE_START.test(text));
   for (const part of parts) {
     const top = outlineOf(part);
     const [kind, name, namespace] = [kindOf(top) ?? hints.kind, top.get('Name'), top.get('Namespace')];
@@ -141,7 +141,7 @@ export function readDescriptions(passage: Passage, hints: Hints, into: Snapshot)
         observedGeneration: numberIn(top.at('Status').get('Observed Generation'), LEADING_NUMBER),
       },
     };
-    into.objects.push({ kind, metadata, ...fields, form: 'describe', passages: [part] });
+    into.objects.push({ kind, metadata, ...fields, form: 'describe', excerpts: [part] });
     // People describe the objects that they suspect, so only several pods are taken for all there are.
     if (kind === 'Pod' && parts.length > 1 && !hints.isPartial) into.listings.push({ kind, namespace, file });
     const eventsLine = top.at('Events').line;

@@ -6,7 +6,7 @@ import {
   type Container,
   type ContainerRun,
   type ContainerStatus,
-  type Passage,
+  type Excerpt,
   parseAge,
 } from './api-object.ts';
 
@@ -16,18 +16,18 @@ export const COMPOSE_SERVICE = 'com.docker.compose.service';
 const MIN_LOOP_RESTARTS = 2;
 
 /** The container in an element of `docker inspect` or of `docker compose ps --format json`; undefined for others. */
-export function dockerObject(value: JsonObject, passage: Passage): ApiObject | undefined {
-  if (isObject(value.State) && 'Id' in value) return inspected(value, value.State, passage);
+export function dockerObject(value: JsonObject, excerpt: Excerpt): ApiObject | undefined {
+  if (isObject(value.State) && 'Id' in value) return inspected(value, value.State, excerpt);
   const [name, state] = [asString(value.Name ?? value.Names), asString(value.State)];
   if (name === undefined || state === undefined) return undefined;
   const status = asString(value.Status) ?? `${state} (${value.ExitCode ?? 0}) (${value.Health ?? ''})`;
   return listedContainer(
     { name, status, service: asString(value.Service), image: asString(value.Image) },
-    passage,
+    excerpt,
   );
 }
 
-function inspected(value: JsonObject, state: JsonObject, passage: Passage): ApiObject {
+function inspected(value: JsonObject, state: JsonObject, excerpt: Excerpt): ApiObject {
   const name = asString(value.Name)?.replace(/^\//, '') ?? '';
   const [config, health] = [membersOf(value.Config), membersOf(state.Health)];
   const restartCount = asNumber(value.RestartCount) ?? 0;
@@ -69,7 +69,7 @@ function inspected(value: JsonObject, state: JsonObject, passage: Passage): ApiO
     metadata: { ...object.metadata, creationTimestamp: asString(value.Created) },
     status: { ...object.status, podIP: asString(membersOf(network).IPAddress) },
     form: 'api',
-    passages: [passage],
+    excerpts: [excerpt],
   };
 }
 
@@ -84,7 +84,7 @@ export function listedContainer(
     service,
     image,
   }: { name: string; status: string; service?: string | undefined; image?: string | undefined },
-  passage: Passage,
+  excerpt: Excerpt,
 ): ApiObject {
   const lower = status.toLowerCase();
   const [head = '', word = '', code] = STATUS.exec(lower) ?? [];
@@ -93,7 +93,7 @@ export function listedContainer(
   return {
     ...asPod({ name, image }, service, runs, /unhealthy|paused/.exec(lower)?.[0]),
     form: 'table',
-    passages: [passage],
+    excerpts: [excerpt],
     changedAgoMs: phase === 'running' ? undefined : parseAge(lower.slice(head.length)),
   };
 }

@@ -2,7 +2,7 @@
 
 import { CORE_SCHEMA, load, mergeTag } from 'js-yaml';
 import { asString, elementsOf, isObject, type JsonObject, membersOf, parseJson } from '#common/json';
-import { apiObject, type Hints, type Moment, type Passage, type Snapshot, timeOf } from './api-object.ts';
+import { apiObject, type Hints, type Moment, type Excerpt, type Snapshot, timeOf } from './api-object.ts';
 import { dockerObject } from './docker.ts';
 import { qualifiedKind } from './kinds.ts';
 import { quote } from './quote.ts';
@@ -10,8 +10,8 @@ import { quote } from './quote.ts';
 type Syntax = 'json' | 'yaml';
 
 /** Adds the objects of a JSON document, or of YAML documents. A damaged item of a list loses only itself. */
-export function readDocuments(passage: Passage, syntax: Syntax, hints: Hints, into: Snapshot): void {
-  for (const document of syntax === 'yaml' ? splitAt(passage, (text) => text.startsWith('---')) : [passage]) {
+export function readDocuments(excerpt: Excerpt, syntax: Syntax, hints: Hints, into: Snapshot): void {
+  for (const document of syntax === 'yaml' ? splitAt(excerpt, (text) => text.startsWith('---')) : [excerpt]) {
     const { envelope, items } = splitItems(document, syntax);
     const damaged = into.damage.length;
     // An alias may refer to an anchor in another item, so such a document is parsed in one piece.
@@ -35,7 +35,7 @@ export function readDocuments(passage: Passage, syntax: Syntax, hints: Hints, in
     if (partial || nextPage || hints.isPartial || into.damage.length > damaged) continue;
     const observed = into.objects.slice(before).filter(({ form }) => form === 'api');
     const scopes = new Map(observed.map((object) => [`${object.kind} ${object.metadata.namespace}`, object]));
-    const { file } = passage;
+    const { file } = excerpt;
     const isUnfiltered = capturedAt !== undefined || hints.isPartial === false;
     for (const object of scopes.values())
       into.listings.push({ kind: object.kind, namespace: object.metadata.namespace, file, isUnfiltered });
@@ -44,8 +44,8 @@ export function readDocuments(passage: Passage, syntax: Syntax, hints: Hints, in
   }
 }
 
-/** Splits a passage before each line that passes a test. */
-export function splitAt({ file, line, lines }: Passage, begins: (text: string) => boolean): Passage[] {
+/** Splits an excerpt before each line that passes a test. */
+export function splitAt({ file, line, lines }: Excerpt, begins: (text: string) => boolean): Excerpt[] {
   const starts = [0];
   for (let i = 1; i < lines.length; i++) if (begins(lines[i] ?? '')) starts.push(i);
   return starts.map((from, i) => ({ file, line: line + from, lines: lines.slice(from, starts[i + 1]) }));
@@ -56,7 +56,7 @@ const ALIAS = /(?:[:,-] |\[)\*[\w-]/;
 const ITEM_START = { json: /^\s{0,16}\{$/, yaml: /^ {0,8}- / };
 
 /** Separates the items of an indented list from the rest of its document, so that each keeps its lines. */
-function splitItems(document: Passage, syntax: Syntax): { envelope: Passage; items: Passage[] } {
+function splitItems(document: Excerpt, syntax: Syntax): { envelope: Excerpt; items: Excerpt[] } {
   const { lines } = document;
   const opening = lines.findIndex((text) => LIST_START[syntax].test(text));
   const from = opening >= 0 ? opening + 1 : lines.findIndex((text) => !/^(?:#|---|$)/.test(text));
@@ -76,7 +76,7 @@ function splitItems(document: Passage, syntax: Syntax): { envelope: Passage; ite
 }
 
 /** The value of a document, or an array with the value of an item. Undefined if it is damaged or empty. */
-function parse({ file, line, lines }: Passage, syntax: Syntax, into: Snapshot, isItem = false): unknown {
+function parse({ file, line, lines }: Excerpt, syntax: Syntax, into: Snapshot, isItem = false): unknown {
   if (lines.every((text) => /^(?:\s{0,80}#|---|\s{0,80}$)/.test(text))) return undefined;
   const text = lines.join('\n');
   const json = (): unknown => parseJson(isItem ? `[${text.endsWith(',') ? text.slice(0, -1) : text}]` : text);
@@ -113,14 +113,14 @@ function sizeOf(value: unknown, sizes: Map<object, number>): number {
   return size;
 }
 
-function addObject(value: unknown, passage: Passage, listKind: string | undefined, into: Snapshot): void {
+function addObject(value: unknown, excerpt: Excerpt, listKind: string | undefined, into: Snapshot): void {
   if (!isObject(value)) return;
-  const container = dockerObject(value, passage);
+  const container = dockerObject(value, excerpt);
   if (container) return void into.objects.push(container);
   const isSnakeCase =
     'api_version' in value || 'involved_object' in value || 'resource_version' in membersOf(value.metadata);
   const given = isSnakeCase ? membersOf(inCamelCase(value)) : value;
-  if (addEvent(given, passage, into)) return;
+  if (addEvent(given, excerpt, into)) return;
   const plain = asString(given.kind) ?? listKind ?? kindByShape(given);
   const kind = plain && qualifiedKind(plain, asString(given.apiVersion));
   // A ControllerRevision holds its template in `data`.
@@ -130,7 +130,7 @@ function addObject(value: unknown, passage: Passage, listKind: string | undefine
   const { uid, resourceVersion, creationTimestamp } = data.metadata;
   const { phase, conditions, containerStatuses } = data.status ?? {};
   const isObserved = uid ?? resourceVersion ?? creationTimestamp ?? phase ?? conditions ?? containerStatuses;
-  into.objects.push({ ...data, form: isObserved ? 'api' : 'manifest', passages: [passage] });
+  into.objects.push({ ...data, form: isObserved ? 'api' : 'manifest', excerpts: [excerpt] });
 }
 
 /** Items of a typed list have no kind. A file that was renamed or piped does not name it either. */
@@ -166,7 +166,7 @@ function inCamelCase(value: unknown, depth = 0): unknown {
 }
 
 /** Adds an event of the core API or of events.k8s.io. False if the value is none. */
-function addEvent(event: JsonObject, passage: Passage, into: Snapshot): boolean {
+function addEvent(event: JsonObject, excerpt: Excerpt, into: Snapshot): boolean {
   const about = event.involvedObject ?? event.regarding;
   if (!isObject(about)) return false;
   const moment = (...times: unknown[]): Moment => {
@@ -190,7 +190,7 @@ function addEvent(event: JsonObject, passage: Passage, into: Snapshot): boolean 
     message,
     first,
     last: last ?? first ?? moment(metadata.creationTimestamp),
-    place: quote({ passages: [passage] }, message, message.slice(0, 30), 'message', 'note'),
+    place: quote({ excerpts: [excerpt] }, message, message.slice(0, 30), 'message', 'note'),
   });
   return true;
 }

@@ -9,14 +9,14 @@ const MAX_LINE_CHARS = 1_000;
  * name, or else its first line.
  */
 export function quote(
-  { passages, metadata }: Pick<ApiObject, 'passages'> & Partial<Pick<ApiObject, 'metadata'>>,
+  { excerpts, metadata }: Pick<ApiObject, 'excerpts'> & Partial<Pick<ApiObject, 'metadata'>>,
   ...wanted: (string | undefined)[]
 ): ObjectPlace {
   const spellings = [...wanted, metadata?.name].flatMap((words) =>
     words ? distinct([words, JSON.stringify(words).slice(1, -1)]) : [],
   );
   for (const words of spellings) {
-    for (const { file, line, lines } of passages) {
+    for (const { file, line, lines } of excerpts) {
       // This annotation repeats the whole object on one line.
       const at = lines.findIndex(
         (text) => text.includes(words) && (lines.length === 1 || !text.includes('"apiVersion":"')),
@@ -26,6 +26,6 @@ export function quote(
         return { file, line: line + at, text: text.length > MAX_LINE_CHARS ? words : text };
     }
   }
-  const { file = '', line = 1, lines = [] } = passages[0] ?? {};
+  const { file = '', line = 1, lines = [] } = excerpts[0] ?? {};
   return { file, line, text: lines[0]?.trim().slice(0, 40) ?? '' };
 }

@@ -1,13 +1,13 @@
 /** Recognizes a file of state, and splits it into the output of each command and the logs between them. */
 
-import type { Hints, Passage } from './api-object.ts';
+import type { Hints, Excerpt } from './api-object.ts';
 import { kindNamed, kindOfPath } from './kinds.ts';
 import { beginsTable, DESCRIBE_START, EVENT_ROW, JOURNAL_LINE, POD_ROW, UNIT_START } from './layouts.ts';
 
 type Syntax = 'json' | 'yaml' | 'describe' | 'table' | 'unit';
 
 /** The output of one command. */
-export interface Section extends Passage {
+export interface Section extends Excerpt {
   readonly syntax: Syntax;
   readonly hints: Hints;
   readonly lines: string[];

@@ -5,7 +5,7 @@ import {
   type ContainerStatus,
   type Hints,
   type Moment,
-  type Passage,
+  type Excerpt,
   parseAge,
   parseLabels,
   parseSelector,
@@ -41,8 +41,8 @@ const SIGNATURES: readonly (readonly [kind: string, ...columns: string[]])[] = [
 /** The cells of a row by column. Empty cells and `<none>` are absent. */
 type ObjectRow = Readonly<Record<string, string | undefined>>;
 
-export function readTable(passage: Passage, hints: Hints, into: Snapshot): void {
-  const { file, line, lines } = passage;
+export function readTable(excerpt: Excerpt, hints: Hints, into: Snapshot): void {
+  const { file, line, lines } = excerpt;
   const [header = ''] = lines;
   const bare = POD_ROW.exec(header);
   if (bare !== null) {
@@ -52,7 +52,7 @@ export function readTable(passage: Passage, hints: Hints, into: Snapshot): void 
     return;
   }
   if (!KUBECTL_HEADER.test(header) && !DOCKER_HEADER.test(header)) {
-    readEventRows(passage, hints, into);
+    readEventRows(excerpt, hints, into);
     return;
   }
   const columns = [...header.matchAll(/\S+(?: \S+)*/g)].map(({ 0: name, index }) => ({
@@ -88,7 +88,7 @@ export function readTable(passage: Passage, hints: Hints, into: Snapshot): void 
       metadata: { name, namespace, labels: row.LABELS ? parseLabels(row.LABELS) : undefined },
       ...(isCustom ? readiness(row) : FIELDS[kind]?.(row)),
       form: 'table',
-      passages: [rowLine],
+      excerpts: [rowLine],
       ageMs: parseAge(row.AGE),
       changedAgoMs: parseAge(row.RESTARTS?.split('(')[1]),
     });
@@ -228,7 +228,7 @@ export function ago(age: string | undefined): Moment {
   return agoMs === undefined ? undefined : { agoMs };
 }
 
-function readEventRows({ file, line, lines }: Passage, hints: Hints, into: Snapshot): void {
+function readEventRows({ file, line, lines }: Excerpt, hints: Hints, into: Snapshot): void {
   // With `-o wide`, other columns stand around the message.
   const [from, to] = ['MESSAGE', 'FIRST SEEN'].map((name) => lines[0]?.indexOf(name) ?? -1);
   for (const [i, text] of lines.entries()) {

@@ -1,6 +1,6 @@
 /** Reads the output of `systemctl status`. */
 
-import { type ApiObject, type Passage, parseAge, timeOf } from './api-object.ts';
+import { type ApiObject, type Excerpt, parseAge, timeOf } from './api-object.ts';
 import { JOURNAL_LINE, UNIT_START } from './layouts.ts';
 
 /** Groups: day, time, and the zone if it is UTC or an offset. Other abbreviations are ambiguous. */
@@ -10,8 +10,8 @@ const SINCE = / since \w{2,4} (\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d) (?:(UTC|GMT)|([
  * A unit as an object. `status.phase` is its active state, `status.reason` the text of the `Active:` field without
  * the time, and `status.message` how its main process ended. The condition `Wanted` says that it should be running.
  */
-export function readUnit(passage: Passage): ApiObject {
-  const { lines } = passage;
+export function readUnit(excerpt: Excerpt): ApiObject {
+  const { lines } = excerpt;
   const field = (key: string): string | undefined =>
     lines
       .map((text) => text.trim())
@@ -40,7 +40,7 @@ export function readUnit(passage: Passage): ApiObject {
     },
     form: 'describe',
     localTimeMs: timeOf(day && `${day}T${time}Z`),
-    passages: [passage],
+    excerpts: [excerpt],
     changedAgoMs: active.includes('; ') ? parseAge(active.slice(active.lastIndexOf('; '))) : undefined,
   };
 }

@@ -2,7 +2,7 @@
 
 import protobuf, { type Reader } from 'protobufjs/minimal.js';
 import type { JsonObject } from '#common/json';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { LISTS, MESSAGES, type OtlpSignal } from './schema.ts';
 
 /** The wire types of protobuf. */

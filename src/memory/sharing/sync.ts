@@ -2,7 +2,7 @@
 
 import { existsSync, mkdirSync, realpathSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { inProject, projectRoot } from '#common/project-folders';
 import { isAllowed } from '#common/safety/allowed-paths';
 import { replaceFile, writeAll } from '#common/safety/output-file';

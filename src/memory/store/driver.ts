@@ -49,9 +49,9 @@ export interface PreparedStatement {
 }
 
 /** Database errors, grouped by how they are handled. */
-export type StoreFault = 'busy' | 'read-only' | 'full' | 'damaged' | 'unreachable';
+export type StoreFailure = 'busy' | 'read-only' | 'full' | 'damaged' | 'unreachable';
 
-const FAULTS: readonly [RegExp, StoreFault][] = [
+const FAILURES: readonly [RegExp, StoreFailure][] = [
   [/^SQLITE_(?:BUSY|LOCKED|PROTOCOL)/, 'busy'],
   [/^SQLITE_(?:READONLY|PERM|AUTH)/, 'read-only'],
   [/^SQLITE_FULL/, 'full'],
@@ -75,20 +75,20 @@ const PRIMARY_CODES: Readonly<Record<number, string>> = {
 };
 
 /** Classifies an error of SQLite or the file system; undefined for any other error. */
-export function storeFault(error: unknown): StoreFault | undefined {
+export function storeFailure(error: unknown): StoreFailure | undefined {
   if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return undefined;
   const code =
     'errcode' in error ? `SQLITE_${PRIMARY_CODES[Number(error.errcode) & 0xff] ?? 'ERROR'}` : error.code;
   if (code === 'ENOSPC' || code === 'EDQUOT') return 'full';
-  return FAULTS.find(([pattern]) => pattern.test(code))?.[1];
+  return FAILURES.find(([pattern]) => pattern.test(code))?.[1];
 }
 
-/** The result of `read`; undefined where SQLite finds damage, or a table or stored value is garbled. Other faults throw. */
+/** The result of `read`; undefined where SQLite finds damage, or a table or stored value is garbled. Other failures throw. */
 export function unlessDamaged<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {
-    if ((storeFault(error) ?? 'damaged') !== 'damaged') throw error;
+    if ((storeFailure(error) ?? 'damaged') !== 'damaged') throw error;
     return undefined;
   }
 }

@@ -1,10 +1,10 @@
 import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { Database } from './database.ts';
-import { type Driver, storeFault } from './driver.ts';
+import { type Driver, storeFailure } from './driver.ts';
 import { loadDriver } from './load-driver.ts';
 import type { StoreLocation } from './location.ts';
 import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from './migrations/index.ts';
@@ -45,12 +45,12 @@ export async function openStore(location: StoreLocation): Promise<Store> {
       refuseForeign(location);
       return openOnce(driver, location.path, notices);
     } catch (error) {
-      const fault = storeFault(error);
-      if (fault === 'busy' && performance.now() < deadlineMs) {
+      const failure = storeFailure(error);
+      if (failure === 'busy' && performance.now() < deadlineMs) {
         await sleep(20 + Math.random() * 50);
         continue;
       }
-      if (fault !== 'damaged' || repairs > 1 || whyReadOnly(location.path) !== undefined) throw error;
+      if (failure !== 'damaged' || repairs > 1 || whyReadOnly(location.path) !== undefined) throw error;
       repairs += 1;
       notices.push(...(await repair(driver, location.path)));
     }
@@ -172,7 +172,7 @@ export function chooseJournal(db: Database): string {
     db.value('SELECT count(*) FROM sqlite_schema');
     if (mode === 'wal') return mode;
   } catch (error) {
-    if (storeFault(error) !== 'unreachable') throw error;
+    if (storeFailure(error) !== 'unreachable') throw error;
   }
   return String(db.pragma('journal_mode = DELETE'));
 }
@@ -246,7 +246,7 @@ export function checkStore(driver: Driver, path: string): Integrity {
       details: details.slice(0, 3).map((line) => line.replaceAll('\n', ' ')),
     };
   } catch (error) {
-    if (storeFault(error) !== 'damaged') throw error;
+    if (storeFailure(error) !== 'damaged') throw error;
     return { state: 'damaged', details: [errorMessage(error)] };
   } finally {
     db?.close();

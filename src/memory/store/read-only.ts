@@ -12,10 +12,10 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { plural } from '#common/plural';
-import { errorCode, errorMessage } from '#common/problems';
+import { errorCode, errorMessage } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { Database } from './database.ts';
-import { type Connection, type Driver, storeFault } from './driver.ts';
+import { type Connection, type Driver, storeFailure } from './driver.ts';
 import { isSetAside } from './set-aside.ts';
 
 /** Suffixes of the files in which SQLite keeps changes that are not yet part of the database file. */
@@ -59,8 +59,8 @@ export function connectReadOnly(driver: Driver, path: string, salvage = false): 
     try {
       return restrict(new Database(driver.open(real, options)), salvage);
     } catch (error) {
-      const fault = storeFault(error);
-      if (fault !== 'read-only' && fault !== 'unreachable' && fault !== 'full') throw error;
+      const failure = storeFailure(error);
+      if (failure !== 'read-only' && failure !== 'unreachable' && failure !== 'full') throw error;
     }
   }
   return restrict(new Database(snapshot(driver, real, salvage), true), salvage);
@@ -135,7 +135,7 @@ function recoverCopy(driver: Driver, path: string, journals: readonly string[], 
       },
     };
   } catch (error) {
-    if (storeFault(error) === 'damaged') throw error;
+    if (storeFailure(error) === 'damaged') throw error;
     throw new UserError(
       `The memory at ${path} has changes in its ${journals.join(' and ')} ${plural(journals.length, 'file')}. Reading them needs a temporary copy, which failed (${errorMessage(error)}). Set TMPDIR to a writable folder with free space.`,
     );

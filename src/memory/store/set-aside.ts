@@ -2,7 +2,7 @@ import { closeSync, existsSync, openSync, readdirSync, renameSync, statSync, unl
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { removeQuietly } from '#common/cache/private-folder';
-import { errorCode } from '#common/problems';
+import { errorCode } from '#common/errors';
 
 const LOCK_WAIT_MS = 10_000;
 /** A lock this old was left by a crashed process. */

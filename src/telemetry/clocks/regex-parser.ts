@@ -1,5 +1,5 @@
 import type { RE2JS } from 're2js';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { type ClockEvent, type Execution, readClock } from './vector-clock.ts';
 

@@ -22,7 +22,7 @@ const SPELLINGS = new Set(RPC_STATUS_NAMES.flatMap((name) => [name, name.replace
 
 /** The codes that the conventions count as errors of the server. */
 export const GRPC_SERVER_ERRORS: ReadonlySet<unknown> = new Set([2, 4, 12, 13, 14, 15]);
-/** The codes that put the fault with the request: invalid, not found, exists, denied, and the like. */
+/** The codes that put the problem with the request: invalid, not found, exists, denied, and the like. */
 export const GRPC_REJECTIONS: ReadonlySet<unknown> = new Set([3, 5, 6, 7, 9, 11, 16]);
 
 /** The gRPC code that an attribute states. A number counts only under gRPC's name, since JSON-RPC has its own. */

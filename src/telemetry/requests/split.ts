@@ -44,7 +44,7 @@ export interface SplitInput<Item> {
   readonly items: readonly Item[];
   /** Good items of other times. A value that they have is not merely how a failure is recorded. */
   readonly usual: readonly Item[] | undefined;
-  /** A value in which the fault is known to be. It is the first selector if usual bad items hide every other. */
+  /** A value in which the problem is known to be. It is the first selector if usual bad items hide every other. */
   readonly segment?: Attribute | undefined;
   /** How many items one stands for. Shares use it; significance rests on the items themselves. */
   readonly weigh?: (item: Item, selectors: readonly string[]) => number;
@@ -233,7 +233,7 @@ function choiceOf(
   tallies: readonly Tally[],
   every: Share,
 ): Choice | undefined {
-  // Which other parts a trace has is often an effect of the fault, so their attributes count only where they exist.
+  // Which other parts a trace has is often an effect of the problem, so their attributes count only where they exist.
   const whole =
     role === 'related'
       ? { bad: sumBy(tallies, ({ bad }) => bad), all: sumBy(tallies, ({ all }) => all) }

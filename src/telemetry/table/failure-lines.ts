@@ -23,7 +23,7 @@ export interface FailureLine {
   readonly level: Level | undefined;
   /** The class of the exception that it names. */
   readonly exception: string | undefined;
-  readonly isKnownFault: boolean;
+  readonly isKnownProblem: boolean;
 }
 
 /** A long text is searched in windows of this size, which overlap by the length of any phrase. */
@@ -35,23 +35,23 @@ const LEVEL_WORDS = 3;
 const MAX_SHAPES = 50_000;
 const EXCEPTION_CLASS = /\b[A-Z][A-Za-z\d]{1,80}(?:Exception|Error)(?=: |$)/;
 
-/** The further lines of a record that are worded as a failure or state a known fault. Frames are none. */
+/** The further lines of a record that are worded as a failure or state a known problem. Frames are none. */
 export function failureLinesOf(event: LogEvent): FailureLine[] {
   const { rest = [] } = event.own ?? event;
-  let faults: SignalMatch[] | undefined;
+  let problems: SignalMatch[] | undefined;
   const lines: FailureLine[] = [];
   for (const [i, line] of rest.entries()) {
     if (line === '' || isTraceFiller(line, rest[i - 1])) continue;
     // The lines around a phrase may show that it is a heading or quoted data.
-    if (mayStateFault(line)) faults ??= catalogMatcher().match(event).filter(isFault);
-    const isKnownFault = faults?.some(({ lineOffset }) => lineOffset === i + 1) === true;
-    if (isKnownFault || reportsFailure(line)) lines.push(describe(line, i + 1, isKnownFault, event.level));
+    if (mayStateProblem(line)) problems ??= catalogMatcher().match(event).filter(statesProblem);
+    const isKnownProblem = problems?.some(({ lineOffset }) => lineOffset === i + 1) === true;
+    if (isKnownProblem || reportsFailure(line)) lines.push(describe(line, i + 1, isKnownProblem, event.level));
   }
   return lines;
 }
 
 /**
- * The gravest failure in a record that neither its start nor its stack trace tells. In a record that is a complaint
+ * The worst failure in a record that neither its start nor its stack trace tells. In a record that is a complaint
  * anyway, the wording alone is not enough, since its further lines usually explain it.
  */
 export function innerFailureOf(
@@ -72,12 +72,12 @@ export function innerFailureOf(
       : isOfTrace && isProblem(event.level);
   };
   const untold = lines.filter((line) => !isTold(line));
-  const gravest =
+  const worst =
     untold.find(
       ({ exception, level }) =>
         exception !== undefined || (level !== event.level && (level === 'error' || level === 'fatal')),
-    ) ?? untold.find(({ isKnownFault }) => isKnownFault);
-  return gravest ?? (isTraced || isProblem(event.level) ? undefined : untold[0]);
+    ) ?? untold.find(({ isKnownProblem }) => isKnownProblem);
+  return worst ?? (isTraced || isProblem(event.level) ? undefined : untold[0]);
 }
 
 /** The failure that only the later part of an ordinary record's message states. */
@@ -85,21 +85,21 @@ function lateFailureOf(event: LogEvent): FailureLine | undefined {
   const { message, level } = event;
   if (message.length <= START_CHARS || isProblem(level) || !statesFailure(message)) return undefined;
   if (statesFailure(message.slice(0, START_CHARS)) || parseStackTrace(event)?.frame) return undefined;
-  return { ...describe(message, 0, mayStateFault(message), level), level };
+  return { ...describe(message, 0, mayStateProblem(message), level), level };
 }
 
 function describe(
   line: string,
   offset: number,
-  isKnownFault: boolean,
+  isKnownProblem: boolean,
   recordLevel: Level | undefined,
 ): FailureLine {
   const text = withoutQuietStart(line.trim());
   const [exception] = EXCEPTION_CLASS.exec(text) ?? [];
-  const isDetail = /^\s/.test(line) && exception === undefined && !isKnownFault;
+  const isDetail = /^\s/.test(line) && exception === undefined && !isKnownProblem;
   const level =
     levelOfMessage(text) ?? levelInside(text, LEVEL_WORDS) ?? (isDetail ? recordLevel : undefined);
-  return { offset, text, level, exception, isKnownFault };
+  return { offset, text, level, exception, isKnownProblem };
 }
 
 /** A text, or the part of it around its failure if no quote would reach that. */
@@ -129,25 +129,25 @@ export function linesBeyond(
   return lines.filter((line) => !told.includes(line));
 }
 
-/** Whether a line is worded as a failure, or has a phrase of a known fault. */
+/** Whether a line is worded as a failure, or has a phrase of a known problem. */
 export function statesFailure(text: string): boolean {
-  return isWordedAsFailure(text) || mayStateFault(text);
+  return isWordedAsFailure(text) || mayStateProblem(text);
 }
 
-function isFault({ signal }: SignalMatch): boolean {
+function statesProblem({ signal }: SignalMatch): boolean {
   return loadCatalog().signals.get(signal)?.tone === 'bad';
 }
 
-/** By the shape of a line, whether it has a phrase of a known fault. */
-const faultShapes = new Map<number, boolean>();
+/** By the shape of a line, whether it has a phrase of a known problem. */
+const problemShapes = new Map<number, boolean>();
 
-function mayStateFault(line: string): boolean {
+function mayStateProblem(line: string): boolean {
   const shape = shapeOf(line);
-  let isStated = faultShapes.get(shape);
+  let isStated = problemShapes.get(shape);
   if (isStated === undefined) {
-    isStated = catalogMatcher().match({ raw: line, message: line, rest: undefined }).some(isFault);
-    if (faultShapes.size >= MAX_SHAPES) faultShapes.clear();
-    faultShapes.set(shape, isStated);
+    isStated = catalogMatcher().match({ raw: line, message: line, rest: undefined }).some(statesProblem);
+    if (problemShapes.size >= MAX_SHAPES) problemShapes.clear();
+    problemShapes.set(shape, isStated);
   }
   return isStated;
 }

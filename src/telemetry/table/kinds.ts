@@ -44,7 +44,7 @@ const HELD = / \(held [\d.]{1,20} ms\)$/;
 
 /**
  * Like `kindsOf`, for tables that are compared. Their templates are mined together, so that the same line has the same
- * kind in all. Neither a random id nor a fault that held a message on the wire makes it another.
+ * kind in all. Neither a random id nor a problem that held a message on the wire makes it another.
  */
 export function commonKindsOf(tables: readonly LoadedTable[]): (readonly Kind[])[] {
   if (tables.length === 1) return tables.map(kindsOf);

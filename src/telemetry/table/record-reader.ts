@@ -3,7 +3,7 @@
 import { LRUCache } from 'lru-cache';
 import { partitionPoint } from '#common/binary-search';
 import { NEWLINE } from '#common/chars';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { MIB } from '#common/quantity';
 import { UserError } from '#common/user-error';
 import { type OpenContent, readPart } from '#formats/files/content';

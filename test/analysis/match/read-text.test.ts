@@ -90,7 +90,7 @@ describe('readText', () => {
 
 describe('a sentence', () => {
   const isRequest = (text: string): boolean[] =>
-    readText(text, vocabulary).map((passage) => passage.isRequest);
+    readText(text, vocabulary).map((sentence) => sentence.isRequest);
 
   it.each(['Add a leader', '[raft] add a leader', 'feat(raft): Add a leader', 'Update the leader'])(
     'asks for a change: %s',

@@ -19,7 +19,7 @@ const row = (component, more) => ({
 });
 const slow = (component, before, during, more = {}) =>
   row(component, { measure: 'time', scope: 'inclusive', times: { before, during }, ...more });
-const short = (component) => row(component, { measure: 'saturation', scope: 'circumstance', harm: 0.6 });
+const short = (component) => row(component, { measure: 'saturation', scope: 'contributing', harm: 0.6 });
 
 function rank(rows, { calls = [], hosts = {}, episode } = {}) {
   const map = new SystemMap();
@@ -72,7 +72,7 @@ describe('a latency', () => {
 });
 
 it('counts a busy resource only beside harm', () => {
-  const busy = (name) => row(name, { measure: 'resource', scope: 'circumstance', harm: 0.5 });
+  const busy = (name) => row(name, { measure: 'resource', scope: 'contributing', harm: 0.5 });
   const [first, second] = rank([row('a', { harm: 0.3 }), busy('a'), busy('b')]);
   expect(first).toMatchObject({ component: 'a', reasons: [{ measure: 'resource' }, { measure: 'errors' }] });
   expect(second.score).toBeLessThan(0.15);

@@ -67,15 +67,15 @@ function survey(plant: (draft: Draft, chance: (share: number) => boolean) => voi
   return surveyRequests(traces.flat());
 }
 
-const selected = ({ faults }: ReturnType<typeof survey>) =>
-  faults.map(({ selectors }) =>
+const selected = ({ problems }: ReturnType<typeof survey>) =>
+  problems.map(({ selectors }) =>
     Object.fromEntries(selectors.map(({ name, values }) => [name, values.toSorted()])),
   );
 
 describe('stationary requests', () => {
   it('give no change in 19 of 20 runs', { timeout: 60_000 }, () => {
     const noisy = Array.from({ length: 20 }, (_, seed) => survey(() => {}, seed + 1, 4_000)).filter(
-      (found) => [found.faults, found.rollouts, spanPeerRows(found)].flat().length > 0,
+      (found) => [found.problems, found.rollouts, spanPeerRows(found)].flat().length > 0,
     );
     expect(noisy.length).toBeLessThanOrEqual(1);
   });
@@ -88,8 +88,8 @@ describe('a fault', () => {
         one.error = 'no key';
     });
     expect(selected(found)).toEqual([{ region: ['r1'], client: ['c2'] }]);
-    expect(found.faults[0]).toMatchObject({ problem: 'failed', isOngoing: true, hasHistory: true });
-    expect(found.faults[0]?.startMs).toBeGreaterThan(ONSET);
+    expect(found.problems[0]).toMatchObject({ failureMode: 'failed', isOngoing: true, hasHistory: true });
+    expect(found.problems[0]?.startMs).toBeGreaterThan(ONSET);
   });
 
   it('is found inside a small segment, where the whole hides it', () => {
@@ -121,32 +121,32 @@ describe('a fault', () => {
   });
 
   it('of large amounts is selected by a limit', () => {
-    const { faults } = survey((one) => {
+    const { problems } = survey((one) => {
       if (one.timeMs > ONSET && Number(one.attributes.items) >= 150) one.error = 'too large';
     });
-    expect(faults[0]?.selectors).toMatchObject([{ name: 'items', range: { from: 150, to: Infinity } }]);
+    expect(problems[0]?.selectors).toMatchObject([{ name: 'items', range: { from: 150, to: Infinity } }]);
   });
 
   it('in several wordings and operations is one, and another text is another', () => {
-    const { faults } = survey((one, chance) => {
+    const { problems } = survey((one, chance) => {
       if (one.timeMs < ONSET) return;
       if (chance(0.1))
         one.error = chance(0.5) ? 'connection to ledger timed out' : 'timed out waiting for ledger';
       else if (chance(0.11)) one.error = 'template is missing';
     });
-    expect(faults.map(({ origins }) => new Set(origins.map(({ error }) => error)).size).sort()).toEqual([
+    expect(problems.map(({ origins }) => new Set(origins.map(({ error }) => error)).size).sort()).toEqual([
       1, 2,
     ]);
   });
 
   it('that ended is not ongoing, and a cold start has no history', () => {
-    const { faults } = survey((one) => {
+    const { problems } = survey((one) => {
       if (one.timeMs < 120_000) one.durationMs *= 10;
       if (one.timeMs > 0.4 * HOUR && one.timeMs < 0.5 * HOUR) one.error = 'no key';
     });
-    expect(faults).toMatchObject([
-      { problem: 'failed', isOngoing: false, hasHistory: true },
-      { problem: 'slow', isOngoing: false, hasHistory: false },
+    expect(problems).toMatchObject([
+      { failureMode: 'failed', isOngoing: false, hasHistory: true },
+      { failureMode: 'slow', isOngoing: false, hasHistory: false },
     ]);
   });
 
@@ -154,18 +154,18 @@ describe('a fault', () => {
     const found = survey((one) => {
       if (one.resource['k8s.pod.name'] === 'api-4') one.durationMs *= 10;
     });
-    expect(found.faults).toEqual([]);
+    expect(found.problems).toEqual([]);
     expect(spanPeerRows(found)).toMatchObject([{ component: 'api-4', measure: 'time' }]);
   });
 });
 
 describe('a shift of traffic', () => {
   it('in one operation is no change in the error rate of their service', () => {
-    const { faults } = survey((one, chance) => {
+    const { problems } = survey((one, chance) => {
       if (one.operation === 'list' && chance(0.3)) one.error = 'not allowed';
       one.isSkipped = one.timeMs > ONSET && one.operation !== 'list';
     });
-    expect(faults).toEqual([]);
+    expect(problems).toEqual([]);
   });
 });
 

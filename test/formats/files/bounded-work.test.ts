@@ -2,7 +2,7 @@ import { rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { GroupedWarnings } from '#common/problems';
+import { GroupedWarnings } from '#common/errors';
 import { collectPaths } from '#formats/files/collect-paths';
 import { bufferContent, fileContent, readPart } from '#formats/files/content';
 import { readBytes } from '#formats/files/read-bytes';

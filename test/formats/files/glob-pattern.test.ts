@@ -1,7 +1,7 @@
 import { symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { GroupedWarnings } from '#common/problems';
+import { GroupedWarnings } from '#common/errors';
 import { collectPaths } from '#formats/files/collect-paths';
 import { globUnder, parseGlob } from '#formats/files/glob-pattern';
 import { temporaryFolder } from './temporary-folder.ts';

@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Database } from '#memory/store/database';
 import type { OpenOptions } from '#memory/store/driver';
-import { storeFault } from '#memory/store/driver';
+import { storeFailure } from '#memory/store/driver';
 import { connectReadOnly } from '#memory/store/read-only';
 import { temporaryMemory } from '../temporary-memory.ts';
 import { connect, driver } from './connect.ts';
@@ -22,12 +22,12 @@ function setUp() {
   return { folder, path, db, add };
 }
 
-function faultOf(work: () => unknown): string | undefined {
+function failureOf(work: () => unknown): string | undefined {
   try {
     work();
     return 'no error';
   } catch (error) {
-    return storeFault(error);
+    return storeFailure(error);
   }
 }
 
@@ -67,21 +67,21 @@ describe(`the driver ${driver.name}`, () => {
     const other = open(path);
     expect(other.pragma('busy_timeout')).toBe(5000);
     other.pragma('busy_timeout = 0');
-    expect(db.transaction(() => faultOf(() => other.transaction(() => {})))).toBe('busy');
+    expect(db.transaction(() => failureOf(() => other.transaction(() => {})))).toBe('busy');
   });
 
   it('classifies errors', () => {
     const { folder, path, db } = setUp();
-    expect(faultOf(() => open(path, { readOnly: true }).exec('DELETE FROM t'))).toBe('read-only');
-    expect(faultOf(() => open(`${folder}/missing.db`, { mustExist: true }))).toBe('unreachable');
+    expect(failureOf(() => open(path, { readOnly: true }).exec('DELETE FROM t'))).toBe('read-only');
+    expect(failureOf(() => open(`${folder}/missing.db`, { mustExist: true }))).toBe('unreachable');
     expect(existsSync(`${folder}/missing.db`)).toBe(false);
     writeFileSync(`${folder}/junk.db`, 'junk '.repeat(999));
-    expect(faultOf(() => open(`${folder}/junk.db`).pragma('user_version'))).toBe('damaged');
+    expect(failureOf(() => open(`${folder}/junk.db`).pragma('user_version'))).toBe('damaged');
     db.pragma('max_page_count = 2');
-    expect(faultOf(() => db.transaction(() => db.exec('INSERT INTO t VALUES (zeroblob(99999))')))).toBe(
+    expect(failureOf(() => db.transaction(() => db.exec('INSERT INTO t VALUES (zeroblob(99999))')))).toBe(
       'full',
     );
-    expect(faultOf(() => db.exec('SELECT * FROM no_table'))).toBeUndefined();
+    expect(failureOf(() => db.exec('SELECT * FROM no_table'))).toBeUndefined();
   });
 
   it('creates no files for a snapshot and never shows later writes in it', () => {
@@ -95,7 +95,7 @@ describe(`the driver ${driver.name}`, () => {
     const writer = open(path, { mustExist: true });
     writer.exec('INSERT INTO t VALUES (zeroblob(99999))');
     writer.close();
-    if (driver.name === 'node:sqlite') expect(faultOf(() => snapshot.column('SELECT n FROM t'))).toBe('busy');
+    if (driver.name === 'node:sqlite') expect(failureOf(() => snapshot.column('SELECT n FROM t'))).toBe('busy');
     else expect(snapshot.column('SELECT n FROM t')).toEqual([1]);
   });
 

@@ -11,19 +11,19 @@ import { byStart, isBackground, isComplaint, isError } from '../changes/change.t
 import type { Shift } from '../changes/shifts.ts';
 import { isLastingRise, valueWithUnit } from '../changes/shifts.ts';
 import { untilLastRise } from '../changes/totals.ts';
-import { AFTERMATH_MS } from '../faults/causes.ts';
-import type { Judged } from '../faults/judge.ts';
+import { AFTERMATH_MS } from '../problems/causes.ts';
+import type { Judged } from '../problems/judge.ts';
 import type { FactOf } from '../observed.ts';
 import { factsOf } from '../observed.ts';
 import { askedRows, describeAskedTime } from '../run/asked-time.ts';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import { recordsOf } from '../run/omitted.ts';
 import type { Run } from '../run/run.ts';
 import { blindSpotOf, countsOf, describeAmount } from './coverage.ts';
 import type { RowWriter } from './row-writer.ts';
 import { describeFact, sectionOf } from './sentences/describe-fact.ts';
 import { quoted, SHORT_QUOTE_CHARS } from './sentences/wording.ts';
-import { gravestRow } from './value-split.ts';
+import { worstRow } from './value-split.ts';
 
 const EXCUSES: Partial<Record<Behavior, string>> = {
   usual: 'in the baseline too',
@@ -84,7 +84,7 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const spanQuote = message ? `, such as with "${quoteLine(message, SHORT_QUOTE_CHARS)}"` : '';
   const clauses = [
     chief &&
-      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, gravestRow(run, chief), SHORT_QUOTE_CHARS)}`,
+      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, worstRow(run, chief), SHORT_QUOTE_CHARS)}`,
     failedSpans > 0 &&
       `${counted(failedSpans, 'span')} failed${areFailuresUsual ? ', as in the baseline' : spanQuote}`,
     excused.length > 0 &&
@@ -119,7 +119,7 @@ function complaintsOf({ run, question, changes, tests }: Judged): Change[] {
   const byKind = new Map(changes.map((change) => [change.log, change]));
   return run.kinds.flatMap((log): Change | [] => {
     const { behavior = 'steady', rows: kindRows = untilLastRise(run, log) ?? log.rows } = byKind.get(log) ?? {};
-    const rows = log.gravity >= COMPLAINT ? askedRows(run, question, kindRows) : undefined;
+    const rows = log.errorScore >= COMPLAINT ? askedRows(run, question, kindRows) : undefined;
     return rows?.length && !rows.every(tests.isOfRunner)
       ? { behavior, log, rows, period: periodOf(run.table, rows) }
       : [];
@@ -131,7 +131,7 @@ function describeWarnings(run: Run, warnings: readonly Change[]): string {
   const [first] = fresh;
   if (first?.period === undefined) return 'no new warnings';
   const records = sumBy(fresh, ({ rows }) => recordsOf(run, rows));
-  const example = quoted(run, gravestRow(run, first), SHORT_QUOTE_CHARS);
+  const example = quoted(run, worstRow(run, first), SHORT_QUOTE_CHARS);
   return `${counted(records, 'new warning')}, the first at ${run.clock.at(first.period.startMs)}, like ${example}`;
 }
 

@@ -11,7 +11,7 @@ import type { WarningTopic } from '#formats/logs/event';
 import { MAX_KEPT_LINES } from '#formats/logs/parsers/records/open-record';
 import { listFileWarnings } from '#telemetry/table/file-warnings';
 import type { Form } from '#telemetry/table/table';
-import type { Judged } from '../faults/judge.ts';
+import type { Judged } from '../problems/judge.ts';
 import type { Coverage } from '../run/observations.ts';
 import type { Run } from '../run/run.ts';
 

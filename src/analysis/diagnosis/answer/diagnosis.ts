@@ -1,11 +1,11 @@
 import type { RecalledMemory } from '#common/answer-fields';
 import type { Verification } from '#experiments/verification/outcome';
-import type { Judged } from '../faults/judge.ts';
+import type { Judged } from '../problems/judge.ts';
 import type { Findings } from './findings.ts';
 
 /** What was observed, with its names. The page, the fields and the report are three views of it. */
 export interface Diagnosis extends Judged, Findings {
-  /** Set if the run was compared with one that had a fault. */
+  /** Set if the run was compared with one that had a problem. */
   readonly verification?: Verification;
   /** Past investigations of this very failure. */
   readonly memories?: readonly RecalledMemory[];

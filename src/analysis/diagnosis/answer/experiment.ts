@@ -4,7 +4,7 @@ import { distinct, maxBy } from '#common/collections';
 import { iso } from '#common/iso';
 import { quoteLine } from '#common/safety/quote-line';
 import { type FaultRecord, whyUnfired } from '#formats/files/recording-manifest';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import { repeatsOf } from '../run/recordings.ts';
 import type { Run } from '../run/run.ts';
 import type { PageRow } from './page-rows.ts';
@@ -96,7 +96,7 @@ export function describeRepeats(run: Run): string | undefined {
     : undefined;
 }
 
-/** The gravest line of the first failed run's command, or else its last, of a kind that no passed run has. */
+/** The worst line of the first failed run's command, or else its last, of a kind that no passed run has. */
 export function failingRow(run: Run): number | undefined {
   const repeats = repeatsOf(run);
   const rowsOf = (path: string | undefined): number[] =>
@@ -111,6 +111,6 @@ export function failingRow(run: Run): number | undefined {
     ),
   );
   const rows = commandRows.filter((row) => telling.has(run.kindOf(row)));
-  const gravest = maxBy(rows, (row) => run.kindOf(row).gravity);
-  return gravest !== undefined && run.kindOf(gravest).gravity >= COMPLAINT ? gravest : rows.at(-1);
+  const worst = maxBy(rows, (row) => run.kindOf(row).errorScore);
+  return worst !== undefined && run.kindOf(worst).errorScore >= COMPLAINT ? worst : rows.at(-1);
 }

@@ -1,10 +1,10 @@
 /** The rows of a page that state facts, in the order in which they get room. */
 
 import { distinct } from '#common/collections';
-import { partsOf } from '../faults/fault.ts';
-import type { Judged } from '../faults/judge.ts';
-import { coincide } from '../faults/rules/from-rows.ts';
-import type { Suspect } from '../faults/suspects.ts';
+import { partsOf } from '../problems/problem.ts';
+import type { Judged } from '../problems/judge.ts';
+import { coincide } from '../problems/rules/from-rows.ts';
+import type { Suspect } from '../problems/suspects.ts';
 import type { Fact } from '../observed.ts';
 import type { Run } from '../run/run.ts';
 import { notesOf } from './coverage.ts';
@@ -94,8 +94,8 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
 }
 
 /** The facts of each section that has any, the most harmful first, and then those of the incident's time. */
-export function factsByTopic({ facts, faults, incident }: Judged): Map<Topic, Fact[]> {
-  const harms = new Map(partsOf(faults).map(({ fact, harm }) => [fact, harm]));
+export function factsByTopic({ facts, problems, incident }: Judged): Map<Topic, Fact[]> {
+  const harms = new Map(partsOf(problems).map(({ fact, harm }) => [fact, harm]));
   const isNear = ({ period }: Fact): number => Number(coincide(period, incident?.period));
   const byTopic = Map.groupBy(facts, sectionOf);
   return new Map(

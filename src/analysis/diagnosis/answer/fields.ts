@@ -14,8 +14,8 @@ import type { ChangeRow, DiagnosisAnswer } from '../answer-schema.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import { byRelevance } from '../changes/relevance.ts';
 import { valueWithUnit } from '../changes/shifts.ts';
-import { NOTICE_MS } from '../faults/causes.ts';
-import type { Fault } from '../faults/fault.ts';
+import { NOTICE_MS } from '../problems/causes.ts';
+import type { Problem } from '../problems/problem.ts';
 import type { FactOf } from '../observed.ts';
 import { factsOf } from '../observed.ts';
 import { recordsOf } from '../run/omitted.ts';
@@ -158,11 +158,11 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
 }
 
 function objectRow(fact: FactOf<'object'>): RowOf<DiagnosisAnswer['objects']> {
-  const { fault, rollout } = fact;
-  const [{ file, line }] = fault.evidence;
+  const { problem, rollout } = fact;
+  const [{ file, line }] = problem.evidence;
   const change =
-    rollout && !fault.cause ? `; last change of ${describeObject(rollout)}: ${rollout.text}` : '';
-  return { object: describeObject(fault), problem: describeProblem(fact) + change, file, line };
+    rollout && !problem.cause ? `; last change of ${describeObject(rollout)}: ${rollout.text}` : '';
+  return { object: describeObject(problem), problem: describeProblem(fact) + change, file, line };
 }
 
 /** What no larger answer would show: the files that were not read in time, and the findings that were not asked for. */
@@ -208,22 +208,22 @@ function episodeRows(diagnosis: Diagnosis, writer: RowWriter): NonNullable<Diagn
       nodes,
       summary: describeEpisode(run, episode, writer),
       finding: diagnosis.listing.rows.find((finding) =>
-        isBehind(diagnosis.faultById.get(finding.id), episode.period, nodes),
+        isBehind(diagnosis.problemById.get(finding.id), episode.period, nodes),
       )?.id,
     };
   });
 }
 
 /** Whether complaints begin in the time of a finding, on a node that it affects. */
-function isBehind(fault: Fault | undefined, period: Period | undefined, nodes: readonly string[]): boolean {
-  if (fault === undefined || fault.role !== undefined) return false;
+function isBehind(problem: Problem | undefined, period: Period | undefined, nodes: readonly string[]): boolean {
+  if (problem === undefined || problem.role !== undefined) return false;
   const time = {
-    startMs: fault.period?.startMs ?? -Infinity,
-    endMs: fault.isLasting ? undefined : fault.period?.endMs,
+    startMs: problem.period?.startMs ?? -Infinity,
+    endMs: problem.isLasting ? undefined : problem.period?.endMs,
   };
   return (
     (period === undefined || contains(time, period.startMs, NOTICE_MS)) &&
-    (nodes.length === 0 || [...fault.culprits, ...fault.nodes].some((node) => nodes.includes(node)))
+    (nodes.length === 0 || [...problem.culprits, ...problem.nodes].some((node) => nodes.includes(node)))
   );
 }
 

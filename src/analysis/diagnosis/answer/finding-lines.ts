@@ -3,7 +3,7 @@
 import { distinct } from '#common/collections';
 import { listAndCount } from '#common/shorten';
 import type { FindingRow } from '../answer-schema.ts';
-import { CONFIDENCE } from '../faults/fault.ts';
+import { CONFIDENCE } from '../problems/problem.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import { cite } from './row-writer.ts';

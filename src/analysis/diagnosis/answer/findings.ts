@@ -1,15 +1,15 @@
-/** The findings of an answer: the faults that have a name, in their order. */
+/** The findings of an answer: the problems that have a name, in their order. */
 
 import type { FindingRow, RuledOutRow } from '../answer-schema.ts';
-import type { Fault } from '../faults/fault.ts';
-import type { Judged } from '../faults/judge.ts';
+import type { Problem } from '../problems/problem.ts';
+import type { Judged } from '../problems/judge.ts';
 import { alternativesOf, findingRow, isNamed } from './finding-rows.ts';
 import { type ListedFindings, type ListingArguments, listFindings } from './listing.ts';
 
 export interface Findings {
   /** The likeliest root cause first. */
   readonly findings: readonly FindingRow[];
-  readonly faultById: ReadonlyMap<string, Fault>;
+  readonly problemById: ReadonlyMap<string, Problem>;
   /** The alternatives to the first finding. */
   readonly ruledOut: readonly RuledOutRow[];
   /** The findings that the caller asked to see. */
@@ -21,15 +21,15 @@ export interface Findings {
  * @throws UserError if `nodes` has an unknown name
  */
 export function findingsOf(judged: Judged, args: ListingArguments = {}, mayConfirm = false): Findings {
-  const named = judged.faults.filter(isNamed);
-  const ids = new Map<Fault, string>(named.map((fault, i) => [fault, `F${i + 1}`]));
-  const idOf = (fault: Fault): string => ids.get(fault) ?? '';
-  const findings = named.map((fault) => ({
-    ...findingRow(judged.run, fault, idOf(fault), judged.causes.get(fault)?.map(idOf) ?? []),
-    ...(mayConfirm && fault === judged.rootCause && { confirmed: true }),
+  const named = judged.problems.filter(isNamed);
+  const ids = new Map<Problem, string>(named.map((problem, i) => [problem, `F${i + 1}`]));
+  const idOf = (problem: Problem): string => ids.get(problem) ?? '';
+  const findings = named.map((problem) => ({
+    ...findingRow(judged.run, problem, idOf(problem), judged.causes.get(problem)?.map(idOf) ?? []),
+    ...(mayConfirm && problem === judged.rootCause && { confirmed: true }),
   }));
   const [first] = named;
   const ruledOut = first && first.role === undefined ? alternativesOf(first, named) : [];
-  const faultById = new Map(named.map((fault) => [idOf(fault), fault]));
-  return { findings, faultById, ruledOut, listing: listFindings(judged, findings, args) };
+  const problemById = new Map(named.map((problem) => [idOf(problem), problem]));
+  return { findings, problemById, ruledOut, listing: listFindings(judged, findings, args) };
 }

@@ -52,7 +52,7 @@ export function aroundIncident(
   };
 }
 
-/** The call that lists the gravest of some kinds, among others. */
+/** The call that lists the worst of some kinds, among others. */
 export function listKinds(changes: readonly Change[], { id, isPiped }: Identity): SuggestedCall | undefined {
   if (id === undefined || isPiped || changes.length === 0) return undefined;
   // Among all kinds, the errors would be far down the list. So those come first, then the warnings.

@@ -12,7 +12,7 @@ import { unquotedFailures } from '#telemetry/table/quote-record';
 import type { Form } from '#telemetry/table/table';
 import { findWordedMembers } from '#telemetry/table/worded-members';
 import { type Change, isComplaint, isError } from '../changes/change.ts';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import { recordsOf } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import type { Diagnosis } from './diagnosis.ts';
@@ -132,7 +132,7 @@ function sourcesOf(run: Run, asked: ReadonlySet<KindLog>): Source[] {
   return run.table.forms.flatMap((form) => {
     if ((!form.isWorded && form.failureLines === 0 && !varying.has(form)) || isKillNote(form)) return [];
     const isWorded = (row: number): boolean =>
-      run.kindOf(row).gravity < COMPLAINT && (form.isWorded || wordedRows.has(row));
+      run.kindOf(row).errorScore < COMPLAINT && (form.isWorded || wordedRows.has(row));
     return [...Map.groupBy(run.rowsByForm[form.id] ?? [], (row) => run.kindOf(row))]
       .filter(([log]) => asked.has(log))
       .flatMap(([log, rows]) =>

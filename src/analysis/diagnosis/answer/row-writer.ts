@@ -21,7 +21,7 @@ import type { Phase } from '../run/observations.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { type Place, quotedEvent, type Run, writersOf } from '../run/run.ts';
 import { explainAliases } from './sentences/aliases.ts';
-import { describeSplit, gravestRow } from './value-split.ts';
+import { describeSplit, worstRow } from './value-split.ts';
 
 const NAMES_SHOWN = 3;
 const MAX_NAMES_CHARS = 60;
@@ -93,7 +93,7 @@ export class RowWriter {
 
   #ofKind(fold: Fold, rows: Rows, note?: string): string {
     const { log } = fold.change;
-    const row = gravestRow(this.#run, { log, rows });
+    const row = worstRow(this.#run, { log, rows });
     const split = describeSplit(this.#run, log);
     // The records that one failure follows may have any wording.
     const words = log.kind.template === log.kind.cause ? '' : this.#variants(rows, row, split);

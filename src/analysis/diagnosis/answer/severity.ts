@@ -5,14 +5,14 @@ import { sumBy } from '#common/counting';
 import type { FindingRow } from '../answer-schema.ts';
 import { isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
-import type { Incident } from '../faults/incident.ts';
+import type { Incident } from '../problems/incident.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
 /** An incident is an outage from this harm of its failure, or from this many errors. */
 const OUTAGE = { harm: 0.7, errors: 20 };
 
 /**
- * That of the gravest finding, or of the incident if that is graver: an outage counts although it has no name.
+ * That of the worst finding, or of the incident if that is worse: an outage counts although it has no name.
  * @param earlier the findings of a run that it was compared with. Only what is new since then counts.
  */
 export function severityOfRun(

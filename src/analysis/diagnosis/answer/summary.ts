@@ -5,7 +5,7 @@ import type { Period } from '#common/interval';
 import { formatTime } from '#common/iso';
 import type { Level } from '#formats/logs/event';
 import type { Summary } from '../answer-schema.ts';
-import type { Judged } from '../faults/judge.ts';
+import type { Judged } from '../problems/judge.ts';
 import { allRecords } from '../run/omitted.ts';
 import type { NodeLog, Run } from '../run/run.ts';
 import { periodRead } from './coverage.ts';

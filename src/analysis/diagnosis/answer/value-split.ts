@@ -8,7 +8,7 @@ import { median } from '#common/statistics/quantile';
 import { mergeRows, type Rows } from '#common/time-order';
 import type { Change } from '../changes/change.ts';
 import { numbersOf } from '../changes/shifts.ts';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { outcomesOf, type Variant } from '../run/variants.ts';
 
@@ -46,9 +46,9 @@ const MAX_PARSED = 200;
 const VALUE_CHARS = 40;
 const UNREAD = 'other';
 
-/** The record to quote for a change: the first of those with the gravest value. */
-export function gravestRow(run: Run, { log, rows }: Pick<Change, 'log' | 'rows'>): number {
-  return splitOf(run)(log)?.gravestOf(rows) ?? rows[0] ?? 0;
+/** The record to quote for a change: the first of those with the worst value. */
+export function worstRow(run: Run, { log, rows }: Pick<Change, 'log' | 'rows'>): number {
+  return splitOf(run)(log)?.worstOf(rows) ?? rows[0] ?? 0;
 }
 
 /** `failed: 0 in 360, 450 in 30 from 14:02:12`, of all records of the line. Undefined unless they differ. */
@@ -62,20 +62,20 @@ const splitOf = memoizeWeakly((run: Run) =>
   memoize((log: KindLog) => {
     for (const { name, lists, valueAt } of columnsOf(run, log)) {
       const text = describeBands(run, name, bandsOf(run, lists, valueAt));
-      const gravityAt = (row: number): number => {
+      const errorScoreAt = (row: number): number => {
         const { weight, size } = valueAt(row);
         return weight + size / (size + 1);
       };
-      if (text !== undefined) return { text, gravestOf: memoize((rows: Rows) => maxBy(rows, gravityAt)) };
+      if (text !== undefined) return { text, worstOf: memoize((rows: Rows) => maxBy(rows, errorScoreAt)) };
     }
     return undefined;
   }),
 );
 
 /** The value that makes the records a complaint, then their other counts and codes, then their durations. */
-function* columnsOf(run: Run, { decidedBy, variants, gravity, kind, rows }: KindLog): Generator<Column> {
+function* columnsOf(run: Run, { decidedBy, variants, errorScore, kind, rows }: KindLog): Generator<Column> {
   if (decidedBy !== undefined) yield outcomeColumn(run, decidedBy.name, decidedBy.variants);
-  if (gravity < COMPLAINT || rows.length < 2) return;
+  if (errorScore < COMPLAINT || rows.length < 2) return;
   const adverse = variants
     .flatMap(({ outcomes }) => outcomes)
     .filter(({ type, weight }) => weight > WEIGHTS.fine && (type === 'count' || type === 'code'))
@@ -114,7 +114,7 @@ function describeBands(run: Run, name: string, bands: readonly Band[]): string |
   const quote = ({ row, text, size }: Value): string =>
     text === undefined ? duration(size) : String(run.access.record(row).quote(name, text, VALUE_CHARS));
   const shown = bands.length > MAX_BANDS ? [first, ...bands.slice(-2)] : [...bands];
-  shown.sort((a, b) => byGravity(a, b) || run.table.timeOf(a.firstRow) - run.table.timeOf(b.firstRow));
+  shown.sort((a, b) => byErrorScore(a, b) || run.table.timeOf(a.firstRow) - run.table.timeOf(b.firstRow));
   const parts = shown.map(({ low, high, records, weight, firstRow }) => {
     const timeMs = run.table.timeOf(firstRow);
     const since = weight > WEIGHTS.fine && bands.length > 1 && !Number.isNaN(timeMs);
@@ -127,7 +127,7 @@ function describeBands(run: Run, name: string, bands: readonly Band[]): string |
   return `${label}: ${[...parts, ...(others > 0 ? [`others in ${grouped(others)}`] : [])].join(', ')}`;
 }
 
-/** The most frequent harmless value first, and the gravest last. */
+/** The most frequent harmless value first, and the worst last. */
 function bandsOf({ table }: Run, lists: readonly Rows[], valueAt: (row: number) => Value): Band[] {
   const bands = new Map<string | number, Band>();
   for (const rows of lists)
@@ -147,10 +147,10 @@ function bandsOf({ table }: Run, lists: readonly Rows[], valueAt: (row: number) 
       if (value.size > band.high.size) band.high = value;
     }
   const rank = ({ weight, records }: Band): number => (weight > WEIGHTS.fine ? records : -records);
-  return [...bands.values()].sort((a, b) => byGravity(a, b) || rank(a) - rank(b));
+  return [...bands.values()].sort((a, b) => byErrorScore(a, b) || rank(a) - rank(b));
 }
 
-function byGravity(a: Band, b: Band): number {
+function byErrorScore(a: Band, b: Band): number {
   return a.weight - b.weight || a.high.size - b.high.size;
 }
 

@@ -12,10 +12,10 @@ import { isNoAnswer, wireMessageOf } from '#formats/logs/parsers/wire';
 import type { Change } from '../changes/change.ts';
 import { firstRow, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
-import type { Fault } from '../faults/fault.ts';
-import { isShownByFact, partsOf } from '../faults/fault.ts';
-import type { Incident } from '../faults/incident.ts';
-import { isPartOf } from '../faults/incident.ts';
+import type { Problem } from '../problems/problem.ts';
+import { isShownByFact, partsOf } from '../problems/problem.ts';
+import type { Incident } from '../problems/incident.ts';
+import { isPartOf } from '../problems/incident.ts';
 import { describeNormals } from '../memory/normals.ts';
 import { factsOf } from '../observed.ts';
 import { isAboutPeer } from '../run/form-signals.ts';
@@ -33,7 +33,7 @@ import { explainAliases } from './sentences/aliases.ts';
 import { describeFact, topicOf } from './sentences/describe-fact.ts';
 import { describeFirstFailure, describePassed, hasFailedTests } from './sentences/tests.ts';
 import { during } from './sentences/wording.ts';
-import { gravestRow } from './value-split.ts';
+import { worstRow } from './value-split.ts';
 
 /** The page has the whole quote a few rows further down. */
 const QUOTE_CHARS = { first: 200, further: 140 };
@@ -98,9 +98,9 @@ function describeFix({ outcome, sentence, worse: [worst] }: Verification): strin
 }
 
 /** What a sentence of the verdict tells: a fact, or the records of one kind. */
-type Subject = Fault | Pick<Change, 'rows' | 'period'>;
+type Subject = Problem | Pick<Change, 'rows' | 'period'>;
 
-/** The first fault, the first error, and the gravest failure, as far as they differ. */
+/** The first problem, the first error, and the worst failure, as far as they differ. */
 function describeIncident(diagnosis: Diagnosis, incident: Incident, writer: RowWriter): string[] {
   const {
     run,
@@ -139,16 +139,16 @@ function describeIncident(diagnosis: Diagnosis, incident: Incident, writer: RowW
 }
 
 function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
-  const { run, faults, changes, tests } = diagnosis;
+  const { run, problems, changes, tests } = diagnosis;
   const { failure, episode } = incident;
-  const ofIncident = faults.filter((fault) => isPartOf(incident, fault));
+  const ofIncident = problems.filter((problem) => isPartOf(incident, problem));
   const requests = ofIncident.find(({ fact }) => fact.type === 'requests');
   const { status, exception } = episode?.lead.log.kind ?? {};
   // The line of a failed request says nothing that the count of requests does not.
   const lead = (status !== undefined && exception === undefined && requests) || episode?.lead;
-  const subjectOf = ({ fact, parts, ...fault }: Fault): Subject | undefined => {
+  const subjectOf = ({ fact, parts, ...problem }: Problem): Subject | undefined => {
     if (fact.type === 'episode') return lead;
-    if (fact.type !== 'stated' && fact.type !== 'error' && fact.type !== 'retries') return { fact, ...fault };
+    if (fact.type !== 'stated' && fact.type !== 'error' && fact.type !== 'retries') return { fact, ...problem };
     const shown = parts?.find(isShownByFact);
     if (shown !== undefined) return shown;
     if (episode && fact.rows.includes(firstRow(episode.lead))) return lead;
@@ -158,7 +158,7 @@ function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
   const isAboutFailure = episode !== undefined && run.signals.of(firstRow(episode.lead)).some(isAboutPeer);
   // A new error of a span is told before any slowness, also if it is of another time.
   const candidates =
-    failure && isSlowness(failure) ? [...ofIncident, ...faults.filter(({ isSteady }) => !isSteady)] : ofIncident;
+    failure && isSlowness(failure) ? [...ofIncident, ...problems.filter(({ isSteady }) => !isSteady)] : ofIncident;
   const [ofSpans] = factsOf(diagnosis, 'failed-spans').flatMap((error) =>
     candidates.filter(({ fact }) => fact === error),
   );
@@ -167,7 +167,7 @@ function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
     ofIncident[0] && subjectOf(ofIncident[0]),
     ...(isAboutFailure ? [failure, lead] : [lead, failure]),
   ].filter((subject) => subject !== undefined);
-  const fuller = subjects.map((subject) => withDowntime(subject, faults));
+  const fuller = subjects.map((subject) => withDowntime(subject, problems));
   const quoted = new Set(fuller.map(quotedRowOf));
   // The verdict has begun with the tests. In their report, only a line with a time and a level is a log record.
   const hasFailedTest = tests.facts.some(
@@ -192,16 +192,16 @@ function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
   );
 }
 
-function isSlowness({ fact }: Fault): boolean {
-  if (fact.type === 'requests') return fact.fault.problem === 'slow';
+function isSlowness({ fact }: Problem): boolean {
+  if (fact.type === 'requests') return fact.problem.failureMode === 'slow';
   return (fact.type === 'peers' || fact.type === 'request-change') && fact.difference.times !== undefined;
 }
 
 /** The sentence about a node's end has the reports about it too, so it replaces theirs. */
-function withDowntime(subject: Subject, faults: readonly Fault[]): Subject {
+function withDowntime(subject: Subject, problems: readonly Problem[]): Subject {
   const loss = 'fact' in subject && subject.fact.type === 'loss' && subject.fact.loss;
-  const isItsEnd = ({ fact }: Fault): boolean => fact.type === 'downtime' && fact.downtime.loss === loss;
-  return partsOf(faults).find(isItsEnd) ?? subject;
+  const isItsEnd = ({ fact }: Problem): boolean => fact.type === 'downtime' && fact.downtime.loss === loss;
+  return partsOf(problems).find(isItsEnd) ?? subject;
 }
 
 /** The record that tells the end of a process. */
@@ -225,8 +225,8 @@ function describeRows(run: Run, rows: Rows, writer: RowWriter, maxChars: number)
   const log = run.kindOf(first);
   const [records, all] = [recordsOf(run, rows), recordsOf(run, log.rows)];
   const names = writer.names(rows);
-  const gravest = gravestRow(run, { log, rows });
-  const quote = writer.quote(gravest, maxChars);
+  const worst = worstRow(run, { log, rows });
+  const quote = writer.quote(worst, maxChars);
   const isVaried =
     records > Math.min(rows.length, MAX_COMPARED) ||
     new Set(Array.from(rows, (row) => writer.quote(row))).size > 1;
@@ -239,7 +239,7 @@ function describeRows(run: Run, rows: Rows, writer: RowWriter, maxChars: number)
       : describeQuiet(run, rows);
   const message = wireMessageOf(run.access.reader.event(first));
   const subject = names ? `${names} ${message ? 'sent' : 'logged'}` : 'The log has';
-  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${rows.length > 1 ? many : `"${quote}"`}${explainAliases(run, quote, gravest)}${during(run, periodOf(run.table, rows))}${sequel}`;
+  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${rows.length > 1 ? many : `"${quote}"`}${explainAliases(run, quote, worst)}${during(run, periodOf(run.table, rows))}${sequel}`;
 }
 
 /** `; none in the last 4 min`, if their writers logged for that long without such a record. */

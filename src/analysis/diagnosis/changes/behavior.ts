@@ -7,7 +7,7 @@ import { ALL_TIME, lengthOf, spanOf } from '#common/interval';
 import { findShifts, MIN_FACTOR } from '#common/statistics/change-test';
 import { periodOf, type Rows, rowsWithin, timedRows } from '#common/time-order';
 import { isAboutPeer } from '../run/form-signals.ts';
-import { COMPLAINT, ERROR, isAboutWork } from '../run/gravity.ts';
+import { COMPLAINT, ERROR, isAboutWork } from '../run/error-score.ts';
 import type { Phase } from '../run/observations.ts';
 import { allRecords, recordsOf } from '../run/omitted.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
@@ -44,7 +44,7 @@ const MIN_SURGE = 8;
 /** A log that covers fewer buckets has no past to compare with. */
 const MIN_WINDOW = 6;
 const MOSTLY = 0.9;
-const PROGRAM_FAULTS: readonly Signal[] = ['program-error', 'unreadable-data', 'panic'];
+const PROGRAM_PROBLEMS: readonly Signal[] = ['program-error', 'unreadable-data', 'panic'];
 
 export function changeOf(context: ChangeContext, log: KindLog): Change {
   const [behavior, rows = log.rows] = behaviorOf(context, log);
@@ -68,11 +68,11 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   if (rising !== undefined)
     return ['surge', rowsWithin(run.table, rows, periodOf(run.table, rising) ?? ALL_TIME)];
   if (inBaseline === 0) return ['new'];
-  if (log.gravity >= COMPLAINT && allRecords(run) < MIN_HISTORY) return ['new'];
+  if (log.errorScore >= COMPLAINT && allRecords(run) < MIN_HISTORY) return ['new'];
 
   const window = windowOf(context, rows);
   // Only a logged start excuses a complaint, and not its place at the beginning of the logs.
-  const atFirst = log.gravity >= COMPLAINT ? 'new' : 'early';
+  const atFirst = log.errorScore >= COMPLAINT ? 'new' : 'early';
   if (window.length < MIN_WINDOW) return [atFirst];
   const warmEnd = window.from + Math.ceil(WARM_UP * window.length);
   const later = cells.findIndex(({ bucket }) => bucket >= warmEnd);
@@ -87,7 +87,7 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
     ),
   );
   if (
-    log.gravity >= COMPLAINT &&
+    log.errorScore >= COMPLAINT &&
     afterward.length > 0 &&
     afterward[0] !== rows[0] &&
     !spansInput(axis.cellsOf(afterward, run.omitted.of(log)), window)
@@ -104,25 +104,25 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   if (surge !== undefined) return ['surge', surge];
   if (expected > 0) return ['surge'];
   if (!spans) return [atFirst];
-  return [log.isFailedWork || (log.gravity >= ERROR && context.fit(log) > 0) ? 'failing' : 'steady'];
+  return [log.isFailedWork || (log.errorScore >= ERROR && context.fit(log) > 0) ? 'failing' : 'steady'];
 }
 
 /**
  * The phase that the records of a kind are in, if all are in one. A restart may bring a new program, so it excuses an
  * error only if that is known to be of another kind, such as a lost connection.
  */
-function excusingPhase({ run, phaseOf }: ChangeContext, { rows, gravity }: KindLog): Phase | undefined {
+function excusingPhase({ run, phaseOf }: ChangeContext, { rows, errorScore }: KindLog): Phase | undefined {
   const [first = 0] = rows;
   if (!rows.every((row) => phaseOf(row) !== undefined)) return undefined;
-  const isOwnFault =
-    gravity >= ERROR && run.signals.of(first).every((signal) => PROGRAM_FAULTS.includes(signal));
-  return phaseOf(first) === 'planned restart' && isOwnFault ? undefined : phaseOf(first);
+  const isOwnProblem =
+    errorScore >= ERROR && run.signals.of(first).every((signal) => PROGRAM_PROBLEMS.includes(signal));
+  return phaseOf(first) === 'planned restart' && isOwnProblem ? undefined : phaseOf(first);
 }
 
 /** A start or a stop explains a peer that is away and the requests that fail for it, but no failed job and no symptom. */
 function outlivesExcuse({ run, fit }: ChangeContext, log: KindLog): boolean {
   const signals = run.signals.of(log.rows[0] ?? 0);
-  if (log.gravity < ERROR || log.kind.status !== undefined || signals.some(isAboutPeer)) return false;
+  if (log.errorScore < ERROR || log.kind.status !== undefined || signals.some(isAboutPeer)) return false;
   return fit(log) > 0 || (log.isFailedWork && isAboutWork(log.kind.template));
 }
 

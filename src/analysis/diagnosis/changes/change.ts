@@ -1,6 +1,6 @@
 import type { Period } from '#common/interval';
 import type { Rows } from '#common/time-order';
-import { COMPLAINT, ERROR } from '../run/gravity.ts';
+import { COMPLAINT, ERROR } from '../run/error-score.ts';
 import type { Phase } from '../run/observations.ts';
 import type { KindLog } from '../run/run.ts';
 
@@ -28,11 +28,11 @@ export function isBackground({ behavior }: Change): boolean {
 }
 
 export function isComplaint({ log }: Change): boolean {
-  return log.gravity >= COMPLAINT;
+  return log.errorScore >= COMPLAINT;
 }
 
 export function isError({ log }: Change): boolean {
-  return log.gravity >= ERROR;
+  return log.errorScore >= ERROR;
 }
 
 export function firstRow({ rows }: Pick<Change, 'rows'>): number {

@@ -11,11 +11,11 @@ import { byStart, type Change, firstRow, isBackground, isComplaint, isError } fr
 export interface Episode {
   /** In the order of their first records. */
   readonly changes: readonly Change[];
-  /** The first of them that is about as grave as any. */
+  /** The first of them that is about as serious as any. */
   readonly lead: Change;
   /** From the onset to the last record. Undefined if the records have no time. */
   readonly period: Period | undefined;
-  /** It grows with the gravity and the number of its records, and with its fit to the symptom. */
+  /** It grows with the error score and the number of its records, and with its fit to the symptom. */
   readonly weight: number;
 }
 
@@ -25,8 +25,8 @@ const NEAR = 3;
 const ONSET_SHARE = 1 / 3;
 /** So many times as many records dwarf others. */
 const DWARFING = 10;
-/** The wording of a warning adds this much to its gravity. */
-const ABOUT_AS_GRAVE = 0.5;
+/** The wording of a warning adds this much to its error score. */
+const ABOUT_AS_BAD = 0.5;
 /** The best fit with the symptom multiplies the weight of an episode by one more than this. */
 const SYMPTOM_WEIGHT = 1;
 
@@ -52,9 +52,9 @@ function asWritten({ table }: Run, changes: Change[]): Change[] {
     : changes;
 }
 
-/** Grave and frequent lines weigh more. The power keeps many slight complaints from outvoting one grave one. */
+/** Serious and frequent lines weigh more. The power keeps many slight complaints from outvoting one serious one. */
 function weightOf({ log, rows }: Change): number {
-  return log.gravity ** 2 * Math.min(3, 1 + Math.log10(rows.length));
+  return log.errorScore ** 2 * Math.min(3, 1 + Math.log10(rows.length));
 }
 
 /** A change joins a group if it begins before the first bursts of that group's changes are over. */
@@ -80,11 +80,11 @@ export function episodeOf({ axis, fit }: ChangeContext, changes: readonly Change
   const onsetMs = onsetOf(axis, changes);
   const since = changes.filter(({ period }) => period === undefined || period.startMs >= onsetMs);
   // An error before the onset still leads: what follows it is more likely its effect than the reverse.
-  const gravest = since.reduce((most, { log }) => Math.max(most, log.gravity), 0);
+  const worst = since.reduce((most, { log }) => Math.max(most, log.errorScore), 0);
 
   const lead =
     leadingError(axis, changes.filter(isError)) ??
-    since.find(({ log }) => log.gravity >= gravest - ABOUT_AS_GRAVE);
+    since.find(({ log }) => log.errorScore >= worst - ABOUT_AS_BAD);
   if (lead === undefined) return undefined;
   const periods = [lead, ...since].flatMap(({ period }) => period ?? []);
   const period = periods.length > 0 ? spanOf(periods) : undefined;

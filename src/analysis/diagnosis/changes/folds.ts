@@ -50,7 +50,7 @@ function isNearDuplicate(a: Change, b: Change): boolean {
     a.log.kind.status === b.log.kind.status &&
     isError(a) === isError(b) &&
     isBackground(a) === isBackground(b) &&
-    a.log.isKnownFault === b.log.isKnownFault &&
+    a.log.isKnownProblem === b.log.isKnownProblem &&
     likeness(a.log, b.log) >= MIN_LIKENESS &&
     causeOf(a.log) === causeOf(b.log)
   );

@@ -3,7 +3,7 @@
 import { firstOfEach } from '#common/collections';
 import { countBefore, type Rows, rowsWithin } from '#common/time-order';
 import { baseName } from '#telemetry/system/names';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { repeatsOf, stagesOf } from '../run/recordings.ts';
 import { type NodeLog, type Run, writersOf } from '../run/run.ts';
@@ -107,7 +107,7 @@ export function lineBeforeEach(run: Run, { rows }: Change): Precursor | undefine
     table.stream[row] === table.stream[rows[i] ?? 0] && table.form[row] === table.form[model];
   // In reduced logs, the row before a record need not be the record before it.
   if (run.omitted.records > 0) return undefined;
-  if (rows.length < MIN_FAILURES || !before.every(isAlike) || run.kindOf(model).gravity >= COMPLAINT)
+  if (rows.length < MIN_FAILURES || !before.every(isAlike) || run.kindOf(model).errorScore >= COMPLAINT)
     return undefined;
   const agrees = (row: number, position: number): boolean =>
     table.valueAt(row, position) === table.valueAt(model, position);

@@ -99,7 +99,7 @@ function compare(
     service: serviceOfNode(run.loaded, component),
     harm: 1 - nearest.level / odd.level,
     // A line does not say whether anyone waited for it.
-    scope: 'circumstance',
+    scope: 'contributing',
     period: undefined,
     isOfPeers: true,
     operation: label,

@@ -15,7 +15,7 @@ export interface Interest {
   fit(log: KindLog): number;
 }
 
-/** The terms of a score are on the scale of gravity, where an error has 2.5. */
+/** The terms of a score are on the scale of error score, where an error has 2.5. */
 const NOVELTY: Partial<Record<Behavior, number>> = {
   new: 3,
   failing: 3,
@@ -25,7 +25,7 @@ const NOVELTY: Partial<Record<Behavior, number>> = {
   usual: -2,
 };
 const WORTH = {
-  knownFault: 1,
+  knownProblem: 1,
   suspect: 1,
   nearOnset: 2,
   symptom: 2.5,
@@ -78,8 +78,8 @@ function scoreOf(
     period && onsetMs !== undefined ? Math.abs(period.startMs - onsetMs) / (axis.widthMs || 1) : Infinity;
   const frequency = Math.min(1, Math.log10(rows.length) / 2);
   return (
-    log.gravity +
-    (log.isKnownFault ? WORTH.knownFault : 0) +
+    log.errorScore +
+    (log.isKnownProblem ? WORTH.knownProblem : 0) +
     (NOVELTY[behavior] ?? 0) +
     (suspected.has(run.nodeOf(firstRow(change)).name) ? WORTH.suspect : 0) +
     WORTH.symptom * fit(log) +

@@ -3,7 +3,7 @@
 import { soleItem } from '#common/collections';
 import type { Period } from '#common/interval';
 import { countBefore, nextPause, type Rows, rowsWithin, timedRows } from '#common/time-order';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import type { KindLog } from '../run/run.ts';
 import { type Axis, BUCKETS } from './axis.ts';
 import type { ChangeContext } from './behavior.ts';
@@ -31,7 +31,7 @@ const MIN_WRITERS = 3;
 /** The stops of a run, the one with the most missing records first. */
 export function findStops(context: ChangeContext): Stop[] {
   return context.run.kinds
-    .filter((log) => log.gravity < COMPLAINT && log.rows.length >= MIN_RECORDS)
+    .filter((log) => log.errorScore < COMPLAINT && log.rows.length >= MIN_RECORDS)
     .flatMap((log) => stopOf(context, log, log.rows) ?? stopOfOne(context, log) ?? [])
     .sort((a, b) => b.rows.length - a.rows.length);
 }

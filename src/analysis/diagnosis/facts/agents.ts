@@ -17,7 +17,7 @@ export type AgentFact = FactBase &
     | { readonly type: 'agent-work'; readonly agents: AgentReport['agents']; readonly count: number }
   );
 
-/** The problems of the traces that overlap a period or have no times, the gravest first, and then the amount of work. */
+/** The problems of the traces that overlap a period or have no times, the worst first, and then the amount of work. */
 export function observeAgents(store: SpanStore, { startMs, endMs }: Period): Observations<AgentFact> {
   const survey = new AgentSurvey();
   const isInPeriod = ({ startUs, durationUs }: Span): boolean =>

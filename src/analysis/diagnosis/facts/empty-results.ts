@@ -7,7 +7,7 @@ import { serviceOfNode } from '#telemetry/table/requests/request-column';
 import type { Difference } from '../../requests/difference.ts';
 import { OperationTable } from '../../requests/operations.ts';
 import { surveyRequests } from '../../requests/survey.ts';
-import { faultRows } from '../../requests/table/fault-rows.ts';
+import { problemRows } from '../../requests/table/problem-rows.ts';
 import { requestMaker } from '../run/request-lines.ts';
 import type { KindLog, Run } from '../run/run.ts';
 
@@ -22,7 +22,7 @@ const SUCCESS = { outcome: 'ok', status: 0, upstream: undefined, durationMs: Num
 
 export function findEmptyResults(run: Run, hasTime: () => boolean): Difference[] {
   const kinds = run.kinds.filter(
-    (log) => log.rows.length >= MIN_LINES && log.gravity <= 0 && countsResults(run, log),
+    (log) => log.rows.length >= MIN_LINES && log.errorScore <= 0 && countsResults(run, log),
   );
   const operations = new OperationTable();
   const describe = requestMaker(run, ['request', 'size']);
@@ -36,8 +36,8 @@ export function findEmptyResults(run: Run, hasTime: () => boolean): Difference[]
     }
   }
   if (traces.length === 0) return [];
-  return faultRows(surveyRequests(traces, hasTime)).filter(
-    ({ fault }) => fault?.hasHistory && !BYTES.test(fault.amount?.name ?? ''),
+  return problemRows(surveyRequests(traces, hasTime)).filter(
+    ({ problem }) => problem?.hasHistory && !BYTES.test(problem.amount?.name ?? ''),
   );
 }
 

@@ -6,11 +6,11 @@ import { MIN_FACTOR } from '#common/statistics/change-test';
 import type { Trace } from '#telemetry/requests/request';
 import { serviceOfNode } from '#telemetry/table/requests/request-column';
 import type { Difference } from '../../requests/difference.ts';
-import type { RequestFault } from '../../requests/faults/fault.ts';
-import { findLineFaults, measurementOfLines } from '../../requests/faults/line-faults.ts';
-import { evenly } from '../../requests/faults/line-sample.ts';
-import type { RequestLines } from '../../requests/faults/request-lines.ts';
-import { findSpanFaults } from '../../requests/faults/span-faults.ts';
+import type { RequestProblem } from '../../requests/problems/problem.ts';
+import { findLineProblems, measurementOfLines } from '../../requests/problems/line-problems.ts';
+import { evenly } from '../../requests/problems/line-sample.ts';
+import type { RequestLines } from '../../requests/problems/request-lines.ts';
+import { findSpanProblems } from '../../requests/problems/span-problems.ts';
 import { linePeerRows } from '../../requests/peers/line-peers.ts';
 import { silenceRow } from '../../requests/peers/silence-rows.ts';
 import { surveyRequests } from '../../requests/survey.ts';
@@ -27,7 +27,7 @@ export type RequestFact = FactBase &
   (
     | {
         readonly type: 'requests';
-        readonly fault: RequestFault;
+        readonly problem: RequestProblem;
         /** Whether most of them belong to a start-up, a teardown or a planned restart. */
         readonly isExpected: boolean;
       }
@@ -96,7 +96,7 @@ export async function observeRequests(
   // The lines of reduced logs favor failed and slow requests, so their shares say nothing.
   const lines = run.omitted.records > 0 ? undefined : await readRequestLines(run, traced);
   if (lines?.isComplete === false) gaps.add('the time budget ran out before all request lines were counted');
-  const ofLines = lines ? observeLines(context, lines, faultsIn(ofSpans.facts)) : NOTHING;
+  const ofLines = lines ? observeLines(context, lines, problemsIn(ofSpans.facts)) : NOTHING;
   const empty = lines ? findEmptyResults(run, hasTime) : [];
   const usual = spans.traces.filter(({ isBaseline }) => isBaseline);
   const failedSpans = countWith('failed', currentTraces);
@@ -119,8 +119,8 @@ function countWith(wanted: 'failed' | 'rejected', traces: readonly Trace[]): num
   return sumBy(traces, ({ requests }) => sumBy(requests, ({ outcome }) => Number(outcome === wanted)));
 }
 
-export function faultsIn(facts: readonly RequestFact[]): RequestFault[] {
-  return facts.flatMap((fact) => (fact.type === 'requests' ? fact.fault : []));
+export function problemsIn(facts: readonly RequestFact[]): RequestProblem[] {
+  return facts.flatMap((fact) => (fact.type === 'requests' ? fact.problem : []));
 }
 
 async function observeSpans(
@@ -129,18 +129,18 @@ async function observeSpans(
 ): Promise<Found> {
   const survey = surveyRequests(traces, hasTime);
   const [lines, isSample] = [await tracedLines(run), store.sampling > 1];
-  const { faults, table, further, steady } = findSpanFaults(survey, lines, isSample);
-  const errors = observeSpanErrors({ run, survey, lines, faults, isSample, phaseOf });
+  const { problems, table, further, steady } = findSpanProblems(survey, lines, isSample);
+  const errors = observeSpanErrors({ run, survey, lines, problems, isSample, phaseOf });
   return {
     facts: [
       ...errors,
-      ...faults.map((fault) => factOf(fault)),
+      ...problems.map((problem) => factOf(problem)),
       ...changesIn(further, survey.span.endMs),
       ...peerFacts(further),
     ],
     deviations: [
       ...table,
-      ...Array.from(steady, ([fault, row]) => ({ ...row, fact: factOf(fault) })),
+      ...Array.from(steady, ([problem, row]) => ({ ...row, fact: factOf(problem) })),
       ...errors.flatMap((fact) =>
         fact.type === 'silent-node' && fact.isFailing ? { ...silenceRow(fact), fact } : [],
       ),
@@ -151,35 +151,35 @@ async function observeSpans(
 function observeLines(
   { run, question, traced, hasTime, phaseOf }: RequestContext,
   lines: RequestLines,
-  known: readonly RequestFault[],
+  known: readonly RequestProblem[],
 ): Found {
-  const found = findLineFaults(lines, known, hasTime).map((counted) => {
-    const { problem, writer, called, routes, rows } = counted;
+  const found = findLineProblems(lines, known, hasTime).map((counted) => {
+    const { failureMode, writer, called, routes, rows } = counted;
     const service = serviceOfNode(run.loaded, writer);
     const baseline =
-      problem === 'slow' ? undefined : question.baselineRequests?.shareOf(problem, service, called, routes);
+      failureMode === 'slow' ? undefined : question.baselineRequests?.shareOf(failureMode, service, called, routes);
     const checked = evenly(rows, PHASES_CHECKED);
     const isExpected = 2 * checked.filter((row) => phaseOf(row) !== undefined).length > checked.length;
-    return { fault: { ...counted, baseline }, isExpected };
+    return { problem: { ...counted, baseline }, isExpected };
   });
-  const told = [...known, ...found.map(({ fault }) => fault)];
+  const told = [...known, ...found.map(({ problem }) => problem)];
   // The spans of a service show the same.
   const apart = (hasTime() ? linePeerRows(lines, told) : []).filter(({ service }) => !traced.has(service));
-  const deviations = found.flatMap(({ fault, isExpected }) => {
-    const isNews = !traced.has(fault.service) || fault.apart?.role === 'instance';
-    return isNews && !isExpected && fault.component !== ''
-      ? { ...measurementOfLines(lines, fault), fact: factOf(fault) }
+  const deviations = found.flatMap(({ problem, isExpected }) => {
+    const isNews = !traced.has(problem.service) || problem.apart?.role === 'instance';
+    return isNews && !isExpected && problem.component !== ''
+      ? { ...measurementOfLines(lines, problem), fact: factOf(problem) }
       : [];
   });
   return {
-    facts: [...found.map(({ fault, isExpected }) => factOf(fault, isExpected)), ...peerFacts(apart)],
+    facts: [...found.map(({ problem, isExpected }) => factOf(problem, isExpected)), ...peerFacts(apart)],
     deviations: [...deviations, ...apart],
   };
 }
 
-function factOf(fault: RequestFault, isExpected = false): RequestFact {
-  const { place, period, writer, called = '' } = fault;
-  return { type: 'requests', fault, isExpected, place, period, nodes: [writer, called].filter(Boolean) };
+function factOf(problem: RequestProblem, isExpected = false): RequestFact {
+  const { place, period, writer, called = '' } = problem;
+  return { type: 'requests', problem, isExpected, place, period, nodes: [writer, called].filter(Boolean) };
 }
 
 /**
@@ -189,7 +189,7 @@ function factOf(fault: RequestFault, isExpected = false): RequestFact {
 function changesIn(rows: readonly Difference[], endMs: number): RequestFact[] {
   const notable = rows.filter(
     ({ harm, scope, isOfPeers }) =>
-      harm >= NOTABLE && !isOfPeers && scope !== 'circumstance' && scope !== 'other-end',
+      harm >= NOTABLE && !isOfPeers && scope !== 'contributing' && scope !== 'other-end',
   );
   return firstOfEach(notable, ({ why }) => why).map((difference) => {
     const { component, period, file, line } = difference;

@@ -7,13 +7,13 @@ import type { Request } from '#telemetry/requests/request';
 import { quoteRecord } from '#telemetry/table/quote-record';
 import { serviceOfNode } from '#telemetry/table/requests/request-column';
 import { type FailedSpans, findFailedSpans } from '../../requests/failed-spans.ts';
-import { harmOf, type RequestFault } from '../../requests/faults/fault.ts';
+import { harmOf, type RequestProblem } from '../../requests/problems/problem.ts';
 import { familyOfName } from '../../requests/peers/names.ts';
 import { findSilentNodes, type SilentNode } from '../../requests/peers/silent-nodes.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { LoggedLine } from '../../requests/table/steps.ts';
 import { countOf, hasExamples, isSampled } from '../../requests/weights.ts';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import type { FactBase, Phase } from '../run/observations.ts';
 import { quotedEvent, type Run, writersOf } from '../run/run.ts';
 
@@ -23,7 +23,7 @@ export interface FailedSpansFact extends FactBase, Omit<FailedSpans, 'passedTo'>
   readonly passedTo: readonly string[];
   /** Set if they all belong to a start, a stop or the like. */
   readonly phase: Phase | undefined;
-  /** Whether their harm is counted elsewhere: by a fault of requests, or by an error line in each of their traces. */
+  /** Whether their harm is counted elsewhere: by a problem of requests, or by an error line in each of their traces. */
   readonly isCounted: boolean;
   /** The number of all traces. */
   readonly traces: number;
@@ -41,7 +41,7 @@ export interface SpanContext {
   readonly run: Run;
   readonly survey: RequestSurvey;
   readonly lines: readonly LoggedLine[];
-  readonly faults: readonly RequestFault[];
+  readonly problems: readonly RequestProblem[];
   /** Whether only some of the input's traces were read. */
   readonly isSample: boolean;
   phaseOf(row: number): Phase | undefined;
@@ -54,13 +54,13 @@ const MAX_SILENT = 5;
 const NEAR_MS = 2_000;
 
 export function observeSpanErrors(context: SpanContext): (FailedSpansFact | SilentNodeFact)[] {
-  const { run, survey, lines, faults, isSample } = context;
+  const { run, survey, lines, problems, isSample } = context;
   const { requests, nodeOf, hostAt } = survey;
   const entries = requests.filter(({ parent, trace }) => !parent && !trace.isBaseline);
   const counted = new Set(
-    faults.flatMap((fault) =>
-      fault.problem === 'failed' && harmOf(fault) > 0
-        ? fault.routes.map((route) => `${fault.writer}\n${route}`)
+    problems.flatMap((problem) =>
+      problem.failureMode === 'failed' && harmOf(problem) > 0
+        ? problem.routes.map((route) => `${problem.writer}\n${route}`)
         : [],
     ),
   );
@@ -140,7 +140,7 @@ function loggedTest(run: Run, hasErrorLine: (span: Request) => boolean): (kind: 
   const familyOf = memoize((node: string) => familyOfName(serviceOfNode(run.loaded, node)));
   const complaints = once(() =>
     run.kinds
-      .filter(({ gravity }) => gravity >= COMPLAINT)
+      .filter(({ errorScore }) => errorScore >= COMPLAINT)
       .slice(0, MAX_COMPARED.lines)
       .map(({ rows }) => ({
         text: withoutValues(quoteRecord(quotedEvent(run, rows[0] ?? 0))),

@@ -10,7 +10,7 @@ import { recordBody } from '#telemetry/table/record-body';
 import { Axis } from '../changes/axis.ts';
 import { type ChangeContext, changeOf } from '../changes/behavior.ts';
 import { isBackground } from '../changes/change.ts';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
 import { type ExpectedLine, hasValues, hasWording, wordingOf } from './expected-line.ts';
 
@@ -71,7 +71,7 @@ async function findSources(
 ): Promise<{ kinds: KindLog[]; sourceOf: (row: number) => string | undefined }> {
   const { table, access } = run;
   const forms = run.rowsByVariant.filter(
-    ([row]) => row !== undefined && run.kindOf(row).gravity >= COMPLAINT,
+    ([row]) => row !== undefined && run.kindOf(row).errorScore >= COMPLAINT,
   );
   // A kind's template may have a wildcard for a word that tells the harmless line from others, so each form is tested.
   const byForm = new Map<number | undefined, Expectation[]>();

@@ -12,7 +12,7 @@ export interface KeptAnalysis extends AnalyzedFiles {
   readonly page: string;
   /** All of them, the likeliest root cause first. */
   readonly findings: readonly FindingRow[];
-  /** The gravest harm that it shows. Compared with an earlier run, the gravest that is new. */
+  /** The worst harm that it shows. Compared with an earlier run, the worst that is new. */
   readonly severity: Severity | undefined;
   /** Whether it is of a recording whose command failed or was killed. */
   readonly hasFailedCommand: boolean;
@@ -21,7 +21,7 @@ export interface KeptAnalysis extends AnalyzedFiles {
   readonly hasIncident: boolean;
   /** Why the result is partial, as clauses. */
   readonly gaps: readonly string[];
-  /** Whether it verified that a fault is gone. */
+  /** Whether it verified that a problem is gone. */
   readonly isGone: boolean;
   /** What a memory that is linked to it can store. If a fix left no incident, it is that of the earlier run. */
   readonly recognition: Recognition;

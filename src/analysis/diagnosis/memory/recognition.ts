@@ -20,9 +20,9 @@ import { isLastingRise, isMeasure, type Shift } from '../changes/shifts.ts';
 import type { Stop } from '../changes/stops.ts';
 import type { Downtime } from '../facts/cluster/downtimes.ts';
 import type { Anomaly } from '../facts/work/anomaly.ts';
-import { partsOf } from '../faults/fault.ts';
-import type { Judged } from '../faults/judge.ts';
-import { MEASURED } from '../faults/suspects.ts';
+import { partsOf } from '../problems/problem.ts';
+import type { Judged } from '../problems/judge.ts';
+import { MEASURED } from '../problems/suspects.ts';
 import { factsOf } from '../observed.ts';
 import { isPhase } from '../run/observations.ts';
 import { failedCommands } from '../run/recordings.ts';
@@ -38,7 +38,7 @@ const MAX_CHANGES = 200;
 /** The most complaints whose text is looked for in memories. */
 const MAX_QUOTED = 8;
 const MAX_LINE_CHARS = 240;
-/** Stored fingerprints have the same scale. A complaint weighs about its gravity. */
+/** Stored fingerprints have the same scale. A complaint weighs about its error score. */
 const WEIGHT = { ordinary: 0.5, measure: 1, node: 1.3, rise: 2, brokenWork: 3, max: 4 };
 const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
 
@@ -79,7 +79,7 @@ export function recognitionOf(
   const isFaulty = remaining !== undefined || failedCommands(run).length > 0;
   const standing = chief?.changes.some(isError) ? [] : standingErrors(changes, isFaulty, remaining ?? []);
   const told = distinct(chief?.changes ?? [], isFaulty && !isKnownByOthers(observed) ? standing : []);
-  const around = [...told.map(lineOfChange), ...circumstances(observed)];
+  const around = [...told.map(lineOfChange), ...contextLines(observed)];
   const workLines = [...linesOfWork(observed), ...around];
   // Earlier releases labeled broken work with the pattern of its finding.
   const relabeled = roots[0] ? linesOfWork(observed, roots[0].pattern) : [];
@@ -117,7 +117,7 @@ export function recognitionOf(
   };
 }
 
-/** What a memory keeps of a verification: the fault of the earlier run, unless the later one still has an incident. */
+/** What a memory keeps of a verification: the problem of the earlier run, unless the later one still has an incident. */
 export function recognitionOfEarlier(
   earlier: Judged,
   findings: readonly FindingRow[],
@@ -177,7 +177,7 @@ function textOf({ kind }: KindLog): string {
 function lineOfChange(change: Change): FingerprintLine {
   const { log, rows } = change;
   const volume = Math.min(1, Math.log10(rows.length) / 2);
-  const weight = Math.min(WEIGHT.max, (isComplaint(change) ? log.gravity : WEIGHT.ordinary) + volume);
+  const weight = Math.min(WEIGHT.max, (isComplaint(change) ? log.errorScore : WEIGHT.ordinary) + volume);
   return { change: 'logged', template: textOf(log), weight: Math.round(10 * weight) / 10 };
 }
 
@@ -190,8 +190,8 @@ function lineOfStop({ log }: Stop): FingerprintLine {
 }
 
 /** What belongs to the incident besides its complaints. Whatever else is new in the logs may be so in any run. */
-function circumstances(observed: Judged): FingerprintLine[] {
-  const { run, axis, incident, changes, precursors, shifts, stops, faults } = observed;
+function contextLines(observed: Judged): FingerprintLine[] {
+  const { run, axis, incident, changes, precursors, shifts, stops, problems } = observed;
   if (incident === undefined)
     return shifts.filter(isLastingRise).map((shift) => ({ ...lineOfShift(shift), weight: WEIGHT.rise }));
   const beginsInIt = (period: Period | undefined): boolean =>
@@ -202,7 +202,7 @@ function circumstances(observed: Judged): FingerprintLine[] {
   const isTold = (change: Change): boolean =>
     !isComplaint(change) && !isBackground(change) && (before.has(change.log) || beginsInIt(change.period));
   return [
-    ...partsOf(faults).flatMap(({ fact }): FingerprintLine | [] =>
+    ...partsOf(problems).flatMap(({ fact }): FingerprintLine | [] =>
       fact.type === 'downtime'
         ? { change: 'stopped', template: `node ${NODE_EVENTS[fact.downtime.type]}`, weight: WEIGHT.node }
         : [],
@@ -232,7 +232,7 @@ function placeOf(judged: Judged, [finding]: readonly FindingRow[]): IncidentPlac
   const suspect = judged.suspects[0] ?? judged.origins[0];
   if (suspect === undefined) return undefined;
   const deviation = deviationOf(judged);
-  const operation = deviation?.fault?.origins[0]?.operation.name;
+  const operation = deviation?.problem?.origins[0]?.operation.name;
   return {
     component: withoutPorts(suspect.service).split(/,? /).map(workloadOf).join(' '),
     ...(operation !== undefined && { operation }),
@@ -240,7 +240,7 @@ function placeOf(judged: Judged, [finding]: readonly FindingRow[]): IncidentPlac
   };
 }
 
-/** The measure that places the incident, unless a fault does. */
+/** The measure that places the incident, unless a problem does. */
 function deviationOf({ suspects, origins }: Judged): Measurement | undefined {
   const reason = (suspects[0] ?? origins[0])?.reasons[0];
   return reason && 'measure' in reason ? reason : undefined;

@@ -3,7 +3,7 @@
 import { distinct } from '#common/collections';
 import { constantWords, MAX_SYSTEM_LINES } from '#formats/logs/templates/fingerprint';
 import type { Kind } from '#telemetry/table/kinds';
-import { COMPLAINT } from '../run/gravity.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import type { KindLog, Run } from '../run/run.ts';
 
 /** Rarer kinds are left out of a comparison of systems. */
@@ -31,12 +31,12 @@ export function allTemplates(run: Run): string[] {
 
 /** The ordinary lines that are there from the start, by which a system is known. The most frequent first. */
 export function usualTemplates(run: Run): string[] {
-  const isUsual = ({ gravity, rows: [first = 0] }: KindLog): boolean => {
+  const isUsual = ({ errorScore, rows: [first = 0] }: KindLog): boolean => {
     const { period } = run.nodeOf(first);
     const isLate =
       period !== undefined &&
       run.table.timeOf(first) - period.startMs > EARLY_SHARE * (period.endMs - period.startMs);
-    return gravity < COMPLAINT && !isLate;
+    return errorScore < COMPLAINT && !isLate;
   };
   return byFrequency(run.kinds.filter(isUsual))
     .slice(0, MAX_TEMPLATES)

@@ -5,7 +5,7 @@ import type { ReportDraft } from './draft.ts';
 const MAX_ROWS = 12;
 const MAX_COLUMNS = 8;
 
-/** Who could not reach whom. A few nodes get a square matrix, in which a one-way fault shows as asymmetry. */
+/** Who could not reach whom. A few nodes get a square matrix, in which a one-way problem shows as asymmetry. */
 export function peerMatrix({ answer: { peers = [] }, clock }: ReportDraft): Block[] {
   if (peers.length === 0) return [];
   const everyone = distinct(peers.flatMap(({ from, to }) => [from, to]));

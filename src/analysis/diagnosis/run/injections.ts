@@ -6,7 +6,7 @@ import { contains, overlap, type Period } from '#common/interval';
 import { type FaultRecord, isKillNote } from '#formats/files/recording-manifest';
 import { isGivenUp, isNoAnswer, isWire, wireMessageOf } from '#formats/logs/parsers/wire';
 import { isAboutPeer } from './form-signals.ts';
-import { ALWAYS_GRAVE } from './gravity.ts';
+import { ALWAYS_SERIOUS } from './error-score.ts';
 import type { Run } from './run.ts';
 
 /** A fault that fired, for as long as it had an effect. */
@@ -50,7 +50,7 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
   const kills = periods.filter(({ fault }) => fault.action === 'kill');
   const writerOf = (row: number): string | undefined => loaded.nodes.byStream[table.stream[row] ?? -1];
   const isLoss = (signals: readonly Signal[]): boolean =>
-    signals.some(isAboutPeer) && !signals.some((signal) => ALWAYS_GRAVE.includes(signal));
+    signals.some(isAboutPeer) && !signals.some((signal) => ALWAYS_SERIOUS.includes(signal));
   const leftUnanswered = (injection: Injection, row: number): boolean => {
     const message = wireMessageOf(run.access.reader.event(row));
     if (message === undefined || !isNoAnswer(message)) return false;

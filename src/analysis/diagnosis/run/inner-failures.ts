@@ -1,4 +1,4 @@
-/** The kind and the gravity that a record has from a failure in one of its further lines. */
+/** The kind and the error score that a record has from a failure in one of its further lines. */
 
 import type { Signal } from '#catalog/patterns/names';
 import { memoize } from '#common/collections';
@@ -7,7 +7,7 @@ import { innerFailureOf, statesFailure } from '#telemetry/table/failure-lines';
 import type { Kind } from '#telemetry/table/kinds';
 import type { Form } from '#telemetry/table/table';
 import type { TableAccess } from '#telemetry/table/table-access';
-import { COMPLAINT, ERROR, type Severity, severityOf } from './gravity.ts';
+import { COMPLAINT, ERROR, type Rating, rateLine } from './error-score.ts';
 
 /**
  * The kinds by form, with one kind for all ordinary records that the same failure follows. Which record such a line joins
@@ -31,30 +31,30 @@ export function byInnerFailure(forms: readonly Form[], kinds: readonly Kind[]): 
 }
 
 /**
- * The severity of a record, or that of its inner failure if that is graver. Such a line is judged as if it stood alone,
+ * The rating of a record, or that of its inner failure if that is worse. Such a line is judged as if it stood alone,
  * since it may only have joined the record for lack of a header.
  */
 export function withInnerFailure(
-  lineSeverity: Severity,
+  lineRating: Rating,
   row: number,
   { loaded, reader }: TableAccess,
   signals: readonly Signal[],
-): Severity {
-  if (lineSeverity.gravity >= ERROR || loaded.table.formOf(row).cause === undefined) return lineSeverity;
+): Rating {
+  if (lineRating.errorScore >= ERROR || loaded.table.formOf(row).cause === undefined) return lineRating;
   const inner = innerFailureOf(reader.event(row));
-  if (inner === undefined) return lineSeverity;
+  if (inner === undefined) return lineRating;
   const { text, level, exception } = inner;
   // Below a line that states a failure itself, anything less than an error only explains it.
   if (exception === undefined && !isProblem(level) && statesFailure(loaded.table.formOf(row).message))
-    return lineSeverity;
-  const severity = severityOf(
+    return lineRating;
+  const rating = rateLine(
     { template: text, level, exception, status: undefined, cause: undefined },
     text,
     signals,
   );
   return {
-    ...lineSeverity,
-    gravity: Math.max(COMPLAINT, lineSeverity.gravity, severity.gravity),
-    isFailedWork: lineSeverity.isFailedWork || severity.isFailedWork,
+    ...lineRating,
+    errorScore: Math.max(COMPLAINT, lineRating.errorScore, rating.errorScore),
+    isFailedWork: lineRating.isFailedWork || rating.isFailedWork,
   };
 }

@@ -1,4 +1,4 @@
-/** Judges each variant of a form, and parts the records of a kind that are not equally grave. */
+/** Judges each variant of a form, and parts the records of a kind that are not equally serious. */
 
 import { Words } from '#catalog/signals/outcome-words';
 import { WEIGHTS } from '#catalog/signals/outcomes';
@@ -15,11 +15,11 @@ import {
   COMPLAINT,
   ERROR,
   isAboutWork,
-  type Severity,
-  severityOf,
-  severityOfMessage,
+  type Rating,
+  rateLine,
+  rateMessage,
   withOutcome,
-} from './gravity.ts';
+} from './error-score.ts';
 import { byInnerFailure, withInnerFailure } from './inner-failures.ts';
 import type { PlacedOutcome, SplitForms, Variant } from './variants.ts';
 
@@ -28,7 +28,7 @@ export interface JudgedKind extends Judgment {
   readonly variants: readonly Variant[];
 }
 
-interface Judgment extends Severity {
+interface Judgment extends Rating {
   readonly kind: Kind;
   /** Set if a value makes these records a complaint: its name, and all records of the line, whatever their outcome. */
   readonly decidedBy?: { readonly name: string; readonly variants: readonly Variant[] } | undefined;
@@ -39,7 +39,7 @@ interface Member {
   readonly variant: Variant;
   readonly kind: Kind;
   readonly line: string;
-  /** Its gravest outcome, unless all are fine. */
+  /** Its worst outcome, unless all are fine. */
   readonly worst: PlacedOutcome | undefined;
 }
 
@@ -47,7 +47,7 @@ interface Member {
 const MIN_MISSED = 7;
 const MIN_REPEATS = 3;
 
-/** The kind of each variant, by its id. Variants of one kind that are equally grave share the object. */
+/** The kind of each variant, by its id. Variants of one kind that are equally serious share the object. */
 export function judgeKinds(access: TableAccess, { variants }: SplitForms): (JudgedKind | undefined)[] {
   const { table } = access.loaded;
   const ownKinds = kindsOf(access.loaded);
@@ -68,8 +68,8 @@ export function judgeKinds(access: TableAccess, { variants }: SplitForms): (Judg
   const result: (JudgedKind | undefined)[] = variants.map(() => undefined);
   for (const kindVariants of byKind.values())
     for (const part of Map.groupBy(kindVariants, ({ judged }) => gradeOf(judged)).values()) {
-      const gravest = maxBy(part, ({ judged }) => judged.gravity + Number(judged.isFailedWork))?.judged;
-      const whole = gravest && { ...gravest, variants: part.map(({ member }) => member.variant) };
+      const worst = maxBy(part, ({ judged }) => judged.errorScore + Number(judged.isFailedWork))?.judged;
+      const whole = worst && { ...worst, variants: part.map(({ member }) => member.variant) };
       for (const { member } of part) result[member.id] = whole;
     }
   return result;
@@ -82,9 +82,9 @@ function lineOf({ level, template }: Kind, variant: Variant): string {
 }
 
 /** Errors stay together, whatever else they say. */
-function gradeOf({ gravity, isFailedWork, kind }: Judgment): string {
-  if (gravity < COMPLAINT) return 'ordinary';
-  return gravity >= ERROR ? `error ${kind.outcome}` : `complaint ${kind.outcome} ${isFailedWork}`;
+function gradeOf({ errorScore, isFailedWork, kind }: Judgment): string {
+  if (errorScore < COMPLAINT) return 'ordinary';
+  return errorScore >= ERROR ? `error ${kind.outcome}` : `complaint ${kind.outcome} ${isFailedWork}`;
 }
 
 /** Whether a value is a failure depends on what the same line says at other times. */
@@ -103,13 +103,13 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
   return ({ kind, variant, worst }) => {
     const [first = 0] = variant.rows;
     const form = table.formOf(first);
-    if (isWire(form) || isKillNote(form)) return { kind, ...severityOfMessage(kind) };
+    if (isWire(form) || isKillNote(form)) return { kind, ...rateMessage(kind) };
     const text = form.members ? kind.template : variant.message;
     const judged: Kind = variant.endsInError ? { ...kind, level: 'error' } : kind;
-    const ofVariant = severityOf(judged, reportedWording(text), variant.signals);
-    const severity = withInnerFailure(ofVariant, first, access, variant.signals);
-    if (worst === undefined || severity.gravity >= ERROR || kind.status !== undefined)
-      return { kind, ...severity };
+    const ofVariant = rateLine(judged, reportedWording(text), variant.signals);
+    const rating = withInnerFailure(ofVariant, first, access, variant.signals);
+    if (worst === undefined || rating.errorScore >= ERROR || kind.status !== undefined)
+      return { kind, ...rating };
     const { name, type, weight } = worst;
     // A path may have any word in it.
     const namesWork = isAboutWork(
@@ -127,11 +127,11 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
     const isError = isFailure || (weight === WEIGHTS.likely && recurs && !new Words(text).has('routine'));
     // Any other code that is always there is judged by the phrases of the catalog, which know the harmless ones.
     const isSetback = weight >= WEIGHTS.setback && (type !== 'code' || hasFine);
-    if (!isError && !isSetback) return { kind, ...severity };
+    if (!isError && !isSetback) return { kind, ...rating };
     return {
       kind: { ...kind, outcome: 'failed' },
-      ...withOutcome(severity, kind, isError),
-      ...(!isFailure && { isFailedWork: severity.isFailedWork }),
+      ...withOutcome(rating, kind, isError),
+      ...(!isFailure && { isFailedWork: rating.isFailedWork }),
       decidedBy: { name, variants },
     };
   };

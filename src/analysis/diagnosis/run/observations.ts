@@ -4,7 +4,7 @@ import type { Period } from '#common/interval';
 import type { Difference, Measurement } from '../../requests/difference.ts';
 import type { Place } from './run.ts';
 
-/** What every fact has. A fact is data: `faults` judges it, and `answer` words it. */
+/** What every fact has. A fact is data: `problems` judges it, and `answer` words it. */
 export interface FactBase {
   /** A line that shows it. */
   readonly place: Place | undefined;

@@ -17,7 +17,7 @@ import { type Omitted, readOmitted } from './omitted.ts';
 import { type Aside, setAside } from './set-aside.ts';
 import { splitForms } from './variants.ts';
 
-/** A kind with all its records, or with those that are equally grave if they differ in that. */
+/** A kind with all its records, or with those that are equally serious if they differ in that. */
 export interface KindLog extends JudgedKind {
   readonly rows: Rows;
   /** The memory that calls these records harmless. The kind's other records are then a `KindLog` of their own. */

@@ -40,24 +40,24 @@ export function endingsOf({ lines }: RunPair, { store }: ItemKind): Endings {
 
 /**
  * A sign for each other bad ending that has become significantly more frequent.
- * @param isFault whether a request has the fault itself
- * @param faulty how often the earlier run had the fault
+ * @param isFault whether a request has the problem itself
+ * @param faulty how often the earlier run had the problem
  */
 export function otherEnding(
   pair: RunPair,
   kind: ItemKind,
-  isFault: (item: number) => boolean,
+  isProblem: (item: number) => boolean,
   faulty: number,
 ): Sign[] {
   const { outcomeOf, durationOf, statusOf } = endingsOf(pair, kind);
   const [earlier, later] = [pair.itemsOf(kind, EARLIER), pair.itemsOf(kind, LATER)];
   const usual = earlier
-    .filter((item) => !isFault(item) && outcomeOf(item) === 'ok' && durationOf(item) >= 0)
+    .filter((item) => !isProblem(item) && outcomeOf(item) === 'ok' && durationOf(item) >= 0)
     .map(durationOf);
   const usualMs = usual.length > 0 ? median(usual) : Infinity;
   const limitMs = Math.max(FAR_LONGER.factor * usualMs, usualMs + FAR_LONGER.ms);
   const endingOf = (item: number): string | undefined => {
-    if (isFault(item)) return undefined;
+    if (isProblem(item)) return undefined;
     if (statusOf(item) === CLIENT_CLOSED) return 'was abandoned by its client';
     if (outcomeOf(item) === 'failed') return 'failed';
     if (outcomeOf(item) === 'rejected') return 'was rejected';

@@ -43,7 +43,7 @@ export function stepsOf(pair: RunPair, errors: readonly number[], onsetMs: numbe
     (kind) => kind.store === pair.lines && owners.has(kind.owner) && !sampleKinds.has(kind) && !kind.isProblem,
   );
   const regular = ordinary.filter((kind) => timesOf(kind).length >= MIN_ROUTINE && !PROBE.test(textOf(kind)));
-  // A line that begins with the fault, such as that of a retry, may end with it.
+  // A line that begins with the problem, such as that of a retry, may end with it.
   const older = regular.filter((kind) => timesOf(kind).some((timeMs) => timeMs < onsetMs));
   const routines = new Set(
     distinct(

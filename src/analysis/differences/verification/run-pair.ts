@@ -15,7 +15,7 @@ export const [EARLIER, LATER] = [0, 1];
 
 const QUOTE_CHARS = 70;
 
-/** For a line that is a fault only with some values, such as `failed=3`: whether a row of a side has one. */
+/** For a line that is a problem only with some values, such as `failed=3`: whether a row of a side has one. */
 export type RowTest = (row: number, side: number) => boolean;
 
 export class RunPair {

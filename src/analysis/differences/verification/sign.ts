@@ -1,4 +1,4 @@
-/** One sign of a fault, counted in the run that had it and in a later one, and what the counts show. */
+/** One sign of a problem, counted in the run that had it and in a later one, and what the counts show. */
 
 import { duration } from '#common/format-numbers';
 import { contains, type Period } from '#common/interval';
@@ -30,13 +30,13 @@ interface Share {
 const MIN_EXPECTED = 3;
 /** The log-likelihood ratio of a difference with a chance of 1%. */
 const SIGNIFICANT = 3.3;
-/** Two runs of one fault differ by less than this factor. */
+/** Two runs of one problem differ by less than this factor. */
 export const MIN_FACTOR = 2.5;
 /** A fix may speed the work up, so a run that did all the work of the earlier one may end this much sooner. */
 const FASTER_MS = 5_000;
 
 /**
- * @param period that of the fault. What is bad before it is the normal rate.
+ * @param period that of the problem. What is bad before it is the normal rate.
  * @param isTail whether any run has a few bad ones, as it has slow requests
  * @returns `lack` says what the later run would have needed
  */
@@ -58,7 +58,7 @@ export function judge(
     !isHigher(after, usual) &&
     isHigher(during, after);
   if (after.bad > 0 && !isNormal) {
-    // A fault that fills the same part of a longer run is not reduced, and neither is one whose run ends as it begins.
+    // A problem that fills the same part of a longer run is not reduced, and neither is one whose run ends as it begins.
     const isLower =
       after.bad < whole.bad &&
       MIN_FACTOR * rateOf(after) <= rateOf(whole) &&
@@ -78,7 +78,7 @@ export function judge(
   return lack === undefined ? { outcome: 'gone' } : { outcome: 'not exercised', lack };
 }
 
-/** @param leadMs how long the earlier run went on before its fault */
+/** @param leadMs how long the earlier run went on before its problem */
 export function lackOfTime(
   leadMs: number,
   { startMs, endMs }: Period,

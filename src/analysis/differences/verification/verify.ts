@@ -12,16 +12,16 @@ import {
 } from '#experiments/verification/outcome';
 import { baseName } from '#telemetry/system/names';
 import { itemOf } from '../evidence/line-store.ts';
-import { type EarlierFault, signsOf } from './faults.ts';
+import { type EarlierProblem, signsOf } from './problems.ts';
 import { EARLIER, LATER, type RowTest, type RunPair } from './run-pair.ts';
 import { MIN_FACTOR, type Sign } from './sign.ts';
 
-/** What the caller found in the two runs. It passes a sign where it can judge a fault by itself. */
+/** What the caller found in the two runs. It passes a sign where it can judge a problem by itself. */
 export interface Findings {
   /** Each must be shown to be gone. Empty if the earlier run has no incident. */
-  readonly main: readonly (EarlierFault | Sign)[];
+  readonly main: readonly (EarlierProblem | Sign)[];
   /** What else went wrong in the earlier run. It counts only if it is there again. */
-  readonly further: readonly (EarlierFault | Sign)[];
+  readonly further: readonly (EarlierProblem | Sign)[];
   /** The nodes of the earlier incident. */
   readonly nodes: readonly string[];
   /** A row of each kind of error and warning in the later run. `incident` is for those that make its incident, unless they are fatal. */
@@ -41,8 +41,8 @@ export interface Findings {
 export const MIN_REPEATS = 3;
 
 export function verify(pair: RunPair, findings: Findings): Verification {
-  const [main = [], further = []] = [findings.main, findings.further].map((faults) =>
-    faults.flatMap((fault) => ('outcome' in fault ? fault : signsOf(pair, fault))),
+  const [main = [], further = []] = [findings.main, findings.further].map((problems) =>
+    problems.flatMap((problem) => ('outcome' in problem ? problem : signsOf(pair, problem))),
   );
   const grown = grownComplaints(pair, findings);
   const failures = findings.failures.map((what) => ({ what, before: 'not found', after: 'found' }));
@@ -97,7 +97,7 @@ function decide(
 }
 
 /**
- * The complaints that are new or far more frequent. One may take the place of the fault if it makes an incident, or is an
+ * The complaints that are new or far more frequent. One may take the place of the problem if it makes an incident, or is an
  * error of the same services.
  */
 function grownComplaints(

@@ -1,6 +1,6 @@
 /** Reads the values of a history from EDN (https://github.com/edn-format/edn) or JSON. */
 import { parseEDNString } from 'edn-data';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { formatValue, type HistoryValue, jsonToValue } from '../value.ts';
 

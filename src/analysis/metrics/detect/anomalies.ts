@@ -124,7 +124,7 @@ export function findLevelChange(subject: Subject, tried: number): Anomaly | unde
 const periodOf = (times: readonly number[]): number | undefined =>
   times.length < 3 ? undefined : usualInterval(Float64Array.from(times));
 
-/** Every restart is a fault, however regular it is. */
+/** Every restart is a problem, however regular it is. */
 function findRestarts({ signal, window }: Subject): Anomaly | undefined {
   const earlier = signal.values[countBelow(signal.times, window.times[0] ?? 0) - 1];
   const [before = 0, during = 0] = [earlier ?? window.values[0], window.values.at(-1)];

@@ -51,7 +51,7 @@ const MAX_INCIDENT_SHARE = 0.4;
 const PLATEAU = { points: 3, factor: 5 };
 /** A cycle is known from this many times between its runs. */
 const CYCLE_REPEATS = 2;
-/** A fault that worsens is followed back through at most this many stages. */
+/** A problem that worsens is followed back through at most this many stages. */
 const MAX_STAGES = 8;
 
 /** The least noise that is assumed around a level. */
@@ -78,7 +78,7 @@ export function findEpisode(
   if (!main?.isSignificant) return testRate(values, baselineLength, sensitivity) ?? main;
   const sign = Math.sign(main.during - main.before);
   if (baselineLength === 0 && sign < 0 && main.to === values.length) {
-    // The fall from a cold start may be larger than the fault that follows it.
+    // The fall from a cold start may be larger than the problem that follows it.
     const rise = testLevel(values.subarray(main.from), 0, sensitivity);
     if (rise?.isSignificant && rise.during > MIN_FACTOR * rise.before)
       return { ...rise, from: main.from + rise.from, to: main.from + rise.to };

@@ -6,7 +6,7 @@ import type { ApiObject } from '#formats/objects/api-object';
 import { quote } from '#formats/objects/quote';
 import { type Cluster, matches } from '#telemetry/system/objects/cluster';
 import { conditionOf, containersOf, isUnstarted } from '#telemetry/system/objects/pods';
-import { brief, type Check, clauses, describeLabels, lastWarning, lines, type Problem } from '../problem.ts';
+import { brief, type Check, clauses, describeLabels, lastWarning, lines, type ObjectProblem } from '../problem.ts';
 import { ownersOf, usesIn } from './references.ts';
 
 const volumesByClass = memoizeWeakly((cluster: Cluster) =>
@@ -48,7 +48,7 @@ export const unboundClaim: Check = ({ cluster }) => {
   const unstarted = cluster
     .all('Pod')
     .filter((pod) => isUnstarted(pod) && conditionOf(pod, 'PodScheduled')?.reason !== 'SchedulingGated');
-  return claims.flatMap((claim): Problem | [] => {
+  return claims.flatMap((claim): ObjectProblem | [] => {
     const {
       metadata: { name, namespace },
       spec,

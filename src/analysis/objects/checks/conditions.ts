@@ -12,7 +12,7 @@ import {
   isReady,
   isRetired,
 } from '#telemetry/system/objects/pods';
-import { brief, type Check, clauses, type Problem, RECENT_MS } from '../problem.ts';
+import { brief, type Check, clauses, type ObjectProblem, RECENT_MS } from '../problem.ts';
 import { ofWorkload } from './workloads.ts';
 
 /** The API does not mark the polarity of a condition, so its name has to. A type that fits neither is not judged. */
@@ -54,7 +54,7 @@ function staleness(object: ApiObject, failure: Condition | undefined): string | 
 
 /** An object that reports a failure, or whose controller has not seen its last change, unless its pods show more. */
 export const failedCondition: Check = ({ cluster, errors }) =>
-  cluster.objects.flatMap((object): Problem | [] => {
+  cluster.objects.flatMap((object): ObjectProblem | [] => {
     if (['Pod', 'Container', 'Node', 'Unit'].includes(object.kind) || isRetired(object)) return [];
     const failed = failureOf(object);
     const stale = staleness(object, failed);
@@ -81,7 +81,7 @@ export const failedCondition: Check = ({ cluster, errors }) =>
 
 /** An autoscaler whose table lacks a metric. The table does not say why, or whether it scales by the others. */
 export const unknownTargets: Check = ({ cluster }) =>
-  cluster.all('HorizontalPodAutoscaler').flatMap((object): Problem | [] => {
+  cluster.all('HorizontalPodAutoscaler').flatMap((object): ObjectProblem | [] => {
     if (object.form !== 'table' || !object.status?.message?.includes('<unknown>')) return [];
     return {
       ...ofWorkload(object, cluster),
@@ -100,7 +100,7 @@ const WITH_STATUS = new Set(['Pod', 'Node', 'PersistentVolumeClaim', 'ReplicaSet
 
 /** An object without a status that shows its health, whose last event is a recent warning. */
 export const lastingWarning: Check = ({ cluster }) =>
-  cluster.objects.flatMap((object): Problem | [] => {
+  cluster.objects.flatMap((object): ObjectProblem | [] => {
     const { kind, form, status } = object;
     const hasStatus =
       form === 'events'

@@ -30,18 +30,18 @@ import {
   clauses,
   lastWarning,
   lines,
-  type Problem,
+  type ObjectProblem,
   RECENT_MS,
   type Scene,
 } from '../problem.ts';
 import { rebootsOf } from './hosts.ts';
 
-type Finding = Pick<Problem, 'pattern' | 'text' | 'evidence'> & Partial<Problem>;
+type Finding = Pick<ObjectProblem, 'pattern' | 'text' | 'evidence'> & Partial<ObjectProblem>;
 
 /** Makes a check of each pod. */
 export function ofPods(inspect: (pod: ApiObject, scene: Scene) => Finding | undefined): Check {
   return (scene) =>
-    scene.cluster.pods.flatMap((pod): Problem | [] => {
+    scene.cluster.pods.flatMap((pod): ObjectProblem | [] => {
       const found = inspect(pod, scene);
       if (found === undefined) return [];
       const { cluster } = scene;
@@ -430,7 +430,7 @@ const MIN_SHARING = 3;
 export const sharedDependency: Check = ({ cluster, map, lastErrors }) => {
   const crashed = [...lastErrors].filter(([pod]) => crashOf(pod));
   return [...Map.groupBy(crashed, ([, { error }]) => error.replace(/\d+/g, '0')).values()].flatMap(
-    (same): Problem | [] => {
+    (same): ObjectProblem | [] => {
       const workloads = distinct(same.map(([pod]) => cluster.nameOf(cluster.ownerOf(pod))));
       const common = map
         .calleesOf(workloads[0] ?? '')

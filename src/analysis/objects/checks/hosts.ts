@@ -10,7 +10,7 @@ import { quote } from '#formats/objects/quote';
 import type { Cluster } from '#telemetry/system/objects/cluster';
 import { conditionOf, isDown, isReady, isRetired, statusesOf } from '#telemetry/system/objects/pods';
 import { changedMs } from '#telemetry/system/objects/snapshot-time';
-import { brief, type Check, clauses, lines, type Problem, RECENT_MS } from '../problem.ts';
+import { brief, type Check, clauses, lines, type ObjectProblem, RECENT_MS } from '../problem.ts';
 
 /** The units that run the pods of their machine, and those that serve the whole cluster. */
 const RUNS_PODS = /^(?:kubelet|kube-proxy|containerd|docker|crio|cri-docker|k3s|k0s|rke2|snap\.microk8s)/;
@@ -22,7 +22,7 @@ function downOn(host: string | undefined, cluster: Cluster): ApiObject[] {
 
 /** A unit that has failed, keeps restarting, or is enabled and stopped. */
 export const unitDown: Check = ({ cluster }) =>
-  cluster.all('Unit').flatMap((unit): Problem | [] => {
+  cluster.all('Unit').flatMap((unit): ObjectProblem | [] => {
     const { metadata, spec, status: { phase, reason = '', message } = {}, changedAgoMs } = unit;
     const isLooping = reason.includes('auto-restart');
     const isStopped = phase === 'inactive' && conditionOf(unit, 'Wanted')?.status === 'True';
@@ -65,10 +65,10 @@ export const unitDown: Check = ({ cluster }) =>
 const FAILURE = /error|fatal|fail|panic|exception|denied|cannot|could not|unable/i;
 
 /** The journal line that says why a unit is down: that it was stopped, or else the first error of its last run. */
-function lastWords({ passages: [passage], status }: ApiObject): ObjectPlace | undefined {
+function lastWords({ excerpts: [excerpt], status }: ApiObject): ObjectPlace | undefined {
   const journal =
-    passage?.lines.flatMap((text, i) =>
-      JOURNAL_LINE.test(text) ? { file: passage.file, line: passage.line + i, text } : [],
+    excerpt?.lines.flatMap((text, i) =>
+      JOURNAL_LINE.test(text) ? { file: excerpt.file, line: excerpt.line + i, text } : [],
     ) ?? [];
   if (status?.phase === 'inactive')
     return journal.findLast(({ text }) => text.includes(' systemd[1]: Stopped '));
@@ -92,7 +92,7 @@ const PRESSURES: Readonly<Record<string, PatternId>> = {
 
 /** A node that is not ready or is under pressure. One that was drained and has no pod down may be in maintenance. */
 export const nodeCondition: Check = ({ cluster }) =>
-  cluster.all('Node').flatMap((node): Problem | [] => {
+  cluster.all('Node').flatMap((node): ObjectProblem | [] => {
     const bad = (node.status?.conditions ?? []).filter(({ type, status }) =>
       type === 'Ready' ? status !== 'True' : type in PRESSURES && status === 'True',
     );
@@ -144,7 +144,7 @@ const MIN_ABSENCE_MS = 30_000;
 
 /** A node that is ready again after it was not, without having been drained. */
 export const nodeReturned: Check = ({ cluster }) =>
-  cluster.all('Node').flatMap((node): Problem | [] => {
+  cluster.all('Node').flatMap((node): ObjectProblem | [] => {
     const events = cluster.eventsOf(node);
     const lost = events.findLast(({ reason }) => reason === 'NodeNotReady');
     const ready = conditionOf(node, 'Ready');
@@ -190,7 +190,7 @@ export const rebootsOf = memoizeWeakly((cluster: Cluster) => {
 });
 
 export const nodeRestarted: Check = ({ cluster }) =>
-  [...rebootsOf(cluster)].flatMap(([name, { pods, firstMs, lastMs }]): Problem | [] =>
+  [...rebootsOf(cluster)].flatMap(([name, { pods, firstMs, lastMs }]): ObjectProblem | [] =>
     name === undefined || pods[0] === undefined
       ? []
       : {
@@ -213,7 +213,7 @@ const MAX_CHANCE = 0.05;
 /** A node whose pods, of several workloads, all restarted together by the ages in a table, which shows no reason. */
 export const restartsOnOneNode: Check = ({ cluster }) => {
   const running = cluster.all('Pod').filter((pod) => !isRetired(pod));
-  return [...Map.groupBy(running, ({ spec }) => spec?.nodeName)].flatMap(([name, pods]): Problem | [] => {
+  return [...Map.groupBy(running, ({ spec }) => spec?.nodeName)].flatMap(([name, pods]): ObjectProblem | [] => {
     const [first] = pods;
     if (!name || first?.changedAgoMs === undefined || rebootsOf(cluster).has(name)) return [];
     const agoMs = first.changedAgoMs;

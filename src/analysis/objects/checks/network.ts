@@ -13,7 +13,7 @@ import {
 } from '#telemetry/system/objects/calls';
 import { type Cluster, matches } from '#telemetry/system/objects/cluster';
 import { isDown, podSpecOf } from '#telemetry/system/objects/pods';
-import { brief, type Check, clauses, type Problem } from '../problem.ts';
+import { brief, type Check, clauses, type ObjectProblem } from '../problem.ts';
 
 type PolicyRule = NonNullable<Spec['ingress']>[number] & NonNullable<Spec['egress']>[number];
 
@@ -163,7 +163,7 @@ export const ownResolver: Check = ({ cluster, map, lastErrors, errors }) => {
     ({ node }) => map.serviceOf(node),
   );
   const services = new Set(cluster.all('Service').map(({ metadata }) => metadata.name));
-  return firstOfEach(cluster.all('Pod'), cluster.ownerOf).flatMap((pod): Problem | [] => {
+  return firstOfEach(cluster.all('Pod'), cluster.ownerOf).flatMap((pod): ObjectProblem | [] => {
     const object = cluster.ownerOf(pod);
     const { namespace, name } = object.metadata;
     const [line] = failures.get(cluster.nameOf(object)) ?? [];

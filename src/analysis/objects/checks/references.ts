@@ -16,7 +16,7 @@ import {
   replicasOf,
   statusesOf,
 } from '#telemetry/system/objects/pods';
-import { type Check, clauses, lastWarning, lines, type Problem } from '../problem.ts';
+import { type Check, clauses, lastWarning, lines, type ObjectProblem } from '../problem.ts';
 
 /** Something that a pod needs in order to start. */
 interface Reference {
@@ -86,7 +86,7 @@ function isBlocked(user: ApiObject, cluster: Cluster): boolean {
 
 /** An object, or a key of one, that a pod needs and that a list or the kubelet shows not to exist. Running pods notice only at their next start. */
 export const missingReference: Check = ({ cluster }) =>
-  usesIn(cluster).flatMap((uses): Problem | [] => {
+  usesIn(cluster).flatMap((uses): ObjectProblem | [] => {
     if (uses[0] === undefined) return [];
     const { user, kind, name, key } = uses[0];
     const { namespace } = user.metadata;
@@ -193,7 +193,7 @@ export const missingFromCluster: Check = ({ cluster }) => {
   const isApplied = cluster.intended.some(({ kind, metadata }) =>
     cluster.get(kind, metadata.namespace, metadata.name),
   );
-  return (isApplied ? absent : []).flatMap((intended): Problem | [] => {
+  return (isApplied ? absent : []).flatMap((intended): ObjectProblem | [] => {
     const {
       kind,
       metadata: { name, namespace },

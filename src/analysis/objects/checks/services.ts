@@ -16,7 +16,7 @@ import {
 import { type Cluster, matches, WORKLOADS } from '#telemetry/system/objects/cluster';
 import { componentOf } from '#telemetry/system/objects/fill-map';
 import { containersOf, isDown, isReady, isRetired, podSpecOf } from '#telemetry/system/objects/pods';
-import { type Check, clauses, describeLabels, type Problem } from '../problem.ts';
+import { type Check, clauses, describeLabels, type ObjectProblem } from '../problem.ts';
 import { nearestTypo } from './references.ts';
 
 type ServicePort = NonNullable<Spec['ports']>[number];
@@ -44,7 +44,7 @@ const MAY_BE_FILTERED = 'the list may be filtered by a label';
 function ofService(
   service: ApiObject,
   cluster: Cluster,
-): Pick<Problem, 'depth' | 'pattern' | 'object' | 'culprits' | 'affects' | 'names'> {
+): Pick<ObjectProblem, 'depth' | 'pattern' | 'object' | 'culprits' | 'affects' | 'names'> {
   const names = [service.metadata.name, service.spec?.clusterIP ?? []].flat();
   return {
     depth: 'service',
@@ -58,7 +58,7 @@ function ofService(
 
 /** A Service whose selector fits neither a pod nor a workload. It is a leftover unless something points to a mistake. */
 export const selectorWithoutPods: Check = ({ cluster }) =>
-  cluster.all('Service').flatMap((service): Problem | [] => {
+  cluster.all('Service').flatMap((service): ObjectProblem | [] => {
     const {
       metadata: { name, namespace },
       spec: { selector } = {},
@@ -123,7 +123,7 @@ const SIDECAR = /^(?:istio|linkerd)-proxy$/;
  * metrics, may well listen on it.
  */
 export const wrongTargetPort: Check = ({ cluster }) =>
-  cluster.all('Service').flatMap((service): Problem | [] => {
+  cluster.all('Service').flatMap((service): ObjectProblem | [] => {
     const pods = backendsOf(service, cluster);
     const ports = service.spec?.ports ?? [];
     const containers = pods.flatMap(containersOf);
@@ -194,7 +194,7 @@ function otherPorts(
       );
 }
 
-function ofCall(call: ServiceCall, cluster: Cluster): Omit<Problem, 'text' | 'certainty'> {
+function ofCall(call: ServiceCall, cluster: Cluster): Omit<ObjectProblem, 'text' | 'certainty'> {
   const object = cluster.ownerOf(call.caller);
   const affects = cluster.podsOf(object).filter(isDown);
   return {
@@ -209,7 +209,7 @@ function ofCall(call: ServiceCall, cluster: Cluster): Omit<Problem, 'text' | 'ce
 
 /** A value of the environment that names no Service, or a port that the Service does not offer. */
 export const wrongAddress: Check = ({ cluster }) =>
-  callsOf(cluster).flatMap((call): Problem | [] => {
+  callsOf(cluster).flatMap((call): ObjectProblem | [] => {
     const { target, variable, host, port, origin } = call;
     if (target === undefined || call.caller.kind === 'Container') return [];
     const service = serviceOf(call, cluster);
@@ -279,7 +279,7 @@ export const calledAtWrongPort: Check = ({ cluster, errors }) => {
   const found = errors
     .filter(({ error }) => !/udp/i.test(error))
     .flatMap((line) =>
-      allMatches(line.error, HOST_AND_PORT).flatMap(([address, host, port]): Problem | [] => {
+      allMatches(line.error, HOST_AND_PORT).flatMap(([address, host, port]): ObjectProblem | [] => {
         const [only, namesake] = byHost.get(host) ?? [];
         const offered = only && !namesake ? otherPorts(only.service, Number(port)) : undefined;
         if (!only || !offered) return [];
@@ -307,7 +307,7 @@ export const missingBackend: Check = ({ cluster }) =>
       defaultBackend,
       ...rules.flatMap(({ http }) => http?.paths?.map(({ backend }) => backend) ?? []),
     ];
-    return backends.flatMap((backend): Problem | [] => {
+    return backends.flatMap((backend): ObjectProblem | [] => {
       const { name, port } = backend?.service ?? {};
       // For the AWS load balancer controller, such a backend names an action in an annotation.
       if (name === undefined || port?.name === 'use-annotation') return [];

@@ -6,20 +6,20 @@ import { quote } from '#formats/objects/quote';
 import { callsOf, serviceOf } from '#telemetry/system/objects/calls';
 import { type Cluster, matches, WORKLOADS } from '#telemetry/system/objects/cluster';
 import { conditionOf, isDown, isRetired, replicasOf } from '#telemetry/system/objects/pods';
-import { brief, type Check, clauses, lastWarning, type Problem } from '../problem.ts';
+import { brief, type Check, clauses, lastWarning, type ObjectProblem } from '../problem.ts';
 import { usedUp } from './references.ts';
 
 export function ofWorkload(
   workload: ApiObject,
   cluster: Cluster,
-): Pick<Problem, 'depth' | 'object' | 'culprits' | 'affects'> {
+): Pick<ObjectProblem, 'depth' | 'object' | 'culprits' | 'affects'> {
   return { depth: 'workload', object: workload, culprits: [cluster.nameOf(workload)], affects: [] };
 }
 
 /** A workload that lacks ready pods although none of its pods is down: they were refused, or were not read. */
 export const podsNotCreated: Check = ({ cluster }) => {
   const controllers = Map.groupBy(cluster.all(...WORKLOADS, 'ReplicaSet', 'Job'), cluster.ownerOf);
-  return [...controllers].flatMap(([workload, workloadControllers]): Problem | [] => {
+  return [...controllers].flatMap(([workload, workloadControllers]): ObjectProblem | [] => {
     const { wanted, ready = 0 } = replicasOf(workload) ?? {};
     const pods = cluster.podsOf(workload).filter((pod) => !isRetired(pod) && pod.status?.phase !== 'Failed');
     // An event is outdated if the workload has all its pods.
@@ -56,7 +56,7 @@ export const podsNotCreated: Check = ({ cluster }) => {
 
 /** A workload without replicas that is the only one behind a Service. Unless that is called, it may be parked. */
 export const scaledToZero: Check = ({ cluster }) =>
-  cluster.all(...WORKLOADS).flatMap((workload): Problem | [] => {
+  cluster.all(...WORKLOADS).flatMap((workload): ObjectProblem | [] => {
     if (workload.spec?.replicas !== 0) return [];
     const { name, namespace } = workload.metadata;
     const service = cluster

@@ -3,8 +3,8 @@
 import { memoize } from '#common/collections';
 import { contains } from '#common/interval';
 import type { Difference } from '../difference.ts';
-import type { RequestFault } from '../faults/fault.ts';
-import type { RequestLines } from '../faults/request-lines.ts';
+import type { RequestProblem } from '../problems/problem.ts';
+import type { RequestLines } from '../problems/request-lines.ts';
 import { familyOfName, isGroupLabel } from './names.ts';
 import type { Comparison, Worker } from './peer-rows.ts';
 import { peerRows } from './peer-rows.ts';
@@ -12,8 +12,8 @@ import { peerRows } from './peer-rows.ts';
 /** A label of a line may take a parse, so no more values than this are read. */
 const MAX_LABELS_READ = 50_000;
 
-/** @param faults those that are told already */
-export function linePeerRows(lines: RequestLines, faults: readonly RequestFault[]): Difference[] {
+/** @param problems those that are told already */
+export function linePeerRows(lines: RequestLines, problems: readonly RequestProblem[]): Difference[] {
   const { table, map, kindOf, serviceOf } = lines;
   const workers = new Map<string, Worker>();
   const workerOf = (name: string, labels: Worker['labels']): Worker => {
@@ -51,12 +51,12 @@ export function linePeerRows(lines: RequestLines, faults: readonly RequestFault[
     };
     return [byNode, byUpstream].map((find) => ({ operation, items, workerOf: find }));
   });
-  const onsets = faults.flatMap(({ before, period }) => (before?.all ? period : []));
+  const onsets = problems.flatMap(({ before, period }) => (before?.all ? period : []));
   return peerRows(comparisons, {
     durationOf: lines.durationOf,
     hasFailed: (row) => kindOf(row).outcome === 'failed',
     placeOf: lines.placeOf,
-    isOfFault: (rows) =>
+    isOfProblem: (rows) =>
       onsets.some(
         (period) => 2 * rows.filter((row) => contains(period, table.timeOf(row))).length > rows.length,
       ),

@@ -9,7 +9,7 @@ import { describeApart, findApart, finiteOf, oddName } from '#common/statistics/
 import type { Attribute } from '#telemetry/requests/attributes';
 import type { Request } from '#telemetry/requests/request';
 import type { Difference } from '../difference.ts';
-import { isFelt, noticeability } from '../faults/fault.ts';
+import { isFelt, noticeability } from '../problems/problem.ts';
 import { quote } from '../table/excess.ts';
 import { groupOfName, isGroupLabel } from './names.ts';
 
@@ -35,8 +35,8 @@ export interface RequestReader<Item> {
   placeOf(item: Item): Pick<Request, 'file' | 'line'>;
   /** Whether the odd ones' requests differ for a known reason, which makes the comparison idle. */
   isExplained?(odd: readonly Item[], others: readonly Item[]): boolean;
-  /** Whether a fault with an onset explains them, so that their difference counts against nobody. */
-  isOfFault(odd: readonly Item[]): boolean;
+  /** Whether a problem with an onset explains them, so that their difference counts against nobody. */
+  isOfProblem(odd: readonly Item[]): boolean;
 }
 
 interface Member<Item> extends Peer {
@@ -156,7 +156,7 @@ function rowOf<Item>(
     component: isLabel ? service : name,
     service,
     harm: HARM.least + (HARM[measure] - HARM.least) * size,
-    scope: (times && !isFelt(times)) || reader.isOfFault(bad) ? 'circumstance' : 'inclusive',
+    scope: (times && !isFelt(times)) || reader.isOfProblem(bad) ? 'contributing' : 'inclusive',
     period: undefined,
     times,
     isOfPeers: true,

@@ -15,10 +15,10 @@ import { peerRows } from './peer-rows.ts';
 const MIN_TRANSIT_MS = 100;
 
 /** A node that stands apart in the baseline too is left out. So are examples, whose medians are not those of all spans. */
-export function spanPeerRows({ requests, faults, nodeOf }: RequestSurvey): Difference[] {
+export function spanPeerRows({ requests, problems, nodeOf }: RequestSurvey): Difference[] {
   if (hasExamples(requests) || isSampled(requests)) return [];
   const waiting = waitingFor(
-    faults.flatMap(({ hasHistory, origins }) => (hasHistory ? origins : [])),
+    problems.flatMap(({ hasHistory, origins }) => (hasHistory ? origins : [])),
     nodeOf,
   );
   const reader: RequestReader<Request> = {
@@ -26,7 +26,7 @@ export function spanPeerRows({ requests, faults, nodeOf }: RequestSurvey): Diffe
     hasFailed: ({ outcome }) => outcome === 'failed',
     placeOf: ({ file, line }) => ({ file, line }),
     isExplained: (odd, others) => isAbove(odd, others, nodeOf),
-    isOfFault: (odd) => 2 * odd.filter((request) => waiting.has(request)).length > odd.length,
+    isOfProblem: (odd) => 2 * odd.filter((request) => waiting.has(request)).length > odd.length,
   };
   const [current = [], usual = []] = [false, true].map((isBaseline) => {
     const some = requests.filter(({ trace }) => trace.isBaseline === isBaseline);
@@ -91,7 +91,7 @@ function byServer(requests: readonly Request[]): Comparison<Request>[] {
 
 /**
  * The time between the two ends of a call does not depend on the work, so all callees are peers in it. A distant callee
- * looks like a faulty link, which halves the harm. The baseline is not asked, as the fault may predate it.
+ * looks like a faulty link, which halves the harm. The baseline is not asked, as the problem may predate it.
  */
 function transitRows(calls: readonly Request[], reader: RequestReader<Request>): Difference[] {
   const workers = memoize((name: string): Worker => ({ name, service: name, labels: [] }));
@@ -100,14 +100,14 @@ function transitRows(calls: readonly Request[], reader: RequestReader<Request>):
     items: calls.filter(isAnsweredCall),
     workerOf: ({ callee = '' }) => workers(callee),
   };
-  const { placeOf, isOfFault } = reader;
+  const { placeOf, isOfProblem } = reader;
   return peerRows([comparison], {
     placeOf,
-    isOfFault,
+    isOfProblem,
     durationOf: ({ ownMs }) => ownMs,
     hasFailed: () => false,
   })
-    .filter(({ scope, times }) => scope !== 'circumstance' && times && times.during >= MIN_TRANSIT_MS)
+    .filter(({ scope, times }) => scope !== 'contributing' && times && times.during >= MIN_TRANSIT_MS)
     .map((row) => ({ ...row, measure: 'transit', scope: 'own', harm: row.harm / 2 }));
 }
 

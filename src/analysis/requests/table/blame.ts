@@ -11,7 +11,7 @@ import { entryOf, type Request } from '#telemetry/requests/request';
 import type { Share } from '#telemetry/requests/split';
 import { evenSample, shareOf } from '#telemetry/requests/split';
 import { hostOf, instanceOf } from '../context.ts';
-import type { RequestProblem } from '../series.ts';
+import type { FailureMode } from '../series.ts';
 import { FACTORS, slowFrom, type Usual } from '../series.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { quote } from './excess.ts';
@@ -39,7 +39,7 @@ export function blameForSeveral(bad: readonly Request[]): Blame | undefined {
 /** @param bad requests of one operation, in order, with the same callee */
 export function blameFor(
   bad: readonly [Request, ...Request[]],
-  problem: RequestProblem,
+  failureMode: FailureMode,
   seen: RequestSurvey,
 ): Blame {
   const { usual } = seen;
@@ -58,22 +58,22 @@ export function blameFor(
     call.outcome === 'ok' && call.operation !== operation && contains(period, call.timeMs);
   if (callee === undefined) {
     const next =
-      problem === 'failed' && isWaiting && !bad[0].isPoolWait ? unreachedCallee(bad, all) : undefined;
+      failureMode === 'failed' && isWaiting && !bad[0].isPoolWait ? unreachedCallee(bad, all) : undefined;
     return divide(next, ` without reaching ${quote(next ?? '')}`, 1, OTHER_END);
   }
   const calling = ` calling ${quote(callee)}`;
   // The request was wrong, or the callee has become stricter.
-  if (problem === 'rejected') return divide(callee, calling, OTHER_END, 1);
+  if (failureMode === 'rejected') return divide(callee, calling, OTHER_END, 1);
   if (isUnanswered) {
     const calls = seen.calls.filter((call) => call.callee === callee);
     if (calls.some((call) => !call.isUnanswered))
       return divide(callee, `${calling}, which recorded no span`, OTHER_END, 1);
     // Of a callee that never records spans, such as a database, only the caller's side is known. A quick error in
     // one of its operations is its answer to a wrong request.
-    const isAnswer = problem === 'failed' && bad[0].status < 500 && !isWaiting && calls.some(isOtherSuccess);
+    const isAnswer = failureMode === 'failed' && bad[0].status < 500 && !isWaiting && calls.some(isOtherSuccess);
     return isAnswer ? divide(callee, calling, 1, OTHER_END) : divide(callee, calling, OTHER_END, 1);
   }
-  if (problem !== 'failed') {
+  if (failureMode !== 'failed') {
     const odds = calleeOdds(bad, seen.calls, usual);
     const [own, part] = odds >= 1 ? [OTHER_END / odds ** 2, 1] : [1, OTHER_END * odds ** 2];
     return divide(callee, ` in transit to ${quote(callee)}`, own, part);
@@ -126,11 +126,11 @@ function calleeOdds(bad: readonly [Request, ...Request[]], calls: readonly Reque
   return likeness(incoming) / likeness(outgoing);
 }
 
-/** An instance or a callee has a fault alone if it takes part in this share of the bad requests. */
+/** An instance or a callee has a problem alone if it takes part in this share of the bad requests. */
 const NEARLY_ALL = 0.9;
 const MAX_COMPARED = { requests: 1_000, spans: 200 };
 
-/** An instance or a host that has a fault alone, and the shares of bad requests through it and through its peers. */
+/** An instance or a host that has a problem alone, and the shares of bad requests through it and through its peers. */
 interface Apart {
   readonly service: string;
   readonly component: string;
@@ -141,7 +141,7 @@ interface Apart {
 /**
  * The one instance, or else the one host, that nearly all bad requests pass through, unlike the good ones that its peers
  * serve. It may belong to any service of their traces.
- * @param during the requests of the fault's operations in its period
+ * @param during the requests of the problem's operations in its period
  */
 export function placeApart(
   during: readonly Request[],

@@ -16,7 +16,7 @@ import type { RequestSurvey } from '../survey.ts';
 import { countOf } from '../weights.ts';
 
 export interface Excess extends Pick<BadRequests, 'during' | 'usual' | 'selectors'> {
-  /** The requests that are counted in `during.bad`, or the origins of their faults. */
+  /** The requests that are counted in `during.bad`, or the origins of their problems. */
   readonly origins: readonly Request[];
   /** What `usual` counts. */
   readonly against: 'before' | 'at other times' | 'in the baseline';
@@ -55,7 +55,7 @@ function riseOverBaseline(all: readonly Request[], isBad: IsBad, tried: number):
 
 /**
  * The clearest rise of a share among requests in order: in a period, or over the baseline. A period may begin in the
- * baseline, which was often taken just before the fault was noticed.
+ * baseline, which was often taken just before the problem was noticed.
  */
 export function findRise(all: readonly Request[], isBad: IsBad, tried: number): Excess | undefined {
   const events = positionsWhere(all, isBad);
@@ -123,7 +123,7 @@ export function isDuring({ period }: Excess, { timeMs, trace }: Request): boolea
   return !trace.isBaseline && (period === undefined || contains(period, timeMs));
 }
 
-/** How widely a fault is felt: by its share of its operation and of all traces. A fault in few is still a fault. */
+/** How widely a problem is felt: by its share of its operation and of all traces. A problem in few is still a problem. */
 export function extentOf(excess: Excess, { requests }: Pick<RequestSurvey, 'requests'>): number {
   const entries = countOf(requests.filter((request) => !request.parent && isDuring(excess, request)));
   const share = shareOf(excess.selectors.at(-1)?.inside ?? excess.during);

@@ -51,7 +51,7 @@ export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
             component: instance,
             service,
             harm: REPLICA_HARM * (latest[i] === first ? 1 : 0.8),
-            scope: 'circumstance',
+            scope: 'contributing',
             period,
             why,
             file,

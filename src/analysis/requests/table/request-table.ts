@@ -3,7 +3,7 @@
 import type { Difference } from '../difference.ts';
 import { spanPeerRows } from '../peers/span-peers.ts';
 import type { RequestSurvey } from '../survey.ts';
-import { faultRows } from './fault-rows.ts';
+import { problemRows } from './problem-rows.ts';
 import { replicaRows } from './replica-rows.ts';
 import type { LoggedLine, WentWrong } from './steps.ts';
 import { missingCallRows, statementRows } from './steps.ts';
@@ -17,17 +17,17 @@ export function requestTable(survey: RequestSurvey, lines: readonly LoggedLine[]
   const wentWrong: WentWrong = (requests) =>
     2 * requests.filter(({ trace }) => erring.has(trace.id ?? '')).length > requests.length;
   // Requests that used to fail early make more calls once they succeed.
-  const isRecovery = ({ measure, fault }: Difference): boolean =>
+  const isRecovery = ({ measure, problem }: Difference): boolean =>
     measure === 'calls' &&
-    fault !== undefined &&
-    wentWrong(fault.all.filter(({ timeMs }) => timeMs < fault.startMs));
+    problem !== undefined &&
+    wentWrong(problem.all.filter(({ timeMs }) => timeMs < problem.startMs));
   // A release changes what is called and logged, and does no harm by that alone.
   const released = new Set(survey.rollouts.map(({ first }) => first.operation.service));
   const steps = [...missingCallRows(survey, wentWrong), ...statementRows(survey, lines, wentWrong)].map(
-    (row): Difference => (released.has(row.service) ? { ...row, scope: 'circumstance' } : row),
+    (row): Difference => (released.has(row.service) ? { ...row, scope: 'contributing' } : row),
   );
   return [
-    ...faultRows(survey).filter((row) => !isRecovery(row)),
+    ...problemRows(survey).filter((row) => !isRecovery(row)),
     ...steps,
     ...replicaRows(survey),
     ...spanPeerRows(survey),

@@ -1,4 +1,4 @@
-/** The rows for what requests call and log. A fault that changes no status and no duration shows only there. */
+/** The rows for what requests call and log. A problem that changes no status and no duration shows only there. */
 
 import { maxBy } from '#common/collections';
 import { once } from '#common/once';

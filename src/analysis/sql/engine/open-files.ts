@@ -2,7 +2,7 @@
 
 import { fstatSync, ftruncateSync, readSync, writeSync } from 'node:fs';
 import { memoizeWeakly } from '#common/collections';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import type { Engine, Pointer } from './engine.ts';
 
 const NAME = 'open-files';

@@ -1,7 +1,7 @@
 import { closeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { distinct } from '#common/collections';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { MIB } from '#common/quantity';
 import type { RunContext } from '#common/run-context';
 import { openUnlinkedFile } from '#common/safety/unlinked-file';

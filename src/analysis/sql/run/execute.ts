@@ -1,4 +1,4 @@
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { keepStart } from '#common/shorten';
 import { type Cell, Database } from '../engine/database.ts';
 import { type Engine, OutOfMemoryError } from '../engine/engine.ts';

@@ -3,7 +3,7 @@ import { LRUCache } from 'lru-cache';
 import type { RE2JS } from 're2js';
 import { formatTime } from '#common/iso';
 import { type JsonObject, membersOf, parseJson } from '#common/json';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { parseQuantity } from '#common/quantity';
 import { quantileOfSorted } from '#common/statistics/quantile';
 import { parseBucket } from '#common/units';

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { packageFile } from '#common/package-files';
-import { errorCode } from '#common/problems';
+import { errorCode } from '#common/errors';
 import { MIB } from '#common/quantity';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';

@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import { relative, sep } from 'node:path';
-import { GroupedWarnings } from '#common/problems';
+import { GroupedWarnings } from '#common/errors';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';
 import { collectPaths, commonFolder } from '#formats/files/collect-paths';

@@ -1,7 +1,7 @@
 import { JsonReader } from '#formats/json/reader';
 import { parseWord } from '#formats/json/scan';
 import { endOfString } from '#formats/json/text';
-import type { JsonFault, JsonToken } from '#formats/json/visitor';
+import type { JsonDefect, JsonToken } from '#formats/json/visitor';
 import { MAX_DEPTH } from '../value.ts';
 import { describePosition, MalformedSnapshot } from './text.ts';
 
@@ -32,16 +32,16 @@ export function throwSyntaxError(text: string): never {
     if (depth > MAX_DEPTH)
       fail((close === '}' ? before().trimEnd() : before()).length, `at most ${MAX_DEPTH} levels of nesting`);
   };
-  const explain = ({ depth, close }: OpenValue, fault: JsonFault, token: JsonToken): void => {
+  const explain = ({ depth, close }: OpenValue, defect: JsonDefect, token: JsonToken): void => {
     const at = before().length;
     const comma = depth === 0 ? TOKENS.value : `a comma or ${close}`;
-    if (fault !== 'punctuation' && text[at] === '"') {
+    if (defect !== 'punctuation' && text[at] === '"') {
       const end = endOfString(text, at);
       const hasEnd = end < text.length || text.slice(at).trimEnd().includes('\n');
       fail(hasEnd ? at : text.length, 'a closed string with valid escapes');
     }
     LITERAL.lastIndex = at;
-    if (fault === 'scalar' && LITERAL.test(text)) fail(LITERAL.lastIndex, comma);
+    if (defect === 'scalar' && LITERAL.test(text)) fail(LITERAL.lastIndex, comma);
     fail(at, token === 'comma' ? comma : TOKENS[token]);
   };
   const reader = new JsonReader<OpenValue>(
@@ -53,7 +53,7 @@ export function throwSyntaxError(text: string): never {
       },
       value: begin,
       leave: () => {},
-      fault: explain,
+      defect: explain,
     },
     {
       maxValueBytes: Infinity,

@@ -62,7 +62,7 @@ export function parseJsonDocuments(text: string): Value[] {
       enter: () => undefined,
       value: (_place, _key, value) => documents.push(value as Value),
       leave: () => {},
-      fault: () => throwSyntaxError(text),
+      defect: () => throwSyntaxError(text),
     },
     { maxValueBytes: Infinity, parse: tryJson },
   );

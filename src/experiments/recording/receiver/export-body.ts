@@ -3,7 +3,7 @@
 import { gunzipSync } from 'node:zlib';
 import { grouped } from '#common/format-numbers';
 import { elementsOf, isObject, type JsonObject, membersOf } from '#common/json';
-import { errorCode, errorMessage } from '#common/problems';
+import { errorCode, errorMessage } from '#common/errors';
 import { MIB } from '#common/quantity';
 import { decodeExport } from '#formats/otlp/protobuf';
 import { LISTS, type OtlpSignal, SIGNALS } from '#formats/otlp/schema';

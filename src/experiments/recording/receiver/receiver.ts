@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import type { OtlpSignal } from '#formats/otlp/schema';
 import type { Folders } from '../folders.ts';
 import { firstReadyMs, readExport, splitExport } from './export-body.ts';

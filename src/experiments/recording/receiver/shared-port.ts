@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer as createHttp1Server } from 'node:http';
 import { createServer as createHttp2Server } from 'node:http2';
 import { createServer, type Socket } from 'node:net';
-import { errorCode, errorReason } from '#common/problems';
+import { errorCode, errorReason } from '#common/errors';
 import { MIB } from '#common/quantity';
 import { UserError } from '#common/user-error';
 import type { ExportRequest, ExportResponse } from './protocol.ts';

@@ -1,5 +1,5 @@
 import { type EntryData, type ParseEvent, Parser } from 'tar/core';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import type { Located } from '../content.ts';
 import { isTar } from '../inspect-file.ts';
 import { readBytes } from '../read-bytes.ts';

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { crc32 } from 'node:zlib';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
 import { sumBy } from '#common/counting';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { type Located, type OpenContent, openContent, readPart } from '../content.ts';
 import { SpoolError } from '../spool.ts';
 import { type MemberWriter, OutOfTime, type UnpackLimits } from './members.ts';

@@ -4,7 +4,7 @@ import type { ChildProcessByStdio } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { spawn } from 'cross-spawn';
 import type { z } from 'zod';
-import { errorCode } from '#common/problems';
+import { errorCode } from '#common/errors';
 import { UserError } from '#common/user-error';
 import type { SourceContext } from '../../source.ts';
 

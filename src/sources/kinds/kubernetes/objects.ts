@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { asNumber, type JsonObject, membersOf, objectsIn } from '#common/json';
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import type { CaptureEntry } from '#formats/captures/entry';
 import type { FetchedPage } from '../../source.ts';
 import { CommandRefusal, type Program } from '../containers/program.ts';

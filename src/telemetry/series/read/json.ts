@@ -1,6 +1,6 @@
 import { counted } from '#common/plural';
 import { JsonReader } from '#formats/json/reader';
-import type { JsonFault, JsonVisitor } from '#formats/json/visitor';
+import type { JsonDefect, JsonVisitor } from '#formats/json/visitor';
 import { SIGNAL_OF_LIST } from '#formats/otlp/schema';
 import type { MetricsFile } from './metrics-file.ts';
 import { plainNumber } from './numbers.ts';
@@ -8,8 +8,8 @@ import { plainNumber } from './numbers.ts';
 /** A line that starts a document. Reading recovers there if the previous one broke off. */
 const DOCUMENT_START = /^\{ ?"(?:resourceMetrics|resource_metrics|status)"/;
 export const MAX_VALUE_MB = 64;
-/** The faults that lose data. */
-export const LOSSES: readonly JsonFault[] = ['scalar', 'container', 'cut', 'truncated'];
+/** The defects that lose data. */
+export const LOSSES: readonly JsonDefect[] = ['scalar', 'container', 'cut', 'truncated'];
 
 /** Reads one JSON format of metrics. A place is its name for an object or array, and documents are in place ''. */
 export interface JsonFormat extends Pick<JsonVisitor<string>, 'enter' | 'value' | 'leave'> {
@@ -26,8 +26,8 @@ export async function readJson(input: MetricsFile, format: JsonFormat): Promise<
       skips: (_, key) => (SIGNAL_OF_LIST.get(key) ?? 'metrics') !== 'metrics',
       value: format.value.bind(format),
       leave: format.leave.bind(format),
-      fault: (_, fault) => {
-        if (LOSSES.includes(fault)) broken++;
+      defect: (_, defect) => {
+        if (LOSSES.includes(defect)) broken++;
       },
     },
     { maxValueBytes: MAX_VALUE_MB * 2 ** 20, documentStart: DOCUMENT_START },

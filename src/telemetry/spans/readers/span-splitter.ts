@@ -2,7 +2,7 @@ import { isObject, type JsonObject, parseJson } from '#common/json';
 import { JsonReader } from '#formats/json/reader';
 import { parseWord } from '#formats/json/scan';
 import { quoteLongIds, quoteNonFinite, repairStrings } from '#formats/json/text';
-import type { JsonFault, JsonVisitor } from '#formats/json/visitor';
+import type { JsonDefect, JsonVisitor } from '#formats/json/visitor';
 import { SIGNAL_OF_LIST } from '#formats/otlp/schema';
 
 /** Receives the output of a {@link SpanSplitter}, in document order. */
@@ -121,14 +121,14 @@ export class SpanSplitter implements JsonVisitor<OpenValue> {
     this.#receiver.close(mark, isKnown ? content : undefined, hasSpans);
   }
 
-  fault(part: OpenValue, fault: JsonFault): void {
-    if (fault === 'truncated' || (fault === 'unclosed' && !part.isSpanList)) this.truncated = true;
-    else if (fault === 'cut') this.broken += 1;
-    else if (fault === 'unmatched' && part.isSpanList && part.isInObject) this.broken += 1;
-    else if (part.isSpanList) this.broken += Number(fault === 'container');
+  defect(part: OpenValue, defect: JsonDefect): void {
+    if (defect === 'truncated' || (defect === 'unclosed' && !part.isSpanList)) this.truncated = true;
+    else if (defect === 'cut') this.broken += 1;
+    else if (defect === 'unmatched' && part.isSpanList && part.isInObject) this.broken += 1;
+    else if (part.isSpanList) this.broken += Number(defect === 'container');
     else if (part !== this.root) part.isValid = false;
-    else if (fault === 'unmatched') this.broken += 1;
-    else if (fault !== 'punctuation') this.#skipLine();
+    else if (defect === 'unmatched') this.broken += 1;
+    else if (defect !== 'punctuation') this.#skipLine();
   }
 
   #parse(text: string): unknown {

@@ -4,7 +4,7 @@ import { memoize } from '#common/collections';
 import type { ApiObject } from '#formats/objects/api-object';
 import { isNamespaced } from '#formats/objects/kinds';
 
-const fileOf = ({ passages }: ApiObject): string => passages[0]?.file ?? '';
+const fileOf = ({ excerpts }: ApiObject): string => excerpts[0]?.file ?? '';
 
 /** Appends the folder of a file's cluster to names: `shop.eu`, `node-1.eu`. With one cluster, nothing changes. */
 export class ClusterFolders {

@@ -219,7 +219,7 @@ export class Cluster {
 
   readonly #stub = memoize((key: string): ApiObject => {
     const [kind = '', namespace, name = ''] = key.split('/');
-    return { kind, metadata: { name, namespace: namespace || undefined }, form: 'events', passages: [] };
+    return { kind, metadata: { name, namespace: namespace || undefined }, form: 'events', excerpts: [] };
   });
 
   podsOf(workload: ApiObject): readonly ApiObject[] {
@@ -267,8 +267,8 @@ export function matches(
   );
 }
 
-function identityOf({ kind, metadata, spec, passages }: ApiObject): string {
-  const host = kind === 'Unit' ? `@${spec?.nodeName ?? passages[0]?.file}` : '';
+function identityOf({ kind, metadata, spec, excerpts }: ApiObject): string {
+  const host = kind === 'Unit' ? `@${spec?.nodeName ?? excerpts[0]?.file}` : '';
   return keyOf(kind, metadata.namespace, metadata.name + host);
 }
 
@@ -296,7 +296,7 @@ function merge(same: ApiObject[]): ApiObject {
     // A pod's status is of one moment, so two printings of it are not mixed.
     status:
       object.kind === 'Pod' ? (object.status ?? all.status) : { ...all.status, ...given(object.status) },
-    passages: [...object.passages, ...all.passages].slice(0, FORMS.length),
+    excerpts: [...object.excerpts, ...all.excerpts].slice(0, FORMS.length),
   });
   return ranked.reduce(overlay);
 }
@@ -307,7 +307,7 @@ function merge(same: ApiObject[]): ApiObject {
  */
 function namespaceFinder({ objects, events }: Snapshot): (file: string) => string | undefined {
   const rows = [
-    ...objects.map(({ kind, metadata, passages }) => ({ kind, ...metadata, file: passages[0]?.file })),
+    ...objects.map(({ kind, metadata, excerpts }) => ({ kind, ...metadata, file: excerpts[0]?.file })),
     ...events.map(({ kind, name, namespace, place }) => ({ kind, name, namespace, file: place.file })),
   ].filter(({ kind }) => isNamespaced(kind));
   const stated = rows.filter(({ namespace }) => namespace !== undefined);
@@ -350,8 +350,8 @@ function withPlace(
   namespaceOf: (file: string) => string | undefined,
   { objects }: Snapshot,
 ): ApiObject {
-  const { kind, metadata, spec, passages } = object;
-  const file = passages[0]?.file ?? '';
+  const { kind, metadata, spec, excerpts } = object;
+  const file = excerpts[0]?.file ?? '';
   if (kind === 'Unit' && spec?.nodeName === undefined) {
     const named = objects.flatMap((candidate) =>
       candidate.kind === 'Node' && file.includes(candidate.metadata.name) ? candidate.metadata.name : [],

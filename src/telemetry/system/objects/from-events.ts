@@ -85,13 +85,13 @@ export function objectsFromEvents(histories: readonly (readonly ObjectEvent[])[]
       events.findLast(({ reason }) => reason === 'Evicted') ?? events.findLast(stateAfter) ?? events.at(-1);
     if (last === undefined || deleted.has(last.name)) return [];
     const { kind, name, namespace, place } = last;
-    const passages = [{ ...place, lines: [place.text] }];
+    const excerpts = [{ ...place, lines: [place.text] }];
     return {
       kind,
       metadata: { name, namespace: isNamespaced(kind) ? namespace : undefined },
       ...stateAfter(last),
       form: 'events',
-      passages,
+      excerpts,
     };
   });
 }

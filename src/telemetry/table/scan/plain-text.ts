@@ -1,6 +1,6 @@
 /** Gives a file's text as UTF-8 that can be read at any offset. */
 
-import { errorMessage } from '#common/problems';
+import { errorMessage } from '#common/errors';
 import { detectCompression } from '#formats/files/compression';
 import type { Content } from '#formats/files/content';
 import { endsLinesWithCr, markedUtf16 } from '#formats/files/encoding';

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { NEWLINE } from '#common/chars';
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
-import { errorReason } from '#common/problems';
+import { errorReason } from '#common/errors';
 import { MIB } from '#common/quantity';
 import type { RunContext } from '#common/run-context';
 import { takeTurns } from '#common/take-turns';

@@ -1,4 +1,4 @@
-/** Seeded OpenTelemetry data with known faults, as OTLP JSON lines or as flat request logs. */
+/** Seeded OpenTelemetry data with known problems, as OTLP JSON lines or as flat request logs. */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -38,8 +38,8 @@ export function generate(
     [...name].reduce((hash, char) => (Math.imul(hash, 31) + char.charCodeAt(0)) | 0, seed),
   );
   const scenario: Scenario = SCENARIOS[name](26 * MINUTE + 1000 * random.below(480));
-  const faults = [...(scenario.faults ?? []), ...STEADY_ERRORS];
-  const simulation = new Simulation({ ...scenario, faults }, random, requests);
+  const problems = [...(scenario.problems ?? []), ...STEADY_ERRORS];
+  const simulation = new Simulation({ ...scenario, problems }, random, requests);
   const files = {
     ...(format === 'spans' ? { 'traces.jsonl': renderTraces(simulation) } : renderRequestLogs(simulation)),
     'logs.jsonl': renderLogs(simulation),

@@ -1,13 +1,13 @@
 /** What happens in each scenario, and what a correct diagnosis says about it. */
 
-import { type Fault, failure, HOUR, MINUTE, type Plan } from './simulator.ts';
+import { type Problem, failure, HOUR, MINUTE, type Plan } from './simulator.ts';
 
 export interface Truth {
   /** What a user would report. It does not name the cause. */
   symptom: string;
   healthy: boolean;
   kind?: 'errors' | 'latency' | 'traffic';
-  /** Absent if the system is healthy or the fault fills the hour. */
+  /** Absent if the system is healthy or the problem fills the hour. */
   onsetMs?: number;
   endMs?: number;
   /** The origin. A database span belongs to the service that sends the query. */
@@ -19,7 +19,7 @@ export interface Truth {
   where?: Record<string, string[]>;
   /** Text in the data, any of which gives the cause away. */
   phrases: string[];
-  /** A rollout that caused the fault. */
+  /** A rollout that caused the problem. */
   version?: string;
   /** A metric that changed before the onset. */
   metric?: string;
@@ -34,7 +34,7 @@ export interface Scenario extends Plan {
 }
 
 /** Present in every scenario. */
-export const STEADY_ERRORS: Fault[] = [
+export const STEADY_ERRORS: Problem[] = [
   {
     operation: 'GetStatus',
     share: 0.03,
@@ -69,12 +69,12 @@ export const STEADY_ERRORS: Fault[] = [
 
 const ALL_WELL = 'Is the shipments service healthy?';
 
-/** A scenario around one fault, which also gives the place and time of the truth. */
-function around(fault: Fault, truth: Scenario['truth'], rest: Omit<Scenario, 'truth'> = {}): Scenario {
-  const { service, operation, where, from, error } = fault;
+/** A scenario around one problem, which also gives the place and time of the truth. */
+function around(problem: Problem, truth: Scenario['truth'], rest: Omit<Scenario, 'truth'> = {}): Scenario {
+  const { service, operation, where, from, error } = problem;
   return {
     ...rest,
-    faults: [fault, ...(rest.faults ?? [])],
+    problems: [problem, ...(rest.problems ?? [])],
     truth: {
       kind: error ? 'errors' : 'latency',
       ...(service && { service }),
@@ -146,7 +146,7 @@ export const SCENARIOS = {
 
   'healthy-swell': () => ({
     load: (time) => 0.7 - 0.3 * Math.cos((Math.PI * time) / HOUR),
-    faults: [
+    problems: [
       { to: MINUTE / 2, factor: 2 },
       { to: MINUTE, factor: 3 },
     ],
@@ -173,7 +173,7 @@ export const SCENARIOS = {
         unrelated: ['scan feed', 'sender domain'],
       },
       {
-        faults: [
+        problems: [
           {
             operation: 'GetStatus',
             from,

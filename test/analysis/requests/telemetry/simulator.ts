@@ -34,7 +34,7 @@ export interface Failure {
   wordings: string[];
   status?: number;
 }
-export interface Fault {
+export interface Problem {
   service?: string;
   operation?: string;
   from?: number;
@@ -56,7 +56,7 @@ interface Rollout {
   rollbackAt?: number;
 }
 export interface Plan {
-  faults?: Fault[];
+  problems?: Problem[];
   rollouts?: Rollout[];
   events?: { service: string; at: number; body: string }[];
   /** The relative rate of requests, at most 1. */
@@ -407,7 +407,7 @@ export class Simulation {
   /** Spends the own time of a span, and returns its failure if it has one. */
   #work(span: Span, ms: number, attributes: Attributes): Failure | undefined {
     const { pod, start } = span;
-    const faults = (this.plan.faults ?? []).filter(
+    const problems = (this.plan.problems ?? []).filter(
       ({
         service = pod.service,
         operation = span.name,
@@ -428,9 +428,9 @@ export class Simulation {
         this.random.chance(share),
     );
     span.end += this.random.latency(
-      faults.reduce((sum, { factor = 1, addMs = 0 }) => sum * factor + addMs, ms),
+      problems.reduce((sum, { factor = 1, addMs = 0 }) => sum * factor + addMs, ms),
     );
-    return faults.find((fault) => fault.error)?.error;
+    return problems.find((problem) => problem.error)?.error;
   }
 
   #fail(span: Span, { type, wordings, status = 500 }: Failure): number {

@@ -8,7 +8,7 @@ import { countStates, describeGroup } from '../../../objects/hangs.ts';
 import { describeSilentNode } from '../../../requests/peers/silence-rows.ts';
 import type { BaselineFact } from '../../changes/baseline.ts';
 import type { DifferenceFact } from '../../comparisons.ts';
-import type { Fault } from '../../faults/fault.ts';
+import type { Problem } from '../../problems/problem.ts';
 import type { Fact, FactOf } from '../../observed.ts';
 import type { Run } from '../../run/run.ts';
 import { describeLoss, describeSplit } from './links.ts';
@@ -59,7 +59,7 @@ export type Topic = keyof typeof TYPES;
 export const TOPICS: readonly Topic[] = Object.keys(TYPES).filter((name): name is Topic => name in TYPES);
 
 /** Undefined for what has no row of its own. */
-export function topicOf({ type }: Fault['fact']): Topic | undefined {
+export function topicOf({ type }: Problem['fact']): Topic | undefined {
   return TOPICS.find((topic) => TYPES[topic].some((member) => member === type));
 }
 
@@ -70,7 +70,7 @@ export function sectionOf(fact: Fact): Topic | undefined {
 
 const CULPRITS_SHOWN = 5;
 
-export function describeFact(run: Run, fact: Fault['fact']): Wording {
+export function describeFact(run: Run, fact: Problem['fact']): Wording {
   const { clock } = run;
   switch (fact.type) {
     case 'test-totals':
@@ -86,7 +86,7 @@ export function describeFact(run: Run, fact: Fault['fact']): Wording {
     case 'processes':
       return plain(describeProcesses(fact.commands, fact.services, clock));
     case 'object':
-      return plain(`${describeObject(fact.fault)} ${describeProblem(fact)}`);
+      return plain(`${describeObject(fact.problem)} ${describeProblem(fact)}`);
     case 'rollout': {
       const when = fact.timeMs === undefined ? '' : ` at ${clock.at(fact.timeMs)}`;
       return plain(`${describeObject(fact.rollout)} changed${when}, ${fact.rollout.text}`);
@@ -94,7 +94,7 @@ export function describeFact(run: Run, fact: Fault['fact']): Wording {
     case 'other-objects':
       return plain(`No problem found in ${fact.fine}`);
     case 'hang':
-      return plain(`${fact.process.name} ${fact.fault.text}`);
+      return plain(`${fact.process.name} ${fact.problem.text}`);
     case 'threads': {
       const { name, dump, dumpCount } = fact.process;
       const among = dumpCount > 1 ? `, in one of ${dumpCount} dumps` : '';
@@ -107,7 +107,7 @@ export function describeFact(run: Run, fact: Fault['fact']): Wording {
     case 'agent-work':
       return plain(describeAgentWork(fact.agents, fact.count));
     case 'requests':
-      return describeRequests(fact.fault, clock);
+      return describeRequests(fact.problem, clock);
     case 'request-change':
       return plain(fact.difference.why);
     case 'peers':
@@ -152,7 +152,7 @@ export function describeFact(run: Run, fact: Fault['fact']): Wording {
 }
 
 /** What is wrong with an object, without its name. */
-export function describeProblem({ fault: { text, members, culprits } }: FactOf<'object'>): string {
+export function describeProblem({ problem: { text, members, culprits } }: FactOf<'object'>): string {
   const isShared = members.length > 1 && culprits.length > 1;
   return isShared ? `${text} (the same for ${listAndCount(culprits.slice(1), CULPRITS_SHOWN)})` : text;
 }
@@ -160,7 +160,7 @@ export function describeProblem({ fault: { text, members, culprits } }: FactOf<'
 function describeDifference(fact: DifferenceFact | BaselineFact): string {
   switch (fact.type) {
     case 'bad-requests':
-      return `${fact.problem} requests ${fact.row.bad}, others ${fact.row.good}: ${fact.row.what}: ${fact.row.text}`;
+      return `${fact.failureMode} requests ${fact.row.bad}, others ${fact.row.good}: ${fact.row.what}: ${fact.row.text}`;
     case 'against-baseline':
       return `here ${fact.row.bad}, in the baseline ${fact.row.good}: ${fact.row.what}: ${fact.row.text}`;
     case 'odd-setting': {

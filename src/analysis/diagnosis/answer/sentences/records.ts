@@ -1,11 +1,11 @@
-/** Words the faults that rest on records alone. */
+/** Words the problems that rest on records alone. */
 
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import type { Rows } from '#common/time-order';
 import { periodOf } from '#common/time-order';
 import { valueWithUnit } from '../../changes/shifts.ts';
-import type { RecordFact } from '../../faults/fault.ts';
+import type { RecordFact } from '../../problems/problem.ts';
 import type { Run } from '../../run/run.ts';
 import { writersOf } from '../../run/run.ts';
 import type { Wording } from './wording.ts';

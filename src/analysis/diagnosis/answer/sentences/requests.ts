@@ -6,7 +6,7 @@ import { quoteLine } from '#common/safety/quote-line';
 import { listAndCount } from '#common/shorten';
 import type { Selector, Share } from '#telemetry/requests/split';
 import type { Difference } from '../../../requests/difference.ts';
-import type { RequestFault } from '../../../requests/faults/fault.ts';
+import type { RequestProblem } from '../../../requests/problems/problem.ts';
 import type { Clock } from '../../run/clock.ts';
 import { plain, type Wording } from './wording.ts';
 
@@ -23,14 +23,14 @@ const VERBS = {
  * The sentence says what happened: `POST /orders on api failed 8 of 49 times from 10:29:01 to 10:29:40 (before: 0 of
  * 63)`. The row adds how, for whom, and what followed.
  */
-export function describeRequests(fault: RequestFault, clock: Clock): Wording {
-  const { problem, routes, period, during, before, after, apart, times, limitMs, baseline, isEstimate } =
-    fault;
+export function describeRequests(problem: RequestProblem, clock: Clock): Wording {
+  const { failureMode, routes, period, during, before, after, apart, times, limitMs, baseline, isEstimate } =
+    problem;
   const verb =
     limitMs === undefined
-      ? VERBS[problem][routes.length === 1 && routes[0] !== '' ? 0 : 1]
+      ? VERBS[failureMode][routes.length === 1 && routes[0] !== '' ? 0 : 1]
       : `took over ${limitMs} ms in`;
-  const head = `${subjectOf(fault)} ${verb} ${isEstimate ? 'about ' : ''}${ratio(during)} ${limitMs === undefined ? 'times' : 'cases'} ${clock.during(period)}`;
+  const head = `${subjectOf(problem)} ${verb} ${isEstimate ? 'about ' : ''}${ratio(during)} ${limitMs === undefined ? 'times' : 'cases'} ${clock.during(period)}`;
   const aside = (...parts: (string | false | undefined)[]): string => {
     const told = parts.filter(Boolean).join('; ');
     return told && ` (${told})`;
@@ -42,7 +42,7 @@ export function describeRequests(fault: RequestFault, clock: Clock): Wording {
   const split = apart ? `: ${describeApart(apart)}` : '';
   return {
     sentence: head + aside(took, earlier || healthy) + (before === undefined ? split : ''),
-    row: head + aside(took ?? describeErrors(fault), earlier, later, healthy) + split,
+    row: head + aside(took ?? describeErrors(problem), earlier, later, healthy) + split,
   };
 }
 
@@ -50,7 +50,7 @@ export function describePeers({ component, why }: Difference): Wording {
   return { sentence: plain(`${component} differs from its peers: ${why}`).sentence, row: why };
 }
 
-function subjectOf({ routes, writer, called }: RequestFault): string {
+function subjectOf({ routes, writer, called }: RequestProblem): string {
   const [worst = ''] = routes;
   const [route, from, to] = [worst, writer, called ?? ''].map((name) => quoteLine(name, NAME_CHARS));
   const others = routes.length > 1 ? ` and ${counted(routes.length - 1, 'other operation')}` : '';
@@ -58,7 +58,7 @@ function subjectOf({ routes, writer, called }: RequestFault): string {
   return `${route ? route + others : 'Requests'}${where}`;
 }
 
-function describeErrors({ errors }: RequestFault): string | undefined {
+function describeErrors({ errors }: RequestProblem): string | undefined {
   const [first] = errors;
   if (first === undefined) return undefined;
   if (errors.every((error) => /^status \d{1,3}$/.test(error)))

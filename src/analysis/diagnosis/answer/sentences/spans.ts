@@ -31,7 +31,7 @@ export function describeFailedSpans(run: Run, fact: FailedSpansFact): Wording {
   const isCounted = nodes.length > NAMES_SHOWN || (nodes.length > 1 && names.length > NAME_CHARS);
   const who = isCounted ? `${nodes.length} nodes${service ? ` of ${named(service)}` : ''}` : names;
   const peers = largestFirst(spans, peerOf).flatMap(([peer, peerSpans]) => (peer ? { peer, peerSpans } : []));
-  const isToOne = peers.length === 1 && callee !== undefined && peers[0]?.own.length === spans.length;
+  const isToOne = peers.length === 1 && callee !== undefined && peers[0]?.peerSpans.length === spans.length;
   const what =
     named(operation.name) + (isToOne && !operation.name.includes(callee) ? ` to ${named(callee)}` : '');
   const broken = distinct(spans.map(entryOf)).filter(({ outcome }) => outcome === 'failed');

@@ -62,7 +62,7 @@ const TOO_MANY =
 /** @throws the reason of the signal when aborted */
 export async function observeCluster(run: Run): Promise<ClusterFacts> {
   const peers = new PeerFinder(run);
-  const runs: { own: Run; lifetimes: Lifetime[]; phases: Phases }[] = [];
+  const runs: { separateRun: Run; lifetimes: Lifetime[]; phases: Phases }[] = [];
   for (const separateRun of separateRuns(run)) {
     const lifetimes = await findLifetimes(separateRun, peers);
     runs.push({ separateRun, lifetimes, phases: findPhases(separateRun, lifetimes) });
@@ -75,9 +75,9 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
   const chief = losses.slice(0, MAX_LOSSES);
   const [downtimes, groups]: [Downtime[], Tenure[][]] = [[], []];
   for (const part of runs) {
-    const found = findDowntimes(part.own, part.lifetimes, losses, phases);
+    const found = findDowntimes(part.separateRun, part.lifetimes, losses, phases);
     for (const downtime of found) downtimes.push(downtime);
-    groups.push(...(await findTenures(part.own, part.lifetimes, found, peers)));
+    groups.push(...(await findTenures(part.separateRun, part.lifetimes, found, peers)));
   }
   const leaderships = groups
     .toSorted((a, b) => b.length - a.length)

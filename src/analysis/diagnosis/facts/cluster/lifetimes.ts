@@ -3,7 +3,7 @@
 import type { Signal } from '#catalog/patterns/names';
 import type { Period } from '#common/interval';
 import { periodOf, type Rows, rowsWithin, timedRows } from '#common/time-order';
-import { ERROR } from '../../run/gravity.ts';
+import { ERROR } from '../../run/error-score.ts';
 import { repeatedLogs, stagesOf } from '../../run/recordings.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import type { PeerFinder } from './peer-finder.ts';
@@ -107,7 +107,7 @@ function endOf(run: Run, rows: Rows, { endMs }: Period, peers: PeerFinder): End 
     .subarray(-MAX_STOP_LINES)
     .find((row) => !namesOtherNode(run, row, peers));
   // An error about a shutdown may be a server's answer to this process, so a later exit counts.
-  const isOwn = stop !== undefined && run.kindOf(stop).gravity < ERROR;
+  const isOwn = stop !== undefined && run.kindOf(stop).errorScore < ERROR;
   const stopAt = isOwn ? last.indexOf(stop) : last.length;
   const beforeMs = (stop === undefined ? endMs : table.timeOf(stop)) - LOGGING_AFTER.exitMs;
   const exit = last
@@ -130,8 +130,8 @@ function isReady(run: Run, row: number): boolean {
 }
 
 function isFatal(run: Run, row: number): boolean {
-  const { kind, gravity } = run.kindOf(row);
-  if (hasSignal(run, row, ['process-stopping']) && gravity < ERROR) return false;
+  const { kind, errorScore } = run.kindOf(row);
+  if (hasSignal(run, row, ['process-stopping']) && errorScore < ERROR) return false;
   return hasSignal(run, row, EXIT_SIGNALS) && kind.level !== 'info' && kind.level !== 'debug';
 }
 

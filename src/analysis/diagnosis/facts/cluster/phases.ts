@@ -5,7 +5,7 @@ import { soleItem } from '#common/collections';
 import { contains, lengthOf, type Period, unionOf } from '#common/interval';
 import { once } from '#common/once';
 import { countBefore, rowsWithin, timedRows } from '#common/time-order';
-import { ALWAYS_GRAVE, ERROR } from '../../run/gravity.ts';
+import { ALWAYS_SERIOUS, ERROR } from '../../run/error-score.ts';
 import type { Phase } from '../../run/observations.ts';
 import { stagesOf } from '../../run/recordings.ts';
 import { type NodeLog, type Run, rowsOfRun } from '../../run/run.ts';
@@ -68,7 +68,7 @@ export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
     phaseOf(row) {
       const phase = isTeardown(row) ? 'teardown' : lookUp(row);
       if (phase === 'start-up' && isServing(row)) return undefined;
-      return phase === undefined || fatal.has(row) || hasSignal(run, row, ALWAYS_GRAVE) ? undefined : phase;
+      return phase === undefined || fatal.has(row) || hasSignal(run, row, ALWAYS_SERIOUS) ? undefined : phase;
     },
     restarts,
     planned: new Set([...setUps, ...restarts, ...stopped]),
@@ -76,7 +76,7 @@ export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
 }
 
 /** The phases of an input, from those of its separate runs. */
-export function joinPhases({ table }: Run, runs: readonly { own: Run; phases: Phases }[]): Phases {
+export function joinPhases({ table }: Run, runs: readonly { separateRun: Run; phases: Phases }[]): Phases {
   const only = soleItem(runs);
   if (only !== undefined) return only.phases;
   const byStream = new Map(
@@ -101,7 +101,7 @@ function lookUpIn(run: Run, stretches: readonly Stretch[]): (row: number) => Pha
     const timeMs = run.table.timeOf(row);
     if (!isInAny(timeMs)) return undefined;
     const applies = ([{ isSettling }, contains]: (typeof shared)[number]): boolean =>
-      contains(timeMs) && (!isSettling || run.kindOf(row).gravity < ERROR || hasSignal(run, row, FORMING));
+      contains(timeMs) && (!isSettling || run.kindOf(row).errorScore < ERROR || hasSignal(run, row, FORMING));
     return (shared.find(applies) ?? tests.get(run.nodeOf(row))?.find(applies))?.[0].phase;
   };
 }
@@ -150,7 +150,7 @@ function cameUp(run: Run, { start, end, next, period, rows }: Lifetime): boolean
   const settledMs = start.upMs + SETTLE_MS.start;
   if (period.endMs > settledMs) return true;
   const last = rows.at(-1) ?? 0;
-  if (end?.how === 'exit' || run.kindOf(last).gravity >= ERROR) return false;
+  if (end?.how === 'exit' || run.kindOf(last).errorScore >= ERROR) return false;
   return next !== undefined || (run.period?.endMs ?? 0) > settledMs;
 }
 
@@ -211,7 +211,7 @@ function followsError(run: Run, { rows, end }: Lifetime, untilMs = Infinity): bo
   const before = rowsWithin(table, rows, { startMs: end.timeMs - CAUSE_MS, endMs: end.timeMs });
   return before.subarray(0, before.indexOf(end.row)).some((row) => {
     const log = run.kindOf(row);
-    if (log.gravity < ERROR || table.timeOf(row) >= untilMs || hasSignal(run, row, LOSS_SIGNALS))
+    if (log.errorScore < ERROR || table.timeOf(row) >= untilMs || hasSignal(run, row, LOSS_SIGNALS))
       return false;
     return countBefore(table, rowsOfRun(run, log.rows), end.timeMs - MAX_PLANNED_DOWN_MS) === 0;
   });
@@ -246,7 +246,7 @@ function transfers(run: Run): Stretch[] {
   const rows = timedRows(run.table, run.signals.rowsWith('leadership-transferred'));
   if (rows.length > MAX_TRANSFER_LINES) return [];
   return Array.from(rows)
-    .filter((row) => run.kindOf(row).gravity < ERROR && !hasSignal(run, row, ['process-stopping']))
+    .filter((row) => run.kindOf(row).errorScore < ERROR && !hasSignal(run, row, ['process-stopping']))
     .map((row) => run.table.timeOf(row))
     .map((startMs) => ({ phase: 'planned restart', startMs, endMs: startMs + SETTLE_MS.transfer }));
 }

@@ -45,7 +45,7 @@ export interface Anomalies extends Observations<AnomalyFact> {
 /** @param traced the services that have spans */
 export function chooseAnomalies(run: Run, survey: MetricSurvey, traced: ReadonlySet<string>): Anomalies {
   const [states, measured] = [survey.states.map(stateFact), factsOf(survey, traced)];
-  // Traffic follows a fault wherever that is, so it points to nobody.
+  // Traffic follows a problem wherever that is, so it points to nobody.
   const blamed = [...states, ...measured].filter(({ row }) => row.measure !== 'traffic' && row.harm > 0);
   const suspects = rankSuspects(
     blamed.map(({ row }) => row),
@@ -145,7 +145,7 @@ function choose(
 /** Spans show better than metrics how their service is doing, and how much it has to do. */
 function harmOf({ measure, scope, service, harm }: Difference, traced: ReadonlySet<string>): number {
   if (measure === 'traffic' && traced.size > 0) return 0;
-  if (traced.size === 0 || scope === 'circumstance' || measure === 'uptime') return harm;
+  if (traced.size === 0 || scope === 'contributing' || measure === 'uptime') return harm;
   return traced.has(service) ? 0 : harm * BESIDE_SPANS;
 }
 

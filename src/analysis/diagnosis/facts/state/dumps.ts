@@ -3,7 +3,7 @@
 import { soleItem } from '#common/collections';
 import { overlap } from '#common/interval';
 import { counted } from '#common/plural';
-import type { Fault } from '../../../objects/find-problems.ts';
+import type { ProblemGroup } from '../../../objects/find-problems.ts';
 import { flawOf, waitingGroups } from '../../../objects/hangs.ts';
 import { type DumpedProcess, processesOf } from '../../../objects/processes.ts';
 import { describeAskedTime } from '../../run/asked-time.ts';
@@ -13,7 +13,7 @@ import { type Place, type Run, writersOf } from '../../run/run.ts';
 import { dumpPeriods } from './dump-times.ts';
 
 export type DumpFact = FactBase & { readonly process: DumpedProcess } & (
-    | { readonly type: 'hang'; readonly fault: Fault }
+    | { readonly type: 'hang'; readonly problem: ProblemGroup }
     | { readonly type: 'threads' }
     | { readonly type: 'waiting-threads'; readonly group: ReturnType<typeof waitingGroups>[number] }
   );
@@ -58,13 +58,13 @@ function about(process: DumpedProcess, { file, line }: Place): FactBase & { proc
 }
 
 function hangOf(process: DumpedProcess): DumpFact | [] {
-  const { fault } = process;
-  return fault ? { type: 'hang', fault, ...about(process, fault.evidence[0]) } : [];
+  const { problem } = process;
+  return problem ? { type: 'hang', problem, ...about(process, problem.evidence[0]) } : [];
 }
 
 /** The group that a hang already cites is not repeated. */
 function waitingThreads(process: DumpedProcess): DumpFact[] {
-  const cited = new Set(process.fault?.evidence.map(({ line }) => line));
+  const cited = new Set(process.problem?.evidence.map(({ line }) => line));
   return waitingGroups(process.dump)
     .filter((group) => !group.some(({ place }) => cited.has(place.line)))
     .slice(0, MAX_GROUPS)

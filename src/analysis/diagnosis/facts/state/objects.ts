@@ -2,7 +2,7 @@
 
 import { distinct } from '#common/collections';
 import type { Cluster } from '#telemetry/system/objects/cluster';
-import type { Fault } from '../../../objects/find-problems.ts';
+import type { ProblemGroup } from '../../../objects/find-problems.ts';
 import { describeFine } from '../../../objects/fine-objects.ts';
 import type { Rollout } from '../../../objects/rollouts.ts';
 import type { FactBase } from '../../run/observations.ts';
@@ -15,11 +15,11 @@ export type ObjectFact = FactBase &
   (
     | {
         readonly type: 'object';
-        readonly fault: Fault;
+        readonly problem: ProblemGroup;
         /** Whether a complaint at the end of the logs names it. */
         readonly isCited: boolean;
-        /** The faults that follow from it, if nothing deeper explains it. */
-        readonly effects: readonly Fault[];
+        /** The problems that follow from it, if nothing deeper explains it. */
+        readonly effects: readonly ProblemGroup[];
         /** The last change of its workload. */
         readonly rollout: Rollout | undefined;
       }
@@ -28,21 +28,21 @@ export type ObjectFact = FactBase &
     | { readonly type: 'other-objects'; readonly fine: string }
   );
 
-/** Changes to workloads without a fault that are told. */
+/** Changes to workloads without a problem that are told. */
 const MAX_OTHER_ROLLOUTS = 2;
 
-/** The deepest fault comes first. */
+/** The deepest problem comes first. */
 export function observeObjects(run: Run, cluster: Cluster, question: Question): ObjectFact[] {
   const { map } = run.loaded.inputs;
-  const { faults, rollouts } = checkCluster(run, cluster, question);
-  const all = faults.map(({ fault }) => fault);
+  const { problems, rollouts } = checkCluster(run, cluster, question);
+  const all = problems.map(({ problem }) => problem);
   const effects = Map.groupBy(
     all.filter(({ cause }) => cause),
     rootOf,
   );
-  const rolloutOf = ({ culprits }: Fault): Rollout | undefined =>
+  const rolloutOf = ({ culprits }: ProblemGroup): Rollout | undefined =>
     rollouts.find(({ services }) => culprits.some((name) => services.includes(map.serviceOf(name))));
-  const ofBroken = distinct(all.flatMap((fault) => rolloutOf(fault) ?? []));
+  const ofBroken = distinct(all.flatMap((problem) => rolloutOf(problem) ?? []));
   const ofOthers = rollouts.filter((rollout) => !ofBroken.includes(rollout)).slice(0, MAX_OTHER_ROLLOUTS);
   const [firstChange, ...changes] = [...ofBroken, ...ofOthers].map(
     (rollout): ObjectFact => ({
@@ -54,12 +54,12 @@ export function observeObjects(run: Run, cluster: Cluster, question: Question): 
       nodes: rollout.services,
     }),
   );
-  const [deepest, ...others] = faults.map(({ fault, period, isCited }): ObjectFact => {
-    const [{ file, line }] = fault.evidence;
-    const links = { effects: effects.get(fault) ?? [], rollout: rolloutOf(fault) };
-    return { type: 'object', fault, isCited, ...links, place: { file, line }, period, nodes: fault.culprits };
+  const [deepest, ...others] = problems.map(({ problem, period, isCited }): ObjectFact => {
+    const [{ file, line }] = problem.evidence;
+    const links = { effects: effects.get(problem) ?? [], rollout: rolloutOf(problem) };
+    return { type: 'object', problem, isCited, ...links, place: { file, line }, period, nodes: problem.culprits };
   });
-  // What changed in the deepest broken workload is worth more than the next fault.
+  // What changed in the deepest broken workload is worth more than the next problem.
   const isChangeOfDeepest = all[0] !== undefined && rolloutOf(all[0]) !== undefined;
   const facts = [
     deepest,

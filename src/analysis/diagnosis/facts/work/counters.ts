@@ -3,7 +3,7 @@
 import { firstOfEach, memoize } from '#common/collections';
 import { once } from '#common/once';
 import { mergeRows, rowsWithin } from '#common/time-order';
-import { ERROR } from '../../run/gravity.ts';
+import { ERROR } from '../../run/error-score.ts';
 import type { IdAnomaly, Move } from './anomaly.ts';
 import type { WorkField } from './fields.ts';
 import type { Family, WorkItem } from './items.ts';
@@ -181,9 +181,9 @@ function contentOf(lines: Lines, row: number): string {
 }
 
 function undoingRows({ run }: Lines): Int32Array {
-  const kinds = run.kinds.filter(({ kind, gravity }) => {
+  const kinds = run.kinds.filter(({ kind, errorScore }) => {
     const actions = actionsIn(kind.template);
-    return gravity >= ERROR || actions.has('reset') || actions.has('reject');
+    return errorScore >= ERROR || actions.has('reset') || actions.has('reject');
   });
   return mergeRows(
     run.table,

@@ -1,7 +1,7 @@
 /** What the rows say about work: which step each one is, who took it, and which of its values are ids. */
 
 import { memoize } from '#common/collections';
-import { COMPLAINT } from '../../run/gravity.ts';
+import { COMPLAINT } from '../../run/error-score.ts';
 import type { KindLog, Run } from '../../run/run.ts';
 import { fieldsOf, prefixOf, textAt, type WorkField } from './fields.ts';
 import { type Action, actionsIn, type Meaning, means, readName } from './vocabulary.ts';
@@ -96,9 +96,9 @@ export class Lines {
   }
 
   /** A template may cover `Task claimed` and `Task completed`, so the actions tell its steps apart. */
-  #step({ kind, gravity }: KindLog, wording: string): WorkStep {
+  #step({ kind, errorScore }: KindLog, wording: string): WorkStep {
     const actions = actionsIn(wording);
-    const isSetback = gravity >= COMPLAINT || SETBACKS.some((action) => actions.has(action));
+    const isSetback = errorScore >= COMPLAINT || SETBACKS.some((action) => actions.has(action));
     const key = `${isSetback} ${[...actions].sort()} ${kind.template}`;
     const step = this.#steps.getOrInsertComputed(key, () => ({ actions, isSetback }));
     return step;

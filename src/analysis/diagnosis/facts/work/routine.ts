@@ -35,7 +35,7 @@ export function routineOf(family: Family): Routine {
   return { family, path, closing: isEnd ? last : undefined };
 }
 
-/** The first ids. They show what is usual, since a fault may hit all later ones. */
+/** The first ids. They show what is usual, since a problem may hit all later ones. */
 export function earliest<Item>(items: readonly Item[]): readonly Item[] {
   return items.slice(0, Math.max(MIN_IDS / 2, items.length / 4));
 }

@@ -109,7 +109,7 @@ function byImportance(a: Anomaly, b: Anomaly): number {
   return weightOf(b) - weightOf(a);
 }
 
-/** Leaves out an anomaly whose ids mostly share rows with those of a graver one: a task with two owners is also finished twice. */
+/** Leaves out an anomaly whose ids mostly share rows with those of a worse one: a task with two owners is also finished twice. */
 function withoutRetellings(anomalies: IdAnomaly[]): IdAnomaly[] {
   const told = new Set<number>();
   return anomalies.sort(byImportance).filter(({ cases }) => {

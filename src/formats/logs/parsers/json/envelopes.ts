@@ -73,7 +73,7 @@ export function hasOwnLevel({ level }: Members): boolean {
 
 /**
  * An object inside a record that a logger wrote, with a level and a message of its own. An error has those too, but is
- * part of its record, and so is what a graver record is about.
+ * part of its record, and so is what a worse record is about.
  */
 function loggedRecord(object: JsonObject, members: Members, depth: number = 1): JsonObject | undefined {
   const outer = isOwn(object, members.level) ? levelOfMembers(members, object) : undefined;
@@ -89,8 +89,8 @@ function loggedRecord(object: JsonObject, members: Members, depth: number = 1): 
       if (deeper === undefined || isProblem(outer)) continue;
       return deeper;
     }
-    const isOuterGraver = isProblem(outer) && LEVELS.indexOf(outer ?? innerLevel) > LEVELS.indexOf(innerLevel);
-    if (!isOuterGraver) return value;
+    const isOuterWorse = isProblem(outer) && LEVELS.indexOf(outer ?? innerLevel) > LEVELS.indexOf(innerLevel);
+    if (!isOuterWorse) return value;
   }
   return undefined;
 }

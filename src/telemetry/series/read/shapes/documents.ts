@@ -1,6 +1,6 @@
 import type { JsonObject } from '#common/json';
 import { JsonReader } from '#formats/json/reader';
-import type { JsonFault, JsonVisitor } from '#formats/json/visitor';
+import type { JsonDefect, JsonVisitor } from '#formats/json/visitor';
 import { LOSSES, MAX_VALUE_MB } from '../json.ts';
 import type { RowSink } from '../row-sink.ts';
 import { findRows } from './find-rows.ts';
@@ -54,8 +54,8 @@ export class JsonDocuments implements JsonVisitor<PartialValue> {
     findRows(value, 1, this.#sink);
   }
 
-  fault(_: PartialValue, fault: JsonFault): void {
-    if (LOSSES.includes(fault))
+  defect(_: PartialValue, defect: JsonDefect): void {
+    if (LOSSES.includes(defect))
       this.#sink.lack(`skipped parts of the JSON: cut off, malformed or over ${MAX_VALUE_MB} MB`);
   }
 }

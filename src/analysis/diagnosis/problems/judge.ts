@@ -1,0 +1,145 @@
+/** The one judge: it collects the problems of a run and orders them. The verdict, the suspects and the findings follow that order. */
+
+import { SEVERITIES } from '#catalog/patterns/categories';
+import { overlap } from '#common/interval';
+import type { Precursor } from '../changes/just-before.ts';
+import { findPrecursors, lineBeforeEach } from '../changes/just-before.ts';
+import type { Interest } from '../changes/relevance.ts';
+import type { Observed } from '../observed.ts';
+import type { Causes } from './causes.ts';
+import { byStart, findCauses, isBasicProblem, isSymptom } from './causes.ts';
+import { downtimeProblems } from './cluster/downtimes.ts';
+import { leadershipProblems } from './cluster/leaderships.ts';
+import { lossProblems } from './cluster/losses.ts';
+import type { Problem, Rule } from './problem.ts';
+import { CONFIDENCE } from './problem.ts';
+import type { Incident } from './incident.ts';
+import { incidentOf, isPartOf } from './incident.ts';
+import { mergeProblems } from './merge.ts';
+import { isRootCause } from './root-cause.ts';
+import { dropouts } from './rules/dropouts.ts';
+import { episodeFaults } from './rules/episodes.ts';
+import { memoryLeaks, risenNumbers } from './rules/numbers.ts';
+import { agentProblems, serviceExits } from './rules/processes.ts';
+import { programErrors } from './rules/program-errors.ts';
+import { projectProblems } from './rules/project.ts';
+import { requestProblems, retryStorms } from './rules/requests.ts';
+import { snapshotProblems } from './rules/snapshots.ts';
+import { statedProblems } from './rules/stated.ts';
+import { workProblems } from './rules/work.ts';
+import type { Origin, Suspect } from './suspects.ts';
+import { atOrigin, findOrigins, suspectsOf } from './suspects.ts';
+
+export interface Judged extends Observed {
+  /** The likeliest root cause first. */
+  readonly problems: readonly Problem[];
+  readonly causes: Causes;
+  /** Undefined for a healthy run. */
+  readonly incident: Incident | undefined;
+  /** The first problem, if it passes the bar for a root cause. */
+  readonly rootCause: Problem | undefined;
+  readonly suspects: readonly Suspect[];
+  readonly origins: readonly Origin[];
+  readonly interest: Interest;
+  readonly precursors: readonly Precursor[];
+}
+
+/** Those that find harm come first, since it decides how severe the later ones are. */
+const RULES: readonly Rule[] = [
+  serviceExits,
+  downtimeProblems,
+  lossProblems,
+  leadershipProblems,
+  snapshotProblems,
+  agentProblems,
+  workProblems,
+  requestProblems,
+  memoryLeaks,
+  episodeFaults,
+  projectProblems,
+  statedProblems,
+  retryStorms,
+  risenNumbers,
+  dropouts,
+  programErrors,
+];
+/** All pairs of problems are compared, so only the worst are kept. */
+const MAX_PROBLEMS = 200;
+
+export function judge(observed: Observed): Judged {
+  const { run, changes, episodes, fit } = observed;
+  const found = findProblems(observed);
+  const incident = incidentOf(observed, found);
+  const origins = incident ? findOrigins(observed, incident) : [];
+  const settled = found.map((problem) => (incident ? atOrigin(problem, origins) : withoutIncident(problem)));
+  // What was not read may contradict a problem.
+  const doubted = (problem: Problem): Problem =>
+    run.isWhole || problem.confidence < CONFIDENCE.agreed ? problem : { ...problem, confidence: CONFIDENCE.stated };
+  const causes = findCauses(run, mergeProblems(run, settled).map(doubted));
+  const problems = inOrder(causes, incident);
+  const roots = problems.filter((problem) => incident && isPartOf(incident, problem) && !causes.get(problem)?.length);
+  const suspects = suspectsOf(observed, roots, origins);
+  const [first, onsetMs] = [problems[0], incident?.period?.startMs];
+  const lead = incident?.episode?.lead;
+  const suspected = new Set(suspects[0] && run.loaded.nodes.named(suspects[0].service));
+  return {
+    ...observed,
+    problems,
+    causes,
+    incident,
+    rootCause: first && isRootCause(observed, first, causes, onsetMs) ? first : undefined,
+    suspects,
+    origins,
+    interest: { lead, onsetMs: onsetMs ?? episodes[0]?.period?.startMs, suspected, fit },
+    precursors: [
+      lead && lineBeforeEach(run, lead),
+      ...(onsetMs === undefined ? [] : findPrecursors(observed, changes, onsetMs)),
+    ].filter((precursor) => precursor !== undefined),
+  };
+}
+
+function findProblems(observed: Observed): Problem[] {
+  const isAsked = ({ period, isLasting }: Problem): boolean =>
+    !period || overlap({ ...period, ...(isLasting && { endMs: undefined }) }, observed.question.period);
+  const worstFirst = (a: Problem, b: Problem): number =>
+    SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
+  let problems: Problem[] = [];
+  for (const rule of RULES) {
+    const found = rule(
+      observed,
+      problems.filter(({ harm }) => harm > 0),
+    );
+    problems = [...problems, ...found.filter(isAsked)].sort(worstFirst).slice(0, MAX_PROBLEMS);
+  }
+  return problems;
+}
+
+/** Where nothing fails, a problem is a risk or background, and has done little harm. */
+function withoutIncident(problem: Problem): Problem {
+  const severity = problem.severity === 'info' ? 'info' : 'low';
+  return problem.role === 'risk' && problem.severity === 'medium'
+    ? problem
+    : { ...problem, severity, role: problem.role ?? 'background' };
+}
+
+/** Each question decides only where the earlier ones do not. */
+function inOrder(causes: Causes, incident: Incident | undefined): Problem[] {
+  const questions: ((problem: Problem) => boolean | number)[] = [
+    ({ role }) => role === undefined,
+    (problem) => causes.get(problem)?.length === 0,
+    (problem) => !incident || isPartOf(incident, problem),
+    ({ confidence }) => confidence > CONFIDENCE.lead,
+    ({ severity }) => severity === 'critical' || severity === 'high',
+    ({ severity }) => severity !== 'low',
+    ({ component }) => component !== undefined,
+    (problem) => !isSymptom(problem) && problem.pattern !== 'program-error',
+    isBasicProblem,
+    ({ deeper = 0 }) => -deeper,
+    ({ confidence }) => confidence,
+    ({ culprits }) => culprits.length > 0,
+    ({ severity }) => -SEVERITIES.indexOf(severity),
+  ];
+  return [...causes.keys()].sort(
+    (a, b) => questions.reduce((order, ask) => order || Number(ask(b)) - Number(ask(a)), 0) || byStart(a, b),
+  );
+}

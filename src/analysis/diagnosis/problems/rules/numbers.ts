@@ -1,0 +1,62 @@
+/** Names numbers that rose for a time or keep growing. */
+
+import type { PatternId } from '#catalog/patterns/names';
+import { firstOfEach } from '#common/collections';
+import { wordsOfName } from '#formats/logs/fields/names';
+import type { Shift } from '../../changes/shifts.ts';
+import type { Observed } from '../../observed.ts';
+import { factsOf } from '../../observed.ts';
+import { CONFIDENCE, type Problem, problemOf } from '../problem.ts';
+import { aboutRows, fromRows, severityAt } from './from-rows.ts';
+
+/** Users do not notice a smaller rise of a duration. */
+const MIN_DELAY_MS = 100;
+/** Nothing need have failed yet. */
+const GROWTH_HARM = 0.2;
+/** What a rise means, by a word in the name of the number. */
+const BY_WORD: Readonly<Record<string, PatternId>> = {
+  lag: 'replication-lag',
+  behind: 'replication-lag',
+  backlog: 'message-delay',
+  queue: 'message-delay',
+  queued: 'message-delay',
+};
+
+/** The largest rise of each pattern. A name alone says little about a number, so these are leads. */
+export function risenNumbers(observed: Observed, failures: readonly Problem[]): Problem[] {
+  const { run } = observed;
+  const rises = observed.shifts.flatMap((shift) => {
+    const pattern = patternOf(shift);
+    return pattern ? { shift, pattern } : [];
+  });
+  return firstOfEach(rises, ({ pattern }) => pattern).map(({ shift, pattern }) =>
+    problemOf(
+      { type: 'shift', shift, ...aboutRows(run, shift.rows) },
+      {
+        ...fromRows(run, shift.rows),
+        pattern,
+        severity: severityAt(failures, shift.period, 'medium'),
+        confidence: CONFIDENCE.lead,
+        evidence: [shift.typicalRow],
+      },
+    ),
+  );
+}
+
+function patternOf({ label, unit, before, during: risen }: Shift): PatternId | undefined {
+  if (risen - before < (unit === 'ms' ? MIN_DELAY_MS : 1)) return undefined;
+  const word = wordsOfName(label).find((one) => Object.hasOwn(BY_WORD, one));
+  if (word !== undefined) return BY_WORD[word];
+  return unit === 'ms' ? 'latency-spike' : undefined;
+}
+
+export function memoryLeaks(observed: Observed): Problem[] {
+  return factsOf(observed, 'growth').map((fact) =>
+    problemOf(fact, {
+      ...fromRows(observed.run, fact.rows),
+      pattern: 'memory-leak',
+      harm: GROWTH_HARM,
+      culprits: fact.nodes,
+    }),
+  );
+}

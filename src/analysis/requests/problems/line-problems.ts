@@ -1,0 +1,173 @@
+/** The problems that request lines show, counted over all of them, and the components that they count against. */
+
+import { distinct, soleItem } from '#common/collections';
+import { highestFirst, increment } from '#common/counting';
+import type { Period } from '#common/interval';
+import { overlap } from '#common/interval';
+import { median } from '#common/statistics/quantile';
+import type { Rows, Times } from '#common/time-order';
+import { countBefore, mergeRows, rowsWithin } from '#common/time-order';
+import type { Operation } from '#telemetry/requests/request';
+import type { Measurement } from '../difference.ts';
+import { slowFrom } from '../series.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { surveyRequests } from '../survey.ts';
+import { countOf, isSampled } from '../weights.ts';
+import { countRequests, harmOf, measurementOf, type RequestProblem, withoutRepeats } from './problem.ts';
+import type { Lead } from './leads.ts';
+import { findLeads } from './leads.ts';
+import { sampleLines } from './line-sample.ts';
+import type { RequestLines } from './request-lines.ts';
+import { NODE, UPSTREAM } from './request-lines.ts';
+
+export interface LineProblem extends RequestProblem {
+  /** The bad requests of its period. */
+  readonly rows: Rows;
+  /** The server, replica or service that answered them. Empty if nothing names it. */
+  readonly component: string;
+  readonly service: string;
+}
+
+/** A bad request belongs to a period if it is at most this many mean gaps from it. */
+const GAPS_APART = 5;
+
+/** Each is counted over all lines of its routes, and no page has room for more. */
+const MAX_LEADS = 12;
+/**
+ * What a problem keeps of its harm in the ranking. A line does not tell whether the problem arose in the service that
+ * answered, or in one that it calls. With a gateway's status, it says that the problem is elsewhere.
+ */
+const KEPT = { answered: 0.6, reported: 0.15 };
+const GATEWAY_STATUS = /^status 50[234]$/;
+
+/** @param known the problems that spans show. Lines that tell of the same are left out. */
+export function findLineProblems(
+  lines: RequestLines,
+  known: readonly RequestProblem[],
+  hasTime: () => boolean,
+): LineProblem[] {
+  const sample = sampleLines(lines);
+  if (sample.length === 0) return [];
+  const survey = surveyRequests(sample, hasTime);
+  const leads = findLeads(survey).sort(
+    (a, b) =>
+      Number(a.failureMode !== 'failed') - Number(b.failureMode !== 'failed') || countOf(b.bad) - countOf(a.bad),
+  );
+  const isKnown = ({ failureMode, writer, period }: LineProblem): boolean =>
+    known.some(
+      (other) =>
+        other.failureMode === failureMode &&
+        other.writer === lines.serviceOf(writer) &&
+        overlap(other.period, period),
+    );
+  const counted = leads.slice(0, MAX_LEADS).flatMap((lead) => countLines(lines, survey, lead) ?? []);
+  return withoutRepeats(counted.filter((problem) => !isKnown(problem)));
+}
+
+export function measurementOfLines({ serviceOf }: RequestLines, problem: LineProblem): Measurement {
+  const { component, service, writer, errors } = problem;
+  const isReport = component === writer && GATEWAY_STATUS.test(errors[0] ?? '');
+  return {
+    ...measurementOf(problem),
+    component,
+    service,
+    harm: harmOf(problem) * (isReport ? KEPT.reported : KEPT.answered),
+    scope: 'inclusive',
+    suffering: writer === '' ? [] : [serviceOf(writer)],
+  };
+}
+
+function countLines(lines: RequestLines, { usual }: RequestSurvey, lead: Lead): LineProblem | undefined {
+  const { table } = lines;
+  const { failureMode, factor = 1, selector } = lead;
+  const operations = distinct(lead.all.map(({ operation }) => operation));
+  const rowsOf = (operation: Operation): Rows => lines.byOperation.get(operation) ?? new Int32Array();
+  // Rejections with other statuses, such as the usual 404s, are no part of the problem.
+  const statuses = new Set(lead.bad.map(({ status }) => status));
+  const limitOf = (operation: Operation): number => Math.round(slowFrom(usual(operation).ownMs, factor));
+  const badOf = (operation: Operation): Rows => {
+    const limitMs = limitOf(operation);
+    return rowsOf(operation).filter((row) => {
+      const { outcome, status = 0 } = lines.kindOf(row);
+      if (failureMode === 'slow') return outcome !== 'failed' && lines.durationOf(row) > limitMs;
+      return outcome === failureMode && (failureMode === 'failed' || statuses.has(status));
+    });
+  };
+  const byOperation = new Map(operations.map((operation) => [operation, badOf(operation)]));
+  const bad = mergeRows(table, [...byOperation.values()]);
+  const isBad = new Uint8Array(table.time.length);
+  for (const row of bad) isBad[row] = 1;
+  const onset = lead.onset && isSampled(lead.bad) ? widen(table, bad, lead.onset) : lead.onset;
+  const field = selector && lines.field(selector.name);
+  const counts = countRequests(
+    {
+      items: mergeRows(table, operations.map(rowsOf)),
+      timeOf: (row) => table.timeOf(row),
+      weightOf: () => 1,
+      isBad: (row) => isBad[row] === 1,
+      valueOf: (row, name) =>
+        name === NODE
+          ? lines.kindOf(row).node
+          : name === UPSTREAM
+            ? lines.kindOf(row).upstream
+            : field?.(row),
+    },
+    onset,
+    selector?.name === 'operation' ? undefined : selector,
+  );
+  const rows = rowsWithin(table, bad, counts.period);
+  const ranked = highestFirst(
+    [...byOperation].map(([operation, operationRows]) => [operation, rowsWithin(table, operationRows, counts.period).length]),
+  ).map(([operation]) => operation);
+  const [worst] = ranked;
+  if (worst === undefined || rows[0] === undefined) return undefined;
+  const { writer, called } = lines.kindOf(rowsOf(worst)[0] ?? rows[0]);
+  const errors = new Map<number | undefined, number>();
+  for (const row of failureMode === 'slow' ? [] : rows) increment(errors, lines.kindOf(row).status);
+  const slowMs = (): number =>
+    median(Array.from(rowsWithin(table, byOperation.get(worst) ?? rows, counts.period), lines.durationOf));
+  const problem: RequestProblem = {
+    ...counts,
+    writer,
+    called,
+    failureMode,
+    routes: ranked.map(({ name }) => name),
+    errors: highestFirst(errors).flatMap(([status]) => (status === undefined ? [] : `status ${status}`)),
+    times: failureMode === 'slow' ? { before: usual(worst).ownMs, during: slowMs() } : undefined,
+    limitMs: failureMode === 'slow' ? soleItem(distinct(operations.map(limitOf))) : undefined,
+    isEstimate: false,
+    place: lines.placeOf(rows[0]),
+  };
+  return { ...problem, rows, ...answererOf(lines, problem, rows) };
+}
+
+/** A period that was found in a sample, with the bad requests next to it that the sample lacks. */
+function widen(table: Times, bad: Rows, period: Period): Period {
+  const inside = rowsWithin(table, bad, period).length;
+  const gapMs = Math.max(1_000, (GAPS_APART * (period.endMs - period.startMs)) / inside);
+  const timeAt = (i: number): number => table.timeOf(bad[i] ?? -1);
+  let first = countBefore(table, bad, period.startMs);
+  let last = first + inside - 1;
+  while (timeAt(first) - timeAt(first - 1) <= gapMs) first--;
+  while (timeAt(last + 1) - timeAt(last) <= gapMs) last++;
+  return inside > 0 ? { startMs: timeAt(first), endMs: timeAt(last) } : period;
+}
+
+/** A proxy or a client only reports what the server answered. */
+function answererOf(
+  lines: RequestLines,
+  { apart, called, writer }: RequestProblem,
+  rows: Rows,
+): Pick<LineProblem, 'component' | 'service'> {
+  const { map } = lines;
+  const upstreams = distinct(Array.from(rows, (row) => lines.kindOf(row).upstream)).flatMap((upstream) =>
+    upstream === undefined ? [] : map.nameOf(upstream),
+  );
+  const behind = called ?? soleItem(distinct(upstreams.map((name) => lines.serviceOf(name))));
+  const service = behind ?? lines.serviceOf(writer);
+  const replica = apart?.role === 'instance' ? soleItem(apart.values) : undefined;
+  if (replica === undefined || (behind !== undefined && apart?.name === NODE))
+    return { component: behind ?? writer, service };
+  const component = map.nameOf(replica);
+  return { component, service: called ?? lines.serviceOf(component) };
+}

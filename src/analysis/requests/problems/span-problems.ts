@@ -1,0 +1,123 @@
+/** The problems that spans show, counted where the error arose or the time was spent. */
+
+import { soleItem } from '#common/collections';
+import { valueInContext } from '../context.ts';
+import type { Difference, Measurement } from '../difference.ts';
+import { kindOf } from '../series.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { requestTable } from '../table/request-table.ts';
+import type { LoggedLine } from '../table/steps.ts';
+import { hasExamples, isSampled, largestFirst, medianOf, weightOf } from '../weights.ts';
+import {
+  countRequests,
+  MEASURES,
+  measurementOf,
+  noticeability,
+  type RequestProblem,
+  withoutRepeats,
+} from './problem.ts';
+import type { Lead } from './leads.ts';
+import { findLeads } from './leads.ts';
+
+export interface SpanProblems {
+  readonly problems: readonly RequestProblem[];
+  /** The rows for the ranking, and those of them that are about none of the problems. */
+  readonly table: readonly Difference[];
+  readonly further: readonly Difference[];
+  /** Steady errors that hit only a part of an operation's work, for which the table has no row. */
+  readonly steady: ReadonlyMap<RequestProblem, Measurement>;
+}
+
+/**
+ * @param lines the log records with the ids of their traces
+ * @param isEstimate whether the traces are a sample
+ */
+export function findSpanProblems(
+  survey: RequestSurvey,
+  lines: readonly LoggedLine[],
+  isEstimate: boolean,
+): SpanProblems {
+  const table = requestTable(survey, lines);
+  const found = findLeads(survey).flatMap((lead) => {
+    const problem = countSpans(survey, lead, isEstimate);
+    return problem ? { problem, tested: lead.tested } : [];
+  });
+  const isTold = (row: Difference): boolean =>
+    found.some(({ problem, tested }) => (row.problem ? tested === row.problem : isAbout(row, problem)));
+  const steady = new Map<RequestProblem, Measurement>();
+  for (const { problem, tested } of found) {
+    if (tested !== undefined || table.some((row) => !row.isOfPeers && isAbout(row, problem))) continue;
+    const { apart, writer: service } = problem;
+    const replica = apart?.role === 'instance' ? soleItem(apart.values) : undefined;
+    steady.set(problem, { ...measurementOf(problem), component: replica ?? service, service, scope: 'own' });
+  }
+  return {
+    problems: withoutRepeats(found.map(({ problem }) => problem)),
+    table: table.map(fadedIfSlight),
+    further: table.filter((row) => row.isOfPeers || !isTold(row)),
+    steady,
+  };
+}
+
+/** The table weighs a delay by its share of a request. One that is over counts only as far as users noticed it. */
+function fadedIfSlight(row: Difference): Difference {
+  const { measure, period, times, harm } = row;
+  const isPast = (measure === 'time' || measure === 'transit') && period?.endMs !== undefined;
+  return isPast && times ? { ...row, harm: harm * noticeability(times) } : row;
+}
+
+/** A row that counts against a callee names the caller among those that suffer. */
+function isAbout(
+  { measure, service, suffering = [] }: Difference,
+  { failureMode, writer }: RequestProblem,
+): boolean {
+  return measure === MEASURES[failureMode] && (service === writer || suffering.includes(writer));
+}
+
+function countSpans({ usual }: RequestSurvey, lead: Lead, isEstimate: boolean): RequestProblem | undefined {
+  const { failureMode, onset, selector, tested } = lead;
+  const items = lead.all.filter(({ trace }) => !trace.isBaseline);
+  const members = tested?.bad ?? new Set(lead.bad);
+  const counts = countRequests(
+    {
+      items,
+      timeOf: ({ timeMs }) => timeMs,
+      weightOf,
+      isBad: (request) => members.has(request),
+      valueOf: valueInContext,
+    },
+    onset,
+    selector,
+  );
+  const bad = items.filter(
+    (request) =>
+      members.has(request) &&
+      request.timeMs >= counts.period.startMs &&
+      request.timeMs <= counts.period.endMs,
+  );
+  const byOperation = largestFirst(bad, ({ operation }) => operation);
+  const [operation, worst = []] = byOperation[0] ?? [];
+  const [first] = worst;
+  if (operation === undefined || first === undefined) return undefined;
+  return {
+    ...counts,
+    failureMode,
+    writer: operation.service,
+    called: undefined,
+    routes: [
+      ...new Set([
+        ...byOperation.map(([operation]) => operation.name),
+        ...items.map((request) => request.operation.name),
+      ]),
+    ],
+    errors: largestFirst(failureMode === 'slow' ? [] : lead.bad, kindOf).flatMap(
+      ([, badRequests]) => badRequests[0]?.error || [],
+    ),
+    times:
+      failureMode === 'slow'
+        ? { before: usual(operation).durationMs, during: medianOf(worst, ({ durationMs }) => durationMs) }
+        : undefined,
+    isEstimate: isEstimate || isSampled(items) || hasExamples(items),
+    place: { file: first.file, line: first.line },
+  };
+}

@@ -1,0 +1,280 @@
+/** The rows for requests that fail, are slow, make more calls, wait in a queue or come back empty. */
+
+import { duration } from '#common/format-numbers';
+import { plural } from '#common/plural';
+import { likelihoodRatio, limitFor, MIN_FACTOR } from '#common/statistics/change-test';
+import { entryOf, inOrder, type Request, stepsIn } from '#telemetry/requests/request';
+import { evenSample, shareOf, splitByAttributes } from '#telemetry/requests/split';
+import type { BadRequests } from '../bad-requests.ts';
+import { contextOf, valueInContext } from '../context.ts';
+import type { Difference, Measure } from '../difference.ts';
+import type { Amount, FailureMode } from '../series.ts';
+import { errorTests, isRefusal, kindOf, MIN_BAD, ownTimeTests, wholeSeries } from '../series.ts';
+import type { RequestSurvey } from '../survey.ts';
+import { countOf, largestFirst, medianOf } from '../weights.ts';
+import { blameFor, blameForSeveral, placeApart, UNDIVIDED } from './blame.ts';
+import { certaintyOf, describeExcess, type Excess, extentOf, findRise, isDuring, quote } from './excess.ts';
+
+/** Bad requests with how sure it is that they are no part of the system's normal. */
+interface CountedProblem {
+  readonly failureMode: FailureMode;
+  readonly excess: Excess;
+  readonly counted: readonly Request[];
+  readonly certainty: number;
+  readonly tested?: BadRequests;
+}
+
+/** What was there from the start may be a cold start, or the way in which the system works. */
+const NO_HISTORY = 0.3;
+
+/** Each bad request counts once: in a period that passed the test, else against the baseline, else as a steady state. */
+export function problemRows(survey: RequestSurvey): Difference[] {
+  const withHistory = (wanted: boolean): CountedProblem[] =>
+    survey.problems.flatMap((found) =>
+      found.hasHistory === wanted && !isWarmUp(found) ? problemOf(found, survey) : [],
+    );
+  const problems = withHistory(true);
+  const told = new Set(problems.flatMap(({ excess }) => excess.origins));
+  const others = [withHistory(false), againstBaseline(survey), steadyErrors(survey, told)];
+  for (const problem of others.flat().sort((a, b) => b.certainty - a.certainty)) {
+    const { origins } = problem.excess;
+    if (2 * origins.filter((origin) => told.has(origin)).length >= origins.length) continue;
+    problems.push(problem);
+    for (const origin of origins) told.add(origin);
+  }
+  return problems.flatMap((problem) => rowsOf(problem, survey));
+}
+
+function isWarmUp({ failureMode, hasHistory, isOngoing }: BadRequests): boolean {
+  return !isRefusal(failureMode) && !hasHistory && !isOngoing;
+}
+
+function problemOf(tested: BadRequests, { byOperation }: RequestSurvey): CountedProblem {
+  const { failureMode, all, startMs, endMs, isOngoing, hasHistory, score } = tested;
+  const excess: Excess = {
+    ...tested,
+    against: isOngoing && hasHistory ? 'before' : 'at other times',
+    period: { startMs, endMs: isOngoing ? undefined : endMs },
+    margin: Math.max(1, score / limitFor(byOperation.size, tested.bad.size)),
+  };
+  return {
+    failureMode,
+    excess,
+    counted: all,
+    tested,
+    certainty: certaintyOf(excess) * (hasHistory ? 1 : NO_HISTORY),
+  };
+}
+
+/** The baseline fixes the time of a change, so this needs fewer requests than a search for it. */
+function againstBaseline({ requests, byOperation, usual }: RequestSurvey): CountedProblem[] {
+  if (!requests.some(({ trace }) => trace.isBaseline)) return [];
+  const services = [...Map.groupBy(requests, ({ operation }) => operation.service).values()];
+  const groups = [...byOperation.values(), ...services.map((serviceRequests) => serviceRequests.sort(inOrder))];
+  const series = groups.flatMap((all) =>
+    [errorTests(all), ownTimeTests(all, usual)].flatMap((tests) => wholeSeries(all, tests)),
+  );
+  return series.flatMap(({ all, test }): CountedProblem | [] => {
+    const excess = findRise(all, (request) => test.originOf(request) !== undefined, series.length);
+    if (!excess) return [];
+    // Any two runs differ significantly in some of their rare events.
+    const isOverall = !excess.period && excess.margin >= 1;
+    const certainty = certaintyOf(excess) * (isOverall ? Math.sqrt(shareOf(excess.during)) : 1);
+    return { failureMode: test.failureMode, excess, counted: all, certainty };
+  });
+}
+
+/** The share of failures that a healthy operation may have, unless a baseline shows more. */
+const ERROR_BUDGET = 0.01;
+/** Fewer requests cannot show whether their errors are steady. */
+const MIN_STEADY = 20;
+
+/** Errors that fill the input and hit most of an operation's work, or are too few to have a beginning. */
+function steadyErrors({ byOperation, requests }: RequestSurvey, told: ReadonlySet<Request>): CountedProblem[] {
+  const isBad = (request: Request): boolean =>
+    request.outcome === 'failed' && request.error !== undefined && !told.has(request);
+  const isFew = countOf(requests.filter(({ parent }) => !parent)) < MIN_STEADY;
+  return [...byOperation.values()].flatMap((all): CountedProblem | [] => {
+    const items = all.filter(({ trace }) => !trace.isBaseline);
+    const before = all.slice(0, all.length - items.length);
+    const origins = items.filter(isBad);
+    const during = { bad: countOf(origins), all: countOf(items) };
+    const usual = { bad: before.filter(isBad).length, all: before.length };
+    const normal = Math.max(ERROR_BUDGET, shareOf(usual));
+    const isMost = origins.length >= MIN_BAD && shareOf(during) >= 0.5;
+    if (shareOf(during) < MIN_FACTOR * normal || !(isMost || isFew || usual.all > 0)) return [];
+    const margin = likelihoodRatio(during.bad, during.all - during.bad, normal) / limitFor(byOperation.size);
+    const { selectors } = splitByAttributes({
+      items,
+      usual: before,
+      isBad,
+      attributesOf: contextOf,
+      readValue: valueInContext,
+    });
+    const excess: Excess = { origins, during, usual, against: 'in the baseline', selectors, margin };
+    return {
+      failureMode: 'failed',
+      excess,
+      counted: items,
+      certainty: shareOf(during) * Math.max(0.5, certaintyOf(excess)),
+    };
+  });
+}
+
+/** What the bad requests of a problem do, and how much that hurts each of them, from 0 to 1. */
+interface ProblemEffect {
+  readonly measure: Measure;
+  readonly verb: string;
+  readonly hurt: number;
+  readonly scope?: Difference['scope'];
+  readonly times?: Difference['times'];
+}
+
+type Origins = readonly [Request, ...Request[]];
+
+const MAX_SAMPLED = 200;
+
+function rowsOf(problem: CountedProblem, survey: RequestSurvey): Difference[] {
+  const { failureMode, excess, counted, certainty, tested } = problem;
+  const groups = largestFirst(
+    excess.origins,
+    (request) => `${request.operation.name}\n${request.callee}\n${kindOf(request)}`,
+  );
+  const [example, ...alike] = groups[0]?.[1] ?? [];
+  if (example === undefined) return [];
+  const origins: Origins = [example, ...alike];
+  const { operation, error, file, line } = example;
+  const ofOperation = excess.origins.filter((request) => request.operation === operation);
+  const { own, callee, note } = tested?.amount
+    ? UNDIVIDED
+    : (blameForSeveral(ofOperation) ?? blameFor(origins, failureMode, survey));
+  const {
+    measure,
+    verb,
+    hurt,
+    scope = 'own',
+    times,
+  } = tested?.amount
+    ? readAmount(failureMode, origins, tested.amount, survey)
+    : failureMode === 'slow'
+      ? readSlowness(origins, excess, survey)
+      : readErrors(origins);
+  const place = counted.every((request) => request.operation === operation)
+    ? ''
+    : ` in ${quote(operation.name)}`;
+  const text = error && !tested?.amount ? ` (${groups.length > 1 ? 'such as ' : ''}"${quote(error)}")` : '';
+  const why = describeExcess(excess, counted, `${verb}${place}${note}${text}`);
+  const during = counted.filter((request) => isDuring(excess, request));
+  const members = new Set(excess.origins);
+  const apart = placeApart(during, (request) => tested?.bad.has(request) ?? members.has(request));
+  const harm = certainty * hurt * extentOf(excess, survey);
+  const common = { measure, period: excess.period, times, why, file, line, problem: tested };
+  const suffering = sufferersOf(excess.origins, failureMode);
+  const ends = [{ service: operation.service, part: own }, callee ?? []].flat();
+  if (apart) {
+    const { service, component, inside, outside } = apart;
+    const shares = `${inside.bad} of ${inside.all} through ${quote(component)}, ${outside.bad} of ${outside.all} through its peers`;
+    const isTold = excess.selectors.some(({ values }) => values.includes(component));
+    return [
+      {
+        ...common,
+        component,
+        service,
+        harm,
+        scope,
+        suffering,
+        why: isTold ? why : `${why}; ${shares}`,
+      },
+    ];
+  }
+  return ends.map(({ service, part }) => ({
+    ...common,
+    component: service,
+    service,
+    harm: harm * part,
+    scope: part < 1 ? 'other-end' : scope,
+    suffering: part < 1 ? [] : suffering,
+  }));
+}
+
+/** The services that fail with some requests, or wait for them. */
+function sufferersOf(origins: readonly Request[], failureMode: FailureMode): string[] {
+  const services = new Set<string>();
+  for (const origin of evenSample(origins, MAX_SAMPLED))
+    for (let at: Request | undefined = origin; at; at = at.queueMs === undefined ? at.parent : undefined)
+      if (!isRefusal(failureMode) || at.outcome !== 'ok') services.add(at.operation.service);
+  return [...services];
+}
+
+/** How much each kind of request hurts, against one that fails at its entry. They are chosen, not fitted. */
+const HURT = { absorbed: 0.8, empty: 0.7, queued: 0.7, rejected: 0.5, retried: 0.5 };
+
+function readErrors(origins: Origins): ProblemEffect {
+  const [{ outcome, isPoolWait }] = origins;
+  if (outcome === 'rejected') return { measure: 'rejections', verb: 'are rejected', hurt: HURT.rejected };
+  const felt = origins.filter((request) => entryOf(request).outcome !== 'ok').length / origins.length;
+  const hurt = HURT.absorbed + (1 - HURT.absorbed) * felt;
+  return isPoolWait
+    ? { measure: 'pool', verb: 'get no connection from its own pool', hurt }
+    : { measure: 'errors', verb: 'fail', hurt };
+}
+
+/** A delay hurts by its share of the whole request. A request that is shorter than this feels instant. */
+const INSTANT_MS = 50;
+
+function hurtOfDelay(origins: Origins, addedMs: number): number {
+  const wholeMs = medianOf(origins, (request) => entryOf(request).durationMs);
+  return Math.cbrt(Math.max(0, addedMs) / (Math.max(wholeMs || 0, addedMs) + INSTANT_MS));
+}
+
+function readSlowness(
+  origins: Origins,
+  { period }: Excess,
+  { usual, byOperation }: RequestSurvey,
+): ProblemEffect {
+  const [{ operation, isPoolWait, callee, isUnanswered, children }] = origins;
+  const during = medianOf(origins, ({ ownMs }) => ownMs);
+  const isNew =
+    period !== undefined &&
+    (byOperation.get(operation)?.[0]?.timeMs ?? 0) >= period.startMs &&
+    2 * usual(operation).ownMs > during;
+  const before = isNew ? 0 : usual(operation).ownMs;
+  const repeats = origins.length / new Set(origins.map(({ trace }) => trace)).size;
+  const amounts = `${duration(during)}${isNew ? ' (a new call)' : ` (usually ${duration(before)})`}`;
+  const common = { hurt: hurtOfDelay(origins, (during - before) * repeats), times: { before, during } };
+  if (isPoolWait) return { ...common, measure: 'pool', verb: `wait ${amounts} for its own pool` };
+  if (callee !== undefined && !isUnanswered && children.length > 0)
+    return { ...common, measure: 'transit', verb: `spend ${amounts}` };
+  return { ...common, measure: 'time', verb: `spend ${amounts}` };
+}
+
+function readAmount(
+  failureMode: FailureMode,
+  origins: Origins,
+  amount: Amount,
+  { usual }: RequestSurvey,
+): ProblemEffect {
+  const during = medianOf(origins, amount.of);
+  const name = quote(amount.name);
+  if (failureMode === 'empty')
+    return {
+      measure: 'result',
+      verb: `succeed with ${name}=${during} (usually ${amount.usual})`,
+      hurt: HURT.empty,
+    };
+  if (failureMode === 'queued') {
+    const verb = `wait ${duration(during)} in their queue (usually ${duration(amount.usual)})`;
+    return { measure: 'queue', verb, hurt: HURT.queued * (1 - amount.usual / during), scope: 'inclusive' };
+  }
+  const calls = evenSample(origins, MAX_SAMPLED)
+    .flatMap(stepsIn)
+    .filter(({ operation }) => operation.name === amount.name);
+  const isRetry = 2 * calls.filter(({ outcome }) => outcome !== 'ok').length >= calls.length;
+  const addedMs = medianOf(origins, ({ durationMs }) => durationMs) - usual(origins[0].operation).durationMs;
+  return {
+    measure: 'calls',
+    verb: `${isRetry ? 'retry: they make' : 'make'} ${during} ${plural(during, 'call', 'calls')} per request (usually ${amount.usual}) of ${name}`,
+    // Retries answer a problem of the callee, and add to it.
+    ...(isRetry ? { hurt: HURT.retried, scope: 'inclusive' } : { hurt: hurtOfDelay(origins, addedMs) }),
+  };
+}
