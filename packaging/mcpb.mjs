@@ -26,13 +26,15 @@ function publishedFiles() {
 }
 
 /**
- * The locked dependencies without the optional better-sqlite3. A native module would tie the bundle to one platform
- * and one Node, and hosts may refuse to load it; the memory uses node:sqlite instead.
+ * The locked dependencies without better-sqlite3. On macOS, Claude Desktop refuses to load native modules from a
+ * bundle, so the memory uses node:sqlite there.
  */
 function productionPackages() {
+  const native = ['node_modules/better-sqlite3', 'node_modules/node-addon-api'];
   return Object.entries(readJson('package-lock.json').packages)
     .filter(([path, { dev, optional, devOptional }]) => path !== '' && !dev && !optional && !devOptional)
-    .map(([path]) => path);
+    .map(([path]) => path)
+    .filter((path) => !native.includes(path));
 }
 
 function manifest() {

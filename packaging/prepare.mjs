@@ -1,9 +1,6 @@
 // npm's `prepare` step: builds the package after `npm ci`, before `npm pack`, and in the clone of a git install.
 import { spawnSync } from 'node:child_process';
 
-// npm 10 runs this step even with --ignore-scripts when it packs.
-if (process.env.npm_config_ignore_scripts === 'true') process.exit(0);
-
 // Before version 12, npm passes --global on to the install in its temporary clone. That gets no compiler, and puts
 // a link to the clone in the global folder, which dangles once the clone is deleted. Failing rolls it back.
 if (process.env.npm_config_global === 'true' && process.env._PACOTE_NO_PREPARE_) {

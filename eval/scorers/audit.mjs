@@ -32,9 +32,7 @@ function quote(text) {
 function patternOf(text) {
   const parts = String(text)
     .split(/(\w*\d\w*)/)
-    .map((part, i) =>
-      i % 2 === 1 && !/^[1-5]\d\d$/.test(part) ? '\\w*\\d\\w*' : RegExp.escape(part),
-    );
+    .map((part, i) => (i % 2 === 1 && !/^[1-5]\d\d$/.test(part) ? '\\w*\\d\\w*' : RegExp.escape(part)));
   return quote(`^${parts.join('')}$`);
 }
 

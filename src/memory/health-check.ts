@@ -37,12 +37,8 @@ export async function checkMemory(): Promise<MemoryCheck[]> {
 }
 
 function describeDriver(driver: Driver): string {
-  const db = new Database(driver.open(':memory:', {}));
-  try {
-    return `${driver.name} (SQLite ${String(db.value('SELECT sqlite_version()'))})`;
-  } finally {
-    db.close();
-  }
+  using db = new Database(driver.open(':memory:', {}));
+  return `${driver.name} (SQLite ${String(db.value('SELECT sqlite_version()'))})`;
 }
 
 async function checkFile(driver: Driver, path: string): Promise<MemoryCheck> {

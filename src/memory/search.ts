@@ -16,7 +16,6 @@ import {
   documentFrequency,
   findCandidates,
   findNewest,
-  verifyIndex,
 } from './store/search-index.ts';
 
 /** How many full-text matches are reranked. */
@@ -53,12 +52,7 @@ export async function searchMemory(
   { nowMs = Date.now(), quietly = false } = {},
 ): Promise<SearchAnswer> {
   const filter = toFilter(request, nowMs);
-  const found = await readMemory((store) => {
-    const answer = search(store, request, filter);
-    // The check reads the entire index, which is too slow for the lookups that accompany other answers.
-    if (answer.total === 0 && !quietly) verifyIndex(store.db);
-    return answer;
-  }, quietly);
+  const found = await readMemory((store) => search(store, request, filter), quietly);
   return found === undefined
     ? { hits: [], total: 0, stored: 0, warnings: [] }
     : { ...found.value, warnings: found.warnings };

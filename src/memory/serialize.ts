@@ -2,10 +2,10 @@
 
 import { extname } from 'node:path';
 import { z } from 'zod';
+import { errorMessage } from '#common/errors';
 import { faultSchema } from '#common/fault';
 import { formatTime, iso } from '#common/iso';
 import { isObject } from '#common/json';
-import { errorMessage } from '#common/errors';
 import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
 import { readContent, safeJson, safeLine, safeStrings } from './content.ts';
 import {

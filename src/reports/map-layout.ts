@@ -1,6 +1,5 @@
 /** Orders and places the services of a map. */
 
-
 export interface MapLink {
   readonly from: string;
   readonly to: string;
@@ -44,7 +43,10 @@ export function placeServices(edges: readonly MapLink[]): { name: string; column
   const callersOf = (name: string): string[] => (callers.get(name) ?? []).map(({ from }) => from);
   const columns = new Map<string, number>();
   const columnOf = (name: string): number => {
-    const column = columns.getOrInsertComputed(name, () => 1 + Math.max(-1, ...callersOf(name).map(columnOf)));
+    const column = columns.getOrInsertComputed(
+      name,
+      () => 1 + Math.max(-1, ...callersOf(name).map(columnOf)),
+    );
     return column;
   };
   const names = [...new Set(steps.flatMap(({ edge }) => [edge.from, edge.to]))];

@@ -1,5 +1,5 @@
-import { counted } from '#common/plural';
 import { errorMessage } from '#common/errors';
+import { counted } from '#common/plural';
 import { maskSecrets, removeSecrets } from '#common/safety/mask-secrets';
 import { UserError } from '#common/user-error';
 import { loadKind } from './config.ts';

@@ -1,8 +1,8 @@
 /** The answer to `describe`: what each source holds, and the call that fetches it. */
 
 import type { NextStep } from '#common/answer-fields';
-import { iso } from '#common/iso';
 import { errorMessage } from '#common/errors';
+import { iso } from '#common/iso';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { jsonBytes } from '#common/safety/safe-output';
 import { truncateText } from '#common/shorten';

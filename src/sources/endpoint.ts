@@ -75,7 +75,10 @@ export function endpointOf(
     ...chosen,
     ...(isOwn
       ? explicitLogin
-      : { token: chosen?.token || readToken(chosen?.tokenFile), password: explicitLogin.password ?? chosen?.password }),
+      : {
+          token: chosen?.token || readToken(chosen?.tokenFile),
+          password: explicitLogin.password ?? chosen?.password,
+        }),
     url,
     tokenScheme: options.token_scheme ?? (chosen ?? first).tokenScheme ?? 'Bearer',
     caFile: options.ca_file ?? (chosen ?? first).caFile,

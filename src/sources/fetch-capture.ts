@@ -2,9 +2,9 @@
 
 import { setMaxListeners } from 'node:events';
 import { basename } from 'node:path';
+import { errorCode, errorMessage } from '#common/errors';
 import { digestOf } from '#common/json';
 import { counted } from '#common/plural';
-import { errorCode, errorMessage } from '#common/errors';
 import { truncateText } from '#common/shorten';
 import { UserError } from '#common/user-error';
 import { CaptureWriter, MAX_CAPTURE_FILES } from '#formats/captures/capture-writer';

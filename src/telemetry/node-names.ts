@@ -13,7 +13,8 @@ export function instanceNamer({ table, nodes }: LoadedTable): InstanceNamer {
   for (const [i, { node, resource }] of table.streams.entries()) {
     const name = nodes.byStream[i];
     if (name === undefined || resource?.service === undefined) continue;
-    for (const place of [node, resource.host]) byInstance.getOrInsert(`${resource.service}\n${place}`, []).push(name);
+    for (const place of [node, resource.host])
+      byInstance.getOrInsert(`${resource.service}\n${place}`, []).push(name);
   }
   const named = memoize((key: string) => soleItem(distinct(byInstance.get(key) ?? [])));
   return (service, place) =>

@@ -124,7 +124,11 @@ export async function addSeries(
     const { readMetricsFiles } = await import('./series/read/read-metrics.ts');
     const options = { select, keep, limits, timezone, mayBeMixed: true, map: inputs.map };
     try {
-      const read = await readMetricsFiles({ root: inputs.root, files: runFiles, warnings: [] }, options, context);
+      const read = await readMetricsFiles(
+        { root: inputs.root, files: runFiles, warnings: [] },
+        options,
+        context,
+      );
       metrics.push({
         ...read,
         series: withNodeNames(read.series, nameNode),

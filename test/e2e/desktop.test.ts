@@ -8,7 +8,6 @@ import { assembleBundle } from '../../packaging/mcpb.mjs';
 import { ENDLESS } from '../analysis/sql/fixtures.ts';
 import { connectClient, NO_LIMIT_MS, serverEnv, textOf } from '../app/start-server.ts';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
-import { node22 } from '../full/node22.ts';
 import { CALLS, SESSIONS } from './example-calls.ts';
 
 /** The environment of such a host. Its helper only leaves the file `started` in `home`. */
@@ -31,7 +30,7 @@ async function startInHost(bundle: string, home: string, env: Record<string, str
   const args = config.args.map(fill);
   const filled = Object.fromEntries(Object.entries(config.env).map(([name, value]) => [name, fill(value)]));
   const transport = new StdioClientTransport({
-    command: node22(),
+    command: process.execPath,
     args: ['--no-addons', ...args],
     cwd: '/',
     env: hostEnv(home, { ...filled, ...env }),
@@ -81,10 +80,14 @@ it.runIf(process.platform !== 'win32')('the bundle works where no script can be 
   expect(textOf(await hurried.call('query_sql', query(ENDLESS)))).toContain('time budget');
   expect((await hurried.call('memory_stats', {})).isError).not.toBe(true);
 
-  const doctor = spawnSync(node22(), ['--no-addons', join(bundle, 'dist/cli.js'), 'doctor', SESSIONS], {
-    env: hostEnv(home, { TMPDIR }),
-    encoding: 'utf8',
-  });
+  const doctor = spawnSync(
+    process.execPath,
+    ['--no-addons', join(bundle, 'dist/cli.js'), 'doctor', SESSIONS],
+    {
+      env: hostEnv(home, { TMPDIR }),
+      encoding: 'utf8',
+    },
+  );
   expect([doctor.status, doctor.stdout]).toEqual([0, expect.stringContaining(join(home, 'helper'))]);
 
   expect(readdirSync(TMPDIR)).toEqual([]);

@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import {
   cpSync,
   existsSync,
@@ -20,7 +20,6 @@ import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { assembleBundle } from '../../packaging/mcpb.mjs';
 import { prose } from '../fenced-blocks.ts';
-import { node22 } from './node22.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const NAME = 'distributed-systems-debugging';
@@ -33,12 +32,19 @@ const folder = realpathSync(mkdtempSync(join(tmpdir(), 'dsdebug-install-')));
 const repository = join(folder, 'repository');
 const gitUrl = `git+${pathToFileURL(repository)}`;
 
-/** A user's shell on a machine without a compiler, so better-sqlite3 is left out unless it has a prebuilt binary. */
+/** A folder with the only programs that an install may use. It has no Python, make or compiler. */
+const programs = join(folder, 'programs');
+mkdirSync(programs);
+for (const name of ['node', 'npm', 'npx', 'git', 'sh', 'env', 'tar', 'gzip'])
+  symlinkSync(
+    execFileSync('sh', ['-c', `command -v ${name}`], { encoding: 'utf8' }).trim(),
+    join(programs, name),
+  );
+
+/** A user's shell on a machine without build tools. */
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_(?!config_)/.test(name))),
-  PATH: process.env.PATH.replaceAll(join(ROOT, 'node_modules/.bin'), ''),
-  CC: 'false',
-  CXX: 'false',
+  PATH: programs,
   npm_config_prefer_offline: 'true',
   // CI runs this suite with --ignore-scripts, which npm passes on.
   npm_config_ignore_scripts: 'false',
@@ -90,11 +96,9 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 describe('the documented installs from git', () => {
   const page = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
   const [asCommand, asLibrary, asOneRun] = page.match(/(?<=`)np[mx] [^`]*GIT_URL[^`]*/g);
-  // npm 12 needs Node 22.
-  const newestNpm = Number.parseInt(process.versions.node, 10) >= 22 ? 12 : 11;
 
   /** Runs a command of the manual with a major version of npm, in a project that is also its global folder. */
-  async function runShown(user, command, npm = newestNpm) {
+  async function runShown(user, command, npm = 12) {
     const tools = join(folder, `npm${npm}`);
     if (!existsSync(tools)) await run(folder, 'npm', 'install', '--prefix', tools, `npm@${npm}`);
     const variables = [`PATH=${join(tools, 'node_modules/.bin')}:${env.PATH}`, `npm_config_prefix=${user}`];
@@ -102,9 +106,10 @@ describe('the documented installs from git', () => {
     return run(user, 'env', ...variables, 'sh', '-c', filled);
   }
 
-  it('give the command', async () => {
-    const user = project('global-from-git');
-    await runShown(user, asCommand);
+  it.each([11, 12])('give the command and its SQLite driver with npm %i', async (npm) => {
+    const user = project(`global-from-git-${npm}`);
+    await runShown(user, asCommand, npm);
+    expect(await run(user, join(user, 'bin/dsdebug'), 'doctor')).toContain('SQLite driver: better-sqlite3');
     expect(await run(user, join(user, 'bin/dsdebug'), '--version')).toBe(version);
     await expectDiagnosis(await connect(join(user, 'bin/dsdebug'), ['serve', LOGS]));
   });
@@ -225,7 +230,7 @@ describe('the bundle for Claude Desktop', () => {
     const args = server.mcp_config.args.map((arg) =>
       arg.replace(/\$\{__dirname\}/, bundle).replace(/\$\{user_config\.log_folders\}/, LOGS),
     );
-    const client = await connect(node22(), ['--no-addons', ...args], '/');
+    const client = await connect(process.execPath, ['--no-addons', ...args], '/');
     await expectDiagnosis(client);
     await client.callTool({
       name: 'memory_create',

@@ -8,9 +8,6 @@ import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 const PARTITION = fileURLToPath(new URL('../../sessions/etcd-leader-cut-off/logs', import.meta.url));
 const NO_DRIVER = fileURLToPath(new URL('without-sqlite.mjs', import.meta.url));
-const NO_BUILT_IN = process.allowedNodeEnvironmentFlags.has('--experimental-sqlite')
-  ? '--no-experimental-sqlite'
-  : '';
 
 describe('without any SQLite driver', () => {
   it('logs are analyzed, and the memory tools say what to install', async () => {
@@ -18,7 +15,7 @@ describe('without any SQLite driver', () => {
     writeFileSync(join(folder, 'memory.db'), '');
     const env = {
       DSDEBUG_DB: join(folder, 'memory.db'),
-      NODE_OPTIONS: `--import=${NO_DRIVER} ${NO_BUILT_IN}`,
+      NODE_OPTIONS: `--import=${NO_DRIVER} --no-experimental-sqlite`,
     };
     const { call } = await spawnServer(PARTITION, env);
     expect((await call('analyze_logs', { paths: ['.'] })).isError).not.toBe(true);
@@ -29,7 +26,7 @@ describe('without any SQLite driver', () => {
     ] as const) {
       const result = await call(tool, args);
       expect(result.isError).toBe(true);
-      expect(textOf(result)).toMatch(/no SQLite driver works .*node:sqlite: not available.* Use /);
+      expect(textOf(result)).toMatch(/better-sqlite3 does not load .* has no node:sqlite\. Install /);
     }
   });
 });

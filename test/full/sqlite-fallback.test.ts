@@ -6,14 +6,12 @@ import { searchMemory } from '#memory/search';
 import { createMemory } from '#memory/write';
 import { CLI } from '../e2e/built-program.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
-import { node22 } from './node22.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const NODE = node22();
 
 function run(...args: string[]) {
   const env = { ...process.env, NO_COLOR: '1' };
-  return spawnSync(NODE, args, { cwd: ROOT, encoding: 'utf8', env });
+  return spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8', env });
 }
 
 describe('node:sqlite', () => {
@@ -35,7 +33,6 @@ describe('node:sqlite', () => {
     const { folder } = temporaryMemory();
     const { memory } = await createMemory({ content: 'The quorum was lost.' });
     const quiet = { status: 0, stderr: '' };
-    // Without the flag, an addon that was compiled for another Node fails to load.
     expect(run(CLI, 'memory', 'search', 'quorum')).toMatchObject({
       ...quiet,
       stdout: expect.stringContaining(memory.id),
@@ -48,6 +45,8 @@ describe('node:sqlite', () => {
     const doctor = run('--no-addons', CLI, 'doctor', folder);
     expect(doctor).toMatchObject(quiet);
     expect(doctor.stdout).toMatch(/SQLite driver: node:sqlite.*\n.*2 memories; integrity check passed/);
-    expect(realpathSync(/"command": "(.*)"/.exec(doctor.stdout)?.[1] ?? '')).toBe(realpathSync(NODE));
+    expect(realpathSync(/"command": "(.*)"/.exec(doctor.stdout)?.[1] ?? '')).toBe(
+      realpathSync(process.execPath),
+    );
   });
 });

@@ -23,7 +23,11 @@ import type { Place, Run } from './run/run.ts';
 
 export type DifferenceFact = FactBase &
   (
-    | { readonly type: 'bad-requests'; readonly failureMode: RequestProblem['failureMode']; readonly row: ContrastRow }
+    | {
+        readonly type: 'bad-requests';
+        readonly failureMode: RequestProblem['failureMode'];
+        readonly row: ContrastRow;
+      }
     | { readonly type: 'against-baseline'; readonly row: ContrastRow }
     | { readonly type: 'odd-setting'; readonly setting: ReturnType<typeof compareSettings>[number] }
   );
@@ -66,7 +70,12 @@ function at({ file, line }: Place): FactBase {
 /** What the requests of the worst problem share, against the good ones of the same routes and time. */
 async function ofRequests({ run, traces, problems }: Compared): Promise<DifferenceFact[]> {
   const problem = maxBy(problems.filter(harmOf), harmOf);
-  if (problem === undefined || problem.during.bad === problem.during.all || problem.isEstimate || !problem.routes[0])
+  if (
+    problem === undefined ||
+    problem.during.bad === problem.during.all ||
+    problem.isEstimate ||
+    !problem.routes[0]
+  )
     return [];
   const { period, failureMode, apart } = problem;
   const rows = rowsWithin(run.table, run.rows, {
@@ -112,7 +121,10 @@ function kindsOfRoutes({ writer, routes }: RequestProblem, kinds: readonly ItemK
   return new Set(ofSpans.length > 0 ? ofSpans : ofRoutes);
 }
 
-function judgeOf({ failureMode, period, limitMs, times }: RequestProblem, tested: ReadonlySet<ItemKind>): Judge {
+function judgeOf(
+  { failureMode, period, limitMs, times }: RequestProblem,
+  tested: ReadonlySet<ItemKind>,
+): Judge {
   const [outcomeOf, durationOf] = ['outcome', 'duration_ms'].map((name) =>
     [...tested][0]?.store.requests?.field(name, true),
   );

@@ -18,13 +18,13 @@ import { observeAgents } from './facts/agents.ts';
 import { observeCluster } from './facts/cluster/cluster.ts';
 import { observeMetrics } from './facts/metrics/metrics.ts';
 import { observeProcesses } from './facts/processes.ts';
-import { problemsIn, observeRequests, peerFacts } from './facts/requests.ts';
+import { observeRequests, peerFacts, problemsIn } from './facts/requests.ts';
 import { observeState } from './facts/state/state.ts';
 import { observeTests } from './facts/tests.ts';
 import { observeWork } from './facts/work/work.ts';
+import type { Fact } from './observed.ts';
 import type { Judged } from './problems/judge.ts';
 import { judge } from './problems/judge.ts';
-import type { Fact } from './observed.ts';
 import { Clock } from './run/clock.ts';
 import { ERROR } from './run/error-score.ts';
 import { injectionsOf } from './run/injections.ts';
@@ -60,7 +60,12 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
   const project = await observeProject(run, baseline);
   const metrics = await observeMetrics(run, question, requests.traced);
   const tests = await observeTests(run);
-  const compared = { run, healthy: baseline?.run, traces: spans.traces, problems: problemsIn(requests.facts) };
+  const compared = {
+    run,
+    healthy: baseline?.run,
+    traces: spans.traces,
+    problems: problemsIn(requests.facts),
+  };
   const sources: Observations<Fact>[] = [
     tests,
     observeProcesses(run),

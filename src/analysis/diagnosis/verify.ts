@@ -30,12 +30,12 @@ import { type Change, firstRow, isBackground, isError } from './changes/change.t
 import { sideOf } from './comparisons.ts';
 import { problemsIn } from './facts/requests.ts';
 import type { Anomaly } from './facts/work/anomaly.ts';
+import { factsOf } from './observed.ts';
 import { disturbanceAt, disturbanceOf, findDisturbances } from './problems/disturbances.ts';
+import type { Judged } from './problems/judge.ts';
 import type { Problem } from './problems/problem.ts';
 import { isShownByFact, partsOf } from './problems/problem.ts';
-import type { Judged } from './problems/judge.ts';
 import { trialsOf } from './problems/trials.ts';
-import { factsOf } from './observed.ts';
 import { ERROR, WARNING } from './run/error-score.ts';
 import { isPhase } from './run/observations.ts';
 import { failedCommands } from './run/recordings.ts';

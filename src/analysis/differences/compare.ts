@@ -70,7 +70,9 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
   const odd = compareSettings(evidence.lines, kinds, (item) =>
     String(evidence.lines.fileOf(item).side),
   ).slice(0, MAX_RARE);
-  const ofSettings = new Set(odd.flatMap((setting) => [setting.odd, ...setting.others].map(({ example }) => example[0])));
+  const ofSettings = new Set(
+    odd.flatMap((setting) => [setting.odd, ...setting.others].map(({ example }) => example[0])),
+  );
   const settings = settingRows(odd, sides);
   if (stretches === undefined || tested?.detectable === undefined) {
     const { separations, ...rest } = await contrast(whole, { scale: 'run', context });

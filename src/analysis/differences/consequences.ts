@@ -33,7 +33,9 @@ export function foldConsequences(separations: readonly Separation[]): Separation
   const kept = new Map<Separation, { sort: string | undefined; followers: Separation[] }>();
   for (const separation of separations.toSorted((a, b) => a.when - b.when)) {
     const sort = sortOf(separation);
-    const earlier = [...kept].filter(([other, row]) => sort && row.sort === sort && follows(separation, other));
+    const earlier = [...kept].filter(
+      ([other, row]) => sort && row.sort === sort && follows(separation, other),
+    );
     if (sort && earlier.length >= KEPT[sort]) earlier[0]?.[1].followers.push(separation);
     else kept.set(separation, { sort, followers: [] });
   }

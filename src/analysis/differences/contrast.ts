@@ -149,7 +149,10 @@ function withoutRecounts(found: readonly Separation[]): Separation[] {
 /** Whether it could be the cause: it separates the runs cleanly, or is an event that no bad run lacks. */
 function mayBeCause(separation: Separation, bad: number): boolean {
   return (
-    isClean(separation) || (isFlag(separation.feature) && separation.holders.length === bad && Math.abs(separation.gap) >= NECESSARY_GAP)
+    isClean(separation) ||
+    (isFlag(separation.feature) &&
+      separation.holders.length === bad &&
+      Math.abs(separation.gap) >= NECESSARY_GAP)
   );
 }
 

@@ -84,7 +84,8 @@ function foldBlocks(separations: readonly Separation[], common: readonly ItemKin
   );
   const isApart = (unit: Unit | undefined, file: SourceFile, from: number, to: number): boolean =>
     to - from > BLOCK_GAP_LINES ||
-    (to - from > 1 && commonLinesOf(unit).some(([lineFile, line]) => lineFile === file && line > from && line < to));
+    (to - from > 1 &&
+      commonLinesOf(unit).some(([lineFile, line]) => lineFile === file && line > from && line < to));
   const blocks: (typeof placed)[] = [];
   for (const [i, entry] of placed.entries()) {
     const previous = placed[i - 1];

@@ -2,7 +2,7 @@ import type { PatternEntry } from '#catalog/patterns/pattern-schema';
 import type { OrdinaryEntry } from '#catalog/patterns/word-schema';
 import { maxBy, tally } from '#common/collections';
 import { increment, sum, sumBy } from '#common/counting';
-import { type Sentence, readText, type WordUnit } from './read-text.ts';
+import { readText, type Sentence, type WordUnit } from './read-text.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 /** A failure pattern, or an ordinary topic that is not a failure. */
@@ -158,7 +158,8 @@ export class SymptomIndex {
       const next = sentences[at + 1];
       if (next !== undefined) scan([sentence, next], ADJACENT_FACTOR);
     }
-    if (sentences.length > 2 && sentences.length <= MAX_WHOLE_TEXT_SENTENCES) scan(sentences, WHOLE_TEXT_FACTOR);
+    if (sentences.length > 2 && sentences.length <= MAX_WHOLE_TEXT_SENTENCES)
+      scan(sentences, WHOLE_TEXT_FACTOR);
     return [...best.values()];
   }
 

@@ -71,12 +71,14 @@ export function calleeRows(
       return isCaller || (known.length > 0 && !known.includes(service)) ? [] : { row, service, r };
     });
   });
-  return [...Map.groupBy(guesses, ({ service }) => service)].flatMap(([service, serviceGuesses]): Difference | [] => {
-    const [first] = serviceGuesses;
-    if (first === undefined) return [];
-    const harm = (first.row.harm * sumBy(serviceGuesses, ({ r }) => Math.sqrt(r))) / callers.length;
-    const names = serviceGuesses.map(({ row }) => row.service).join(' and ');
-    const why = `the slow calls of ${names} may go here, since their traffic moves together (r ${twoDecimals(first.r)})`;
-    return { ...first.row, component: service, service, harm, scope: 'other-end', why };
-  });
+  return [...Map.groupBy(guesses, ({ service }) => service)].flatMap(
+    ([service, serviceGuesses]): Difference | [] => {
+      const [first] = serviceGuesses;
+      if (first === undefined) return [];
+      const harm = (first.row.harm * sumBy(serviceGuesses, ({ r }) => Math.sqrt(r))) / callers.length;
+      const names = serviceGuesses.map(({ row }) => row.service).join(' and ');
+      const why = `the slow calls of ${names} may go here, since their traffic moves together (r ${twoDecimals(first.r)})`;
+      return { ...first.row, component: service, service, harm, scope: 'other-end', why };
+    },
+  );
 }

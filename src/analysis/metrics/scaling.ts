@@ -94,7 +94,8 @@ function curvesBySeries(
     signals: parts.flatMap((part) => part.signals),
     measure(): Measurements {
       const all: Measurements = new Map();
-      for (const part of parts) for (const [size, costs] of part.measure()) all.getOrInsert(size, []).push(median(costs));
+      for (const part of parts)
+        for (const [size, costs] of part.measure()) all.getOrInsert(size, []).push(median(costs));
       return all;
     },
   }));
@@ -113,7 +114,8 @@ function pairByTime(signal: MetricSignal, size: Points, time: TimeWindow): Measu
     const next = countBelow(size.times, at);
     const latest = size.times[next] === at ? next : next - 1;
     const age = at - (size.times[latest] ?? -Infinity);
-    if (age === 0 || age < tolerance) measurements.getOrInsert(size.values[latest] ?? 0, []).push(values[i] ?? 0);
+    if (age === 0 || age < tolerance)
+      measurements.getOrInsert(size.values[latest] ?? 0, []).push(values[i] ?? 0);
   }
   return measurements;
 }

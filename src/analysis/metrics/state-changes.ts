@@ -101,7 +101,10 @@ export function describeStates({ states }: StateChange, at?: (timeMs: number) =>
       at && state.clock === 'epoch' ? at(time) : formatTime(time, state);
     const [first, last] = [state.values[0], state.values.at(-1)];
     if (first && last && state.kind === 'report') {
-      const [count, isVaried] = [state.values.length, state.values.some((held) => held.value !== first.value)];
+      const [count, isVaried] = [
+        state.values.length,
+        state.values.some((held) => held.value !== first.value),
+      ];
       const times = count > 1 ? `${count} times from ${when(first)} to` : 'at';
       return `${quoteLine(name)} ${isVaried ? 'like ' : ''}"${quoteLine(first.value, MAX_REPORT_CHARS)}" ${times} ${when(last)}`;
     }

@@ -225,7 +225,8 @@ function checkSeries(rule: ThresholdRule, signal: MetricSignal, time: TimeWindow
 function limitFor({ text, limit, unit }: ThresholdRule, { series, recorded }: MetricSignal): number {
   if (unit === '') return limit;
   const [given, seriesUnit] = [findUnit(unit), findUnit(unitWordOf(series))];
-  if (given !== undefined && given.unit === seriesUnit?.unit) return (limit * given.factor) / seriesUnit.factor;
+  if (given !== undefined && given.unit === seriesUnit?.unit)
+    return (limit * given.factor) / seriesUnit.factor;
   const full = unit === '%' ? fullScaleOf(series, extremesOf(recorded).max) : undefined;
   if (full !== undefined) return (limit * full) / 100;
   throw new UserError(

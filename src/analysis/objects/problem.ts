@@ -113,6 +113,9 @@ export function lastWarning(events: readonly ClusterEvent[], ...reasons: string[
 }
 
 /** The lines that exist, after one that always does. */
-export function lines(first: ObjectPlace, ...more: (ObjectPlace | false | undefined)[]): ObjectProblem['evidence'] {
+export function lines(
+  first: ObjectPlace,
+  ...more: (ObjectPlace | false | undefined)[]
+): ObjectProblem['evidence'] {
   return [first, ...more.flatMap((place) => place || [])];
 }

@@ -30,21 +30,23 @@ export function rolloutsOf(cluster: Cluster): Rollout[] {
   const revisions = cluster
     .all('ReplicaSet', 'ControllerRevision')
     .filter((candidate) => candidate.spec?.template && revisionOf(candidate) > 0);
-  const released = [...Map.groupBy(revisions, cluster.ownerOf)].flatMap(([object, objectRevisions]): Rollout | [] => {
-    const [after, before] = objectRevisions.toSorted((a, b) => revisionOf(b) - revisionOf(a));
-    if (!after || !before || after.form !== before.form) return [];
-    const changes = differences(fieldsOf(before), fieldsOf(after));
-    const [first] = changes;
-    // A rollback reuses an old revision, whose creation is not the time of the rollout.
-    const [createdMs = 0, earlierMs = 0] = [after, before].map((candidate) => cluster.createdMs(candidate));
-    return {
-      object,
-      services: [cluster.nameOf(object)],
-      timeMs: createdMs > earlierMs ? createdMs : undefined,
-      text: `revision ${revisionOf(after)}: ${first ? listAndCount(changes, CHANGES_SHOWN, ({ text }) => text) : 'no difference in the fields that were printed'}`,
-      place: quote(after, first?.value),
-    };
-  });
+  const released = [...Map.groupBy(revisions, cluster.ownerOf)].flatMap(
+    ([object, objectRevisions]): Rollout | [] => {
+      const [after, before] = objectRevisions.toSorted((a, b) => revisionOf(b) - revisionOf(a));
+      if (!after || !before || after.form !== before.form) return [];
+      const changes = differences(fieldsOf(before), fieldsOf(after));
+      const [first] = changes;
+      // A rollback reuses an old revision, whose creation is not the time of the rollout.
+      const [createdMs = 0, earlierMs = 0] = [after, before].map((candidate) => cluster.createdMs(candidate));
+      return {
+        object,
+        services: [cluster.nameOf(object)],
+        timeMs: createdMs > earlierMs ? createdMs : undefined,
+        text: `revision ${revisionOf(after)}: ${first ? listAndCount(changes, CHANGES_SHOWN, ({ text }) => text) : 'no difference in the fields that were printed'}`,
+        place: quote(after, first?.value),
+      };
+    },
+  );
   return [...released, ...editedConfigMaps(cluster)];
 }
 

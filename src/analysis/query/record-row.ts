@@ -80,8 +80,12 @@ function excerpt(line: string, search: TextSearch): string {
 /** Always a verbatim part of the line. A long line loses its envelope and its header, which the row's time, node and level repeat. */
 export function quoteRecordText(event: LogEvent): string {
   const { message, envelope } = event;
-  const recordText = envelope === undefined || event.raw.length <= MAX_QUOTE_CHARS ? event.raw : ownText(event);
-  const raw = recordText.length > 2 * MAX_QUOTE_CHARS ? recordText.slice(messageOffset(recordText, message)) : recordText;
+  const recordText =
+    envelope === undefined || event.raw.length <= MAX_QUOTE_CHARS ? event.raw : ownText(event);
+  const raw =
+    recordText.length > 2 * MAX_QUOTE_CHARS
+      ? recordText.slice(messageOffset(recordText, message))
+      : recordText;
   if (raw.length <= MAX_QUOTE_CHARS) return quoteLine(raw);
   const start = recordText.startsWith('{') || message === '' ? -1 : raw.indexOf(message);
   return start < 0 ? quoteEvidence(raw) : quoteLine(raw.slice(start));

@@ -19,12 +19,12 @@ import {
   amountTests,
   callTests,
   errorTests,
+  type FailureMode,
   isRefusal,
   kindOf,
   type MarkedSeries,
   MIN_BAD,
   ownTimeTests,
-  type FailureMode,
   type RequestSeries,
   segmentSeries,
   type Test,
@@ -185,7 +185,8 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
         inside > 0 &&
         inside * (1 - exposure) >= MIN_FACTOR * outside * exposure &&
         (outside === 0 || likelihoodRatio(inside, outside, exposure) >= limitFor(FAMILIES));
-      const belongs = hasRisen && (test.isMixed ? sameKind.some(test.originOf) : areAlike(sameKind[0], example));
+      const belongs =
+        hasRisen && (test.isMixed ? sameKind.some(test.originOf) : areAlike(sameKind[0], example));
       for (const request of sameKind) {
         if (belongs) origins.set(request, request);
         else if (test.isMixed) origins.delete(request);

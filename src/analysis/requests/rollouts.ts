@@ -29,8 +29,8 @@ export function findRollouts(requests: readonly Request[]): Rollout[] {
       // A few requests that happen to be close give no share, so one more gap is assumed.
       const share = (versionRequests.length - 1) / (to - from + 1);
       const isAbsentFrom = (count: number): boolean =>
-        -versionRequests.length * Math.log(1 - count / (count + to - from)) >= limitFor(services.size * versions.size) &&
-        count * share >= limitFor(services.size);
+        -versionRequests.length * Math.log(1 - count / (count + to - from)) >=
+          limitFor(services.size * versions.size) && count * share >= limitFor(services.size);
       const [previous] = largestFirst(all.slice(0, from), versionOf)[0] ?? [];
       if (previous === undefined || !isAbsentFrom(from)) return [];
       return {

@@ -113,7 +113,9 @@ function discountFollowers(rows: readonly Weighed[]): void {
       (other) => areConcurrent(row, other.row) && other.row.scope !== 'contributing',
     );
     if (row.measure === 'steps')
-      return others.some((other) => other.row.problem && other.weight > weight && !beginsLater(other.row, row))
+      return others.some(
+        (other) => other.row.problem && other.weight > weight && !beginsLater(other.row, row),
+      )
         ? KEPT.elsewhen
         : 1;
     const follows = (other: Weighed): boolean =>
@@ -174,7 +176,10 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
   for (const weighed of rows) weighed.weight *= 1 - (1 - KEPT.explained) * explained(weighed);
   const explainers = new Set<Weighed>();
   for (const [effect, effectCauses] of causes) {
-    const best = maxBy(effectCauses, ({ cause, share }) => share * (1 - explained(cause)) * (before.get(cause) ?? 0));
+    const best = maxBy(
+      effectCauses,
+      ({ cause, share }) => share * (1 - explained(cause)) * (before.get(cause) ?? 0),
+    );
     if (best === undefined || explained(effect) < 0.5) continue;
     const moved = (before.get(effect) ?? 0) * best.share * (1 - explained(best.cause));
     best.cause.weight = Math.max(best.cause.weight, moved);
@@ -222,7 +227,9 @@ function byComponent<Row extends Measurement>(rows: readonly Weighed<Row>[]): We
   return [...Map.groupBy(rows, ({ row }) => row.service).values()].flatMap((serviceRows) => {
     const stated = distinct(serviceRows.flatMap(({ row }) => (row.measure === 'state' ? row.component : [])));
     return [
-      ...Map.groupBy(serviceRows, ({ row }) => (stated.includes(row.component) ? row.component : stated[0])).values(),
+      ...Map.groupBy(serviceRows, ({ row }) =>
+        stated.includes(row.component) ? row.component : stated[0],
+      ).values(),
     ];
   });
 }

@@ -150,7 +150,8 @@ function scopeOf(sides: readonly NodeValue[], { path, scope }: WalkPosition): Ve
 function* visitObjects(sides: readonly NodeValue[], place: WalkPosition): Differences {
   const { path } = place;
   const scope = scopeOf(sides, place);
-  const innerScope = scope !== place.scope && scope !== undefined && areComparable(sides, scope) ? scope : undefined;
+  const innerScope =
+    scope !== place.scope && scope !== undefined && areComparable(sides, scope) ? scope : undefined;
   const skipped = [...place.skipped, ...versionPaths(innerScope)];
   const isUnrelated = sides.some(({ node }) => scope?.areUnrelated(sides[0]?.node ?? 0, node));
   const isEntry =

@@ -80,7 +80,9 @@ export function knownFields(mapping: Mapping): KnownField[] {
 function candidateNames({ key, base, changes }: LargeMapping): Set<string> {
   if (key !== undefined) return new Set();
   const names = [base, changes].flatMap((members) => {
-    const known = knownNames.getOrInsertComputed(members, () => [...members.keys()].filter((name) => roleOf(name) !== undefined));
+    const known = knownNames.getOrInsertComputed(members, () =>
+      [...members.keys()].filter((name) => roleOf(name) !== undefined),
+    );
     return known;
   });
   return new Set(names);

@@ -157,7 +157,8 @@ function weighMissing(
       : nearestOrder(holder.node, lacking.node, scope);
   if (around.order === 'before' || around.order === 'after') return around;
   if (isTombstone(holder.value)) return { order: lag, caveat: 'tombstone' };
-  const holderVersion = scope?.versions[lacking.node] === undefined ? scope?.versions[holder.node] : undefined;
+  const holderVersion =
+    scope?.versions[lacking.node] === undefined ? scope?.versions[holder.node] : undefined;
   if (holderVersion === undefined) return around;
   if (around.order === undefined) return { order: lag, scope, caveat: 'never-seen' };
   // Of two concurrent snapshots, one whose clock does not cover the entry has yet to receive it.

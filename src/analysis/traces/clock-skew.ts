@@ -39,7 +39,13 @@ export class SkewMeter {
   }
 
   #addBounds(key: string, low: number, high: number): void {
-    const bounds = this.#pairs.getOrInsertComputed(key, () => ({ calls: 0, low, high, lowest: low, estimates: new Reservoir() }));
+    const bounds = this.#pairs.getOrInsertComputed(key, () => ({
+      calls: 0,
+      low,
+      high,
+      lowest: low,
+      estimates: new Reservoir(),
+    }));
     bounds.calls += 1;
     bounds.low = Math.max(bounds.low, low);
     bounds.high = Math.min(bounds.high, high);

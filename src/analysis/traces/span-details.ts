@@ -91,7 +91,14 @@ export function detailSpans(
   };
   const found = chosen.flatMap((node) => {
     const spanAnnotations = annotations.get(node.span);
-    return spanAnnotations ? { node, spanAnnotations, events: eventsOf(node.span, spanAnnotations), position: tree.nodes.indexOf(node) } : [];
+    return spanAnnotations
+      ? {
+          node,
+          spanAnnotations,
+          events: eventsOf(node.span, spanAnnotations),
+          position: tree.nodes.indexOf(node),
+        }
+      : [];
   });
   const inherited = new Map<SpanNode, ReadonlyMap<string, string>>();
   const resources = new Map<string, ReadonlyMap<string, string>>();

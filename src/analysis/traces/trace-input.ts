@@ -31,7 +31,10 @@ export async function readTraces(
       found = await readLoggedTraces(loaded, spans, logged, context);
     };
     const request = { from: { paths }, timezone };
-    return withTelemetry(request, context, { ...options, deriveSpans }, async (telemetry) => ({ ...telemetry, found }));
+    return withTelemetry(request, context, { ...options, deriveSpans }, async (telemetry) => ({
+      ...telemetry,
+      found,
+    }));
   };
   const baseline =
     args.baseline_paths &&

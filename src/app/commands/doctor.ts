@@ -6,9 +6,9 @@ import { loadProjectPatterns } from '#catalog/project/load-patterns';
 import { checkCache } from '#common/cache/health-check';
 import { distinct } from '#common/collections';
 import { sum } from '#common/counting';
+import { errorMessage } from '#common/errors';
 import { builtFile, packageVersion } from '#common/package-files';
 import { counted } from '#common/plural';
-import { errorMessage } from '#common/errors';
 import {
   type AllowedFolders,
   allowedFolders,
@@ -20,7 +20,6 @@ import { sanitizeLine } from '#common/safety/safe-output';
 import { additionFor, assignmentFor } from '#common/safety/shell-syntax';
 import { listCaptures, prepareCaptures, sizeOf } from '#formats/captures/retention';
 import { checkMemory } from '#memory/health-check';
-import { loadDriver } from '#memory/store/load-driver';
 import { parseSources } from '#sources/config';
 import { checkSource } from '#sources/connection';
 import { findVisibleSources } from '#sources/visible-sources';
@@ -37,7 +36,7 @@ export const command: CommandSpec = {
     const node = stableNodePath(process.execPath, process.env.PATH ?? '');
     const allowed = allowedFolders(input.positionals, process.env);
     const checks: DoctorCheck[] = [
-      nodeCheck(node),
+      { ok: true, text: `dsdebug ${packageVersion()} on Node ${process.versions.node} (${node})` },
       catalogCheck(),
       ...folderChecks(allowed),
       ...(await projectChecks(allowed)),
@@ -55,11 +54,6 @@ export const command: CommandSpec = {
     if (input.flag('source') || process.env.DSDEBUG_SOURCES)
       terminal.out('To use your sources there, add DSDEBUG_SOURCES and their credentials under "env".\n');
     terminal.out(sourceSuggestions(input.all('source')));
-    await loadDriver().catch(() =>
-      terminal.out(
-        'With this Node only the log tools work. Apply the fix above and run doctor again with the Node that the host should use.\n',
-      ),
-    );
     return checks.every(({ ok }) => ok) ? 0 : 2;
   },
 };
@@ -73,20 +67,12 @@ interface DoctorCheck {
   text: string;
 }
 
-function nodeCheck(node: string): DoctorCheck {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  const ok = major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
-  return {
-    ok,
-    text: `dsdebug ${packageVersion()} on Node ${process.versions.node} (${node})${ok ? '' : '; it needs Node ^20.19 or >=22.12'}`,
-  };
-}
-
 function catalogCheck(): DoctorCheck {
   try {
     const { patterns, signals } = loadCatalog();
     let cases = 0;
-    for (const { cases: signalCases } of signals.values()) cases += signalCases.says.length + signalCases.silent.length;
+    for (const { cases: signalCases } of signals.values())
+      cases += signalCases.says.length + signalCases.silent.length;
     return {
       ok: patterns.size > 0,
       text: `catalog: ${counted(patterns.size, 'failure pattern')}, ${counted(signals.size, 'signal')} with ${counted(cases, 'test case')}`,
@@ -180,7 +166,7 @@ const UNSTABLE_PATH = /\d\.\d|\d{4}|node_modules/;
 
 /**
  * An absolute path of the Node binary `execPath`. If that path contains a version, a link to the same binary on `PATH`
- * is preferred (`/opt/homebrew/bin/node` over `/opt/homebrew/Cellar/node/22.1.0/bin/node`): it survives an upgrade.
+ * is preferred (`/opt/homebrew/bin/node` over `/opt/homebrew/Cellar/node/26.15.1/bin/node`): it survives an upgrade.
  */
 export function stableNodePath(execPath: string, searchPath: string): string {
   const onPath = searchPath.split(delimiter).map((folder) => join(folder, basename(execPath)));

@@ -13,8 +13,8 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
-import { counted } from '#common/plural';
 import { errorMessage } from '#common/errors';
+import { counted } from '#common/plural';
 import { replaceFile, writeAll } from '#common/safety/output-file';
 import { sanitize } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';

@@ -40,7 +40,9 @@ export async function serve(folders: readonly string[], definitions: readonly st
   if (sources.length > 0) await allowCaptures(allowed);
   const { baseFolder, problems } = folderStatus(allowed);
   const systems = await readSystems(process.env.DSDEBUG_SYSTEMS);
-  const ofSettings = [...sources, ...systems].flatMap((setting) => ('problem' in setting && setting.problem) || []);
+  const ofSettings = [...sources, ...systems].flatMap(
+    (setting) => ('problem' in setting && setting.problem) || [],
+  );
   for (const problem of [...problems, ...ofSettings]) await log('warn', problem);
   if (baseFolder === undefined) await log('warn', `No log file can be read or written. ${HOW_TO_ALLOW}`);
   const budgetMs = Number(process.env.DSDEBUG_BUDGET_MS);

@@ -1,3 +1,4 @@
+import { addAbortListener } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
 import { removeQuietly } from '#common/cache/private-folder';
@@ -83,22 +84,14 @@ export class WorkerService implements Service {
       wantsProgress: onProgress !== undefined,
       canceled: sharedFlag(),
     };
-    const finished = new AbortController();
+    const { promise: output, resolve, reject } = Promise.withResolvers<OutputOf<RequestName>>();
+    const call: PendingCall = { request, onProgress, resolve, reject, isCanceled: false };
     const overrunInMs = Math.min((deadlineMs ?? Infinity) + MAX_OVERRUN_MS - performance.now(), MAX_TIMER_MS);
-    let overrun: NodeJS.Timeout | undefined;
-    const output = new Promise<OutputOf<RequestName>>((resolve, reject) => {
-      const call: PendingCall = { request, onProgress, resolve, reject, isCanceled: false };
-      signal?.addEventListener('abort', () => this.#cancel(call, signal.reason), { signal: finished.signal });
-      overrun = setTimeout(() => this.#cancel(call, new UserError(OVERRUN)), Math.max(0, overrunInMs));
-      this.#held.add(call);
-      this.#dispatch();
-    });
-    try {
-      return (await output) as OutputOf<Name>;
-    } finally {
-      finished.abort();
-      clearTimeout(overrun);
-    }
+    using _overrun = setTimeout(() => this.#cancel(call, new UserError(OVERRUN)), Math.max(0, overrunInMs));
+    using _canceling = signal && addAbortListener(signal, () => this.#cancel(call, signal.reason));
+    this.#held.add(call);
+    this.#dispatch();
+    return (await output) as OutputOf<Name>;
   }
 
   /** Starts the worker and lets it prepare for the first call, until that arrives. Does nothing after it. */

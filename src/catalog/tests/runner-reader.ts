@@ -260,7 +260,8 @@ export class RunnerReader {
       total = 0,
       passed = Math.max(0, total - failed - skipped),
     } = this.#totals;
-    const countOf = (unit: TestFailure['unit']): number => failures.filter((failure) => failure.unit === unit).length;
+    const countOf = (unit: TestFailure['unit']): number =>
+      failures.filter((failure) => failure.unit === unit).length;
     const counts: Counts = { ...this.#counts, failed: countOf('test'), failedSuites: countOf('suite') };
     if (hasTotals) {
       // Some runners count the failed attempt of a flaky test, and others do not.

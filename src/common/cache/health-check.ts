@@ -1,5 +1,5 @@
-import { counted } from '../plural.ts';
 import { errorMessage } from '../errors.ts';
+import { counted } from '../plural.ts';
 import { MIB } from '../quantity.ts';
 import { DiskCache } from './disk-cache.ts';
 import { cacheSettings } from './settings.ts';

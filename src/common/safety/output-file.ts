@@ -92,18 +92,14 @@ async function reasonToKeep(path: string): Promise<string | undefined> {
   });
   if (found === undefined) return undefined;
   if (!found.isFile()) return 'something that is not a regular file';
-  const file = await open(path, 'r');
-  try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(MAX_MARKER_BYTES), 0, MAX_MARKER_BYTES, 0);
-    const [marker, expected] = MARKER.exec(buffer.toString('latin1', 0, bytesRead)) ?? [];
-    if (marker === undefined) return 'a file that is not a dsdebug report';
-    const hash = createHash('sha256');
-    for await (const chunk of file.createReadStream({ start: marker.length, autoClose: false }))
-      hash.update(chunk);
-    return hash.digest('hex') === expected ? undefined : 'a report that was edited after it was written';
-  } finally {
-    await file.close();
-  }
+  await using file = await open(path, 'r');
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(MAX_MARKER_BYTES), 0, MAX_MARKER_BYTES, 0);
+  const [marker, expected] = MARKER.exec(buffer.toString('latin1', 0, bytesRead)) ?? [];
+  if (marker === undefined) return 'a file that is not a dsdebug report';
+  const hash = createHash('sha256');
+  for await (const chunk of file.createReadStream({ start: marker.length, autoClose: false }))
+    hash.update(chunk);
+  return hash.digest('hex') === expected ? undefined : 'a report that was edited after it was written';
 }
 
 /** How long to wait for the reader of a full, non-blocking pipe. */

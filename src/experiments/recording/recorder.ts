@@ -2,8 +2,8 @@
 
 import type { Socket } from 'node:net';
 import { parse } from 'node:path';
-import type { Fault } from '#common/fault';
 import { errorReason } from '#common/errors';
+import type { Fault } from '#common/fault';
 import { programName, UNNAMED, wordsOf } from '#formats/files/program-name';
 import type { Ending, FaultRecord } from '#formats/files/recording-manifest';
 import { Injector } from '../faults/injector.ts';

@@ -1,6 +1,6 @@
-import { errorCode } from '#common/errors';
 import { pipeline, Readable } from 'node:stream';
 import { constants, createGunzip, createZstdDecompress, gunzipSync, zstdDecompressSync } from 'node:zlib';
+import { errorCode } from '#common/errors';
 
 export type Compression = 'gzip' | 'zstd' | 'bzip2' | 'xz';
 
@@ -78,7 +78,8 @@ async function* decompressWithZlib(compression: 'gzip' | 'zstd', chunks: Chunks)
     throw new Error('it needs more than 128 MiB of memory; decompress it first');
   }
   // The decoder ends quietly at such data. With `rejectGarbageAfterEnd` it would drop the last text before it.
-  if (compression === 'zstd' && decoder.bytesWritten < givenBytes) throw new Error('data that is not a zstd frame');
+  if (compression === 'zstd' && decoder.bytesWritten < givenBytes)
+    throw new Error('data that is not a zstd frame');
 }
 
 /** The library stops at the end of the first stream, so each stream of the file gets a decoder of its own. */

@@ -17,7 +17,7 @@ export interface Content {
   open(): OpenContent;
 }
 
-export interface OpenContent {
+export interface OpenContent extends Disposable {
   /** The size when it was opened. */
   readonly size: number;
   readonly modifiedMs: number;
@@ -26,7 +26,6 @@ export interface OpenContent {
   /** Fills the buffer from a position, as far as there are bytes; returns the filled part. */
   read(buffer: Buffer, position: number): Promise<Buffer>;
   readSync(buffer: Buffer, position: number): Buffer;
-  close(): void;
 }
 
 /** What the readers need of a log file. Without `content` the path is opened. */
@@ -39,7 +38,7 @@ const readAsync = promisify(read);
 /** Without O_NONBLOCK, opening a FIFO waits for a writer. */
 const READ_FLAGS = constants.O_RDONLY | (constants.O_NONBLOCK ?? 0);
 
-/** Opens a log file. The caller closes it. */
+/** Opens a log file. The caller disposes of it. */
 export function openContent({ path, content }: Located): OpenContent {
   return (content ?? fileContent(path)).open();
 }
@@ -64,7 +63,7 @@ export function fileContent(path: string, mayRead?: (realPath: string) => boolea
         ...fileRange(fd, 0, stats.size),
         modifiedMs: stats.mtimeMs,
         version: fileVersion(stats),
-        close: () => closeSync(fd),
+        [Symbol.dispose]: () => closeSync(fd),
       };
     },
   };
@@ -85,7 +84,7 @@ export function bufferContent(bytes: Buffer, modifiedMs: number): Content {
       modifiedMs,
       read: async (buffer, position) => copy(buffer, position),
       readSync: copy,
-      close: () => {},
+      [Symbol.dispose]: () => {},
     }),
   };
 }

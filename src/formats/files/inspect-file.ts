@@ -57,13 +57,9 @@ const UNSUPPORTED: readonly { magic: string; advice: string }[] = [
  * @throws where it cannot be opened
  */
 export function inspectFile(file: Located): Inspection {
-  const content = openContent(file);
-  try {
-    const { size: bytes, modifiedMs, version } = content;
-    return { bytes, modifiedMs, version, ...classifyContent(content, file.path) };
-  } finally {
-    content.close();
-  }
+  using content = openContent(file);
+  const { size: bytes, modifiedMs, version } = content;
+  return { bytes, modifiedMs, version, ...classifyContent(content, file.path) };
 }
 
 /** About `length` bytes from the start, decompressed where they are gzip or zstd. */

@@ -69,7 +69,7 @@ export async function readBytes(
     else
       problem = `is truncated or corrupt (${compression}: ${errorReason(error)}); the part that could be decompressed was read`;
   } finally {
-    content?.close();
+    content?.[Symbol.dispose]();
   }
   if (thrown !== undefined) throw thrown.error;
   return lateBytes > LATE_BYTES ? 'was not read to its end within the time budget' : problem;

@@ -8,7 +8,7 @@ import type { Period } from '#common/interval';
 import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '#common/json';
 import { counted } from '#common/plural';
 import type { Failures } from '#common/statistics/fisher';
-import { fileContent, type Located, type OpenContent, openContent, readPart } from './content.ts';
+import { fileContent, type Located, openContent, readPart } from './content.ts';
 
 export const RECORDING_MANIFEST = 'dsdebug-recording.json';
 export const GIT_IGNORE = '.gitignore';
@@ -269,13 +269,10 @@ function timeOf(text: unknown): number | undefined {
 
 /** Undefined if the file cannot be read or is not JSON. */
 function parse(file: Located): unknown {
-  let content: OpenContent | undefined;
   try {
-    content = openContent(file);
+    using content = openContent(file);
     return JSON.parse(readPart(content, 0, Math.min(content.size, MAX_MANIFEST_BYTES)).toString());
   } catch {
     return undefined;
-  } finally {
-    content?.close();
   }
 }

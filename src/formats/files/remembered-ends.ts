@@ -72,7 +72,7 @@ function withEnds({ head, tail, ...stats }: Ends, content: Content, given?: Open
       copy(buffer, position) ?? file().read(within(buffer, position), position),
     readSync: (buffer, position) =>
       copy(buffer, position) ?? file().readSync(within(buffer, position), position),
-    close: () => opened?.close(),
+    [Symbol.dispose]: () => opened?.[Symbol.dispose](),
   };
 }
 

@@ -63,7 +63,13 @@ export class Spool {
   contentFrom(start: number, modifiedMs: number): Content {
     const size = this.size - start;
     // Both closures refer to the spool, which keeps its file open while anything can still read it.
-    return { open: () => ({ ...fileRange(this.#file(), start, size), modifiedMs, close: () => void this }) };
+    return {
+      open: () => ({
+        ...fileRange(this.#file(), start, size),
+        modifiedMs,
+        [Symbol.dispose]: () => void this,
+      }),
+    };
   }
 
   #file(): number {

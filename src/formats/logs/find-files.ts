@@ -1,6 +1,6 @@
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { counted } from '#common/plural';
 import { GroupedWarnings } from '#common/errors';
+import { counted } from '#common/plural';
 import { listFirst } from '#common/shorten';
 import { UserError } from '#common/user-error';
 import { findCaptureFolders, isCaptureMetadata } from '../files/capture-layout.ts';

@@ -2,7 +2,7 @@
 
 import { CORE_SCHEMA, load, mergeTag } from 'js-yaml';
 import { asString, elementsOf, isObject, type JsonObject, membersOf, parseJson } from '#common/json';
-import { apiObject, type Hints, type Moment, type Excerpt, type Snapshot, timeOf } from './api-object.ts';
+import { apiObject, type Excerpt, type Hints, type Moment, type Snapshot, timeOf } from './api-object.ts';
 import { dockerObject } from './docker.ts';
 import { qualifiedKind } from './kinds.ts';
 import { quote } from './quote.ts';

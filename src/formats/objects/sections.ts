@@ -1,6 +1,6 @@
 /** Recognizes a file of state, and splits it into the output of each command and the logs between them. */
 
-import type { Hints, Excerpt } from './api-object.ts';
+import type { Excerpt, Hints } from './api-object.ts';
 import { kindNamed, kindOfPath } from './kinds.ts';
 import { beginsTable, DESCRIBE_START, EVENT_ROW, JOURNAL_LINE, POD_ROW, UNIT_START } from './layouts.ts';
 

@@ -3,9 +3,9 @@
 import {
   type ApiShape,
   type ContainerStatus,
+  type Excerpt,
   type Hints,
   type Moment,
-  type Excerpt,
   parseAge,
   parseLabels,
   parseSelector,

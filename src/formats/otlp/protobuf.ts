@@ -1,8 +1,8 @@
 /** Decodes OTLP's protobuf encoding into the objects of its JSON encoding. */
 
 import protobuf, { type Reader } from 'protobufjs/minimal.js';
-import type { JsonObject } from '#common/json';
 import { errorMessage } from '#common/errors';
+import type { JsonObject } from '#common/json';
 import { LISTS, MESSAGES, type OtlpSignal } from './schema.ts';
 
 /** The wire types of protobuf. */

@@ -80,6 +80,10 @@ export class Database {
     this.#connection.close();
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   #statement(sql: string): PreparedStatement {
     const statement = this.#prepared.getOrInsertComputed(sql, () => this.#connection.prepare(sql));
     return statement;

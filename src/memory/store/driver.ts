@@ -3,11 +3,8 @@ export interface Driver {
   name: 'better-sqlite3' | 'node:sqlite';
   /** Opens a file, or `:memory:`. */
   open(path: string, options: OpenOptions): Connection;
-  /**
-   * Opens a file for reading without locks and without creating files beside it. Its journals are ignored. A query sees
-   * the file as it was when opened, or fails as busy.
-   */
-  openSnapshot(path: string, options: Pick<OpenOptions, 'unsafe'>): Connection;
+  /** Opens the bytes of a database file in memory. They must not be in WAL mode. */
+  openImage(image: Buffer, options: Pick<OpenOptions, 'unsafe'>): Connection;
 }
 
 export interface OpenOptions {

@@ -1,65 +1,20 @@
-import { statSync } from 'node:fs';
+import { DatabaseSync, type SQLInputValue } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
-import { BUSY_TIMEOUT_MS, type Connection, type Driver, type SqlParameters } from './driver.ts';
+import { BUSY_TIMEOUT_MS, type Connection, type Driver } from './driver.ts';
 
-/** The part of `node:sqlite` that is used, as of Node 22.16. */
-interface NodeSqlite {
-  DatabaseSync: new (
-    path: string,
-    options: { readOnly: boolean; timeout: number; defensive: boolean },
-  ) => NativeDatabase;
-}
-
-interface NativeDatabase {
-  isOpen: boolean;
-  isTransaction: boolean;
-  exec(sql: string): void;
-  prepare(sql: string): {
-    run(...parameters: SqlParameters): { changes: number; lastInsertRowid: number };
-    all(...parameters: SqlParameters): unknown[];
-    setAllowUnknownNamedParameters(allow: boolean): void;
-    setReturnArrays(asArrays: boolean): void;
-  };
-  function(
-    name: string,
-    options: { deterministic: boolean },
-    compute: (...values: unknown[]) => unknown,
-  ): void;
-  close(): void;
-}
-
-/** The driver on Node's built-in SQLite. Throws if this Node does not have the module. */
-export function nodeSqlite(): Driver {
-  const builtIn = withoutWarnings((): object | undefined => process.getBuiltinModule('node:sqlite'));
-  if (!isNodeSqlite(builtIn)) throw new Error('not available in this Node');
-  const open = (name: string, readOnly: boolean, unsafe: boolean): NativeDatabase =>
-    new builtIn.DatabaseSync(name, { readOnly, timeout: BUSY_TIMEOUT_MS, defensive: !unsafe });
-  return {
-    name: 'node:sqlite',
-    open: (path, { readOnly = false, mustExist = false, unsafe = false }) =>
-      wrapConnection(open(mustExist && !readOnly ? fileUri(path, 'mode=rw') : path, readOnly, unsafe)),
-    // Node 22 cannot open a database from a buffer, so the file is read in place and checked after every query.
-    openSnapshot(path, { unsafe = false }) {
-      const requireUnchanged = watchChanges(path);
-      return wrapConnection(open(fileUri(path, 'immutable=1'), true, unsafe), requireUnchanged);
-    },
-  };
-}
-
-function isNodeSqlite(builtIn: object | undefined): builtIn is NodeSqlite {
-  return builtIn !== undefined && 'DatabaseSync' in builtIn;
-}
-
-/** Loading the module emits an ExperimentalWarning on Node 22. `load` is synchronous, so no other warning is lost. */
-function withoutWarnings<T>(load: () => T): T {
-  const { emitWarning } = process;
-  process.emitWarning = () => {};
-  try {
-    return load();
-  } finally {
-    process.emitWarning = emitWarning;
-  }
-}
+/** The driver on Node's built-in SQLite. */
+export const nodeSqlite: Driver = {
+  name: 'node:sqlite',
+  open(path, { readOnly = false, mustExist = false, unsafe = false }) {
+    const name = mustExist && !readOnly ? fileUri(path, 'mode=rw') : path;
+    return wrapConnection(new DatabaseSync(name, { readOnly, timeout: BUSY_TIMEOUT_MS, defensive: !unsafe }));
+  },
+  openImage(image, { unsafe = false }) {
+    const db = new DatabaseSync(':memory:', { defensive: !unsafe });
+    if (image.length > 0) db.deserialize(image);
+    return wrapConnection(db);
+  },
+};
 
 /** A SQLite file URI. SQLite accepts no host, so the server of a UNC path is part of the path. */
 function fileUri(path: string, query: string): string {
@@ -67,42 +22,24 @@ function fileUri(path: string, query: string): string {
   return `file://${host === '' ? '' : `//${host}`}${pathname}?${query}`;
 }
 
-/** Returns a check that fails as busy once the file was written. A file that was deleted or replaced is still readable. */
-function watchChanges(path: string): () => void {
-  const before = statSync(path);
-  return () => {
-    const now = statSync(path, { throwIfNoEntry: false });
-    if (now?.ino !== before.ino || (now.size === before.size && now.ctimeMs === before.ctimeMs)) return;
-    throw Object.assign(new Error('the file changed while it was read'), { code: 'SQLITE_BUSY_SNAPSHOT' });
-  };
-}
-
-function wrapConnection(db: NativeDatabase, afterRead?: () => void): Connection {
-  // The check also runs after an error: a file that changes during a read can look damaged.
-  const read = <T>(work: () => T): T => {
-    try {
-      return work();
-    } finally {
-      afterRead?.();
-    }
-  };
+function wrapConnection(db: DatabaseSync): Connection {
   return {
     exec: (sql) => db.exec(sql),
     prepare(sql) {
-      const statement = read(() => db.prepare(sql));
-      statement.setAllowUnknownNamedParameters(true);
+      const statement = db.prepare(sql, { allowUnknownNamedParameters: true });
       return {
-        run: (parameters) => statement.run(...parameters),
+        run(parameters) {
+          const { changes, lastInsertRowid } = statement.run(...(parameters as SQLInputValue[]));
+          return { changes: Number(changes), lastInsertRowid: Number(lastInsertRowid) };
+        },
         all(parameters, asArrays) {
           statement.setReturnArrays(asArrays);
-          return read(() => statement.all(...parameters));
+          return statement.all(...(parameters as SQLInputValue[]));
         },
       };
     },
     defineFunction: (name, compute) => db.function(name, { deterministic: true }, compute),
     isInTransaction: () => db.isTransaction,
-    close() {
-      if (db.isOpen) db.close();
-    },
+    close: () => db[Symbol.dispose](),
   };
 }

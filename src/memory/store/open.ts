@@ -82,12 +82,8 @@ export async function openForExport(
 export async function repair(driver: Driver, path: string): Promise<string[]> {
   const { state, details } = checkStore(driver, path);
   if (state === 'index-damaged') {
-    const db = new Database(driver.open(path, {}));
-    try {
-      db.transaction(() => db.exec(`INSERT INTO words (words) VALUES ('rebuild')`));
-    } finally {
-      db.close();
-    }
+    using db = new Database(driver.open(path, {}));
+    db.transaction(() => db.exec(`INSERT INTO words (words) VALUES ('rebuild')`));
     return ['The search index of the memory was damaged and has been rebuilt from the stored memories.'];
   }
   const name = await setAside(path, () => checkStore(driver, path).state === 'damaged');
@@ -235,9 +231,8 @@ export interface Integrity {
 
 /** Checks the whole file on a fresh connection, which sees what is on disk. Reads only. */
 export function checkStore(driver: Driver, path: string): Integrity {
-  let db: Database | undefined;
   try {
-    db = connectReadOnly(driver, path);
+    using db = connectReadOnly(driver, path);
     const details = db.column('PRAGMA integrity_check(10)').map(String);
     if (details.join() === 'ok') return { state: 'ok', details: [] };
     const isIndex = details.every((line) => /fts5/i.test(line));
@@ -248,7 +243,5 @@ export function checkStore(driver: Driver, path: string): Integrity {
   } catch (error) {
     if (storeFailure(error) !== 'damaged') throw error;
     return { state: 'damaged', details: [errorMessage(error)] };
-  } finally {
-    db?.close();
   }
 }

@@ -2,17 +2,16 @@ import {
   accessSync,
   constants,
   existsSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   readFileSync,
   realpathSync,
-  rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { plural } from '#common/plural';
 import { errorCode, errorMessage } from '#common/errors';
+import { plural } from '#common/plural';
 import { UserError } from '#common/user-error';
 import { Database } from './database.ts';
 import { type Connection, type Driver, storeFailure } from './driver.ts';
@@ -21,6 +20,8 @@ import { isSetAside } from './set-aside.ts';
 /** Suffixes of the files in which SQLite keeps changes that are not yet part of the database file. */
 const JOURNALS = ['-wal', '-journal'];
 const SNAPSHOT_ATTEMPTS = 5;
+/** The two header bytes that hold 2 in WAL mode and 1 otherwise (SQLite file format, section 1.3.3). */
+const FORMAT_VERSION_OFFSETS = [18, 19];
 
 /** Why an existing database cannot be written; undefined where it can, or does not exist. */
 export function whyReadOnly(path: string): string | undefined {
@@ -89,57 +90,36 @@ export function fileVersion(path: string): string {
     .join();
 }
 
-/** A database with its journal applied. No lock is held, so it is opened again if it changed meanwhile. */
+/** A database with its journal applied. No lock is held, so it is read again if it changed meanwhile. */
 function snapshot(driver: Driver, path: string, unsafe: boolean): Connection {
   for (let attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt += 1) {
     const version = fileVersion(path);
     const journals = JOURNALS.filter((suffix) => statSync(path + suffix, { throwIfNoEntry: false })?.size);
-    const connection =
-      journals.length === 0
-        ? driver.openSnapshot(path, { unsafe })
-        : recoverCopy(driver, path, journals, unsafe);
-    if (fileVersion(path) === version) return connection;
-    connection.close();
+    const image = journals.length === 0 ? readFileSync(path) : recoverImage(driver, path, journals);
+    if (fileVersion(path) !== version) continue;
+    // A database in memory cannot be in WAL mode.
+    for (const offset of FORMAT_VERSION_OFFSETS) if (image[offset] === 2) image[offset] = 1;
+    return driver.openImage(image, { unsafe });
   }
   throw new UserError(`The memory at ${path} kept changing while it was read. Try again.`);
 }
 
-/** Lets SQLite apply the journals to a private copy of the database, and returns a snapshot of that copy. */
-function recoverCopy(driver: Driver, path: string, journals: readonly string[], unsafe: boolean): Connection {
+/** Lets SQLite apply the journals to a private copy of the database, and returns the bytes of that copy. */
+function recoverImage(driver: Driver, path: string, journals: readonly string[]): Buffer {
   const files = ['', ...journals].map((suffix) => ({ suffix, bytes: readFileSync(path + suffix) }));
-  let folder: string | undefined;
-  const removeCopy = (): void => {
-    try {
-      if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
-      folder = undefined;
-    } catch {
-      // Windows cannot delete an open file. It is deleted when the snapshot is closed.
-    }
-  };
   try {
-    folder = mkdtempSync(join(tmpdir(), 'dsdebug-'));
-    const copy = join(folder, 'copy.db');
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'dsdebug-'));
+    const copy = join(folder.path, 'copy.db');
     for (const { suffix, bytes } of files) writeFileSync(copy + suffix, bytes);
-    const writer = driver.open(copy, {});
-    try {
+    {
+      using writer = new Database(driver.open(copy, {}));
       writer.exec('PRAGMA wal_checkpoint(TRUNCATE)');
-    } finally {
-      writer.close();
     }
-    const reader = driver.openSnapshot(copy, { unsafe });
-    return {
-      ...reader,
-      close() {
-        reader.close();
-        removeCopy();
-      },
-    };
+    return readFileSync(copy);
   } catch (error) {
     if (storeFailure(error) === 'damaged') throw error;
     throw new UserError(
       `The memory at ${path} has changes in its ${journals.join(' and ')} ${plural(journals.length, 'file')}. Reading them needs a temporary copy, which failed (${errorMessage(error)}). Set TMPDIR to a writable folder with free space.`,
     );
-  } finally {
-    removeCopy();
   }
 }

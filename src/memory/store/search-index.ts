@@ -57,21 +57,6 @@ export function rarestWords(
     .slice(0, limit);
 }
 
-/** From this version on, a query that reads a damaged index page fails. Older versions can return no rows instead. */
-const REPORTS_DAMAGE_FROM = '3.53';
-const verified = new WeakSet<Database>();
-
-/** Throws a corruption error if the index is damaged and queries would not report it. Checks once for each connection. */
-export function verifyIndex(db: Database): void {
-  if (verified.has(db)) return;
-  const version = String(db.value('SELECT sqlite_version()'));
-  if (version.localeCompare(REPORTS_DAMAGE_FROM, 'en', { numeric: true }) < 0) {
-    const result = String(db.pragma('integrity_check(words)'));
-    if (result !== 'ok') throw Object.assign(new Error(result), { code: 'SQLITE_CORRUPT_VTAB' });
-  }
-  verified.add(db);
-}
-
 /** The total for `documentFrequency`, which counts hidden memories too. */
 export function countIndexed(db: Database): number {
   return Number(db.value('SELECT count(*) FROM main.memories'));

@@ -33,7 +33,11 @@ const states = new Map<string, State>();
 
 export function drawWaterfall(target: HTMLElement, chart: WaterfallChart, fullWidth: number): void {
   const key = `${chart.id} ${target.closest('dialog') !== null}`;
-  const state = states.getOrInsertComputed(key, () => ({ view: [0, chart.totalUs], filter: '', isCriticalOnly: false }));
+  const state = states.getOrInsertComputed(key, () => ({
+    view: [0, chart.totalUs],
+    filter: '',
+    isCriticalOnly: false,
+  }));
   const width = fullWidth - SCROLLBAR_WIDTH;
   const longest = Math.max(...chart.rows.map((row) => nameOf(row).length));
   const marginLeft = Math.round(Math.min(width * 0.42, 16 + longest * CHAR_WIDTH));

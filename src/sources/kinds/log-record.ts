@@ -119,9 +119,9 @@ export function splitFields(
   fields: ReadonlyMap<string, unknown>,
   isLabel: (name: string) => boolean = () => false,
 ): Pick<LogRecord, 'labels' | 'attributes'> {
-  const isCollected = fields.keys().some(
-    (name) => /^(?:resource|kubernetes|k8s)\./.test(name) || isLabel(name),
-  );
+  const isCollected = fields
+    .keys()
+    .some((name) => /^(?:resource|kubernetes|k8s)\./.test(name) || isLabel(name));
   const labels: [string, unknown][] = [];
   const attributes: [string, unknown][] = [];
   for (const [name, value] of fields) {

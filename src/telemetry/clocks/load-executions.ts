@@ -47,7 +47,9 @@ export async function loadExecutions(
     if (layout === 'nested' || layout === 'bare') continue;
     const text = await readLimited(file, loaded.warnings, signal);
     const parser =
-      requested ?? (headerParser && (await compileParser(headerParser.parser, given.execution_delimiter ?? headerParser.delimiter)));
+      requested ??
+      (headerParser &&
+        (await compileParser(headerParser.parser, given.execution_delimiter ?? headerParser.delimiter)));
     for (const found of parseExecutions(text, parser)) {
       if (found.events.length === 0 && found.unreadable === 0) continue;
       loaded.files.add(file.name);

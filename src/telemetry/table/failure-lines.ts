@@ -45,7 +45,8 @@ export function failureLinesOf(event: LogEvent): FailureLine[] {
     // The lines around a phrase may show that it is a heading or quoted data.
     if (mayStateProblem(line)) problems ??= catalogMatcher().match(event).filter(statesProblem);
     const isKnownProblem = problems?.some(({ lineOffset }) => lineOffset === i + 1) === true;
-    if (isKnownProblem || reportsFailure(line)) lines.push(describe(line, i + 1, isKnownProblem, event.level));
+    if (isKnownProblem || reportsFailure(line))
+      lines.push(describe(line, i + 1, isKnownProblem, event.level));
   }
   return lines;
 }

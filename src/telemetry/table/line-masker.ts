@@ -36,7 +36,8 @@ export class LineMasker {
     for (let at = 0; at < text.length;) {
       const start = at;
       let seen = 0;
-      for (let charClass = classAt(text, at); charClass !== 0; charClass = classAt(text, ++at)) seen |= charClass;
+      for (let charClass = classAt(text, at); charClass !== 0; charClass = classAt(text, ++at))
+        seen |= charClass;
       if ((seen & DIGIT) !== 0) hash.addInt(-4 * (at - start) - seen);
       else for (let i = start; i < at; i++) hash.addInt(text.charCodeAt(i));
       // The digits of a percent escape stand for punctuation.

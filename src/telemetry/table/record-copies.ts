@@ -40,7 +40,8 @@ export function dropCopies(
 ): boolean {
   const logs = files.map((file) => logOf(table, file)).sort((a, b) => sizeOf(b) - sizeOf(a));
   const nodesOf = new Map<TableFile, string[]>();
-  for (const [i, { file }] of table.streams.entries()) if (nodes[i]) nodesOf.getOrInsert(file, []).push(nodes[i]);
+  for (const [i, { file }] of table.streams.entries())
+    if (nodes[i]) nodesOf.getOrInsert(file, []).push(nodes[i]);
   const byFolder = Map.groupBy(logs, ({ folder }) => folder);
   const byNode = new Map<string, Log[]>();
   const reader = new RecordReader(table);

@@ -149,7 +149,7 @@ export class RecordReader {
   }
 
   #close(): void {
-    for (const content of this.#open.values()) content.close();
+    for (const content of this.#open.values()) content[Symbol.dispose]();
     this.#open.clear();
   }
 

@@ -41,7 +41,9 @@ export function countWords(access: TableAccess, rows: readonly number[]): [word:
     .filter(({ firstRow, endRow }) => endRow > firstRow + 1);
   if (new Set(batches.map(({ firstRow }) => firstRow)).size > MAX_BATCHES) return [];
   const lines = cells.map(({ row }) => {
-    const rowValues = new Set(positions.get(table.formOf(row))?.map((position) => table.valueAt(row, position)));
+    const rowValues = new Set(
+      positions.get(table.formOf(row))?.map((position) => table.valueAt(row, position)),
+    );
     // A word holds for the whole cell if it is fixed, or made of the cell's values.
     const holds = (word: string): boolean => access.valuesIn(word).every((value) => rowValues.has(value));
     const text = compactText(access.reader.event(row));

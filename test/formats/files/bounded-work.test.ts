@@ -63,7 +63,7 @@ describe('the ends of a file', () => {
         for (const length of [1, 9, 16_384, MIB]) {
           const opened = content.open();
           const read = [readPart(opened, from, length), await opened.read(Buffer.alloc(length), from)];
-          opened.close();
+          opened[Symbol.dispose]();
           expect(read.map(String)).toEqual([0, 1].map(() => text.slice(from, from + length)));
         }
     },

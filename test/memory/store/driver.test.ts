@@ -1,6 +1,6 @@
 import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Database } from '#memory/store/database';
+import type { Database } from '#memory/store/database';
 import type { OpenOptions } from '#memory/store/driver';
 import { storeFailure } from '#memory/store/driver';
 import { connectReadOnly } from '#memory/store/read-only';
@@ -32,8 +32,8 @@ function failureOf(work: () => unknown): string | undefined {
 }
 
 describe(`the driver ${driver.name}`, () => {
-  it.runIf(process.execArgv.includes('--no-addons'))('is node:sqlite when addons are refused', () => {
-    expect(driver.name).toBe('node:sqlite');
+  it('is better-sqlite3, unless addons are refused', () => {
+    expect(driver.name).toBe(process.execArgv.includes('--no-addons') ? 'node:sqlite' : 'better-sqlite3');
   });
 
   it('returns one statement in every shape and ignores unused named parameters', () => {
@@ -84,19 +84,16 @@ describe(`the driver ${driver.name}`, () => {
     expect(failureOf(() => db.exec('SELECT * FROM no_table'))).toBeUndefined();
   });
 
-  it('creates no files for a snapshot and never shows later writes in it', () => {
+  it('never shows later writes in a snapshot, and creates no files for it', () => {
     const { folder, path, db, add } = setUp();
     add(1);
     db.close();
-    const snapshot = new Database(driver.openSnapshot(path, {}));
-    onTestFinished(() => snapshot.close());
+    // A log without its index cannot be read in place.
+    writeFileSync(`${path}-wal`, '');
+    using snapshot = connectReadOnly(driver, path);
+    expect(readdirSync(folder)).toHaveLength(2);
+    open(path, { mustExist: true }).exec('INSERT INTO t VALUES (zeroblob(99999))');
     expect(snapshot.column('SELECT n FROM t')).toEqual([1]);
-    expect(readdirSync(folder)).toHaveLength(1);
-    const writer = open(path, { mustExist: true });
-    writer.exec('INSERT INTO t VALUES (zeroblob(99999))');
-    writer.close();
-    if (driver.name === 'node:sqlite') expect(failureOf(() => snapshot.column('SELECT n FROM t'))).toBe('busy');
-    else expect(snapshot.column('SELECT n FROM t')).toEqual([1]);
   });
 
   it('reads the changes in a write-ahead log that was copied without its index', () => {

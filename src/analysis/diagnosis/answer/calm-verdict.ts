@@ -11,10 +11,10 @@ import { byStart, isBackground, isComplaint, isError } from '../changes/change.t
 import type { Shift } from '../changes/shifts.ts';
 import { isLastingRise, valueWithUnit } from '../changes/shifts.ts';
 import { untilLastRise } from '../changes/totals.ts';
-import { AFTERMATH_MS } from '../problems/causes.ts';
-import type { Judged } from '../problems/judge.ts';
 import type { FactOf } from '../observed.ts';
 import { factsOf } from '../observed.ts';
+import { AFTERMATH_MS } from '../problems/causes.ts';
+import type { Judged } from '../problems/judge.ts';
 import { askedRows, describeAskedTime } from '../run/asked-time.ts';
 import { COMPLAINT } from '../run/error-score.ts';
 import { recordsOf } from '../run/omitted.ts';
@@ -118,7 +118,8 @@ function isNoticed({ changes }: Judged, fact: FactOf<'downtime' | 'leaders'>): b
 function complaintsOf({ run, question, changes, tests }: Judged): Change[] {
   const byKind = new Map(changes.map((change) => [change.log, change]));
   return run.kinds.flatMap((log): Change | [] => {
-    const { behavior = 'steady', rows: kindRows = untilLastRise(run, log) ?? log.rows } = byKind.get(log) ?? {};
+    const { behavior = 'steady', rows: kindRows = untilLastRise(run, log) ?? log.rows } =
+      byKind.get(log) ?? {};
     const rows = log.errorScore >= COMPLAINT ? askedRows(run, question, kindRows) : undefined;
     return rows?.length && !rows.every(tests.isOfRunner)
       ? { behavior, log, rows, period: periodOf(run.table, rows) }

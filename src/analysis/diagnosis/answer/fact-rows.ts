@@ -1,11 +1,11 @@
 /** The rows of a page that state facts, in the order in which they get room. */
 
 import { distinct } from '#common/collections';
-import { partsOf } from '../problems/problem.ts';
+import type { Fact } from '../observed.ts';
 import type { Judged } from '../problems/judge.ts';
+import { partsOf } from '../problems/problem.ts';
 import { coincide } from '../problems/rules/from-rows.ts';
 import type { Suspect } from '../problems/suspects.ts';
-import type { Fact } from '../observed.ts';
 import type { Run } from '../run/run.ts';
 import { notesOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
@@ -103,7 +103,8 @@ export function factsByTopic({ facts, problems, incident }: Judged): Map<Topic, 
       const topicFacts = byTopic.get(topic);
       // Objects come in the order of their depth, leaders and tests in that of time, and spans in that of their news.
       const isFixed = topic === 'objects' || topic === 'leaders' || topic === 'tests' || topic === 'spans';
-      if (!isFixed) topicFacts?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0) || isNear(b) - isNear(a));
+      if (!isFixed)
+        topicFacts?.sort((a, b) => (harms.get(b) ?? 0) - (harms.get(a) ?? 0) || isNear(b) - isNear(a));
       return topicFacts ? [[topic, topicFacts]] : [];
     }),
   );

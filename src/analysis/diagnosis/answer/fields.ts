@@ -14,10 +14,10 @@ import type { ChangeRow, DiagnosisAnswer } from '../answer-schema.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
 import { byRelevance } from '../changes/relevance.ts';
 import { valueWithUnit } from '../changes/shifts.ts';
-import { NOTICE_MS } from '../problems/causes.ts';
-import type { Problem } from '../problems/problem.ts';
 import type { FactOf } from '../observed.ts';
 import { factsOf } from '../observed.ts';
+import { NOTICE_MS } from '../problems/causes.ts';
+import type { Problem } from '../problems/problem.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { lastsToEnd, writersOf } from '../run/run.ts';
 import { peerRows, timelineRows } from './cluster-fields.ts';
@@ -215,7 +215,11 @@ function episodeRows(diagnosis: Diagnosis, writer: RowWriter): NonNullable<Diagn
 }
 
 /** Whether complaints begin in the time of a finding, on a node that it affects. */
-function isBehind(problem: Problem | undefined, period: Period | undefined, nodes: readonly string[]): boolean {
+function isBehind(
+  problem: Problem | undefined,
+  period: Period | undefined,
+  nodes: readonly string[],
+): boolean {
   if (problem === undefined || problem.role !== undefined) return false;
   const time = {
     startMs: problem.period?.startMs ?? -Infinity,

@@ -1,8 +1,8 @@
 /** The findings of an answer: the problems that have a name, in their order. */
 
 import type { FindingRow, RuledOutRow } from '../answer-schema.ts';
-import type { Problem } from '../problems/problem.ts';
 import type { Judged } from '../problems/judge.ts';
+import type { Problem } from '../problems/problem.ts';
 import { alternativesOf, findingRow, isNamed } from './finding-rows.ts';
 import { type ListedFindings, type ListingArguments, listFindings } from './listing.ts';
 

@@ -109,7 +109,8 @@ export class LeftOut {
     rows: readonly PageRow[],
   ): { lines: number; line?: number | undefined } {
     const quotingRow = rows.find(({ quoted }) => quoted !== undefined && has(quoted));
-    if (quotingRow !== undefined) return { lines: this.#unquoted(quotingRow).length, line: this.#unquoted(quotingRow)[0] };
+    if (quotingRow !== undefined)
+      return { lines: this.#unquoted(quotingRow).length, line: this.#unquoted(quotingRow)[0] };
     // The records of a kind have the same exception and cause, so any row of it stands for those lines.
     return { lines: Number(isWorded) + (rows.length > 0 ? form.otherFailureLines : form.failureLines) };
   }

@@ -12,12 +12,12 @@ import { isNoAnswer, wireMessageOf } from '#formats/logs/parsers/wire';
 import type { Change } from '../changes/change.ts';
 import { firstRow, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
-import type { Problem } from '../problems/problem.ts';
-import { isShownByFact, partsOf } from '../problems/problem.ts';
-import type { Incident } from '../problems/incident.ts';
-import { isPartOf } from '../problems/incident.ts';
 import { describeNormals } from '../memory/normals.ts';
 import { factsOf } from '../observed.ts';
+import type { Incident } from '../problems/incident.ts';
+import { isPartOf } from '../problems/incident.ts';
+import type { Problem } from '../problems/problem.ts';
+import { isShownByFact, partsOf } from '../problems/problem.ts';
 import { isAboutPeer } from '../run/form-signals.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { failedCommands, repeatedLogs } from '../run/recordings.ts';
@@ -148,7 +148,8 @@ function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
   const lead = (status !== undefined && exception === undefined && requests) || episode?.lead;
   const subjectOf = ({ fact, parts, ...problem }: Problem): Subject | undefined => {
     if (fact.type === 'episode') return lead;
-    if (fact.type !== 'stated' && fact.type !== 'error' && fact.type !== 'retries') return { fact, ...problem };
+    if (fact.type !== 'stated' && fact.type !== 'error' && fact.type !== 'retries')
+      return { fact, ...problem };
     const shown = parts?.find(isShownByFact);
     if (shown !== undefined) return shown;
     if (episode && fact.rows.includes(firstRow(episode.lead))) return lead;
@@ -158,7 +159,9 @@ function subjectsOf(diagnosis: Diagnosis, incident: Incident): Subject[] {
   const isAboutFailure = episode !== undefined && run.signals.of(firstRow(episode.lead)).some(isAboutPeer);
   // A new error of a span is told before any slowness, also if it is of another time.
   const candidates =
-    failure && isSlowness(failure) ? [...ofIncident, ...problems.filter(({ isSteady }) => !isSteady)] : ofIncident;
+    failure && isSlowness(failure)
+      ? [...ofIncident, ...problems.filter(({ isSteady }) => !isSteady)]
+      : ofIncident;
   const [ofSpans] = factsOf(diagnosis, 'failed-spans').flatMap((error) =>
     candidates.filter(({ fact }) => fact === error),
   );

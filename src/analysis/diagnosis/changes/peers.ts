@@ -86,7 +86,8 @@ function compare(
   const [[odd], [nearest]] = [apart.odd, apart.others];
   // A total, such as an uptime, only shows which node has run the longest.
   if (nearest.members.some(({ values }) => isCounter(values, []))) return undefined;
-  const row = odd.members.flatMap(({ rows }) => rows).find((candidate) => numberAt(candidate) === odd.level) ?? 0;
+  const row =
+    odd.members.flatMap(({ rows }) => rows).find((candidate) => numberAt(candidate) === odd.level) ?? 0;
   const component = oddName(apart);
   const levels = describeApart(
     `median ${unit === 'ms' && NO_NAME.test(label) ? 'duration' : quoteLine(label)}`,

@@ -138,7 +138,12 @@ export function numbersOf(
       return total;
     };
     return sameField[0]
-      ? { label: sameField[0].label, unit: sameField[0].unit, lists: sameField.map(({ rows }) => rows), numberAt }
+      ? {
+          label: sameField[0].label,
+          unit: sameField[0].unit,
+          lists: sameField.map(({ rows }) => rows),
+          numberAt,
+        }
       : [];
   });
 }

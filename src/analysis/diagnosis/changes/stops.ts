@@ -81,10 +81,12 @@ function hasPausingStream({ run, axis }: ChangeContext, all: Rows): boolean {
     else if (ofStream.count++ >= MIN_RECORDS && timeMs - ofStream.lastMs >= leastMs) return true;
     else ofStream.lastMs = timeMs;
   }
-  return seen.values().some(
-    ({ count, lastMs, row }) =>
-      count >= MIN_RECORDS && (run.nodeOf(row).period?.endMs ?? 0) - lastMs >= leastMs,
-  );
+  return seen
+    .values()
+    .some(
+      ({ count, lastMs, row }) =>
+        count >= MIN_RECORDS && (run.nodeOf(row).period?.endMs ?? 0) - lastMs >= leastMs,
+    );
 }
 
 function leastPauseMs(axis: Axis): number {

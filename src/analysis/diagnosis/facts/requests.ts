@@ -6,13 +6,13 @@ import { MIN_FACTOR } from '#common/statistics/change-test';
 import type { Trace } from '#telemetry/requests/request';
 import { serviceOfNode } from '#telemetry/table/requests/request-column';
 import type { Difference } from '../../requests/difference.ts';
-import type { RequestProblem } from '../../requests/problems/problem.ts';
-import { findLineProblems, measurementOfLines } from '../../requests/problems/line-problems.ts';
-import { evenly } from '../../requests/problems/line-sample.ts';
-import type { RequestLines } from '../../requests/problems/request-lines.ts';
-import { findSpanProblems } from '../../requests/problems/span-problems.ts';
 import { linePeerRows } from '../../requests/peers/line-peers.ts';
 import { silenceRow } from '../../requests/peers/silence-rows.ts';
+import { findLineProblems, measurementOfLines } from '../../requests/problems/line-problems.ts';
+import { evenly } from '../../requests/problems/line-sample.ts';
+import type { RequestProblem } from '../../requests/problems/problem.ts';
+import type { RequestLines } from '../../requests/problems/request-lines.ts';
+import { findSpanProblems } from '../../requests/problems/span-problems.ts';
 import { surveyRequests } from '../../requests/survey.ts';
 import type { Deviation, FactBase, Observations, Phase } from '../run/observations.ts';
 import type { Question } from '../run/question.ts';
@@ -90,7 +90,8 @@ export async function observeRequests(
     return !isLate;
   };
   const [traced, currentTraces] = [new Set<string>(), spans.traces.filter(({ isBaseline }) => !isBaseline)];
-  for (const { requests } of currentTraces) for (const { operation } of requests) traced.add(operation.service);
+  for (const { requests } of currentTraces)
+    for (const { operation } of requests) traced.add(operation.service);
   const context = { run, question, traced, hasTime, phaseOf };
   const ofSpans = traced.size > 0 ? await observeSpans(context, spans) : NOTHING;
   // The lines of reduced logs favor failed and slow requests, so their shares say nothing.
@@ -111,7 +112,8 @@ export async function observeRequests(
     traced,
     hasRoute: (row) => lines?.hasRoute(row) === true,
     areFailuresUsual:
-      failedSpans * usual.length <= MIN_FACTOR * countWith('failed', usual) * currentTraces.length && usual.length > 0,
+      failedSpans * usual.length <= MIN_FACTOR * countWith('failed', usual) * currentTraces.length &&
+      usual.length > 0,
   };
 }
 
@@ -157,7 +159,9 @@ function observeLines(
     const { failureMode, writer, called, routes, rows } = counted;
     const service = serviceOfNode(run.loaded, writer);
     const baseline =
-      failureMode === 'slow' ? undefined : question.baselineRequests?.shareOf(failureMode, service, called, routes);
+      failureMode === 'slow'
+        ? undefined
+        : question.baselineRequests?.shareOf(failureMode, service, called, routes);
     const checked = evenly(rows, PHASES_CHECKED);
     const isExpected = 2 * checked.filter((row) => phaseOf(row) !== undefined).length > checked.length;
     return { problem: { ...counted, baseline }, isExpected };

@@ -43,7 +43,9 @@ export async function observeTests({ table, access, aside }: Run): Promise<TestF
   const byFile = Map.groupBy(found, ({ file }) => file);
   const isPass = ({ results }: Found[number]): boolean =>
     results.isComplete && results.failures.length + results.counts.failed === 0;
-  const passed = new Set([...byFile].flatMap(([file, fileResults]) => (fileResults.every(isPass) ? file : [])));
+  const passed = new Set(
+    [...byFile].flatMap(([file, fileResults]) => (fileResults.every(isPass) ? file : [])),
+  );
   const ownLinesOf = memoizeWeakly(
     (file: TableFile) => new Set(byFile.get(file)?.flatMap(({ results }) => results.ownLines)),
   );

@@ -14,7 +14,7 @@ import { isNamedIn } from '../changes/wording.ts';
 import { factsOf, type Observed } from '../observed.ts';
 import { AFTERMATH_MS } from './causes.ts';
 import type { Problem } from './problem.ts';
-import { problemOf, isShownByFact } from './problem.ts';
+import { isShownByFact, problemOf } from './problem.ts';
 import { isSerious } from './rules/episodes.ts';
 
 export interface Incident {
@@ -77,7 +77,9 @@ function worstIncident(observed: Observed, problems: readonly Problem[]): Incide
   // A failure that was always there accompanies everything, and says nothing about what began at some time.
   const concurrent = problems.filter(
     (problem) =>
-      isShownByFact(problem) && (isSteady || !problem.isSteady) && accompanies(observed, episode.lead, problem),
+      isShownByFact(problem) &&
+      (isSteady || !problem.isSteady) &&
+      accompanies(observed, episode.lead, problem),
   );
   const failure = maxBy(concurrent, weightOf);
   if (failure === undefined) return { failure, episode, period: episode.period, isSteady };

@@ -11,11 +11,11 @@ import { byStart, findCauses, isBasicProblem, isSymptom } from './causes.ts';
 import { downtimeProblems } from './cluster/downtimes.ts';
 import { leadershipProblems } from './cluster/leaderships.ts';
 import { lossProblems } from './cluster/losses.ts';
-import type { Problem, Rule } from './problem.ts';
-import { CONFIDENCE } from './problem.ts';
 import type { Incident } from './incident.ts';
 import { incidentOf, isPartOf } from './incident.ts';
 import { mergeProblems } from './merge.ts';
+import type { Problem, Rule } from './problem.ts';
+import { CONFIDENCE } from './problem.ts';
 import { isRootCause } from './root-cause.ts';
 import { dropouts } from './rules/dropouts.ts';
 import { episodeFaults } from './rules/episodes.ts';
@@ -74,10 +74,14 @@ export function judge(observed: Observed): Judged {
   const settled = found.map((problem) => (incident ? atOrigin(problem, origins) : withoutIncident(problem)));
   // What was not read may contradict a problem.
   const doubted = (problem: Problem): Problem =>
-    run.isWhole || problem.confidence < CONFIDENCE.agreed ? problem : { ...problem, confidence: CONFIDENCE.stated };
+    run.isWhole || problem.confidence < CONFIDENCE.agreed
+      ? problem
+      : { ...problem, confidence: CONFIDENCE.stated };
   const causes = findCauses(run, mergeProblems(run, settled).map(doubted));
   const problems = inOrder(causes, incident);
-  const roots = problems.filter((problem) => incident && isPartOf(incident, problem) && !causes.get(problem)?.length);
+  const roots = problems.filter(
+    (problem) => incident && isPartOf(incident, problem) && !causes.get(problem)?.length,
+  );
   const suspects = suspectsOf(observed, roots, origins);
   const [first, onsetMs] = [problems[0], incident?.period?.startMs];
   const lead = incident?.episode?.lead;

@@ -9,10 +9,10 @@ import type { Fact, Observed } from '../observed.ts';
 import type { Deviation } from '../run/observations.ts';
 import type { Place, Run } from '../run/run.ts';
 import { isBasicProblem, reachOf } from './causes.ts';
-import type { Problem } from './problem.ts';
-import { CONFIDENCE } from './problem.ts';
 import type { Incident } from './incident.ts';
 import { periodOfRequests } from './incident.ts';
+import type { Problem } from './problem.ts';
+import { CONFIDENCE } from './problem.ts';
 
 export interface Suspect {
   /** As the input spells it. It may list several, or name an object with its user. */

@@ -39,7 +39,8 @@ export function lanesOf({ run, cluster }: Diagnosis, views: readonly Period[], w
       ...leading
         .filter(({ leader }) => leader === node.name)
         .map(({ startMs, endMs }): State => {
-          const lastMs = nodeLifetimes.findLast(({ period }) => period.startMs <= startMs)?.period.endMs ?? startMs;
+          const lastMs =
+            nodeLifetimes.findLast(({ period }) => period.startMs <= startMs)?.period.endMs ?? startMs;
           return { state: 'leader', startMs, endMs: Math.max(startMs, Math.min(endMs, lastMs)) };
         }),
     ];

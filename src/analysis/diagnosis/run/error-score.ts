@@ -87,7 +87,11 @@ export function rateLine(
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;
   const errorScore = base + (isWorded ? wording : 0) + (exception === undefined ? 0 : 1);
   const isSerious = signals.some((signal) => ALWAYS_SERIOUS.includes(signal));
-  return { errorScore: isSerious ? Math.max(errorScore, COMPLAINT) : errorScore, isKnownProblem, isFailedWork };
+  return {
+    errorScore: isSerious ? Math.max(errorScore, COMPLAINT) : errorScore,
+    isKnownProblem,
+    isFailedWork,
+  };
 }
 
 /** The rating of a record whose words are no complaint, such as a message on the wire. A reply counts like a request line. */

@@ -5,8 +5,8 @@ import { memoizeWeakly } from '#common/collections';
 import { contains, overlap, type Period } from '#common/interval';
 import { type FaultRecord, isKillNote } from '#formats/files/recording-manifest';
 import { isGivenUp, isNoAnswer, isWire, wireMessageOf } from '#formats/logs/parsers/wire';
-import { isAboutPeer } from './form-signals.ts';
 import { ALWAYS_SERIOUS } from './error-score.ts';
+import { isAboutPeer } from './form-signals.ts';
 import type { Run } from './run.ts';
 
 /** A fault that fired, for as long as it had an effect. */

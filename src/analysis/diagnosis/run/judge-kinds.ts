@@ -94,7 +94,10 @@ function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Mem
   const isLesser = (weight: number) => (member: Member) => (member.worst?.weight ?? 0) < weight;
   const onsets = new Map<number, boolean>();
   const setsIn = (weight: number): boolean => {
-    const [lesser, others] = [line.filter(isLesser(weight)), line.filter((candidate) => !isLesser(weight)(candidate))];
+    const [lesser, others] = [
+      line.filter(isLesser(weight)),
+      line.filter((candidate) => !isLesser(weight)(candidate)),
+    ];
     onsets.set(weight, onsets.get(weight) ?? hasOnset(table, lesser, others));
     return onsets.get(weight) === true;
   };

@@ -167,7 +167,10 @@ export async function readOmitted(run: OpeningRun): Promise<Omitted> {
         for (const row of examples.flatMap(({ rows }) => rows)) exampleRows.add(row);
         for (const { series, rows } of examples)
           for (const batch of batchesOf(run, step, series, { rows, node, offsetMs })) batches.push(batch);
-        const shiftedGaps = step.gaps.map(([from, to]) => ({ startMs: from + offsetMs, endMs: to + offsetMs }));
+        const shiftedGaps = step.gaps.map(([from, to]) => ({
+          startMs: from + offsetMs,
+          endMs: to + offsetMs,
+        }));
         for (const gap of shiftedGaps) gaps.getOrInsert(node, []).push(gap);
       }
       firstLine += step.lines;

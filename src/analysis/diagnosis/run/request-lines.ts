@@ -11,10 +11,10 @@ import type { Operation, Request, Trace } from '#telemetry/requests/request';
 import { FieldColumn } from '#telemetry/table/field-column';
 import type { RequestKind } from '#telemetry/table/requests/request-column';
 import { readRequestColumn, serviceOfNode } from '#telemetry/table/requests/request-column';
+import { OperationTable } from '../../requests/operations.ts';
 import { withoutTwins } from '../../requests/problems/logged-twice.ts';
 import type { Outline, RequestLines } from '../../requests/problems/request-lines.ts';
 import { NODE, UPSTREAM } from '../../requests/problems/request-lines.ts';
-import { OperationTable } from '../../requests/operations.ts';
 import { injectionsOf } from './injections.ts';
 import type { Run } from './run.ts';
 

@@ -87,7 +87,12 @@ export async function openRun(telemetry: Telemetry, context: RunContext): Promis
   const split = await splitForms(access, rowsByForm);
   const rowsByVariant = split.variants.map((variant) => variant?.rows ?? new Int32Array());
   const judged = judgeKinds(access, split);
-  const kinds = groupRows(rows, split.column, judged, (kind, kindRows) => kind && { ...kind, rows: kindRows });
+  const kinds = groupRows(
+    rows,
+    split.column,
+    judged,
+    (kind, kindRows) => kind && { ...kind, rows: kindRows },
+  );
   const nodes = groupRows(rows, table.stream, loaded.nodes.byStream, (name, nodeRows) => ({
     name,
     rows: nodeRows,

@@ -24,7 +24,9 @@ export const separateRuns: (run: Run) => readonly Run[] = memoizeWeakly((run: Ru
   const nodeOf = Int32Array.from(loaded.nodes.byStream, (name) => nodeIndexes.get(name) ?? 0);
   const runs = splitRows(run.rows, table.stream, runOf, names.length + 1).map((rows): Run => {
     const nodes = splitRows(rows, table.stream, nodeOf, run.nodes.length).flatMap((nodeRows, i) =>
-      nodeRows.length > 0 ? { name: run.nodes[i]?.name, rows: nodeRows, period: periodOf(table, nodeRows) } : [],
+      nodeRows.length > 0
+        ? { name: run.nodes[i]?.name, rows: nodeRows, period: periodOf(table, nodeRows) }
+        : [],
     );
     return { ...run, rows, period: periodOf(table, rows), nodes, streams: streamsOf(run, rows) };
   });

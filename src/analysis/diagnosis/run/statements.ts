@@ -19,7 +19,9 @@ export function statementsOf(run: Run): Run {
   const { table } = run;
   const repeats = repeatsOf(run);
   const chosen = repeats.find(({ failure }) => failure !== undefined) ?? repeats[0];
-  const others = new Set(run.loaded.inputs.recordings.flatMap((recording) => (recording.isRepeat ? recording.folder : [])));
+  const others = new Set(
+    run.loaded.inputs.recordings.flatMap((recording) => (recording.isRepeat ? recording.folder : [])),
+  );
   others.delete(chosen?.folder ?? '');
   if (repeats.length < 2) others.clear();
   const { periods, isReport } = injectionsOf(run);

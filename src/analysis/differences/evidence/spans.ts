@@ -87,7 +87,9 @@ const masked = memoizeWeakly((attribute: Attribute): Attribute => {
 });
 
 function attributeOf({ attributes, resource }: Request, name: string): string | undefined {
-  const attribute = attributes.find((candidate) => candidate.name === name) ?? resource.find((candidate) => candidate.name === name);
+  const attribute =
+    attributes.find((candidate) => candidate.name === name) ??
+    resource.find((candidate) => candidate.name === name);
   return attribute && masked(attribute).value;
 }
 

@@ -40,7 +40,8 @@ export function stepsOf(pair: RunPair, errors: readonly number[], onsetMs: numbe
   const textOf = ({ name, items: [first = 0] }: ItemKind): string =>
     name || pair.lines.sideOf(first).table.formOf(rowOf(first)).message;
   const ordinary = pair.kinds.filter(
-    (kind) => kind.store === pair.lines && owners.has(kind.owner) && !sampleKinds.has(kind) && !kind.isProblem,
+    (kind) =>
+      kind.store === pair.lines && owners.has(kind.owner) && !sampleKinds.has(kind) && !kind.isProblem,
   );
   const regular = ordinary.filter((kind) => timesOf(kind).length >= MIN_ROUTINE && !PROBE.test(textOf(kind)));
   // A line that begins with the problem, such as that of a retry, may end with it.

@@ -144,7 +144,11 @@ function ofRequests(pair: RunPair, problem: ProblemOf<'requests'>): Sign[] {
 }
 
 /** The requests of a kind that a problem is about. A reply on the wire is a line of the callee, and counts for its caller. */
-function requestsOf({ lines }: RunPair, kind: ItemKind, { writer, called }: ProblemOf<'requests'>): ItemKind[] {
+function requestsOf(
+  { lines }: RunPair,
+  kind: ItemKind,
+  { writer, called }: ProblemOf<'requests'>,
+): ItemKind[] {
   const isOwn = ['', baseName(writer)].includes(baseName(kind.owner));
   if (kind.store !== lines) return isOwn ? [kind] : [];
   const requestOf = (item: number) => lines.sideOf(item).requests.kindOf(rowOf(item));

@@ -66,7 +66,8 @@ export class RunPair {
   readonly #byWording = once(() => {
     const lists = new Map<string, number[]>();
     for (const [side, { rows }] of this.lines.sides.entries())
-      for (const row of rows) lists.getOrInsert(this.#wordingOf(itemOf(row, side)), []).push(itemOf(row, side));
+      for (const row of rows)
+        lists.getOrInsert(this.#wordingOf(itemOf(row, side)), []).push(itemOf(row, side));
     return lists;
   });
 

@@ -34,7 +34,9 @@ export function analyzeListAppend(
     checkInternalLists(transaction, anomalies);
     for (const { f, key, value } of transaction.ops) {
       if (f !== 'read') continue;
-      reads.getOrInsert(key, []).push({ transaction, list: isList(value) ? value : value === null ? [] : [value] });
+      reads
+        .getOrInsert(key, [])
+        .push({ transaction, list: isList(value) ? value : value === null ? [] : [value] });
     }
   }
   const keys = new Set([...reads.keys(), ...writers.keys()]);

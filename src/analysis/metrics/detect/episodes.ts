@@ -221,7 +221,15 @@ function testRate(
   if (longestRise.length < MIN_BASELINE_POINTS) return undefined;
   const [from, to] = [longestRise[0] ?? 0, (longestRise.at(-1) ?? 0) + 1];
   const during = median(longestRise.map((i) => values[i] ?? 0));
-  return { from, to, before, during, isSignificant: true, precedents: rises.length - 1, count: longestRise.length };
+  return {
+    from,
+    to,
+    before,
+    during,
+    isSignificant: true,
+    precedents: rises.length - 1,
+    count: longestRise.length,
+  };
 }
 
 /** A ramp is sought in the medians of at most this many blocks, and spans at least that many. */

@@ -6,7 +6,15 @@ import type { ApiObject } from '#formats/objects/api-object';
 import { quote } from '#formats/objects/quote';
 import { type Cluster, matches } from '#telemetry/system/objects/cluster';
 import { conditionOf, containersOf, isUnstarted } from '#telemetry/system/objects/pods';
-import { brief, type Check, clauses, describeLabels, lastWarning, lines, type ObjectProblem } from '../problem.ts';
+import {
+  brief,
+  type Check,
+  clauses,
+  describeLabels,
+  lastWarning,
+  lines,
+  type ObjectProblem,
+} from '../problem.ts';
 import { ownersOf, usesIn } from './references.ts';
 
 const volumesByClass = memoizeWeakly((cluster: Cluster) =>

@@ -213,27 +213,29 @@ const MAX_CHANCE = 0.05;
 /** A node whose pods, of several workloads, all restarted together by the ages in a table, which shows no reason. */
 export const restartsOnOneNode: Check = ({ cluster }) => {
   const running = cluster.all('Pod').filter((pod) => !isRetired(pod));
-  return [...Map.groupBy(running, ({ spec }) => spec?.nodeName)].flatMap(([name, pods]): ObjectProblem | [] => {
-    const [first] = pods;
-    if (!name || first?.changedAgoMs === undefined || rebootsOf(cluster).has(name)) return [];
-    const agoMs = first.changedAgoMs;
-    const isTogether = pods.every(
-      (pod) => isReady(pod) && Math.abs((pod.changedAgoMs ?? Infinity) - agoMs) <= REBOOT_SPREAD_MS,
-    );
-    if (!isTogether || new Set(pods.map(cluster.ownerOf)).size < MIN_WORKLOADS) return [];
-    return {
-      depth: 'past',
-      pattern: 'node-crash',
-      object: cluster.get('Node', undefined, name) ?? { kind: 'Node', metadata: { name } },
-      text: `may have restarted: all ${pods.length} of its listed pods restarted together`,
-      culprits: [name],
-      evidence: [quote(first, name)],
-      affects: [],
-      certainty: 'weak',
-      sinceMs: cluster.clock.nowMs - agoMs,
-      endMs: cluster.clock.nowMs - agoMs,
-    };
-  });
+  return [...Map.groupBy(running, ({ spec }) => spec?.nodeName)].flatMap(
+    ([name, pods]): ObjectProblem | [] => {
+      const [first] = pods;
+      if (!name || first?.changedAgoMs === undefined || rebootsOf(cluster).has(name)) return [];
+      const agoMs = first.changedAgoMs;
+      const isTogether = pods.every(
+        (pod) => isReady(pod) && Math.abs((pod.changedAgoMs ?? Infinity) - agoMs) <= REBOOT_SPREAD_MS,
+      );
+      if (!isTogether || new Set(pods.map(cluster.ownerOf)).size < MIN_WORKLOADS) return [];
+      return {
+        depth: 'past',
+        pattern: 'node-crash',
+        object: cluster.get('Node', undefined, name) ?? { kind: 'Node', metadata: { name } },
+        text: `may have restarted: all ${pods.length} of its listed pods restarted together`,
+        culprits: [name],
+        evidence: [quote(first, name)],
+        affects: [],
+        certainty: 'weak',
+        sinceMs: cluster.clock.nowMs - agoMs,
+        endMs: cluster.clock.nowMs - agoMs,
+      };
+    },
+  );
 };
 
 /** A node on which all failing pods run, if they are of so many workloads that this is unlikely to be chance. */

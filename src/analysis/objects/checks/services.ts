@@ -128,7 +128,9 @@ export const wrongTargetPort: Check = ({ cluster }) =>
     const ports = service.spec?.ports ?? [];
     const containers = pods.flatMap(containersOf);
     const all = containers.flatMap(({ ports: containerPorts = [] }) => containerPorts);
-    const declared = containers.flatMap(({ name, ports: containerPorts = [] }) => (SIDECAR.test(name) ? [] : containerPorts));
+    const declared = containers.flatMap(({ name, ports: containerPorts = [] }) =>
+      SIDECAR.test(name) ? [] : containerPorts,
+    );
     const target = ({ targetPort, port }: ServicePort): string => targetPort ?? String(port);
     const isNamed = (port: ServicePort): boolean => !/^\d+$/.test(target(port));
     const fits = (port: ServicePort): boolean =>

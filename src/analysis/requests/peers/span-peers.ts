@@ -66,7 +66,10 @@ function byNode(requests: readonly Request[], nodeOf: NodeNamer): Comparison<Req
     }));
     return worker;
   };
-  const families = Map.groupBy(requests, ({ operation }) => `${familyOf(operation.service)}\n${operation.name}`);
+  const families = Map.groupBy(
+    requests,
+    ({ operation }) => `${familyOf(operation.service)}\n${operation.name}`,
+  );
   return Array.from(families.values(), (items) => ({
     operation: items[0]?.operation.name ?? '',
     items,

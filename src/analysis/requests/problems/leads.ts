@@ -45,9 +45,19 @@ export function findLeads(survey: RequestSurvey): Lead[] {
     if (failureMode !== 'failed' && failureMode !== 'rejected' && failureMode !== 'slow') return [];
     // Slowness that the input begins with, and that passes, is a cold start.
     if (failureMode === 'slow' && !hasHistory && !isOngoing) return [];
-    return { failureMode, bad: origins, all, onset: { startMs, endMs }, selector: selectors[0], factor, tested };
+    return {
+      failureMode,
+      bad: origins,
+      all,
+      onset: { startMs, endMs },
+      selector: selectors[0],
+      factor,
+      tested,
+    };
   });
-  const told = new Set(begun.flatMap(({ all, failureMode }) => all.filter(({ outcome }) => outcome === failureMode)));
+  const told = new Set(
+    begun.flatMap(({ all, failureMode }) => all.filter(({ outcome }) => outcome === failureMode)),
+  );
   const byService = Map.groupBy(survey.byOperation, ([{ service }]) => service);
   const steady = [...byService.values()].flatMap((serviceOperations) => {
     const operations = serviceOperations.map(([, requests]) => requests);

@@ -13,10 +13,10 @@ import { slowFrom } from '../series.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { surveyRequests } from '../survey.ts';
 import { countOf, isSampled } from '../weights.ts';
-import { countRequests, harmOf, measurementOf, type RequestProblem, withoutRepeats } from './problem.ts';
 import type { Lead } from './leads.ts';
 import { findLeads } from './leads.ts';
 import { sampleLines } from './line-sample.ts';
+import { countRequests, harmOf, measurementOf, type RequestProblem, withoutRepeats } from './problem.ts';
 import type { RequestLines } from './request-lines.ts';
 import { NODE, UPSTREAM } from './request-lines.ts';
 
@@ -51,7 +51,8 @@ export function findLineProblems(
   const survey = surveyRequests(sample, hasTime);
   const leads = findLeads(survey).sort(
     (a, b) =>
-      Number(a.failureMode !== 'failed') - Number(b.failureMode !== 'failed') || countOf(b.bad) - countOf(a.bad),
+      Number(a.failureMode !== 'failed') - Number(b.failureMode !== 'failed') ||
+      countOf(b.bad) - countOf(a.bad),
   );
   const isKnown = ({ failureMode, writer, period }: LineProblem): boolean =>
     known.some(
@@ -117,7 +118,10 @@ function countLines(lines: RequestLines, { usual }: RequestSurvey, lead: Lead): 
   );
   const rows = rowsWithin(table, bad, counts.period);
   const ranked = highestFirst(
-    [...byOperation].map(([operation, operationRows]) => [operation, rowsWithin(table, operationRows, counts.period).length]),
+    [...byOperation].map(([operation, operationRows]) => [
+      operation,
+      rowsWithin(table, operationRows, counts.period).length,
+    ]),
   ).map(([operation]) => operation);
   const [worst] = ranked;
   if (worst === undefined || rows[0] === undefined) return undefined;

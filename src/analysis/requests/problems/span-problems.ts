@@ -8,6 +8,8 @@ import type { RequestSurvey } from '../survey.ts';
 import { requestTable } from '../table/request-table.ts';
 import type { LoggedLine } from '../table/steps.ts';
 import { hasExamples, isSampled, largestFirst, medianOf, weightOf } from '../weights.ts';
+import type { Lead } from './leads.ts';
+import { findLeads } from './leads.ts';
 import {
   countRequests,
   MEASURES,
@@ -16,8 +18,6 @@ import {
   type RequestProblem,
   withoutRepeats,
 } from './problem.ts';
-import type { Lead } from './leads.ts';
-import { findLeads } from './leads.ts';
 
 export interface SpanProblems {
   readonly problems: readonly RequestProblem[];

@@ -70,7 +70,8 @@ export function blameFor(
       return divide(callee, `${calling}, which recorded no span`, OTHER_END, 1);
     // Of a callee that never records spans, such as a database, only the caller's side is known. A quick error in
     // one of its operations is its answer to a wrong request.
-    const isAnswer = failureMode === 'failed' && bad[0].status < 500 && !isWaiting && calls.some(isOtherSuccess);
+    const isAnswer =
+      failureMode === 'failed' && bad[0].status < 500 && !isWaiting && calls.some(isOtherSuccess);
     return isAnswer ? divide(callee, calling, 1, OTHER_END) : divide(callee, calling, OTHER_END, 1);
   }
   if (failureMode !== 'failed') {

@@ -70,7 +70,10 @@ function problemOf(tested: BadRequests, { byOperation }: RequestSurvey): Counted
 function againstBaseline({ requests, byOperation, usual }: RequestSurvey): CountedProblem[] {
   if (!requests.some(({ trace }) => trace.isBaseline)) return [];
   const services = [...Map.groupBy(requests, ({ operation }) => operation.service).values()];
-  const groups = [...byOperation.values(), ...services.map((serviceRequests) => serviceRequests.sort(inOrder))];
+  const groups = [
+    ...byOperation.values(),
+    ...services.map((serviceRequests) => serviceRequests.sort(inOrder)),
+  ];
   const series = groups.flatMap((all) =>
     [errorTests(all), ownTimeTests(all, usual)].flatMap((tests) => wholeSeries(all, tests)),
   );
@@ -90,7 +93,10 @@ const ERROR_BUDGET = 0.01;
 const MIN_STEADY = 20;
 
 /** Errors that fill the input and hit most of an operation's work, or are too few to have a beginning. */
-function steadyErrors({ byOperation, requests }: RequestSurvey, told: ReadonlySet<Request>): CountedProblem[] {
+function steadyErrors(
+  { byOperation, requests }: RequestSurvey,
+  told: ReadonlySet<Request>,
+): CountedProblem[] {
   const isBad = (request: Request): boolean =>
     request.outcome === 'failed' && request.error !== undefined && !told.has(request);
   const isFew = countOf(requests.filter(({ parent }) => !parent)) < MIN_STEADY;

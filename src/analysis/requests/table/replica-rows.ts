@@ -21,7 +21,9 @@ export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
   const rows = [...byOperation].flatMap(([{ service }, all]) => {
     const served = all.filter((request) => isServed(request) && !request.trace.isBaseline);
     const replicas = [...Map.groupBy(served, instanceOf)].flatMap(([instance, instanceRequests]) =>
-      instance !== undefined && instanceRequests.length >= 2 * MIN_REQUESTS ? { instance, instanceRequests } : [],
+      instance !== undefined && instanceRequests.length >= 2 * MIN_REQUESTS
+        ? { instance, instanceRequests }
+        : [],
     );
     const attributes =
       replicas.length > 1 ? served.slice(-LATEST).flatMap((request) => request.attributes) : [];
@@ -31,8 +33,12 @@ export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
           attributes.find((attribute) => attribute.name === name)?.value;
         const constantIn = (some: readonly Request[]): string | undefined =>
           soleItem(distinct(some.flatMap((request) => read(request) ?? [])));
-        const first = constantIn(replicas.flatMap(({ instanceRequests }) => instanceRequests.slice(0, MIN_REQUESTS)));
-        const latest = replicas.map(({ instanceRequests }) => constantIn(instanceRequests.slice(-Math.min(LATEST, instanceRequests.length >> 1))));
+        const first = constantIn(
+          replicas.flatMap(({ instanceRequests }) => instanceRequests.slice(0, MIN_REQUESTS)),
+        );
+        const latest = replicas.map(({ instanceRequests }) =>
+          constantIn(instanceRequests.slice(-Math.min(LATEST, instanceRequests.length >> 1))),
+        );
         if (first === undefined || latest.includes(undefined)) return [];
         const period = {
           startMs: served.find((request) => (read(request) ?? first) !== first)?.timeMs ?? 0,

@@ -49,7 +49,9 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
   const series = [...byOperation.values()].flatMap((all) => {
     const done = all.filter(({ outcome }) => outcome === 'ok');
     const called = holders(done, childrenOf);
-    return called.flatMap(([child, members]) => (wentWrong([...members]) ? [] : { done, called, child, members }));
+    return called.flatMap(([child, members]) =>
+      wentWrong([...members]) ? [] : { done, called, child, members },
+    );
   });
   return series.flatMap(({ done, called, child, members }): Difference | [] => {
     const { service, name } = child;
@@ -115,7 +117,9 @@ function byRequest(requests: readonly Request[], lines: readonly LoggedLine[]): 
     const traceRequests = (traces.get(trace.id) ?? []).filter(
       ({ isBaseline = false }) => isBaseline === trace.isBaseline,
     );
-    const bySpan = new Map(traceRequests.length > 0 ? trace.requests.map((request) => [request.spanId, request]) : []);
+    const bySpan = new Map(
+      traceRequests.length > 0 ? trace.requests.map((request) => [request.spanId, request]) : [],
+    );
     const byService = once(() => Map.groupBy(trace.requests, ({ operation }) => operation.service));
     for (const line of traceRequests) {
       const request = bySpan.get(line.spanId ?? '') ?? byService().get(line.service)?.[0];

@@ -56,7 +56,7 @@ export class Database {
   }
 
   /** The file stays open. */
-  close(): void {
+  [Symbol.dispose](): void {
     const { c, sqlite } = this.engine;
     for (const statement of this.#statements) sqlite.capi.sqlite3_finalize(statement);
     sqlite.capi.sqlite3_close_v2(this.pointer);

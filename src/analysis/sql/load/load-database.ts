@@ -62,15 +62,11 @@ export async function loadDatabase(
   let fd: number | undefined;
   try {
     fd = openUnlinkedFile();
-    const database = new Database(started, fd, 'write');
-    try {
-      const writer = new TableWriter(database, scope, limits);
-      const reports = await fillTables(writer, inputs, context);
-      const { loaded, notices } = inputs;
-      return { fd, root: loaded.inputs.root, counts: writer.counts, reports, notices };
-    } finally {
-      database.close();
-    }
+    using database = new Database(started, fd, 'write');
+    const writer = new TableWriter(database, scope, limits);
+    const reports = await fillTables(writer, inputs, context);
+    const { loaded, notices } = inputs;
+    return { fd, root: loaded.inputs.root, counts: writer.counts, reports, notices };
   } catch (error) {
     if (fd !== undefined) closeSync(fd);
     if (fd !== undefined && !(error instanceof StorageError)) throw error;

@@ -113,7 +113,9 @@ export class LogRows {
       const key = this.#masker.text(name);
       if (typeof value === 'object') {
         const maskText = (text: string): string => this.#masker.text(text);
-        const maskedValue = maskFields({ [name]: record === undefined ? value : maskedIn(record, value) })[name];
+        const maskedValue = maskFields({ [name]: record === undefined ? value : maskedIn(record, value) })[
+          name
+        ];
         masked[key] = mapStrings(maskedValue, maskText, maskText);
       } else if (record?.quote(name, String(value)) === REDACTED) masked[key] = REDACTED;
       else {

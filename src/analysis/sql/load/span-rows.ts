@@ -64,7 +64,9 @@ export class SpanRows extends SpanStore {
       const owner = resolveService(waiting.span.processKey);
       if (owner === undefined) this.#waiting.push(waiting);
       else {
-        const resource = resources.getOrInsertComputed(owner.attributes, () => this.#members([owner.attributes]));
+        const resource = resources.getOrInsertComputed(owner.attributes, () =>
+          this.#members([owner.attributes]),
+        );
         this.#accept(waiting.span, owner, [resource, waiting.members].filter(Boolean).join(','));
       }
     }

@@ -1,9 +1,9 @@
 import { createRequire } from 'node:module';
 import { LRUCache } from 'lru-cache';
 import type { RE2JS } from 're2js';
+import { errorMessage } from '#common/errors';
 import { formatTime } from '#common/iso';
 import { type JsonObject, membersOf, parseJson } from '#common/json';
-import { errorMessage } from '#common/errors';
 import { parseQuantity } from '#common/quantity';
 import { quantileOfSorted } from '#common/statistics/quantile';
 import { parseBucket } from '#common/units';

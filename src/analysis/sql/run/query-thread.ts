@@ -1,6 +1,7 @@
+import { addAbortListener } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { packageFile } from '#common/package-files';
 import { errorCode } from '#common/errors';
+import { packageFile } from '#common/package-files';
 import { MIB } from '#common/quantity';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';
@@ -46,25 +47,18 @@ export class QueryThread {
   async run(job: Job, { signal, deadlineMs = Infinity }: RunContext): Promise<Result> {
     signal?.throwIfAborted();
     const stopped = (why: string): UserError => new UserError(`The query was stopped ${why}. ${ADVICE}`);
-    const finished = new AbortController();
-    let timer: NodeJS.Timeout | undefined;
+    const { promise: interrupted, reject } = Promise.withResolvers<never>();
+    const leftMs = Math.max(0, Math.min(deadlineMs - performance.now(), MAX_TIMER_MS));
+    using _deadline = setTimeout(() => reject(stopped('at the time budget')), leftMs);
+    using _canceling = signal && addAbortListener(signal, () => reject(signal.reason));
     try {
-      const reply = await new Promise<Reply>((resolve, reject) => {
-        timer = setTimeout(
-          () => reject(stopped('at the time budget')),
-          Math.max(0, Math.min(deadlineMs - performance.now(), MAX_TIMER_MS)),
-        );
-        signal?.addEventListener('abort', () => reject(signal.reason), { signal: finished.signal });
-        this.#reply.then(resolve, reject);
-        this.#worker.postMessage(job);
-      });
+      this.#worker.postMessage(job);
+      const reply = await Promise.race([this.#reply, interrupted]);
       if (reply.kind === 'out-of-memory')
         throw stopped(`at the memory limit of ${this.#maxMemoryBytes / MIB} MiB`);
       if (reply.kind === 'error') throw explainSqlError(reply.message, job.sql ?? '');
       return reply;
     } finally {
-      finished.abort();
-      clearTimeout(timer);
       await this.end();
     }
   }

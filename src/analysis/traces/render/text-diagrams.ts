@@ -90,11 +90,11 @@ export function drawSequence(described: DescribedTrace, graph: ServiceGraph, max
 /** The first messages on the wire, in the order of their delivery. */
 export function drawMessages({ first, count }: WireSpans, maxBytes: number): string {
   const shown = first.toSorted((a, b) => a.timeMs - b.timeMs).slice(0, maxLines(maxBytes));
-  const arrows = shown.map(({ from, to, words, outcome, problem, held_ms }) => ({
+  const arrows = shown.map(({ from, to, words, outcome, fault, held_ms }) => ({
     from: callerName(from),
     to: callerName(to),
-    arrow: (outcome ? '--' : '-') + (outcome === 'failed' || problem === 'cut' ? 'x' : '>>'),
-    text: escapeMermaid(words || '(empty)') + (problem ? ` (${problem}${held_ms ? ` ${held_ms} ms` : ''})` : ''),
+    arrow: (outcome ? '--' : '-') + (outcome === 'failed' || fault === 'cut' ? 'x' : '>>'),
+    text: escapeMermaid(words || '(empty)') + (fault ? ` (${fault}${held_ms ? ` ${held_ms} ms` : ''})` : ''),
   }));
   return writeSequence(arrows, count > shown.length ? counted(count - shown.length, 'message') : undefined);
 }

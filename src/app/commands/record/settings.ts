@@ -88,7 +88,9 @@ function readServices(input: CommandInput, ofFile: readonly ServiceSpec[]): Serv
       name,
       command: commands.get(name) ?? declared?.command,
       folder: commands.has(name) ? undefined : declared?.folder,
-      ready: isPort ? wholeNumber(`the port of --ready ${name}`, sign, 1, MAX_PORT) : (sign ?? declared?.ready),
+      ready: isPort
+        ? wholeNumber(`the port of --ready ${name}`, sign, 1, MAX_PORT)
+        : (sign ?? declared?.ready),
       tap: tap === undefined ? declared?.tap : readTap(name, tap),
     };
   });

@@ -1,9 +1,9 @@
 /** Turns the body of an OTLP request into a line of OTLP JSON. */
 
 import { gunzipSync } from 'node:zlib';
+import { errorCode, errorMessage } from '#common/errors';
 import { grouped } from '#common/format-numbers';
 import { elementsOf, isObject, type JsonObject, membersOf } from '#common/json';
-import { errorCode, errorMessage } from '#common/errors';
 import { MIB } from '#common/quantity';
 import { decodeExport } from '#formats/otlp/protobuf';
 import { LISTS, type OtlpSignal, SIGNALS } from '#formats/otlp/schema';

@@ -13,14 +13,10 @@ const SYMBOLIC_LINK = 0o120000;
 
 /** Unpacks the regular files of a zip archive. A damaged member is reported and the others are read. */
 export async function unpackZip(file: Located, writer: MemberWriter, limits: UnpackLimits): Promise<void> {
-  const content = openContent(file);
-  try {
-    const { zip, entries } = await listEntries(content, writer, limits);
-    limits.expect(sumBy(entries, (entry) => entry.uncompressedSize));
-    for (const entry of entries) if (zip !== undefined) await unpackEntry(zip, entry, writer, limits);
-  } finally {
-    content.close();
-  }
+  using content = openContent(file);
+  const { zip, entries } = await listEntries(content, writer, limits);
+  limits.expect(sumBy(entries, (entry) => entry.uncompressedSize));
+  for (const entry of entries) if (zip !== undefined) await unpackEntry(zip, entry, writer, limits);
 }
 
 async function listEntries(

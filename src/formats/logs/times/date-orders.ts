@@ -77,7 +77,9 @@ export async function inferDateOrders(
     // Reading a file without `dates` decides them from that file alone.
     if (index >= surveyed) return given === undefined ? file : { ...file, dates: { byLayout: {}, given } };
     const fileDates = byFile.get(file) ?? [];
-    const byLayout = Object.fromEntries(fileDates.map((choice) => [choice.evidence.layout, bestOrder(choice)]));
+    const byLayout = Object.fromEntries(
+      fileDates.map((choice) => [choice.evidence.layout, bestOrder(choice)]),
+    );
     const ambiguous = fileDates.find(isAmbiguous);
     const overruled = fileDates.find((choice) => isOverruled(choice, given));
     const notes = {
@@ -163,7 +165,10 @@ function createSurvey(file: LogFile, writtenMs: number): Survey {
   let found: string | undefined;
   let count = 0;
   context.time.numericDates.onTimestamp = (date, clockMs) => {
-    const evidence = byLayout.getOrInsertComputed(date.layout, () => new DateEvidence(date, current, writtenMs));
+    const evidence = byLayout.getOrInsertComputed(
+      date.layout,
+      () => new DateEvidence(date, current, writtenMs),
+    );
     evidence.add(date, clockMs);
     found = date.text;
   };

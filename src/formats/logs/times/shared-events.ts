@@ -25,8 +25,7 @@ export class SampledEvents {
   minutesAheadOf(other: SampledEvents): number | undefined {
     const [own, others] = [this.#read(), other.#read()];
     // Two runs of one job count through the same steps, an hour apart if a timer starts them.
-    const isAlike =
-      2 * own.wordings.intersection(others.wordings).size > own.wordings.size;
+    const isAlike = 2 * own.wordings.intersection(others.wordings).size > own.wordings.size;
     const shared = [...own.mentions].flatMap(([id, timeMs]) => {
       const otherMs = others.mentions.get(id);
       if (otherMs === undefined || (isAlike && !RANDOM_ID.test(id))) return [];

@@ -188,7 +188,11 @@ function findCues({ nodes, series, bucketMs, buckets }: StepHistograms): Cue[] {
   const cues = new Map<number, Cue>();
   const add = (node: NodeCounts, changed: readonly number[], weight: number): void => {
     for (const bucket of changed) {
-      const cue = cues.getOrInsertComputed(bucket, () => ({ bucket, score: 0, nodes: new Map<NodeCounts, number>() }));
+      const cue = cues.getOrInsertComputed(bucket, () => ({
+        bucket,
+        score: 0,
+        nodes: new Map<NodeCounts, number>(),
+      }));
       increment(cue.nodes, node, weight / changed.length);
     }
   };

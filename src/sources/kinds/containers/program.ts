@@ -65,7 +65,7 @@ export class Program {
   }
 
   /** Ends the commands that were started ahead. */
-  close(): void {
+  [Symbol.dispose](): void {
     this.#closed.abort();
   }
 

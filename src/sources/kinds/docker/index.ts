@@ -57,14 +57,11 @@ export const dockerSource: SourceKind = {
     };
     return {
       async *fetch(request) {
-        const [docker, projects] = [connect(), projectsIn(request)];
-        try {
-          const { ID, SystemTime } = await engineInfo(docker);
-          context.identify(ID);
-          yield* pages(docker, projects, SystemTime, request);
-        } finally {
-          docker.close();
-        }
+        using docker = connect();
+        const projects = projectsIn(request);
+        const { ID, SystemTime } = await engineInfo(docker);
+        context.identify(ID);
+        yield* pages(docker, projects, SystemTime, request);
       },
       describe: async (request) => describe(await listContainers(connect(), projectsIn(request)), request),
       check: async () => `Docker ${(await engineInfo(connect())).ServerVersion}`,

@@ -49,7 +49,9 @@ export async function findDependencies(
       found.push(await namespacesOfWorkloads(kubectl, namespace, selector));
   const isWhole = selector === '' && isList(namespaces) && found.flat().length > 0;
   const candidates = distinct(...found, isWhole ? namespaces : []);
-  const called = (await calledNamespaces(kubectl, configured, pods)).filter((name) => !candidates.includes(name));
+  const called = (await calledNamespaces(kubectl, configured, pods)).filter(
+    (name) => !candidates.includes(name),
+  );
   const barred = isList(configured) ? called.filter((name) => !configured.includes(name)) : [];
   const wanted = [...candidates, ...called.filter((name) => !barred.includes(name))];
   const [saved, rest] = [wanted.slice(0, MAX_NAMESPACES), wanted.slice(MAX_NAMESPACES)];

@@ -67,17 +67,13 @@ export const kubernetesSource: SourceKind = {
     };
     return {
       async *fetch(request) {
-        const kubectl = connect(request.selector);
+        using kubectl = connect(request.selector);
         const namespaces = namespacesIn(request.scope, configured);
-        try {
-          const { cluster, namespace } = await currentContext(kubectl);
-          context.identify(
-            `${cluster || context.env.KUBERNETES_SERVICE_HOST} ${namespaces[0] ? '' : namespace}`,
-          );
-          yield* pages(kubectl, { configured, namespaces, selector: request.selector }, request);
-        } finally {
-          kubectl.close();
-        }
+        const { cluster, namespace } = await currentContext(kubectl);
+        context.identify(
+          `${cluster || context.env.KUBERNETES_SERVICE_HOST} ${namespaces[0] ? '' : namespace}`,
+        );
+        yield* pages(kubectl, { configured, namespaces, selector: request.selector }, request);
       },
       async describe(request) {
         const kubectl = connect(request.selector);

@@ -67,9 +67,11 @@ export async function describeCluster(
   };
   const known = await knownNamespaces(kubectl, configured).catch(refused);
   const userNamespaces = known.filter((name) => !name.startsWith('kube-'));
-  const isFew = userNamespaces.length <= MAX_SURVEYED.namespaces && userNamespaces.join().length <= MAX_SURVEYED.chars;
+  const isFew =
+    userNamespaces.length <= MAX_SURVEYED.namespaces && userNamespaces.join().length <= MAX_SURVEYED.chars;
   let chosen = namespacesIn(scope, configured);
-  const isOpen = !scope && userNamespaces.length > 0 && (chosen[0] === '*' || (chosen[0] === '' && !contextNamespace));
+  const isOpen =
+    !scope && userNamespaces.length > 0 && (chosen[0] === '*' || (chosen[0] === '' && !contextNamespace));
   if (isOpen) chosen = isFew ? userNamespaces : [''];
   if (isOpen && !isFew)
     warnings.push('Only the namespace of the context was described. Choose another with "scope".');

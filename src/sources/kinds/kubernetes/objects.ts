@@ -1,8 +1,8 @@
 /** The objects of some namespaces, and the nodes, as one file for each kind and namespace. */
 
 import { z } from 'zod';
-import { asNumber, type JsonObject, membersOf, objectsIn } from '#common/json';
 import { errorMessage } from '#common/errors';
+import { asNumber, type JsonObject, membersOf, objectsIn } from '#common/json';
 import type { CaptureEntry } from '#formats/captures/entry';
 import type { FetchedPage } from '../../source.ts';
 import { CommandRefusal, type Program } from '../containers/program.ts';

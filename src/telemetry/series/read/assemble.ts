@@ -43,10 +43,11 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
       ? origin.name
       : undefined;
   const units = commonUnits(parts);
-  const drafts = [...Map.groupBy(parts, (part) => `${fileNode(part)}\n${part.key}`).values()].flatMap((same) =>
-    same[0] === undefined
-      ? []
-      : join({ ...same[0], unit: units.get(unitKey(same[0])) ?? same[0].unit }, same, fileNode(same[0])),
+  const drafts = [...Map.groupBy(parts, (part) => `${fileNode(part)}\n${part.key}`).values()].flatMap(
+    (same) =>
+      same[0] === undefined
+        ? []
+        : join({ ...same[0], unit: units.get(unitKey(same[0])) ?? same[0].unit }, same, fileNode(same[0])),
   );
   const summarized = summarizeHistograms(sumStreams(drafts));
   return toSeries(withImpliedZeros(summarized.filter(({ points }) => points > 0)));

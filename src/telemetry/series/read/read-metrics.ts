@@ -1,7 +1,7 @@
 import { sumBy } from '#common/counting';
+import { GroupedWarnings } from '#common/errors';
 import { grouped } from '#common/format-numbers';
 import { counted } from '#common/plural';
-import { GroupedWarnings } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { readText } from '#formats/files/read-bytes';
 import type { FindOptions, FoundFiles } from '#formats/logs/find-files';

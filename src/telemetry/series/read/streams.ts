@@ -57,7 +57,9 @@ export class Streams {
     const isFree = (writer: StreamWriter): boolean =>
       Math.min(timeMs, writer.lastMs) - Math.max(startMs, writer.startMs) <=
       OVERLAP_SHARE * Math.max(0, timeMs - startMs);
-    const writerIndex = this.#writers.findIndex((writer) => writer.lastMs === startMs || writer.startMs === startMs);
+    const writerIndex = this.#writers.findIndex(
+      (writer) => writer.lastMs === startMs || writer.startMs === startMs,
+    );
     const stream = writerIndex >= 0 ? writerIndex : this.#firstOrNew(isFree);
     if (stream < MAX_STREAMS) this.#writers[stream] = { startMs, lastMs: timeMs, points: 1 };
     write(stream);

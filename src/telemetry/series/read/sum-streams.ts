@@ -105,7 +105,12 @@ function addLevels(stream: SeriesDraft, times: Float64Array, sums: Float64Array,
     const isOutside = next === 0 || next === streamTimes.length;
     if (distance <= interval * (isOutside ? 1 / 2 : SNAP)) return values[near] ?? 0;
     if (isOutside) return kind === 'counter' ? (values[next - 1] ?? 0) : 0;
-    const [start = 0, end = 0, from = 0, to = 0] = [streamTimes[next - 1], streamTimes[next], values[next - 1], values[next]];
+    const [start = 0, end = 0, from = 0, to = 0] = [
+      streamTimes[next - 1],
+      streamTimes[next],
+      values[next - 1],
+      values[next],
+    ];
     return from + ((to - from) * (time - start)) / (end - start);
   };
   for (const [i, time] of times.entries()) sums[i] = (sums[i] ?? 0) + valueAt(time);

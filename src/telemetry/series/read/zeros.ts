@@ -39,10 +39,12 @@ export function withImpliedZeros(drafts: readonly SeriesDraft[]): SeriesDraft[] 
     for (const [i, sibling] of siblings.entries()) {
       const [first = 0, isDelta] = [sibling.times[0], sibling.kind === 'delta'];
       // A counter that begins where the others end belongs to a new process.
-      const isNew = oldEnd >= first - nearMs && (sibling.values[0] ?? 0) <= MAX_FIRST_GAINS * Math.max(1, gain);
+      const isNew =
+        oldEnd >= first - nearMs && (sibling.values[0] ?? 0) <= MAX_FIRST_GAINS * Math.max(1, gain);
       if (room < exports.length || !(isDelta || isNew)) continue;
       const zeros = exports.filter(
-        (time) => (sibling.times[isDelta ? countBelow(sibling.times, time - nearMs) : 0] ?? Infinity) > time + nearMs,
+        (time) =>
+          (sibling.times[isDelta ? countBelow(sibling.times, time - nearMs) : 0] ?? Infinity) > time + nearMs,
       );
       room -= zeros.length;
       if (zeros.length > 0) filled.set(family[i] ?? sibling, withZerosAt(sibling, zeros));

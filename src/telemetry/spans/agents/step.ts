@@ -90,7 +90,10 @@ export function readStep(span: Span, { value, file, line }: SpanRecord): AgentSt
     cachedTokens: asNumber(get('cachedTokens')) ?? 0,
     responseId: asString(all.get('gen_ai.response.id')),
     isConversation: CONVERSATIONS.has(value.format),
-    ...(isClaude && { callee: asString(claudeFields.callee), isExecution: span.operation === CLAUDE_EXECUTION }),
+    ...(isClaude && {
+      callee: asString(claudeFields.callee),
+      isExecution: span.operation === CLAUDE_EXECUTION,
+    }),
     file,
     line,
   };

@@ -70,7 +70,9 @@ export type WaitRule = readonly [frames: RegExp, state: ThreadState, awaits?: st
 /** Sets the state of a thread by the first rule that matches what its own code called. False if none does. */
 export function applyRules(thread: Thread, rules: readonly WaitRule[]): boolean {
   const applicationFrame = thread.frames.findIndex(({ isApplication }) => isApplication);
-  const calls = thread.frames.slice(0, applicationFrame < 0 ? undefined : Math.max(1, applicationFrame)).map(({ text }) => text);
+  const calls = thread.frames
+    .slice(0, applicationFrame < 0 ? undefined : Math.max(1, applicationFrame))
+    .map(({ text }) => text);
   const rule = rules.find(([pattern]) => calls.some((call) => pattern.test(call)));
   if (rule) [, thread.state, thread.awaits] = rule;
   return rule !== undefined;

@@ -31,7 +31,8 @@ export function nameLogs(logs: readonly Log[], emptyFiles: readonly string[]): N
     for (const writer of log.writers) {
       const name = nameOf(writer);
       // The name is the one that answers show, so that a filter accepts it.
-      if (name !== undefined) for (const source of writer.sources) nodes.getOrInsert(cleanName(name), []).push(source);
+      if (name !== undefined)
+        for (const source of writer.sources) nodes.getOrInsert(cleanName(name), []).push(source);
     }
   }
   return nodes;

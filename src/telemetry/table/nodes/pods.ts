@@ -41,7 +41,8 @@ export function addEvents(nodes: Nodes, events: readonly StreamSource[], map: Sy
       map.serviceOf(label),
       workloadOf(label),
     ];
-    nodes.getOrInsert(candidates.find((name) => name !== undefined && logged.has(name)) ?? cleanName(label), []).push(source,
-    );
+    nodes
+      .getOrInsert(candidates.find((name) => name !== undefined && logged.has(name)) ?? cleanName(label), [])
+      .push(source);
   }
 }

@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { NEWLINE } from '#common/chars';
 import { sumBy } from '#common/counting';
-import { counted } from '#common/plural';
 import { errorReason } from '#common/errors';
+import { counted } from '#common/plural';
 import { MIB } from '#common/quantity';
 import type { RunContext } from '#common/run-context';
 import { takeTurns } from '#common/take-turns';
@@ -279,7 +279,7 @@ function isDense(bytes: Buffer): boolean {
 }
 
 function close(open: OpenFile): void {
-  open.content?.close();
+  open.content?.[Symbol.dispose]();
   open.content = undefined;
 }
 

@@ -1,6 +1,6 @@
 /** What happens in each scenario, and what a correct diagnosis says about it. */
 
-import { type Problem, failure, HOUR, MINUTE, type Plan } from './simulator.ts';
+import { failure, HOUR, MINUTE, type Plan, type Problem } from './simulator.ts';
 
 export interface Truth {
   /** What a user would report. It does not name the cause. */

@@ -8,8 +8,8 @@ import { countStates, describeGroup } from '../../../objects/hangs.ts';
 import { describeSilentNode } from '../../../requests/peers/silence-rows.ts';
 import type { BaselineFact } from '../../changes/baseline.ts';
 import type { DifferenceFact } from '../../comparisons.ts';
-import type { Problem } from '../../problems/problem.ts';
 import type { Fact, FactOf } from '../../observed.ts';
+import type { Problem } from '../../problems/problem.ts';
 import type { Run } from '../../run/run.ts';
 import { describeLoss, describeSplit } from './links.ts';
 import {

@@ -21,14 +21,18 @@ export function describeDowntime(run: Run, { downtime, nodes }: FactOf<'downtime
   const describeLine = (maxChars?: number): string =>
     `${nameAll(nodes)} ${whatHappened(run, downtime, quoted(run, downtime.row, maxChars))}`;
   const reported = loss ? `; ${whoReported(run, loss, loss.peer === nodes[0] ? 'it' : loss.peer)}` : '';
-  if (downtime.type !== 'silence') return { sentence: describeLine(SHORT_QUOTE_CHARS) + reported, row: describeLine() };
+  if (downtime.type !== 'silence')
+    return { sentence: describeLine(SHORT_QUOTE_CHARS) + reported, row: describeLine() };
   const { usualMs, isAlone } = downtime.silence;
   const details = [
     isAlone && 'others went on',
     run.omitted.records === 0 && `gaps just before: up to ${duration(usualMs)}`,
     `last line: ${quoted(run, downtime.row)}`,
   ];
-  return { sentence: describeLine() + reported, row: [describeLine(), ...details].filter(Boolean).join('; ') };
+  return {
+    sentence: describeLine() + reported,
+    row: [describeLine(), ...details].filter(Boolean).join('; '),
+  };
 }
 
 function whatHappened({ clock, table }: Run, downtime: Downtime, quote: string): string {

@@ -109,7 +109,9 @@ function downtimeFacts(run: Run, downtimes: readonly Downtime[]): ClusterFact[] 
       downtime.type === 'silence' && !downtime.loss ? run.clock.span(downtime.period) : downtime,
   );
   return [...groups.values()].flatMap((same) => {
-    const downtime = maxBy(same, (candidate) => (candidate.type === 'silence' ? candidate.silence.usualMs : 0));
+    const downtime = maxBy(same, (candidate) =>
+      candidate.type === 'silence' ? candidate.silence.usualMs : 0,
+    );
     if (downtime === undefined) return [];
     const nodes = same.flatMap(({ node }) => node.name ?? []);
     return { type: 'downtime', downtime, place: run.placeOf(downtime.row), period: downtime.period, nodes };

@@ -47,7 +47,9 @@ export class PeerFinder {
     // A machine may run several servers, of which only one logs the address.
     const isOthersPort = (node: string, port: string): boolean => {
       const services = listeners().get(port) ?? [];
-      const isKnown = [...listeners().values()].some((services) => services.includes(inputs.map.serviceOf(node)));
+      const isKnown = [...listeners().values()].some((services) =>
+        services.includes(inputs.map.serviceOf(node)),
+      );
       return isKnown && services.length > 0 && !services.includes(inputs.map.serviceOf(node));
     };
     this.#nodesNamed = memoize((spelling) => {
@@ -128,7 +130,9 @@ function listenersOf({ table, loaded }: Run): Map<string, string[]> {
   for (const [stream, statements] of ownStatements(table))
     for (const { kind, value } of statements)
       if (kind === 'port')
-        listeners.getOrInsert(value, []).push(loaded.inputs.map.serviceOf(loaded.nodes.byStream[stream] ?? ''));
+        listeners
+          .getOrInsert(value, [])
+          .push(loaded.inputs.map.serviceOf(loaded.nodes.byStream[stream] ?? ''));
   return listeners;
 }
 

@@ -80,7 +80,9 @@ export function joinPhases({ table }: Run, runs: readonly { separateRun: Run; ph
   const only = soleItem(runs);
   if (only !== undefined) return only.phases;
   const byStream = new Map(
-    runs.flatMap(({ separateRun, phases }) => [...(separateRun.streams ?? [])].map((stream) => [stream, phases] as const)),
+    runs.flatMap(({ separateRun, phases }) =>
+      [...(separateRun.streams ?? [])].map((stream) => [stream, phases] as const),
+    ),
   );
   return {
     phaseOf: (row) => byStream.get(table.stream[row] ?? 0)?.phaseOf(row),
@@ -93,7 +95,10 @@ export function joinPhases({ table }: Run, runs: readonly { separateRun: Run; ph
 function lookUpIn(run: Run, stretches: readonly Stretch[]): (row: number) => Phase | undefined {
   const tests = new Map<NodeLog | undefined, [Stretch, (timeMs: number) => boolean][]>();
   for (const [node, nodeStretches] of Map.groupBy(stretches, (stretch) => stretch.node))
-    for (const same of Map.groupBy(nodeStretches, ({ phase, isSettling }) => `${phase} ${isSettling}`).values())
+    for (const same of Map.groupBy(
+      nodeStretches,
+      ({ phase, isSettling }) => `${phase} ${isSettling}`,
+    ).values())
       if (same[0]) tests.getOrInsert(node, []).push([same[0], unionOf(same)]);
   const isInAny = unionOf(stretches);
   const shared = tests.get(undefined) ?? [];
@@ -161,7 +166,9 @@ function plannedRestarts(run: Run, byNode: readonly (readonly Lifetime[])[]): Li
     const overdue = { startMs: period.endMs + MAX_PLANNED_DOWN_MS, endMs: next?.period.startMs ?? 0 };
     return lengthOf(overdue) <= 0 || rowsWithin(run.table, losses(), overdue).length === 0;
   };
-  const exits = byNode.flatMap((nodeLifetimes) => (nodeLifetimes.at(-1)?.end?.how === 'exit' ? (nodeLifetimes.at(-1) ?? []) : []));
+  const exits = byNode.flatMap((nodeLifetimes) =>
+    nodeLifetimes.at(-1)?.end?.how === 'exit' ? (nodeLifetimes.at(-1) ?? []) : [],
+  );
   // A restart is not harmless if another process dies during it and stays down.
   const endsAnother = ({ node, end, period, next }: Lifetime): boolean => {
     const upMs = next?.start?.upMs ?? period.endMs;

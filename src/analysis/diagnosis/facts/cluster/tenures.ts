@@ -136,7 +136,8 @@ function tenuresOf(claims: readonly Claim[]): Tenure[] {
       continue;
     }
     const isNewTerm = term !== undefined && ofNode?.term !== undefined && term > ofNode.term;
-    const goesOn = ofNode !== undefined && !isNewTerm && ofNode.endMs === undefined && (isOwn || ofNode === current);
+    const goesOn =
+      ofNode !== undefined && !isNewTerm && ofNode.endMs === undefined && (isOwn || ofNode === current);
     // A node that was cut off names a leader late.
     const isStale = !isOwn && (term === undefined ? ofNode !== undefined : term <= (current?.term ?? -1));
     if (goesOn && isOwn && says === 'leads') ofNode.claimMs = timeMs;

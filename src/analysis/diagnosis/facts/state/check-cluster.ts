@@ -4,9 +4,9 @@ import { distinct } from '#common/collections';
 import { overlap, type Period } from '#common/interval';
 import type { Cluster } from '#telemetry/system/objects/cluster';
 import { compactText } from '#telemetry/table/record-body';
-import { mentions, namesOf } from '../../../objects/problem-names.ts';
-import { type ProblemGroup, findProblems, isFirm } from '../../../objects/find-problems.ts';
+import { findProblems, isFirm, type ProblemGroup } from '../../../objects/find-problems.ts';
 import { type LoggedError, type ObjectProblem, RECENT_MS } from '../../../objects/problem.ts';
+import { mentions, namesOf } from '../../../objects/problem-names.ts';
 import { type Rollout, rolloutsOf } from '../../../objects/rollouts.ts';
 import { COMPLAINT } from '../../run/error-score.ts';
 import type { Question } from '../../run/question.ts';
@@ -75,7 +75,10 @@ export function rootOf(problem: ProblemGroup): ProblemGroup {
  * Among the firm problems without a cause, a stopped unit or node comes first, because the map shows only some of what
  * depends on it. Then come those that the logs complain about. Their effects follow, and the doubtful problems are last.
  */
-function inOrder(problems: readonly ProblemGroup[], isCited: (problem: ProblemGroup) => boolean): ProblemGroup[] {
+function inOrder(
+  problems: readonly ProblemGroup[],
+  isCited: (problem: ProblemGroup) => boolean,
+): ProblemGroup[] {
   const roots = problems.filter((problem) => isFirm(problem) && !problem.cause);
   return distinct(
     roots.filter(({ depth }) => depth === 'unit' || depth === 'node'),

@@ -57,7 +57,15 @@ export function observeObjects(run: Run, cluster: Cluster, question: Question): 
   const [deepest, ...others] = problems.map(({ problem, period, isCited }): ObjectFact => {
     const [{ file, line }] = problem.evidence;
     const links = { effects: effects.get(problem) ?? [], rollout: rolloutOf(problem) };
-    return { type: 'object', problem, isCited, ...links, place: { file, line }, period, nodes: problem.culprits };
+    return {
+      type: 'object',
+      problem,
+      isCited,
+      ...links,
+      place: { file, line },
+      period,
+      nodes: problem.culprits,
+    };
   });
   // What changed in the deepest broken workload is worth more than the next problem.
   const isChangeOfDeepest = all[0] !== undefined && rolloutOf(all[0]) !== undefined;

@@ -44,14 +44,18 @@ function reportsOf(lines: Lines): Reports[] {
       if (layout && isReport(layout.step) && (isHash(field) || isCount(field, layout)))
         byStep.getOrInsert(layout.step, []).push({ variant, field });
   return [...byStep].flatMap(([step, all]) =>
-    [...Map.groupBy(all, ({ field }) => `${field.label} ${field.unit}`).values()].flatMap((sameField): Reports | [] => {
-      const positions = new Map(sameField.map(({ variant, field }) => [variant, field.position]));
-      const lists = [...positions.keys()].flatMap((variant) => [rowsByVariant[variant] ?? new Int32Array()]);
-      const rows = timedRows(table, mergeRows(table, lists));
-      const valueIn = (row: number): number =>
-        table.valueAt(row, positions.get(lines.run.variant[row] ?? 0) ?? 0);
-      return sameField[0] ? { lines, step, field: sameField[0].field, rows, valueIn } : [];
-    }),
+    [...Map.groupBy(all, ({ field }) => `${field.label} ${field.unit}`).values()].flatMap(
+      (sameField): Reports | [] => {
+        const positions = new Map(sameField.map(({ variant, field }) => [variant, field.position]));
+        const lists = [...positions.keys()].flatMap((variant) => [
+          rowsByVariant[variant] ?? new Int32Array(),
+        ]);
+        const rows = timedRows(table, mergeRows(table, lists));
+        const valueIn = (row: number): number =>
+          table.valueAt(row, positions.get(lines.run.variant[row] ?? 0) ?? 0);
+        return sameField[0] ? { lines, step, field: sameField[0].field, rows, valueIn } : [];
+      },
+    ),
   );
 }
 
@@ -84,7 +88,9 @@ function differAtVersion({ lines, step, field, rows, valueIn }: Reports): Diverg
   const { run } = lines;
   const keyOf = (row: number): string => {
     const layout = lines.layoutOf(row);
-    const parts = layout.fields.filter((candidate) => means(candidate, 'part', 'object') && !isHash(candidate));
+    const parts = layout.fields.filter(
+      (candidate) => means(candidate, 'part', 'object') && !isHash(candidate),
+    );
     const fields = [...layout.ids, ...parts, ...versionFields(layout)];
     const values = fields.map(({ label, position }) => `${label}=${run.table.valueAt(row, position)}`);
     return `${layout.wording} ${values.sort()}`;

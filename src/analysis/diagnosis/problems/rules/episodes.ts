@@ -8,8 +8,8 @@ import { MIN_HISTORY } from '../../changes/behavior.ts';
 import type { Change } from '../../changes/change.ts';
 import { firstRow, isError } from '../../changes/change.ts';
 import type { Observed } from '../../observed.ts';
-import { isAboutPeer } from '../../run/form-signals.ts';
 import { WARNING } from '../../run/error-score.ts';
+import { isAboutPeer } from '../../run/form-signals.ts';
 import { recordsOf } from '../../run/omitted.ts';
 import type { Run } from '../../run/run.ts';
 import { nodesOf } from '../../run/run.ts';
@@ -49,7 +49,9 @@ export function isSerious(context: ChangeContext, change: Change): boolean {
   if (!run.isTimed || run.rows.length < MIN_HISTORY) return true;
   // A few lost connections or rejected requests are part of any system. The facts say whether they were more.
   const isBlip = log.kind.status !== undefined || run.signals.of(firstRow(change)).some(isAboutPeer);
-  return (log.isKnownProblem && (isRepeated || !isBlip)) || (period !== undefined && isBurst(context, change));
+  return (
+    (log.isKnownProblem && (isRepeated || !isBlip)) || (period !== undefined && isBurst(context, change))
+  );
 }
 
 function statesOwnProblem(run: Run, change: Change): boolean {

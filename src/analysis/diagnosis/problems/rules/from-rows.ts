@@ -44,7 +44,11 @@ export function isConfirmed(failures: readonly Problem[], period: Period | undef
 }
 
 /** A problem has its full severity only if something failed at its time. */
-export function severityAt(failures: readonly Problem[], period: Period | undefined, full: Severity): Severity {
+export function severityAt(
+  failures: readonly Problem[],
+  period: Period | undefined,
+  full: Severity,
+): Severity {
   const concurrent = failures.filter((failure) => coincide(failure.period, period));
   const hasFailed = concurrent.some(
     ({ fact }) => fact.type !== 'episode' || fact.episode.changes.some(isError),

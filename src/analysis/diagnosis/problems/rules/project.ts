@@ -28,7 +28,9 @@ export function projectProblems({ run, project }: Observed, failures: readonly P
       severity: isUsual ? 'low' : pattern.severity,
       confidence: opensIncident ? CONFIDENCE.agreed : CONFIDENCE.stated,
       culprits: match.nodes,
-      evidence: details.evidence.map((row) => (typeof row === 'number' ? matchingLine(run, match, row) : row)),
+      evidence: details.evidence.map((row) =>
+        typeof row === 'number' ? matchingLine(run, match, row) : row,
+      ),
       role: isUsual ? 'background' : undefined,
       advice: adviceOf(pattern),
     });

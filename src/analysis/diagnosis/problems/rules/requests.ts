@@ -6,8 +6,8 @@ import { quoteLine } from '#common/safety/quote-line';
 import { MIN_FACTOR } from '#common/statistics/change-test';
 import { countBefore, mergeRows, periodOf } from '#common/time-order';
 import { entryOf } from '#telemetry/requests/request';
-import { harmOf } from '../../../requests/problems/problem.ts';
 import { SILENT_HARM } from '../../../requests/peers/silence-rows.ts';
+import { harmOf } from '../../../requests/problems/problem.ts';
 import { firstRow, isBackground } from '../../changes/change.ts';
 import type { FactOf, Observed } from '../../observed.ts';
 import { factsOf } from '../../observed.ts';
@@ -34,7 +34,10 @@ export function requestProblems(observed: Observed): Problem[] {
     .filter(({ problem, isExpected }) => !isExpected && harmOf(problem) > 0)
     .sort((a, b) => harmOf(b.problem) - harmOf(a.problem));
   const named = bad
-    .filter(({ problem: { failureMode, called } }) => failureMode === 'slow' || (failureMode === 'failed' && called))
+    .filter(
+      ({ problem: { failureMode, called } }) =>
+        failureMode === 'slow' || (failureMode === 'failed' && called),
+    )
     .slice(0, MAX_NAMED);
   const measured = [
     ...bad.map((fact) => {
@@ -121,5 +124,7 @@ export function retryStorms(observed: Observed, failures: readonly Problem[]): P
   if (!(rows.length / lengthOf(period) >= MIN_FACTOR * usualRate)) return [];
   const fact = { type: 'retries', rows, ...aboutRows(run, rows) } as const;
   const severity = severityAt(failures, period, 'high');
-  return [problemOf(fact, { ...fromRows(run, rows), pattern: 'retry-storm', severity, culprits: fact.nodes })];
+  return [
+    problemOf(fact, { ...fromRows(run, rows), pattern: 'retry-storm', severity, culprits: fact.nodes }),
+  ];
 }

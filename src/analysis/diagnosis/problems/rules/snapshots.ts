@@ -2,8 +2,8 @@
 
 import { distinct } from '#common/collections';
 import { quoteEvidence } from '#common/safety/quote-line';
-import { suspectName } from '../../../objects/problem-names.ts';
 import type { ObjectProblem } from '../../../objects/problem.ts';
+import { suspectName } from '../../../objects/problem-names.ts';
 import type { FactOf, Observed } from '../../observed.ts';
 import { factsOf } from '../../observed.ts';
 import type { Problem } from '../problem.ts';
@@ -30,7 +30,11 @@ export function snapshotProblems(observed: Observed): Problem[] {
 }
 
 /** @param isCited whether a complaint at the end of the logs names it */
-function ofProblem(fact: FactOf<'object' | 'hang'>, isCited: boolean, component: Problem['component']): Problem {
+function ofProblem(
+  fact: FactOf<'object' | 'hang'>,
+  isCited: boolean,
+  component: Problem['component'],
+): Problem {
   const { pattern, certainty, evidence, endMs } = fact.problem;
   const isFirm = certainty === 'stated' || certainty === 'likely';
   // The state is one source. The platform's reason is another, and so is an error that names the object.

@@ -83,7 +83,8 @@ function loggedRecord(object: JsonObject, members: Members, depth: number = 1): 
     const inner = findMembers(value);
     const { message, level } = inner;
     const innerLevel = isOwn(value, level) && hasOwnLevel(inner) ? levelOfMembers(inner, value) : undefined;
-    const isLogged = innerLevel !== undefined && isOwn(value, message) && MESSAGE_KEY.test(message?.name ?? '');
+    const isLogged =
+      innerLevel !== undefined && isOwn(value, message) && MESSAGE_KEY.test(message?.name ?? '');
     if (!isLogged) {
       const deeper = depth < MAX_RECORD_DEPTH ? loggedRecord(value, inner, depth + 1) : undefined;
       if (deeper === undefined || isProblem(outer)) continue;

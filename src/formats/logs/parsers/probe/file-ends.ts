@@ -38,13 +38,10 @@ export function tryReading<Result>(
   file: Located,
   read: (content: OpenContent) => Result,
 ): Result | undefined {
-  let content: OpenContent | undefined;
   try {
-    content = openContent(file);
+    using content = openContent(file);
     return read(content);
   } catch {
     return undefined;
-  } finally {
-    content?.close();
   }
 }

@@ -161,7 +161,8 @@ export function createRecordJoiner(
     context.continues = context.isBare = false;
     const [first = raw, ...rest] = raw.split('\n');
     const found = (header.kind === 'w3c' ? recordOfW3cRow : recordOfRow)(text, header, context);
-    const messageLines = found && context.messageLines?.length === rest.length ? context.messageLines : undefined;
+    const messageLines =
+      found && context.messageLines?.length === rest.length ? context.messageLines : undefined;
     const isOpen =
       found === undefined
         ? pushText(trimEnd(stripEscapes(first)), first, line)

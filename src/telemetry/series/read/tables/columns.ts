@@ -193,7 +193,9 @@ function startsOver(times: readonly number[], labels: readonly Pick<SampledColum
   return series.values().some((rows) => {
     const rowTimes = rows.map((row) => times[row] ?? 0);
     const falls = rowTimes.filter((time, i) => time < (rowTimes[i - 1] ?? 0) / 2).length;
-    return falls > 0 && rowTimes.filter((time, i) => time > (rowTimes[i - 1] ?? Infinity)).length >= 4 * falls;
+    return (
+      falls > 0 && rowTimes.filter((time, i) => time > (rowTimes[i - 1] ?? Infinity)).length >= 4 * falls
+    );
   });
 }
 

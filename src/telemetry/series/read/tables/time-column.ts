@@ -227,7 +227,9 @@ export class TimeReader {
     if (form === 'epoch') return epochToMs(value) ?? parseTimeText(this.parser, text);
     if (form === 'elapsed') {
       const columnUnit = this.#numbers.unit?.base === 'ms' ? this.#numbers.unit : unit;
-      return Number.isFinite(value) ? Math.round(value * (columnUnit?.factor ?? 1000) * 1e6) / 1e6 : Number.NaN;
+      return Number.isFinite(value)
+        ? Math.round(value * (columnUnit?.factor ?? 1000) * 1e6) / 1e6
+        : Number.NaN;
     }
     if (!(value >= SERIAL_RANGE[0] && value < SERIAL_RANGE[1])) return Number.NaN;
     // A serial number with few decimals is only near the second that it stands for.
