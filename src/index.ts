@@ -1,3 +1,5 @@
+import '#app/launch/require-node';
+
 export {
   analyzeLogs,
   analyzeMetrics,

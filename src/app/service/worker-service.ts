@@ -87,11 +87,11 @@ export class WorkerService implements Service {
     const { promise: output, resolve, reject } = Promise.withResolvers<OutputOf<RequestName>>();
     const call: PendingCall = { request, onProgress, resolve, reject, isCanceled: false };
     const overrunInMs = Math.min((deadlineMs ?? Infinity) + MAX_OVERRUN_MS - performance.now(), MAX_TIMER_MS);
-    using _overrun = setTimeout(() => this.#cancel(call, new UserError(OVERRUN)), Math.max(0, overrunInMs));
+    const overrun = setTimeout(() => this.#cancel(call, new UserError(OVERRUN)), Math.max(0, overrunInMs));
     using _canceling = signal && addAbortListener(signal, () => this.#cancel(call, signal.reason));
     this.#held.add(call);
     this.#dispatch();
-    return (await output) as OutputOf<Name>;
+    return (await output.finally(() => clearTimeout(overrun))) as OutputOf<Name>;
   }
 
   /** Starts the worker and lets it prepare for the first call, until that arrives. Does nothing after it. */

@@ -1,6 +1,6 @@
 import { appendFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { gzipSync, zstdCompressSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { type LinesReport, type ReadLinesOptions, readLines } from '#formats/files/read-lines';
 import { temporaryFolder } from './temporary-folder.ts';

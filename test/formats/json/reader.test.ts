@@ -6,7 +6,7 @@ const SEED = 20_270_103;
 
 /** Reads a text in chunks of `size` bytes. Places are paths, and `enters` selects those to stream. */
 function read(text, { size = 1 << 20, enters = /^\/\*(\/list)?$/, skips = false, ...options } = {}) {
-  const found = { values: [], lines: [], faults: [], left: [] };
+  const found = { values: [], lines: [], defects: [], left: [] };
   const reader = new JsonReader(
     {
       root: '',
@@ -16,8 +16,8 @@ function read(text, { size = 1 << 20, enters = /^\/\*(\/list)?$/, skips = false,
         found.lines.push(reader.line);
       },
       leave: (place, isComplete) => found.left.push([place, isComplete]),
-      fault: (_, fault) => {
-        found.faults.push(fault);
+      defect: (_, defect) => {
+        found.defects.push(defect);
         if (skips) reader.skipLine();
       },
     },
@@ -32,7 +32,7 @@ function read(text, { size = 1 << 20, enters = /^\/\*(\/list)?$/, skips = false,
 /** Enters everything and builds the documents again. */
 function rebuild(text) {
   const documents = [];
-  let faults = 0;
+  let defects = 0;
   const add = (parent, key, value) => {
     if (Array.isArray(parent)) parent.push(value);
     else Object.defineProperty(parent, key, { value, enumerable: true, configurable: true });
@@ -44,13 +44,13 @@ function rebuild(text) {
       enter: (parent, key, isArray) => add(parent, key, isArray ? [] : {}),
       value: add,
       leave: () => {},
-      fault: () => faults++,
+      defect: () => defects++,
     },
     { maxValueBytes: Infinity },
   );
   reader.push(Buffer.from(text));
   reader.end();
-  return { documents, faults };
+  return { documents, defects };
 }
 
 const json = fc
@@ -76,7 +76,7 @@ describe('valid JSON', () => {
         ['/*/list', true],
         ['/*', true],
       ],
-      faults: [],
+      defects: [],
     });
   });
 
@@ -84,7 +84,7 @@ describe('valid JSON', () => {
     await fc.assert(
       fc.property(json, (text) => {
         expect(JSON.stringify(rebuild(text))).toBe(
-          JSON.stringify({ documents: [JSON.parse(text)], faults: 0 }),
+          JSON.stringify({ documents: [JSON.parse(text)], defects: 0 }),
         );
         expect(read(text, { enters: /^$/, size: 3 }).plain).toEqual([JSON.parse(text)]);
       }),
@@ -93,7 +93,7 @@ describe('valid JSON', () => {
   });
 
   it('may be several documents, with or without line breaks', () => {
-    expect(read('{"a":1}{"a":2}\r\n{"a":3} 4\n')).toMatchObject({ plain: [1, 2, 3, 4], faults: [] });
+    expect(read('{"a":1}{"a":2}\r\n{"a":3} 4\n')).toMatchObject({ plain: [1, 2, 3, 4], defects: [] });
   });
 
   it.each([1, 1000])('has the line on which each value starts, in chunks of %d bytes', (size) => {
@@ -118,11 +118,11 @@ describe('damaged JSON', () => {
     ['{"list":[1,23', [1], ['truncated']],
     ['[{"a":1},{"a"', [{ a: 1 }], ['truncated']],
     ['[{"a":1},', [{ a: 1 }], ['unclosed']],
-  ])('%j gives what is intact, and its faults', (text, plain, faults) => {
-    expect(read(text)).toMatchObject({ plain, faults });
+  ])('%j gives what is intact, and its defects', (text, plain, defects) => {
+    expect(read(text)).toMatchObject({ plain, defects });
   });
 
-  it('has a fault exactly if JSON.parse rejects it', async () => {
+  it('has a defect exactly if JSON.parse rejects it', async () => {
     const isValid = (text) => {
       try {
         return JSON.parse(text) !== undefined;
@@ -132,8 +132,8 @@ describe('damaged JSON', () => {
     };
     await fc.assert(
       fc.property(damaged, (text) => {
-        const { documents, faults } = rebuild(text);
-        expect(faults === 0 && documents.length === 1).toBe(isValid(text));
+        const { documents, defects } = rebuild(text);
+        expect(defects === 0 && documents.length === 1).toBe(isValid(text));
       }),
       { seed: SEED, numRuns: 500 },
     );
@@ -142,8 +142,8 @@ describe('damaged JSON', () => {
   it.each(['{"a', '{"a":"b', '{"list":[]', '{"a":{"b":1', '{"a":{"b":', '{"a":[[1],'])(
     'resumes with the document after %j',
     (half) => {
-      const { values, lines, faults, left } = read(`${half}\n{"next":1}\n`, { size: 1 });
-      expect({ values, lines, faults }).toEqual({ values: [['/*/next', 1]], lines: [2], faults: ['cut'] });
+      const { values, lines, defects, left } = read(`${half}\n{"next":1}\n`, { size: 1 });
+      expect({ values, lines, defects }).toEqual({ values: [['/*/next', 1]], lines: [2], defects: ['cut'] });
       expect(left.slice(-2)).toEqual([
         ['/*', false],
         ['/*', true],
@@ -152,21 +152,21 @@ describe('damaged JSON', () => {
   );
 
   it('does not take an element at the start of a line for a document', () => {
-    expect(read('{"list":[\n{"a":\n{}},\n{}]}')).toMatchObject({ plain: [{ a: {} }, {}], faults: [] });
+    expect(read('{"list":[\n{"a":\n{}},\n{}]}')).toMatchObject({ plain: [{ a: {} }, {}], defects: [] });
   });
 
   it.each([1, 1000])('resumes only at a known start of a document, in chunks of %d bytes', (size) => {
     const options = { size, documentStart: /^\{"status"/ };
     expect(read('{"list":[\n{"status":1}', options)).toMatchObject({
       values: [['/*/status', 1]],
-      faults: ['cut'],
+      defects: ['cut'],
     });
-    expect(read('{"list":["a\nb",2]}', options)).toMatchObject({ plain: [2], faults: ['scalar'] });
+    expect(read('{"list":["a\nb",2]}', options)).toMatchObject({ plain: [2], defects: ['scalar'] });
   });
 
   it('skips a value that is too long', () => {
     const text = `{"list":[1,["${'x'.repeat(200_000)}"],2]}`;
-    expect(read(text, { maxValueBytes: 1000 })).toMatchObject({ plain: [1, 2], faults: ['container'] });
+    expect(read(text, { maxValueBytes: 1000 })).toMatchObject({ plain: [1, 2], defects: ['container'] });
     expect(read(text, { maxValueBytes: 300_000 }).plain).toHaveLength(3);
   });
 

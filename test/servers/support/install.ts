@@ -68,11 +68,11 @@ export function fromConda(...specs: string[]): string {
   });
 }
 
-/** Installs an npm package outside the project, without its scripts. It is in `node_modules` of the result. */
-export function fromNpm(spec: string): string {
-  return once(`npm-${spec}`, (folder) => {
+/** Installs npm packages outside the project, without their scripts. They are in `node_modules` of the result. */
+export function fromNpm(...specs: string[]): string {
+  return once(`npm-${specs.join('-')}`, (folder) => {
     mkdirSync(folder);
     writeFileSync(join(folder, 'package.json'), '{"private":true}');
-    run('npm', ['install', '--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund', spec], folder);
+    run('npm', ['install', '--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund', ...specs], folder);
   });
 }
