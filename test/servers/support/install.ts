@@ -7,6 +7,8 @@ import { join } from 'node:path';
 /** Kept between runs. Not in the home folder, because a server may run as an unprivileged user. */
 const TOOLS = process.env.DSDEBUG_TEST_SERVERS ?? join(tmpdir(), `dsdebug-servers-${process.getuid?.()}`);
 
+type AptGet = (...args: string[]) => string;
+
 function run(program: string, args: string[], cwd: string): string {
   try {
     return execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 26 });
@@ -28,25 +30,52 @@ function once(name: string, install: (folder: string) => void): string {
   return folder;
 }
 
+/** Unpacks into `root` the packages that `choose` names, with package lists of its own. */
+function unpackDebian(root: string, settings: string[], choose: (aptGet: AptGet) => string[]): void {
+  const apt = join(root, 'apt');
+  for (const folder of ['lists/partial', 'archives/partial'])
+    mkdirSync(join(apt, folder), { recursive: true });
+  const options = [`Dir::State::Lists=${apt}/lists`, `Dir::Cache=${apt}`, 'Debug::NoLocking=1', ...settings];
+  const aptGet: AptGet = (...args) =>
+    run('apt-get', ['-qq', ...options.flatMap((option) => ['-o', option]), ...args], apt);
+  aptGet('update');
+  aptGet('download', ...new Set(choose(aptGet)));
+  for (const file of readdirSync(apt).filter((name) => name.endsWith('.deb')))
+    run('dpkg-deb', ['--extract', file, root], apt);
+  rmSync(apt, { recursive: true });
+}
+
 /**
  * Unpacks Debian packages, with the dependencies that this machine lacks, and returns their root: programs are in
  * `usr/bin` and `usr/sbin`. Run them with `debianEnv(root)`.
  */
 export function fromDebian(packages: string[]): string {
-  return once(`debian-${packages.join('-')}`, (root) => {
-    const apt = join(root, 'apt');
-    for (const folder of ['lists/partial', 'archives/partial'])
-      mkdirSync(join(apt, folder), { recursive: true });
-    const options = [`Dir::State::Lists=${apt}/lists`, `Dir::Cache=${apt}`, 'Debug::NoLocking=1'];
-    const aptGet = (...args: string[]) =>
-      run('apt-get', ['-qq', ...options.flatMap((option) => ['-o', option]), ...args], apt);
-    aptGet('update');
-    const plan = aptGet('install', '--simulate', '--no-install-recommends', ...packages);
-    const needed = [...plan.matchAll(/^Inst (\S+)/gm)].map((match) => match[1] as string);
-    aptGet('download', ...new Set([...packages, ...needed]));
-    for (const file of readdirSync(apt).filter((name) => name.endsWith('.deb')))
-      run('dpkg-deb', ['--extract', file, root], apt);
-    rmSync(apt, { recursive: true });
+  return once(`debian-${packages.join('-')}`, (root) =>
+    unpackDebian(root, [], (aptGet) => {
+      const plan = aptGet('install', '--simulate', '--no-install-recommends', ...packages);
+      return [...packages, ...plan.matchAll(/^Inst (\S+)/gm).map((match) => match[1] as string)];
+    }),
+  );
+}
+
+/**
+ * Unpacks exactly these packages of another release of Debian, from this machine's mirror, and returns their root.
+ * @param prepare runs once after the download
+ */
+export function fromDebianRelease(
+  release: string,
+  packages: string[],
+  prepare: (root: string) => void,
+): string {
+  return once(`debian-${release}-${packages.join('-')}`, (root) => {
+    const format = ['--no-release-info', '--format', '$(RELEASE) $(REPO_URI)'];
+    const [, mirror] =
+      /^[a-z]+-updates (.+)$/m.exec(run('apt-get', ['indextargets', ...format], TOOLS)) ?? [];
+    if (mirror === undefined) throw new Error('apt knows no mirror of Debian');
+    const list = `${root}.list`;
+    writeFileSync(list, `deb ${mirror} ${release} main\n`);
+    unpackDebian(root, [`Dir::Etc::SourceList=${list}`, 'Dir::Etc::SourceParts=-'], () => packages);
+    prepare(root);
   });
 }
 
@@ -73,6 +102,10 @@ export function fromNpm(...specs: string[]): string {
   return once(`npm-${specs.join('-')}`, (folder) => {
     mkdirSync(folder);
     writeFileSync(join(folder, 'package.json'), '{"private":true}');
-    run('npm', ['install', '--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund', ...specs], folder);
+    run(
+      'npm',
+      ['install', '--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund', ...specs],
+      folder,
+    );
   });
 }

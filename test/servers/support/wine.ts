@@ -1,9 +1,17 @@
 // Node.js for Windows, under a Wine with a drive of its own.
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { debianEnv, fromNpm, fromDebian } from './install.ts';
+import { fromDebian, fromDebianRelease, fromNpm } from './install.ts';
 
 export interface Wine {
   /** The words that run `node.exe`, which has npm beside it. */
@@ -20,13 +28,28 @@ export function onDrive(path: string): string {
   return `Z:${path.replaceAll('/', '\\')}`;
 }
 
+/** Node.js 26 reserves memory in a way that Debian 12's Wine 8 lacks, so Wine 10 comes with the C library of Debian 13. */
 function installWine(): string {
-  const root = fromDebian(['wine64', 'libwine', 'libz-mingw-w64']);
-  // Debian's package lacks zlib until it is configured. Wine knows its own libraries by a mark after the DOS header.
-  const zlib = readFileSync(join(root, 'usr/x86_64-w64-mingw32/lib/zlib1.dll'));
-  zlib.write('Wine builtin DLL'.padEnd(32, '\0'), 64, 'latin1');
-  writeFileSync(join(root, 'usr/lib/x86_64-linux-gnu/wine/x86_64-windows/zlib1.dll'), zlib);
-  return root;
+  const packages = ['wine64', 'libwine', 'libz-mingw-w64', 'libc6', 'libgcc-s1', 'libunwind8', 'liblzma5'];
+  return fromDebianRelease('trixie', packages, (root) => {
+    const libraries = join(root, 'usr/lib/x86_64-linux-gnu');
+    const patchelf = join(fromDebian(['patchelf']), 'usr/bin/patchelf');
+    const loading = [
+      '--set-interpreter',
+      join(libraries, 'ld-linux-x86-64.so.2'),
+      '--force-rpath',
+      '--set-rpath',
+      libraries,
+    ];
+    for (const program of ['wine64', 'wineserver64'])
+      execFileSync(patchelf, [...loading, join(root, 'usr/lib/wine', program)]);
+    // Outside `/usr`, the server looks for its tables in `share/wine/wine`.
+    symlinkSync('.', join(root, 'usr/share/wine/wine'));
+    // Debian's package lacks zlib until it is configured. Wine knows its own libraries by a mark after the DOS header.
+    const zlib = readFileSync(join(root, 'usr/x86_64-w64-mingw32/lib/zlib1.dll'));
+    zlib.write('Wine builtin DLL'.padEnd(32, '\0'), 64, 'latin1');
+    writeFileSync(join(libraries, 'wine/x86_64-windows/zlib1.dll'), zlib);
+  });
 }
 
 /** conda-forge has no Node.js 26 for Windows. The official program is on npm, and npm is put beside it. */
@@ -43,7 +66,6 @@ export function startWine(): Wine {
   const [loader, server] = [join(root, 'usr/lib/wine/wine64'), join(root, 'usr/lib/wine/wineserver64')];
   const prefix = mkdtempSync(join(tmpdir(), 'dsdebug-wine-'));
   const env = {
-    ...debianEnv(root),
     HOME: prefix,
     WINEPREFIX: prefix,
     WINELOADER: loader,
