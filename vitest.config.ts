@@ -26,6 +26,9 @@ const compiledModules = {
   },
 };
 
+/** The generator of telemetry computes a lot and needs nothing of Vitest, so Node runs it too. */
+const SIMULATOR = /\/test\/.*\/(?:telemetry\/(?:generate|scenarios|simulator)|arrivals)\.ts$/;
+
 /** Timeouts only end a test that hangs. They are far above what a slow, busy machine needs. */
 const timeouts = (minutes: number) => ({ testTimeout: minutes * 60_000, hookTimeout: minutes * 60_000 });
 
@@ -33,7 +36,7 @@ const testsIn = (...folders: string[]): string[] => folders.map((folder) => `tes
 
 export default defineConfig(({ mode }) => {
   const plugins = mode === 'built' || mode === 'full' ? [compiledModules] : [];
-  const external = [new RegExp(`^${RegExp.escape(DIST)}/`)];
+  const external = [new RegExp(`^${RegExp.escape(DIST)}/`), SIMULATOR];
   const common = { env, execArgv, provide: { mode }, server: { deps: { external } } };
   const running = {
     globalSetup: './test/temporary-cache.ts',
