@@ -516,6 +516,7 @@
       - 'is now ready to exit, bye bye'
     rabbitmq:
       - 'RabbitMQ is asked to stop'
+      - 'Halting Erlang VM'
       - 'Successfully stopped RabbitMQ'
       - 'Stopping RabbitMQ'
       - 'SIGTERM received - shutting down'

@@ -73,6 +73,7 @@ export function recallNormals(nowMs: number = Date.now()): Promise<KnownNormal[]
         id: memory.id,
         isShared: Boolean(memory.shared),
         system: memory.fingerprint?.system ?? [],
+        nodes: memory.fingerprint?.nodes,
         expected: memory.expected,
         baseline: memory.baseline,
       })),

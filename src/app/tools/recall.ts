@@ -83,6 +83,7 @@ async function learnFromAnalysis(
         cause: recognition.causes[0],
         place: recognition.place,
         system: recognition.system,
+        nodes: recognition.nodes,
       },
       warnings,
     };
@@ -101,5 +102,9 @@ async function learnFromAnalysis(
     warnings.push(
       `${id} has an incident, whose errors now count as normal. If that is wrong, call memory_update with "baseline" false.`,
     );
-  return { fingerprint: { incident: [], system: recognition.system }, baseline: asBaseline, warnings };
+  return {
+    fingerprint: { incident: [], system: recognition.system, nodes: recognition.nodes },
+    baseline: asBaseline,
+    warnings,
+  };
 }

@@ -8,6 +8,7 @@ import { CanonicalLine } from './canonical-line.ts';
 import { isInPath, isNegated, isQuotedData, quotedDataStart } from './exclusions.ts';
 import { PhraseFinder } from './phrase-finder.ts';
 import { type IndexedPhrase, PhraseIndex, type PhraseUse } from './phrase-index.ts';
+import { isInQuotation, isOrdinary } from './quotations.ts';
 import { reportsEvent } from './reported-event.ts';
 import type { SignalAttrs, SignalMatch } from './signal.ts';
 
@@ -121,6 +122,9 @@ export class SignalMatcher {
     const isFailure = this.#bad.has(rule.signal);
     if (isFailure && (isNegated(text, start, end) || isQuotedData(text, start))) return;
     if (isInPath(text, start, end)) return;
+    const { level, message } = this.#record;
+    if (isFailure && this.#lineOffset === 0 && isOrdinary(level) && isInQuotation(text, message, start, end))
+      return;
     if (!reportsEvent(this.#record, { lineOffset: this.#lineOffset, start, isFailure })) return;
     const known = this.#known(rule.signal);
     if (known === undefined) {

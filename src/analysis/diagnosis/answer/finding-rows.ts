@@ -22,7 +22,6 @@ const MAX_ALTERNATIVES = 2;
 /** What a problem of a node means in plain words. It is only said where two sources agree. */
 const MEANINGS: Readonly<Record<string, string>> = {
   'network-partition': 'cut off',
-  'process-pause': 'paused',
   'node-crash': 'down',
 };
 
@@ -33,8 +32,12 @@ export function isNamed(problem: Problem): problem is NamedProblem {
 }
 
 /** `db-3 was cut off: db-1, db-2 reported db-3 (no route) 31 times from 14:02:10 to 14:02:41` */
-export function titleOf(run: Run, { fact, pattern = '', confidence, culprits }: Problem): string {
+export function titleOf(
+  run: Run,
+  { fact, pattern = '', alternative, confidence, culprits }: Problem,
+): string {
   const { sentence } = describeFact(run, fact);
+  if (alternative !== undefined) return `${sentence} (fits ${pattern} and ${alternative})`;
   const isOfNode = (fact.type === 'loss' || fact.type === 'downtime') && confidence === CONFIDENCE.agreed;
   const meaning = isOfNode && MEANINGS[pattern];
   return meaning

@@ -119,7 +119,7 @@ function excusingPhase({ run, phaseOf }: ChangeContext, { rows, errorScore }: Ki
   return phaseOf(first) === 'planned restart' && isOwnProblem ? undefined : phaseOf(first);
 }
 
-/** A start or a stop explains a peer that is away and the requests that fail for it, but no failed job and no symptom. */
+/** The start or stop of a node explains none of its failed jobs, and no error that fits the symptom. */
 function outlivesExcuse({ run, fit }: ChangeContext, log: KindLog): boolean {
   const signals = run.signals.of(log.rows[0] ?? 0);
   if (log.errorScore < ERROR || log.kind.status !== undefined || signals.some(isAboutPeer)) return false;

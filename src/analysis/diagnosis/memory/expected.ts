@@ -11,12 +11,15 @@ import { Axis } from '../changes/axis.ts';
 import { type ChangeContext, changeOf } from '../changes/behavior.ts';
 import { isBackground } from '../changes/change.ts';
 import { COMPLAINT } from '../run/error-score.ts';
+import type { NodeLog } from '../run/run.ts';
 import { type KindLog, nodesOf, type Run } from '../run/run.ts';
 import { type ExpectedLine, hasValues, hasWording, wordingOf } from './expected-line.ts';
 
 export interface Expectation extends ExpectedLine {
   /** How an answer names its memory. */
   readonly source: string;
+  /** Whether its memory saw a node, or is about no nodes in particular. */
+  holdsFor(node: NodeLog): boolean;
 }
 
 /** The most records that are read for their peers and codes. Further ones do not count as expected. */
@@ -84,13 +87,16 @@ async function findSources(
       expectations.filter((entry) => hasWording(entry, wording, kind)),
     );
   });
-  const entriesOf = (row: number): Expectation[] => byForm.get(table.form[row]) ?? [];
+  const ofForm = (row: number): Expectation[] => byForm.get(table.form[row]) ?? [];
+  const entriesOf = (row: number): Expectation[] =>
+    ofForm(row).filter(({ holdsFor }) => holdsFor(run.nodeOf(row)));
   const general = (row: number): Expectation | undefined =>
     entriesOf(row).find(({ codes, peers }) => codes.length + peers.length === 0);
-  const worded = forms.filter(([row = 0]) => entriesOf(row).length > 0);
+  const worded = forms.filter(([row = 0]) => ofForm(row).length > 0);
   const doubtful = worded
-    .filter(([row = 0]) => general(row) === undefined)
-    .flatMap((rows) => [...rows.subarray(0, MAX_READ)])
+    .flatMap((rows) => [
+      ...rows.filter((row) => general(row) === undefined && entriesOf(row).length > 0).subarray(0, MAX_READ),
+    ])
     .slice(0, MAX_READ)
     .sort((a, b) => a - b);
   const byRow = new Map<number, Expectation | undefined>();

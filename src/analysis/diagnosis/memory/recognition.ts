@@ -7,6 +7,7 @@ import {
   type Fingerprint,
   type IncidentPlace,
   MAX_INCIDENT_LINES,
+  MAX_NODES,
   type Recognition,
   withoutPorts,
 } from '#formats/logs/templates/fingerprint';
@@ -28,7 +29,7 @@ import { isPhase } from '../run/observations.ts';
 import { failedCommands } from '../run/recordings.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { codesOfChanges } from './failure-codes.ts';
-import { allTemplates, detailOf, usualTemplates } from './templates.ts';
+import { allTemplates, detailOf, rememberedName, usualTemplates } from './templates.ts';
 
 type FingerprintLine = Fingerprint['incident'][number];
 
@@ -108,6 +109,7 @@ export function recognitionOf(
     place: placeOf(observed, findings),
     isKnownByPlace: isKnownByPlace(observed),
     system: usualTemplates(run).map(mask),
+    nodes: distinct(run.nodes.map(rememberedName)).slice(0, MAX_NODES),
     templates: allTemplates(run).map((template) => template.slice(0, MAX_LINE_CHARS)),
     errors: quoted.map((event) => quoteRecord(event)),
     lines: distinct(

@@ -1,10 +1,12 @@
 /** The kinds of a run in the words of stored fingerprints and baselines. */
 
 import { distinct } from '#common/collections';
+import { quoteLine } from '#common/safety/quote-line';
 import { constantWords, MAX_SYSTEM_LINES } from '#formats/logs/templates/fingerprint';
+import { workloadOf } from '#telemetry/system/names';
 import type { Kind } from '#telemetry/table/kinds';
 import { COMPLAINT } from '../run/error-score.ts';
-import type { KindLog, Run } from '../run/run.ts';
+import type { KindLog, NodeLog, Run } from '../run/run.ts';
 
 /** Rarer kinds are left out of a comparison of systems. */
 const MAX_TEMPLATES = 2_000;
@@ -46,4 +48,9 @@ export function usualTemplates(run: Run): string[] {
 
 function byFrequency(kinds: readonly KindLog[]): string[] {
   return distinct(kinds.toSorted((a, b) => b.rows.length - a.rows.length).map(({ kind }) => kind.template));
+}
+
+/** The name by which a memory knows a node. A pod gets a new name with each release, so it goes by its workload. */
+export function rememberedName({ name = '' }: NodeLog): string {
+  return quoteLine(workloadOf(name));
 }

@@ -18,7 +18,7 @@ import type { Problem, Rule } from './problem.ts';
 import { CONFIDENCE } from './problem.ts';
 import { isRootCause } from './root-cause.ts';
 import { dropouts } from './rules/dropouts.ts';
-import { episodeFaults } from './rules/episodes.ts';
+import { episodeProblems } from './rules/episodes.ts';
 import { memoryLeaks, risenNumbers } from './rules/numbers.ts';
 import { agentProblems, serviceExits } from './rules/processes.ts';
 import { programErrors } from './rules/program-errors.ts';
@@ -55,7 +55,7 @@ const RULES: readonly Rule[] = [
   workProblems,
   requestProblems,
   memoryLeaks,
-  episodeFaults,
+  episodeProblems,
   projectProblems,
   statedProblems,
   retryStorms,

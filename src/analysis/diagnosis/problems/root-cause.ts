@@ -9,7 +9,7 @@ import { writersOf } from '../run/run.ts';
 import { AFTERMATH_MS, ancestorsOf, type Causes, isBasicProblem, NOTICE_MS, reachOf } from './causes.ts';
 import { CONFIDENCE, type Problem } from './problem.ts';
 
-/** It is a basic problem on which two sources agree, it came first, and most of the new errors follow from it. */
+/** It is a basic problem on which two sources agree, it explains any other, and most of the new errors follow from it. */
 export function isRootCause(
   observed: Observed,
   problem: Problem,
@@ -21,15 +21,14 @@ export function isRootCause(
   const all = [...causes.keys()].filter(({ pattern }) => pattern !== undefined);
   const chain = all.filter((other) => ancestorsOf(other, causes).has(problem));
   const period = periodOf(chain);
-  // Another basic problem of the same moment is a rival. Of the rest, only what began earlier is.
+  // Clocks differ, so a second basic problem is a rival whenever it began. Of the rest, only what began earlier is.
   const isRival = (other: Problem): boolean =>
-    other !== problem &&
-    isRoot(other) &&
+    !chain.includes(other) &&
+    other.role === undefined &&
     other.confidence >= CONFIDENCE.stated &&
-    (isBasicProblem(other)
-      ? (other.period?.startMs ?? -Infinity) <= (problem.period?.startMs ?? Infinity) + NOTICE_MS
-      : (other.period?.startMs ?? Infinity) < (problem.period?.startMs ?? -Infinity) - NOTICE_MS);
-
+    (isBasicProblem(other) ||
+      (isRoot(other) &&
+        (other.period?.startMs ?? Infinity) < (problem.period?.startMs ?? -Infinity) - NOTICE_MS));
   if (all.some(isRival) || (onsetMs !== undefined && !contains(period, onsetMs))) return false;
 
   const fresh = observed.changes.filter((change) => isComplaint(change) && !isBackground(change));

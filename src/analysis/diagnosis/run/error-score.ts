@@ -3,6 +3,7 @@
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import type { Signal } from '#catalog/patterns/names';
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
+import { isOrdinary, withoutQuotations } from '#catalog/signals/quotations';
 import { once } from '#common/once';
 import type { Level } from '#formats/logs/event';
 import type { Kind } from '#telemetry/table/kinds';
@@ -81,7 +82,7 @@ export function rateLine(
   const isKnownProblem = signals.some((signal) => loadCatalog().signals.get(signal)?.tone === 'bad');
   const isFailedWork =
     ofStatus === ERROR ||
-    saysWorkFailed(text, base >= ERROR) ||
+    saysWorkFailed(isOrdinary(level) ? withoutQuotations(text) : text, base >= ERROR) ||
     signals.some((signal) => RESTART.includes(signal) || (base >= ERROR && FAILED_WORK.includes(signal)));
   const isWorded = isKnownProblem || (isFailedWork && status === undefined) || isWordedAsFailure(text);
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;

@@ -100,10 +100,16 @@ function steadyFailures(operations: Operations, told: ReadonlySet<Request>): Lea
 
 /** Clients ask for what they may not have at any time, but not from one replica only, and not in most requests. */
 function steadyRejections(operations: Operations, told: ReadonlySet<Request>): Lead[] {
+  // A lookup may well find nothing, but an operation that never finds anything does not work.
+  const neverFound = new Set(
+    operations.flatMap((operation) =>
+      operation.filter(isOfRun).every(({ outcome }) => outcome !== 'ok') ? operation : [],
+    ),
+  );
   const isBad = (request: Request): boolean =>
     request.outcome === 'rejected' &&
     request.error !== undefined &&
-    request.status !== NOT_FOUND &&
+    (request.status !== NOT_FOUND || neverFound.has(request)) &&
     !told.has(request);
   const lead = steadyLead(
     'rejected',
@@ -114,7 +120,8 @@ function steadyRejections(operations: Operations, told: ReadonlySet<Request>): L
   const { role, inside } = lead.selector ?? {};
   const isOfReplica =
     (role === 'instance' || role === 'version') && inside && inside.bad >= REJECTED_SHARE * inside.all;
-  return lead.bad.length >= MIN_REJECTED && (isMost || isOfReplica) ? [lead] : [];
+  const isAll = operations.flat().filter(isOfRun).every(isBad);
+  return lead.bad.length >= (isAll ? MIN_BAD : MIN_REJECTED) && (isMost || isOfReplica) ? [lead] : [];
 }
 
 function steadyLead(

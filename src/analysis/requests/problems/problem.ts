@@ -126,7 +126,8 @@ export function harmOf({ failureMode, before, during, apart, times, baseline }: 
   // Two good requests are added, so that a few bad ones weigh less than many.
   const share = during.bad / (during.all + 2);
   const harm = (least + (most - least) * share) * (before?.all || apart || baseline ? 1 : STEADY);
-  if (during.bad < MIN_BAD[failureMode]) return 0;
+  const isAllRejected = failureMode === 'rejected' && before === undefined && during.bad === during.all;
+  if (during.bad < MIN_BAD[isAllRejected ? 'failed' : failureMode]) return 0;
   if (baseline && shareOf(during) < Math.min(MIN_FACTOR * shareOf(baseline), shareOf(baseline) + MIN_RISE))
     return 0;
   // A sample can show a rise that the full counts do not.

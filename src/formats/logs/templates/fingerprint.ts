@@ -8,6 +8,7 @@ import { REDACTED } from '#common/safety/secrets/redaction';
 export const MAX_INCIDENT_LINES = 24;
 export const MAX_CODES = 4;
 export const MAX_SYSTEM_LINES = 40;
+export const MAX_NODES = 1_000;
 export const MAX_BASELINE_LINES = 3_000;
 export const MAX_BASELINE_DURATIONS = 200;
 export const MAX_DURATION_VALUES = 50;
@@ -47,6 +48,8 @@ export const fingerprintSchema = z.object({
   place: placeSchema.optional(),
   /** The system's usual templates, the most frequent first. */
   system: z.array(template).max(MAX_SYSTEM_LINES),
+  /** The nodes that had a log, pods by their workload. Earlier releases did not store them, and ignore them. */
+  nodes: z.array(name).max(MAX_NODES).optional(),
 });
 export type Fingerprint = z.infer<typeof fingerprintSchema>;
 
@@ -158,6 +161,8 @@ export interface Recognition {
   /** The usual templates, and all others that a comparison of systems needs. */
   system: string[];
   templates: string[];
+  /** As a fingerprint stores them. */
+  nodes: string[];
   /** The messages of the key errors, as they were logged. */
   errors: string[];
   /** The messages of the key lines and of the first root cause's evidence, at any level. */
@@ -171,6 +176,8 @@ export interface KnownNormal {
   isShared: boolean;
   /** Empty if the memory is linked to no analysis. */
   system: readonly string[];
+  /** Undefined if it does not know which nodes it is about. */
+  nodes: readonly string[] | undefined;
   expected: readonly string[];
   baseline: StoredBaseline | undefined;
 }

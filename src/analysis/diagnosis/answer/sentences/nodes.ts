@@ -35,7 +35,10 @@ export function describeDowntime(run: Run, { downtime, nodes }: FactOf<'downtime
   };
 }
 
-function whatHappened({ clock, table }: Run, downtime: Downtime, quote: string): string {
+function whatHappened(run: Run, downtime: Downtime, quote: string): string {
+  const { clock, table } = run;
+  const lastLineOf = (lifetime?: Lifetime): string =>
+    quoted(run, lifetime?.rows.at(-1) ?? 0, SHORT_QUOTE_CHARS);
   const { period } = downtime;
   const startOf = ({ start, period: lived }: Lifetime): number =>
     start ? table.timeOf(start.row) : lived.startMs;
@@ -44,7 +47,7 @@ function whatHappened({ clock, table }: Run, downtime: Downtime, quote: string):
       const { end, next, period: lived } = downtime.lifetime;
       const again = next && clock.at(startOf(next));
       if (end === undefined)
-        return `logged a new start at ${again} with no shutdown before it (previous record: ${clock.at(lived.endMs)})`;
+        return `logged a new start at ${again}, after ${lastLineOf(downtime.lifetime)} at ${clock.at(lived.endMs)}`;
       const last = clock.at(lived.endMs) === clock.at(end.timeMs) ? 'that' : clock.at(lived.endMs);
       const sequel = again ? `a new start at ${again}` : `nothing after ${last}`;
       return `logged ${end.how === 'stop' ? 'a shutdown' : quote} at ${clock.at(end.timeMs)}${end.how === 'stop' ? ` (${quote})` : ''} and ${sequel}`;
@@ -54,7 +57,7 @@ function whatHappened({ clock, table }: Run, downtime: Downtime, quote: string):
     case 'loop': {
       const { lifetimes } = downtime;
       const starts = lifetimes.flatMap(({ next }) => (next ? startOf(next) : []));
-      const ends = lifetimes.some(({ end }) => end) ? `last after ${quote}` : 'with no shutdown before any';
+      const ends = `last after ${lifetimes.some(({ end }) => end) ? quote : lastLineOf(lifetimes.at(-1))}`;
       const when = clock.during({ startMs: starts[0] ?? 0, endMs: starts.at(-1) ?? 0 });
       return `logged a new start ${starts.length} times ${when}, ${ends}`;
     }

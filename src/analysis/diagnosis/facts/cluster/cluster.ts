@@ -65,7 +65,7 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
   const runs: { separateRun: Run; lifetimes: Lifetime[]; phases: Phases }[] = [];
   for (const separateRun of separateRuns(run)) {
     const lifetimes = await findLifetimes(separateRun, peers);
-    runs.push({ separateRun, lifetimes, phases: findPhases(separateRun, lifetimes) });
+    runs.push({ separateRun, lifetimes, phases: findPhases(separateRun, lifetimes, peers) });
   }
   const lifetimes = runs.flatMap((part) => part.lifetimes);
   const phases = joinPhases(run, runs);

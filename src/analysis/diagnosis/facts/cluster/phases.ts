@@ -10,13 +10,17 @@ import type { Phase } from '../../run/observations.ts';
 import { stagesOf } from '../../run/recordings.ts';
 import { type NodeLog, type Run, rowsOfRun } from '../../run/run.ts';
 import { LOSS_SIGNALS } from './complaints.ts';
+import { absenceTest, ELECTION_SIGNALS, reportsFailedWork } from './excuses.ts';
 import { failsToStart, type Lifetime, MIN_LOOP } from './lifetimes.ts';
+import type { PeerFinder } from './peer-finder.ts';
 import { hasSignal } from './signal-rows.ts';
 
 interface Stretch extends Period {
   readonly phase: Phase;
   /** Set if it holds for the records of one node alone. */
   readonly node?: NodeLog;
+  /** Without `node`: the one that is away, if it is known. The stretch holds only for what its absence explains. */
+  readonly away?: NodeLog;
   /** Set for the time just after a start, in which only warnings and errors about peers are expected. */
   readonly isSettling?: boolean;
 }
@@ -45,9 +49,9 @@ const MAX_LOOP_LIFETIME_MS = 120_000;
 /** More lines about a transfer of leadership are routine. */
 const MAX_TRANSFER_LINES = 50;
 
-const FORMING: readonly Signal[] = [...LOSS_SIGNALS, 'leader-lost', 'election-started', 'quorum-lost'];
+const FORMING: readonly Signal[] = [...LOSS_SIGNALS, ...ELECTION_SIGNALS];
 
-export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
+export function findPhases(run: Run, lifetimes: readonly Lifetime[], peers: PeerFinder): Phases {
   const byNode = [...Map.groupBy(lifetimes, ({ node }) => node).values()];
   const setUps = new Set(
     byNode.flatMap(([lifetime]) => (lifetime && isSetUp(run, lifetime) ? lifetime : [])),
@@ -57,7 +61,7 @@ export function findPhases(run: Run, lifetimes: readonly Lifetime[]): Phases {
   const restarts = plannedRestarts(run, serving);
   const around = restarts.flatMap(aroundRestart);
   const { stretches: teardown, stopped } = teardownOf(run, lifetimes);
-  const lookUp = lookUpIn(run, [...startUp, ...teardown, ...around, ...transfers(run)]);
+  const lookUp = lookUpIn(run, [...startUp, ...teardown, ...around, ...transfers(run)], peers);
   const { isServing, isTeardown } = stagesOf(run);
   const fatal = new Set(
     lifetimes.flatMap((lifetime) =>
@@ -92,22 +96,29 @@ export function joinPhases({ table }: Run, runs: readonly { separateRun: Run; ph
 }
 
 /** Takes logarithmic time, however many stretches there are. */
-function lookUpIn(run: Run, stretches: readonly Stretch[]): (row: number) => Phase | undefined {
+function lookUpIn(
+  run: Run,
+  stretches: readonly Stretch[],
+  peers: PeerFinder,
+): (row: number) => Phase | undefined {
   const tests = new Map<NodeLog | undefined, [Stretch, (timeMs: number) => boolean][]>();
+  const keyOf = ({ phase, isSettling, away }: Stretch): string => `${phase} ${isSettling} ${away?.name}`;
   for (const [node, nodeStretches] of Map.groupBy(stretches, (stretch) => stretch.node))
-    for (const same of Map.groupBy(
-      nodeStretches,
-      ({ phase, isSettling }) => `${phase} ${isSettling}`,
-    ).values())
+    for (const same of Map.groupBy(nodeStretches, keyOf).values())
       if (same[0]) tests.getOrInsert(node, []).push([same[0], unionOf(same)]);
   const isInAny = unionOf(stretches);
   const shared = tests.get(undefined) ?? [];
+  const isExplained = absenceTest(run, peers);
   return (row) => {
     const timeMs = run.table.timeOf(row);
     if (!isInAny(timeMs)) return undefined;
-    const applies = ([{ isSettling }, contains]: (typeof shared)[number]): boolean =>
-      contains(timeMs) && (!isSettling || run.kindOf(row).errorScore < ERROR || hasSignal(run, row, FORMING));
-    return (shared.find(applies) ?? tests.get(run.nodeOf(row))?.find(applies))?.[0].phase;
+    const { errorScore, kind } = run.kindOf(row);
+    if (kind.status !== undefined && reportsFailedWork(run, row)) return undefined;
+    const applies = ([{ isSettling, node, away }, contains]: (typeof shared)[number]): boolean =>
+      contains(timeMs) &&
+      (!isSettling || errorScore < ERROR || hasSignal(run, row, FORMING)) &&
+      (node !== undefined || isExplained(row, away));
+    return (tests.get(run.nodeOf(row))?.find(applies) ?? shared.find(applies))?.[0].phase;
   };
 }
 
@@ -194,8 +205,8 @@ function aroundRestart({ node, period, end, next }: Lifetime): Stretch[] {
   const upMs = next?.start?.upMs ?? period.endMs;
   const endMs = upMs + SETTLE_MS.restart;
   return [
-    { phase, startMs, endMs: upMs + IN_FLIGHT_MS },
-    { phase, startMs, endMs, isSettling: true },
+    { phase, startMs, endMs: upMs + IN_FLIGHT_MS, away: node },
+    { phase, startMs, endMs, isSettling: true, away: node },
     { phase, startMs, endMs, node },
   ];
 }
@@ -243,7 +254,7 @@ function teardownOf(run: Run, lifetimes: readonly Lifetime[]): { stretches: Stre
     ({ lifetime: { node }, timeMs }): Stretch => ({ phase: 'teardown', startMs: timeMs, endMs, node }),
   );
   return {
-    stretches: isOrderly ? [{ phase: 'teardown', startMs: firstMs, endMs }] : teardowns,
+    stretches: isOrderly ? [...teardowns, { phase: 'teardown', startMs: firstMs, endMs }] : teardowns,
     stopped: orderly.map(({ lifetime }) => lifetime),
   };
 }

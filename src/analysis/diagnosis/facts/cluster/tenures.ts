@@ -75,6 +75,10 @@ export async function findTenures(
   });
   const ends = [
     ...lifetimes.flatMap(({ node, end }) => (end ? { node, ...end } : [])),
+    // A new process leads only once it has won again.
+    ...lifetimes.flatMap(({ node, next }) =>
+      next ? { node, row: next.rows[0] ?? 0, timeMs: next.period.startMs - 1 } : [],
+    ),
     ...downtimes.flatMap(({ type, node, row, period }) =>
       type === 'end' ? { node, row, timeMs: period.startMs } : [],
     ),

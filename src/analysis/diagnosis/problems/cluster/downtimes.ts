@@ -68,7 +68,9 @@ function nameOf(run: Run, downtime: Downtime): DowntimeNaming | undefined {
     // A silence that peers noticed is named with their loss.
     if (loss) return undefined;
     const { isFinal: isLasting } = downtime.silence;
-    const [pattern, alternative] = isLasting ? ['node-crash', 'process-pause'] : ['process-pause'];
+    const [pattern, alternative] = isLasting
+      ? ['node-crash', 'process-pause']
+      : ['process-pause', 'network-partition'];
     return { pattern, alternative, severity: 'medium', confidence: CONFIDENCE.lead, isLasting };
   }
   if (type !== 'end') {
@@ -94,11 +96,10 @@ function nameOf(run: Run, downtime: Downtime): DowntimeNaming | undefined {
     return loss?.answers.length
       ? undefined
       : { ...crash, severity: isLasting ? 'high' : 'medium', confidence: CONFIDENCE.lead };
-  if (end !== undefined || loss === undefined) return { ...crash, confidence };
-  // Not every program logs its shutdown, and a restart on purpose is over at once.
-  if (period.endMs - loss.period.startMs < QUICK_RESTART_MS)
-    return { ...crash, severity: 'medium', confidence: CONFIDENCE.stated };
-  return { ...crash, confidence };
+  if (end !== undefined) return { ...crash, confidence };
+  // A program may stop without a line, or with one that the catalog lacks. Only a lasting absence is more than a restart.
+  const wasMissed = loss !== undefined && period.endMs - loss.period.startMs >= QUICK_RESTART_MS;
+  return wasMissed ? { ...crash, confidence } : undefined;
 }
 
 /** Whether less time is left after a loop than two of its rounds took. */

@@ -193,16 +193,13 @@ function ofSilentPeer(loss: Loss, isFinal: boolean, brokeHabit: boolean): LossNa
     return { pattern: 'node-crash', confidence: stated, alternative: 'process-pause' };
   if (has(loss, 'no route', 'connect timeout'))
     return { pattern: 'network-partition', confidence: stated, alternative: 'process-pause' };
-  // To one caller alone, a server that is blocked by something else looks the same.
-  const isWitnessed = reportersOf(loss).length > 1;
-  // The silence of a quiet node says nothing, unless its open connections went unanswered.
-  if (!brokeHabit && !has(loss, 'read timeout'))
-    return {
-      pattern: 'process-pause',
-      confidence: isWitnessed ? stated : lead,
-      alternative: 'network-partition',
-    };
-  return { pattern: 'process-pause', confidence: isWitnessed ? agreed : stated };
+  // A node that is cut off logs nothing either, if all that it logs is the work that reaches it.
+  const isWitnessed = reportersOf(loss).length > 1 || brokeHabit || has(loss, 'read timeout');
+  return {
+    pattern: 'process-pause',
+    confidence: isWitnessed ? stated : lead,
+    alternative: 'network-partition',
+  };
 }
 
 function ofMutualLoss(run: Run, loss: Loss, losses: readonly Loss[]): LossNaming {

@@ -25,7 +25,7 @@ const ONE_ERROR = 9;
 /** So many records of a new error add this much harm, which puts them before any failure that was always there. */
 const FLOOD = { records: 100, harm: 0.25 };
 
-export function episodeFaults(observed: Observed): Problem[] {
+export function episodeProblems(observed: Observed): Problem[] {
   const { run, episodes } = observed;
   const serious = episodes.filter(({ changes }) => changes.some((change) => isSerious(observed, change)));
   return serious.map((episode) => {

@@ -1,0 +1,57 @@
+/** Which records the start or stop of a node explains: its own lines and the reports about it, but no failed work. */
+
+import type { Signal } from '#catalog/patterns/names';
+import { memoize } from '#common/collections';
+import { COMPLAINT, ERROR } from '../../run/error-score.ts';
+import { isAboutPeer } from '../../run/form-signals.ts';
+import type { NodeLog, Run } from '../../run/run.ts';
+import type { PeerFinder } from './peer-finder.ts';
+import { hasSignal } from './signal-rows.ts';
+
+/** What a cluster logs when a member is away. Such a line names the leader or a candidate, and not that member. */
+export const ELECTION_SIGNALS: readonly Signal[] = ['leader-lost', 'election-started', 'quorum-lost'];
+/** A platform asks these of a process until it is up. They are no work. */
+const PROBE = /\b(?:GET|HEAD)\b.{0,40}\/(?:health|ready|readiness|live|liveness|ping|status|metrics)/;
+/** About a quarter of a second. Further records are taken to name what the last of their form did. */
+const MAX_PARSES = 3_000;
+
+/** Whether a record says that a request, a job or a write failed. */
+export function reportsFailedWork(run: Run, row: number): boolean {
+  const { kind, isFailedWork, errorScore } = run.kindOf(row);
+  if ((kind.status ?? 0) >= 500) return !PROBE.test(run.table.formOf(row).message);
+  return isFailedWork && errorScore >= ERROR;
+}
+
+/**
+ * Returns a test for whether a record can be put down to the absence of another node.
+ * It takes undefined for a time in which any node may be away, as while a cluster starts.
+ */
+export function absenceTest(
+  run: Run,
+  peers: PeerFinder,
+): (row: number, away: NodeLog | undefined) => boolean {
+  const { map } = run.loaded.inputs;
+  const lastOfForm = new Map<number, string | undefined>();
+  let parses = 0;
+  const peerIn = memoize((row: number): string | undefined => {
+    const event = run.access.reader.event(row);
+    const matches = run.signals.matchesIn(event).filter(({ signal }) => isAboutPeer(signal));
+    const peer = peers.peerOf(peers.mentionsIn(event, matches), run.nodeOf(row).name);
+    parses++;
+    lastOfForm.set(run.table.formOf(row).id, peer);
+    return peer && peers.nodeNamed(peer);
+  });
+  const nodeIn = (row: number): string | undefined => {
+    const { id } = run.table.formOf(row);
+    return parses < MAX_PARSES || !lastOfForm.has(id)
+      ? peerIn(row)
+      : peers.nodeNamed(lastOfForm.get(id) ?? '');
+  };
+  return (row, away) => {
+    if (run.kindOf(row).errorScore < COMPLAINT || hasSignal(run, row, ELECTION_SIGNALS)) return true;
+    if (reportsFailedWork(run, row)) return false;
+    const named = nodeIn(row);
+    if (named === undefined) return run.signals.of(row).some(isAboutPeer);
+    return away?.name === undefined || named === away.name || named === map.serviceOf(away.name);
+  };
+}

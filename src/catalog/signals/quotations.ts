@@ -1,0 +1,39 @@
+/** Text that an ordinary line merely quotes, such as a user's question. Anyone may have chosen it, so it reports nothing. */
+
+import type { Level } from '#formats/logs/event';
+
+const QUOTED =
+  /"(?:[^"\\]|\\.){0,2000}"|(?<![\w'])'[^']{1,500}'(?!\w)|`[^`]{1,500}`|\u201c[^\u201d]{1,500}\u201d/g;
+/** What introduces the program's own report: `error=`, `"reason":`, `failed with`. */
+const REPORTS =
+  /(?:(?:err|error|exception|reason|cause|failure|warning|status|state|result|details?|stderr|message|msg)[\w.-]{0,12}"? ?[=:] ?\[?|(?:failed|failed with|because|due to|returned|answered):? )$/i;
+const INTRODUCTION_CHARS = 40;
+const MAX_READ_CHARS = 4_000;
+
+/** Whether a level says that its writer saw nothing wrong. A line without one may be an error. */
+export function isOrdinary(level: Level | undefined): boolean {
+  return level === 'info' || level === 'debug' || level === 'trace';
+}
+
+/** A message that is in quotation marks as a whole is the program's own. */
+function isQuotation(text: string, start: number): boolean {
+  return start > 0 && !REPORTS.test(text.slice(Math.max(0, start - INTRODUCTION_CHARS), start));
+}
+
+/** Whether the phrase in `[start, end)` of a record's first line stands in a quotation. */
+export function isInQuotation(line: string, message: string, start: number, end: number): boolean {
+  // In a structured line the message has quotation marks of its own.
+  const inMessage = message.indexOf(line.slice(start, end));
+  const [text, at] = inMessage >= 0 ? [message, inMessage] : [line, start];
+  return text
+    .slice(0, MAX_READ_CHARS)
+    .matchAll(QUOTED)
+    .some(({ 0: quote, index }) => index < at && at < index + quote.length && isQuotation(text, index));
+}
+
+/** A message without its quotations of several words. A single word in quotation marks is more often a state. */
+export function withoutQuotations(message: string): string {
+  return message.replace(QUOTED, (quote, index) =>
+    quote.includes(' ') && isQuotation(message, index) ? '""' : quote,
+  );
+}
