@@ -1,5 +1,6 @@
 /** Takes a run through the stages of a diagnosis. Each is a function of the table and of earlier results. */
 
+import { distinct } from '#common/collections';
 import { overlap, type Period } from '#common/interval';
 import { takeTurns } from '#common/take-turns';
 import { Axis } from './changes/axis.ts';
@@ -8,6 +9,7 @@ import { type ChangeContext, changeOf } from './changes/behavior.ts';
 import { type Change, isError } from './changes/change.ts';
 import { findEpisodes } from './changes/episodes.ts';
 import { observeGrowth } from './changes/growth.ts';
+import { findMentions } from './changes/mentions.ts';
 import { loggedPeerRows } from './changes/peers.ts';
 import { observeProject } from './changes/project.ts';
 import { findShifts } from './changes/shifts.ts';
@@ -26,7 +28,7 @@ import type { Fact } from './observed.ts';
 import type { Judged } from './problems/judge.ts';
 import { judge } from './problems/judge.ts';
 import { Clock } from './run/clock.ts';
-import { ERROR } from './run/error-score.ts';
+import { COMPLAINT, ERROR } from './run/error-score.ts';
 import { injectionsOf } from './run/injections.ts';
 import type { Observations, Phase } from './run/observations.ts';
 import type { Question } from './run/question.ts';
@@ -86,12 +88,15 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
   const nowMs = run.loaded.inputs.system.cluster?.clock.nowMs;
   const dated =
     spans.store.period()[0] ?? metrics.period ?? (nowMs ? { startMs: nowMs, endMs: nowMs } : undefined);
+  const mentions = await findMentions(run, question.symptom);
+  const named = new Set(mentions.ids.flatMap(({ rows }) => distinct(Array.from(rows, run.kindOf))));
+  const fitsWords = symptomFit(question.symptom, run.kinds);
   const context: ChangeContext = {
     run: run.period ? run : { ...run, clock: new Clock(dated) },
     axis: new Axis(run.table, run.rows, run.omitted.records > 0),
     baseline,
     phaseOf,
-    fit: symptomFit(question.symptom, run.kinds),
+    fit: (log) => (named.has(log) && log.errorScore >= COMPLAINT ? 1 : fitsWords(log)),
   };
   const changes = run.kinds.map((log) => changeOf(context, log)).filter(isAsked);
   const ofStated = stated === run ? context : { ...context, run: stated };
@@ -101,6 +106,7 @@ export async function observe(run: Run, question: Question, baseline: Baseline |
   return judge({
     ...context,
     question,
+    mentions,
     facts: sources.flatMap(({ facts }) => facts).filter(isAsked),
     changes,
     stops: findStops(ofStated).filter(

@@ -5,6 +5,7 @@ import type { ChangeContext } from './changes/behavior.ts';
 import type { Change } from './changes/change.ts';
 import type { Episode } from './changes/episodes.ts';
 import type { GrowthFact } from './changes/growth.ts';
+import type { Mentions } from './changes/mentions.ts';
 import type { ProjectFacts, ProjectMatch } from './changes/project.ts';
 import type { Shift } from './changes/shifts.ts';
 import type { Stop } from './changes/stops.ts';
@@ -37,6 +38,8 @@ export type Fact =
 
 export interface Observed extends ChangeContext {
   readonly question: Question;
+  /** What the symptom names. */
+  readonly mentions: Mentions;
   readonly facts: readonly Fact[];
   /** One for each kind. */
   readonly changes: readonly Change[];

@@ -181,7 +181,7 @@ export class RecordGroups {
     // The key of a time bucket already gives its range.
     if (this.#grouping.by !== 'time' && start !== undefined && end !== undefined)
       Object.assign(row, { start, end });
-    const words = countWords(this.#access, rows).map(([word, times]) => `${word} ${times}x`);
+    const words = countWords(this.#access, rows).map(({ word, count }) => `${word} ${count}x`);
     if (words.length > 0) row.words = words.join(', ');
     if (values.length > 0) row.stats = distributionOf(values);
     return row;

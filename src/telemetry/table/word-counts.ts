@@ -1,94 +1,142 @@
-/** Counts the records of a kind by a word of theirs that has only two or three values, such as a host. */
+/** Counts the records of a kind by a word of theirs that has only a few values, such as a host, a state or a count. */
 
-import { highestFirst, increment } from '#common/counting';
+import { soleItem } from '#common/collections';
 import { Hash, HashMap } from './hashing.ts';
 import { compactText } from './record-body.ts';
 import type { Form } from './table.ts';
 import type { TableAccess } from './table-access.ts';
 
-const MAX_VALUES = 3;
+const MAX_VALUES = 4;
 /** One record of each cell is read. A kind with more cells is not counted. */
 const MAX_CELLS = 64;
 const MAX_BATCHES = 8;
+const WORD_BREAK = /[\s,;="'()[\]]+/;
+const NUMBER_OR_TIME = /^(?:[\d.]*|\d\d:\d\d:[\d.]*)$/;
+const COUNT = /^\d{1,9}$/;
+const NAME = /^[a-z][\w.-]{1,40}:?$/i;
+const UNIT = /^(?:[mnu\u00b5]?s|sec|seconds|%|[kmg]i?b|bytes)\.?$/i;
+
+/** The records with one value of a word. */
+export interface WordCount {
+  /** Masked. Empty for the records that end before it. */
+  readonly word: string;
+  count: number;
+  /** The first of them, in the order in which the rows were given. */
+  readonly row: number;
+}
+
+/** How one word divides some records. The counts add up to their number, and the most frequent value comes first. */
+export interface Division {
+  /** Set for a number: the word before it. */
+  readonly name: string | undefined;
+  readonly values: readonly WordCount[];
+}
 
 /** The rows of one form that agree in all its few-valued slots. */
-interface WordCount {
-  row: number;
+interface Cell {
+  readonly row: number;
   count: number;
 }
 
-/**
- * The values of the first such word, the most frequent first. They are masked, and their counts add up to the number of
- * rows. Empty if there is none.
- */
-export function countWords(access: TableAccess, rows: readonly number[]): [word: string, count: number][] {
+/** The values of the first word that divides some rows and is no number. Empty if there is none. */
+export function countWords(
+  access: TableAccess,
+  rows: ArrayLike<number> & Iterable<number>,
+): readonly WordCount[] {
+  return (
+    divisionsOf(access, rows).find(({ name, values }) => !name && values.every(({ word }) => word))?.values ??
+    []
+  );
+}
+
+/** Each word that has a few values, in the order of the line. A word that differs in every record is an id. */
+export function divisionsOf(access: TableAccess, rows: ArrayLike<number> & Iterable<number>): Division[] {
   const { table } = access.loaded;
-  const positions = fewValuedPositions(access, rows);
-  const byHash = new HashMap<WordCount>();
-  const cells: WordCount[] = [];
-  const hash = new Hash();
+  const all = fewValuedPositions(access, rows);
+  const withoutNumbers = new Map(
+    all.entries().map(([form, positions]) => [form, positions.filter((at) => !form.slots[at]?.isNumber)]),
+  );
+  const withNumbers = cellsOf(access, rows, all);
+  const positions = withNumbers ? all : withoutNumbers;
+  const cells = withNumbers ?? cellsOf(access, rows, withoutNumbers) ?? [];
+  const lines = cells.map(({ row }) =>
+    wordsOf(access, row, new Set(positions.get(table.formOf(row))?.map((at) => table.valueAt(row, at)))),
+  );
+  const length = Math.max(0, ...lines.map((words) => words.length));
+  return Array.from({ length }, (_, at) => divisionAt(cells, lines, at) ?? [])
+    .flat()
+    .filter(({ name, values }) => rows.length >= (name ? 2 * values.length : values.length + 1));
+}
+
+function divisionAt(cells: readonly Cell[], lines: readonly Words[], at: number): Division | undefined {
+  const counts = new Map<string, WordCount>();
+  for (const [i, { row, count }] of cells.entries()) {
+    const word = at < (lines[i]?.length ?? 0) ? lines[i]?.[at] : '';
+    if (word === undefined) return undefined;
+    counts.getOrInsert(word, { word, count: 0, row }).count += count;
+  }
+  if (counts.size < 2 || counts.size > MAX_VALUES) return undefined;
+  const values = [...counts.values()].sort((a, b) => b.count - a.count);
+  if (!values.some(({ word }) => word !== '' && NUMBER_OR_TIME.test(word)))
+    return { name: undefined, values };
+  const [before = '', after = ''] = [at - 1, at + 1].map((i) => soleItem(lines.map((words) => words[i])));
+  const isCount = values.every(({ word }) => COUNT.test(word)) && !UNIT.test(after);
+  const name = [before, after].find((word) => NAME.test(word))?.replace(/:$/, '');
+  return isCount && name !== undefined ? { name, values } : undefined;
+}
+
+/** A word is undefined where the records of a cell may differ in it. */
+type Words = readonly (string | undefined)[];
+
+function wordsOf(access: TableAccess, row: number, values: ReadonlySet<number>): Words {
+  const event = access.reader.event(row);
+  const text = compactText(event);
+  const words = text.split(WORD_BREAK).filter(Boolean);
+  // The value of a JSON member may vary without a digit in it, so only the message counts.
+  const inMessage = event.message.split(WORD_BREAK).filter(Boolean).length;
+  return words
+    .slice(0, inMessage)
+    .map((word) =>
+      !word.endsWith('…') && access.valuesIn(word).every((value) => values.has(value)) ? word : undefined,
+    );
+}
+
+/** Undefined if reading a record of each would take too long. */
+function cellsOf(
+  access: TableAccess,
+  rows: Iterable<number>,
+  positions: ReadonlyMap<Form, readonly number[]>,
+): Cell[] | undefined {
+  const { table } = access.loaded;
+  const [byHash, hash] = [new HashMap<Cell>(), new Hash()];
+  const cells: Cell[] = [];
   for (const row of rows) {
     const form = table.formOf(row);
     hash.start(form.id);
     for (const position of positions.get(form) ?? []) hash.addNumber(table.valueAt(row, position));
     const cell = byHash.get(hash) ?? byHash.add(hash, { row, count: 0 });
     if (cell.count++ === 0) cells.push(cell);
-    if (form.isOverflow || cells.length > MAX_CELLS) return [];
+    if (form.isOverflow || cells.length > MAX_CELLS) return undefined;
   }
   // A record of a batch is parsed with all others of it.
   const batches = cells
     .map(({ row }) => access.reader.blockOf(row))
     .filter(({ firstRow, endRow }) => endRow > firstRow + 1);
-  if (new Set(batches.map(({ firstRow }) => firstRow)).size > MAX_BATCHES) return [];
-  const lines = cells.map(({ row }) => {
-    const rowValues = new Set(
-      positions.get(table.formOf(row))?.map((position) => table.valueAt(row, position)),
-    );
-    // A word holds for the whole cell if it is fixed, or made of the cell's values.
-    const holds = (word: string): boolean => access.valuesIn(word).every((value) => rowValues.has(value));
-    const text = compactText(access.reader.event(row));
-    const words = text.endsWith('…') ? text.split(WORD_BREAK).slice(0, -1) : text.split(WORD_BREAK);
-    // The value of a JSON member may vary without a digit in it, so only the message counts.
-    const inMessage = access.reader.event(row).message.split(WORD_BREAK);
-    return words
-      .slice(0, inMessage.length)
-      .map((word) => (holds(word) && !NUMBER_OR_TIME.test(word) ? word : undefined));
-  });
-  for (let at = 0; at < (lines[0]?.length ?? 0); at++) {
-    const counts = new Map<string | undefined, number>();
-    for (const [i, words] of lines.entries()) increment(counts, words[at], cells[i]?.count);
-    if (counts.has(undefined) || counts.size < 2 || counts.size > MAX_VALUES || counts.size === rows.length)
-      continue;
-    return highestFirst(counts).map(([word, count]) => [word ?? '', count]);
-  }
-  return [];
+  return new Set(batches.map(({ firstRow }) => firstRow)).size > MAX_BATCHES ? undefined : cells;
 }
 
-const NUMBER_OR_TIME = /^(?:[\d.]*|\d\d:\d\d:[\d.]*)$/;
-const WORD_BREAK = /[\s,;="'()[\]]+/;
-
-/** For each form, its ids that have at most `MAX_VALUES` values among the rows. */
-function fewValuedPositions(
-  { loaded: { table } }: TableAccess,
-  rows: readonly number[],
-): Map<Form, number[]> {
+/** For each form, its slots that have at most `MAX_VALUES` values among the rows. */
+function fewValuedPositions({ loaded: { table } }: TableAccess, rows: Iterable<number>): Map<Form, number[]> {
   const seen = new Map<Form, Set<number>[]>();
   for (const row of rows) {
     const form = table.formOf(row);
-    if (!seen.has(form))
-      seen.set(
-        form,
-        form.slots.map(() => new Set()),
-      );
-    for (const [position, values] of seen.get(form)?.entries() ?? [])
+    const sets = seen.getOrInsertComputed(form, ({ slots }) => slots.map(() => new Set()));
+    for (const [position, values] of sets.entries())
       if (values.size <= MAX_VALUES) values.add(table.valueAt(row, position));
   }
   return new Map(
-    Array.from(seen, ([form, sets]) => [
-      form,
-      [...sets.keys()].filter(
-        (position) => !form.slots[position]?.isNumber && (sets[position]?.size ?? 0) <= MAX_VALUES,
-      ),
-    ]),
+    seen
+      .entries()
+      .map(([form, sets]) => [form, sets.flatMap(({ size }, at) => (size <= MAX_VALUES ? at : []))]),
   );
 }

@@ -22,6 +22,7 @@ import type { Run } from '../run/run.ts';
 import { blindSpotOf, countsOf, describeAmount } from './coverage.ts';
 import type { RowWriter } from './row-writer.ts';
 import { describeFact, sectionOf } from './sentences/describe-fact.ts';
+import { describeShare } from './sentences/spread.ts';
 import { quoted, SHORT_QUOTE_CHARS } from './sentences/wording.ts';
 import { worstRow } from './value-split.ts';
 
@@ -80,11 +81,16 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const errors = (listed: readonly Change[]): string =>
     `${counted(records(listed), 'error')} ${plural(records(listed), 'occurs', 'occur')}`;
   const chief = maxBy(steady, ({ rows }) => rows.length);
+  const share =
+    chief &&
+    question.period.startMs === -Infinity &&
+    question.period.endMs === Infinity &&
+    describeShare(judged, chief.rows);
   const { message } = factsOf(judged, 'failed-spans')[0]?.example ?? {};
   const spanQuote = message ? `, such as with "${quoteLine(message, SHORT_QUOTE_CHARS)}"` : '';
   const clauses = [
     chief &&
-      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, worstRow(run, chief), SHORT_QUOTE_CHARS)}`,
+      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, worstRow(run, chief), SHORT_QUOTE_CHARS)}${share ? ` (${share})` : ''}`,
     failedSpans > 0 &&
       `${counted(failedSpans, 'span')} failed${areFailuresUsual ? ', as in the baseline' : spanQuote}`,
     excused.length > 0 &&

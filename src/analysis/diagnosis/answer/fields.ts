@@ -49,7 +49,7 @@ const WEIGHTS: Readonly<Record<string, number>> = {
 /** While the answer is too large, its longest list loses its least important row. */
 export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: number): DiagnosisAnswer {
   const { run, changes, interest, cluster } = diagnosis;
-  const writer = new RowWriter(run);
+  const writer = new RowWriter(run, diagnosis.incident?.period?.startMs);
   const ranked = (keep: (change: Change) => boolean): Change[] =>
     byRelevance(diagnosis, changes.filter(keep), interest);
   const background = ranked((change) => isBackground(change) && isComplaint(change));
@@ -206,7 +206,7 @@ function episodeRows(diagnosis: Diagnosis, writer: RowWriter): NonNullable<Diagn
       start: formatTime(episode.period?.startMs),
       end: lastsToEnd(run, rows) ? null : formatTime(episode.period?.endMs),
       nodes,
-      summary: describeEpisode(run, episode, writer),
+      summary: describeEpisode(diagnosis, episode, writer),
       finding: diagnosis.listing.rows.find((finding) =>
         isBehind(diagnosis.problemById.get(finding.id), episode.period, nodes),
       )?.id,

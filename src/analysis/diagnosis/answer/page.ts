@@ -13,6 +13,7 @@ import { storeFix } from './memory-rows.ts';
 import { type PageRow, SECTIONS, type Section } from './page-rows.ts';
 import { additionsToWhole, recordRows } from './record-rows.ts';
 import { RowWriter } from './row-writer.ts';
+import { mentionRows, precedingLines } from './single-records.ts';
 import { verdictOf } from './verdict.ts';
 import { MAX_PASTE_RECORDS, wholeInputViews } from './whole-input.ts';
 
@@ -34,7 +35,7 @@ const MAX_MISSES = 12;
 /** @param maxBytes of the answer that holds the page. With undefined, the page ends when further rows would add little. */
 export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: number | undefined): Page {
   const { run } = diagnosis;
-  const writer = new RowWriter(run);
+  const writer = new RowWriter(run, diagnosis.incident?.period?.startMs);
   const verdict = sanitizeLine(verdictOf(diagnosis, writer));
   const limit = maxBytes ?? MAX_PAGE_BYTES;
   const [ofFacts, ofFindings] = [factRows(diagnosis), findingRows(diagnosis)];
@@ -73,16 +74,30 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
 
   const next = fix ?? aroundIncident(diagnosis, identity);
   const isPaste = run.rows.length <= MAX_PASTE_RECORDS;
-  for (const whole of wholeInputViews(diagnosis, writer)) {
+  for (const { rows: whole, isByKind } of wholeInputViews(diagnosis, writer)) {
     const required = [...facts.first, ...whole];
-    const optional = [...additionsToWhole(diagnosis, writer), ...facts.further];
+    const single = isByKind
+      ? [...mentionRows(diagnosis, writer), ...precedingLines(diagnosis, writer, whole)]
+      : [];
+    const optional = [...single, ...additionsToWhole(diagnosis, writer), ...facts.further];
     const call = isPaste ? fix : next;
     if (fits(layOut([...required, ...optional], required, call), isPaste ? limit : WHOLE_SHARE * limit))
       return fill(required, optional, call);
   }
   const records = recordRows(diagnosis, writer);
   const rest = maxBytes === undefined ? [] : records.minor;
-  return fill([], [...facts.first, ...records.first, ...facts.further, ...records.further, ...rest], next);
+  return fill(
+    [],
+    [
+      ...facts.first,
+      ...mentionRows(diagnosis, writer),
+      ...records.first,
+      ...facts.further,
+      ...records.further,
+      ...rest,
+    ],
+    next,
+  );
 }
 
 function sectionsOf(chosen: readonly PageRow[], textOf: (row: PageRow) => string): Page['sections'] {
@@ -114,6 +129,8 @@ const TITLES: Record<Section, string> = {
   work: 'Work',
   metrics: 'Metrics',
   differences: 'Differences',
+  named: 'Named in the symptom',
+  preceding: 'Before the leading error, in the same log',
   all: 'All lines (Nx: lines like this one)',
   complaints: 'Errors and warnings (Nx: lines like this one)',
   before: 'Just before',

@@ -15,6 +15,7 @@ import type { Run } from '../run/run.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
+import { precedingLines } from './single-records.ts';
 
 /** Further rows of a sort seldom add anything. Those of complaints are counted instead. */
 const MOST = {
@@ -29,6 +30,8 @@ const MOST = {
 };
 /** How many warnings get room before the ordinary lines near the onset. */
 const FIRST_WARNINGS = 5;
+/** How many errors get room before the lines that precede the leading one. */
+const FIRST_ERRORS = 6;
 
 interface RecordRows {
   /** Every kind of error, the rare lines near the onset, and the last lines of the logs that end early. */
@@ -92,7 +95,13 @@ export function recordRows(diagnosis: Diagnosis, writer: RowWriter): RecordRows 
     ...[...usual, ...banners.slice(0, 1), ...ordinary.slice(MOST.ordinary, mostOrdinary)].map(rowOf),
   ];
   return {
-    first: [...errors, ...nearOnset, ...lastRows(diagnosis, [...errors, ...nearOnset, ...further], writer)],
+    first: [
+      ...errors.slice(0, FIRST_ERRORS),
+      ...precedingLines(diagnosis, writer, [...errors, ...nearOnset]),
+      ...errors.slice(FIRST_ERRORS),
+      ...nearOnset,
+      ...lastRows(diagnosis, [...errors, ...nearOnset, ...further], writer),
+    ],
     further,
     minor: [
       ...warnings.slice(MOST.warnings),

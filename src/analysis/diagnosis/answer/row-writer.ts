@@ -9,7 +9,6 @@ import { isProblem } from '#formats/logs/event';
 import { parseStackTrace } from '#formats/logs/stack-trace';
 import { quotedLineOf, quoteRecord } from '#telemetry/table/quote-record';
 import type { Form } from '#telemetry/table/table';
-import { countWords } from '#telemetry/table/word-counts';
 import { type Change, firstRow, isBackground } from '../changes/change.ts';
 import type { Fold } from '../changes/folds.ts';
 import type { Precursor } from '../changes/just-before.ts';
@@ -19,9 +18,11 @@ import { wordsBeyond } from '../changes/wording.ts';
 import type { Clock } from '../run/clock.ts';
 import type { Phase } from '../run/observations.ts';
 import { recordsOf } from '../run/omitted.ts';
+import type { KindLog } from '../run/run.ts';
 import { type Place, quotedEvent, type Run, writersOf } from '../run/run.ts';
 import { explainAliases } from './sentences/aliases.ts';
 import { describeSplit, worstRow } from './value-split.ts';
+import { splitByWord, type WordSplit } from './word-split.ts';
 
 const NAMES_SHOWN = 3;
 const MAX_NAMES_CHARS = 60;
@@ -34,7 +35,11 @@ export class RowWriter {
   readonly clock: Clock;
   readonly #run: Run;
 
-  constructor(run: Run) {
+  readonly #onsetMs: number | undefined;
+
+  /** @param onsetMs of the incident, if there is one */
+  constructor(run: Run, onsetMs?: number) {
+    this.#onsetMs = onsetMs;
     this.#run = run;
     this.clock = run.clock;
   }
@@ -87,18 +92,29 @@ export class RowWriter {
   }
 
   /** One record, with its time and its node. */
-  record(row: number): string {
-    return this.#records(Int32Array.of(row), this.quote(row));
+  record(row: number, maxChars?: number): string {
+    return this.#records(Int32Array.of(row), this.quote(row, maxChars));
   }
 
   #ofKind(fold: Fold, rows: Rows, note?: string): string {
     const { log } = fold.change;
-    const row = worstRow(this.#run, { log, rows });
     const split = describeSplit(this.#run, log);
     // The records that one failure follows may have any wording.
-    const words = log.kind.template === log.kind.cause ? '' : this.#variants(rows, row, split);
+    const isVaried = log.kind.template !== log.kind.cause;
+    const byWord = isVaried ? this.#splitByWord(log, rows) : undefined;
+    const row = (split === undefined ? byWord?.changedRow : undefined) ?? worstRow(this.#run, { log, rows });
+    const words = isVaried ? this.#variants(rows, row, byWord, split) : '';
     const others = split ? ` (${split})${words}` : words;
     return this.#records(rows, this.quote(row) + others + this.#folded(fold), note, row);
+  }
+
+  /** Of all records of the kind if a value of `rows` is new, since the earlier ones show what it replaced. */
+  #splitByWord(log: KindLog, rows: Rows): WordSplit | undefined {
+    const [run, onsetMs] = [this.#run, this.#onsetMs];
+    if (log.rows.length < 2 || recordsOf(run, log.rows) > log.rows.length) return undefined;
+    const ofAll = splitByWord(run, log.rows, onsetMs);
+    const isOfRows = rows.length === log.rows.length || rows.includes(ofAll?.changedRow ?? -1);
+    return isOfRows ? ofAll : splitByWord(run, rows, onsetMs);
   }
 
   /** What a row says of the other kinds that it stands for. Their records are not among its own count. */
@@ -185,12 +201,10 @@ export class RowWriter {
   }
 
   /** @param split how their values divide, whose words are not repeated */
-  #variants(rows: Rows, quoted: number, split = ''): string {
+  #variants(rows: Rows, quoted: number, byWord: WordSplit | undefined, split = ''): string {
     const told = split.split(/[\s,:]+/);
-    const isCountable = rows.length > 1 && recordsOf(this.#run, rows) === rows.length;
-    const words = isCountable ? countWords(this.#run.access, Array.from(rows)) : [];
-    if (words.some(([word]) => !told.includes(word)))
-      return ` (${words.map(([word, times]) => `${word} ${count(times)}x`).join(', ')})`;
+    const isCountAgain = split !== '' && byWord?.words.every((word) => /^\d+$/.test(word));
+    if (byWord?.words.some((word) => !told.includes(word)) && !isCountAgain) return ` (${byWord.text})`;
     const others = this.#otherWords(rows, quoted).filter((word) => !told.includes(word));
     return others.length === 0 ? '' : ` (others have ${listAndCount(others, NAMES_SHOWN)})`;
   }

@@ -9,6 +9,7 @@ import type { Rows } from '#common/time-order';
 import { periodOf } from '#common/time-order';
 import type { Verification } from '#experiments/verification/outcome';
 import { isNoAnswer, wireMessageOf } from '#formats/logs/parsers/wire';
+import { MIN_HISTORY } from '../changes/behavior.ts';
 import type { Change } from '../changes/change.ts';
 import { firstRow, isError } from '../changes/change.ts';
 import type { Episode } from '../changes/episodes.ts';
@@ -31,6 +32,7 @@ import type { RowWriter } from './row-writer.ts';
 import { count } from './row-writer.ts';
 import { explainAliases } from './sentences/aliases.ts';
 import { describeFact, topicOf } from './sentences/describe-fact.ts';
+import { describeShare, isSpread } from './sentences/spread.ts';
 import { describeFirstFailure, describePassed, hasFailedTests } from './sentences/tests.ts';
 import { during } from './sentences/wording.ts';
 import { worstRow } from './value-split.ts';
@@ -113,8 +115,13 @@ function describeIncident(diagnosis: Diagnosis, incident: Incident, writer: RowW
     if ('fact' in subject) return describeFact(run, subject.fact).sentence;
     const { episode } = incident;
     return subjects.length === 1 && subject === episode?.lead
-      ? describeEpisode(run, episode, writer)
-      : describeRows(run, subject.rows, writer, QUOTE_CHARS[subject === firstQuoted ? 'first' : 'further']);
+      ? describeEpisode(diagnosis, episode, writer)
+      : describeRows(
+          diagnosis,
+          subject.rows,
+          writer,
+          QUOTE_CHARS[subject === firstQuoted ? 'first' : 'further'],
+        );
   };
   const cause = findings.find(({ confirmed }) => confirmed);
   if (cause !== undefined)
@@ -216,14 +223,15 @@ function quotedRowOf(subject: Subject): number | undefined {
 }
 
 /** `api logged "write failed" 9 times from 14:02:12 to 14:02:14`, and how many other kinds of error it has. */
-export function describeEpisode(run: Run, { lead, changes }: Episode, writer: RowWriter): string {
+export function describeEpisode(diagnosis: Diagnosis, { lead, changes }: Episode, writer: RowWriter): string {
   const errors = changes.filter((change) => change !== lead && isError(change)).length;
   const others = errors > 0 ? `. The same episode has ${counted(errors, 'other kind')} of error` : '';
-  return describeRows(run, lead.rows, writer, QUOTE_CHARS.first) + others;
+  return describeRows(diagnosis, lead.rows, writer, QUOTE_CHARS.first) + others;
 }
 
 /** @param rows of one kind */
-function describeRows(run: Run, rows: Rows, writer: RowWriter, maxChars: number): string {
+function describeRows(diagnosis: Diagnosis, rows: Rows, writer: RowWriter, maxChars: number): string {
+  const { run } = diagnosis;
   const first = rows[0] ?? 0;
   const log = run.kindOf(first);
   const [records, all] = [recordsOf(run, rows), recordsOf(run, log.rows)];
@@ -236,8 +244,10 @@ function describeRows(run: Run, rows: Rows, writer: RowWriter, maxChars: number)
   const many = isVaried
     ? `${writer.amount(rows)} lines like "${quote}"`
     : `"${quote}" ${count(rows.length)} times`;
-  const sequel =
-    records < all
+  const share = run.rows.length >= MIN_HISTORY && isSpread(run, rows) && describeShare(diagnosis, rows);
+  const sequel = share
+    ? `, throughout the logs (${share})`
+    : records < all
       ? ` (${all > log.rows.length ? 'about ' : ''}${count(all - records)} at other times)`
       : describeQuiet(run, rows);
   const message = wireMessageOf(run.access.reader.event(first));

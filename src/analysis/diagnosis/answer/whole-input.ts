@@ -23,7 +23,10 @@ export const MAX_PASTE_RECORDS = 100;
 type Line = Omit<PageRow, 'section' | 'order'>;
 
 /** The ways to show the whole input, the fullest first: with only equal lines folded, and with a row for each kind. */
-export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRow[][] {
+export function wholeInputViews(
+  diagnosis: Diagnosis,
+  writer: RowWriter,
+): { rows: PageRow[]; isByKind: boolean }[] {
   const { run, changes, incident, question } = diagnosis;
   const isPaste = run.rows.length <= MAX_PASTE_RECORDS;
   // With a time in question, some kinds are not among the changes.
@@ -52,7 +55,10 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
     lines.length > 0 && lines.length <= MAX_LINES_OF_KIND * changes.length ? [lines, byKind] : [byKind];
   return views
     .filter(({ length }) => length <= MAX_ROWS)
-    .map((view) => view.map((line, order) => ({ ...line, section: 'all', order })));
+    .map((view) => ({
+      rows: view.map((line, order): PageRow => ({ ...line, section: 'all', order })),
+      isByKind: view === byKind,
+    }));
 }
 
 function distinctLines({ run }: Diagnosis, writer: RowWriter): Line[] {

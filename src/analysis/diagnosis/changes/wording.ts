@@ -28,7 +28,8 @@ function textOf({ kind }: KindLog): string {
   return [kind.template, kind.exception, kind.cause].join(' ');
 }
 
-function askedIn(symptom: string): string[] {
+/** The stems of a symptom's words, without those that any sentence has. */
+export function askedIn(symptom: string): string[] {
   const { fillers, negators } = loadCatalog().words;
   const ignored = stemsIn([...fillers, ...negators].join(' '));
   return [...stemsIn(symptom)].filter((stem) => !ignored.has(stem));

@@ -3,6 +3,7 @@
 import { maxBy } from '#common/collections';
 import type { Period } from '#common/interval';
 import { lengthOf, overlap, spanOf } from '#common/interval';
+import type { Rows } from '#common/time-order';
 import { timeliness } from '../../requests/suspects.ts';
 import { BUCKETS } from '../changes/axis.ts';
 import type { ChangeContext } from '../changes/behavior.ts';
@@ -12,6 +13,7 @@ import type { Episode } from '../changes/episodes.ts';
 import { episodeOf } from '../changes/episodes.ts';
 import { isNamedIn } from '../changes/wording.ts';
 import { factsOf, type Observed } from '../observed.ts';
+import { writersOf } from '../run/run.ts';
 import { AFTERMATH_MS } from './causes.ts';
 import type { Problem } from './problem.ts';
 import { isShownByFact, problemOf } from './problem.ts';
@@ -66,10 +68,11 @@ function worstIncident(observed: Observed, problems: readonly Problem[]): Incide
     (problem.isSteady ? STEADY : 1) *
     (hasAsked && problem.fact.type === 'requests' && !isAsked(problem) ? UNASKED : 1) *
     (isShownByFact(problem) ? Math.sqrt(timeliness(problem, { endMs })) : 1);
-  const worst = maxBy(
+  const candidates = namedFirst(
+    observed,
     problems.filter(({ harm }) => harm > 0),
-    weightOf,
   );
+  const worst = maxBy(candidates, weightOf);
   if (worst === undefined) return undefined;
   const { fact, isSteady = false } = worst;
   if (fact.type !== 'episode') return aroundFailure(observed, worst);
@@ -84,10 +87,29 @@ function worstIncident(observed: Observed, problems: readonly Problem[]): Incide
   const failure = maxBy(concurrent, weightOf);
   if (failure === undefined) return { failure, episode, period: episode.period, isSteady };
   // Complaints do not lend their weight to a failure that is far slighter than another.
-  const worse = problems.filter(
+  const worse = candidates.filter(
     (problem) => isShownByFact(problem) && weightOf(problem) > FAR_WORSE * weightOf(failure),
   );
   return aroundFailure(observed, maxBy(worse, weightOf) ?? failure);
+}
+
+/** Those that have a record with an id of the symptom; else those of the nodes that it names; else all. */
+function namedFirst({ mentions, run }: Observed, problems: readonly Problem[]): readonly Problem[] {
+  const named = new Set(mentions.ids.flatMap(({ rows }) => [...rows]));
+  const rowsOf = ({ fact }: Problem): Rows[] =>
+    fact.type === 'episode' ? fact.episode.changes.map(({ rows }) => rows) : [];
+  const hasId = (problem: Problem): boolean =>
+    rowsOf(problem).some((rows) => rows.some((row) => named.has(row)));
+  const hasNode = (problem: Problem): boolean =>
+    [...problem.nodes, ...rowsOf(problem).flatMap((rows) => writersOf(run, rows))].some((node) =>
+      mentions.nodes.includes(node),
+    );
+  // A service may be named for any reason, so its steady errors do not displace an incident elsewhere.
+  const lists = [
+    named.size > 0 ? problems.filter(hasId) : [],
+    mentions.nodes.length > 0 ? problems.filter((problem) => !problem.isSteady && hasNode(problem)) : [],
+  ];
+  return lists.find(({ length }) => length > 0) ?? problems;
 }
 
 function aroundFailure(observed: Observed, failure: Problem): Incident {

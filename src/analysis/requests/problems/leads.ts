@@ -36,6 +36,8 @@ const STEADY_SHARE = 0.05;
 const REJECTED_SHARE = 0.5;
 const [MIN_REJECTED, MIN_APART] = [10, 10];
 const NOT_FOUND = 404;
+/** The share of a service's answers from which those with that status count. */
+const NOT_FOUND_SHARE = 0.8;
 /** The log-likelihood ratio that chance reaches about once in a hundred times, given that both ends are chosen. */
 const MIN_EVIDENCE = 7;
 
@@ -100,27 +102,24 @@ function steadyFailures(operations: Operations, told: ReadonlySet<Request>): Lea
 
 /** Clients ask for what they may not have at any time, but not from one replica only, and not in most requests. */
 function steadyRejections(operations: Operations, told: ReadonlySet<Request>): Lead[] {
-  // A lookup may well find nothing, but an operation that never finds anything does not work.
-  const neverFound = new Set(
-    operations.flatMap((operation) =>
-      operation.filter(isOfRun).every(({ outcome }) => outcome !== 'ok') ? operation : [],
-    ),
-  );
+  const all = operations.flat().filter(isOfRun);
+  // A lookup may well find nothing, and scanners ask for anything. But then some requests work.
+  const neverOk = operations.filter((operation) => !operation.some((one) => isOfRun(one) && one.outcome === 'ok'));
+  const findsNothing =
+    countOf(neverOk.flat().filter((one) => isOfRun(one) && one.status === NOT_FOUND)) >= NOT_FOUND_SHARE * countOf(all);
   const isBad = (request: Request): boolean =>
     request.outcome === 'rejected' &&
     request.error !== undefined &&
-    (request.status !== NOT_FOUND || neverFound.has(request)) &&
+    (request.status !== NOT_FOUND || findsNothing) &&
     !told.has(request);
-  const lead = steadyLead(
-    'rejected',
-    operations.filter((operation) => exceeds(operation, isBad, STEADY_SHARE)),
-    isBad,
-  );
-  const isMost = countOf(lead.bad) >= REJECTED_SHARE * countOf(operations.flat().filter(isOfRun));
+  const rejected = operations.filter((operation) => exceeds(operation, isBad, STEADY_SHARE));
+  // A path that was never found has no route, so its share is that of all requests.
+  const lead = steadyLead('rejected', findsNothing && rejected.length > 0 ? operations : rejected, isBad);
+  const isMost = countOf(lead.bad) >= REJECTED_SHARE * countOf(all);
   const { role, inside } = lead.selector ?? {};
   const isOfReplica =
     (role === 'instance' || role === 'version') && inside && inside.bad >= REJECTED_SHARE * inside.all;
-  const isAll = operations.flat().filter(isOfRun).every(isBad);
+  const isAll = all.every(isBad);
   return lead.bad.length >= (isAll ? MIN_BAD : MIN_REJECTED) && (isMost || isOfReplica) ? [lead] : [];
 }
 

@@ -1,0 +1,104 @@
+/** The ids and names in a symptom, and the records that have them. */
+
+import { evenly } from '#analysis/requests/problems/line-sample';
+import { distinct } from '#common/collections';
+import { stemsIn } from '#common/stems';
+import type { Rows } from '#common/time-order';
+import { inTimeOrder } from '#common/time-order';
+import { matchText } from '../../query/filters.ts';
+import type { Run } from '../run/run.ts';
+import { askedIn, stemsOf } from './wording.ts';
+
+export interface Mention {
+  /** As the symptom spells it. Not masked. */
+  readonly name: string;
+  /** Never empty. */
+  readonly rows: Rows;
+}
+
+export interface Mentions {
+  /** The rarest first. */
+  readonly ids: readonly Mention[];
+  /** The nodes that the symptom names, itself or by their service. */
+  readonly nodes: readonly string[];
+}
+
+const WORD = /[\p{L}\d][\p{L}\d_.:@/-]{0,120}/gu;
+/** `ord-7731`, `4f2a9c`, `ana@example.com`, `nightly_export`, `KilledWorker`. */
+const ID = /\p{L}.{0,120}\d|\d.{0,120}\p{L}|\p{L}[_.@/]\p{L}|\p{Ll}\p{Lu}|\d{4}|\d\.\d{1,3}\.\d/u;
+/** A time, a date, an amount, a percentile or a class of statuses. */
+const MEASURE =
+  /^(?:\d\d?:\d\d|\d{4}-\d\d-\d\d|p\d{2,3}$|\dxx$|[\d.]{1,12}(?:[mnu]?s|m|min|h|x|[kmgt]i?b?|st|nd|rd|th|[ap]m)$)/i;
+const MAX_SEARCHES = 12;
+const MAX_IDS = 3;
+/** What this share of the records has, or this many, identifies no piece of work. */
+const COMMON = { share: 0.25, records: 20_000 };
+/** Below this many records, a share says nothing. */
+const MIN_COMMON = 20;
+const SAMPLE = 200;
+
+/** @throws the reason of the signal when aborted */
+export async function findMentions(run: Run, symptom: string): Promise<Mentions> {
+  const words = (symptom.match(WORD) ?? []).map((word) => word.replace(/[.:/-]{1,9}$/, ''));
+  const nodesNamed = (word: string): string[] =>
+    run.nodes.flatMap(({ name }) =>
+      name && [name, run.loaded.inputs.map.serviceOf(name)].includes(word) ? name : [],
+    );
+  const nodes = distinct(words.flatMap(nodesNamed));
+  const worded = new Set(words.length > 0 ? run.kinds.flatMap((log) => [...stemsOf(log)]) : []);
+  const asked = new Set(askedIn(symptom));
+  const patternOf = (word: string, i: number): string | undefined => {
+    const whole = `(?<![\\w-])${RegExp.escape(word)}(?!\\w|[.-]\\d)`;
+    if (MEASURE.test(word) || nodesNamed(word).length > 0) return undefined;
+    // A number may be the end of an id, as 7731 is of `ord-7731`.
+    if (/^\d{4,}$/.test(word)) return `(?<![\\w.])${word}(?!\\w|\\.\\d)`;
+    if (ID.test(word)) return whole;
+    // A short number is an id only after the same word: `job 42`, `job_id=42`.
+    if (/^\d+$/.test(word))
+      return i > 0
+        ? `${RegExp.escape(words[i - 1] ?? '')}(?:[_ ]?id)?\\W{1,4}${word}(?!\\w|\\.\\d)`
+        : undefined;
+    // Any other word is a name if it is no part of any wording, so that it can only be a value.
+    const stems = [...stemsIn(word)];
+    return stems.some((stem) => asked.has(stem)) && !stems.every((stem) => worded.has(stem))
+      ? whole
+      : undefined;
+  };
+  const searches = words
+    .flatMap((name, i) => {
+      const pattern = patternOf(name, i);
+      return pattern === undefined ? [] : { name, regex: new RegExp(pattern, 'i') };
+    })
+    .filter(({ name }, i, all) => all.findIndex((other) => other.name === name) === i)
+    .sort((a, b) => Number(ID.test(b.name)) - Number(ID.test(a.name)))
+    .slice(0, MAX_SEARCHES);
+  return { ids: searches.length > 0 ? await search(run, searches) : [], nodes };
+}
+
+async function search(run: Run, wanted: readonly { name: string; regex: RegExp }[]): Promise<Mention[]> {
+  const { access, table } = run;
+  const testOf = (some: typeof wanted): ((row: number) => boolean) =>
+    matchText(access, {
+      test: (line) => some.some(({ regex }) => regex.test(line)),
+      required: some.map(({ name }) => name),
+    });
+  const limit = Math.max(MIN_COMMON, Math.min(COMMON.records, COMMON.share * run.rows.length));
+  // In the order of the files, so that each part of them is read once.
+  const rows = run.rows.toSorted();
+  const sample = evenly(rows, SAMPLE);
+  const rare = wanted
+    .map((one) => ({ ...one, matches: testOf([one]), found: [] as number[] }))
+    .filter(({ matches }) => (sample.filter(matches).length - 1) * rows.length <= limit * sample.length);
+  if (rare.length === 0) return [];
+  const hasAny = testOf(rare);
+  const visited = await access.forEach({ first: 0, end: rows.length }, (i) => {
+    const row = rows[i] ?? 0;
+    if (hasAny(row))
+      for (const { matches, found } of rare) if (found.length <= limit && matches(row)) found.push(row);
+  });
+  return rare
+    .filter(({ found }) => visited === rows.length && found.length > 0 && found.length <= limit)
+    .sort((a, b) => Number(ID.test(b.name)) - Number(ID.test(a.name)) || a.found.length - b.found.length)
+    .slice(0, MAX_IDS)
+    .map(({ name, found }) => ({ name, rows: inTimeOrder(table, Int32Array.from(found)) }));
+}
