@@ -35,7 +35,7 @@ const gitUrl = `git+${pathToFileURL(repository)}`;
 /** A folder with the only programs that an install may use. It has no Python, make or compiler. */
 const programs = join(folder, 'programs');
 mkdirSync(programs);
-for (const name of ['node', 'npm', 'npx', 'git', 'sh', 'env', 'tar', 'gzip'])
+for (const name of 'node npm npx git sh env tar gzip basename sed uname'.split(' '))
   symlinkSync(
     execFileSync('sh', ['-c', `command -v ${name}`], { encoding: 'utf8' }).trim(),
     join(programs, name),

@@ -31,10 +31,10 @@ describe('nodes', () => {
       'db.log': node({ 120: START }, [100, 120]),
       'api.log': node(during(100, 119, refused('db'))),
     });
-    expect(page).toContain('db logged a new start at 08:02:00 with no shutdown before it');
+    expect(page).toContain('db logged a new start at 08:02:00, after "applied entry 99" at 08:01:39');
     expect(suspects?.map(({ component }) => component)).toEqual(['db']);
     expect(timeline).toContainEqual(
-      expect.objectContaining({ node: 'db', event: 'started again without a shutdown' }),
+      expect.objectContaining({ node: 'db', event: 'started again' }),
     );
   });
 
@@ -362,7 +362,7 @@ describe('suspects from logs', () => {
       { 'db.log': node(), 'api.log': node(during(100, 130, 'ERROR the ledger is unbalanced')) },
     ]) {
       const { suspects, page, findings } = await diagnoseNodes(files);
-      expect([suspects, findings?.[0]?.confidence < 0.9]).toEqual([undefined, true]);
+      expect([suspects, (findings?.[0]?.confidence ?? 0) < 0.9]).toEqual([undefined, true]);
       expect(page).not.toMatch(/Fits:|suspect/i);
     }
   });

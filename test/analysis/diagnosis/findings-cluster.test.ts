@@ -73,7 +73,7 @@ describe('partitions', () => {
 describe('nodes', () => {
   it('names a gap after which a node went on a pause', async () => {
     const names = await namesIn(aboutThird(during(103, 130, unanswered('db3')), node({}, [100, 131])));
-    expect(names).toEqual(['process-pause db3 0.9']);
+    expect(names).toEqual(['process-pause db3 0.6']);
   });
 
   it('names no pause if the node logged meanwhile', async () => {
@@ -81,9 +81,9 @@ describe('nodes', () => {
     expect(names.join()).not.toContain('process-pause');
   });
 
-  it('names a start without a shutdown a crash, and is sure only if peers missed the node', async () => {
+  it('names a start without a shutdown a crash only if peers missed the node', async () => {
     expect(await namesIn(CRASH)).toEqual(['node-crash db3 0.9']);
-    expect(await namesIn({ ...CRASH, 'db1.log': node(), 'db2.log': node() })).toEqual(['node-crash db3 0.6']);
+    expect(await namesIn({ ...CRASH, 'db1.log': node(), 'db2.log': node() })).toEqual([]);
   });
 
   it('names a node that never came back', async () => {

@@ -58,7 +58,9 @@ describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])('planted faults of seed %
 
   it('give a page whose rows have the counts, times and nodes of their records', async () => {
     const { page } = await diagnoseFiles(filesOf(records));
+    // These rows quote one record each, and count nothing.
     const rows = page
+      .replace(/^Before the leading error.*(?:\n\d.*)+/m, '')
       .split('\n')
       .flatMap((line) => (line.includes('median of') ? [] : [ROW.exec(line) ?? []].filter((row) => row[0])));
     const kindRows = rows.filter((row) => / (?:warn|error)\b|x\b/.test(row[0].split(': ')[0]));

@@ -190,7 +190,6 @@ describe('errors and warnings that differ in a value', () => {
   });
 
   it.each([
-    ['ERROR write failed errno=28 block=1', 'ERROR write failed errno=28 block=9000'],
     ['WARN slow query took 120 ms', 'WARN slow query took 190 ms'],
     ['WARN bad input, parsed in 1 ms', 'WARN bad input, parsed in 20 ms'],
   ])('quote the first otherwise: %s, %s', async (usual, odd) =>

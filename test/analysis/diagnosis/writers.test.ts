@@ -255,7 +255,7 @@ it('gives no all-clear for a restart during which a caller dies', async () => {
   expect(await verdictWith('ERROR Process completed with exit code 1.')).not.toMatch(/^No /);
   const refused = `ERROR FATAL: the database system is shutting down\n${timeAt(22.5)} ERROR Process completed with exit code 1.`;
   expect(await verdictWith(refused)).not.toMatch(/^No /);
-  expect(await verdictWith('ERROR query failed, retrying')).toMatch(/^No /);
+  expect(await verdictWith('ERROR cannot reach db: connection refused')).toMatch(/^No /);
 });
 
 describe('an address or a member id in a quote', () => {

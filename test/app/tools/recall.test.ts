@@ -167,6 +167,15 @@ describe('expected lines', () => {
     expect([answer.episodes, answer.findings, answer.memories]).toEqual([undefined, undefined, undefined]);
   });
 
+  it('hold on the nodes of the linked analysis, and on no others', async () => {
+    const { analyze, remember } = await setUp();
+    await remember({ always: COLOR, host: 'web-6d5f7c9b8d-k2x7p' }, { expected: [COLOR(1)] });
+    const verdictOn = async (host) => (await analyze({ errors: [COLOR], host })).verdict;
+    expect(await verdictOn('web-6d5f7c9b8d-k2x7p')).toMatch(/^No incident/);
+    expect(await verdictOn('web-7b8c4d5f6b-m9q4t')).toMatch(/^No incident/);
+    expect(await verdictOn('shop-2')).toMatch(/^shop-2 logged .*IMG-77/);
+  });
+
   it('leave other errors and other status codes in the lead', async () => {
     const { analyze, data } = await setUp();
     const status = (code) => (i) => `ERROR [api] lookup of item ${i} failed status=${code}`;

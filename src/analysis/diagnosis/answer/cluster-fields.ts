@@ -52,7 +52,7 @@ export function timelineRows(run: Run, { lifetimes, downtimes, leaderships }: Cl
   const restartsOf = ({ node, end, next }: Lifetime): TimelineRow[] => [
     ...(end ? rowOf(node.name, end.row, end.how === 'stop' ? 'stopped' : 'ended with an error') : []),
     ...(next?.start
-      ? rowOf(node.name, next.start.row, end ? 'started again' : 'started again without a shutdown')
+      ? rowOf(node.name, next.start.row, 'started again')
       : []),
   ];
   const troubled = new Set(downtimes.map(({ node }) => node));

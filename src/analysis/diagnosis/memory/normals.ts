@@ -11,7 +11,7 @@ import type { NodeLog, Run } from '../run/run.ts';
 import { withExpected } from './expected.ts';
 import { readExpected } from './expected-line.ts';
 import { rememberedBaseline } from './stored-baseline.ts';
-import { allTemplates, rememberedName, usualTemplates } from './templates.ts';
+import { allTemplates, nodeDigest, usualTemplates } from './templates.ts';
 
 /** The share of a run's usual templates that a baseline must have. With less, whole services would look new. */
 const MIN_COVERED = 0.7;
@@ -30,27 +30,21 @@ export async function applyNormals(
   const usual = usualTemplates(read);
   const has = templateTest(allTemplates(read));
   const isSame = memoize(({ system }: KnownNormal) => isSameSystem(system, has, usual));
-  const nameOfNode = memoize(rememberedName);
-  const sawNode = memoize(({ nodes }: KnownNormal) => {
-    const seen = nodes && new Set(nodes);
-    return (node: NodeLog): boolean => seen?.has(nameOfNode(node)) ?? true;
-  });
+  const digestOf = memoize(nodeDigest);
   const expectations = normals
     .filter((normal) => normal.expected.length > 0 && isSame(normal) !== false)
-    .flatMap((normal) =>
-      normal.expected.map((text) => ({
-        ...readExpected(text),
-        source: nameOf(normal),
-        holdsFor: sawNode(normal),
-      })),
-    );
+    .flatMap((normal) => {
+      const seen = normal.nodes && new Set(normal.nodes);
+      const holdsFor = (node: NodeLog): boolean => seen?.has(digestOf(node)) ?? true;
+      return normal.expected.map((text) => ({ ...readExpected(text), source: nameOf(normal), holdsFor }));
+    });
   const run = await withExpected(read, expectations);
   if (given !== undefined) return { run, baseline: given };
 
   const covered = ({ baseline }: KnownNormal): number =>
     usual.filter(templateTest(baseline?.lines.map(({ template }) => template) ?? [])).length / usual.length;
   const fitting = normals.filter(
-    (one) => one.baseline && isSame(one) && run.nodes.some(sawNode(one)) && covered(one) >= MIN_COVERED,
+    (one) => one.baseline && isSame(one) && covered(one) >= MIN_COVERED,
   );
   const chosen = maxBy(fitting, ({ isShared }) => Number(!isShared));
   return {

@@ -29,7 +29,7 @@ import { isPhase } from '../run/observations.ts';
 import { failedCommands } from '../run/recordings.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import { codesOfChanges } from './failure-codes.ts';
-import { allTemplates, detailOf, rememberedName, usualTemplates } from './templates.ts';
+import { allTemplates, detailOf, nodeDigest, usualTemplates } from './templates.ts';
 
 type FingerprintLine = Fingerprint['incident'][number];
 
@@ -109,7 +109,7 @@ export function recognitionOf(
     place: placeOf(observed, findings),
     isKnownByPlace: isKnownByPlace(observed),
     system: usualTemplates(run).map(mask),
-    nodes: distinct(run.nodes.map(rememberedName)).slice(0, MAX_NODES),
+    nodes: distinct(run.nodes.map(nodeDigest)).slice(0, MAX_NODES),
     templates: allTemplates(run).map((template) => template.slice(0, MAX_LINE_CHARS)),
     errors: quoted.map((event) => quoteRecord(event)),
     lines: distinct(

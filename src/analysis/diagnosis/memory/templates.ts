@@ -1,7 +1,7 @@
 /** The kinds of a run in the words of stored fingerprints and baselines. */
 
 import { distinct } from '#common/collections';
-import { quoteLine } from '#common/safety/quote-line';
+import { hash } from 'node:crypto';
 import { constantWords, MAX_SYSTEM_LINES } from '#formats/logs/templates/fingerprint';
 import { workloadOf } from '#telemetry/system/names';
 import type { Kind } from '#telemetry/table/kinds';
@@ -50,7 +50,10 @@ function byFrequency(kinds: readonly KindLog[]): string[] {
   return distinct(kinds.toSorted((a, b) => b.rows.length - a.rows.length).map(({ kind }) => kind.template));
 }
 
-/** The name by which a memory knows a node. A pod gets a new name with each release, so it goes by its workload. */
-export function rememberedName({ name = '' }: NodeLog): string {
-  return quoteLine(workloadOf(name));
+/**
+ * What a memory knows a node by. A pod gets a new name with each release, so it goes by its workload. Memories are
+ * shared, so they hold a digest and not the name.
+ */
+export function nodeDigest({ name = '' }: NodeLog): string {
+  return hash('sha256', workloadOf(name)).slice(0, 12);
 }

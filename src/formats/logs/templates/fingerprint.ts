@@ -48,7 +48,7 @@ export const fingerprintSchema = z.object({
   place: placeSchema.optional(),
   /** The system's usual templates, the most frequent first. */
   system: z.array(template).max(MAX_SYSTEM_LINES),
-  /** The nodes that had a log, pods by their workload. Earlier releases did not store them, and ignore them. */
+  /** A digest of the name of each node that had a log. Earlier releases did not store them, and ignore them. */
   nodes: z.array(name).max(MAX_NODES).optional(),
 });
 export type Fingerprint = z.infer<typeof fingerprintSchema>;

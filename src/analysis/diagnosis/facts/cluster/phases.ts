@@ -130,7 +130,7 @@ function isSetUp(run: Run, { period, end, next }: Lifetime): boolean {
   return setUpMs <= MAX_SET_UP_MS && leftMs >= 3 * setUpMs;
 }
 
-/** Each node's first start, and for all nodes the time until the last of those that start together is up. */
+/** Each node's first start. For the nodes that start together, it lasts until the last of them is up. */
 function startUpOf(run: Run, byNode: readonly (readonly Lifetime[])[]): Stretch[] {
   const input = run.period;
   if (input === undefined) return [];
@@ -152,7 +152,7 @@ function startUpOf(run: Run, byNode: readonly (readonly Lifetime[])[]): Stretch[
   return [
     ...(allUpMs === undefined ? [] : stretchesTo(input.startMs, allUpMs)),
     ...started.flatMap(({ lifetime: { node }, upMs }) =>
-      stretchesTo(Math.max(node.period?.startMs ?? upMs, input.startMs), upMs).map((stretch) => ({
+      stretchesTo(Math.max(node.period?.startMs ?? upMs, input.startMs), Math.max(upMs, allUpMs ?? upMs)).map((stretch) => ({
         ...stretch,
         node,
       })),
