@@ -22,6 +22,7 @@ import { EARLIER, type RowTest, RunPair } from '../differences/verification/run-
 import type { Sign } from '../differences/verification/sign.ts';
 import { type Findings, MIN_REPEATS, verify } from '../differences/verification/verify.ts';
 import { describeObject, isFirm } from '../objects/find-problems.ts';
+import { flawOf } from '../objects/hangs.ts';
 import { harmOf } from '../requests/problems/problem.ts';
 import { gapsOf } from './answer/coverage.ts';
 import type { Topic } from './answer/sentences/describe-fact.ts';
@@ -250,7 +251,8 @@ function problemsOfFact(fact: Failure, earlier: Judged, later: Judged): (Earlier
   if (CLUSTER_TOPICS.includes(topicOf(fact))) return [{ type: 'nodes', what, nodes, period }];
   if (topicOf(fact) === 'metrics') return [{ type: 'metric', service: nodes[0] ?? '', text, period }];
   if (type === 'hang') {
-    if (later.state.blindSpot !== undefined) return sign('not exercised', later.state.blindSpot);
+    const isFlawed = factsOf(later, 'threads').some(({ process }) => flawOf(process.dump));
+    if (isFlawed && later.state.blindSpot) return sign('not exercised', later.state.blindSpot);
     const names = factsOf(later, 'threads').flatMap((other) => other.nodes.map(workloadOf));
     return nodes.every((name) => names.includes(workloadOf(name)))
       ? sign('gone', 'no hang in the new dump')

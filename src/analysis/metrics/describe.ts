@@ -80,9 +80,9 @@ export function describeAnomaly(anomaly: Anomaly): string {
 
 /** What moved, by how much and when, with remarks. */
 export function describeWithTime(anomaly: Anomaly, name: string = anomaly.signal.series.id): string {
-  const { signal, change, start, end, period, isSignificant } = anomaly;
+  const { signal, change, start, end, period, affected, isSignificant } = anomaly;
   const [from, to] = [start, end].map((time) => (time === undefined ? '' : formatTime(time, signal.series)));
-  const lasts = change === 'trend' || change === 'saturation' || period !== undefined;
+  const lasts = change === 'trend' || change === 'saturation' || period !== undefined || (affected && !to);
   const when = change === 'gap' && to ? `from ${from} to ${to}` : `${lasts ? 'since' : 'at'} ${from}`;
   const remarks = [...notesOf(anomaly), ...(isSignificant ? [] : ['noise could explain it'])].join('; ');
   return `${shortName(name)} ${describeChange(anomaly)} ${when}${remarks && ` (${remarks})`}`;
@@ -104,8 +104,7 @@ function describeChange(anomaly: Anomaly): string {
     return `is held at a limit of ${to}${during > 1.05 * before ? ` (up from ${from})` : ''}`;
   if (change === 'trend' && every) return `climbs from ${from} to ${to} and resets${every}`;
   const extent = signal.meaning ? every && `, one${every}` : describeRatio(before, during);
-  const share =
-    affected && change === 'step' ? `, the median of ${affected[0]} of ${affected[1]} points` : '';
+  const share = affected ? ` in ${affected[0]} of ${affected[1]} points` : '';
   return `${VERBS[change][during > before ? 0 : 1]} from ${from} to ${to}${extent}${share}`;
 }
 

@@ -49,6 +49,22 @@ export function flawOf(dump: Dump): string | undefined {
   );
 }
 
+/**
+ * The largest group that has waited at one place for a minute, or since an earlier dump, as a clause. That may be a hang,
+ * or workers without work. A single thread does not count, since most programs have one that waits for their end.
+ */
+export function describeLastingWait(dump: Dump, earlier: Dump | undefined): string | undefined {
+  const keyOf = ({ name, frames }: Thread): string => [name, ...frames.map(({ text }) => text)].join('\n');
+  const before = new Set(earlier?.threads.map(keyOf));
+  const isOld = ({ waitedMs = 0 }: Thread): boolean => waitedMs >= LONG_WAIT_MS;
+  const lasting = waitingGroups(dump)
+    .flat()
+    .filter((thread) => thread.state === 'waiting' && (isOld(thread) || before.has(keyOf(thread))));
+  const [group] = groupsOf(lasting, siteOf);
+  if (group === undefined || group.length === 1 || dump.noun === 'session') return undefined;
+  return `${describeGroup(group, dump)}${group.some(isOld) ? '' : ', as in the dump before'}`;
+}
+
 /** The threads of unknown state in application code. One among others does not count: it makes no cycle or queue. */
 function countUnclear({ threads }: Dump): number {
   const { length } = threads.filter(
@@ -115,8 +131,7 @@ export function findHang(dump: Dump): Hang | undefined {
     // One goroutine that can never send is a leak, and no hang.
     const isOld =
       first.awaits !== 'a channel send' && queue.some(({ waitedMs = 0 }) => waitedMs >= LONG_WAIT_MS);
-    if (!isOld && queue.length < (suspect?.state.startsWith('idle') ? MIN_QUEUE_BEHIND_IDLE : MIN_QUEUE))
-      continue;
+    if (!isOld && queue.length < (suspect && isAsleep(suspect) ? MIN_QUEUE_BEHIND_IDLE : MIN_QUEUE)) continue;
     const text = clauses(
       '; ',
       `has ${queue.length} of ${counted(threads.length, noun)} ${describeWait(queue).replace(/^(?:is|are) /, '')}`,
@@ -129,6 +144,11 @@ export function findHang(dump: Dump): Hang | undefined {
     return { pattern, certainty: 'likely', text, evidence: lines(first.place, suspect?.place) };
   }
   return undefined;
+}
+
+/** Whether a thread neither runs nor waits for something that is under way, such as a reply. */
+function isAsleep({ state, awaits }: Thread): boolean {
+  return state.startsWith('idle') || (state === 'waiting' && awaits === undefined);
 }
 
 /** The largest first. */
@@ -150,8 +170,8 @@ function frameOf({ frames }: Thread): Frame | undefined {
 function describeWait(group: ThreadGroup): string {
   const [{ state, awaits, name }] = group;
   const kinds = distinct(group.map((waiter) => waiter.awaits ?? ''));
-  const what =
-    state === 'blocked' ? ` blocked on ${kinds.join(' or ')}` : awaits ? ` waiting for ${awaits}` : '';
+  const waiting = state === 'waiting' ? ` waiting${awaits ? ` for ${awaits}` : ''}` : '';
+  const what = state === 'blocked' ? ` blocked on ${kinds.join(' or ')}` : waiting;
   const longest = maxBy(group, ({ waitedMs = 0 }) => waitedMs)?.waitedMs ?? 0;
   const isExact = !name.startsWith('session') && group.every(({ waitedMs }) => waitedMs === longest);
   const time =

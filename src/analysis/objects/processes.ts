@@ -2,7 +2,7 @@
 
 import { type Dump, fileName } from '#telemetry/system/dumps/dump';
 import type { ProblemGroup } from './find-problems.ts';
-import { findHang, flawOf } from './hangs.ts';
+import { describeLastingWait, findHang, flawOf } from './hangs.ts';
 
 /** The kind of the object of a hang. */
 export const PROCESS = 'Process';
@@ -13,6 +13,8 @@ export interface DumpedProcess {
   readonly dump: Dump;
   readonly dumpCount: number;
   readonly problem: ProblemGroup | undefined;
+  /** The threads that may hang although they wait for no lock, as a clause. */
+  readonly lastingWait: string | undefined;
 }
 
 /**
@@ -45,6 +47,7 @@ export function processesOf(
       name,
       dump,
       dumpCount: writerDumps.length,
+      lastingWait: describeLastingWait(dump, writerDumps[writerDumps.indexOf(dump) - 1]),
       problem: problem && { ...problem, members: [problem], cause: undefined },
     };
   });

@@ -103,7 +103,6 @@ function outcomeOf({ error }: Span, status: number): Request['outcome'] {
 function errorOf(span: Span, outcome: Request['outcome'], status: number): string {
   const code = status >= 400 ? `status ${status}` : outcome === 'rejected' ? `gRPC status ${status}` : '';
   const type = attributeOf(span, ERROR_TYPE)?.value;
-  // What a tool returns to an agent is content.
-  const text = (span.step?.role !== 'tool' && span.message) || (type !== String(status) && type) || code;
+  const text = span.message || (type !== String(status) && type) || code;
   return outcome === 'rejected' && !text.includes(String(status)) ? `${code}: ${text}` : text;
 }

@@ -113,8 +113,10 @@ export class AgentSurvey {
       const owner = role === 'handoff' ? HANDOFFS : run;
       const key = `${owner}\n${toolKey(span)}\n${digest}`;
       const isComparable = role === 'handoff' || (digest !== undefined && state === undefined);
-      if (role === 'tool' && !(isComparable && seen.has(key)))
+      if (role === 'tool' && !(isComparable && seen.has(key))) {
+        if (isComparable && !span.error && isPolled(span, streaks.get(run))) streaks.delete(run);
         for (const ended of [run, HANDOFFS]) endStreak(ended);
+      }
       if (!isComparable) continue;
       seen.add(key);
       const streak = streaks.getOrInsertComputed(owner, () => new Map<string, AgentSpan[]>());
@@ -161,6 +163,13 @@ export class AgentSurvey {
   }
 }
 
+/** Whether a call with a new result was repeated until then. The repeats, and the pauses between them, were a wait for it. */
+function isPolled(call: AgentSpan, streak: ReadonlyMap<string, readonly AgentSpan[]> | undefined): boolean {
+  const { name, inputDigest } = call.step;
+  const isSameCall = ({ step }: AgentSpan): boolean => step.name === name && step.inputDigest === inputDigest;
+  return streak?.values().some((alike) => alike.length > 1 && alike.slice(0, 1).some(isSameCall)) ?? false;
+}
+
 /** A tool call with the error of its execution, where that is a span of its own. */
 function withExecution(call: AgentSpan, { children }: SpanNode): AgentSpan {
   const failed = children.find(({ span }) => span.error && span.step?.isExecution);
@@ -178,10 +187,11 @@ function isPropagated(node: SpanNode): boolean {
 function summarize(type: AgentProblem['type'], span: AgentSpan, count: number, calls: number): string {
   const [agent, name] = [span.service, span.step.name].map((text) => quoteLine(text, NAME_CHARS));
   const what = `${counted(count, 'call')} of ${name}`;
+  const quote = quoteLine(span.message ?? '', MESSAGE_CHARS);
+  const reason = quote && ` (${count > 1 ? 'first: ' : ''}"${quote}")`;
   switch (type) {
     case 'failed': {
       const times = count > 1 ? ` ${count} times` : '';
-      const reason = span.message ? ` ("${quoteLine(span.message, MESSAGE_CHARS)}")` : '';
       return `${agent}: ${span.step.role === 'agent' ? 'the run' : name} failed${times}${reason}`;
     }
     case 'repeated':
@@ -191,7 +201,7 @@ function summarize(type: AgentProblem['type'], span: AgentSpan, count: number, c
     case 'no-result':
       return `${agent}: ${what} got no result${span.step.state && span.message ? ` (${quoteLine(span.message, MESSAGE_CHARS)})` : ''}`;
     case 'failing-tool':
-      return `${agent}: ${count} of ${counted(calls, 'call')} of ${name} failed`;
+      return `${agent}: ${count} of ${counted(calls, 'call')} of ${name} failed${reason}`;
     case 'pending':
       return `${agent}: ${what} had no result yet where the record ends (still running, or stopped there)`;
   }

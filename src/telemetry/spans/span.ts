@@ -53,6 +53,8 @@ export interface AgentStep {
   name: string;
   /** A hash of a tool's input and result, if both are recorded. */
   digest: string | undefined;
+  /** A hash of its input alone. */
+  inputDigest: string | undefined;
   /** For a call without a result: whether one may still come. */
   state: 'pending' | 'unanswered' | undefined;
   inputTokens: number;

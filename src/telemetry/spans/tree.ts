@@ -89,7 +89,7 @@ function createNodes(
     const namesakes = known && (sharingId.get(id) ?? [known]);
     const original = namesakes?.find((other) => isDuplicate(span, other.span));
     if (original !== undefined) {
-      if (span.error && !original.span.error) original.span = span;
+      if (isLaterExport(span, original.span)) original.span = span;
       continue;
     }
     const node: SpanNode = {
@@ -120,18 +120,31 @@ function createNodes(
   return { all, byId };
 }
 
+/** A span may be exported while it runs, and again at its end. By then it may have another name. */
 function isDuplicate(a: Span, b: Span): boolean {
+  const isTimed = !Number.isNaN(a.startUs);
   return (
     isSameTime(a.startUs, b.startUs) &&
-    isSameTime(a.durationUs, b.durationUs) &&
+    (isTimed || isSameTime(a.durationUs, b.durationUs)) &&
     a.service === b.service &&
-    a.operation === b.operation &&
+    (a.operation === b.operation || (isTimed && hasEnded(a) !== hasEnded(b))) &&
     a.kind === b.kind
   );
 }
 
+/** An exporter writes no end, 0 or the start for a span that still runs. */
+export function hasEnded({ durationUs }: Span): boolean {
+  return durationUs > 0;
+}
+
+/** Whether one export of a span knows more than another. */
+export function isLaterExport(a: Span, b: Span): boolean {
+  if (a.error !== b.error) return a.error;
+  return Number.isNaN(b.durationUs) ? !Number.isNaN(a.durationUs) : a.durationUs > b.durationUs + 1;
+}
+
 /** Whether two exports state the same microseconds, or none. Exporters round nanoseconds in different ways. */
-export function isSameTime(aUs: number, bUs: number): boolean {
+function isSameTime(aUs: number, bUs: number): boolean {
   return Object.is(aUs, bUs) || Math.abs(aUs - bUs) <= 1;
 }
 

@@ -34,7 +34,7 @@ const EXCUSES: Partial<Record<Behavior, string>> = {
   injected: 'during an injected fault',
 };
 /** Facts that rule out "No failure", although they may have done no harm. */
-const NOTABLE = ['downtime', 'loss', 'work', 'request-change', 'silent-node'] as const;
+const NOTABLE = ['downtime', 'loss', 'work', 'request-change', 'silent-node', 'growth'] as const;
 
 /** Whether the time in question has nothing that could show a failure. */
 export function isEmpty(judged: Judged): boolean {

@@ -143,9 +143,9 @@ export function notesOf(diagnosis: Judged): string[] {
 export function blindSpotOf({ run, sources, tests }: Judged): string | undefined {
   const half = run.rows.length / 2;
   if (half === 0) return sources.find(({ blindSpot }) => blindSpot)?.blindSpot;
-  // A hang logs nothing, so quiet logs do not make up for a dump that could hide one.
-  const ofDumps = sources.find(({ counts }) => counts?.dumps)?.blindSpot;
-  if (ofDumps !== undefined) return ofDumps;
+  // A hang or a dropped packet logs nothing, so quiet logs do not make up for a snapshot that could hide one.
+  const ofState = sources.find(({ counts }) => counts?.dumps || counts?.objects)?.blindSpot;
+  if (ofState !== undefined) return ofState;
   if (sources.some(({ counts = {} }) => (counts.spans ?? 0) + (counts.series ?? 0) > half)) return undefined;
   const hasTotals = tests.facts.every((fact) => fact.type === 'test-totals' && fact.isComplete);
   if (hasTotals && run.table.files.every(({ log }) => tests.files.has(log.name))) return undefined;

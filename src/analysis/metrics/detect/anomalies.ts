@@ -116,8 +116,42 @@ export function findLevelChange(subject: Subject, tried: number): Anomaly | unde
     const span = { ...spanOf(window, saturation.from, saturation.to), isOld: !isNew };
     return { signal, change: 'saturation', ...span, before, during, score, isSignificant: true };
   }
-  if (found?.isSignificant && found.change !== 'trend') return found;
-  return findTrend(subject, history, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? found;
+  const main =
+    found?.isSignificant && found.change !== 'trend'
+      ? found
+      : (findTrend(subject, history, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? found);
+  return main && withRecurringLevel(main, subject);
+}
+
+/**
+ * A level recurs if each of this many parts of a change has that share of its points there. They are within some spreads
+ * of the level, and the change is larger than several times that.
+ */
+const RECURRING = { parts: 3, share: 0.1, spreads: 3, factor: 3 };
+
+/**
+ * A series has not moved while its old level keeps returning, as when a second process begins to write to it. The points
+ * that left the level are then spikes.
+ */
+function withRecurringLevel(anomaly: Anomaly, { signal, window, baseline }: Subject): Anomaly {
+  const { change, start, end = Infinity, before, during = before, affected } = anomaly;
+  if (change === 'spike') return anomaly;
+  if (affected) return { ...anomaly, change: 'spike' };
+  const earlier = baseline?.values ?? signal.values.subarray(0, countBelow(signal.times, start));
+  const stretch = window.values.subarray(
+    countBelow(window.times, start),
+    countBelow(window.times, end + 1e-3),
+  );
+  const reach = Math.abs(during - before) / RECURRING.factor;
+  if (earlier.length === 0 || RECURRING.spreads * robustSpread(earlier, before) > reach) return anomaly;
+  const hasLeft = (value: number): boolean => Math.abs(value - before) > reach / 2;
+  const size = stretch.length / RECURRING.parts;
+  const recurs = Array.from({ length: RECURRING.parts }, (_, i) =>
+    stretch.subarray(i * size, (i + 1) * size),
+  ).every((part) => part.filter(hasLeft).length < (1 - RECURRING.share) * part.length);
+  const others = stretch.filter(hasLeft);
+  if (!recurs || others.length === 0) return anomaly;
+  return { ...anomaly, change: 'spike', during: median(others), affected: [others.length, stretch.length] };
 }
 
 /** The usual time between three or more events. */
@@ -224,7 +258,7 @@ function findShift(
     score: (score * (stretch.length === 1 ? 0.8 : 1)) / Math.sqrt(1 + precedents),
     isSignificant: episode.isSignificant && !isDrift,
     precedents,
-    affected: count < points ? [count, points] : undefined,
+    affected: change === 'step' && count < points ? [count, points] : undefined,
   };
 }
 

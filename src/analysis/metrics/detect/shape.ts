@@ -22,6 +22,7 @@ export function shapeOf(anomaly: Anomaly, time: TimeWindow): number[] {
   const lead = reduce(values.subarray(Math.max(0, from - span), from), room);
   const course = reduce(values.subarray(from, to), VALUES - lead.length - after.length);
   // A median would hide the extreme.
-  if (change === 'spike') course[course.indexOf((during > before ? Math.max : Math.min)(...course))] = during;
+  if (change === 'spike' && !anomaly.affected)
+    course[course.indexOf((during > before ? Math.max : Math.min)(...course))] = during;
   return [...lead, ...course, ...after].map((value) => Number(value.toPrecision(3)));
 }

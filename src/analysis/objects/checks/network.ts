@@ -2,122 +2,16 @@
 
 import { distinct, firstOfEach } from '#common/collections';
 import { listAndCount } from '#common/shorten';
-import type { ApiObject, LabelSelector, Spec } from '#formats/objects/api-object';
+import type { ApiObject } from '#formats/objects/api-object';
 import { quote } from '#formats/objects/quote';
-import {
-  backendsOf,
-  callsOf,
-  placeOfCall,
-  type ServiceCall,
-  serviceOf,
-} from '#telemetry/system/objects/calls';
-import { type Cluster, matches } from '#telemetry/system/objects/cluster';
+import { placeOfCall } from '#telemetry/system/objects/calls';
 import { isDown, podSpecOf } from '#telemetry/system/objects/pods';
+import { judgeCalls, usesClusterDns } from '../policies.ts';
 import { brief, type Check, clauses, type ObjectProblem } from '../problem.ts';
-
-type PolicyRule = NonNullable<Spec['ingress']>[number] & NonNullable<Spec['egress']>[number];
-
-/** The other end of a connection, and the port that is called. */
-interface Peer {
-  readonly namespaces: readonly (string | undefined)[];
-  readonly isSelectedBy: (selector: LabelSelector) => boolean;
-  /** Empty if the port is unknown. */
-  readonly ports: readonly number[];
-  readonly protocol?: string | undefined;
-}
-
-/** The DNS of Kubernetes, or that of OpenShift at port 5353. Distributions label its pods differently, all with `dns`. */
-const DNS: Peer = {
-  namespaces: ['kube-system', 'openshift-dns'],
-  isSelectedBy: (selector) => matches(selector) || JSON.stringify(selector).includes('dns'),
-  ports: [53, 5353],
-  protocol: 'UDP',
-};
-const NAME_LABEL = 'kubernetes.io/metadata.name';
-
-/** Whether a selector may match a namespace. Of one that was not read, only the label with its name is known. */
-function maySelect(selector: LabelSelector, namespace: string | undefined, cluster: Cluster): boolean {
-  // What follows a dot names the cluster.
-  const name = namespace?.split('.', 1)[0];
-  if (name === undefined) return true;
-  const labels = name === namespace ? cluster.get('Namespace', undefined, name)?.metadata.labels : undefined;
-  const known = {
-    matchLabels: { [NAME_LABEL]: selector.matchLabels?.[NAME_LABEL] ?? name },
-    matchExpressions: selector.matchExpressions?.filter(({ key }) => key === NAME_LABEL),
-  };
-  return matches(labels ? selector : known, { ...labels, [NAME_LABEL]: name });
-}
-
-/** Whether a rule of a policy in a namespace may admit a peer. Address blocks and named ports count as admitting it. */
-function mayAdmit(rule: PolicyRule, podNamespace: string | undefined, peer: Peer, cluster: Cluster): boolean {
-  const { from = [], to = [], ports = [] } = rule;
-  const fitsPort = ports.some(
-    ({ port, endPort = Number(port), protocol = 'TCP' }) =>
-      protocol === (peer.protocol ?? 'TCP') &&
-      (Number.isNaN(endPort) || peer.ports.some((offer) => offer >= Number(port) && offer <= endPort)),
-  );
-  const fitsPeer = [...from, ...to].some(
-    ({ podSelector = {}, namespaceSelector, ipBlock }) =>
-      ipBlock ||
-      (peer.isSelectedBy(podSelector) &&
-        peer.namespaces.some((candidate) =>
-          namespaceSelector ? maySelect(namespaceSelector, candidate, cluster) : candidate === podNamespace,
-        )),
-  );
-  return (
-    (fitsPort || ports.length === 0 || peer.ports.length === 0) && (fitsPeer || from.length + to.length === 0)
-  );
-}
-
-/** One end of a call as a peer. Policies see the port of the pod, not that of the Service. */
-function peerOf(pod: ApiObject, call: ServiceCall, cluster: Cluster): Peer {
-  const service = serviceOf(call, cluster);
-  const offered = service?.form === 'table' ? [] : (service?.spec?.ports ?? []);
-  const [called, second] = offered.filter(({ port }) => port === call.port);
-  const port = second ? undefined : Number(called?.targetPort ?? called?.port);
-  // A table lacks labels, and a pod on its host's network has the host's address.
-  const isUnknown = pod.form === 'table' || podSpecOf(pod).hostNetwork === true;
-  return {
-    namespaces: [pod.metadata.namespace],
-    isSelectedBy: (selector) => isUnknown || matches(selector, cluster.labelsOf(pod)),
-    ports: port ? [port] : [],
-    protocol: called?.protocol,
-  };
-}
 
 /** A configured call, or the lookup of its host, that network policies forbid: some isolate one end, and no rule admits the other. */
 export const blockedByPolicy: Check = ({ cluster }) => {
-  const policies = Map.groupBy(
-    cluster.all('NetworkPolicy').filter(({ form }) => form !== 'table'),
-    ({ metadata }) => metadata.namespace,
-  );
-  const blocking = (pod: ApiObject, peer: Peer, way: 'Ingress' | 'Egress'): ApiObject | undefined => {
-    const { namespace } = pod.metadata;
-    if (pod.form === 'table' || podSpecOf(pod).hostNetwork) return undefined;
-    const isolating = (policies.get(namespace) ?? []).filter(
-      ({ spec: { policyTypes = ['Ingress'], podSelector = {} } = {} }) =>
-        policyTypes.includes(way) && matches(podSelector, cluster.labelsOf(pod)),
-    );
-    const rules = isolating.flatMap(
-      ({ spec }): PolicyRule[] => (way === 'Ingress' ? spec?.ingress : spec?.egress) ?? [],
-    );
-    return rules.some((rule) => mayAdmit(rule, namespace, peer, cluster)) ? undefined : isolating[0];
-  };
-  const blocked = (policies.size === 0 ? [] : callsOf(cluster)).flatMap((call) => {
-    const { caller, host } = call;
-    const service = serviceOf(call, cluster);
-    const from = cluster.nameOf(cluster.ownerOf(caller));
-    const [callee] = service ? backendsOf(service, cluster) : [];
-    const to = callee && cluster.nameOf(cluster.ownerOf(callee));
-    if (callee && to && to !== from) {
-      const inbound = blocking(callee, peerOf(caller, call, cluster), 'Ingress');
-      const policy = inbound ?? blocking(caller, peerOf(callee, call, cluster), 'Egress');
-      if (policy) return { policy, call, text: `${from} to ${to}`, isolated: inbound ? to : from };
-    }
-    const asksDns = (service !== undefined || /\.[a-z]/.test(host)) && !dnsSettingsOf(caller);
-    const policy = asksDns && blocking(caller, DNS, 'Egress');
-    return policy ? { policy, call, text: `${from} to DNS (53/UDP)`, isolated: from } : [];
-  });
+  const blocked = judgeCalls(cluster).filter(({ unknown }) => unknown === undefined);
   return [...Map.groupBy(blocked, ({ policy }) => policy)].map(([policy, policyCalls]) => ({
     depth: 'service',
     pattern: 'network-partition',
@@ -134,15 +28,14 @@ export const blockedByPolicy: Check = ({ cluster }) => {
   }));
 };
 
-/** The settings by which a pod does not ask the cluster's DNS. On its host's network, `ClusterFirst` means the host's resolver. */
+/** The settings by which a pod does not ask the cluster's DNS. */
 function dnsSettingsOf(object: ApiObject): string | undefined {
   const {
     dnsPolicy = 'ClusterFirst',
     dnsConfig: { nameservers, searches } = {},
     hostNetwork,
   } = podSpecOf(object);
-  if (dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork))
-    return undefined;
+  if (usesClusterDns(object)) return undefined;
   return clauses(
     ', ',
     `dnsPolicy ${dnsPolicy}`,

@@ -8,7 +8,7 @@ import {
   UNKNOWN_SERVICE,
 } from '#telemetry/spans/span';
 import { SpanStore } from '#telemetry/spans/span-store';
-import { isSameTime } from '#telemetry/spans/tree';
+import { hasEnded, isLaterExport } from '#telemetry/spans/tree';
 import { keysIn } from './parts.ts';
 import { StepRows } from './step-rows.ts';
 import type { TableWriter } from './table-writer.ts';
@@ -24,8 +24,10 @@ export class SpanRows extends SpanStore {
   readonly #keys: readonly string[] | undefined;
   #heldRows = 0;
   readonly #steps = new StepRows();
-  /** The duration of each span that was written, by its identity and start. */
-  readonly #seen = new Map<string, number>();
+  /** The identity and the start of each span that was written. */
+  readonly #seen = new Set<string>();
+  /** The spans without an end, which a later export may replace. */
+  readonly #running: { span: Span; owner: ServiceName; members: string }[] = [];
   /** The spans whose service is named by an enclosing object that has not ended yet. */
   readonly #waiting: { span: Span; members: string }[] = [];
 
@@ -75,8 +77,15 @@ export class SpanRows extends SpanStore {
   /** Writes the spans whose service was never named, and the steps of agents. */
   finish(): void {
     this.close(0, () => ({ service: UNKNOWN_SERVICE, host: undefined }));
-    for (const { span, members } of this.#steps.finish())
-      if (this.#writer.hasTime(span.startUs / 1000)) this.#write(span, span, members);
+    const steps = [...this.#steps.finish()].filter(({ span }) => this.#writer.hasTime(span.startUs / 1000));
+    const held = [...steps.map((step) => ({ ...step, owner: step.span })), ...this.#running];
+    for (const exports of Map.groupBy(
+      held,
+      ({ span }) => `${span.traceId} ${span.spanId} ${span.startUs}`,
+    ).values()) {
+      exports.sort((a, b) => Number(isLaterExport(b.span, a.span)) - Number(isLaterExport(a.span, b.span)));
+      for (const { span, owner, members } of exports) this.#write(span, owner, members);
+    }
   }
 
   #members(lists: readonly unknown[]): string {
@@ -86,8 +95,10 @@ export class SpanRows extends SpanStore {
   #accept(span: Span, owner: ServiceName, members: string): void {
     const owned = span.step ? { ...span, service: owner.service, host: owner.host ?? span.host } : span;
     const isInRange = this.#writer.hasTime(span.startUs / 1000);
-    if (!this.#steps.add({ span: owned, members: isInRange ? members : '' }))
-      this.#write(span, owner, members);
+    const isStep = this.#steps.add({ span: owned, members: isInRange ? members : '' });
+    const isRunning = !isStep && !hasEnded(span) && !span.isPartial;
+    if (isRunning) this.#running.push({ span, owner, members });
+    if (!isStep && !isRunning) this.#write(span, owner, members);
     else if (
       isInRange &&
       this.#writer.hasNode('spans', owner.service, this.#nameNode(owner.service, owned.host))
@@ -98,10 +109,11 @@ export class SpanRows extends SpanStore {
   /** Whether the span was written before. If not, it is remembered. */
   #isCopy({ traceId, spanId, kind, startUs, durationUs }: Span, service: string): boolean {
     const identity = [normalizeId(traceId), normalizeId(spanId), kind, service].join();
-    const isCopy = [startUs, startUs - 1, startUs + 1].some((start) =>
-      isSameTime(this.#seen.get(`${identity} ${start}`) ?? Infinity, durationUs),
-    );
-    if (!isCopy) this.#seen.set(`${identity} ${startUs}`, durationUs);
+    const keyAt = (start: number): string =>
+      `${identity} ${Number.isNaN(start) ? `lasting ${durationUs}` : start}`;
+    // Exporters round nanoseconds in different ways.
+    const isCopy = [startUs, startUs - 1, startUs + 1].some((start) => this.#seen.has(keyAt(start)));
+    if (!isCopy) this.#seen.add(keyAt(startUs));
     return isCopy;
   }
 

@@ -7,10 +7,11 @@ import type { Series } from '../series.ts';
 import { summarizeHistograms } from './histograms.ts';
 import type { SeriesDraft } from './identity.ts';
 import { formatLabels, isNodeName, ownerOf } from './labels.ts';
+import { joinLateStates } from './late-states.ts';
 import { quote } from './metrics-file.ts';
 import type { Origin } from './origins.ts';
 import { countConflicts, dropRepeats, joinPoints, type SortedPoints, spreadRepeats } from './points.ts';
-import type { Track } from './series-store.ts';
+import type { FinishedTrack, Track } from './series-store.ts';
 import { sumStreams } from './sum-streams.ts';
 import { baseUnit, convert, type Unit } from './units.ts';
 import { withImpliedZeros } from './zeros.ts';
@@ -23,10 +24,6 @@ const AGREEMENT = 0.9;
 const MAX_OVERLAP = 0.2;
 const NAMES_SHOWN = 3;
 
-interface FinishedTrack extends Track {
-  readonly column: SortedPoints;
-}
-
 /** Reports a problem of a file. */
 type Warn = (problem: string, file: string) => void;
 
@@ -35,8 +32,8 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
   warnOfEmptyColumns(tracks, warn);
   const finished = tracks
     .filter(({ points }) => points.present > 0)
-    .map((track) => ({ ...track, column: track.points.finish() }));
-  const parts = withWholeOrigins(withDistinctTimes(finished, warn));
+    .map(({ points, ...track }) => ({ ...track, column: points.finish(), present: points.present }));
+  const parts = withWholeOrigins(withDistinctTimes(joinLateStates(finished), warn));
   const nodes = findNodeOrigins(parts);
   const fileNode = ({ origin, owner, identity }: FinishedTrack): string | undefined =>
     nodes.has(origin) && (owner.instance === undefined || identity.clock !== 'epoch')
@@ -168,7 +165,7 @@ function join(
   });
   const column = dropRepeats(joinPoints(columns));
   const points = column.thinned
-    ? sumBy(parts, (part) => part.points.present)
+    ? sumBy(parts, (part) => part.present)
     : column.values.reduce((present, value) => present + Number(!Number.isNaN(value)), 0);
   const files = parts.flatMap((part) => part.parts).sort((a, b) => a.start - b.start);
   const common = { ...identity, ...column, unit, file, points, parts: files.length > 1 ? files : undefined };

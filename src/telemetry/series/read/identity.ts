@@ -16,6 +16,8 @@ export interface SeriesIdentity {
   readonly clock: Series['clock'];
   /** For a series from a table: its name as written there. */
   readonly header?: string | undefined;
+  /** The labels that are constant in the first rows of its table, and may turn out to be states. */
+  readonly traits?: readonly string[];
   /** Whether the values of several processes add up to that of their service. */
   readonly isAdditive?: boolean;
 }

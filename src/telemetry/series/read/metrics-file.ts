@@ -36,6 +36,8 @@ export class MetricsFile {
   readonly load: MetricsLoad;
   /** Whether a reader found a series, selected or not. */
   hasSeries = false;
+  /** If it is a panel of a dashboard: the names of its columns that another panel has too. */
+  repeatedColumns: ReadonlySet<string> | undefined;
   readonly #tallies = new Map<string, { count: number; noun: string; line: number; example: string }>();
 
   constructor(file: LogFile, origin: Origin, load: MetricsLoad) {

@@ -26,6 +26,7 @@ import { JsonDocuments } from './shapes/documents.ts';
 import { StateStore } from './states.ts';
 import { readDelimited } from './tables/delimited.ts';
 import { findLayout, type TableLayout } from './tables/layout.ts';
+import { linkPanels } from './tables/panels.ts';
 import { TableSet } from './tables/table-set.ts';
 
 const HEAD_BYTES = 64 * 1024;
@@ -133,6 +134,7 @@ function oncePerFile(warn: MetricsLoad['warn']): MetricsLoad['warn'] {
 
 /** A table with ambiguous dates waits for the others, since one of them may show the order of day and month. */
 async function readFiles(inputs: readonly MetricsFile[], load: MetricsLoad): Promise<void> {
+  await linkPanels(inputs);
   const waiting: MetricsFile[] = [];
   const orders = new Set<TableLayout['timeOptions']['dateOrder']>();
   for (const input of inputs) {

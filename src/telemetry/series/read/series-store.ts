@@ -3,7 +3,7 @@ import { histogramPart, STATISTICS } from './histograms.ts';
 import type { SeriesIdentity } from './identity.ts';
 import { formatLabels, type Owner, ownerOf } from './labels.ts';
 import type { Origin } from './origins.ts';
-import { PointBuffer } from './points.ts';
+import { PointBuffer, type SortedPoints } from './points.ts';
 import type { Selection } from './selection.ts';
 
 export interface Limits {
@@ -32,6 +32,17 @@ export interface Track {
   unit: SeriesIdentity['unit'];
 }
 
+/** A series that was read to its end. */
+export interface FinishedTrack extends Omit<Track, 'points'> {
+  readonly column: SortedPoints;
+  /** The number of its values before thinning. */
+  readonly present: number;
+}
+
+export function keyOf({ metric, labels, clock }: SeriesIdentity): string {
+  return `${clock} ${metric}${formatLabels(labels)}`;
+}
+
 /** Holds the series of one call under a shared budget of points. */
 export class SeriesStore {
   readonly selection: Selection;
@@ -52,8 +63,7 @@ export class SeriesStore {
 
   /** The track of a series, created on first use. Undefined if the series is not selected or beyond the limit. */
   open(identity: SeriesIdentity, origin: Origin, file: string): Track | undefined {
-    const { metric, labels, clock } = identity;
-    const key = `${clock} ${metric}${formatLabels(labels)}`;
+    const key = keyOf(identity);
     const ownKey = `${origin.files[0]?.name}\n${key}`;
     const known = this.#tracks.get(key) ?? this.#tracks.get(ownKey);
     const part = { file, start: Infinity };
@@ -77,7 +87,7 @@ export class SeriesStore {
       points: new PointBuffer(),
       unit: copy.unit,
     };
-    this.#tracks.set(isShared(owner, clock) ? key : ownKey, track);
+    this.#tracks.set(isShared(owner, identity.clock) ? key : ownKey, track);
     return track;
   }
 

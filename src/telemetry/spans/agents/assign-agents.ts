@@ -1,6 +1,6 @@
 import { partitionPoint } from '#common/binary-search';
 import type { Span } from '../span.ts';
-import { buildTree, type SpanNode } from '../tree.ts';
+import { buildTree, hasEnded, type SpanNode } from '../tree.ts';
 import { CACHED_TOKENS, INPUT_TOKENS, OUTPUT_TOKENS } from './step.ts';
 
 export const TOKEN_NAMES: ReadonlySet<string> = new Set([INPUT_TOKENS, OUTPUT_TOKENS, CACHED_TOKENS]);
@@ -51,8 +51,9 @@ export function assignAgents(given: Span[]): Span[] {
       };
   }
   // A copy of a span must stay equal to it.
-  const services = new Map(spans.map(({ spanId, service }) => [spanId, service]));
-  for (const span of given) if (span.step) span.service = services.get(span.spanId) ?? span.service;
+  const services = new Map(spans.flatMap(({ spanId, service, step }) => (step ? [[spanId, service]] : [])));
+  for (const span of given)
+    if (span.step || !hasEnded(span)) span.service = services.get(span.spanId) ?? span.service;
   return given;
 }
 

@@ -30,6 +30,8 @@ const OUTPUT_START = '\nOutput:\n';
 export class RolloutReader implements ConversationReader {
   readonly drafts: SpanDraft[] = [];
   #rollout: CodexSession | undefined;
+  /** By the id of a session: that of the first session in its line of forks. */
+  readonly #ancestors = new Map<string, string>();
 
   add(text: string, place: RecordPlace): boolean {
     const value = parseJson(text);
@@ -40,7 +42,9 @@ export class RolloutReader implements ConversationReader {
     const timeMs = Date.parse(asString(record.timestamp) ?? '');
     if (this.#rollout?.file !== place.file) {
       const id = asString(item.type === undefined ? item.id : item.thread_id) ?? place.file;
-      this.#rollout = new CodexSession(id, this.drafts, timeMs, place);
+      const parent = asString(item.forked_from_id) ?? id;
+      const ancestor = this.#ancestors.getOrInsert(id, this.#ancestors.get(parent) ?? parent);
+      this.#rollout = new CodexSession(id, ancestor, this.drafts, timeMs, place);
     }
     for (const part of itemsOfEvent(item)) this.#rollout.add(part, timeMs, place);
     return true;
@@ -91,9 +95,13 @@ class CodexSession {
   /** The time of the latest prompt or result. */
   #inputMs = Number.NaN;
 
-  constructor(id: string, drafts: SpanDraft[], timeMs: number, place: RecordPlace) {
+  /** A digest of the last step. Messages have no ids, so each is known by what it says and what it follows. */
+  #history: string;
+
+  constructor(id: string, ancestor: string, drafts: SpanDraft[], timeMs: number, place: RecordPlace) {
     this.file = place.file;
     this.#id = id;
+    this.#history = ancestor;
     this.#drafts = drafts;
     this.#place = place;
     this.#timeMs = timeMs;
@@ -106,7 +114,7 @@ class CodexSession {
     this.#timeMs = timeMs;
     if (type === undefined) this.#model = asString(item.model) ?? this.#model;
     else if (type === 'user_message' || (type === 'message' && role === 'user')) this.#addPrompt();
-    else if (type === 'reasoning' || (type === 'message' && role === 'assistant')) this.#addOutput();
+    else if (type === 'reasoning' || (type === 'message' && role === 'assistant')) this.#addOutput(item);
     else if (CALLS.has(type)) this.#addCall(item);
     else if (RESULTS.has(type)) this.#addResult(item);
     else if (type === 'token_count') this.#addUsage(membersOf(item.info));
@@ -160,18 +168,25 @@ class CodexSession {
     return this.#message;
   }
 
-  #addOutput(): void {
-    this.#currentMessage().error = undefined;
+  #addOutput(item: JsonObject): void {
+    const message = this.#currentMessage();
+    message.error = undefined;
+    // `codex exec --json` has no times, and numbers the calls of each session from 0.
+    if (Number.isNaN(this.#timeMs)) return;
+    this.#history = digestOf([item.call_id === undefined && this.#history, item]);
+    message.identity = this.#history;
   }
 
   #addRetry({ message }: JsonObject): void {
     this.#currentMessage().error = describeRetries(preview(textOf(message)), ++this.#retries);
   }
 
-  #addCall({ name, call_id: id, arguments: given, input, action }: JsonObject): void {
-    this.#addOutput();
+  #addCall(item: JsonObject): void {
+    const { name, call_id: id, arguments: given, input, action } = item;
+    this.#addOutput(item);
     const call = this.#draft('execute_tool', asString(name) ?? 'shell', this.#run());
     call.attributes = openCall(parseJson(asString(given) ?? '') ?? given ?? input ?? action);
+    call.identity = this.#message?.identity && `call ${this.#history}`;
     this.#calls.set(id, call);
   }
 

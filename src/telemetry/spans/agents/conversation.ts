@@ -12,6 +12,8 @@ export type RecordPlace = Pick<SpanRecord, 'file' | 'line'>;
 export interface SpanDraft extends StepParts, RecordPlace {
   spanId: string;
   attributes: JsonObject;
+  /** Equal for a step and its copy in a forked session. Undefined for sessions and runs. */
+  identity?: string | undefined;
 }
 
 /** Collects the lines of all files of one format. */

@@ -6,6 +6,7 @@ import type { ReadOptions, SpanFileReport } from '../readers/read-json-spans.ts'
 import type { SpanRecord } from '../span.ts';
 import { RolloutReader } from './codex-rollouts.ts';
 import { type ConversationReader, toRecord } from './conversation.ts';
+import { withoutCopies } from './forks.ts';
 import { McpLogReader } from './mcp-logs.ts';
 import { isRolloutHead } from './transcript-head.ts';
 import { TranscriptReader } from './transcripts.ts';
@@ -60,7 +61,9 @@ export class Conversations {
   finish(): { records: SpanRecord[]; warnings: string[] } {
     const readers = Object.entries<ConversationReader>(this.#readers);
     const warnings = readers.flatMap(([, reader]) => reader.finish());
-    const records = readers.flatMap(([format, { drafts }]) => drafts.map((draft) => toRecord(format, draft)));
+    const records = readers.flatMap(([format, { drafts }]) =>
+      withoutCopies(drafts).map((draft) => toRecord(format, draft)),
+    );
     return { records, warnings };
   }
 }

@@ -84,6 +84,7 @@ export function readStep(span: Span, { value, file, line }: SpanRecord): AgentSt
     agent: asString(get('agent')) ?? (role === 'agent' ? name : undefined),
     name: asString(get('tool')) ?? name,
     digest: asString(all.get(CALL_DIGEST)) ?? (isComparable ? digestOf([input, result]) : undefined),
+    inputDigest: role === 'tool' && input !== undefined ? digestOf([input]) : undefined,
     state: state === 'pending' || state === 'unanswered' ? state : undefined,
     inputTokens: inputTokens ?? 0,
     outputTokens: outputTokens ?? 0,

@@ -51,7 +51,10 @@ export class TranscriptReader implements ConversationReader {
   }
 
   finish(): string[] {
-    const missing = sumBy(this.#sessions.values(), (session) => session.finish());
+    const sessions = [...this.#sessions.values()];
+    const unclaimed = new Set(sessions.flatMap((session) => session.finish().map(({ spanId }) => spanId)));
+    // A fork has the calls of its parent, but not their subagents.
+    const missing = unclaimed.difference(new Set(this.drafts.map(({ parentSpanId }) => parentSpanId))).size;
     return missing === 0
       ? []
       : [
@@ -182,6 +185,7 @@ class TranscriptSession {
       this.#steps.get(spanId) ??
       this.#addStep(run, { spanId, operation: 'chat', subject, startMs: run.lastMs }, place);
     message.endMs = timeMs;
+    message.identity ??= digestOf([spanId, content]);
     if (hasFailed) message.error = preview(textOf(content));
     const count = (key: string): number => asNumber(membersOf(usage)[key]) ?? 0;
     const cached = count('cache_read_input_tokens');
@@ -198,6 +202,7 @@ class TranscriptSession {
         operation: 'execute_tool',
         subject: asString(block.name),
         attributes: openCall(block.input),
+        identity: digestOf([callId, block.input]),
       };
       const call = this.#addStep(run, { ...parts, spanId: callId, startMs: timeMs }, place);
       const { subagent_type: kind, name, prompt } = membersOf(block.input);
@@ -210,8 +215,8 @@ class TranscriptSession {
     }
   }
 
-  /** Returns the number of subagents that finished and left no records. */
-  finish(): number {
+  /** Returns the calls of the subagents that finished and left no records. */
+  finish(): SpanDraft[] {
     const unclaimed = this.#linkSubagents();
     this.#addFailedTasks();
     const current = new Set(this.#threads.values());
@@ -227,7 +232,7 @@ class TranscriptSession {
       this.#root.startMs = -latest(-this.#root.startMs, -run.span.startMs);
       this.#root.endMs = latest(this.#root.endMs, run.span.endMs);
     }
-    return unclaimed.filter((call) => !isOpen(call) && call.error === undefined).length;
+    return unclaimed.filter((call) => !isOpen(call) && call.error === undefined);
   }
 
   /** Retries that got an answer in the end are part of that model call. */
@@ -235,8 +240,9 @@ class TranscriptSession {
     if (retries === undefined) return undefined;
     const { count, reason, startMs, place } = retries;
     const ids = { spanId: `retries-${span.spanId}`, parentSpanId: span.spanId };
+    const identity = startMs ? `${startMs} ${endMs} ${reason}` : undefined;
     return this.#draft(
-      { ...ids, operation: 'chat', startMs, endMs, error: describeRetries(reason, count) },
+      { ...ids, identity, operation: 'chat', startMs, endMs, error: describeRetries(reason, count) },
       place,
     );
   }
@@ -248,7 +254,14 @@ class TranscriptSession {
       const ids = { spanId: `task-${id}`, parentSpanId: run.span.spanId };
       const times = { startMs: timeMs, endMs: timeMs };
       this.#draft(
-        { ...ids, ...times, operation: 'step', subject: 'a background task', error: summary },
+        {
+          ...ids,
+          ...times,
+          identity: digestOf([id, summary]),
+          operation: 'step',
+          subject: 'a background task',
+          error: summary,
+        },
         place,
       );
       run.span.endMs = latest(run.span.endMs, timeMs);

@@ -2,7 +2,8 @@
 
 import { stripVTControlCharacters } from 'node:util';
 import type { ObjectPlace } from '#formats/objects/api-object';
-import type { Dump, DumpFormat, DumpReader } from './dump.ts';
+import { isDeadlockHeading } from './deadlock-heading.ts';
+import { type Dump, type DumpFormat, type DumpReader, markWaitInApplication } from './dump.ts';
 import { goDump, goProfile } from './go.ts';
 import { javaDump } from './java.ts';
 import { javaJsonDump } from './java-json.ts';
@@ -47,6 +48,8 @@ interface Stream {
   gap: number;
   /** The line that says why the runtime prints its stacks. */
   reason?: ObjectPlace | undefined;
+  /** The headings about deadlocks since the last other line, while no dump is open. One may follow them. */
+  readonly headings: number[];
   /** A line that holds only a time, as those above Java's dumps do. */
   dated?: { line: number; timeMs?: number; localMs?: number };
 }
@@ -66,7 +69,7 @@ export class DumpSplitter {
 
   readonly push = (written: string, line: number): void => {
     const { text, label, time } = unwrap(written);
-    const stream = this.#streams.getOrInsertComputed(label, () => ({ gap: 0 }));
+    const stream = this.#streams.getOrInsertComputed(label, () => ({ gap: 0, headings: [] }));
     const trimmed = text.trim();
     const place = { file: this.#file, line, text: written.includes(trimmed) ? trimmed : written };
     const [, day, clock] = LOCAL_TIME.exec(trimmed) ?? [];
@@ -74,6 +77,10 @@ export class DumpSplitter {
     if (trimmed === '') {
       if (time !== undefined) stream.dated = { line, timeMs: Date.parse(time) };
       if (stream.gap === 0) stream.open?.lines.push(line);
+      return;
+    }
+    if (isDeadlockHeading(trimmed)) {
+      (stream.open?.lines ?? stream.headings).push(line);
       return;
     }
     if (CRASH.test(trimmed)) {
@@ -87,13 +94,16 @@ export class DumpSplitter {
       stream.gap = 0;
       return;
     }
-    this.hasLog ||= !FRAMING.test(trimmed);
+    if (!FRAMING.test(trimmed)) [this.hasLog, stream.headings.length] = [true, 0];
     if (stream.reason && CRASH_DETAIL.test(text)) return;
     if (++stream.gap > MAX_GAP_LINES) this.#close(stream);
   };
 
   end(): void {
-    for (const stream of this.#streams.values()) this.#close(stream);
+    for (const stream of this.#streams.values()) {
+      this.#close(stream);
+      this.hasLog ||= stream.headings.length > 0;
+    }
   }
 
   #begin(stream: Stream, text: string, place: ObjectPlace, label?: string, time?: string): boolean {
@@ -118,7 +128,7 @@ export class DumpSplitter {
       timeMs: Date.parse(time ?? '') || heading?.timeMs || undefined,
       localMs: heading?.localMs || undefined,
       deadlock,
-      lines: [],
+      lines: stream.headings.splice(0),
       isCrash,
     };
     return reader.take(text, place, false);
@@ -132,6 +142,7 @@ export class DumpSplitter {
     const threads = isCrash ? [] : reader.finish();
     this.hasLog ||= threads.length === 0;
     if (threads.length === 0) return;
+    if (reader.noun !== 'session') threads.forEach(markWaitInApplication);
     this.dumps.push({ ...head, ...reader.details?.(), noun: reader.noun, threads });
     for (const line of lines) this.lines.add(line);
   }

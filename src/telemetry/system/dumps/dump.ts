@@ -3,8 +3,8 @@
 import type { ObjectPlace } from '#formats/objects/api-object';
 
 /**
- * `blocked`: it waits for a lock, a permit or a pooled connection. `waiting`: for a reply or a result. `idle`: for work.
- * `unknown`: the dump does not tell.
+ * `blocked`: it waits for a lock, a permit or a pooled connection. `waiting`: for anything else, such as a reply.
+ * `idle`: for work, or outside the application's code. `unknown`: the dump does not tell.
  */
 type ThreadState = 'blocked' | 'waiting' | 'running' | 'idle in transaction' | 'idle' | 'unknown';
 
@@ -69,13 +69,32 @@ export type WaitRule = readonly [frames: RegExp, state: ThreadState, awaits?: st
 
 /** Sets the state of a thread by the first rule that matches what its own code called. False if none does. */
 export function applyRules(thread: Thread, rules: readonly WaitRule[]): boolean {
-  const applicationFrame = thread.frames.findIndex(({ isApplication }) => isApplication);
-  const calls = thread.frames
-    .slice(0, applicationFrame < 0 ? undefined : Math.max(1, applicationFrame))
-    .map(({ text }) => text);
+  const calls = callsOf(thread);
   const rule = rules.find(([pattern]) => calls.some((call) => pattern.test(call)));
   if (rule) [, thread.state, thread.awaits] = rule;
   return rule !== undefined;
+}
+
+/** The frames above the application's code. */
+function callsOf({ frames }: Thread): string[] {
+  const applicationFrame = frames.findIndex(({ isApplication }) => isApplication);
+  return frames
+    .slice(0, applicationFrame < 0 ? undefined : Math.max(1, applicationFrame))
+    .map(({ text }) => text);
+}
+
+/** Where the workers of a pool take their next task. Servers have their own copies of these classes. */
+const NEXT_TASK = /ThreadPoolExecutor\.getTask |\.idleJobPoll /;
+const NEXT_CONNECTION = /(?:^|\.)accept /i;
+
+/** A stack does not tell whether the application's code waits for work or for something that never comes. */
+export function markWaitInApplication(thread: Thread): void {
+  const { state, frames } = thread;
+  if (state !== 'idle' || !frames.some(({ isApplication }) => isApplication)) return;
+  const awaitsWork =
+    frames.some(({ text }) => NEXT_TASK.test(text)) ||
+    callsOf(thread).some((call) => NEXT_CONNECTION.test(call));
+  if (!awaitsWork) thread.state = 'waiting';
 }
 
 /** The last part of a path. */

@@ -20,8 +20,6 @@ const PROFILE_RULES: readonly WaitRule[] = [
   ...RULES,
   [/^(?:internal\/)?sync\.\S{0,30}Mutex/, 'blocked', 'a mutex'],
 ];
-const HANDLER =
-  /^(?:net\/http\.(?:serverHandler|HandlerFunc|\(\*conn\)\.serve )|google\.golang\.org\/grpc\.\(\*Server\)\.processUnaryRPC)/;
 
 export function goDump(first: string): DumpReader | undefined {
   if (!GOROUTINE.test(first)) return undefined;
@@ -67,18 +65,13 @@ function classify(thread: Thread, status: string): void {
   // A short wait to send is ordinary backpressure.
   else if (status.startsWith('chan send'))
     [thread.state, thread.awaits] = [minutes ? 'blocked' : 'waiting', 'a channel send'];
-  // A worker waits on a channel for work. A handler already has some.
-  else if (/^(?:chan receive|select)/.test(status) && isHandling(thread))
-    [thread.state, thread.awaits] = ['waiting', 'a channel'];
+  else if (/^(?:chan receive|select)/.test(status)) thread.awaits = 'a channel';
+  else if (status.startsWith('IO wait')) thread.awaits = 'I/O';
 }
 
 /** The runtime has semaphores of its own, on which its workers rest. */
 function isLocking({ text }: Frame): boolean {
   return text.includes('Mutex');
-}
-
-function isHandling({ frames }: Thread): boolean {
-  return frames.some(({ text }) => HANDLER.test(text));
 }
 
 const PROFILE = /^goroutine profile: total \d/;

@@ -14,7 +14,7 @@ const NUMBERED_HEADER = /^#(\d{1,19}) "(.{0,20000})"(?: virtual)?(?: ([A-Z_]{3,1
 const ID = / (?:tid=|t@|Id=)(\w{1,20})/;
 /** The rest of the header that `ThreadInfo.toString` prints: the state, the lock and its owner. */
 const THREAD_INFO =
-  / Id=\d{1,19} ([A-Z_]{3,13})(?: on (\S{1,500})(?: owned by ".{0,20000}" Id=(\d{1,19}))?)?/;
+  / Id=\d{1,19} (?:in )?([A-Z_]{3,13})(?: on (?:lock=)?(\S{1,500})(?: owned by ".{0,20000}" Id=(\d{1,19}))?)?/;
 const STATE = /^java\.lang\.Thread\.State: ([A-Z_]{1,20})/;
 /** Without a verb, it is a row of "Locked ownable synchronizers". */
 const LOCK = /^- ([a-z ()-]{0,40})<([^<>]{1,500})>/;
@@ -25,9 +25,7 @@ const OTHER =
 /** What `ThreadInfo.toString` repeats of its header, and its mark for the frames after the eighth. */
 const OTHER_OF_JMX =
   /^(?:- {1,2}[a-z ]{0,12}\S{1,500}@[\da-f]{1,8}$|Number of locked synchronizers|\.\.\.$|- lock is eliminated)/;
-/** Tools print this heading whether or not anything follows it. The stacks show the cycle if there is one. */
-const DEADLOCK_HEADING =
-  /^(?:deadlock(?:s|ed threads| detection):?(?: none| 0| \[\])?|no deadlocks? (?:found|detected)\.?|[=-]{3,80})$/i;
+const RULE = /^[=-]{3,80}$/;
 const HEAP =
   /^(?:Heap$|[\w -]{1,30} total (?:reserved )?\d{1,12}K|(?:eden|from|to|the|object|class) {1,4}space |region size \d|Metaspace |ZHeap )/;
 /** A carrier at work, and the helpers that the runtime starts only for virtual threads. */
@@ -94,7 +92,7 @@ export function javaDump(first: string): DumpReader | undefined {
     take(written, place, isAfterGap) {
       const text = written.trim();
       if (text.startsWith(BANNER)) return hasBanner && header === undefined;
-      if (!isAfterGap && DEADLOCK_HEADING.test(text)) return true;
+      if (!isAfterGap && RULE.test(text)) return true;
       if (text.startsWith('JNI global')) report ??= deadlockReport(threads);
       if (report) return !isAfterGap && (report(text) || OTHER.test(text) || HEAP.test(text));
       hasVirtual ||= VIRTUAL.test(text) || (CARRIER.test(header?.name ?? '') && WITHOUT_HELPER.test(text));

@@ -41,7 +41,7 @@ const TYPES = {
   tests: ['test-totals', 'test-failure'],
   project: ['project'],
   processes: ['service-exit', 'processes'],
-  objects: ['object', 'rollout', 'other-objects'],
+  objects: ['object', 'rollout', 'unresolved-policy', 'other-objects'],
   dumps: ['hang', 'threads', 'waiting-threads'],
   agents: ['agent-problem', 'agent-work'],
   spans: ['failed-spans'],
@@ -91,6 +91,8 @@ export function describeFact(run: Run, fact: Problem['fact']): Wording {
       const when = fact.timeMs === undefined ? '' : ` at ${clock.at(fact.timeMs)}`;
       return plain(`${describeObject(fact.rollout)} changed${when}, ${fact.rollout.text}`);
     }
+    case 'unresolved-policy':
+      return plain(fact.text);
     case 'other-objects':
       return plain(`No problem found in ${fact.fine}`);
     case 'hang':

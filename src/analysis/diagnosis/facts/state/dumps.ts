@@ -19,7 +19,7 @@ export type DumpFact = FactBase & { readonly process: DumpedProcess } & (
   );
 
 /** Of each process. */
-const MAX_GROUPS = 4;
+const MAX_GROUPS = 6;
 
 export function observeDumps(run: Run, question: Question): Observations<DumpFact> {
   const all = run.aside.dumps.dumps;
@@ -40,9 +40,10 @@ export function observeDumps(run: Run, question: Question): Observations<DumpFac
   };
 }
 
-function blindSpotOf({ name, dump }: DumpedProcess): string | [] {
+function blindSpotOf({ name, dump, lastingWait }: DumpedProcess): string | [] {
   const flaw = flawOf(dump);
-  return flaw === undefined ? [] : `the dump of ${name} ${flaw}`;
+  if (flaw !== undefined) return `the dump of ${name} ${flaw}`;
+  return lastingWait === undefined ? [] : `${name} may hang: ${lastingWait}`;
 }
 
 /** The only node that logs to a file. */

@@ -4,6 +4,7 @@ import { distinct } from '#common/collections';
 import type { Cluster } from '#telemetry/system/objects/cluster';
 import type { ProblemGroup } from '../../../objects/find-problems.ts';
 import { describeFine } from '../../../objects/fine-objects.ts';
+import { unresolvedPolicies } from '../../../objects/policies.ts';
 import type { Rollout } from '../../../objects/rollouts.ts';
 import type { FactBase } from '../../run/observations.ts';
 import { UNPLACED } from '../../run/observations.ts';
@@ -24,6 +25,7 @@ export type ObjectFact = FactBase &
         readonly rollout: Rollout | undefined;
       }
     | { readonly type: 'rollout'; readonly rollout: Rollout; readonly timeMs: number | undefined }
+    | { readonly type: 'unresolved-policy'; readonly text: string }
     /** `fine` lists the objects without a problem. */
     | { readonly type: 'other-objects'; readonly fine: string }
   );
@@ -74,6 +76,13 @@ export function observeObjects(run: Run, cluster: Cluster, question: Question): 
     ...(isChangeOfDeepest ? [firstChange, ...others] : [...others, firstChange]),
     ...changes,
   ];
+  for (const { text, place } of unresolvedPolicies(cluster))
+    facts.push({
+      ...UNPLACED,
+      type: 'unresolved-policy',
+      text,
+      place: { file: place.file, line: place.line },
+    });
   const fine = describeFine(cluster, all);
   if (fine !== '') facts.push({ ...UNPLACED, type: 'other-objects', fine });
   return facts.filter((fact) => fact !== undefined);

@@ -26,10 +26,11 @@ export async function observeState(run: Run, question: Question): Promise<StateF
   const ofDumps =
     dumps.dumps.length > 0 ? (await import('./dumps.ts')).observeDumps(run, question) : undefined;
   const ofObjects = cluster && (await import('./objects.ts')).observeObjects(run, cluster, question);
+  const blindSpot = ofDumps?.blindSpot ?? ofObjects?.find((fact) => fact.type === 'unresolved-policy')?.text;
   return {
     facts: [...(ofDumps?.facts ?? []), ...(ofObjects ?? [])],
     isBeforeReady: cluster ? beforeReady(run, cluster) : () => false,
-    ...(ofDumps?.blindSpot !== undefined && { blindSpot: ofDumps.blindSpot }),
+    ...(blindSpot !== undefined && { blindSpot }),
     ...(cluster?.objects.length === 0 && cluster.intended.length > 0 && { blindSpot: ONLY_MANIFESTS }),
     gaps: [...system.gaps, ...dumps.gaps],
     warnings: [...system.warnings, ...dumps.warnings, ...(ofDumps?.warnings ?? [])],

@@ -3,9 +3,11 @@
 import type { PatternId } from '#catalog/patterns/names';
 import { firstOfEach } from '#common/collections';
 import { wordsOfName } from '#formats/logs/fields/names';
+import { countsObjects } from '../../changes/growth.ts';
 import type { Shift } from '../../changes/shifts.ts';
 import type { Observed } from '../../observed.ts';
 import { factsOf } from '../../observed.ts';
+import { writersOf } from '../../run/run.ts';
 import { CONFIDENCE, type Problem, problemOf } from '../problem.ts';
 import { aboutRows, fromRows, severityAt } from './from-rows.ts';
 
@@ -50,13 +52,27 @@ function patternOf({ label, unit, before, during: risen }: Shift): PatternId | u
   return unit === 'ms' ? 'latency-spike' : undefined;
 }
 
-export function memoryLeaks(observed: Observed): Problem[] {
-  return factsOf(observed, 'growth').map((fact) =>
-    problemOf(fact, {
-      ...fromRows(observed.run, fact.rows),
-      pattern: 'memory-leak',
-      harm: GROWTH_HARM,
-      culprits: fact.nodes,
+/** Any heap grows between two collections, so a leak needs a further sign on the same node. */
+export function memoryLeaks(observed: Observed, failures: readonly Problem[]): Problem[] {
+  const { run } = observed;
+  const grown = factsOf(observed, 'growth');
+  if (grown.length === 0) return [];
+  const signs = new Set([
+    ...writersOf(run, run.signals.rowsWith('out-of-memory', 'oom-killed', 'memory-pressure', 'gc-pause')),
+    ...failures.flatMap(({ pattern, culprits }) => (pattern === 'memory-exhaustion' ? culprits : [])),
+    ...factsOf(observed, 'metric').flatMap(({ anomaly, nodes }) => {
+      const isGrowing = anomaly?.change === 'trend' && (anomaly.during ?? 0) > anomaly.before;
+      return isGrowing && countsObjects(anomaly.signal.series.metric) ? nodes : [];
     }),
-  );
+  ]);
+  return grown
+    .filter(({ isRetained, nodes }) => isRetained || nodes.some((node) => signs.has(node)))
+    .map((fact) =>
+      problemOf(fact, {
+        ...fromRows(observed.run, fact.rows),
+        pattern: 'memory-leak',
+        harm: GROWTH_HARM,
+        culprits: fact.nodes,
+      }),
+    );
 }

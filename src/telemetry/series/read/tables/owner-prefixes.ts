@@ -2,11 +2,13 @@
 
 import { maxBy, tally } from '#common/collections';
 import { sumBy } from '#common/counting';
+import { isPod } from '../../../system/names.ts';
 import { roleOf } from '../../metric-names.ts';
 
 const MAX_NAME_CHARS = 200;
 /** Words that qualify a quantity, as in `max_latency` or `read_errors`. */
-const QUALIFIER = /^(?:min|max|avg|mean|median|sum|total|p\d{1,4}|read|write|in|out|rx|tx|user|system)$/i;
+const QUALIFIER =
+  /^(?:min|max|avg|mean|median|sum|total|p\d{1,4}|read|write|in|out|rx|tx|user|system|used|cached|buffers|limit|count)$/i;
 
 /**
  * The owner at the start of each name that has one. An owner has several endings that recur under other owners. Of
@@ -47,14 +49,22 @@ export function findOwnerPrefixes(names: readonly string[]): Map<string, string>
   return new Map(isOwned ? chosen.map(({ name, owner }) => [name, owner]) : []);
 }
 
-/** Whether a file is named after a measure of requests and none of its columns is, so that they say whose it is. */
+/** Whether a file is named after a measure of requests, or after any quantity above pods, so that its columns say whose it is. */
 export function areOwnersOf(title: string, names: readonly string[]): boolean {
-  return (
-    ['success', 'errors', 'latency'].includes(roleOf(title)) &&
-    names.every((name) => /^[a-z][^:{]*$/i.test(name) && !isQuantityName(name) && !QUALIFIER.test(name))
+  if (isQuantityName(title) && names.every(isPod)) return true;
+  return ['success', 'errors', 'latency'].includes(roleOf(title)) && mayBeOwners(names);
+}
+
+/** Whether a column says only which part or statistic of a quantity it has: `p99`, `used`. */
+export const isQualifier = (name: string): boolean => QUALIFIER.test(name);
+
+/** Whether none of some columns is named like a quantity, or like a part or a statistic of one. */
+export function mayBeOwners(names: readonly string[]): boolean {
+  return names.every(
+    (name) => isPod(name) || (/^[a-z][^:{]*$/i.test(name) && !isQuantityName(name) && !QUALIFIER.test(name)),
   );
 }
 
-function isQuantityName(name: string): boolean {
+export function isQuantityName(name: string): boolean {
   return roleOf(name) !== 'other';
 }

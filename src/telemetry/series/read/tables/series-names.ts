@@ -13,11 +13,12 @@ import {
   splitOwner,
 } from '../labels.ts';
 import { isMissing } from '../numbers.ts';
+import type { Origin } from '../origins.ts';
 import { parseUnit, splitUnit, unitOfName } from '../units.ts';
 import { type ColumnRoles, isValueName } from './columns.ts';
 import type { MetricsHeader } from './header.ts';
 import type { TableLayout } from './layout.ts';
-import { areOwnersOf, findOwnerPrefixes } from './owner-prefixes.ts';
+import { areOwnersOf, findOwnerPrefixes, mayBeOwners } from './owner-prefixes.ts';
 
 const LABEL_LIST_NAME = /^(?:labels|tags|attributes|dimensions)$/;
 /** A table's only detail is part of its ids up to this length. */
@@ -30,6 +31,7 @@ export class SeriesNames {
   readonly #fields: TableLayout['fields'];
   readonly #context: Labels;
   readonly #clock: Series['clock'];
+  /** The name of a metric that has no other. */
   readonly #title: string;
   /** The name of each column of values, made unique. */
   readonly #names = new Map<number, string>();
@@ -43,12 +45,17 @@ export class SeriesNames {
   /** The labels that ids leave out. */
   readonly #details: ReadonlySet<string | undefined>;
 
-  /** @param title the name of a metric that has no other */
+  readonly #traits: readonly string[];
+  /** Whether the title says which quantity the columns are of, as `Read latency` does for `p99`. */
+  readonly #isTitled: boolean;
+
+  /** @param repeatedColumns if the file is a panel of a dashboard, its columns that another panel has too */
   constructor(
     { header, fields, columns, sample }: TableLayout,
     context: Labels,
     clock: Series['clock'],
-    title: string,
+    { title }: Origin,
+    repeatedColumns: ReadonlySet<string> = new Set(),
   ) {
     this.#header = header;
     this.#columns = columns;
@@ -69,8 +76,14 @@ export class SeriesNames {
     const written = isLong ? new Set(sample.map((cells) => cells[metric] ?? '')) : uses;
     const bare = [...written.keys()].map((name) => splitUnit(name).name);
     const hasOwners = metric !== undefined || columns.labels.length > 0 || context.size > 0;
+    const isRepeated = [...uses.keys()].some((name) => repeatedColumns.has(name));
     this.#areNodes =
-      (isLong || uses.size > 1) && (bare.every(isNodeName) || (!hasOwners && areOwnersOf(title, bare)));
+      ((isLong || uses.size > 1) && (bare.every(isNodeName) || (!hasOwners && areOwnersOf(title, bare)))) ||
+      (isRepeated && !hasOwners && mayBeOwners(bare) && !bare.some(isValueName));
+    this.#isTitled = isRepeated && metric === undefined && !this.#areNodes;
+    this.#traits = columns.details.flatMap((column) =>
+      columns.states.includes(column) ? columns.names[column] || `column_${column + 1}` : [],
+    );
     const isBrief = (column: number): boolean => (sample[0]?.[column] ?? '').length <= MAX_DETAIL_CHARS;
     const isShown = columns.details.length === 1 && columns.details.every(isBrief);
     this.#details = new Set(isShown ? [] : columns.details.map((column) => columns.names[column]));
@@ -94,7 +107,8 @@ export class SeriesNames {
     const start = this.#header.owners?.[column] ?? this.#prefixes.get(bare);
     const prefixed = start ? { owner: start, metric: name.slice(start.length + 1) } : undefined;
     const owned = prefixed ?? (this.#areNodes ? { owner: name, metric: this.#title } : splitOwner(name));
-    const metric = owned?.metric ?? (name || this.#title);
+    const titled = isValueName(name) ? this.#title : `${this.#title} ${name}`.trim();
+    const metric = owned?.metric ?? (this.#isTitled ? titled : name || this.#title);
     const ofRow = this.#labelsOf(cells, this.#columns.labels);
     if (owned !== undefined) {
       const key = this.#areNodes || isNodeName(owned.owner) || isPod(owned.owner) ? 'instance' : 'service';
@@ -128,6 +142,7 @@ export class SeriesNames {
       unit,
       clock: this.#clock,
       header,
+      traits: this.#traits,
     };
   }
 

@@ -82,7 +82,7 @@ export class TableReader {
     this.#clock = clock;
     this.#input = input;
     this.#layout = layout;
-    this.#names = new SeriesNames(layout, context, clock, input.origin.title);
+    this.#names = new SeriesNames(layout, context, clock, input.origin, input.repeatedColumns);
     this.#times = time && new TimeReader(time, timeOptions);
     this.#keyColumns = [...labels, metric ?? [], unit ?? []].flat();
     this.#ownerColumns = labels.filter((column) => isOwnerKey(columns.names[column] ?? ''));

@@ -1,0 +1,22 @@
+/** Tools print the heading of their section on deadlocks whether or not it has content. The stacks show a cycle if there is one. */
+
+const MAX_CHARS = 200;
+const DEADLOCK = /dead[ -]?lock(?:s|ed)?/gi;
+const HEADING_WORDS: ReadonlySet<string> = new Set(
+  `analysis begin chain chains check checking count detection detector dump end finished for info information java level
+  list monitor monitors of report result results scan section start started status summary thread threads`.split(
+    /\s+/,
+  ),
+);
+const DENIALS: ReadonlySet<string> = new Set(['0', 'false', 'no', 'none', 'not']);
+/** Without a denial, these state a deadlock. */
+const VERBS: ReadonlySet<string> = new Set(['are', 'detected', 'found', 'was', 'were']);
+
+/** Whether a line only opens or closes such a section, or says that it is empty. */
+export function isDeadlockHeading(text: string): boolean {
+  const rest = text.length > MAX_CHARS ? text : text.replace(DEADLOCK, ' ');
+  if (rest === text) return false;
+  const words = rest.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
+  const isDenied = words.some((word) => DENIALS.has(word));
+  return words.every((word) => HEADING_WORDS.has(word) || DENIALS.has(word) || (isDenied && VERBS.has(word)));
+}
