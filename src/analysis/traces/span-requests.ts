@@ -1,6 +1,7 @@
 /** Spans as requests, for the tests that they share with request lines. */
 
 import type { Attribute } from '#telemetry/requests/attributes';
+import { isLongPoll } from '#telemetry/requests/long-polls';
 import type { Request, Trace } from '#telemetry/requests/request';
 import { GRPC_REJECTIONS, grpcCodeOf } from '#telemetry/requests/rpc-status';
 import { normalizeId, type Span } from '#telemetry/spans/span';
@@ -43,12 +44,14 @@ export function traceOf(
     const { request: parent, children: siblings } = parents.get(node.parent) ?? {};
     const timeMs = span.startUs / 1000;
     const children = node.children.length > 0 ? [] : undefined;
+    const operation = operations.ofSpan(span.service, span.operation, { attributes, callee, status });
+    const query = attributes.find(({ name }) => name === 'url.query')?.value;
     const request: Request = {
-      operation: operations.ofSpan(span.service, span.operation, { attributes, callee, status }),
+      operation,
       timeMs,
       durationMs: span.durationUs / 1000,
       // The gap around a callee's span does not depend on the two clocks.
-      ownMs: call?.gapMs ?? ownUs(node) / 1000,
+      ownMs: call?.gapMs ?? (isLongPoll(operation.name, status, query) ? Number.NaN : ownUs(node) / 1000),
       outcome,
       error: outcome !== 'ok' && !node.children.some(isPassedOn) ? errorOf(span, outcome, status) : undefined,
       message: outcome === 'failed' ? errorOf(span, outcome, status) : undefined,

@@ -187,11 +187,10 @@ function isPropagated(node: SpanNode): boolean {
 function summarize(type: AgentProblem['type'], span: AgentSpan, count: number, calls: number): string {
   const [agent, name] = [span.service, span.step.name].map((text) => quoteLine(text, NAME_CHARS));
   const what = `${counted(count, 'call')} of ${name}`;
-  const quote = quoteLine(span.message ?? '', MESSAGE_CHARS);
-  const reason = quote && ` (${count > 1 ? 'first: ' : ''}"${quote}")`;
   switch (type) {
     case 'failed': {
       const times = count > 1 ? ` ${count} times` : '';
+      const reason = span.message ? ` ("${quoteLine(span.message, MESSAGE_CHARS)}")` : '';
       return `${agent}: ${span.step.role === 'agent' ? 'the run' : name} failed${times}${reason}`;
     }
     case 'repeated':
@@ -201,7 +200,7 @@ function summarize(type: AgentProblem['type'], span: AgentSpan, count: number, c
     case 'no-result':
       return `${agent}: ${what} got no result${span.step.state && span.message ? ` (${quoteLine(span.message, MESSAGE_CHARS)})` : ''}`;
     case 'failing-tool':
-      return `${agent}: ${count} of ${counted(calls, 'call')} of ${name} failed${reason}`;
+      return `${agent}: ${count} of ${counted(calls, 'call')} of ${name} failed`;
     case 'pending':
       return `${agent}: ${what} had no result yet where the record ends (still running, or stopped there)`;
   }

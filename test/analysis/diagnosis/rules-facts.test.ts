@@ -59,7 +59,7 @@ const RUNS: Record<string, (isFaulty: boolean) => Files> = {
     ]),
   }),
   'memory-leak': (isFaulty) => ({
-    'agent.log': log((s) => `usage heapUsedMB=${20 + 3 * (isFaulty ? s : s % 20)}`),
+    'agent.log': log((s) => `usage heapUsedMB=${20 + 3 * (isFaulty ? s : s % 20)} listeners=${5 + s}`),
   }),
 };
 
@@ -80,6 +80,38 @@ describe('memory that grows', () => {
   });
 
   it.each([
+    ['collections leave more each time', (s: number) => `usage heapUsedMB=${20 + 3 * s + 8 * (s % 10)}`],
+    ['it is measured after a collection', (s: number) => `usage after GC heapUsedMB=${20 + 3 * s}`],
+    [
+      'a count of objects grows with it',
+      (s: number) => `usage heapUsedMB=${20 + 3 * s} cacheEntries=${9 * s}`,
+    ],
+    [
+      'it runs out',
+      (s: number) =>
+        s < 99 ? `usage heapUsedMB=${20 + 3 * s}` : 'java.lang.OutOfMemoryError: Java heap space',
+    ],
+  ])('is a leak if %s', async (_, lineAt) => {
+    expect(await findingsOf({ 'agent.log': log(lineAt) })).toContainEqual(
+      expect.objectContaining({ pattern: 'memory-leak' }),
+    );
+  });
+
+  it('is a leak if a count of objects grows in the metrics of its node', async () => {
+    const patternsWith = async (column: string) => {
+      const metrics = `time,node,${column}\n${logOf(100, (s) => `,agent,${10 + 5 * s}`).replaceAll(' ', '')}`;
+      const files = { 'agent.log': log((s) => `usage heapUsedMB=${20 + 3 * s}`), 'metrics.csv': metrics };
+      return (await findingsOf(files)).map(({ pattern }) => pattern);
+    };
+    expect(await patternsWith('goroutines')).toContain('memory-leak');
+    expect(await patternsWith('heap_mb')).not.toContain('memory-leak');
+  });
+
+  it.each([
+    ['without a collection', (s: number) => `usage heapUsedMB=${20 + 3 * s}`],
+    ['with some noise', (s: number) => `usage heapUsedMB=${200 + 4 * s + ((s * 7) % 11)}`],
+    ['beside totals', (s: number) => `usage heapUsedMB=${20 + 3 * s} uptime=${s} connections_total=${9 * s}`],
+    ['beside a steady count', (s: number) => `usage heapUsedMB=${20 + 3 * s} threads=${20 + (s % 3)}`],
     ['by a few kilobytes', (s: number) => `usage heapUsedBytes=${1_700 * (s + 1)}`],
     ['until it is warm', (s: number) => `usage heapUsedMB=${20 + 5 * Math.min(s, 40)}`],
     ['and is free', (s: number) => `usage freeMemoryMB=${20 + 5 * s}`],

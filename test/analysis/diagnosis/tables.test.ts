@@ -100,7 +100,7 @@ describe('the rows about metrics', () => {
       'm.csv': table('service,success_rate', (i) => `ads,${i >= 30 && i % 3 === 2 ? 60 : 100}`),
     };
     expect(await run(files, 'analyze', '.')).toMatch(
-      /^On ads, success_rate fell from 100 to 60 \(-40%\), the median of 10 of 28 points/,
+      /^On ads, success_rate dipped from 100 to 60 \(-40%\) in 10 of 28 points/,
     );
   });
 

@@ -390,3 +390,21 @@ describe('limits', () => {
     await expect(analyzeSeries(metricsOf(all), undefined, {}, { signal })).rejects.toThrow('canceled');
   });
 });
+
+describe('a series whose old level still recurs', () => {
+  it.each([
+    ['every second point', 100, 5, 2],
+    ['every fourth point', 100, 5, 4],
+    ['every third point below the new ones', 5, 100, 3],
+  ])('has spikes and no step: %s', async (_, old, other, every) => {
+    const values = noisy((i) => (i < 120 || i % every === 0 ? old : other));
+    const found = await anomaliesOf('queue_depth', values);
+    expect(found).toMatchObject([{ change: 'spike' }]);
+    expect(found[0].during / other).toBeCloseTo(1, 1);
+  });
+
+  it('has a step if the old level returns only while it settles', async () => {
+    const values = noisy((i) => (i < 120 || i === 122 || i === 125 ? 100 : 5));
+    expect(await anomaliesOf('queue_depth', values)).toMatchObject([{ change: 'step' }]);
+  });
+});

@@ -145,6 +145,18 @@ const RULES = [
     inbound({ ports: [{ port: 80 }] }),
     inbound({ ports: [{ port: 8080 }] }),
   ],
+  [
+    'the named port of a policy',
+    /from web to db/,
+    inbound({ ports: [{ port: 'metrics' }] }),
+    inbound({ ports: [{ port: 'http' }] }),
+  ],
+  [
+    'a policy behind a named target port',
+    /from web to db/,
+    [pod('db-0'), toPort('http'), WEB, policy('db', { ingress: [{ ports: [{ port: 80 }] }] })],
+    [pod('db-0'), toPort('http'), WEB, policy('db', { ingress: [{ ports: [{ port: 8080 }] }] })],
+  ],
   ['egress to DNS', /from web to DNS/, outbound(), outbound({ to: named('kube-system') })],
   [
     'the protocol of DNS',
@@ -444,5 +456,28 @@ describe('YAML', () => {
     expect(JSON.stringify(await analyzeFiles({ 'state.yaml': text, 'pods.json': listOf(DB) }))).toContain(
       'not valid JSON or YAML',
     );
+  });
+});
+
+describe('a rule of a policy that the input does not resolve', () => {
+  const BLOCK = { from: [{ ipBlock: { cidr: '10.9.0.0/16' } }] };
+
+  it.each([
+    ['an address block', inbound(BLOCK)],
+    ['labels of the namespace shop', inbound({ from: namespaces({ team: 'a' }) })],
+    ['labels of the namespace kube-system', outbound({ to: namespaces({ role: 'system' }) })],
+  ])('gives no all-clear, with or without logs: %s', async (reason, items) => {
+    for (const files of [{}, { 'web-0.log': logOf(undefined) }]) {
+      const { verdict, page, findings } = await analyzeState(items, files);
+      expect(verdict).toMatch(/^Undecided: .*NetworkPolicy shop\/tight was not judged for calls from web to/);
+      expect(page).toContain(reason);
+      expect(findings).toEqual([]);
+    }
+  });
+
+  it('does not matter if another rule admits the call, or its port excludes it', async () => {
+    const admitted = [...DB, WEB, policy('db', { ingress: [BLOCK, { from: [{ podSelector: {} }] }] })];
+    expect((await analyzeState(admitted)).verdict).toMatch(/^No failure/);
+    expect((await stateRows(inbound({ ...BLOCK, ports: [{ port: 22 }] })))[0]).toContain('allows no call');
   });
 });

@@ -28,7 +28,7 @@ export interface LoadedDumps {
  */
 const MARKERS: readonly (readonly [text: string, around?: RegExp])[] = [
   ['java.lang.Thread.State: '],
-  [' Id=', / Id=\d{1,19} (?:RUNNABLE|BLOCKED|WAITING|TIMED_WAITING)/],
+  [' Id=', / Id=\d{1,19} (?:in )?(?:RUNNABLE|BLOCKED|WAITING|TIMED_WAITING)/],
   ['"threadDump"'],
   // `Thread.dump_to_file` as text has no words of its own, but every virtual machine has this thread.
   ['$ReferenceHandler.run('],

@@ -2,6 +2,7 @@
 
 import { distinct, memoize, memoizeWeakly, soleItem } from '#common/collections';
 import { Routes } from '#formats/logs/requests/routes';
+import { isLongPoll } from '../../requests/long-polls.ts';
 import type { Request } from '../../requests/request.ts';
 import { baseName, serviceCalled } from '../../system/names.ts';
 import type { LoadedTable } from '../load-table.ts';
@@ -40,7 +41,7 @@ export interface RequestColumn {
   readonly isComplete: boolean;
   /** Undefined if the row logs no request. A request that was logged twice has two rows. */
   kindOf(row: number): RequestKind | undefined;
-  /** In milliseconds. NaN if it is unknown. */
+  /** In milliseconds. NaN if it is unknown, and for a long poll. */
   durationOf(row: number): number;
 }
 
@@ -83,12 +84,13 @@ async function readColumn(access: TableAccess): Promise<RequestColumn> {
     durations[row] = reader.durationMs;
   });
   const kinds = withRoutes(access.loaded, logged);
+  const isTimed = [false, ...kinds.map(({ target, status }) => !isLongPoll(target, status))];
   return {
     kinds,
     kindIds,
     isComplete: visited === table.rows,
     kindOf: (row) => (kindIds[row] ? kinds[kindIds[row] - 1] : undefined),
-    durationOf: (row) => (kindIds[row] ? (durations[row] ?? Number.NaN) : Number.NaN),
+    durationOf: (row) => (isTimed[kindIds[row] ?? 0] ? (durations[row] ?? Number.NaN) : Number.NaN),
   };
 }
 

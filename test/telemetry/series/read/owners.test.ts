@@ -177,3 +177,52 @@ istio_requests_total{source_workload="unknown",destination_workload="db"} 1
     expect([map.calleesOf('web'), map.callersOf('db')]).toEqual([['cart'], ['cart']]);
   });
 });
+
+describe('the panels of a dashboard', () => {
+  const panel = (title: string): string => `${title}-data-2026-11-03 09_00_00.csv`;
+  const seriesOf = async (first: string, second: string, names: string[]) => {
+    const files = { [first]: table(names), [second]: table(names).replaceAll('.5', '.7') };
+    return (await read(files)).series.map(({ node, metric }) => `${node ?? 'nobody'} / ${metric}`).sort();
+  };
+
+  it.each([
+    [panel('CPU throttled'), panel('Open files'), ['cart / CPU throttled', 'cart / Open files']],
+    ['cpu.csv', 'memory.csv', ['cart / cpu', 'cart / memory']],
+  ])('have their nodes in the columns that %s and %s share', async (first, second, expected) => {
+    expect((await seriesOf(first, second, ['cart', 'pay'])).slice(0, 2)).toEqual(expected);
+  });
+
+  it('are no nodes if their columns are statistics', async () => {
+    expect(await seriesOf(panel('Reads'), panel('Writes'), ['p99'])).toEqual([
+      'nobody / Reads p99',
+      'nobody / Writes p99',
+    ]);
+  });
+
+  it('are not the files of nodes that are named like a quantity', async () => {
+    expect(await seriesOf('queue.csv', 'pool.csv', ['cpu'])).toEqual(['pool / cpu', 'queue / cpu']);
+  });
+});
+
+describe('text that is constant in the first rows', () => {
+  const idsOf = async (rowOf: (i: number) => string) =>
+    (await read(`time,site,regime,flow\n${lines(3000, rowOf)}`)).ids;
+
+  it.each([
+    ['late', (i: number) => `east,${i < 2500 ? 'day' : 'night'}`],
+    ['late and back', (i: number) => `east,${i < 2500 || i > 2700 ? 'day' : 'night'}`],
+    ['with another column', (i: number) => (i < 2500 ? 'east,day' : 'west,night')],
+  ])('leaves a series whole if it changes %s', async (_, textOf) => {
+    expect(await idsOf((i) => `${second(i)},${textOf(i)},${i % 7}`)).toEqual(['flow']);
+  });
+
+  it.each([
+    ['the file is sorted by it', (i: number) => `${second(i % 2500)},${i < 2500 ? 'east' : 'west'}`],
+    ['another value joins it', (i: number) => `${second(i)},${i < 2500 || i % 2 ? 'east' : 'west'}`],
+  ])('is a label if %s', async (_, startOf) => {
+    expect(await idsOf((i) => `${startOf(i)},day,${i % 7}`)).toEqual([
+      'flow{site="east"}',
+      'flow{site="west"}',
+    ]);
+  });
+});

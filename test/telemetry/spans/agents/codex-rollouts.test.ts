@@ -30,6 +30,18 @@ function rollout(...lines: Line[]): string {
 }
 
 describe('a rollout', () => {
+  it.each([
+    ['once the steps that a fork copied', 'a', { runs: 2, model_calls: 4, tool_calls: 2 }],
+    ['the steps of two sessions that are alike', 'c', { runs: 3, model_calls: 6, tool_calls: 3 }],
+  ])('counts %s', async (_, id, expected) => {
+    const second = rollout(...call(id, 'ok', 'ls'), ANSWER, ...PROMPT, ...call('b', 'ok'), ANSWER);
+    const files = {
+      'a.jsonl': rollout(...call('a', 'ok', 'ls'), ANSWER),
+      'b.jsonl': second.replace(SESSION, 'other'),
+    };
+    expect((await ask('reconstruct_trace', files)).agents).toMatchObject([expected]);
+  });
+
   it('gives runs, calls and tokens, each once', async () => {
     const text = rollout(
       ...call('a', 'ok'),

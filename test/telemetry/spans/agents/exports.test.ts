@@ -80,11 +80,38 @@ describe('OpenTelemetry spans', () => {
     expect(await problemsOf(otlp([1, 0, agent, open], [2, 1, tool, open]))).toEqual(['pending planner 1']);
   });
 
-  it("keep a tool's error out of an analysis", async () => {
-    const text = otlp([1, 0, agent], [2, 1, tool, { status: { code: 2, message: 'OutOfMemoryError' } }]);
+  it("show a tool's error, masked, and draw no finding from it", async () => {
+    const text = otlp(
+      [1, 0, agent],
+      [2, 1, tool, { status: { code: 2, message: 'OutOfMemoryError password=Xk29sLq81mZ' } }],
+    );
     const answer = await ask('analyze_logs', { 't.json': text });
     expect(answer.verdict).toContain('1 of 1 call of search failed');
-    expect(answer.text).not.toContain('OutOfMemoryError');
+    expect(answer.text).toContain('search failed with "OutOfMemoryError password=[REDACTED]"');
+    expect(JSON.stringify(answer)).not.toMatch(/Xk29sLq81mZ|no message/);
+    expect(answer.findings ?? []).toEqual([]);
+  });
+
+  it.each([
+    ['no end', { endTimeUnixNano: undefined }],
+    ['the end 0', { endTimeUnixNano: '0' }],
+    ['an earlier end', { endTimeUnixNano: nanos(3) }],
+    ['another name and no attributes', { endTimeUnixNano: undefined, name: 'call', attributes: [] }],
+  ])('count once if they were exported before with %s', async (_, early) => {
+    const chat = genAi('chat', { 'gen_ai.usage.input_tokens': 9 });
+    const files = { 't.json': otlp([1, 0, agent], [2, 1, chat], [2, 1, genAi('chat', {}), early]) };
+    const answer = await ask('reconstruct_trace', files);
+    expect(answer.traces).toMatchObject([{ spans: 2 }]);
+    expect(answer.agents).toMatchObject([{ model_calls: 1, input_tokens: 9 }]);
+  });
+
+  it('are one row in SQL if they were exported at their start too, but two if they only share an id', async () => {
+    const rowsWith = async (other: object) => {
+      const files = { 't.json': otlp([1, 0, {}], [1, 0, {}, other], [2, 1, tool], [2, 1, tool, other]) };
+      return (await ask('query_sql', files, { sql: 'SELECT count(*), count(duration_ms) FROM spans' })).rows;
+    };
+    expect(await rowsWith({ endTimeUnixNano: undefined })).toEqual([[2, 2]]);
+    expect(await rowsWith({ startTimeUnixNano: nanos(9) })).toEqual([[4, 4]]);
   });
 
   it('may have integers as ids and times', async () => {

@@ -98,6 +98,17 @@ describe('calls', () => {
     ['an answered call', open().result('t1', 'ok').say('Built'), []],
     ['a failed call', open().result('t1', 'exit 2', true), ['failing-tool main 1']],
     ['the same call three times', thrice(poll), ['repeated main 3']],
+    ['polling until the result changes', thrice(poll).call('Bash', { command: 'status' }, 'done'), []],
+    [
+      'polling with pauses',
+      thrice((s) => poll(poll(s).call('Bash', { command: 'sleep 5' }, ''))).call(
+        'Bash',
+        { command: 'status' },
+        'done',
+      ),
+      [],
+    ],
+    ['polling that is given up', thrice(poll).call('Bash', { command: 'ls' }, 'done'), ['repeated main 3']],
     ['the same call twice', poll(poll(start())), []],
     [
       'two calls in turn',
@@ -161,7 +172,8 @@ describe('what an agent read', () => {
     });
     expect(answer.verdict).toBe('main: 19 of 40 calls of Bash failed.');
     expect(answer.findings ?? []).toEqual([]);
-    expect(JSON.stringify(answer)).not.toMatch(/OutOfMemory|refused/);
+    expect(answer.changes).toBeUndefined();
+    expect(agentFacts(answer)).toMatch(/Bash failed, the first with "\S+ ERROR java.lang.OutOfMemoryError/);
   });
 
   it('is evidence in a log beside the transcript', async () => {
@@ -184,5 +196,37 @@ describe('isTranscriptHead', () => {
     [false, `${at(0)} INFO started\n${at(1)} INFO the agent wrote:\n${start().text}`],
   ])('is %s for %s', (expected, head) => {
     expect(isTranscriptHead(head)).toBe(expected);
+  });
+});
+
+describe('a forked session', () => {
+  const work = (): Transcript =>
+    start().call('Read', { path: 'a' }, 'text').call('Bash', {}, 'exit 2', true).say('Done');
+  const asFork = ({ records }: Transcript): string =>
+    jsonLines(records.map((record) => ({ ...record, sessionId: 'fork', uuid: `new-${record.uuid}` })));
+
+  it('counts only what it added to its parent', async () => {
+    const fork = work().prompt('Go on').call('Read', { path: 'b' }, 'more').say('Done again');
+    const files = { 'a-fork.jsonl': asFork(fork), 'parent.jsonl': work().text };
+    const answer = await ask('reconstruct_trace', files);
+    expect(answer.agents).toMatchObject([{ runs: 2, model_calls: 5, tool_calls: 3, input_tokens: 500 }]);
+    expect(answer.agent_problems).toMatchObject([{ count: 1, trace_id: SESSION }]);
+    const sql = "SELECT sum(attr(attrs, 'gen_ai.usage.input_tokens')) FROM spans";
+    expect((await ask('query_sql', files, { sql })).rows).toEqual([[500]]);
+  });
+
+  it('leaves the subagents with the parent', async () => {
+    const parent = delegation({ isSidechain: true }, {});
+    const fork = new Transcript();
+    fork.records.push(...parent.records.filter(({ isSidechain }) => !isSidechain));
+    const answer = await ask('reconstruct_trace', { 'a.jsonl': asFork(fork), 'b.jsonl': parent.text });
+    expect(answer.agents).toMatchObject(TREE);
+    expect(answer.warnings).toBeUndefined();
+  });
+
+  it('is not one that has the same ids for other calls', async () => {
+    const other = start().call('Read', { path: 'c' }, 'text');
+    const answer = await ask('reconstruct_trace', { 'a.jsonl': asFork(other), 'b.jsonl': work().text });
+    expect(answer.agents).toMatchObject([{ runs: 2, tool_calls: 3 }]);
   });
 });

@@ -24,6 +24,7 @@ import { describeRecords } from './records.ts';
 import { describePeers, describeRequests } from './requests.ts';
 import { describeFailedSpans } from './spans.ts';
 import {
+  describeAgentProblem,
   describeAgentWork,
   describeGrowth,
   describeMetric,
@@ -105,7 +106,7 @@ export function describeFact(run: Run, fact: Problem['fact']): Wording {
     case 'waiting-threads':
       return plain(`${fact.process.name}: ${describeGroup(fact.group, fact.process.dump)}`);
     case 'agent-problem':
-      return plain(fact.problem.summary);
+      return describeAgentProblem(fact.problem);
     case 'agent-work':
       return plain(describeAgentWork(fact.agents, fact.count));
     case 'requests':

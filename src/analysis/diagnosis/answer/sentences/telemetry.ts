@@ -10,7 +10,7 @@ import { describeEnding } from '#formats/files/recording-manifest';
 import { describeAnomaly, formatTime, shortName } from '../../../metrics/describe.ts';
 import type { Anomaly } from '../../../metrics/detect/anomalies.ts';
 import { describeStateChange } from '../../../metrics/state-changes.ts';
-import type { AgentReport } from '../../../traces/survey-agents.ts';
+import type { AgentProblem, AgentReport } from '../../../traces/survey-agents.ts';
 import type { GrowthFact } from '../../changes/growth.ts';
 import type { AnomalyFact } from '../../facts/metrics/anomalies.ts';
 import type { StepFact } from '../../facts/metrics/steps.ts';
@@ -59,6 +59,13 @@ export function describeGrowth(
     unit === '' ? String(numberAt(row)) : `${Math.round(numberAt(row) / 2 ** 20)} MB`,
   );
   return `${quoteLine(label)}${nodes[0] ? ` of ${nodes[0]}` : ''} grew steadily from ${first} to ${last}, ${clock.during(period)}`;
+}
+
+/** The error of a tool may be text that the agent only read, so it stays out of the verdict. */
+export function describeAgentProblem({ type, summary, count, result }: AgentProblem): Wording {
+  const wording = plain(summary);
+  if (type !== 'failing-tool' || !result) return wording;
+  return { ...wording, row: `${wording.row}${count > 1 ? ', the first' : ''} with "${result}"` };
 }
 
 export function describeAgentWork(agents: AgentReport['agents'], count: number): string {
