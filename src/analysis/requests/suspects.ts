@@ -132,6 +132,7 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
     for (const callee of reached) for (const next of topology.calleesOf(callee)) reached.add(next);
     return reached;
   });
+  const saturated = new Set(rows.flatMap(({ row }) => (row.measure === 'saturation' ? row.service : [])));
   const shareOf = (cause: Measurement, effect: Measurement): number => {
     if (cause.service === effect.service || cause.scope === 'other-end' || !areConcurrent(cause, effect))
       return 0;
@@ -159,7 +160,9 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
       cause.times &&
       effect.times &&
       (effect.measure === 'transit' || 2 * cause.times.before < effect.times.before);
-    const isShort = cause.measure === 'saturation' && isJustBefore(cause, effect);
+    // A service that is short of something itself needs no other to explain it.
+    const isShort =
+      cause.measure === 'saturation' && !saturated.has(effect.service) && isJustBefore(cause, effect);
     return isUnmapped && (mayBeBelow || isShort) ? explainedShare(cause, effect) : 0;
   };
   const causes = new Map(

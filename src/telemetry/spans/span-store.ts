@@ -21,6 +21,7 @@ const MAX_SPANS = 1_000_000;
 /** Limits on the error messages outside the requested trace. */
 const MAX_MESSAGES = 5000;
 const MAX_MESSAGE_CHARS = 300;
+const NOT_KEPT = '(message not kept, since there are too many different ones)';
 
 /**
  * Stores spans by trace. Memory is bounded: past `maxSpans` it samples a half, a quarter, ... of the traces, with all
@@ -91,9 +92,17 @@ export class SpanStore implements SpanSink {
     span.host &&= intern(this.#names, span.host);
     span.peer &&= intern(this.#names, span.peer);
     span.links = undefined;
-    const message = span.message?.slice(0, MAX_MESSAGE_CHARS);
-    const hasRoom = message && (this.#messages.size < MAX_MESSAGES || this.#messages.has(message));
-    span.message = hasRoom ? intern(this.#messages, message) : undefined;
+    span.message = span.message ? this.#internMessage(span.message.slice(0, MAX_MESSAGE_CHARS)) : undefined;
+  }
+
+  /** So many messages differ mostly in their ids. Further ones have `*` for each word with a digit. */
+  #internMessage(message: string): string {
+    const { size } = this.#messages;
+    if (size < MAX_MESSAGES || this.#messages.has(message)) return intern(this.#messages, message);
+    const general = message.replace(/\S+/g, (word) => (/\d/.test(word) ? '*' : word));
+    return size < 2 * MAX_MESSAGES || this.#messages.has(general)
+      ? intern(this.#messages, general)
+      : NOT_KEPT;
   }
 
   /** Halves the sampling rate. */

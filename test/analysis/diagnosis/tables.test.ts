@@ -95,6 +95,16 @@ describe('the rows about metrics', () => {
     ]);
   });
 
+  it.each([
+    ['is throttled too', late(1, 45), false],
+    ['is only slow', late(1, 1), true],
+  ])('tell whether a throttled node explains one that %s', async (_, throttled, isExplained) => {
+    const [latency, high] = [late(20, 240), late(1, 45)];
+    const names = ['a', 'b'].flatMap((node) => [`${node}:latency_ms`, `${node}:cpu_throttled_percent`]);
+    const files = { 'm.csv': table(`${names}`, (i) => `${[latency(i), high(i), latency(i), throttled(i)]}`) };
+    expect((await run(files, 'analyze', '.')).includes('affects')).toBe(isExplained);
+  });
+
   it('tell a success rate that dips again and again, with how often', async () => {
     const files = {
       'm.csv': table('service,success_rate', (i) => `ads,${i >= 30 && i % 3 === 2 ? 60 : 100}`),

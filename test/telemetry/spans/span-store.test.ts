@@ -64,3 +64,15 @@ describe('the span store', () => {
     expect(numbered.getSpans(numbered.traceNumbers()[0] ?? 0)[0]?.service).toBe('unknown');
   });
 });
+
+describe('the error messages of a store', () => {
+  it('lose only their ids when there are many', () => {
+    const store = new SpanStore();
+    for (let i = 0; i < 6_000; i++)
+      store.add({ ...span({ id: 'a', at: 0, for: 5 }), traceId: `t${i}`, message: `order o-${i} timed out` });
+    expect([1, 6_000].map((trace) => store.getSpans(trace)[0]?.message)).toEqual([
+      'order o-0 timed out',
+      'order * timed out',
+    ]);
+  });
+});
