@@ -113,8 +113,10 @@ export class AgentSurvey {
       const owner = role === 'handoff' ? HANDOFFS : run;
       const key = `${owner}\n${toolKey(span)}\n${digest}`;
       const isComparable = role === 'handoff' || (digest !== undefined && state === undefined);
-      if (role === 'tool' && !(isComparable && seen.has(key)))
+      if (role === 'tool' && !(isComparable && seen.has(key))) {
+        if (isComparable && !span.error && isPolled(span, streaks.get(run))) streaks.delete(run);
         for (const ended of [run, HANDOFFS]) endStreak(ended);
+      }
       if (!isComparable) continue;
       seen.add(key);
       const streak = streaks.getOrInsertComputed(owner, () => new Map<string, AgentSpan[]>());
@@ -159,6 +161,13 @@ export class AgentSurvey {
       }));
     return { agents: [...this.#roots.values()].flatMap(flatten), problems };
   }
+}
+
+/** Whether a call with a new result was repeated until then. The repeats, and the pauses between them, were a wait for it. */
+function isPolled(call: AgentSpan, streak: ReadonlyMap<string, readonly AgentSpan[]> | undefined): boolean {
+  const { name, inputDigest } = call.step;
+  const isSameCall = ({ step }: AgentSpan): boolean => step.name === name && step.inputDigest === inputDigest;
+  return streak?.values().some((alike) => alike.length > 1 && alike.slice(0, 1).some(isSameCall)) ?? false;
 }
 
 /** A tool call with the error of its execution, where that is a span of its own. */

@@ -24,6 +24,7 @@ import { describeRecords } from './records.ts';
 import { describePeers, describeRequests } from './requests.ts';
 import { describeFailedSpans } from './spans.ts';
 import {
+  describeAgentProblem,
   describeAgentWork,
   describeGrowth,
   describeMetric,
@@ -41,7 +42,7 @@ const TYPES = {
   tests: ['test-totals', 'test-failure'],
   project: ['project'],
   processes: ['service-exit', 'processes'],
-  objects: ['object', 'rollout', 'other-objects'],
+  objects: ['object', 'rollout', 'unresolved-policy', 'other-objects'],
   dumps: ['hang', 'threads', 'waiting-threads'],
   agents: ['agent-problem', 'agent-work'],
   spans: ['failed-spans'],
@@ -91,6 +92,8 @@ export function describeFact(run: Run, fact: Problem['fact']): Wording {
       const when = fact.timeMs === undefined ? '' : ` at ${clock.at(fact.timeMs)}`;
       return plain(`${describeObject(fact.rollout)} changed${when}, ${fact.rollout.text}`);
     }
+    case 'unresolved-policy':
+      return plain(fact.text);
     case 'other-objects':
       return plain(`No problem found in ${fact.fine}`);
     case 'hang':
@@ -103,7 +106,7 @@ export function describeFact(run: Run, fact: Problem['fact']): Wording {
     case 'waiting-threads':
       return plain(`${fact.process.name}: ${describeGroup(fact.group, fact.process.dump)}`);
     case 'agent-problem':
-      return plain(fact.problem.summary);
+      return describeAgentProblem(fact.problem);
     case 'agent-work':
       return plain(describeAgentWork(fact.agents, fact.count));
     case 'requests':
