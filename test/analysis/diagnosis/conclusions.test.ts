@@ -93,7 +93,7 @@ describe('a new start', () => {
       const life = (s: number) => (s % 200 === 0 ? 'INFO Starting PostgreSQL 16.4' : `INFO served read ${s}`);
       const log = logOf(400, (s) => (s === 170 ? `INFO ${last}` : (s < 170 || s >= 200) && life(s)));
       const { page } = await diagnoseFiles({ 'db.log': log }, { detail: 'full' });
-      expect(page).toContain(`db logged a new start at 08:03:20, after "${last}" at 08:02:50`);
+      expect(page).toContain(`db logged a new start at 08:03:20 (previous record: 08:02:50); last line before: "${last}"`);
       expect(page).not.toMatch(/crash|no shutdown/);
     },
   );

@@ -10,7 +10,7 @@ export interface WordSplit {
   /** `db-1 300x, db-2 20x from 14:02:12`, or `members: 3 in 300, 2 in 20 from 14:02:12`. */
   readonly text: string;
   readonly words: readonly string[];
-  /** The first record with the rarest of the values that are new. Undefined if all were there from the start. */
+  /** The first record with the rarest of the values that are new. Undefined if there is none, or if all records are of the incident. */
   readonly changedRow: number | undefined;
 }
 
@@ -49,6 +49,6 @@ export function splitByWord(run: Run, rows: Rows, onsetMs: number | undefined): 
   return {
     text: (name ? `${name}: ` : '') + parts.join(', '),
     words: values.map(({ word }) => word),
-    changedRow: maxBy(changed, ({ count }) => -count)?.row,
+    changedRow: table.timeOf(rows[0] ?? 0) >= fromMs ? undefined : maxBy(changed, ({ count }) => -count)?.row,
   };
 }

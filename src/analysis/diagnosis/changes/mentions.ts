@@ -24,8 +24,8 @@ export interface Mentions {
 }
 
 const WORD = /[\p{L}\d][\p{L}\d_.:@/-]{0,120}/gu;
-/** `ord-7731`, `4f2a9c`, `ana@example.com`, `nightly_export`, `KilledWorker`. */
-const ID = /\p{L}.{0,120}\d|\d.{0,120}\p{L}|\p{L}[_.@/]\p{L}|\p{Ll}\p{Lu}|\d{4}|\d\.\d{1,3}\.\d/u;
+/** `ord-7731`, `4f2a9c`, `ana@example.com`, `nightly_export`. */
+const ID = /\p{L}.{0,120}\d|\d.{0,120}\p{L}|\p{L}[_.@/]\p{L}|\d{4}|\d\.\d{1,3}\.\d/u;
 /** A time, a date, an amount, a percentile or a class of statuses. */
 const MEASURE =
   /^(?:\d\d?:\d\d|\d{4}-\d\d-\d\d|p\d{2,3}$|\dxx$|[\d.]{1,12}(?:[mnu]?s|m|min|h|x|[kmgt]i?b?|st|nd|rd|th|[ap]m)$)/i;
@@ -58,11 +58,10 @@ export async function findMentions(run: Run, symptom: string): Promise<Mentions>
       return i > 0
         ? `${RegExp.escape(words[i - 1] ?? '')}(?:[_ ]?id)?\\W{1,4}${word}(?!\\w|\\.\\d)`
         : undefined;
-    // Any other word is a name if it is no part of any wording, so that it can only be a value.
+    // Any other word is a name if it is no part of any wording, and a record has it as a whole value.
     const stems = [...stemsIn(word)];
-    return stems.some((stem) => asked.has(stem)) && !stems.every((stem) => worded.has(stem))
-      ? whole
-      : undefined;
+    if (!stems.some((stem) => asked.has(stem)) || stems.every((stem) => worded.has(stem))) return undefined;
+    return word.includes('-') ? whole : `(?<=[="'])${RegExp.escape(word)}(?=["',;\\s]|$)`;
   };
   const searches = words
     .flatMap((name, i) => {

@@ -12,7 +12,8 @@ const MIN_ID = 100;
 const MAX_SHARE = 0.25;
 
 /** In the order in which they were logged: those that share an id with the record, and those directly before it. */
-export function precedingRows({ table, omitted, rows }: Run, row: number): number[] {
+export function precedingRows(run: Run, row: number): number[] {
+  const { table, omitted, rows } = run;
   // In reduced logs, the row before a record need not be the record before it.
   if (omitted.records > 0) return [];
   const { isNewestFirst, firstRow, endRow } = table.fileOf(row);
@@ -22,7 +23,8 @@ export function precedingRows({ table, omitted, rows }: Run, row: number): numbe
     if (other < firstRow || other >= endRow) break;
     if (table.stream[other] === table.stream[row]) earlier.push(other);
   }
-  const related = idsOf(table, row).flatMap((id) => {
+  const ofWriter = [...run.access.valuesIn(run.nodeOf(row).name ?? '')];
+  const related = idsOf(table, row).filter((id) => !ofWriter.includes(id)).flatMap((id) => {
     const having = earlier.filter((other) => idsOf(table, other).includes(id));
     return having.length <= Math.max(SHOWN, MAX_SHARE * earlier.length) ? having.slice(0, SHOWN) : [];
   });

@@ -22,7 +22,7 @@ export function describeDowntime(run: Run, { downtime, nodes }: FactOf<'downtime
     `${nameAll(nodes)} ${whatHappened(run, downtime, quoted(run, downtime.row, maxChars))}`;
   const reported = loss ? `; ${whoReported(run, loss, loss.peer === nodes[0] ? 'it' : loss.peer)}` : '';
   if (downtime.type !== 'silence')
-    return { sentence: describeLine(SHORT_QUOTE_CHARS) + reported, row: describeLine() };
+    return { sentence: describeLine(SHORT_QUOTE_CHARS) + reported, row: describeLine() + lastLineOf(run, downtime) };
   const { usualMs, isAlone } = downtime.silence;
   const details = [
     isAlone && 'others went on',
@@ -35,10 +35,14 @@ export function describeDowntime(run: Run, { downtime, nodes }: FactOf<'downtime
   };
 }
 
-function whatHappened(run: Run, downtime: Downtime, quote: string): string {
-  const { clock, table } = run;
-  const lastLineOf = (lifetime?: Lifetime): string =>
-    quoted(run, lifetime?.rows.at(-1) ?? 0, SHORT_QUOTE_CHARS);
+/** Where no line is known as the end of a process, its last one may still tell the reader how it ended. */
+function lastLineOf(run: Run, downtime: Downtime): string {
+  const lifetimes = downtime.type === 'end' ? [downtime.lifetime] : downtime.type === 'loop' ? downtime.lifetimes : [];
+  const row = lifetimes.some(({ end }) => end) ? undefined : lifetimes.at(-1)?.rows.at(-1);
+  return row === undefined ? '' : `; last line before: ${quoted(run, row, SHORT_QUOTE_CHARS)}`;
+}
+
+function whatHappened({ clock, table }: Run, downtime: Downtime, quote: string): string {
   const { period } = downtime;
   const startOf = ({ start, period: lived }: Lifetime): number =>
     start ? table.timeOf(start.row) : lived.startMs;
@@ -47,7 +51,7 @@ function whatHappened(run: Run, downtime: Downtime, quote: string): string {
       const { end, next, period: lived } = downtime.lifetime;
       const again = next && clock.at(startOf(next));
       if (end === undefined)
-        return `logged a new start at ${again}, after ${lastLineOf(downtime.lifetime)} at ${clock.at(lived.endMs)}`;
+        return `logged a new start at ${again} (previous record: ${clock.at(lived.endMs)})`;
       const last = clock.at(lived.endMs) === clock.at(end.timeMs) ? 'that' : clock.at(lived.endMs);
       const sequel = again ? `a new start at ${again}` : `nothing after ${last}`;
       return `logged ${end.how === 'stop' ? 'a shutdown' : quote} at ${clock.at(end.timeMs)}${end.how === 'stop' ? ` (${quote})` : ''} and ${sequel}`;
@@ -57,9 +61,9 @@ function whatHappened(run: Run, downtime: Downtime, quote: string): string {
     case 'loop': {
       const { lifetimes } = downtime;
       const starts = lifetimes.flatMap(({ next }) => (next ? startOf(next) : []));
-      const ends = `last after ${lifetimes.some(({ end }) => end) ? quote : lastLineOf(lifetimes.at(-1))}`;
+      const ends = lifetimes.some(({ end }) => end) ? `, last after ${quote}` : '';
       const when = clock.during({ startMs: starts[0] ?? 0, endMs: starts.at(-1) ?? 0 });
-      return `logged a new start ${starts.length} times ${when}, ${ends}`;
+      return `logged a new start ${starts.length} times ${when}${ends}`;
     }
     case 'silence': {
       const when = downtime.silence.isFinal
