@@ -2,33 +2,53 @@
 # The lines of test runners and CI jobs. See "Test runners" in README.md.
 
 - name: go test
-  marker: '/--- (?:FAIL|PASS): \S|=== RUN {3}|(?:FAIL|ok {2})\t\S{1,200}[\t ][\d(\[]|"Action": ?"(?:run|pass|fail)"/'
+  marker: '/--- (?:FAIL|PASS): \S|=== RUN {3}|(?:FAIL|ok {2}|\? {3})\t\S{1,200}[\t ][\d(\[]|"Action": ?"(?:run|pass|fail|start","Package)"|=== FAIL: \S|DONE \d{1,9} tests(?:, \d| in \d)/'
   streams: true
   lines:
     - start: '/^=== RUN +(?<name>\S+)/'
     - output: '/^=== (?:CONT|NAME) +(?<name>\S+)/'
     - fail: '/^--- FAIL: (?<name>\S+) \((?<seconds>[\d.]+)s\)/'
+    # The summary of gotestsum.
+    - fail: '/^=== FAIL: \S{1,300} (?<name>\S{1,300}) (?:\(re-run \d{1,9}\) )?\(/'
+    - totals: '/^DONE \d{1,9} tests?\b/'
     - pass: '/^--- PASS: (?<name>\S+)/'
     - skip: '/^--- SKIP: (?<name>\S+)/'
     - cut_off: '/^(?<name>Test\S{1,300}) \(\d[\dhm.]{0,20}s\)$/'
     - package_fail: '/^FAIL\s+(?<name>\S+)\s+(?:(?<seconds>[\d.]+)s|\[(?<message>[a-z ]+)\])/'
+    - totals: '/^(?:PASS$|\?\s.{1,300}\[no test files\]|ok\s.{1,300}\[no tests to run\])/'
+    - run_fail: '/^FAIL$/'
     - package_pass: '/^ok\s+\S+\s+(?:[\d.]+s|\(cached\))/'
-    - message: '/^(?<message>(?:panic|fatal error): .*|WARNING: DATA RACE|\S{1,200}\.go:\d+:\d+: .*)/'
+    - message: '/^(?<message>(?:panic|fatal error): .*|WARNING: DATA RACE|signal: [a-z].*)/'
+    - reason: '/^# (?<name>[^\s\[]\S{0,300})(?: \[\S{1,300}\])?$/'
+    - reason: '/^(?<message>\S{1,200}\.go:\d+:\d+: .*)/'
     - message: '/^Error: {2,20}\t(?<message>.*)/'
     - more: '/^(?<message>(?:expected|actual  ): .*)/'
     - more: '/^Messages: {1,20}\t(?<message>.*)/'
     - log: '/^(?<message>[\w.-]{1,100}\.go:\d+: .*)/'
-    - noise: '/^(?:PASS$|FAIL$|running tests:$|exit status \d|=== PAUSE |\?\s|Error Trace:|coverage: |# \S+$|[\w.-]{1,100}\.go:\d+:$)/'
+    - noise: '/^(?:running tests:$|exit status \d|=== (?:PAUSE |Failed$|FAIL: )|Error Trace:|coverage: |# \[|DONE \d{1,9} runs, |[\w.-]{1,100}\.go:\d+:$)/'
 
 - name: pytest
-  marker: '/= test session starts =|= short test summary info =|\d (?:passed|failed|errors?)(?:, \d{1,9} [a-z]{1,12}){0,8} in \d{1,9}\.\d\ds|FAILED \S{1,200}\.py::/'
+  marker: '/= test session starts =|= short test summary info =|(?:\d (?:passed|failed|errors?|skipped|deselected)(?:, \d{1,9} [a-z]{1,12}(?: [a-z]{1,12})?){0,8}|no tests ran) in \d{1,9}\.\d\ds|FAILED \S{1,200}\.py::/'
   lines:
+    - begin: '/^={3,200} test session starts =/'
+    - run_fail: '/^!{3,200} (?<message>(?:Interrupted: \d|stopping after |xdist\.dsession\.Interrupted: stopping).{0,300}) !{3,200}$/'
+    - abort: '/^!{3,200} (?<message>(?:[\w.]{0,60}(?:Interrupt|Exit)|session-timeout).{0,300}) !{3,200}$/'
+    - reason: '/^INTERNALERROR> (?<message>[\w.]{0,100}(?:Error|Exception)\b.*)/'
+    - run_fail: '/^INTERNALERROR>/'
+    - run_fail: '/^(?:ERROR: |FAIL )(?<message>(?:file or directory not found|not found: |Required test coverage).*)/'
+    - reason: '/^(?:\S{1,200}\.py )?[.FEsxXR]{0,200}(?<message>Fatal Python error: .+)/'
+    - reason: '/\+{5} (?<message>Timeout) \+{5}/'
+    - fail: '/^(?<message>worker \S{1,20} crashed) while running ''(?<name>[^'']{1,300})''$/'
+    - end: '/^_{2,200} [^\s_]\S{0,200}\.py _{2,200}$/'
     - fail: '/^_{2,200} (?:ERROR (?:at \w+ of|collecting) )?(?<name>[^\s_].{0,300}) _{2,200}$/'
     - fail: '/^(?:FAILED|ERROR) (?<name>\S{1,200}\.py(?:::[^\s\[]{1,200}(?:\[[^\]]{0,200}\])?)?)(?: - (?<message>.+))?$/'
-    - fail: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) (?:FAILED|ERROR|RERUN)\b/'
+    - fail: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) (?:FAILED|ERROR)\b/'
+    - rerun: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) RERUN\b/'
+    - rerun: '/^(?:\[gw\d{1,9}\] \[[ \d]{3}%\] )?RERUN (?<name>\S{1,200}\.py::\S{1,300})/'
+    - fail: '/^\[gw\d{1,9}\] \[[ \d]{3}%\] (?:FAILED|ERROR) (?<name>\S{1,200}\.py::.{1,300})/'
     - pass: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) PASSED\b/'
     - noise: '/^[.FEsxXR]{1,200} {1,200}\[[ \d]{3}%\]$/'
-    - totals: '/^(?:={1,200} )?\d+ [a-z]+(?:, \d+ [a-z]+)* in [\d.]+s/'
+    - totals: '/^(?:={1,200} )?(?:no tests (?:ran|collected)|\d+ tests? collected|\d+ [a-z]+(?:, \d+ [a-z]+(?: (?:passed|failed|skipped))?)*) in [\d.]+s/'
     - more: '/^E {3}(?<message>.+)/'
     - output: '/^-{3,200} Captured /'
     - end: '/^(?:={3,200}|-{3,200}) [a-zA-Z]/'
@@ -37,36 +57,55 @@
   marker: '/Ran \d{1,9} tests? in \d/'
   lines:
     - fail: '/^(?:FAIL|ERROR): (?<name>\w+ \([\w.]+\))/'
-    - totals: '/^Ran (?<total>\d+) tests? in /'
-    - totals: '/^(?:OK|FAILED) \([a-z ]+=\d/'
+    - fail: '/^(?<message>UNEXPECTED SUCCESS): (?<name>\w+ \([\w.]+\))/'
+    - counts: '/^Ran (?<total>\d+) tests? in /'
+    - totals: '/^(?:(?:OK|NO TESTS RAN)$|(?:OK|FAILED|NO TESTS RAN) \([a-z ]+=\d)/'
     - log: '/^(?<message>[\w.]{0,100}(?:Error|Exception)\b.*)/'
 
 - name: Jest
-  marker: '/Tests: {1,9}\d{1,9} (?:failed|passed|skipped|total)|Test Suites: \d/'
+  marker: '/Tests: {1,9}\d{1,9} (?:failed|passed|skipped|total)|Test Suites: \d|● {2}process\.exit called|No tests found, exiting with code \d/'
   lines:
+    - abort: '/^(?:● {2})?(?<message>process\.exit called with .*|Test run was interrupted\.)/'
+    - run_fail: '/^(?<message>Test Suites: \d+ failed.*|Jest: .{1,300} threshold .*)/'
+    - rerun: '/^LOGGING RETRY ERRORS {2}(?<name>.+)(?<message>)/'
+    - noise: '/^RETRY \d/'
     - end: '/^FAIL (?<name>\S+)/'
     - suite_fail: '/^● Test suite failed to run(?<message>)/'
     - end: '/^(?:● Console$|PASS \S|Test Suites: |Summary of all failing tests)/'
     - fail: '/^● (?<name>.+)(?<message>)/'
-    - totals: '/^Tests: +\d/'
+    - totals: '/^(?:Tests: +\d|No tests found, exiting)/'
+    - more: '/^(?<message>SyntaxError: .*)/'
     - more: '/^(?<message>(?:Expected|Received)[a-z ]{0,30}: .*)/'
     - noise: '/^[✓✕○√] /'
 
 - name: Vitest
-  marker: '/Test Files {2}\d|Failed (?:Tests|Suites) \d{1,9} ⎯/'
+  marker: '/Test Files {2}\d|Failed (?:Tests|Suites) \d{1,9} ⎯|RUN {2}v\d{1,3}\.\d|No test files found, exiting/'
   lines:
+    - begin: '/^RUN {2}v\d/'
+    - abort: '/^⎯{1,200} (?:Unhandled Error|Unhandled Rejection|Uncaught Exception|Startup Error) ⎯(?<message>)/'
+    - abort: '/^Errors {2}(?<message>\d+ errors?)$/'
+    - run_fail: '/^(?<message>Test Files {2}\d+ failed.*|ERROR: Coverage for .*)/'
+    - rerun: '/^✓ (?<name>.{1,300}) \d{1,9}ms \(retry x\d/'
+    - more: '/^Caused by: (?<message>.+)/'
     - suite_fail: '/^FAIL {2}(?<name>[^\[]{1,300}) \[ [^\]]{1,300} \]$(?<message>)/'
     - fail: '/^FAIL {2}(?<name>.+)(?<message>)/'
     - output: '/^std(?:out|err) \| (?<name>.+)/'
-    - totals: '/^Tests {2}\d/'
-    - end: '/^(?:[✓×❯↓] |⎯|Test Files )/'
+    - totals: '/^Tests {2}\d[^(]{1,200}\((?<total>\d+)\)/'
+    - totals: '/^(?:Tests {2}(?:\d|no tests)|No test files found, exiting)/'
+    - end: '/^(?:[✓×↓] |❯ .{1,300} \(\d{1,9} tests?\b|⎯|Test Files )/'
+    - noise: '/^❯ /'
 
 - name: node --test
   marker: '/ℹ (?:tests|pass|fail) \d|✖ failing tests:/'
   lines:
     - group: '/^▶ (?<name>.+)/'
+    # A file that failed outside its tests. Its error was printed before.
+    - cut_off: '/^✖ (?<name>\S{1,300}\.[cm]?[jt]s) \([\d.]{1,20}ms\)$/'
+    - noise: '/^''test failed''$/'
     - fail: '/^✖ (?<name>.{1,300}) \((?<ms>[\d.]{1,20})ms\)$/'
     - totals: '/^ℹ (?:tests|pass|fail|cancelled|skipped|todo) \d+$/'
+    - abort: '/^(?:⚠ )?(?<message>Interrupted while running):$/'
+    - run_fail: '/^ℹ (?<message>Error: .+)/'
     - end: '/^(?:[✔﹣⚠ℹ] |✖ failing tests:|test at )/'
     - message: '/^(?<message>\[?\w{0,100}(?:Error|Exception)\b.*|''test .*)/'
 
@@ -75,8 +114,12 @@
   lines:
     - start: '/^# Subtest: (?<name>.+)/'
     - skip: '/^(?:not )?ok \d[^#]*# (?:SKIP|TODO|skip|todo)/'
+    - cut_off: '/^not ok \d{1,9} - (?<name>\S{1,300}\.[cm]?[jt]s)$/'
     - fail: '/^not ok \d{1,9} (?:- )?(?<name>.+)/'
-    - fail: '/^(?<name>Bail out!) (?<message>.+)/'
+    - fail: '/^not ok (?<name>\d{1,9})$/'
+    - abort: '/^(?<message>Bail out!.*)/'
+    - noise: '/^error: ''test failed''$/'
+    - message: '/^# (?<message>\w{0,100}Error\b.*)/'
     - pass: '/^ok \d/'
     - totals: '/^# (?:tests|pass|fail|cancelled|skipped|skip|todo) +\d+$/'
     - group: '/^failureType: .subtestsFailed/'
@@ -84,22 +127,30 @@
     - more: '/^# {1,20}(?<message>[^\s].*)/'
     - plan: '/^1\.\.(?<total>\d+)/'
     - end: '/^\.\.\.$/'
-    - noise: '/^TAP version /'
+    - progress: '/^TAP version /'
 
 - name: Maven
-  marker: '/Tests run: \d{1,9}, Failures: \d/'
+  marker: '/Tests run: \d{1,9}, Failures: \d|\[INFO\] (?: T E S T S|BUILD FAILURE)|\[ERROR\] Failed to execute goal /'
   lines:
+    - progress: '/^(?:\[INFO\] {1,2})?T E S T S$/'
+    - progress: '/^\[INFO\] (?:Running [\w.$]{1,300}$|Building .{1,300}\[\d{1,9}\/\d{1,9}\]$)/'
+    - totals: '/^\[INFO\] BUILD SUCCESS/'
+    - build_fail: '/^\[(?:INFO|ERROR)\] BUILD FAILURE/'
+    - abort: '/^\[ERROR\] (?:.{1,400}: )?(?<message>The forked VM terminated .*|There was a timeout .*)/'
+    - reason: '/^\[ERROR\] (?:\S{1,300}[\/\\])?(?<message>\w{1,100}\.(?:java|kt|scala|groovy):.+)/'
+    - reason: '/^(?<message>symbol: .+)/'
+    - build_fail: '/^\[ERROR\] Failed to execute goal .{0,300}on project [^\s:]{1,200}: ?(?<message>.*)/'
     - end: '/^(?:\[\w+\] )?Tests run: [\w ,:]{1,80}Time elapsed/'
     - totals: '/^(?:\[\w+\] )?Tests run: \d/'
-    - fail: '/^(?:\[ERROR\] )?(?<name>\S{1,300}) (?:--)? Time elapsed: (?<seconds>[\d.]{1,12}) s(?:ec)? {1,2}<<< (?:FAILURE|ERROR)!(?<message>)/'
+    - fail: '/^(?:\[ERROR\] )?(?<name>[^\s\[].{0,300}?) (?:--)? Time elapsed: (?<seconds>[\d.]{1,12}) s(?:ec)? {1,2}<<< (?:FAILURE|ERROR)!(?<message>)/'
     - fail: '/^\[ERROR\] {3}(?<name>[\w$]{1,200}\.[\w$]{1,200})(?::\d{1,9}\S{0,300})? (?:» )?(?<message>.+)/'
     # Under "Flakes:", a test that passed when it was run again.
-    - pass: '/^\[WARNING\] (?<name>[\w$]{1,200}\.[\w$.]{1,300}(?:[(\[]\S{0,300})?)$/'
+    - pass: '/^\[WARNING\] (?<name>[\w$]{1,200}\.[\w$.]{1,300}(?:[(\[].{0,300})?)$/'
     - noise: '/^\[\w+\] {3}Run \d{1,9}: /'
-    - end: '/^\[(?:INFO|ERROR|WARNING)\](?: Results:| Failures:| Errors:| Running | BUILD | Failed to execute goal |$)/'
+    - end: '/^\[(?:INFO|ERROR|WARNING)\](?: Results:| Failures:| Errors:| Running |$)/'
 
 - name: Gradle
-  marker: '/\d tests? completed, \d| > [^>\n]{1,200} (?:FAILED|PASSED)(?:\r?\n|$)|> Task :(?:[\w:.-]{1,200}(?::t|T)|t)est(?:\r?\n|$)/'
+  marker: '/\d tests? completed, \d| > [^>\n]{1,200} (?:FAILED|PASSED)(?:\r?\n|$)|> Task :(?:[\w:.-]{1,200}(?::t|T)|t)est(?:\r?\n|$)|FAILURE: Build (?:failed with an|completed with \d)/'
   lines:
     - fail: '/^(?<name>[\w.$]{1,200} > .{1,300}) FAILED$(?<message>)/'
     - output: '/^(?<name>[\w.$]{1,200} > .{1,300}) STANDARD_(?:OUT|ERROR)$/'
@@ -107,11 +158,21 @@
     - skip: '/^[\w.$]{1,200} > .{1,300} SKIPPED$/'
     - totals: '/^\d+ tests? completed, /'
     - build_pass: '/^BUILD SUCCESSFUL/'
-    - end: '/^(?:> Task |FAILURE: Build |BUILD FAILED)/'
+    - build_fail: '/^(?:FAILURE: Build |BUILD FAILED)/'
+    - reason: '/^(?:e: )?(?:\S{1,300}[\/\\])?(?<message>\w{1,100}\.java:\d{1,9}: error: .+)/'
+    - reason: '/^e: (?:\S{1,300}[\/\\])?(?<message>\w{1,100}\.kts?:.+)/'
+    - reason: '/^(?:> )?(?<message>Execution failed for task .+|Process ''.{1,300} finished with non-zero .+|No tests found for .+)/'
+    - progress: '/^> Task /'
 
 - name: cargo test
-  marker: '/test result: (?:ok|FAILED)\. \d| \.\.\. FAILED/'
+  marker: '/test result: (?:ok|FAILED)\. \d| \.\.\. FAILED|Running (?:unittests )?\S{1,200}\.rs \(|error: (?:could not compile `|test failed, to rerun)/'
   lines:
+    - begin: '/^running \d{1,9} tests?$/'
+    - progress: '/^(?:Running (?:unittests )?\S{1,200}\.rs \(|Doc-tests )/'
+    - build_fail: '/^error: (?<message>could not compile .+)/'
+    - run_fail: '/^error: (?:doc)?test failed, to rerun/'
+    - reason: '/^process didn.t exit successfully: [^(]{1,999}\((?<message>.+)\)$/'
+    - reason: '/^(?<message>error\[E\d{4}\]: .+|error: (?:expected|unexpected|mismatched|cannot find|this file contains|linking with) .+|thread .{1,300} has overflowed its stack)/'
     - fail: '/^test (?<name>.{1,300}) \.\.\. FAILED$/'
     - pass: '/^test .{1,300} \.\.\. ok$/'
     - output: '/^---- (?<name>.{1,300}) stdout ----$/'
@@ -119,7 +180,69 @@
     - message: '/^thread .{1,300} panicked at (?:\S{1,300}:$|(?<message>.+))/'
     - message: '/^(?<message>Error: .+)/'
     - more: '/^(?<message>(?:left|right): .+)/'
-    - end: '/^(?:failures:$|error: test failed)/'
+    - end: '/^failures:$/'
+
+- name: Playwright
+  marker: '/Running \d{1,9} tests? using \d{1,9} worker|\.[cm]?[jt]sx?:\d{1,9}:\d{1,9} › |(?:^|\n) {0,4}(?:\d{1,9} passed \(\d[\d.]{0,9}m?[smh]\)|Error: No tests found)/'
+  flaky_apart: true
+  lines:
+    - begin: '/^Running \d{1,9} tests? using /'
+    - fail: '/^[✘x] {1,9}\d{1,9} (?<name>.{1,400}?)(?: \(retry #\d{1,9}\))? \([\d.]{1,12}m?[smh]\)$/'
+    - pass: '/^(?:✓|ok) {1,9}\d{1,9} (?<name>.{1,400}?)(?: \(retry #\d{1,9}\))? \([\d.]{1,12}m?[smh]\)$/'
+    - fail: '/^\d{1,9}\) (?<name>[^›]{1,300}› [^─]{0,400}[^─ ])(?: ─{1,200})?$(?<message>)/'
+    - listed: '/^(?<name>(?:\[[^\]]{1,100}\] › )?[^\s:]{1,300}:\d{1,9}:\d{1,9} › [^─]{0,400}[^─ ])(?: ─{1,200})?$/'
+    - totals: '/^(?:\d{1,9} (?:failed|flaky|skipped|passed \([\d.]{1,12}m?[smh]\))$|Error: No tests found)/'
+    - abort: '/^(?<message>Timed out waiting [\d.]{1,12}s for .+)/'
+    - totals: '/^(?<message>\d{1,9} (?:interrupted|did not run|errors? (?:was|were) not a part of any test))/'
+    - end: '/^(?:Retry #\d{1,9} ─|attachment #\d|Error Context: )/'
+    - more: '/^(?<message>(?:\w{0,100}Error|(?:Expected|Received)[a-z ]{0,30}): .*)/'
+
+- name: RSpec
+  marker: '/\d examples?, \d{1,9} failures?|Failure\/Error:|rspec \.\/\S{1,200}\.rb[:\[]\d|RSpec is shutting down/'
+  lines:
+    - list: '/^(?<name>Pending|Failures|Failed)(?: examples)?:(?:$| \(Failures listed)/'
+    - listed: '/^(?:\d{1,9}\)|rspec \S{1,300} #) (?<name>.+)/'
+    - suite_fail: '/^An error occurred (?:while loading|in an?) (?<name>\S{1,300}\.rb|`\S{1,100}` hook)/'
+    - abort: '/^(?<message>RSpec is shutting down)/'
+    - totals: '/^\d+ examples?, \d+ failures?(?:, \d+ pending)?(?:, (?<message>\d+ errors? occurred outside of examples))?/'
+    - source: '/^Failure\/Error:$/'
+    - message: '/^Failure\/Error: (?<message>)/'
+    - more: '/^(?<message>(?:expected|got|received): .*)/'
+    - end: '/^Finished in \d/'
+    - noise: '/^# /'
+
+- name: dotnet
+  marker: '/A total of \d{1,9} test files matched|(?:Passed|Failed|Skipped)! {1,2}- Failed: |Test Run (?:Successful|Failed|Aborted)\.|Test run summary: |Test summary: total: |\): error (?:CS|FS|BC)\d{4}: /'
+  lines:
+    - begin: '/^A total of \d{1,9} test files matched/'
+    - fail: '/^Failed (?<name>.{1,400}) \[(?:< )?\d[\d hms]{1,20}\]$/'
+    - pass: '/^Passed .{1,400} \[(?:< )?\d[\d hms]{1,20}\]$/'
+    - skip: '/^Skipped .{1,400} \[(?:< )?\d[\d hms]{1,20}\]$/'
+    # The terminal logger, and Microsoft.Testing.Platform.
+    - fail: '/^(?<name>.{1,400}) \(\d[\d hms]{1,20}\): Error Message: ?(?<message>.*)/'
+    - fail: '/^failed (?<name>.{1,400}) \(\d[\d hms]{1,20}\)$(?<message>)/'
+    - message: '/^Error Message:$(?<message>)/'
+    - more: '/^(?<message>(?:Expected|Actual|But was): .*)/'
+    - output: '/^Standard (?:Output|Error) Messages:$/'
+    - abort: '/^(?:.{1,400}: error : )?The active test run was aborted\. Reason: (?<message>.*)/'
+    - totals: '/^(?<message>Test Run (?:Failed|Aborted|Canceled)|Test run summary: (?:Failed|Aborted))/'
+    - totals: '/^(?:(?:Passed|Failed|Skipped)! {1,2}- Failed: |Test Run Successful\.|Test (?:run )?summary: |No test (?:is available|matches) )/'
+    - counts: '/^(?:Total tests|Passed|Failed|Skipped|total|failed|succeeded|skipped): \d+$/'
+    - build_fail: '/^(?:\S{1,300}[\/\\])?(?<message>[\w.]{1,100}(?:\([\d,]{1,40}\)| ): error [A-Z]{2,6}\d{4}: [^\[]{1,400})/'
+    - end: '/^(?:Results File: |\[xUnit\.net )/'
+    - noise: '/^Stack Trace:$/'
+
+- name: NUnit
+  marker: '/NUnit[ -]Console (?:Runner |version )?\d|Test Count: \d{1,9}, Passed: |Tests run: \d{1,9}, Errors: \d/'
+  lines:
+    - begin: '/^NUnit[ -]Console /'
+    - fail: '/^\d{1,9}\) (?:Failed|Error|Cancelled|Test (?:Failure|Error)) : (?<name>.+)(?<message>)/'
+    - suite_fail: '/^\d{1,9}\) (?:Invalid|NotRunnable|(?:SetUp|TearDown) (?:Failed|Failure|Error)) : (?<name>.+)(?<message>)/'
+    - end: '/^(?:\d{1,9}\) \w{1,20} : |Run Settings$|Tests Not Run)/'
+    - run_fail: '/^(?<message>Overall result: (?:Failed|Cancelled|Error))/'
+    - totals: '/^(?:Test Count|Tests run): \d/'
+    - more: '/^(?<message>(?:Expected|But was): .*)/'
+    - noise: '/^(?:Errors(?:, Failures and Warnings| and Failures:?)$|Failed Tests - |Not run: \d)/'
 
 # A test that logs its own result, such as `OrderTest - deliversOnce FAILED` or `test_rejoin FAILED`.
 - name: logged results

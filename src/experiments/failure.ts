@@ -2,6 +2,7 @@
 
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { OutputReader } from '#catalog/tests/output-reader';
+import { isOfCommand } from '#catalog/tests/results';
 import { isBanner } from '#catalog/tests/runners';
 import { maxBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
@@ -83,7 +84,8 @@ function firstFailedTest(output: readonly string[]): Pick<Failure, 'line' | 'kin
   for (const [line, text] of output.entries()) reader.add({ texts: [text], line });
   const failures = reader
     .results()
-    .flatMap((results) => results.failures.filter(({ unit }) => unit !== 'job'));
+    .flatMap((results) => results.failures)
+    .filter((failure) => (isOfCommand(failure) ? failure.unit !== 'job' && failure.message !== '' : true));
   const first = maxBy(failures, ({ line }) => -line);
   if (first === undefined) return undefined;
   const { name, message, output: printed } = first;

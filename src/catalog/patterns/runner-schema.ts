@@ -2,14 +2,23 @@ import * as z from 'zod';
 import { regexEntry } from './product-schema.ts';
 
 const role = z.enum([
+  'begin',
+  'progress',
   'start',
   'output',
   'pass',
   'skip',
   'fail',
+  'rerun',
+  'list',
+  'listed',
   'cut_off',
   'suite_fail',
   'build_pass',
+  'build_fail',
+  'run_fail',
+  'abort',
+  'reason',
   'group',
   'package_pass',
   'package_fail',
@@ -17,6 +26,8 @@ const role = z.enum([
   'message',
   'more',
   'log',
+  'source',
+  'counts',
   'totals',
   'plan',
   'end',
@@ -30,6 +41,10 @@ export const runnersFile = z
       name: z.string().min(1),
       marker: regexEntry.describe('Text that shows that this runner wrote the output'),
       streams: z.boolean().default(false).describe('Whether output directly precedes the failure'),
+      flaky_apart: z
+        .boolean()
+        .default(false)
+        .describe('Whether its count of passed tests leaves out flaky ones'),
       fallback: z
         .boolean()
         .default(false)

@@ -3,8 +3,8 @@
 import type { Period } from '#common/interval';
 
 export interface TestFailure {
-  /** A package or a suite is one that failed outside its tests. */
-  readonly unit: 'test' | 'package' | 'suite' | 'job';
+  /** A package, a suite, a build or a run is one that failed outside its tests. The last two have the runner's name. */
+  readonly unit: 'test' | 'package' | 'suite' | 'build' | 'run' | 'job';
   readonly name: string;
   /** Empty if the runner gave none. */
   readonly message: string;
@@ -14,14 +14,20 @@ export interface TestFailure {
   readonly period: Period | undefined;
   /** Whether the period was added up from the durations of the tests before it. */
   readonly isEstimated?: boolean;
+  /** Whether a later test of its name passed, which the runner does not call a rerun. */
+  readonly hasPassedLater?: boolean;
 }
 
-/** `flaky` tests failed and then passed, and are among `passed`. A build is only counted if its tests are not. */
+/**
+ * `flaky` tests failed and then passed, and are among `passed`. `reruns` are attempts after a failed one, whatever came
+ * of them. A build is only counted if its tests are not.
+ */
 export const COUNTS = [
   'passed',
   'failed',
   'skipped',
   'flaky',
+  'reruns',
   'passedPackages',
   'failedPackages',
   'failedSuites',
@@ -34,7 +40,9 @@ export interface TestResults {
   readonly runner: string;
   readonly counts: Counts;
   readonly failures: readonly TestFailure[];
-  /** Whether the output goes as far as the runner's totals. Otherwise more tests may have run. */
+  /** The failed attempts of the flaky tests that the runner names. */
+  readonly flakes: readonly TestFailure[];
+  /** Whether every run that began has the runner's last word. Otherwise more tests may have run. */
   readonly isComplete: boolean;
   /** The numbers of the lines that the runner wrote, and not the code under test. */
   readonly ownLines: readonly number[];
@@ -50,9 +58,23 @@ export function noCounts(): Counts {
   return Object.fromEntries(COUNTS.map((key) => [key, 0])) as Counts;
 }
 
-/** A name without the punctuation in which the reports of one test differ. */
-export function testKey(name: string): string {
-  // Older versions of Maven write `method(Class)`.
-  const dotted = name.replace(/^(\w+)\(([\w.$]+\.[\w$]+)\)$/, '$2.$1');
-  return `.${dotted.replace('.py::', '.').replace(/::|\//g, '.')}`;
+export function hasTests({ counts }: Pick<TestResults, 'counts'>): boolean {
+  return Object.values(counts).some((count) => count > 0);
+}
+
+/** Whether anything was tested. A skipped test was not. */
+export function hasRun({ counts }: Pick<TestResults, 'counts'>): boolean {
+  return hasTests({ counts: { ...counts, skipped: 0 } });
+}
+
+/** Whether a failure is that of a whole command, and has no name but the runner's. */
+export function isOfCommand({ unit }: TestFailure): boolean {
+  return unit === 'build' || unit === 'run' || unit === 'job';
+}
+
+/** The lines of a message as one. */
+export function joinMessage(lines: readonly string[]): string {
+  return lines
+    .slice(0, MESSAGE_LINES)
+    .reduce((text, line) => (text === '' ? line : `${text}${text.endsWith(':') ? ' ' : ' | '}${line}`), '');
 }

@@ -2,15 +2,18 @@
 
 import { isFrame } from '#formats/logs/stack-trace';
 import {
-  type Counts,
+  hasTests,
+  joinMessage,
   MESSAGE_LINES,
   noCounts,
   OUTPUT_LINES,
   type TestFailure,
   type TestResults,
-  testKey,
 } from './results.ts';
+import { RunState } from './run-state.ts';
 import { matchLine, type Runner, type RunnerLine } from './runners.ts';
+import { isNamedAgain } from './test-names.ts';
+import { type Label, labelOf } from './totals.ts';
 
 export interface OutputLine {
   /** As written, and then without its header if it has one. */
@@ -27,45 +30,43 @@ interface Test {
   logged?: string | undefined;
   output: string[];
   startMs?: number | undefined;
-  failure?: Pick<TestFailure, 'unit' | 'line' | 'period'>;
+  failure?: Pick<TestFailure, 'unit' | 'line' | 'period' | 'hasPassedLater'>;
+  /** What came of its failure. `rerun`: it was tried again, with a result that is not known yet. */
+  outcome?: 'failed' | 'rerun' | 'flaky';
+  /** Whether the runner's summary has it. */
+  isListed?: boolean;
 }
+
+type Groups = RunnerLine['groups'];
 
 /** Only so many of the last failures are searched for one that is named again in other words. */
 const MAX_SEARCHED = 200;
-const COUNT_AFTER = /\b([a-z]{3,12})(?::? {1,3}|=)(\d{1,9})\b/gi;
-const COUNT_BEFORE = /\b(\d{1,9}) ([a-z]{3,12})\b/gi;
-const COUNTED = [
-  ['passed', /^x?pass/i],
-  ['failed', /^(?:fail|error|cancel)/i],
-  ['skipped', /^(?:skip|ignor|todo|xfail)/i],
-  ['flaky', /^flak/i],
-  ['total', /^(?:tests?|total|run)$/i],
-] as const;
 /** Outside a failure, a line with one of these roles may be the program's own or tell the order of the tests. */
-const OPEN_ROLES = new Set(['start', 'message', 'more']);
+const OPEN_ROLES = new Set(['start', 'message', 'more', 'reason']);
 
 export class RunnerReader {
   readonly #runner: Runner;
+  readonly #run = new RunState();
   readonly #counts = noCounts();
-  readonly #totals: Partial<Record<(typeof COUNTED)[number][0], number>> = {};
   /** The tests of the present package or suite that have not passed. */
   readonly #open = new Map<string, Test>();
   readonly #groups = new Set<string>();
   readonly #failed: Test[] = [];
+  readonly #failedByName = new Map<string, Test>();
   readonly #ownLines: number[] = [];
   readonly #resultLines: number[] = [];
   /** The test that the next lines are about. Between tests it has no name. */
   #test: Test = newTest('');
   /** What a line without a role is. `repeat`: a part of a report that was read already. */
-  #expects: 'output' | 'message' | 'details' | 'repeat' = 'output';
+  #expects: 'output' | 'message' | 'source' | 'details' | 'repeat' = 'output';
   /** How many tests had failed at the end of the last package, or at the last totals. */
   #failedBefore = 0;
-  #lastMessage = '';
+  /** What the tests that are listed next have in common. */
+  #list: Label | undefined;
+  #lastLine = 0;
+  #lastMessage: string | undefined;
   #suite = '';
-  #hasBuildPassed = false;
-  #planned = Infinity;
   #isMarked = false;
-  #isComplete = false;
 
   constructor(runner: Runner) {
     this.#runner = runner;
@@ -74,6 +75,8 @@ export class RunnerReader {
   add(line: OutputLine): void {
     const [text = ''] = line.texts;
     if (text === '') return;
+    if (this.#expects === 'source' && line.line > this.#lastLine + 1) this.#expects = 'message';
+    this.#lastLine = line.line;
     this.#isMarked ||= this.#runner.marker.test(text);
     const match = matchLine(this.#runner, line.texts);
     const isOfFailure = this.#test.failure !== undefined && this.#expects !== 'output';
@@ -82,46 +85,61 @@ export class RunnerReader {
       this.#ownLines.push(line.line);
     if (match && !OPEN_ROLES.has(match.role) ? match.role !== 'log' : isOfFailure && !streams && !fallback)
       this.#resultLines.push(line.line);
-    if (match) this.#follow(match, line);
-    else if (this.#expects === 'message' && !isFrame(` ${text}`)) this.#addToMessage(text);
+    if (match) {
+      this.#followRun(match, line);
+      this.#followTest(match, line);
+    } else if (this.#expects === 'message' && !isFrame(` ${text}`)) this.#addToMessage(text);
     else if (this.#expects === 'output') this.#print(text);
   }
 
-  #follow({ role, text, groups }: RunnerLine, line: OutputLine): void {
+  /** Notes that the runner has begun, where it prints no line for that. */
+  begin(): void {
+    this.#isMarked = true;
+    this.#run.goOn();
+  }
+
+  #followRun({ role, text, groups }: RunnerLine, line: OutputLine): void {
     const { name, message = '' } = groups;
+    const failRun = (unit: 'build' | 'run'): void =>
+      this.#run.fail({ ...failureAt(unit, line), name: this.#runner.name, message, output: [] });
     switch (role) {
-      case 'start':
-        this.#open.delete(name ?? '');
-        this.#turnTo(this.#named(name ?? ''), 'output');
-        this.#test.startMs = line.timeMs;
-        this.#isComplete = false;
+      case 'begin':
+      case 'progress':
+        if (role === 'begin') this.#run.begin();
+        else this.#run.goOn();
+        this.#list = undefined;
+        this.#turnTo(newTest(''), 'details');
         break;
-      case 'output':
-        this.#turnTo(name === undefined ? this.#test : this.#named(name), 'output');
-        if (this.#test.name === '') this.#test.output = [];
+      case 'counts':
+      case 'totals':
+        this.#list = this.#run.addTotals(text, groups.total);
+        if (role === 'totals') this.#run.end();
+        if (message !== '') failRun('run');
+        this.#failedBefore = this.#failed.length;
+        this.#turnTo(newTest(''), this.#runner.streams ? 'output' : 'details');
         break;
-      case 'pass':
-      case 'skip':
-        this.#counts[role === 'pass' ? 'passed' : 'skipped']++;
-        if (role === 'pass' && name !== undefined && !this.#runner.streams) this.#passOnRerun(name);
-        this.#open.delete(name ?? this.#test.name);
-        this.#turnTo(newTest(''), 'output');
+      case 'plan':
+        this.#run.plan(Number(groups.total));
         break;
-      case 'fail':
-        this.#fail(this.#named(name ?? ''), 'test', groups, line);
-        break;
-      case 'cut_off':
-        this.#fail(this.#named(name ?? ''), 'test', { message: this.#lastMessage }, line);
-        break;
-      case 'suite_fail':
-        this.#fail(this.#named(name ?? this.#suite), 'suite', groups, line);
+      case 'reason':
+        this.#run.addReason(groups, line.line);
         break;
       case 'build_pass':
-        this.#hasBuildPassed = true;
+        this.#run.passBuild();
         this.#endSuite();
+        break;
+      case 'build_fail':
+      case 'run_fail':
+        failRun(role === 'build_fail' ? 'build' : 'run');
+        break;
+      case 'abort':
+        this.#fail(this.#open.getOrInsert('', newTest(this.#runner.name)), 'run', groups, line);
         break;
       case 'job_fail':
         if (this.#failed.length === 0) this.#fail(this.#test, 'job', groups, line);
+        break;
+      case 'suite_fail':
+        this.#fail(this.#named(name ?? this.#suite), 'suite', groups, line);
         break;
       case 'package_pass':
       case 'package_fail':
@@ -129,22 +147,60 @@ export class RunnerReader {
         if (role === 'package_fail' && this.#failed.length === this.#failedBefore)
           this.#failPackage(groups, line);
         this.#endSuite();
+    }
+  }
+
+  #followTest({ role, groups }: RunnerLine, line: OutputLine): void {
+    const { name, message = '' } = groups;
+    switch (role) {
+      case 'start':
+        this.#open.delete(name ?? '');
+        this.#turnTo(this.#named(name ?? ''), 'output');
+        this.#test.startMs = line.timeMs;
+        this.#run.goOn();
         break;
-      case 'totals':
-        this.#addTotals(text, groups.total);
-        this.#failedBefore = this.#failed.length;
-        this.#isComplete = true;
+      case 'output':
+        this.#turnTo(name === undefined ? this.#test : this.#named(name), 'output');
+        if (this.#test.name === '') this.#test.output = [];
+        break;
+      case 'pass':
+      case 'skip':
+        this.#run.addResult();
+        this.#counts[role === 'pass' ? 'passed' : 'skipped']++;
+        if (role === 'pass' && name !== undefined) this.#passAgain(name);
+        this.#open.delete(name ?? this.#test.name);
+        this.#turnTo(newTest(''), 'output');
+        break;
+      case 'fail':
+      case 'cut_off': {
+        const told = role === 'cut_off' && this.#lastMessage ? { message: this.#lastMessage } : groups;
+        this.#run.addResult();
+        this.#fail(this.#named(name ?? ''), 'test', told, line);
+        break;
+      }
+      case 'rerun': {
+        const test = this.#named(name ?? '');
+        const { outcome = 'rerun' } = test;
+        this.#fail(test, 'test', groups, line);
+        test.outcome = outcome;
+        break;
+      }
+      case 'list':
+        this.#list = labelOf(name ?? '');
         this.#turnTo(newTest(''), 'details');
         break;
-      case 'plan':
-        this.#planned = Number(groups.total);
+      case 'listed':
+        this.#addListed(name ?? '', groups, line);
         break;
       case 'group':
         this.#groups.add(name ?? this.#test.name);
         break;
+      case 'source':
+        if (this.#expects !== 'repeat') this.#expects = 'source';
+        break;
       case 'message':
       case 'more':
-        this.#lastMessage = message;
+        if (role === 'message') this.#lastMessage = message;
         if (this.#expects !== 'repeat' && (role === 'more' || this.#test.message.length === 0))
           this.#addToMessage(message);
         break;
@@ -154,6 +210,7 @@ export class RunnerReader {
         break;
       case 'end':
         this.#suite = name ?? this.#suite;
+        this.#lastMessage = undefined;
         this.#turnTo(this.#runner.streams ? this.#test : newTest(''), 'details');
     }
   }
@@ -164,13 +221,11 @@ export class RunnerReader {
   }
 
   #named(name: string): Test {
-    const key = testKey(name);
-    const isSame = (other: string): boolean => other.endsWith(key) || key.endsWith(other);
     // A runner that streams its output names each test in one way.
     const test =
       this.#open.get(name) ??
       (this.#runner.streams ? [] : this.#failed.slice(-MAX_SEARCHED)).find((failed) =>
-        isSame(testKey(failed.name)),
+        isNamedAgain(failed.name, name),
       ) ??
       newTest(name);
     if (name.length > test.name.length) test.name = name;
@@ -178,12 +233,20 @@ export class RunnerReader {
     return test;
   }
 
-  /** A failure before the last totals is one of another run, and stands. */
-  #passOnRerun(name: string): void {
-    const index = this.#failed.findLastIndex((test) => test.name === name);
-    if (index < this.#failedBefore) return;
-    this.#failed.splice(index, 1);
-    this.#counts.flaky++;
+  /** A failure before the last totals is one of another run, and stands. So does any of a runner that streams. */
+  #passAgain(name: string): void {
+    const test = this.#failedByName.get(name);
+    if (test?.failure === undefined) return;
+    if (!this.#runner.streams && this.#failed.includes(test, this.#failedBefore)) test.outcome = 'flaky';
+    else test.failure = { ...test.failure, hasPassedLater: true };
+  }
+
+  #addListed(name: string, groups: Groups, line: OutputLine): void {
+    if (this.#list !== 'failed' && this.#list !== 'flaky') return void this.#turnTo(newTest(''), 'repeat');
+    const test = this.#named(name);
+    const hasFailed = test.isListed && test.outcome === 'failed';
+    this.#fail(test, 'test', groups, line);
+    Object.assign(test, { name, isListed: true, outcome: hasFailed ? 'failed' : this.#list });
   }
 
   #print(text: string): void {
@@ -197,89 +260,90 @@ export class RunnerReader {
     this.#expects = text === '' || text.endsWith(':') ? 'message' : 'details';
   }
 
-  #fail(
-    test: Test,
-    unit: TestFailure['unit'],
-    groups: RunnerLine['groups'],
-    { line, timeMs }: OutputLine,
-  ): void {
+  #fail(test: Test, unit: TestFailure['unit'], groups: Groups, line: OutputLine): void {
     if (this.#runner.streams && this.#test.name === '' && test.output.length === 0)
       test.output = this.#test.output;
     if (test.failure === undefined) {
       const lengthMs = Number(groups.ms ?? 1000 * Number(groups.seconds ?? 0)) || 0;
-      const period =
-        timeMs === undefined ? undefined : { startMs: test.startMs ?? timeMs - lengthMs, endMs: timeMs };
-      test.failure = { unit, line, period };
+      test.failure = failureAt(unit, line, test.startMs ?? (line.timeMs ?? 0) - lengthMs);
       this.#failed.push(test);
     }
+    test.outcome = 'failed';
+    this.#failedByName.set(test.name, test);
     this.#turnTo(test, test.message.length > 0 ? 'repeat' : 'details');
     if (this.#expects !== 'repeat' && groups.message !== undefined) this.#addToMessage(groups.message);
   }
 
   /** A panic or a timeout ends a package without a result for the test that was running. */
-  #failPackage(groups: RunnerLine['groups'], line: OutputLine): void {
+  #failPackage({ name = '', message, ...groups }: Groups, line: OutputLine): void {
     const isRunning = this.#test.name !== '';
-    if (!isRunning) this.#test.name = groups.name ?? '';
-    this.#fail(this.#test, isRunning ? 'test' : 'package', groups, line);
+    if (!isRunning) this.#test.name = name;
+    const told = message === undefined ? groups : { message: this.#run.reasonFor(name) || message };
+    this.#fail(this.#test, isRunning ? 'test' : 'package', told, line);
   }
 
   #endSuite(): void {
     this.#failedBefore = this.#failed.length;
-    this.#isComplete = true;
+    this.#run.end();
     this.#open.clear();
     this.#turnTo(newTest(''), 'output');
   }
 
-  #addTotals(text: string, total: string | undefined): void {
-    const before = Array.from(text.matchAll(COUNT_BEFORE), ([, count, word]) => ({ count, word }));
-    const after = Array.from(text.matchAll(COUNT_AFTER), ([, word, count]) => ({ count, word }));
-    const found =
-      total === undefined ? (before.length > 0 ? before : after) : [{ count: total, word: 'total' }];
-    for (const { count, word = '' } of found) {
-      const [key] = COUNTED.find(([, words]) => words.test(word)) ?? [];
-      if (key) this.#totals[key] = (this.#totals[key] ?? 0) + Number(count);
+  /** The failures that the runner names, by what came of them. */
+  #namedFailures(): Partial<Record<NonNullable<Test['outcome']>, TestFailure[]>> {
+    const parents = new Set(
+      this.#failed.map(({ name }) => name.slice(0, Math.max(0, name.lastIndexOf('/')))),
+    );
+    // A summary that lists the failed tests leaves out those that were expected to fail.
+    const isSummed = this.#run.isComplete && this.#runner.lines.some(({ role }) => role === 'listed');
+    const named: Partial<Record<NonNullable<Test['outcome']>, TestFailure[]>> = {};
+    for (const { name, message, logged = '', output, failure, outcome, isListed } of this.#failed) {
+      const text = joinMessage(message) || logged;
+      // A group fails because a test in it does.
+      const isGroup = name !== '' && (this.#groups.has(name) || (parents.has(name) && text === ''));
+      if (!failure || !outcome || isGroup || (isSummed && !isListed && failure.unit === 'test')) continue;
+      named[outcome] ??= [];
+      named[outcome].push({ ...failure, name, message: text, output });
     }
+    return named;
   }
 
   /** Undefined if this runner did not write the output. */
   results(): TestResults | undefined {
     if (!this.#isMarked) return undefined;
-    const parents = new Set(
-      this.#failed.map(({ name }) => name.slice(0, Math.max(0, name.lastIndexOf('/')))),
-    );
-    const failures = this.#failed.flatMap(({ name, message, logged, output, failure }): TestFailure | [] => {
-      const text = message.join(' | ') || (logged ?? '');
-      // A group fails because a test in it does.
-      const isGroup = name !== '' && (this.#groups.has(name) || (parents.has(name) && text === ''));
-      return failure && !isGroup ? { ...failure, name, message: text, output } : [];
-    });
-    const hasTotals = Object.keys(this.#totals).length > 0;
-    const {
-      failed = 0,
-      skipped = 0,
-      total = 0,
-      passed = Math.max(0, total - failed - skipped),
-    } = this.#totals;
+    const { name: runner, flaky_apart: isFlakyApart } = this.#runner;
+    const { isComplete, isSeen } = this.#run;
+    const { failed = [], flaky = [], rerun = [] } = this.#namedFailures();
     const countOf = (unit: TestFailure['unit']): number =>
-      failures.filter((failure) => failure.unit === unit).length;
-    const counts: Counts = { ...this.#counts, failed: countOf('test'), failedSuites: countOf('suite') };
-    if (hasTotals) {
-      // Some runners count the failed attempt of a flaky test, and others do not.
-      const lasting = Math.min(failed, Math.max(counts.failed, failed - counts.flaky));
-      Object.assign(counts, { passed, skipped, failed: lasting, flaky: this.#totals.flaky ?? counts.flaky });
-    }
-    counts.passedBuilds = Number(this.#hasBuildPassed && counts.passed + counts.failed === 0);
-    return {
-      runner: this.#runner.name,
-      counts,
-      failures,
-      isComplete: this.#isComplete || counts.passed + counts.failed + counts.skipped >= this.#planned,
-      ownLines: this.#ownLines,
-      resultLines: this.#resultLines,
-    };
+      failed.filter((failure) => failure.unit === unit).length;
+    const counted = { ...this.#counts, failed: countOf('test'), failedSuites: countOf('suite') };
+    // A test that was run again has passed if the run went to its end, and every failure has another name.
+    const areAllNamed = this.#run.countsFrom(counted, false).failed <= counted.failed;
+    const flakes = isComplete && areAllNamed && countOf('run') === 0 ? [...flaky, ...rerun] : flaky;
+    const counts = this.#run.countsFrom(
+      { ...counted, flaky: flakes.length, reruns: rerun.length },
+      isFlakyApart,
+    );
+    const ofRun = failed.length + counts.failed === 0 ? this.#run.failure(runner) : undefined;
+    const failures = ofRun ? [ofRun] : failed;
+    if (!isSeen && failures.length === 0 && !hasTests({ counts })) return undefined;
+    const [ownLines, resultLines] = [this.#ownLines, this.#resultLines];
+    return { runner, counts, failures, flakes, isComplete, ownLines, resultLines };
   }
 }
 
 function newTest(name: string): Test {
   return { name, message: [], output: [] };
+}
+
+function failureAt(
+  unit: TestFailure['unit'],
+  { line, timeMs }: OutputLine,
+  startMs?: number,
+): NonNullable<Test['failure']> {
+  return {
+    unit,
+    line,
+    period: timeMs === undefined ? undefined : { startMs: startMs ?? timeMs, endMs: timeMs },
+  };
 }

@@ -16,6 +16,9 @@ export interface RunnerLine {
   readonly groups: Partial<Record<'name' | 'message' | 'seconds' | 'ms' | 'total', string>>;
 }
 
+/** Of a longer line, only the start is read. */
+export const MAX_LINE_CHARS = 2_000;
+
 let compiled: Runner[] | undefined;
 
 export function runners(): Runner[] {
@@ -27,6 +30,12 @@ export function runners(): Runner[] {
       .map(([role, regex]) => ({ role, regex: compile(regex) })),
   }));
   return compiled;
+}
+
+export function runnerNamed(name: string): Runner {
+  const runner = runners().find((other) => other.name === name);
+  if (runner === undefined) throw new RangeError(`runners.yaml has no runner "${name}"`);
+  return runner;
 }
 
 function compile(entry: string): RegExp {

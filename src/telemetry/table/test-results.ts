@@ -1,8 +1,9 @@
 /** Reads what the test runners and CI jobs among the files of a table reported. */
 
-import { hasTests, OutputReader } from '#catalog/tests/output-reader';
-import type { TestResults } from '#catalog/tests/results';
+import { OutputReader } from '#catalog/tests/output-reader';
+import { isOfCommand, type TestResults } from '#catalog/tests/results';
 import { hasRunnerMarker, matchLine, runners } from '#catalog/tests/runners';
+import { namesInLogs, testKey } from '#catalog/tests/test-names';
 import { memoize } from '#common/collections';
 import { takeTurns } from '#common/take-turns';
 import { readLines } from '#formats/files/read-lines';
@@ -53,18 +54,29 @@ export async function readTestResults(access: TableAccess, files: readonly Table
   return { found, reports, gaps };
 }
 
+/** A function that gives the names of one test the same key, also where a report and a log word them differently. */
+export function testKeysOf(read: readonly FoundTests[]): (name: string) => string {
+  const namesIn = (isReport: boolean): string[] =>
+    read
+      .flatMap(({ found, reports }) => found.filter(({ file }) => reports.has(file.log.name) === isReport))
+      .flatMap(({ results }) => [...results.failures, ...results.flakes])
+      .flatMap((failure) => (isOfCommand(failure) ? [] : failure.name));
+  const logged = namesInLogs(namesIn(true), namesIn(false));
+  return (name) => testKey(logged.get(name) ?? name);
+}
+
 function isLate({ context }: TableAccess): boolean {
   return performance.now() > (context.deadlineMs ?? Infinity);
 }
 
 async function readReport(access: TableAccess, file: TableFile): Promise<TestResults[] | undefined> {
-  const { XmlReportReader } = await import('#catalog/tests/xml-report');
+  const { XmlReportReader } = await import('#catalog/tests/xml/report-reader');
   const context = file.pipeline.newContext();
   const reader = new XmlReportReader((text) => timeOfValue(text, context));
   // A whole report may be one line.
   const options = { ...access.context, maxLineBytes: Math.max(END_BYTES, file.endOffset) };
   await readLines(file.log, (line) => reader.write(`${line}\n`), options);
-  return isLate(access) ? undefined : [reader.results()].filter(hasTests);
+  return isLate(access) ? undefined : [reader.results() ?? []].flat();
 }
 
 async function readOutput(access: TableAccess, file: TableFile): Promise<TestResults[] | undefined> {

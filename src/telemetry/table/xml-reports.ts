@@ -6,9 +6,9 @@ import { RecordReader } from './record-reader.ts';
 import type { Table, TableFile } from './table.ts';
 
 const HEAD_BYTES = 16_384;
-const ROOT = /<(?:testsuites?|robot)[\s>]/;
+const ROOT = /<(?:testsuites?|robot|test-run|test-results|TestRun)[\s>]/;
 /** The elements with what a test printed or threw. */
-const EMBEDDING = /<(?:msg|system-out|system-err|failure|error)[\s>]/;
+const EMBEDDING = /<(?:msg|system-out|system-err|failure|error|output|StdOut|StdErr)[\s>]/;
 /** Java's `<init>` stands unescaped in character data. */
 const MARKUP = /<!\[CDATA\[|\]\]>|<(?!(?:cl)?init>)[?/]?[a-zA-Z][^<>]{0,2000}>/g;
 /** What Robot Framework writes about a step, between the messages. */

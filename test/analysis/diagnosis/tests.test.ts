@@ -162,7 +162,7 @@ describe('a run without a failed test', () => {
     '===== test session starts =====\ntest_a.py ..\n===== 2 passed in 0.10s =====\n',
     'TAP version 13\nok 1 - reports an error\nnot ok 2 - later # TODO\n1..2\n# pass 1\n# fail 0\n',
     '1..2\nok 1 - starts\nok 2 - stops\n',
-    '<testsuite>\n<testcase name="failsOver"/>\n<testcase name="b"><flakyFailure message="x"/></testcase>\n</testsuite>\n',
+    '<testsuite>\n<testcase name="failsOver"/>\n<testcase name="b"/>\n</testsuite>\n',
   ])('says that it passed: %j', async (log) => {
     expect(await verdictOf({ 'a.log': log })).toMatch(/^No (failure|incident).*The tests passed/);
   });

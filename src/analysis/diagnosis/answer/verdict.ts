@@ -31,7 +31,7 @@ import type { RowWriter } from './row-writer.ts';
 import { count } from './row-writer.ts';
 import { explainAliases } from './sentences/aliases.ts';
 import { describeFact, topicOf } from './sentences/describe-fact.ts';
-import { describeFirstFailure, describePassed, hasFailedTests } from './sentences/tests.ts';
+import { describeDoubts, describeFirstFailure, describePassed, hasFailedTests } from './sentences/tests.ts';
 import { during } from './sentences/wording.ts';
 import { worstRow } from './value-split.ts';
 
@@ -58,15 +58,17 @@ function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
   const { incident, verification, run } = diagnosis;
   const [gaps, failures] = [gapsOf(diagnosis), failedCommands(run)];
   const unfired = verification ? [] : describeUnfired(run);
-  const isDoubtful = gaps.length + failures.length + unfired.length > 0 || hasFailedTests(diagnosis);
+  const doubts = describeDoubts(diagnosis);
+  const isDoubtful =
+    gaps.length + failures.length + unfired.length + doubts.length > 0 || hasFailedTests(diagnosis);
   const passed = failures.length > 0 ? [] : describePassed(diagnosis);
   const sentences = verification
     ? describeFix(verification)
     : [
         ...describeFailures(diagnosis, writer),
         ...(incident
-          ? [...passed, ...describeIncident(diagnosis, incident, writer)]
-          : [...describeCalm(diagnosis, isDoubtful, writer), ...passed]),
+          ? [...passed, ...describeIncident(diagnosis, incident, writer), ...doubts]
+          : [...doubts, ...describeCalm(diagnosis, isDoubtful, writer), ...passed]),
         ...describeNormals(diagnosis),
         ...describeReduction(diagnosis),
       ];

@@ -1,19 +1,31 @@
 /** What the test runners and CI jobs among the inputs reported. */
 
-import { hasTests } from '#catalog/tests/output-reader';
-import { COUNTS, type Counts, noCounts, type TestFailure, testKey } from '#catalog/tests/results';
+import {
+  COUNTS,
+  type Counts,
+  hasRun,
+  hasTests,
+  isOfCommand,
+  noCounts,
+  type TestFailure,
+} from '#catalog/tests/results';
 import { memoizeWeakly } from '#common/collections';
 import type { TableFile } from '#telemetry/table/table';
-import { type FoundTests, readTestResults } from '#telemetry/table/test-results';
+import { type FoundTests, readTestResults, testKeysOf } from '#telemetry/table/test-results';
 import { type FactBase, type Observations, UNPLACED } from '../run/observations.ts';
 import type { Run } from '../run/run.ts';
 
 export type FailedTest = FactBase & {
   readonly type: 'test-failure';
   readonly failure: TestFailure;
+  /** The same for all failures of one test. */
+  readonly key: string;
   /** The number of files that report it. */
   readonly files: number;
 };
+
+/** A test that failed, and passed when the runner tried it again. */
+export type FlakyTest = Omit<FailedTest, 'type'> & { readonly type: 'test-flake' };
 
 export type TestTotals = FactBase & {
   readonly type: 'test-totals';
@@ -21,9 +33,11 @@ export type TestTotals = FactBase & {
   readonly counts: Counts;
   readonly files: number;
   readonly isComplete: boolean;
+  /** The formats of the reports that have the same counts. */
+  readonly reports: string[];
 };
 
-export type TestFact = FailedTest | TestTotals;
+export type TestFact = FailedTest | FlakyTest | TestTotals;
 
 export interface TestFacts extends Observations<TestFact> {
   /** The names of the files with results. */
@@ -39,18 +53,25 @@ export interface TestFacts extends Observations<TestFact> {
 /** @throws the reason of the signal when aborted */
 export async function observeTests({ table, access, aside }: Run): Promise<TestFacts> {
   const logs = table.files.filter(({ log }) => !aside.files.has(log.name));
-  const { found, gaps, reports } = await readTestResults(access, logs);
+  const read = await readTestResults(access, logs);
+  const { found, gaps, reports } = read;
   const byFile = Map.groupBy(found, ({ file }) => file);
   const isPass = ({ results }: Found[number]): boolean =>
     results.isComplete && results.failures.length + results.counts.failed === 0;
   const passed = new Set(
-    [...byFile].flatMap(([file, fileResults]) => (fileResults.every(isPass) ? file : [])),
+    [...byFile].flatMap(([file, fileResults]) =>
+      fileResults.every(isPass) && fileResults.some(({ results }) => hasRun(results)) ? file : [],
+    ),
   );
   const ownLinesOf = memoizeWeakly(
     (file: TableFile) => new Set(byFile.get(file)?.flatMap(({ results }) => results.ownLines)),
   );
   return {
-    facts: [...totalsOf(found), ...failuresOf(found)],
+    facts: [
+      ...totalsOf(read),
+      ...failuresOf(read, 'failures').map((failure) => ({ ...failure, type: 'test-failure' as const })),
+      ...failuresOf(read, 'flakes').map((flake) => ({ ...flake, type: 'test-flake' as const })),
+    ],
     gaps,
     reports,
     files: new Set(found.map(({ file }) => file.log.name)),
@@ -61,37 +82,70 @@ export async function observeTests({ table, access, aside }: Run): Promise<TestF
 
 type Found = FoundTests['found'];
 
-function totalsOf(found: Found): TestTotals[] {
-  const withTests = found.filter(({ results }) => hasTests(results));
-  return [...Map.groupBy(withTests, ({ results }) => results.runner)].map(([runner, runnerResults]) => {
+/** One for each runner. A report whose counts are those of another runner's output is only named there. */
+function totalsOf({ found, reports }: FoundTests): TestTotals[] {
+  const told = found.filter(({ results }) => hasTests(results) || results.failures.length === 0);
+  const isReport = ({ file }: Found[number]): number => Number(reports.has(file.log.name));
+  const logsFirst = told.toSorted((a, b) => isReport(a) - isReport(b));
+  const totals: TestTotals[] = [];
+  for (const [runner, runnerResults] of Map.groupBy(logsFirst, ({ results }) => results.runner)) {
     const counts = noCounts();
     for (const key of COUNTS) for (const { results } of runnerResults) counts[key] += results.counts[key];
     const files = new Set(runnerResults.map(({ file }) => file)).size;
     const isComplete = runnerResults.every(({ results }) => results.isComplete);
-    return { ...UNPLACED, type: 'test-totals', runner, counts, files, isComplete };
+    const isSame = (other: TestTotals): boolean =>
+      other.isComplete === isComplete &&
+      other.counts.flaky + other.counts.reruns >= counts.flaky + counts.reruns &&
+      (['passed', 'failed', 'skipped'] as const).every((key) => other.counts[key] === counts[key]);
+    const same = runnerResults.every(isReport) ? totals.find(isSame) : undefined;
+    if (same) same.reports.push(runner);
+    else totals.push({ ...UNPLACED, type: 'test-totals', runner, counts, files, isComplete, reports: [] });
+  }
+  return totals;
+}
+
+/**
+ * The earliest first. A run comes after the tests and a job after all, since each fails because they do. Equal failures
+ * are one, and so are those that a report and a log word differently.
+ */
+function failuresOf(read: FoundTests, list: 'failures' | 'flakes'): Omit<FailedTest, 'type'>[] {
+  const keyOf = testKeysOf([read]);
+  const all = read.found.flatMap(({ file, results }) =>
+    results[list].map((failure) => ({ file, failure, key: keyOf(failure.name) })),
+  );
+  type Entry = (typeof all)[number];
+  const rankOf = ({ failure }: Entry): number =>
+    Number(isOfCommand(failure)) + Number(failure.unit === 'job');
+  const endOf = ({ failure }: Entry): number => failure.period?.endMs ?? Number.MAX_VALUE;
+  all.sort(
+    (a, b) =>
+      rankOf(a) - rankOf(b) ||
+      endOf(a) - endOf(b) ||
+      (a.file === b.file ? a.failure.line - b.failure.line : 0),
+  );
+  const isReported = ({ file }: Entry): boolean => read.reports.has(file.log.name);
+  const logged = Map.groupBy(
+    all.filter((entry) => !isReported(entry)),
+    ({ key }) => key,
+  );
+  const equal = Map.groupBy(all, (entry) => {
+    const isSame = ({ failure }: Entry): boolean => isSameReason(failure.message, entry.failure.message);
+    const { name, message, output } = ((isReported(entry) && logged.get(entry.key)?.find(isSame)) || entry)
+      .failure;
+    return [entry.key, message, name ? '' : output.at(-1)].join('\n');
+  });
+  return [...equal.values()].flatMap((copies) => {
+    const shown = copies.find((copy) => copy.failure.message !== '') ?? copies[0];
+    if (shown === undefined) return [];
+    const { file, failure, key } = shown;
+    const files = new Set(copies.map((other) => other.file)).size;
+    const place = { file: file.log.name, line: failure.line };
+    return { failure, key, files, place, period: failure.period, nodes: [] };
   });
 }
 
-/** The earliest first, and a job after the tests, since it fails because they do. Equal failures are one. */
-function failuresOf(found: Found): FailedTest[] {
-  const all = found.flatMap(({ file, results }) => results.failures.map((failure) => ({ file, failure })));
-  const isJob = ({ failure }: (typeof all)[number]): number => Number(failure.unit === 'job');
-  const endOf = ({ failure }: (typeof all)[number]): number => failure.period?.endMs ?? Number.MAX_VALUE;
-  all.sort(
-    (a, b) =>
-      isJob(a) - isJob(b) || endOf(a) - endOf(b) || (a.file === b.file ? a.failure.line - b.failure.line : 0),
-  );
-  const equal = Map.groupBy(all, ({ failure: { name, message, output } }) =>
-    [testKey(name), message, name ? '' : output.at(-1)].join('\n'),
-  );
-  return [...equal.values()].flatMap((copies) =>
-    copies.slice(0, 1).map(({ file, failure }) => ({
-      type: 'test-failure',
-      failure,
-      files: new Set(copies.map((other) => other.file)).size,
-      place: { file: file.log.name, line: failure.line },
-      period: failure.period,
-      nodes: [],
-    })),
-  );
+/** Whether the first line of one message is within the other, as it is without the class of its exception. */
+function isSameReason(first: string, second: string): boolean {
+  const startOf = (message: string): string => message.split(' | ', 1)[0] ?? '';
+  return first.includes(startOf(second)) || second.includes(startOf(first));
 }

@@ -1,5 +1,6 @@
 /** Finds the time of the worst problem, and the complaints that go with it. */
 
+import { isOfCommand } from '#catalog/tests/results';
 import { maxBy } from '#common/collections';
 import type { Period } from '#common/interval';
 import { lengthOf, overlap, spanOf } from '#common/interval';
@@ -50,7 +51,7 @@ export function incidentOf(observed: Observed, problems: readonly Problem[]): In
   if (test === undefined) return worst;
   const ofTest = aroundFailure(observed, problemOf(test, { harm: TEST_HARM }));
   if (worst === undefined) return ofTest;
-  if (test.period === undefined || test.failure.unit === 'job') return worst;
+  if (test.period === undefined || isOfCommand(test.failure)) return worst;
   const isExplained = worst.failure?.period && overlap(worst.failure.period, test.period, AFTERMATH_MS);
   return ofTest.episode && !isExplained ? ofTest : worst;
 }

@@ -1,9 +1,9 @@
 /** Failed tests as evidence. Each is a kind, which takes the place of the lines in which its runner tells of it. */
 
-import { testKey } from '#catalog/tests/results';
+import { isOfCommand } from '#catalog/tests/results';
 import { quoteLine } from '#common/safety/quote-line';
 import { lineNumberAt } from '#formats/logs/event';
-import { type FoundTests, readTestResults } from '#telemetry/table/test-results';
+import { type FoundTests, readTestResults, testKeysOf } from '#telemetry/table/test-results';
 import type { ItemKind, Side, Store } from './evidence.ts';
 
 interface TestEvidence {
@@ -16,6 +16,7 @@ interface TestEvidence {
 export async function readTests(sides: readonly Side[]): Promise<TestEvidence> {
   const read: FoundTests[] = [];
   for (const { access } of sides) read.push(await readTestResults(access, access.loaded.table.files));
+  const keyOf = testKeysOf(read);
   const failures = read.flatMap(({ found }, side) =>
     found.flatMap(({ file, results }) => {
       const source = { side, name: file.log.name };
@@ -35,10 +36,11 @@ export async function readTests(sides: readonly Side[]): Promise<TestEvidence> {
     lineOf: (item) => at(item).line,
     quote: (item) => quoteLine(at(item).message || at(item).output.join(' | ') || at(item).name),
   };
-  const byTest = Map.groupBy([...failures.keys()], (item) => testKey(at(item).name));
+  const byTest = Map.groupBy([...failures.keys()], (item) => keyOf(at(item).name));
   const kinds = Array.from(byTest.values(), (items): ItemKind => {
-    const { unit, name } = at(items[0] ?? 0);
-    return { store, owner: '', name: `${unit} ${quoteLine(name)}`, isProblem: true, items, fields: () => [] };
+    const first = at(items[0] ?? 0);
+    const name = `${first.unit} ${isOfCommand(first) ? 'of ' : ''}${quoteLine(first.name)}`;
+    return { store, owner: '', name, isProblem: true, items, fields: () => [] };
   });
   return {
     sides: sides.map((side, i) => (kinds.length > 0 && read[i] ? withoutResults(side, read[i]) : side)),

@@ -31,14 +31,14 @@ import {
   describeServices,
   describeStep,
 } from './telemetry.ts';
-import { describeFailedTest, describeTotals } from './tests.ts';
+import { describeFailedTest, describeFlake, describeTotals } from './tests.ts';
 import type { Wording } from './wording.ts';
 import { during, nameAll, plain } from './wording.ts';
 import { describeWork } from './work.ts';
 
 /** The sections of the page that hold facts, in their order, each with its types of fact. */
 const TYPES = {
-  tests: ['test-totals', 'test-failure'],
+  tests: ['test-totals', 'test-failure', 'test-flake'],
   project: ['project'],
   processes: ['service-exit', 'processes'],
   objects: ['object', 'rollout', 'other-objects'],
@@ -75,6 +75,8 @@ export function describeFact(run: Run, fact: Problem['fact']): Wording {
   switch (fact.type) {
     case 'test-totals':
       return plain(describeTotals(fact));
+    case 'test-flake':
+      return describeFlake(fact);
     case 'test-failure':
       return describeFailedTest(run, fact);
     case 'project':

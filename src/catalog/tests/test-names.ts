@@ -1,0 +1,51 @@
+/** Tells which names are those of one test. Runners write a name in several ways, and their reports in yet another. */
+
+/** A name without the punctuation in which the reports of one test differ. */
+export function testKey(name: string): string {
+  // Older versions of Maven write `method(Class)`.
+  const dotted = name.replace(/^(\w+)\(([\w.$]+\.[\w$]+)\)$/, '$2.$1');
+  return `.${dotted.replace('.py::', '.').replace(/::|\//g, '.')}`;
+}
+
+/** Whether a runner names a test again: with or without its module, its arguments, or the step that failed. */
+export function isNamedAgain(earlier: string, later: string): boolean {
+  const [first, second] = [testKey(earlier), testKey(later)];
+  return (
+    first.endsWith(second) ||
+    second.endsWith(first) ||
+    first.replace(/\b[([].*/, '').endsWith(second) ||
+    (POSITION.test(first) && (first.startsWith(`${second} › `) || second.startsWith(`${first} › `)))
+  );
+}
+
+/** The line and column of a test in its file. */
+const POSITION = /:\d{1,9}:\d{1,9}/;
+/** Longer names are compared by their ends. */
+const MAX_WORDS = 30;
+
+/** For each name in a report, the name in a log that has the same words at its end, if exactly one has. */
+export function namesInLogs(reported: Iterable<string>, logged: Iterable<string>): Map<string, string> {
+  const [byWords, byEnd] = [new Map<string, string[]>(), new Map<string, string[]>()];
+  for (const name of new Set(logged))
+    for (const [i, end] of endsOf(name).entries())
+      (i === 0 ? byWords : byEnd).getOrInsert(end, []).push(name);
+  const pairs = [...new Set(reported)].flatMap((name): [string, string][] => {
+    const ends = endsOf(name);
+    const matches = [...ends.flatMap((end) => byWords.get(end) ?? []), ...(byEnd.get(ends[0] ?? '') ?? [])];
+    return matches.length === 1 ? matches.map((match) => [name, match]) : [];
+  });
+  const claims = Map.groupBy(pairs, ([, match]) => match);
+  return new Map(pairs.filter(([, match]) => claims.get(match)?.length === 1));
+}
+
+/** All its words, then all but the first, and so on. */
+function endsOf(name: string): string[] {
+  // unittest writes `method (module.Class.method)`.
+  const full = /^\w+ \(([\w.]+)\)$/.exec(name)?.[1] ?? name;
+  const words = (
+    testKey(full)
+      .replace(POSITION, '')
+      .match(/[\p{L}\d_]+/gu) ?? []
+  ).slice(-MAX_WORDS);
+  return words.map((_, i) => words.slice(i).join(' '));
+}

@@ -1,0 +1,1 @@
+<?xml version="1.0" encoding="utf-8"?><testsuites name="pytest tests"><testsuite name="pytest" errors="0" failures="0" skipped="0" tests="0" time="0.163" timestamp="2027-01-09T11:28:57.380113+00:00" hostname="ci" /></testsuites>

@@ -1,0 +1,1 @@
+<?xml version="1.0" encoding="utf-8"?><testsuites name="pytest tests"><testsuite name="pytest" errors="0" failures="0" skipped="0" tests="1" time="1.444" timestamp="2027-01-09T11:28:30.393930+00:00" hostname="ci"><testcase classname="test_p" name="test_ok" time="0.001" /><testcase time="0.000" /></testsuite></testsuites>
