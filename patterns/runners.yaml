@@ -45,7 +45,6 @@
     - fail: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) (?:FAILED|ERROR)\b/'
     - rerun: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) RERUN\b/'
     - rerun: '/^(?:\[gw\d{1,9}\] \[[ \d]{3}%\] )?RERUN (?<name>\S{1,200}\.py::\S{1,300})/'
-    - fail: '/^\[gw\d{1,9}\] \[[ \d]{3}%\] (?:FAILED|ERROR) (?<name>\S{1,200}\.py::.{1,300})/'
     - pass: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) PASSED\b/'
     - noise: '/^[.FEsxXR]{1,200} {1,200}\[[ \d]{3}%\]$/'
     - totals: '/^(?:={1,200} )?(?:no tests (?:ran|collected)|\d+ tests? collected|\d+ [a-z]+(?:, \d+ [a-z]+(?: (?:passed|failed|skipped))?)*) in [\d.]+s/'
@@ -146,6 +145,8 @@
     - fail: '/^\[ERROR\] {3}(?<name>[\w$]{1,200}\.[\w$]{1,200})(?::\d{1,9}\S{0,300})? (?:» )?(?<message>.+)/'
     # Under "Flakes:", a test that passed when it was run again.
     - pass: '/^\[WARNING\] (?<name>[\w$]{1,200}\.[\w$.]{1,300}(?:[(\[].{0,300})?)$/'
+    # The advice that follows a failed build, and the names in its lists.
+    - noise: '/^\[ERROR\] {1,3}(?:(?:See|Please refer to) (?:dump files|\S{1,300}-reports)|To see the full stack|Re-run Maven|For more information about the errors|(?:-> )?\[Help \d|After correcting the problems|mvn <|COMPILATION ERROR|Command was |Error occurred in starting fork|Process Exit Code: |Crashed tests:|symbol: |location: |\tat |[\w$]{1,200}\.[\w$.]{1,300}(?:[(\[].{0,300})?$)/'
     - noise: '/^\[\w+\] {3}Run \d{1,9}: /'
     - end: '/^\[(?:INFO|ERROR|WARNING)\](?: Results:| Failures:| Errors:| Running |$)/'
 
@@ -183,7 +184,7 @@
     - end: '/^failures:$/'
 
 - name: Playwright
-  marker: '/Running \d{1,9} tests? using \d{1,9} worker|\.[cm]?[jt]sx?:\d{1,9}:\d{1,9} › |(?:^|\n) {0,4}(?:\d{1,9} passed \(\d[\d.]{0,9}m?[smh]\)|Error: No tests found)/'
+  marker: '/Running \d{1,9} tests? using \d{1,9} worker|\.[cm]?[jt]sx?:\d{1,9}:\d{1,9} › |\d passed \(\d[\d.]{0,9}m?[smh]\)|Error: No tests found/'
   flaky_apart: true
   lines:
     - begin: '/^Running \d{1,9} tests? using /'

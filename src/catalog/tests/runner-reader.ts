@@ -81,8 +81,8 @@ export class RunnerReader {
     const match = matchLine(this.#runner, line.texts);
     const isOfFailure = this.#test.failure !== undefined && this.#expects !== 'output';
     const { streams, fallback } = this.#runner;
-    if (match ? match.role !== 'log' : isOfFailure && this.#expects === 'message')
-      this.#ownLines.push(line.line);
+    const isMessage = this.#expects === 'message' || this.#test.message.includes(text);
+    if (match ? match.role !== 'log' : isOfFailure && isMessage) this.#ownLines.push(line.line);
     if (match && !OPEN_ROLES.has(match.role) ? match.role !== 'log' : isOfFailure && !streams && !fallback)
       this.#resultLines.push(line.line);
     if (match) {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runCommand } from '../../app/run-command.ts';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
-import { diagnoseFiles, logOf } from './diagnose-files.ts';
+import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
 
 const sample = (name: string) => readFileSync(new URL(`runner-output/${name}`, import.meta.url), 'utf8');
 const recorded = (name: string) => sample(`recorded/${name}`);
@@ -120,6 +120,30 @@ describe('a failed run', () => {
   });
 });
 
+describe("Maven's failure", () => {
+  it.each(['maven-build.log', 'maven-crash.log', 'maven-empty.log', 'maven-rerun-failed.log'])(
+    'is told without its advice where a job gives each line of %s a time',
+    async (file) => {
+      const log = recorded(file).replace(/^/gm, `${timeAt(0)} `);
+      expect(await verdictOf(log)).not.toContain(' logged ');
+      expect(await verdictOf(`${timeAt(0)} [ERROR] pool is exhausted\n${log}`)).toContain(
+        'pool is exhausted',
+      );
+    },
+  );
+
+  it('is one where the summary leaves out the arguments', async () => {
+    const log = `[ERROR] shop.P.ships(int, String)[2] -- Time elapsed: 0.1 s <<< FAILURE!
+java.lang.AssertionError: parcels
+[ERROR]   P.ships:5 parcels
+[ERROR] Tests run: 2, Failures: 1, Errors: 0, Skipped: 0
+`;
+    expect(await verdictOf(log)).toBe(
+      'Test shop.P.ships(int, String)[2] failed: "java.lang.AssertionError: parcels".',
+    );
+  });
+});
+
 describe('a run that passed', () => {
   it.each([
     [recorded('cargo-pass.log'), 'cargo test: 1 test passed'],
@@ -195,6 +219,15 @@ describe('a run without a result', () => {
 });
 
 describe('a rerun', () => {
+  it('brings up the lines of the other logs, as a plain pass does not', async () => {
+    const log = logOf(300, (second) =>
+      second === 70 ? 'INFO layout was replaced' : 'INFO served a request',
+    );
+    const pageWith = (file: string) => pageOf({ 'server.log': log, 'test.log': recorded(file) });
+    expect(await pageWith('playwright-flaky.log')).toContain('layout was replaced');
+    expect(await pageWith('rspec-pass.log')).not.toContain('layout was replaced');
+  });
+
   it.each([
     ['jest-flaky.log', /^Flaky test elects passed on a rerun.*Received: 0/],
     ['maven-flaky.log', /^Flaky test shop.FlakyTest.elects passed on a rerun.*no leader/],

@@ -14,6 +14,7 @@ import { quotedEvent } from '../run/run.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
+import { describeDoubts } from './sentences/tests.ts';
 
 /** More rows than this fit on no page of the usual size, and more records than this are no paste. */
 const MAX_ROWS = 80;
@@ -29,8 +30,10 @@ export function wholeInputViews(diagnosis: Diagnosis, writer: RowWriter): PageRo
   // With a time in question, some kinds are not among the changes.
   if (changes.length !== run.kinds.length || changes.length > MAX_ROWS || changes.length === 0) return [];
   // Reduced logs have no whole, and the routine of a healthy run answers no question.
-  if (run.omitted.records > 0 || !(isPaste || incident !== undefined || question.symptom !== '')) return [];
-  const isCalm = incident === undefined && question.symptom === '' && failedCommands(run).length === 0;
+  const isInQuestion =
+    incident !== undefined || question.symptom !== '' || describeDoubts(diagnosis).length > 0;
+  if (run.omitted.records > 0 || !(isPaste || isInQuestion)) return [];
+  const isCalm = !isInQuestion && failedCommands(run).length === 0;
   if (isCalm && run.table.forms.some(isWire)) return [];
   const wholeOf = (change: Change): Change => ({
     ...change,
