@@ -331,7 +331,7 @@ describe('a report and a log', () => {
       `<testcase classname="${suite}" name="TestA"><failure message="boom"/></testcase>\n`;
     const page = await pageOf({
       'a.xml': `<testsuite>\n${failed('x')}${failed('y')}</testsuite>\n`,
-      'a.log': '--- FAIL: TestB (0.00s)\n    b_test.go:1: boom\nFAIL\n',
+      'a.log': '--- FAIL: TestA (0.00s)\n    a_test.go:1: boom\nFAIL\n',
     });
     expect(page).toContain('2 others failed too');
   });
