@@ -28,7 +28,7 @@ export interface RunResult {
   lastInsertRowid: number;
 }
 
-/** One connection. Its errors are the binding's own; `storeFault` classifies those of both. */
+/** One connection. Its errors are the binding's own; `storeFailure` classifies those of both. */
 export interface Connection {
   exec(sql: string): void;
   prepare(sql: string): PreparedStatement;

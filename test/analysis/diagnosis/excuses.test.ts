@@ -72,11 +72,23 @@ describe('the start or stop of one node', () => {
     );
   });
 
+  it('does not excuse an error of a node that logs no start, but later trouble leads', async () => {
+    const db = logOf(300, (s) => (s === 0 ? 'INFO Starting PostgreSQL 16.4' : 'INFO checkpoint done'));
+    const verdictWith = async (late: string | false) => {
+      const queue = logOf(300, (s) => ['INFO polled', s === 1 && 'ERROR ring is empty', s > 200 && late]);
+      return (await diagnoseFiles({ 'db.log': db, 'queue.log': queue })).verdict;
+    };
+    expect(await verdictWith(false)).toMatch(/^queue logged "ring is empty"/);
+    expect(await verdictWith('WARN task replay failed')).toMatch(/^queue logged "task replay failed"/);
+  });
+
   it('excuses its own failed probes while it starts', async () => {
     const starting = (line: string) =>
       logOf(300, (s) => {
         if (s === 0) return 'INFO Starting PostgreSQL 16.4';
-        return s === 14 ? 'INFO database system is ready to accept connections' : request(line, s < 14 ? 503 : 200);
+        return s === 14
+          ? 'INFO database system is ready to accept connections'
+          : request(line, s < 14 ? 503 : 200);
       });
     expect((await diagnoseFiles({ 'db.log': starting('GET /readyz') })).verdict).toMatch(ALL_CLEAR);
     expect((await diagnoseFiles({ 'db.log': starting('GET /orders') })).verdict).not.toMatch(ALL_CLEAR);

@@ -50,6 +50,8 @@ export interface ClusterFacts extends Observations<ClusterFact> {
   readonly losses: readonly Loss[];
   /** Those with the most tenures come first. */
   readonly leaderships: readonly Leadership[];
+  /** When the nodes that started together had settled, if the logs show such a start. */
+  readonly settledMs: number | undefined;
   /** Undefined for a record at which no complaint is to be expected. */
   phaseOf(row: number): Phase | undefined;
 }
@@ -98,6 +100,7 @@ export async function observeCluster(run: Run): Promise<ClusterFacts> {
       ...leaderships.flatMap((leadership, i) => leaderFacts(run, leadership, phases, isTroubled && i === 0)),
     ],
     warnings: [...(isComplete ? [] : [TOO_MANY]), ...(losses.length > chief.length ? [untold] : [])],
+    settledMs: phases.settledMs,
     phaseOf: phases.phaseOf,
   };
 }

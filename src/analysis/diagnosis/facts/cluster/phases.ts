@@ -31,6 +31,8 @@ export interface Phases {
   readonly restarts: readonly Lifetime[];
   /** Those, and the lifetimes whose end was part of a start-up or a teardown. */
   readonly planned: ReadonlySet<Lifetime>;
+  /** When the nodes that started together had settled. Undefined if the logs show no such start, or several runs. */
+  readonly settledMs?: number | undefined;
 }
 
 /** How long peers take to find a node that is up, and to choose a leader. */
@@ -75,6 +77,7 @@ export function findPhases(run: Run, lifetimes: readonly Lifetime[], peers: Peer
       return phase === undefined || fatal.has(row) || hasSignal(run, row, ALWAYS_SERIOUS) ? undefined : phase;
     },
     restarts,
+    settledMs: startUp.findLast(({ node }) => node === undefined)?.endMs,
     planned: new Set([...setUps, ...restarts, ...stopped]),
   };
 }
@@ -149,15 +152,14 @@ function startUpOf(run: Run, byNode: readonly (readonly Lifetime[])[]): Stretch[
     // Workers that are started one after the other throughout a job form no cluster.
     if (isInStep && upMs - input.startMs <= lengthOf(input) / 3) allUpMs = Math.max(upMs, allUpMs ?? upMs);
   }
-  return [
-    ...(allUpMs === undefined ? [] : stretchesTo(input.startMs, allUpMs)),
-    ...started.flatMap(({ lifetime: { node }, upMs }) =>
-      stretchesTo(Math.max(node.period?.startMs ?? upMs, input.startMs), Math.max(upMs, allUpMs ?? upMs)).map((stretch) => ({
-        ...stretch,
-        node,
-      })),
-    ),
-  ];
+  const ofNodes = byNode.flatMap(([lifetime]) => {
+    if (lifetime?.start === undefined) return [];
+    const { node, start } = lifetime;
+    const upMs = Math.max(cameUp(run, lifetime) ? start.upMs : -Infinity, allUpMs ?? -Infinity);
+    const startMs = Math.max(node.period?.startMs ?? upMs, input.startMs);
+    return upMs < startMs ? [] : stretchesTo(startMs, upMs).map((stretch) => ({ ...stretch, node }));
+  });
+  return [...(allUpMs === undefined ? [] : stretchesTo(input.startMs, allUpMs)), ...ofNodes];
 }
 
 /** Whether a process got past its start: it logged later on, or it was ready and the other logs go on. */

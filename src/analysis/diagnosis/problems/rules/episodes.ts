@@ -26,13 +26,15 @@ const ONE_ERROR = 9;
 const FLOOD = { records: 100, harm: 0.25 };
 
 export function episodeProblems(observed: Observed): Problem[] {
-  const { run, episodes } = observed;
+  const { run, episodes, cluster } = observed;
   const serious = episodes.filter(({ changes }) => changes.some((change) => isSerious(observed, change)));
   return serious.map((episode) => {
     const { changes, lead, period, weight } = episode;
     const isSteady = changes.every(({ behavior }) => behavior === 'failing');
     const isFlood = !isSteady && isError(lead) && recordsOf(run, lead.rows) >= FLOOD.records;
-    const most = HARM[isSteady ? 'steady' : changes.some(isError) ? 'errors' : 'warnings'];
+    // Errors that ended with the start of the cluster rule out an all-clear, but whatever comes later leads.
+    const isEarly = period !== undefined && period.endMs <= (cluster.settledMs ?? -Infinity);
+    const most = HARM[isSteady || isEarly ? 'steady' : changes.some(isError) ? 'errors' : 'warnings'];
     const harm = (most * weight) / (weight + ONE_ERROR) + (isFlood ? FLOOD.harm : 0);
     return problemOf({ type: 'episode', episode, ...aboutRows(run, lead.rows), period }, { harm, isSteady });
   });
