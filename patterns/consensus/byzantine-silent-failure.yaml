@@ -3,6 +3,7 @@ title: Silent member
 status: stable
 severity: high
 summary: 'A member is up and counts toward the quorum but does not participate: it neither votes nor acknowledges, or it sends conflicting messages to different peers.'
+sign: a member is up, but never votes or acknowledges
 aliases: [gray failure, silent failure, zombie member, fail-silent]
 signals:
   - { signal: request-timeout, from: peer, weight: 2 }

@@ -3,6 +3,7 @@ title: Consensus timeout
 status: stable
 severity: high
 summary: Proposals or votes do not complete in time although enough members are available.
+sign: proposals time out although a majority is up
 aliases: [proposal timeout, commit timeout, raft timeout]
 signals:
   - { signal: request-timeout, from: any, weight: 2 }

@@ -3,6 +3,7 @@ title: Leader election churn
 status: stable
 severity: critical
 summary: Leadership changes repeatedly, and little work gets done between elections.
+sign: the term keeps rising, and no leader lasts
 aliases: [election storm, unstable leader, leadership flapping, frequent leader changes]
 signals:
   - { signal: election-started, from: any, weight: 2, times: 2 }

@@ -3,6 +3,7 @@ title: Quorum loss
 status: stable
 severity: critical
 summary: Fewer members are alive or reachable than a quorum requires, so writes and often reads stop.
+sign: too few members are up or reachable, so writes stop
 aliases: [no quorum, lost majority, cluster has no leader, insufficient replicas]
 signals:
   - { signal: quorum-lost, from: any, weight: 3 }

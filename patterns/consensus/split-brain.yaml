@@ -4,6 +4,7 @@ status: stable
 severity: critical
 role: independent
 summary: Two nodes act as leader, primary or master at the same time and both accept writes.
+sign: two nodes take writes as leader at the same time
 aliases: [dual primary, two masters, double leader, dual leader]
 signals:
   - { signal: clusters-merging, from: any, weight: 1 }

@@ -3,6 +3,7 @@ title: Stale leader
 status: stable
 severity: high
 summary: A replaced leader does not know that it lost leadership and keeps serving or writing until it is fenced or notified.
+sign: a replaced leader goes on serving under its old term
 aliases: [zombie leader, deposed leader, outdated primary]
 signals:
   - { signal: stale-leader, from: any, weight: 3 }

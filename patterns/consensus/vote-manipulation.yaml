@@ -3,6 +3,7 @@ title: Double or contradictory vote
 status: experimental
 severity: critical
 summary: A member votes twice, or for two candidates, in one term, so that two leaders can win it.
+sign: one member votes for two candidates in a term
 aliases: [double vote, equivocation, vote flip, conflicting votes]
 signals:
   - { signal: double-vote, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Deadlock
 status: stable
 severity: high
 summary: Transactions, threads or services wait for each other in a cycle, so none can proceed until one is aborted.
+sign: each waits for what another holds; the CPU is idle
 aliases: [lock cycle, circular wait, deadlock detected]
 signals:
   - { signal: deadlock, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Livelock
 status: stable
 severity: high
 summary: Participants keep retrying and yielding to each other, or process the same poison message forever, and nothing completes.
+sign: all are busy with retries, and nothing completes
 aliases: [busy without progress, poison message, starvation]
 signals:
   - { signal: no-progress, from: any, weight: 3 }

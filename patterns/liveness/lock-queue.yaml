@@ -3,6 +3,7 @@ title: Queue behind a lock
 status: stable
 severity: high
 summary: One session keeps a lock, or waits for an exclusive one, and all work that needs the same table or row queues behind it.
+sign: all work on one table or row waits behind one session
 aliases: [lock convoy, blocked migration, metadata lock wait, idle in transaction, head blocker]
 signals:
   - { signal: lock-queued, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Missed wake-up
 status: stable
 severity: high
 summary: A process waits for a notification that was sent before it began to listen. The work is done or ready, and the waiter sleeps until a timeout or the next notification.
+sign: the work is ready, but its waiter sleeps until a timeout
 aliases: [lost wakeup, missed wakeup, lost wake-up, missed signal, subscribe race]
 expects:
   - the notification was sent after the waiter's last look at the state, and before its subscription took effect

@@ -3,6 +3,7 @@ title: Orphaned task
 status: stable
 severity: high
 summary: A worker or agent claims a task and disappears. The lease expires or does not exist, and no other worker takes over.
+sign: a task stays claimed by a worker that is gone
 aliases: [stuck task, abandoned task, expired task lease]
 signals:
   - { signal: task-lease-expired, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Poison message
 status: stable
 severity: high
 summary: One message cannot be handled by any consumer. It is redelivered after each failure, and it blocks or crashes the consumers.
+sign: the same message fails every consumer, again and again
 aliases: [poison pill, unprocessable message, message of death]
 signals:
   - { signal: unreadable-data, from: any, weight: 2 }

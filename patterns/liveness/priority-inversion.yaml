@@ -3,6 +3,7 @@ title: Priority inversion
 status: stable
 severity: high
 summary: Urgent work (heartbeats, liveness, lock holders) waits for a resource that low-priority work holds or fills, so bulk work can make a healthy node look dead.
+sign: heartbeats or urgent work wait behind bulk work
 aliases: [head-of-line blocking by bulk work, starved heartbeats, starvation of urgent work]
 signals:
   - { signal: lock-wait, from: culprit, weight: 1 }

@@ -3,6 +3,7 @@ title: Causal order violation
 status: stable
 severity: high
 summary: An effect is seen before its cause, such as a reply before its request or a reference to something that does not exist yet.
+sign: an effect or a reply is seen before its cause
 aliases: [causality violation, happened-before violation, effect before cause]
 signals:
   - { signal: causal-violation, from: any, weight: 3 }

@@ -4,6 +4,7 @@ status: stable
 severity: medium
 role: symptom
 summary: Messages arrive, but much later than they were sent.
+sign: messages do arrive, but long after they were sent
 aliases: [delivery delay, consumer lag, backlog]
 signals:
   - { signal: message-delayed, from: any, weight: 3 }

@@ -4,6 +4,7 @@ status: stable
 severity: medium
 role: symptom
 summary: A message is delivered or processed more than once.
+sign: one message is delivered or processed twice
 aliases: [duplicate delivery, processed twice, redelivery, replay]
 signals:
   - { signal: duplicate, from: any, weight: 3 }

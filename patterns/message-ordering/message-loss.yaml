@@ -4,6 +4,7 @@ status: stable
 severity: high
 role: symptom
 summary: A message that was sent or acknowledged never arrives at its consumer.
+sign: a sent or acknowledged message never arrives
 aliases: [dropped messages, lost events, missing messages]
 signals:
   - { signal: message-dropped, from: any, weight: 3 }

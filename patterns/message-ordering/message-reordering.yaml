@@ -3,6 +3,7 @@ title: Message reordering
 status: stable
 severity: medium
 summary: Messages from one sender or key are processed in a different order than they were sent.
+sign: one sender's messages are handled out of order
 aliases: [out of order, sequence violation]
 signals:
   - { signal: message-reordered, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Publish before commit
 status: stable
 severity: high
 summary: A job or event is sent from inside a transaction. Its consumer runs before the commit, and finds no record or the old one, or acts on a change that is then rolled back.
+sign: a new job cannot find its record, but a retry can
 aliases: [enqueue before commit, enqueue inside a transaction, job runs before commit]
 expects:
   - the consumer's read lies between the publish and the producer's commit

@@ -3,6 +3,7 @@ title: Retry after a lost reply
 status: stable
 severity: high
 summary: The server carries out a request, but its reply is lost or late. The caller takes that for a failure and sends the request again, so the effect happens twice or the retry collides with it.
+sign: a request timed out, yet took effect, and was resent
 aliases: [non-idempotent retry, unsafe retry, ambiguous timeout, missing idempotency key]
 expects:
   - the caller saw a timeout or a closed connection for a request that the server completed

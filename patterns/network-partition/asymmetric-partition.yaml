@@ -3,6 +3,7 @@ title: Asymmetric or partial partition
 status: stable
 severity: critical
 summary: Traffic fails in only one direction, or between one pair of nodes, while both still reach others. Nodes disagree on which are alive.
+sign: only one direction or one pair of nodes fails
 aliases: [partial partition, one-way partition, non-transitive network, half-open link]
 signals:
   - { signal: partition-detected, from: any, weight: 1 }

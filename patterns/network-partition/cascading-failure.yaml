@@ -4,6 +4,7 @@ status: stable
 severity: critical
 typical_effect: true
 summary: One component fails or slows down, its callers time out or run out of threads or connections, and the failure spreads up to the edge.
+sign: one slow component takes down its callers in turn
 aliases: [cascade, domino failure, knock-on failure, dependency failure]
 signals:
   - { signal: upstream-failed, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Membership flapping
 status: stable
 severity: high
 summary: A member repeatedly leaves and rejoins, and each change triggers an election, a rebalance or a resync.
+sign: a member leaves and rejoins again and again
 aliases: [flapping node, link flap, rebalance loop, bouncing member]
 signals:
   - { signal: peer-unreachable, from: peer, weight: 1, times: 2 }

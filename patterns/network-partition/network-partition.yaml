@@ -3,6 +3,7 @@ title: Network partition
 status: stable
 severity: critical
 summary: A node or a group of nodes cannot reach the rest while both sides keep running. Each side sees the other as down.
+sign: both sides keep running, and each sees the other as down
 aliases: [partition, netsplit, isolated node, cluster split, network split]
 signals:
   - { signal: clusters-merging, from: any, weight: 1 }

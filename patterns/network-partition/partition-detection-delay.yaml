@@ -3,6 +3,7 @@ title: Slow failure detection
 status: stable
 severity: medium
 summary: A node or link is down, but its peers detect that late and keep sending work to it.
+sign: peers long keep sending work to a dead node
 aliases: [late failure detection, black hole, slow failover]
 signals:
   - { signal: request-timeout, from: client, weight: 2 }

@@ -3,6 +3,7 @@ title: Failed reconciliation after a partition
 status: stable
 severity: high
 summary: 'The partition has healed, but the two sides do not merge: they reject each other, have different histories, or one must be rebuilt.'
+sign: the link is back, but the two sides do not merge
 aliases: [failed merge, cluster does not merge, heal failure, rejoin failure]
 signals:
   - { signal: clusters-merging, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Deletion by automation
 status: stable
 severity: critical
 summary: A controller, pipeline or cleanup job deletes live resources, because its desired state is empty, incomplete or wrongly scoped.
+sign: a controller or cleanup job removed live resources
 aliases: [accidental prune, cascading delete, GitOps deleted everything, terraform destroyed production, runaway cleanup]
 signals:
   - { signal: resources-deleted, from: culprit, weight: 3 }

@@ -3,6 +3,7 @@ title: Botched certificate rotation
 status: stable
 severity: high
 summary: Certificates or their CA were replaced, but some components still use or trust only the old ones, so they reject each other although every file is valid.
+sign: valid certificates are rejected since a renewal
 aliases: [CA rotation, certificate renewal outage, stale certificate in memory]
 signals:
   - { signal: tls-failure, from: any, weight: 2 }

@@ -3,6 +3,7 @@ title: Clock skew
 status: stable
 severity: high
 summary: A node's clock is wrong or jumps, so timestamps, leases, tokens and certificates are evaluated incorrectly.
+sign: clocks disagree or jump; tokens or leases expire wrongly
 aliases: [clock drift, time jump, clocks out of sync, NTP failure]
 signals:
   - { signal: clock-difference, from: any, weight: 3 }

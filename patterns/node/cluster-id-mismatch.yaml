@@ -3,6 +3,7 @@ title: Member of another cluster
 status: stable
 severity: high
 summary: A node has the id, name or data of another cluster; it can reach its peers, but they reject each other.
+sign: peers reject a node as one of another cluster
 aliases: [system identifier differs, cluster UUID mismatch, inconsistent cluster id, incompatible clusterIDs]
 signals:
   - { signal: cluster-mismatch, from: culprit, weight: 3 }

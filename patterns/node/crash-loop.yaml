@@ -4,6 +4,7 @@ status: stable
 severity: critical
 typical_effect: true
 summary: A process repeatedly starts, fails and is restarted, usually with the same error.
+sign: a process fails again after each restart
 aliases: [CrashLoopBackOff, restart loop, boot loop]
 signals:
   - { signal: crash-loop-noted, from: any, weight: 3 }

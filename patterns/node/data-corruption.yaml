@@ -4,6 +4,7 @@ status: stable
 severity: critical
 role: local
 summary: A node's stored data is corrupt; the node fails when it reads that data, and a restart does not help.
+sign: reading the same stored data fails, also after a restart
 aliases: [bit rot, torn write, checksum failure, corrupt file]
 signals:
   - { signal: data-corruption, from: culprit, weight: 3 }

@@ -4,6 +4,7 @@ status: stable
 severity: critical
 role: local
 summary: A device returns I/O errors, or its file system has become read-only; there is free space, but writes fail.
+sign: I/O errors or a read-only file system, with space free
 aliases: [EIO, EROFS, read-only remount, dead drive]
 signals:
   - { signal: device-failed, from: culprit, weight: 3 }

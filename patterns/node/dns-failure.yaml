@@ -3,6 +3,7 @@ title: Name resolution failure
 status: stable
 severity: high
 summary: A host name cannot be resolved, or resolves to the wrong address, so connections are never attempted.
+sign: calls by name fail, and calls by address work
 aliases: [DNS outage, unknown host, no such host, resolver failure]
 signals:
   - { signal: dns-failure, from: any, weight: 3 }

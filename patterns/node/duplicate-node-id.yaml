@@ -3,6 +3,7 @@ title: Duplicate node id
 status: stable
 severity: high
 summary: Two running nodes have the same id or name, usually because one is a clone; the second is rejected, or they keep evicting each other.
+sign: two nodes with one id reject or evict each other
 aliases: [conflicting node ID, same server_uuid, duplicate broker id, cloned machine]
 signals:
   - { signal: id-in-use, from: culprit, weight: 3 }

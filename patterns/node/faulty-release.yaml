@@ -3,6 +3,7 @@ title: Faulty release
 status: stable
 severity: high
 summary: A new build or configuration change fails on each instance that receives it, and a rollback fixes it.
+sign: only instances with the new build or setting fail
 aliases: [bad deploy, bad release, bad config push, broken rollout, failed canary]
 expects:
   - the first error of each instance comes after its own restart or reload

@@ -3,6 +3,7 @@ title: Wrong address or setting
 status: stable
 severity: high
 summary: A component is configured with the wrong address, port, protocol or name of a dependency, or lacks a setting, so its calls fail although the dependency is healthy.
+sign: calls to a healthy service use a wrong address or setting
 aliases: [wrong endpoint, wrong port, wrong advertised address, wrong connection string, missing environment variable]
 signals:
   - { signal: address-mistaken, from: client, weight: 3 }

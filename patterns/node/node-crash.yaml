@@ -4,6 +4,7 @@ status: stable
 severity: critical
 typical_effect: true
 summary: A process or host stopped without a graceful shutdown; it may have restarted later.
+sign: a process or host stops without a shutdown
 aliases: [process died, killed, host failure, panic, segfault]
 signals:
   - { signal: panic, from: culprit, weight: 3 }

@@ -3,6 +3,7 @@ title: Planned eviction
 status: stable
 severity: medium
 summary: The platform removes healthy machines or pods on purpose (scale-down, consolidation, drain, preemption), and the work on them is lost.
+sign: a drain, scale-down or preemption ends healthy work
 aliases: [spot interruption, preemption, node consolidation, autoscaler scale-down, node drain, voluntary disruption]
 signals:
   - { signal: workload-evicted, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Program error
 status: stable
 severity: medium
 summary: An exception or fatal error that is new in the logs and that no other pattern explains.
+sign: a new exception that no other fault explains
 aliases: [unexplained exception, new exception]
 expects:
   - the exception does not occur earlier in the logs, nor in those of a healthy run

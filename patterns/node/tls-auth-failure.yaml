@@ -3,6 +3,7 @@ title: TLS or authentication failure
 status: stable
 severity: high
 summary: One component rejects another's certificate, password, token or cookie, so they cannot communicate although the network is fine.
+sign: the peer is reached, but rejects a certificate or login
 aliases: [certificate expired, TLS handshake failure, authentication failure, mTLS failure, cookie mismatch]
 signals:
   - { signal: tls-failure, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Workload cannot be scheduled
 status: stable
 severity: high
 summary: A pod or task is never started, because no machine satisfies its requests and constraints or a quota forbids it.
+sign: 'a pod stays pending: no machine or quota fits it'
 aliases: [pod stuck in Pending, FailedScheduling, insufficient cpu, exceeded resource quota, unschedulable pod]
 signals:
   - { signal: placement-refused, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Version skew
 status: stable
 severity: high
 summary: Nodes of different versions run side by side (a rolling upgrade, a rollback, a forgotten node) and do not understand each other's messages or stored data.
+sign: old and new versions cannot read each other's data
 aliases: [mixed-version cluster, incompatible versions, broken rolling upgrade, protocol mismatch]
 signals:
   - { signal: version-mismatch, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Zombie process
 status: stable
 severity: critical
 summary: A process or worker that was declared dead and replaced is still working, so two of them act on one task, role or partition.
+sign: a worker that was replaced as dead is still working
 aliases: [zombie worker, unfenced worker, faked death, ghost instance]
 signals:
   - { signal: stale-leader, from: any, weight: 1 }

@@ -3,6 +3,7 @@ title: Connections exhausted
 status: stable
 severity: high
 summary: A server's connection limit, a process's file descriptors, or a client's pool run out, and further clients are refused or time out.
+sign: a pool, connection limit or descriptors run out
 aliases: [too many connections, too many open files, pool exhausted, connection leak, max clients]
 signals:
   - { signal: connections-exhausted, from: any, weight: 3 }

@@ -4,6 +4,7 @@ status: stable
 severity: critical
 role: local
 summary: A disk, volume or storage quota is full; writes fail, and many systems stop or become read-only.
+sign: writes fail for lack of space or quota
 aliases: [no space left on device, ENOSPC, quota exceeded, out of disk space]
 signals:
   - { signal: no-space, from: culprit, weight: 3 }

@@ -3,6 +3,7 @@ title: Hot spot
 status: stable
 severity: medium
 summary: One shard, partition, key or node takes most of the load while the others idle.
+sign: one shard, key or node is overloaded while the others idle
 aliases: [hot key, hot partition, hot shard, skewed load]
 signals:
   - { signal: hot-shard, from: any, weight: 3 }

@@ -5,6 +5,7 @@ severity: medium
 role: symptom
 typical_effect: true
 summary: Requests or operations take many times longer than usual for a while.
+sign: operations take many times longer for a while
 aliases: [slow requests, high latency, tail latency, slowness]
 signals:
   - { signal: slow-operation, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Fixed limit reached
 status: stable
 severity: high
 summary: A growing count (ids, addresses, shards, series) has reached its limit, so nothing new can be created although disk, memory and connections are fine.
+sign: 'nothing new can be created: a count is at its maximum'
 aliases: [transaction id wraparound, sequence exhausted, integer primary key overflow, IP exhaustion, maximum shards open]
 signals:
   - { signal: limit-reached, from: culprit, weight: 3 }

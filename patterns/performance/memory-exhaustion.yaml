@@ -4,6 +4,7 @@ status: stable
 severity: critical
 role: local
 summary: A process or host runs out of memory; it is killed, aborts, or blocks its clients.
+sign: a process is killed or blocks at its memory limit
 aliases: [out of memory, OOM, memory alarm, OOM kill]
 signals:
   - { signal: out-of-memory, from: culprit, weight: 3 }

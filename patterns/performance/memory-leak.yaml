@@ -3,6 +3,7 @@ title: Memory leak
 status: stable
 severity: high
 summary: Memory use grows steadily under a steady load until GC pauses get long or the process crashes.
+sign: memory left after each collection grows under a steady load
 aliases: [heap growth, leaking memory, unbounded cache]
 signals:
   - { signal: out-of-memory, from: culprit, weight: 2 }

@@ -3,6 +3,7 @@ title: Metastable failure
 status: stable
 severity: critical
 summary: A temporary trigger pushes a loaded system into a self-sustaining overload (wasted work, retries, cold caches, backlog). It stays overloaded after the trigger is gone, at a load it handled before.
+sign: an overload lasts after its trigger is gone
 aliases: [overload that outlives its trigger, self-sustaining overload, congestive collapse, goodput collapse after recovery]
 signals:
   - { signal: overload, from: culprit, weight: 1, times: 3 }

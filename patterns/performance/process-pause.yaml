@@ -3,6 +3,7 @@ title: Process pause
 status: stable
 severity: high
 summary: A process stops running for seconds (garbage collection, SIGSTOP, frozen virtual machine, swapping) and then resumes, unaware of the pause.
+sign: a process stands still for seconds, then goes on
 aliases: [stop the world, GC pause, frozen process, VM freeze, stalled process, suspended VM]
 signals:
   - { signal: pause-noted, from: culprit, weight: 3 }

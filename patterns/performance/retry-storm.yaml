@@ -3,6 +3,7 @@ title: Retry storm
 status: stable
 severity: critical
 summary: Failures make clients retry, the retries add load, and the load causes more failures; it continues after the original fault is gone.
+sign: failures cause retries, which multiply the load
 aliases: [thundering herd, reconnect storm, retry amplification, metastable failure]
 signals:
   - { signal: retry, from: client, weight: 3 }

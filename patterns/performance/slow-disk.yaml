@@ -3,6 +3,7 @@ title: Slow disk
 status: stable
 severity: high
 summary: Writing or syncing to disk takes hundreds of milliseconds or seconds; every durable write is delayed.
+sign: writes or fsync take hundreds of milliseconds or more
 aliases: [slow fsync, disk stall, I/O saturation, high disk latency]
 signals:
   - { signal: slow-disk, from: culprit, weight: 3 }

@@ -5,6 +5,7 @@ severity: high
 role: symptom
 typical_effect: true
 summary: The rate of completed work falls to a fraction of normal although requests keep arriving.
+sign: requests keep arriving, but few complete
 aliases: [throughput drop, stalled processing, goodput collapse]
 signals:
   - { signal: overload, from: any, weight: 2 }

@@ -3,6 +3,7 @@ title: Thundering herd
 status: stable
 severity: high
 summary: Many clients act at the same time (reconnect, relist, fetch an expired cache entry, wake up for one lock), and the spike overloads the server.
+sign: many clients reconnect or refetch at the same moment
 aliases: [stampede, cache stampede, dogpile, reconnect stampede]
 signals:
   - { signal: overload, from: culprit, weight: 1, times: 2 }

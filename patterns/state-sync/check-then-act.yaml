@@ -3,6 +3,7 @@ title: Check-then-act race
 status: stable
 severity: high
 summary: An operation checks a condition and acts on it in a later step. Another operation changes the condition in between, so a limit is exceeded, a unique item exists twice, or a deleted one is written back.
+sign: two pass one check at once; a limit or uniqueness breaks
 aliases: [check then act, time of check to time of use, TOCTOU, find or create race]
 signals:
   - { signal: key-taken, from: any, weight: 1 }

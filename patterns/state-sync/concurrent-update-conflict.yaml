@@ -3,6 +3,7 @@ title: Concurrent update conflict
 status: stable
 severity: medium
 summary: Two writers update the same item concurrently and one is rejected; frequent conflicts slow or stop the work.
+sign: of two writers of one item, one is rejected
 aliases: [write conflict, optimistic locking failure, serialization failure, version conflict]
 signals:
   - { signal: conflict, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Crash between two writes
 status: stable
 severity: high
 summary: An operation makes two writes that are not atomic, and its process stops after the first. Nothing completes or undoes the operation, so it stays half done.
+sign: after a crash, only the first of two writes exists
 aliases: [dual write, partial write after a crash, non-atomic writes, half-finished operation]
 expects:
   - the first write is there, and the second was never sent

@@ -3,6 +3,7 @@ title: CRDT replicas disagree
 status: stable
 severity: high
 summary: Replicas of a conflict-free replicated data type have seen the same changes and still differ, deleted items come back, or tombstones grow without bound.
+sign: replicas saw the same changes and still differ
 aliases: [CRDT divergence, tombstone growth, CRDT conflict]
 signals:
   - { signal: replication-diverged, from: any, weight: 1 }

@@ -3,6 +3,7 @@ title: Dirty read
 status: stable
 severity: high
 summary: A read returns data from a write that was not committed, or was rolled back later.
+sign: a read returns a write that was never committed
 aliases: [read uncommitted, phantom value]
 signals:
   - { signal: writes-discarded, from: any, weight: 2 }

@@ -3,6 +3,7 @@ title: Lost session affinity
 status: stable
 severity: high
 summary: A session lives in the memory of one instance, and the load balancer sends its next request to another, which rejects it.
+sign: a session works only on the instance that made it
 aliases: [no sticky sessions, session stickiness, Session ID unknown, in-memory sessions behind a load balancer]
 signals:
   - { signal: session-unknown, from: any, weight: 3 }

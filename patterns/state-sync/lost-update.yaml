@@ -4,6 +4,7 @@ status: stable
 severity: critical
 role: local
 summary: An acknowledged write is missing, or was overwritten by a writer that had not seen it.
+sign: an acknowledged write is gone or silently overwritten
 aliases: [lost write, overwritten update, data loss, missing acknowledged write]
 signals:
   - { signal: writes-discarded, from: any, weight: 3 }

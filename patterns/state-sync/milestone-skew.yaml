@@ -3,6 +3,7 @@ title: Milestone skew
 status: stable
 severity: medium
 summary: Agents or workers that should pass a step together are in different phases. Some wait at a barrier that others never reach, or depend on an unfinished step.
+sign: some workers wait at a step that others never reach
 aliases: [phase skew, barrier mismatch, agents in different phases]
 signals:
   - { signal: barrier-timeout, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Progress regression
 status: stable
 severity: medium
 summary: Recorded progress decreases, a finished task shows as running again, or agents report different progress for the same work, because updates are reordered or overwrite each other.
+sign: progress goes back, or a finished task runs again
 aliases: [non-monotonic progress, progress disagreement, finished job set back to running]
 signals:
   - { signal: message-reordered, from: any, weight: 1 }

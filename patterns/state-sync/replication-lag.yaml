@@ -4,6 +4,7 @@ status: stable
 severity: medium
 role: symptom
 summary: A replica is behind its source, or no longer follows it, so its reads are stale and a failover would lose writes.
+sign: a replica is behind its source, or stopped following it
 aliases: [replica lag, follower behind, standby behind, out of sync replica]
 signals:
   - { signal: replication-lag, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Snapshot loop
 status: stable
 severity: high
 summary: A replica never catches up. Each snapshot is outdated on arrival because the log or backlog has been truncated past it, so the replica needs another snapshot.
+sign: a replica needs one snapshot after another
 aliases: [full resync loop, repeated snapshots, endless state transfer, replica never catches up]
 signals:
   - { signal: full-resync, from: any, weight: 3, times: 3 }

@@ -3,6 +3,7 @@ title: Stale cache fill
 status: stable
 severity: medium
 summary: A reader misses the cache and loads a value. A writer changes the value and invalidates the cache. The reader then stores its old copy, which stays until it expires.
+sign: an old value is cached just after its invalidation
 aliases: [stale set, cache-aside race, cache invalidation race, stale cache repopulation]
 expects:
   - the cache entry was written after the invalidation, with a value that was read before the update

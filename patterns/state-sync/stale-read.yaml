@@ -3,6 +3,7 @@ title: Stale read
 status: stable
 severity: medium
 summary: A read returns a value older than one that was already acknowledged or read.
+sign: a read returns less than was already acknowledged
 aliases: [old value, outdated read, read-your-writes violation, non-monotonic read]
 signals:
   - { signal: stale-read, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: State divergence
 status: stable
 severity: critical
 summary: Replicas that should be equal hold different data.
+sign: replicas at the same position hold different data
 aliases: [data inconsistency, diverged replicas, replica mismatch, drift]
 signals:
   - { signal: replication-diverged, from: any, weight: 3 }

@@ -3,6 +3,7 @@ title: Task claimed twice
 status: stable
 severity: high
 summary: Two workers or agents take the same task, because reading it as free and marking it as taken are not one atomic step.
+sign: two workers both find a task free and take it
 aliases: [double claim, duplicate claim, failed optimistic locking of tasks]
 signals:
   - { signal: duplicate, from: any, weight: 1 }

@@ -92,7 +92,8 @@ function verdictOf({ unit, comparison, gaps }: Compared, first: ContrastRow | un
     detectable === undefined
       ? `There are too few ${unit === 'time' ? 'records with a time' : many} for a test, so the groups were compared directly${first ? ' and any row may be chance' : ''}`
       : !first &&
-        `A line, a value or an order in ${part} bad ${many} and in no good one would have been found`,
+        missing.length === 0 &&
+        `The test detects a kind of line that is in ${part} bad ${many} and in no good one. It can miss a value, an order or a delay`,
   ];
   return sentences.flatMap((sentence) => (sentence ? `${sentence}.` : [])).join(' ');
 }

@@ -14,6 +14,7 @@ import { dealItems, type Groups } from './groups/unit.ts';
 import { type PendingRow, rowOfPeriods, rowOfUnits, share, showing } from './rows.ts';
 import type { Separation } from './separation.ts';
 import { compareSettings, type OddSetting } from './settings.ts';
+import { compareVersions } from './versions.ts';
 
 /** All that is compared. */
 export interface Evidence {
@@ -45,7 +46,8 @@ export async function compareRuns(evidence: Evidence, groups: Groups): Promise<C
   const { separations, ...rest } = await contrast(groups, { scale: 'run', context: evidence.context });
   const rowOf = (separation: Separation) => () => rowOfUnits(separation, groups, evidence.sides);
   const folded = separations.flatMap(followersOf).map(rowOf);
-  return { ...rest, groups: sizesOf(groups), rows: separations.map(rowOf), folded };
+  const versions = rest.detectable === undefined ? versionRows(evidence, separations, []) : [];
+  return { ...rest, groups: sizesOf(groups), rows: withVersions(separations.map(rowOf), versions), folded };
 }
 
 const followersOf = ({ followers = [] }: Separation): readonly Separation[] => followers;
@@ -54,7 +56,7 @@ function sizesOf({ bad, good }: Record<keyof Groups, { length: number }>): Compa
   return { bad: bad.length, good: good.length };
 }
 
-/** Stretches of time are tested. Settings and lines that occur a few times are compared directly. */
+/** Stretches of time are tested. Settings, versions and lines that occur a few times are compared directly. */
 export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
   const { kinds, sides, context } = evidence;
   const whole = dealItems(kinds, () => 0, [[0], [0]]);
@@ -80,12 +82,15 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
       ...rest,
       groups: sizesOf(whole),
       folded: separations.flatMap(followersOf).map(rowOf),
-      rows: [
-        ...settings,
-        ...separations
-          .filter(({ feature }) => !feature.kinds.some((kind) => ofSettings.has(kind)))
-          .map(rowOf),
-      ],
+      rows: withVersions(
+        [
+          ...settings,
+          ...separations
+            .filter(({ feature }) => !feature.kinds.some((kind) => ofSettings.has(kind)))
+            .map(rowOf),
+        ],
+        versionRows(evidence, separations, odd),
+      ),
     };
   }
   const { separations, ...rest } = tested;
@@ -107,8 +112,36 @@ export async function comparePeriods(evidence: Evidence): Promise<Comparison> {
           ...showing([[kind, whole.bad[0]?.itemsOf(kind)[0] ?? 0]], sides),
         }),
     );
-  const rows = separations.map(rowOf).toSpliced(BEFORE_RARE, 0, ...settings, ...rare);
+  const rows = withVersions(
+    separations.map(rowOf).toSpliced(BEFORE_RARE, 0, ...settings, ...rare),
+    versionRows(evidence, separations, odd),
+  );
   return { ...rest, groups: sizesOf(stretches), rows, hasOnlyUntested: separations.length === 0 };
+}
+
+/** The changed versions that no other row tells. */
+function versionRows(
+  { lines, kinds, sides }: Evidence,
+  separations: readonly Separation[],
+  settings: readonly OddSetting[],
+): PendingRow[] {
+  const told = [
+    ...separations.map(({ feature }) => feature.focus ?? ''),
+    ...settings.flatMap(({ odd, others }) => [odd, ...others].map(({ value }) => value)),
+  ];
+  return compareVersions(lines, kinds)
+    .filter(({ bad }) => !told.some((text) => text.includes(bad)))
+    .map(({ bad, good, example }) => () => ({
+      what: `${UNTESTED}a version in ${subjectOf(example[0])}`,
+      bad,
+      good,
+      ...showing([example], sides, bad),
+    }));
+}
+
+/** An upgrade may change hundreds of versions, so only the first come among the leading rows. */
+function withVersions(rows: readonly PendingRow[], versions: readonly PendingRow[]): PendingRow[] {
+  return [...rows.toSpliced(BEFORE_RARE, 0, ...versions.slice(0, MAX_RARE)), ...versions.slice(MAX_RARE)];
 }
 
 function settingRows(settings: readonly OddSetting[], sides: readonly Side[]): PendingRow[] {

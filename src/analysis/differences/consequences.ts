@@ -4,7 +4,7 @@ import { errorWorth } from './fold.ts';
 import type { Separation } from './separation.ts';
 
 /** How many of each sort keep their rows. A step that is skipped or repeated says the same as the next; a new one may not. */
-const KEPT = { less: 1, more: 1, new: 3, order: 3 };
+const KEPT = { less: 1, more: 1, new: 3, order: 3, interleaving: 2 };
 
 /** Undefined for a value, a size or an error, which say more than that a run took another path. */
 function sortOf({
@@ -12,7 +12,7 @@ function sortOf({
   gap,
   shown: [first],
 }: Separation): keyof typeof KEPT | undefined {
-  if (kinds.length > 1) return type === 'order' ? 'order' : 'less';
+  if (kinds.length > 1) return type === 'order' || type === 'interleaving' ? type : 'less';
   if (type !== 'presence' && type !== 'count' && type !== 'repeat') return undefined;
   if (gap < 0) return 'less';
   if (first && (first[0].isProblem || errorWorth(first[0].store.quote(first[1])) > 0)) return undefined;

@@ -10,12 +10,13 @@ import { foldConsequences } from './consequences.ts';
 import type { ItemField, ItemKind } from './evidence/evidence.ts';
 import { isVersionName } from './evidence/fields.ts';
 import { type Feature, isFlag, type Probe } from './features/feature.ts';
+import { probesOfInterleavings } from './features/of-interleavings.ts';
 import { examples, probesOfKind, type Scale } from './features/of-kind.ts';
-import { probesOfPairs } from './features/of-pairs.ts';
+import { pairKinds, probesOfPairs } from './features/of-pairs.ts';
 import { fold, plainness } from './fold.ts';
 import type { Group, Groups, Unit } from './groups/unit.ts';
 import type { Separation } from './separation.ts';
-import { type Column, type Cut, testColumns } from './significance.ts';
+import { type Column, type Cut, type Family, testColumns } from './significance.ts';
 
 export interface Contrast {
   readonly separations: readonly Separation[];
@@ -73,7 +74,7 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
           feature,
           probe,
           values,
-          isFlag: isFlag(feature),
+          family: familyOf(feature),
           ratio: isFlag(feature)
             ? ratioOfCounts(
                 readings.map((reading) => reading[i]?.count ?? 0),
@@ -93,8 +94,10 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     context.signal?.throwIfAborted();
   }
   const events = kinds.slice(0, done).filter(({ store }) => store.noun !== 'test');
-  const pairs = probesOfPairs(scale === 'time' ? [] : events, units, scale === 'run');
-  pairs.probes.forEach(measure);
+  const pairing = pairKinds(scale === 'time' ? [] : events, units, scale === 'run');
+  probesOfPairs(pairing).forEach(measure);
+  // Any two runs interleave differently somewhere, so several must show what is usual.
+  if (scale === 'run' && good.length >= MIN_TESTED) probesOfInterleavings(pairing, units).forEach(measure);
 
   const test = testColumns(measured, bad.length, good.length);
   const detectable = Math.min(bad.length, good.length) >= MIN_TESTED ? test.detectable : undefined;
@@ -102,9 +105,9 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     const cut = test.cuts[i];
     const passes = detectable === undefined ? Math.abs(cut?.gap ?? 0) === 1 : test.passes(i);
     if (cut === undefined || !passes || Math.abs(cut.gap) < MIN_GAP) return [];
-    if (column.isFlag && cut.gap < 0 && column.feature.opposite === undefined) return [];
+    if (isFlag(column.feature) && cut.gap < 0 && column.feature.opposite === undefined) return [];
 
-    if (!column.isFlag && (scale === 'time' || detectable === undefined) && column.ratio < MIN_RATIO)
+    if (!isFlag(column.feature) && (scale === 'time' || detectable === undefined) && column.ratio < MIN_RATIO)
       return [];
     // Only a test can tell that a value differs between any two runs.
     if (detectable === undefined && isRandom(column.feature)) return [];
@@ -113,9 +116,13 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     );
     return { ...column, ...cut, holders, ...exampleOf(column, cut, bad, good) };
   });
-  // Without a test, an amount is the likeliest to differ by chance, and then a value without a name.
+  // Without a test, an amount or an interleaving is the likeliest to differ by chance, and then a value without a name.
   const doubt = ({ feature }: Separation): number =>
-    detectable !== undefined ? 0 : !isFlag(feature) ? 2 : Number(feature.focus?.includes('=') === false);
+    detectable !== undefined
+      ? 0
+      : familyOf(feature) !== 'flag'
+        ? 2
+        : Number(feature.focus?.includes('=') === false);
   const common = kinds.filter((kind) =>
     [bad, good].every((group) => group.some((unit) => unit.itemsOf(kind).length > 0)),
   );
@@ -126,9 +133,13 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     separations: scale === 'time' ? sorted : (scale === 'run' ? foldConsequences : withFirstOmission)(sorted),
     detectable,
     tested: bad.length,
-    unpaired: pairs.skipped,
+    unpaired: pairing.skipped,
     unmeasured: kinds.length - done,
   };
+}
+
+function familyOf(feature: Feature): Family {
+  return feature.type === 'interleaving' ? feature.type : isFlag(feature) ? 'flag' : 'amount';
 }
 
 function isRandom({ focus = '', type }: Feature): boolean {

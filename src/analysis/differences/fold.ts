@@ -18,10 +18,9 @@ export function plainness({ feature, gap }: Separation): number {
 }
 
 /** Of several orders that separate alike, the closest two events are the race. */
-function distanceMs({ shown: [first, second] }: Separation): number {
-  return (
-    (first && second && Math.abs(second[0].store.timeOf(second[1]) - first[0].store.timeOf(first[1]))) || 0
-  );
+function distanceMs({ shown }: Separation): number {
+  const [first, last] = [shown[0], shown.at(-1)];
+  return (first && last && Math.abs(last[0].store.timeOf(last[1]) - first[0].store.timeOf(first[1]))) || 0;
 }
 
 /**
@@ -35,7 +34,17 @@ export function fold(all: readonly Separation[], common: readonly ItemKind[]): S
     (a, b) =>
       Number((b.score - a.score).toFixed(6)) || plainness(a) - plainness(b) || distanceMs(a) - distanceMs(b),
   );
+  // The kinds that a stronger feature has in another place, or not at all. Where they fall among others follows from that.
+  const moved = new Set<ItemKind | undefined>();
   const kept = strongest.filter(({ feature: { type, kinds, focus } }) => {
+    if (type === 'interleaving') {
+      const [, event] = kinds;
+      const isNew = !moved.has(event);
+      moved.add(event);
+      return isNew;
+    }
+    if (type === 'presence' || (type === 'order' && kinds.length > 1))
+      for (const kind of kinds) moved.add(kind);
     const column = kinds[0]?.isTable && focus?.split('=')[0];
     const keys = [
       ...(column ? [`${kinds[0]?.owner}\n${column}`] : kinds),

@@ -13,7 +13,7 @@ export interface ContrastRow {
   readonly what: string;
   readonly bad: string;
   readonly good: string;
-  /** A real line, or two. */
+  /** Up to three real lines. */
   readonly text: string;
   readonly file: string;
   readonly line: number;
@@ -22,13 +22,13 @@ export interface ContrastRow {
 /** A row that is only worded if there is room for it, since that takes a pass over all units. */
 export type PendingRow = () => ContrastRow;
 
-/** The text and the place of one or two items. The second has its place in the text. */
+/** The text and the place of some items. All but the first have their places in the text. */
 export function showing(
   shown: readonly Example[],
   sides: readonly Side[],
   focus?: string,
 ): Omit<ContrastRow, 'what' | 'bad' | 'good'> {
-  const [first, second] = shown.map(([{ store }, item]) => {
+  const [first, ...others] = shown.map(([{ store }, item]) => {
     const { side, name } = store.fileOf(item);
     return {
       text: store.quote(item, focus),
@@ -37,7 +37,8 @@ export function showing(
     };
   });
   const { text = '', file = '', line = 0 } = first ?? {};
-  return { text: second ? `${text} | ${second.text} (${second.file}:${second.line})` : text, file, line };
+  const further = others.map((other) => `${other.text} (${other.file}:${other.line})`);
+  return { text: [text, ...further].join(' | '), file, line };
 }
 
 export function share(count: number, of: number): string {
@@ -60,7 +61,10 @@ export function rowOfUnits(separation: Separation, groups: Groups, sides: readon
   };
   const limit = gap > 0 ? `${exact(above, feature)} or more` : `${exact(below, feature)} or less`;
   return {
-    what: (isFlag(feature) ? statement(separation) : `${feature.what} is ${limit}`) + foldedNote(separation),
+    what:
+      (isFlag(feature) ? statement(separation) : `${feature.what} is ${limit}`) +
+      clockNote(separation) +
+      foldedNote(separation),
     bad: figureOf(groups.bad),
     good: figureOf(groups.good),
     ...showing(shown, sides, feature.focus),
@@ -83,7 +87,7 @@ export function rowOfPeriods(
     return counted(count, 'time') + (lengthMs > 0 ? ` in ${duration(lengthMs)}` : '');
   };
   return {
-    what: feature.what + foldedNote(separation),
+    what: feature.what + clockNote(separation) + foldedNote(separation),
     bad: figureOf(bad),
     good: figureOf(good),
     ...showing(shown, sides, feature.focus),
@@ -96,6 +100,12 @@ function readingOf({ probe, feature }: Separation, unit: Unit | undefined): Feat
 
 function statement({ feature, gap }: Separation): string {
   return (gap < 0 && feature.opposite) || feature.what;
+}
+
+/** The clocks of two writers may differ, so all that is known of an order across files is how it was stamped. */
+function clockNote({ feature: { type }, shown }: Separation): string {
+  const files = new Set(shown.map(([{ store }, item]) => store.fileOf(item).name));
+  return (type === 'order' || type === 'interleaving') && files.size > 1 ? ', by their timestamps' : '';
 }
 
 function foldedNote({ followers = [] }: Separation): string {

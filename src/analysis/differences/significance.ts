@@ -3,13 +3,13 @@
  * shuffled labels seldom give any feature such a score, which allows for the search among features and cuts.
  */
 
+import { memoize } from '#common/collections';
 import { sumBy } from '#common/counting';
 
 /** The value of a feature in each unit, the bad ones first. NaN where it does not apply. */
 export interface Column {
   readonly values: Float64Array;
-  /** Flags are tested apart from amounts, whose many cuts would hide a flag that only a few failures have. */
-  readonly isFlag: boolean;
+  readonly family: Family;
 }
 
 export interface Cut {
@@ -30,8 +30,12 @@ export interface TestResult {
   readonly detectable: number | undefined;
 }
 
-/** The chance of a false result, for each of the two families. */
-const ALPHA = 0.015;
+/**
+ * The chance of a false result in each family. Each is tested apart, since the many cuts of amounts and the many
+ * interleavings would hide a flag that only a few failures have.
+ */
+const ALPHA = { flag: 0.015, amount: 0.015, interleaving: 0.01 };
+export type Family = keyof typeof ALPHA;
 const SHUFFLES = 400;
 /** Beyond this many steps of shuffling, Bonferroni's bound is used. It is stricter, by little where there are many units. */
 const MAX_STEPS = 150_000_000;
@@ -47,9 +51,10 @@ export function testColumns(columns: readonly Column[], bad: number, good: numbe
   const scorer = new Scorer(bad + good);
   const isBad = Uint8Array.from({ length: bad + good }, (_, unit) => Number(unit < bad));
   const rankings = columns.map(({ values }) => rank(values));
-  const [ofAmounts = 0, ofFlags = 0] = [false, true].map((isFlag) =>
+  const limitOf = memoize((family: Family) =>
     limitFor(
-      rankings.filter((_, i) => columns[i]?.isFlag === isFlag),
+      rankings.filter((_, i) => columns[i]?.family === family),
+      ALPHA[family],
       isBad,
       scorer,
     ),
@@ -64,8 +69,8 @@ export function testColumns(columns: readonly Column[], bad: number, good: numbe
   const sizes = Array.from({ length: bad }, (_, i) => i + 1);
   return {
     cuts,
-    passes: (i) => (cuts[i]?.score ?? 0) > (columns[i]?.isFlag ? ofFlags : ofAmounts) + EPSILON,
-    detectable: sizes.find((size) => scorer.score(bad + good, bad, size, size) > ofFlags + EPSILON),
+    passes: (i) => (cuts[i]?.score ?? 0) > limitOf(columns[i]?.family ?? 'flag') + EPSILON,
+    detectable: sizes.find((size) => scorer.score(bad + good, bad, size, size) > limitOf('flag') + EPSILON),
   };
 }
 
@@ -79,8 +84,8 @@ function rank(values: Float64Array): Ranking {
   return { units, steps };
 }
 
-/** The score that chance exceeds with the probability `ALPHA`. */
-function limitFor(all: readonly Ranking[], isBad: Uint8Array, scorer: Scorer): number {
+/** The score that chance exceeds with the probability `alpha`. */
+function limitFor(all: readonly Ranking[], alpha: number, isBad: Uint8Array, scorer: Scorer): number {
   const alike = Map.groupBy(
     all,
     ({ units, steps }) => `${String.fromCharCode(...units)} ${String.fromCharCode(...steps)}`,
@@ -91,7 +96,7 @@ function limitFor(all: readonly Ranking[], isBad: Uint8Array, scorer: Scorer): n
     sumBy(rankings, ({ steps }) => steps.length),
   );
   // A tail has two directions, and a few times the probability of its first table.
-  const bonferroni = Math.log((2 * cuts) / ALPHA) + 1;
+  const bonferroni = Math.log((2 * cuts) / alpha) + 1;
   if (SHUFFLES * sumBy(rankings, ({ units }) => units.length) > MAX_STEPS) return bonferroni;
   const [labels, random] = [isBad.slice(), seededRandom()];
   const maxima = Float64Array.from({ length: SHUFFLES }, () => {
@@ -101,7 +106,7 @@ function limitFor(all: readonly Ranking[], isBad: Uint8Array, scorer: Scorer): n
     }
     return rankings.reduce((most, ranking) => Math.max(most, scorer.best(ranking, labels)), 0);
   }).sort();
-  return Math.max(-Math.log(ALPHA), maxima[SHUFFLES - Math.floor(ALPHA * SHUFFLES)] ?? bonferroni);
+  return Math.max(-Math.log(alpha), maxima[SHUFFLES - Math.floor(alpha * SHUFFLES)] ?? bonferroni);
 }
 
 /** Park and Miller's generator. The seed is fixed, so that the same input gives the same answer. */

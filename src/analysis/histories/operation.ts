@@ -37,6 +37,11 @@ export interface ClientOperation {
   endLine?: number;
 }
 
+/** Whether a write failed and began only after a read had ended, so that the read cannot have seen it. */
+export function failedAfter(write: ClientOperation, read: ClientOperation): boolean {
+  return write.outcome === 'fail' && write.invoked && write.calledAt > read.endedAt;
+}
+
 /** Names the client of an operation in a message, with the line of its completion. */
 export function describeClient({ process, endLine, line }: ClientOperation): string {
   return `process ${process} (line ${endLine ?? line})`;

@@ -8,6 +8,7 @@ import {
   type RowOf,
   recalledMemories,
   rows,
+  secondary,
   string,
   strings,
   table,
@@ -25,7 +26,7 @@ export const matchFailurePatternOutput = z.object({
     score: number,
     /** Verbatim quotes and their source: `symptoms`, `logs:12`, or the id of a finding. */
     matched: table({ signal: string, quote: text, where: string }),
-    /** With the verdict `weak`: the one check that tells it from the next candidate. */
+    /** With the verdict `weak`, in place of the fields below: why it is in doubt, or what tells it from the next candidate. */
     check: optionalString,
     /** What to collect to confirm or refute it. */
     missing: strings,
@@ -40,10 +41,23 @@ export const matchFailurePatternOutput = z.object({
     effect: optionalString,
     /** The first errors of the excerpt that the pattern does not explain, if they limit its score. */
     unexplained: rows({ quote: string, where: string }),
+    /** Only for the argument `pattern`. */
+    ...secondary({
+      summary: optionalString,
+      expects: strings,
+      false_positives: strings,
+      verify: strings,
+      /** The lines of a demonstration. */
+      provoke: strings,
+      metrics: strings,
+      alerts: strings,
+    }),
   }),
+  /** Unless the verdict is `match`: `slug: telling sign` for each pattern. */
+  catalog: strings,
   /** The first guesses and excluded causes in `symptoms`, which were not counted. */
   not_evidence: strings,
-  /** What to try where nothing matched. */
+  /** What to do without a clear match. */
   hint: optionalString,
   warnings: strings,
   omissions,

@@ -30,6 +30,14 @@ const UNSEEN =
 /** A search for a hidden quotation that found nothing. */
 const VAIN_SEARCH =
   /\b(?:i |we )?(?:grep|search|look|check)\w{0,4} (?:\w{1,20} ){0,3}for _[^\n]{0,600}?\b(?:nothing|none|no|not|zero)\b/i;
+/** A clause that says of any action that it goes well: `DNS resolves fine`, `the clocks sync without problems`. */
+const GOES_WELL =
+  /\b(?:fine|normally|correctly|properly|as expected|without (?:any )?(?:problem|issue|error)s?)(?: (?:too|everywhere|(?:from|on|in|for)(?: [\w-]{1,20}){1,3}))?\s?$/i;
+const NEGATION =
+  /\b(?:not|no|never|nothing|none|cannot|unable|only|fail\w{0,3}|stop\w{0,4}|refus\w{1,3})\b|n't/i;
+/** `not a DNS problem`, `nothing to do with the disk`. */
+const DENIED_CAUSE =
+  /(?:\bnot|n't) an? (?:[\w-]{1,30} ){1,2}(?:problem|issue)\b|\b(?:nothing to do with|unrelated to)\b/i;
 /** What precedes a quotation that is somebody's name for the problem, and no output: `they say it is "x"`. */
 const NAMING = /\b(?:it is|it's|it was|this is|called|calls? it)(?: an?)? $/i;
 const NAMING_CHARS = 16;
@@ -79,7 +87,11 @@ export class DescriptionReader {
     for (const part of split(prose, range, TURN))
       for (const clause of split(prose, part, CLAUSE_BOUNDARY)) {
         const text = prose.slice(clause.start, clause.end);
-        const isDismissed = this.#dismissal.test(text) || UNSEEN.test(text);
+        const isDismissed =
+          this.#dismissal.test(text) ||
+          UNSEEN.test(text) ||
+          DENIED_CAUSE.test(text) ||
+          (GOES_WELL.test(text) && !NEGATION.test(text));
         const guessAt = text.search(this.#guess);
         if (guessAt >= 0) {
           yield { start: clause.start + (isDismissed ? 0 : guessAt), end: part.end };

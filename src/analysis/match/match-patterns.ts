@@ -9,6 +9,7 @@ import { fitMatches } from './answer.ts';
 import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
 import type { MatchArguments } from './arguments.ts';
 import { distinguishingCheck } from './checks.ts';
+import { listSigns } from './list-signs.ts';
 import type { Matcher } from './matcher.ts';
 import {
   MAX_LOG_CHARS,
@@ -30,8 +31,11 @@ const MAX_UNMATCHED = 3;
 /** Limits on the guesses and excluded causes that the answer repeats. */
 const MAX_SET_ASIDE = 3;
 const MAX_SET_ASIDE_CHARS = 80;
-const HINT =
-  'If there is a problem, describe what fails, who is affected, when it started and what changed before it. Or pass error lines from all nodes as "logs". For log files, call analyze_logs.';
+const CHOOSE = 'If a sign in the catalog fits, pass its slug as "pattern" for the checks and the fixes.';
+export const HINTS = {
+  weak: `These are only candidates. ${CHOOSE}`,
+  none: `${CHOOSE} Or pass error lines from all nodes as "logs". For log files, call analyze_logs.`,
+};
 
 /** Ranks the catalog's failure patterns by the evidence in symptoms, a log excerpt and findings. */
 export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAnswer {
@@ -46,20 +50,20 @@ export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAns
   const shown = ranked.slice(0, verdict === 'none' ? Math.min(MAX_UNMATCHED, request.limit) : request.limit);
   const entries = ranked.map(({ pattern }) => entryOf(matcher, pattern));
   const matches = shown.map((each, rank): PatternMatch => {
-    const match = summarizeIfUnmatched(explain(entryOf(matcher, each.pattern), each, shown));
-    if (verdict !== 'weak') return match;
+    const entry = entryOf(matcher, each.pattern);
+    const match = explain(entry, each, shown);
+    if (verdict === 'match') return summarizeIfUnmatched(match);
+    if (verdict === 'none') return headOf(match);
     const rival = entries[rank + 1] ?? entries[rank - 1];
-    const check = distinguishingCheck(matcher.words, entryOf(matcher, each.pattern), rival);
-    // The check is what to do next, so it is shown before the details.
-    const { pattern, name, category, score, ...details } = match;
-    return { pattern, name, category, score, check, ...details };
+    return { ...headOf(match), check: doubtOf(match) ?? distinguishingCheck(matcher.words, entry, rival) };
   });
   const omissions = truncationNotes(request, records);
   return fitMatches(
     {
       verdict,
-      ...(verdict === 'none' && { hint: HINT }),
+      ...(verdict !== 'match' && { hint: HINTS[verdict] }),
       ...(matches.length > 0 && { matches }),
+      ...(verdict !== 'match' && { catalog: listSigns(matcher.catalog.patterns.values(), category) }),
       ...(setAside.length > 0 && {
         not_evidence: setAside.slice(0, MAX_SET_ASIDE).map((text) => quoteLine(text, MAX_SET_ASIDE_CHARS)),
       }),
@@ -78,6 +82,16 @@ function entryOf({ catalog }: Matcher, pattern: string): PatternEntry {
 function chooseVerdict([first]: readonly ScoredPattern[]): MatchAnswer['verdict'] {
   if (first === undefined || first.score < MIN_WEAK_SCORE) return 'none';
   return first.score >= MIN_CLEAR_SCORE ? 'match' : 'weak';
+}
+
+/** What is left of a match in an answer without a clear one. */
+export function headOf({ pattern, name, category, score }: PatternMatch): PatternMatch {
+  return { pattern, name, category, score, matched: [] };
+}
+
+/** What in the input keeps a pattern from being a clear match. */
+function doubtOf({ effect, unexplained: [error] = [] }: PatternMatch): string | undefined {
+  return effect ?? (error && `Does not explain ${error.where}: ${error.quote}`);
 }
 
 /** Omits the advice for a pattern that scores below a weak match. */

@@ -4,7 +4,8 @@ import { quoteEvidence } from '#common/safety/quote-line';
 import { stripEscapes } from '#formats/logs/parsers/text/escapes';
 import { fitMatches } from './answer.ts';
 import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
-import { type MatchRequest, matchPatterns } from './match-patterns.ts';
+import { listSigns } from './list-signs.ts';
+import { HINTS, headOf, type MatchRequest, matchPatterns } from './match-patterns.ts';
 import type { Matcher } from './matcher.ts';
 import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS, MIN_CLEAR_SCORE } from './score.ts';
 
@@ -51,12 +52,29 @@ export function matchWithProject(
       },
     ];
   });
-  if (projectMatches.length === 0) return matchPatterns(matcher, known);
-  const { hint, ...answer } = matchPatterns(matcher, { ...known, max_bytes: Infinity });
+  const { hint, catalog, ...answer } = matchPatterns(matcher, { ...known, max_bytes: Infinity });
+  const signs = [
+    ...listSigns(
+      patterns.map((pattern) => ({ ...pattern, sign: pattern.title })),
+      category,
+    ),
+    ...(catalog ?? []),
+  ];
+  if (projectMatches.length === 0)
+    return fitMatches({ ...answer, ...(catalog && { hint, catalog: signs }) }, max_bytes);
   const others = answer.verdict === 'none' ? [] : (answer.matches ?? []);
   for (const match of projectMatches)
     if (match.score >= QUOTED_SCORE) match.score = Math.max(match.score, others[0]?.score ?? 0);
-  const matches = [...projectMatches, ...others].sort((a, b) => b.score - a.score).slice(0, limit);
   const isClear = answer.verdict === 'match' || projectMatches.some(({ score }) => score >= MIN_CLEAR_SCORE);
-  return fitMatches({ ...answer, verdict: isClear ? 'match' : 'weak', matches }, max_bytes);
+  const matches = [...(isClear ? projectMatches : projectMatches.map(headOf)), ...others]
+    .sort((a, b) => b.score - a.score)
+    .slice(0, limit);
+  return fitMatches(
+    {
+      ...answer,
+      matches,
+      ...(isClear ? { verdict: 'match' } : { verdict: 'weak', hint: HINTS.weak, catalog: signs }),
+    },
+    max_bytes,
+  );
 }

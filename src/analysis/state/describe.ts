@@ -97,14 +97,21 @@ export function listNames(names: readonly string[]): string {
 }
 
 const MEANINGS: Readonly<Record<Relation, string>> = {
-  'same-version': 'under equal versions (a broken merge)',
+  'same-version': 'under equal versions',
   concurrent: 'from concurrent updates',
   unknown: 'with no version to judge by',
   behind: 'from lag',
 };
 
-/** What the tally shows, as a sentence without its period. */
+/** What the tally shows, as sentences without the last period. */
 export function describeTally(tally: DifferenceTally, nodes: readonly string[]): string {
+  const counts = describeCounts(tally, nodes);
+  return tally.isBehindByCounter || tally.isEqualByCounter
+    ? `${counts}. A counter cannot rule out concurrent writes`
+    : counts;
+}
+
+function describeCounts(tally: DifferenceTally, nodes: readonly string[]): string {
   if (tally.total === 0)
     return `${nodes.length === 2 ? 'Both' : `All ${nodes.length}`} snapshots hold the same state`;
   const lagging = [...tally.behind]
@@ -119,8 +126,11 @@ export function describeTally(tally: DifferenceTally, nodes: readonly string[]):
   const parts = RELATIONS.flatMap((relation) => {
     const count = tally.totals.get(relation);
     if (count === undefined) return [];
+    const meaning =
+      relation === 'behind' && tally.isBehindByCounter ? 'consistent with lag' : MEANINGS[relation];
     const who = relation === 'behind' && lagging.length > 0 ? ` (${lag})` : '';
-    return `${count === tally.total ? differences : count} ${MEANINGS[relation]}${who}`;
+    const why = relation === 'same-version' && !tally.isEqualByCounter ? ' (a broken merge)' : '';
+    return `${count === tally.total ? differences : count} ${meaning}${who}${why}`;
   });
   const [largest = [], ...others] = tally.groups();
   const subject =

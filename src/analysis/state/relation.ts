@@ -38,6 +38,11 @@ export class VersionScope {
     this.outer = outer;
   }
 
+  /** Only these show which writes a node has seen. */
+  get hasVectorClocks(): boolean {
+    return this.versions.every((version) => version === undefined || version.reading.kind === 'vector');
+  }
+
   /** Whether two nodes hold different objects here or further out, so that their versions have no order. */
   areUnrelated(a: number, b: number): boolean {
     const [first, second] = [this.#origins[a], this.#origins[b]];

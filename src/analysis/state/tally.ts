@@ -16,6 +16,9 @@ export class DifferenceTally {
   total = 0;
   /** How many of the differences are in versions alone. */
   versionsOnly = 0;
+  /** Whether a node was found behind, and whether versions were found equal, by less than a vector clock. */
+  isBehindByCounter = false;
+  isEqualByCounter = false;
   /** How many are between different objects. */
   unrelated = 0;
   /** How many are in lists of objects that were compared by position. */
@@ -52,6 +55,10 @@ export class DifferenceTally {
       )
     )
       this.positional++;
+    if (!scope?.hasVectorClocks) {
+      this.isBehindByCounter ||= difference.behind.length > 0;
+      this.isEqualByCounter ||= relation === 'same-version';
+    }
     increment(this.totals, relation);
     for (const node of difference.behind) increment(this.behind, node);
     const name = path.at(-1);

@@ -19,8 +19,10 @@ export const command = toolCommand(matchFailurePatternTool, {
     const symptoms = [input.text('symptoms') ?? '', ...input.positionals].join(' ').trim();
     const path = input.text('logs');
     const logs = path === undefined ? '' : await readExcerpt(path, terminal);
-    if (symptoms === '' && logs.trim() === '' && !input.flag('analysis-id'))
-      throw new UserError('nothing to match. Describe the symptoms, or pass a log excerpt with --logs FILE.');
+    if (symptoms === '' && logs.trim() === '' && !input.flag('analysis-id') && !input.flag('pattern'))
+      throw new UserError(
+        'nothing to match. Describe the symptoms, pass a log excerpt with --logs FILE, or name a --pattern.',
+      );
     return { symptoms: symptoms || undefined, logs: logs || undefined };
   },
 });

@@ -145,7 +145,7 @@ const compareGoodAndBad: PromptSpec = {
 1. find_differences { "paths": ${formatPaths(paths)}${baseline_paths === undefined ? ' }, with one more argument. For some requests or one replica, add "where", such as ["duration_ms>1000"], ["status>=500"] or ["node=api-2"]. For a flaky test or a change since earlier, ask the user for healthy runs or a healthy period, and add them as "baseline_paths".' : `, "baseline_paths": ${formatPaths(baseline_paths)} }.`}
 2. Check that the unit and the sizes of the groups are what you meant. For a flaky test, each run needs a folder of its own, and about eight should have failed and eight passed: dsdebug record --repeat 30 -- COMMAND does that. If the verdict says that there was no test, any row may be chance.
 3. A row is a correlation: tell the cause from its effects, such as the failed assertion. An order of two lines suggests a race. Read around the lines with query_logs, in a bad case and in a good one, then read the code that logs them.
-4. Report the difference with both figures, file and line. If nothing separates the groups, say what would have been found, and what to log next.`,
+4. Report the difference with both figures, file and line. If nothing separates the groups, say what the test can detect, and what to log next.`,
   }),
 };
 

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { ACTIONS } from '#common/fault';
 import type { Category } from './categories.ts';
+import { MAX_SIGN_LINE_CHARS, signLine } from './sign-line.ts';
 import { patternName, signalName } from './signal-schema.ts';
 
 const text = z.string().trim().min(1, 'must not be empty');
@@ -94,6 +95,9 @@ export const patternFile = z
       .default(false)
       .describe('Nearly any fault can look like this, so only an analysis makes it a clear match'),
     summary: text,
+    sign: clause.describe(
+      `The observation that tells it from other patterns; with the id, ${MAX_SIGN_LINE_CHARS} characters at most`,
+    ),
     aliases: texts.describe('Other common names'),
     signals: z
       .array(
@@ -153,6 +157,10 @@ export const patternFile = z
           .describe('Another pattern must rank higher'),
       })
       .describe('What must and must not match; run by the tests'),
+  })
+  .refine((pattern) => signLine(pattern).length <= MAX_SIGN_LINE_CHARS, {
+    path: ['sign'],
+    message: `must have at most ${MAX_SIGN_LINE_CHARS} characters, with the id and ": " before it`,
   })
   .describe('A failure pattern');
 

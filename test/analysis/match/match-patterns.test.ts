@@ -282,6 +282,11 @@ describe('what is guessed or ruled out', () => {
     ['. ', 'We grepped for "deadlock detected" and found nothing'],
     ['. ', 'Split brain was our first theory'],
     ['. ', 'Memory is flat'],
+    ['; ', 'DNS resolves fine'],
+    ['. ', 'Host names resolve correctly from every pod'],
+    [', ', 'the clocks sync without problems'],
+    ['. ', 'It is not a DNS problem'],
+    ['. ', 'This has nothing to do with a full disk'],
   ])('changes nothing, and is listed: %s%s', (separator, aside) => {
     const symptoms = `${SEEN}${separator}${aside}.`;
     expect(ranking(symptoms)).toEqual(ranking(`${SEEN}.`));
@@ -290,6 +295,7 @@ describe('what is guessed or ruled out', () => {
 
   it.each([
     ['Maybe it is DNS, but the same email was sent twice.', 'message-duplication'],
+    ['DNS does not resolve correctly.', 'dns-failure'],
     ['The network is fine and the disk is full.', 'disk-full'],
     ['We grepped for "deadlock detected" and found 40 lines.', 'distributed-deadlock'],
     ['It does not start: "no space left on device".', 'disk-full'],

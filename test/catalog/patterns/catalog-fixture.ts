@@ -22,6 +22,7 @@ title: A pattern
 status: stable
 severity: high
 summary: What it is.
+sign: what tells it
 signals: [{ signal: connection-refused, from: peer, weight: 2 }]
 expects: [callers are refused, the port is closed]
 contradicts: [callers are answered]

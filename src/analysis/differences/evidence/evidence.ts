@@ -105,4 +105,6 @@ export interface ItemField {
   readonly phrase?: string;
   /** Whether it only tells if an item has a key. */
   readonly isKey?: boolean;
+  /** Whether it only counts the lines of its writer. The first call takes a pass over all lines. */
+  isRunning?(): boolean;
 }

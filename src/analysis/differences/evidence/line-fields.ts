@@ -9,7 +9,8 @@ import { type NamedSlot, namedSlots } from '#telemetry/table/named-slots';
 import { compactText } from '#telemetry/table/record-body';
 import type { ItemField } from './evidence.ts';
 import { describeField, isIncidentalName } from './fields.ts';
-import { itemOf, type LineStore, rowOf } from './line-store.ts';
+import { formOfItem, type LineStore, rowOf } from './line-store.ts';
+import { slotKey } from './running-numbers.ts';
 
 /** One record of each form is read. The rarer forms of a kind with more are only counted. */
 const MAX_FORMS = 300;
@@ -21,8 +22,13 @@ const MAX_BODY_CHARS = 2_000;
 /** A form of a kind on one side, and its first item. */
 type Model = readonly [form: number, item: number];
 
-export function lineFields(store: LineStore, items: readonly number[], isRequest: boolean): ItemField[] {
-  const formOf = (item: number): number => itemOf(store.sideOf(item).table.form[rowOf(item)] ?? 0, item & 1);
+export function lineFields(
+  store: LineStore,
+  items: readonly number[],
+  isRequest: boolean,
+  runningSlots: () => ReadonlySet<string>,
+): ItemField[] {
+  const formOf = (item: number): number => formOfItem(store, item);
   const seen = new Map<number, { item: number; count: number }>();
   for (const item of items) {
     const known = seen.get(formOf(item));
@@ -35,7 +41,7 @@ export function lineFields(store: LineStore, items: readonly number[], isRequest
     .map(([form, { item }]): Model => [form, item]);
   const fields = [
     ...(isRequest ? requestFields(store, items) : []),
-    ...slotFields(store, items, models, formOf),
+    ...slotFields(store, items, models, formOf, runningSlots),
     ...keyFields(store, models, formOf),
     wordField(store, models, formOf),
     writerField(store, items),
@@ -62,6 +68,7 @@ function slotFields(
   items: readonly number[],
   models: readonly Model[],
   formOf: (item: number) => number,
+  runningSlots: () => ReadonlySet<string>,
 ): (ItemField | undefined)[] {
   const slotsOf = (item: number): NamedSlot[] =>
     sideOf(item)
@@ -108,7 +115,10 @@ function slotFields(
       return describeField({ name: quoteLine(name), isNumber: false, read: readText, labelOf }, items);
     }
     const field = describeField({ name: quoteLine(name), isNumber, unit, read, labelOf }, items);
-    if (field === undefined || !sameKey.some(({ slot }) => slot.factor < 0)) return field;
+    if (field === undefined || !isNumber) return field;
+    const isRunning = (): boolean =>
+      sameKey.every(({ form, slot }) => runningSlots().has(slotKey(form, slot.position)));
+    if (!sameKey.some(({ slot }) => slot.factor < 0)) return { ...field, isRunning };
     const phrase = `a negative ${name ? `"${field.name}"` : 'number'}`;
     return [field, flagField(field.name, field.name, phrase, (item) => Number(read(item) < 0))];
   });

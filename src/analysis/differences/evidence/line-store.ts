@@ -34,6 +34,11 @@ export interface LineStore extends Store {
 export const rowOf = (item: number): number => item >> 1;
 export const itemOf = (row: number, side: number): number => 2 * row + side;
 
+/** The form of an item, numbered like an item, so that the forms of two sides stay apart. */
+export function formOfItem({ sideOf }: LineStore, item: number): number {
+  return itemOf(sideOf(item).table.form[rowOf(item)] ?? 0, item & 1);
+}
+
 export const QUOTE_CHARS = 200;
 /** The most that is searched for the text which a quote must show. */
 const MAX_SEARCHED_CHARS = 4_000;

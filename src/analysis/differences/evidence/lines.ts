@@ -10,6 +10,7 @@ import { commonKindsOf } from '#telemetry/table/kinds';
 import { type ItemKind, nameOfOwner } from './evidence.ts';
 import { lineFields } from './line-fields.ts';
 import { itemOf, type LineStore, rowOf } from './line-store.ts';
+import { findRunningSlots } from './running-numbers.ts';
 
 /** The request lines of a route are one kind whatever their status. Other lines have the kinds of the table. */
 export function lineKinds(store: LineStore): ItemKind[] {
@@ -34,6 +35,7 @@ export function lineKinds(store: LineStore): ItemKind[] {
       sides.flatMap(({ nodes }) => nodes),
     ),
   );
+  const runningSlots = once(() => findRunningSlots(store));
   return distinct(...owners).flatMap((owner) =>
     Array.from(listsOf(owner), ([key, items]): ItemKind => {
       const [first = 0] = items;
@@ -54,7 +56,7 @@ export function lineKinds(store: LineStore): ItemKind[] {
               : undefined,
         isTable: format === 'table',
         items,
-        fields: once(() => lineFields(store, items, isRequest)),
+        fields: once(() => lineFields(store, items, isRequest, runningSlots)),
       };
     }),
   );

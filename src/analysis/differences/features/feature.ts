@@ -4,8 +4,17 @@ import type { Quantity } from '#common/quantity';
 import type { Example, ItemKind } from '../evidence/evidence.ts';
 import type { Unit } from '../groups/unit.ts';
 
-/** From the plainest to the least plain. The first four are true or false of a unit. */
-export const FEATURE_TYPES = ['presence', 'value', 'repeat', 'order', 'size', 'share', 'count'] as const;
+/** From the plainest to the least plain. The first five are true or false of a unit. */
+export const FEATURE_TYPES = [
+  'presence',
+  'value',
+  'repeat',
+  'order',
+  'interleaving',
+  'size',
+  'share',
+  'count',
+] as const;
 
 export interface Feature {
   readonly type: (typeof FEATURE_TYPES)[number];
@@ -36,5 +45,5 @@ export interface Probe {
 }
 
 export function isFlag({ type }: Feature): boolean {
-  return FEATURE_TYPES.indexOf(type) <= FEATURE_TYPES.indexOf('order');
+  return FEATURE_TYPES.indexOf(type) <= FEATURE_TYPES.indexOf('interleaving');
 }

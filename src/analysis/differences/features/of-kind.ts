@@ -14,12 +14,17 @@ export type Scale = 'run' | 'time' | 'request';
 const MIN_FOR_SHARE = 10;
 
 export function probesOfKind(kind: ItemKind, fields: readonly ItemField[], scale: Scale): Probe[] {
+  // Among requests, a running number tells when in the log they were.
+  const hasValues = (field: ItemField): boolean => scale === 'request' || !field.isRunning?.();
   return [
     kind.store.noun !== 'metric' && countProbe(kind),
     ...fields.flatMap((field) => [
       // The fields that a request's line has mostly restate how it ended.
-      field.labels.size > 1 && !(field.isKey && scale === 'request') && labelProbe(kind, field, scale),
-      field.amount !== undefined && sizeProbe(kind, field, scale),
+      field.labels.size > 1 &&
+        !(field.isKey && scale === 'request') &&
+        hasValues(field) &&
+        labelProbe(kind, field, scale),
+      field.amount !== undefined && hasValues(field) && sizeProbe(kind, field, scale),
       field.isId && scale === 'run' && repeatProbe(kind, field),
       field.isNumber &&
         !field.amount?.unit &&

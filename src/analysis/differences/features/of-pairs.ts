@@ -7,7 +7,7 @@ import type { Feature, FeatureValue, Probe } from './feature.ts';
 import { actorOf, eventOf } from './wording.ts';
 
 /** The pairs of this many kinds are compared, the rarest first: of those that a unit has about once, and of those with ids. */
-const MAX_KINDS = 60;
+export const MAX_KINDS = 60;
 /** The ids of further kinds beyond this many items in all are not joined. */
 const MAX_JOINED_ITEMS = 3_000_000;
 const ABOUT_ONCE = 1.2;
@@ -15,20 +15,24 @@ const ABOUT_ONCE = 1.2;
 const MIN_SHARED = 0.5;
 
 /** A kind, and its id if items are paired by that. */
-interface End {
+export interface End {
   readonly kind: ItemKind;
   readonly field?: ItemField;
 }
 
-/**
- * @param joinsIds false for requests, whose items all have the same id
- * @returns also how many kinds were beyond the limits
- */
-export function probesOfPairs(
-  kinds: readonly ItemKind[],
-  units: readonly Unit[],
-  joinsIds: boolean,
-): { probes: Probe[]; skipped: number } {
+/** The kinds that half of all units have, the rarest first. */
+export interface Pairing {
+  /** Those that a unit has about once, and the others. */
+  readonly once: readonly ItemKind[];
+  readonly repeated: readonly ItemKind[];
+  /** The pairs of repeated kinds that have the same ids. */
+  readonly linked: readonly (readonly [End, End])[];
+  /** How many kinds are beyond the limits. */
+  readonly skipped: number;
+}
+
+/** @param joinsIds false for requests, whose items all have the same id */
+export function pairKinds(kinds: readonly ItemKind[], units: readonly Unit[], joinsIds: boolean): Pairing {
   const common = kinds
     .filter(({ store }) => store.noun !== 'metric')
     .map((kind) => {
@@ -61,12 +65,19 @@ export function probesOfPairs(
     );
   });
   return {
-    probes: [...pairsOf(single.slice(0, MAX_KINDS)), ...linked].map(([a, b]) => pairProbe(a, b)),
+    once: single.map(({ kind }) => kind),
+    repeated: common.flatMap((entry) => (single.includes(entry) ? [] : entry.kind)),
+    linked,
     skipped: Math.max(0, single.length - MAX_KINDS) + keyed.length - affordable.length,
   };
 }
 
-function pairsOf<Item>(items: readonly Item[]): [Item, Item][] {
+export function probesOfPairs({ once, linked }: Pairing): Probe[] {
+  const ends = once.slice(0, MAX_KINDS).map((kind): End => ({ kind }));
+  return [...pairsOf(ends), ...linked].map(([a, b]) => pairProbe(a, b));
+}
+
+export function pairsOf<Item>(items: readonly Item[]): [Item, Item][] {
   return items.flatMap((item, i) => items.slice(0, i).map((other): [Item, Item] => [other, item]));
 }
 
@@ -76,7 +87,7 @@ function isKey(end: End, unit: Unit | undefined): boolean {
 }
 
 /** The first item with each id. Without a field, all items have the same. */
-function firstsOf({ kind, field }: End, unit: Unit): Map<number, number> {
+export function firstsOf({ kind, field }: End, unit: Unit): Map<number, number> {
   const firsts = new Map<number, number>();
   for (const item of unit.itemsOf(kind)) {
     const id = field?.read(item) ?? 0;
@@ -85,8 +96,12 @@ function firstsOf({ kind, field }: End, unit: Unit): Map<number, number> {
   return firsts;
 }
 
+export function idNameOf({ field }: End): string {
+  return field?.name ? `"${field.name}"` : 'id';
+}
+
 function pairProbe(a: End, b: End): Probe {
-  const id = a.field?.name ? `"${a.field.name}"` : 'id';
+  const id = idNameOf(a);
   const featuresOf = ({ kind: first }: End, { kind: second }: End): Feature[] => {
     const [one, other] = [eventOf(first, 'first'), eventOf(second, 'second')];
     const kinds = [first, second];
@@ -142,7 +157,12 @@ function compare(
 }
 
 /** Positive if an item is before another. Zero if that is unknown: they have the same time or none, and two files. */
-function leadOf({ store: ours }: ItemKind, item: number, { store: theirs }: ItemKind, other: number): number {
+export function leadOf(
+  { store: ours }: ItemKind,
+  item: number,
+  { store: theirs }: ItemKind,
+  other: number,
+): number {
   const isOneFile = ours.fileOf(item) === theirs.fileOf(other);
   return (
     theirs.timeOf(other) - ours.timeOf(item) || (isOneFile ? theirs.lineOf(other) - ours.lineOf(item) : 0)

@@ -1,9 +1,10 @@
 import { countedOf } from '#common/plural';
 import type { HistoryArguments, ModelName } from '../arguments.ts';
 import type { CheckBudget, CheckResult, HistoryAnomaly } from '../check.ts';
-import { type ClientOperation, isFunction, type Partition, partition } from '../operation.ts';
-import { canonicalize, formatValue, type HistoryValue, isList, jsonToValue } from '../value.ts';
+import { type ClientOperation, type Partition, partition } from '../operation.ts';
+import { formatValue, jsonToValue } from '../value.ts';
 import { type Contradiction, explainContradiction, shrink } from './counterexample.ts';
+import { inferInitialValue } from './initial-value.ts';
 import {
   multiRegisterModel,
   mutexModel,
@@ -44,9 +45,11 @@ export async function checkLinearizability(
   }
   const notes = new Set<string>();
   const createModel: ObjectsRequest['createModel'] = (objectOperations) => {
-    const initial = given === undefined ? inferInitialValue(objectOperations) : given;
+    const initial = given === undefined ? inferInitialValue(objectOperations, nil_read === 'unknown') : given;
     if (given === undefined && initial !== null)
-      notes.add(`${formatValue(initial)} is assumed to be the initial value: it is read but never written`);
+      notes.add(
+        `${formatValue(initial)} is assumed to be the initial value: it is found before anything writes it`,
+      );
     return registerModel({
       initial,
       nilIsUnknown: nil_read === 'unknown',
@@ -60,21 +63,6 @@ export async function checkLinearizability(
     budget,
   );
   return { ...check, notes: [...notes, ...check.notes] };
-}
-
-/** Infers the initial value: the only value that is read but never written, or else nil. */
-function inferInitialValue(operations: readonly ClientOperation[]): HistoryValue {
-  const written = new Set<string>();
-  const read = new Map<string, HistoryValue>();
-  for (const { f, input, output, outcome } of operations) {
-    if (isFunction(f, 'append')) return null;
-    if (isFunction(f, 'write')) written.add(canonicalize(input));
-    else if (isFunction(f, 'cas') && isList(input)) written.add(canonicalize(input[1] ?? null));
-    else if (isFunction(f, 'read') && outcome === 'ok' && output !== null)
-      read.set(canonicalize(output), output);
-  }
-  const unwritten = [...read].filter(([name]) => !written.has(name));
-  return unwritten.length === 1 ? (unwritten[0]?.[1] ?? null) : null;
 }
 
 /** Keys whose violations are explained. Further ones are only counted. */

@@ -1,6 +1,13 @@
 import type { CheckBudget, HistoryAnomaly } from '../check.ts';
-import { type ClientOperation, describeClient, describeOperation, isFunction } from '../operation.ts';
-import { canonicalize, formatValue, type HistoryValue, isList } from '../value.ts';
+import {
+  type ClientOperation,
+  describeClient,
+  describeOperation,
+  failedAfter,
+  isFunction,
+} from '../operation.ts';
+import { canonicalize, formatValue, type HistoryValue } from '../value.ts';
+import { valueWritten } from './initial-value.ts';
 import { buildSchedule, type ScheduledOperation, type Transitions } from './schedule.ts';
 import { LinearizationSearch } from './search.ts';
 
@@ -128,7 +135,9 @@ function explainRead(
   const value = stuck.output;
   // A value built by appends or adds has no single writer.
   const hasSingleWriter = !all.some(({ f }) => isFunction(f, 'append') || isFunction(f, 'add'));
-  const writers = hasSingleWriter ? all.filter((operation) => writesValue(operation, value)) : [];
+  const writers = hasSingleWriter
+    ? all.filter((operation) => writesValue(operation, value) && !failedAfter(operation, stuck))
+    : [];
   if (value !== null && hasSingleWriter && writers.length === 0)
     return ['unwritten-read', `${read}, which was never written${then}`];
   if (writers.length > 0 && writers.every(({ outcome }) => outcome === 'fail'))
@@ -157,9 +166,9 @@ function explainRead(
 }
 
 /** Whether an operation writes a value, or appends a part of it. */
-function writesValue({ f, input }: ClientOperation, value: HistoryValue): boolean {
+function writesValue(operation: ClientOperation, value: HistoryValue): boolean {
+  const { f, input } = operation;
   if (isFunction(f, 'append')) return value !== null && formatValue(value).includes(formatValue(input));
-  const written =
-    isFunction(f, 'cas') && isList(input) ? (input[1] ?? null) : isFunction(f, 'write') ? input : undefined;
+  const written = valueWritten(operation);
   return written !== undefined && canonicalize(written) === canonicalize(value);
 }

@@ -1,5 +1,6 @@
 import type { HistoryArguments } from '../arguments.ts';
 import type { AnomalyList } from '../check.ts';
+import { failedAfter } from '../operation.ts';
 import { formatValue, type HistoryValue, valueKey } from '../value.ts';
 import {
   processOrder,
@@ -44,7 +45,7 @@ export function analyzeRwRegister(
       if (f !== 'read' || value === null) continue;
       const writer = writers.get(key)?.get(valueKey(value));
       const by = writer?.transaction.operation;
-      if (writer === undefined || by === undefined)
+      if (writer === undefined || by === undefined || failedAfter(by, operation))
         unwritten.push(`${key} = ${formatValue(value)} (line ${operation.line})`);
       else if (by.outcome === 'fail')
         anomalies.add(

@@ -1,0 +1,90 @@
+/** Finds the numbers that only count a writer's lines. Their values restate the order and the count of the lines. */
+
+import { isGaugeName } from '#formats/logs/fields/names';
+import type { NamedSlot } from '#telemetry/table/named-slots';
+import { isVersionName } from './fields.ts';
+import { itemOf, type LineStore } from './line-store.ts';
+
+/** The least mean number of values for each writer: of a number that rises by one, and of one that leaps. */
+const MIN_VALUES = { byOne: 3, leaping: 5 };
+/** A number that leaps, such as an offset, must be in this many forms and in most lines. Otherwise it may be a total. */
+const MIN_FORMS = 3;
+
+/** The values that one number has on one side. */
+class Series {
+  /** The last value of each stream. */
+  readonly #latest = new Map<number, number>();
+  readonly slots: string[] = [];
+  #values = 0;
+  #rises = true;
+  #risesByOne = true;
+
+  add(stream: number, value: number): void {
+    if (!this.#rises) return;
+    const previous = this.#latest.get(stream) ?? value - 1;
+    this.#rises = value > previous && Number.isInteger(value);
+    this.#risesByOne &&= value === previous + 1;
+    this.#latest.set(stream, value);
+    this.#values++;
+  }
+
+  /** How it runs, if it does. */
+  pace(linesByStream: readonly number[]): keyof typeof MIN_VALUES | undefined {
+    const pace = this.#risesByOne ? 'byOne' : 'leaping';
+    if (!this.#rises || this.#values < MIN_VALUES[pace] * this.#latest.size) return undefined;
+    const lines = this.#latest.keys().reduce((sum, stream) => sum + (linesByStream[stream] ?? 0), 0);
+    return pace === 'byOne' || (this.slots.length >= MIN_FORMS && 2 * this.#values > lines)
+      ? pace
+      : undefined;
+  }
+}
+
+/** Identifies a slot of a form on a side. */
+export function slotKey(form: number, position: number): string {
+  return `${form} ${position}`;
+}
+
+/** The slots of the numbers that run at the same pace on all sides. One that skips or goes back on one side is none. */
+export function findRunningSlots({ sides }: LineStore): Set<string> {
+  const bySide = sides.map(({ table, rows, slotsOf }, side) => {
+    const byName = new Map<string, Series>();
+    const byForm: (readonly (readonly [series: Series, position: number])[] | undefined)[] = [];
+    const linesByStream = table.streams.map(() => 0);
+    for (const row of rows) {
+      const [form = 0, stream = 0] = [table.form[row], table.stream[row]];
+      byForm[form] ??= candidatesOf(slotsOf(row)).map(([name, position]) => {
+        const series = byName.getOrInsertComputed(name, () => new Series());
+        series.slots.push(slotKey(itemOf(form, side), position));
+        return [series, position];
+      });
+      linesByStream[stream] = (linesByStream[stream] ?? 0) + 1;
+      for (const [series, position] of byForm[form]) series.add(stream, table.valueAt(row, position));
+    }
+    return new Map(
+      Array.from(byName, ([name, series]) => [
+        name,
+        { slots: series.slots, pace: series.pace(linesByStream) },
+      ]),
+    );
+  });
+  return new Set(
+    [...(bySide[0] ?? [])].flatMap(([name, { pace }]) =>
+      pace !== undefined && bySide.every((all) => all.get(name)?.pace === pace)
+        ? bySide.flatMap((all) => all.get(name)?.slots ?? [])
+        : [],
+    ),
+  );
+}
+
+/** A number is followed through all forms by its name, and without a key also as the first or the last of its line. */
+function candidatesOf(slots: readonly NamedSlot[]): [name: string, position: number][] {
+  const numbers = slots.filter(
+    ({ name, isInBody, isNumber, isKeyed, unit }) =>
+      isInBody && isNumber && unit === '' && !isVersionName(name) && !(isKeyed && isGaugeName(name)),
+  );
+  const bare = numbers.filter(({ isKeyed }) => !isKeyed);
+  const named = numbers.map((slot): [string, NamedSlot | undefined] => [`=${slot.name}`, slot]);
+  return [...new Map([...named, ['first', bare[0]], ['last', bare.at(-1)]])].flatMap(([name, slot]) =>
+    slot ? [[name, slot.position]] : [],
+  );
+}

@@ -1,0 +1,95 @@
+/** Answers the argument `pattern`: one pattern in full. */
+
+import { type Catalog, findPattern } from '#catalog/patterns/catalog';
+import { describeFault } from '#catalog/patterns/describe-fault';
+import type { PatternEntry } from '#catalog/patterns/pattern-schema';
+import { adviceOf, type ProjectPattern } from '#catalog/project/project-pattern';
+import { nearestName } from '#common/nearest-name';
+import { quoteLine } from '#common/safety/quote-line';
+import { fitToSize } from '#common/size/fit-to-size';
+import { UserError } from '#common/user-error';
+import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
+
+const HINT = 'This pattern was asked for by name. No evidence was compared with it.';
+const MAX_SLUG_CHARS = 60;
+/** The parts of a pattern, in the order in which they give way. */
+const PARTS = [
+  'alerts',
+  'metrics',
+  'provoke',
+  'incidents',
+  'verify',
+  'false_positives',
+  'rules_out',
+  'missing',
+  'fault',
+  'expects',
+  'mitigations',
+] as const;
+
+/** @throws UserError if neither the catalog nor the project has the slug */
+export function lookUpPattern(
+  catalog: Catalog,
+  projectPatterns: readonly ProjectPattern[],
+  slug: string,
+  maxBytes: number,
+): MatchAnswer {
+  const entry = findPattern(catalog, slug);
+  const ofProject = projectPatterns.find(({ id }) => id === slug);
+  const whole = entry ? describeEntry(entry) : ofProject && describeProjectPattern(ofProject);
+  if (whole === undefined) {
+    const nearest = nearestName(slug, [...catalog.patterns.keys(), ...projectPatterns.map(({ id }) => id)]);
+    throw new UserError(
+      `No pattern is called "${quoteLine(slug, MAX_SLUG_CHARS)}". ${nearest ? `Did you mean ${nearest}? ` : ''}Give "symptoms" instead: an answer without a clear match lists all slugs.`,
+    );
+  }
+  const parts = PARTS.filter((part) => whole[part]?.length);
+  return fitToSize(maxBytes, {
+    caps: { parts: parts.length },
+    reductions: [{ shrink: 'parts', to: 0 }],
+    build(caps, omitted): MatchAnswer {
+      const match = { ...whole };
+      const dropped = parts.slice(0, parts.length - caps.parts);
+      for (const part of dropped) delete match[part];
+      if (dropped.length > 0) omitted.add({ what: `${dropped.join(', ')}; raise max_bytes` });
+      return { verdict: 'match', hint: HINT, matches: [match] };
+    },
+  });
+}
+
+function describeEntry(entry: PatternEntry): PatternMatch {
+  const { id, title, category, summary, expects, false_positives, mitigations, verify } = entry;
+  const { provoke, metrics, alerts, incidents } = entry;
+  return {
+    pattern: id,
+    name: title,
+    category,
+    score: 1,
+    matched: [],
+    summary,
+    expects,
+    missing: entry.collect,
+    rules_out: [...entry.contradicts, ...entry.confusable.map(({ pattern, tell }) => `${pattern}: ${tell}`)],
+    false_positives,
+    ...(entry.fault && { fault: describeFault(entry.fault) }),
+    provoke: provoke.split('\n').filter((line) => line !== ''),
+    mitigations,
+    verify,
+    metrics,
+    alerts,
+    incidents,
+  };
+}
+
+function describeProjectPattern(pattern: ProjectPattern): PatternMatch {
+  return {
+    pattern: pattern.id,
+    name: `project pattern "${pattern.title}"`,
+    category: pattern.category,
+    score: 1,
+    matched: [],
+    summary: `Defined in ${pattern.file}.`,
+    expects: pattern.match.map((entry) => `a line with ${entry}`),
+    mitigations: adviceOf(pattern),
+  };
+}
