@@ -11,17 +11,17 @@ export const matchFailurePatternInput = z.strictObject({
     .register(flag, { value: 'TEXT' }),
   logs: z
     .string()
-    .describe('Log excerpt, any format')
+    .describe('Log excerpt')
     .optional()
     .register(flag, { value: 'FILE', help: 'A log excerpt, or - for standard input' }),
   analysis_id: z
     .string()
-    .describe('From analyze_logs: its findings count as evidence')
+    .describe('From analyze_logs')
     .optional()
     .register(flag, { help: 'An earlier analysis, whose findings count as evidence' }),
   pattern: z
     .string()
-    .describe('Alone: a slug, to read it in full')
+    .describe('Or a slug, to read in full')
     .optional()
     .register(flag, { value: 'SLUG', help: 'Show this pattern in full, and match nothing' }),
   category: z.enum(CATEGORIES).describe('Only this category').optional().register(flag, { value: 'AREA' }),

@@ -100,7 +100,7 @@ describe('failing runs against passing ones', () => {
       'api.log': [[isBad ? 4 : 6, 'INFO snapshot taken']],
       'db.log': [[5, 'INFO settings committed']],
     }));
-    expect(row?.what).toBe('api logs the first line before db logs the second line');
+    expect(row?.what).toBe('api logs the first line before db logs the second line, by their timestamps');
     expect(row?.text).toMatch(/^snapshot taken \| settings committed \(failed\/run-\d\/db\.log:\d+\)$/);
   });
 
@@ -113,7 +113,7 @@ describe('failing runs against passing ones', () => {
       ]),
     }));
     expect(row?.what).toBe(
-      'worker logs the first line before api logs the second line, for the same "order"',
+      'worker logs the first line before api logs the second line, for the same "order", by their timestamps',
     );
     expect(row?.text).toMatch(/^picked up order=(\d+) \| committed order=\1 /);
   });

@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { lookUpPattern } from '#analysis/match/look-up';
 import { type MatchRequest, matchPatterns } from '#analysis/match/match-patterns';
 import { createMatcher } from '#analysis/match/matcher';
 import { readCatalog } from '#catalog/patterns/read-catalog';
@@ -10,6 +11,8 @@ const match = (request: Partial<MatchRequest>) =>
   matchPatterns(matcher, { limit: 5, max_bytes: 16_000, ...request });
 const first = (request: Partial<MatchRequest>) => match(request).matches?.[0];
 
+const lookUp = (slug: string, maxBytes = 16_000) => lookUpPattern(matcher.catalog, [], slug, maxBytes);
+
 const FLAPPING = [
   '10:00:00 seed gossip: node-2 is now DOWN',
   '10:00:12 seed gossip: node-2 is now UP',
@@ -19,14 +22,13 @@ const FLAPPING = [
 
 describe('the fault of a match', () => {
   it('says what to inject, start and assert', () => {
-    expect(first({ symptoms: 'Two workers claimed the same task' })?.fault).toBe(
+    expect(lookUp('task-double-claim').matches?.[0]?.fault).toBe(
       'Inject: hold the write that marks the task as taken. Scenario: start two workers together with one free task. Assert: exactly one of them does it.',
     );
   });
 
   it('names the action that a search does not try by itself', () => {
-    const { fault } =
-      first({ symptoms: 'The response was lost and the client sent the request again' }) ?? {};
+    const { fault } = lookUp('retry-after-lost-reply').matches?.[0] ?? {};
     expect(fault).toMatch(/^Inject: cut the reply .* only with the actions cut\.$/);
   });
 
@@ -124,11 +126,13 @@ describe('matchPatterns', () => {
   });
 
   it('quotes matches verbatim with their location', () => {
-    const symptoms = 'We upgraded on Monday.\nSince then a message is delivered twice.';
-    expect(first({ symptoms })?.matched[0]).toMatchObject({
-      where: 'symptoms',
-      quote: 'Since then a message is delivered twice.',
-    });
+    const symptoms = 'We upgraded on Monday.\nSince then it logs "no space left on device".';
+    expect(first({ symptoms })?.matched).toContainEqual(
+      expect.objectContaining({
+        where: 'symptoms',
+        quote: 'Since then it logs "no space left on device".',
+      }),
+    );
     const logs = 'all is well\n2026-03-01 10:00:01 FATAL:  sorry, too many clients already';
     expect(first({ logs })?.pattern).toBe('connection-exhaustion');
     expect(first({ logs })?.matched[0]).toMatchObject({
@@ -176,7 +180,9 @@ describe('matchPatterns', () => {
   });
 
   it('gives checks and advice for a match, but not for a low-scoring pattern', () => {
-    const split = first({ symptoms: 'two masters at the same time, both take writes' });
+    const split = first({
+      symptoms: 'two masters at the same time, both take writes: "two masters detected"',
+    });
     expect(split).toMatchObject({ pattern: 'split-brain', name: 'Split brain', category: 'consensus' });
     expect(split?.missing?.length).toBeGreaterThan(1);
     expect(split?.rules_out?.length).toBeGreaterThan(1);
@@ -221,6 +227,63 @@ describe('matchPatterns', () => {
   });
 });
 
+describe('the catalog', () => {
+  it.each([
+    ['weak', 'writes vanish after failover, and two masters'],
+    ['none', 'please add dark mode to the web interface'],
+  ])('comes with the verdict %s, in a line for each pattern and each candidate', (verdict, symptoms) => {
+    const answer = match({ symptoms });
+    const { catalog = [], matches = [] } = answer;
+    expect(answer).toMatchObject({ verdict, hint: expect.stringContaining('"pattern"') });
+    expect(answer.omissions).toBeUndefined();
+    expect(catalog.map((line) => line.split(': ')[0])).toEqual([...matcher.catalog.patterns.keys()]);
+    expect(catalog.filter((line) => line.length > 80)).toEqual([]);
+    const lines = textOf(answer).split('\n');
+    for (const { pattern, check = '', mitigations } of matches) {
+      expect(mitigations).toBeUndefined();
+      expect(lines.some((line) => line.includes(pattern) && line.includes(check))).toBe(true);
+    }
+  });
+
+  it('does not come with a match', () => {
+    expect(match({ logs: 'java.net.UnknownHostException: zk-1.zk' })).not.toHaveProperty('catalog');
+  });
+
+  it('has only the category that was asked for', () => {
+    const { catalog } = match({ symptoms: 'something is odd', category: 'liveness' });
+    expect(catalog).toContainEqual(expect.stringMatching(/^livelock: /));
+    expect(catalog).not.toContainEqual(expect.stringMatching(/^disk-full: /));
+  });
+
+  it('gives up its signs before its slugs, and says so', () => {
+    const answer = match({ symptoms: 'something is odd', max_bytes: 4_000 });
+    expect(answer.catalog).toEqual([...matcher.catalog.patterns.keys()]);
+    expect(answer.omissions).toMatchObject([{ what: expect.stringContaining('signs') }]);
+  });
+});
+
+describe('a pattern that is asked for', () => {
+  it('is given in full, and is not said to fit', () => {
+    for (const entry of matcher.catalog.patterns.values()) {
+      const { matches, omissions, catalog, hint } = lookUp(entry.id, 13_000);
+      const { id: pattern, summary, expects, collect: missing, mitigations, incidents } = entry;
+      expect(matches).toMatchObject([{ pattern, summary, expects, missing, mitigations, incidents }]);
+      expect([omissions, catalog]).toEqual([undefined, undefined]);
+      expect(hint).toContain('No evidence was compared');
+    }
+  });
+
+  it('names the parts that do not fit', () => {
+    const answer = lookUp('split-brain', 1_700);
+    expect(JSON.stringify(answer).length).toBeLessThanOrEqual(1_700);
+    expect(answer.omissions?.[0]?.what).toMatch(/^alerts, .*max_bytes/);
+  });
+
+  it('must exist', () => {
+    expect(() => lookUp('split-brian')).toThrow('Did you mean split-brain?');
+  });
+});
+
 describe('the text', () => {
   it('renders the facts of the answer', () => {
     const answer = match({ symptoms: 'two masters at the same time', logs: FLAPPING });
@@ -243,7 +306,7 @@ describe('words alone', () => {
     expect(matches.length).toBeGreaterThan(2);
     for (const [rank, { score, check }] of matches.slice(0, -1).entries()) {
       expect(score).toBeLessThan(0.6);
-      expect(check).toContain(`Against ${matches[rank + 1]?.pattern}: `);
+      expect(check).toMatch(new RegExp(`^(?:Against ${matches[rank + 1]?.pattern}: |Probably an effect)`));
     }
   });
 
@@ -316,12 +379,12 @@ describe('unexplained errors', () => {
   const LOOKUP = '10:00:00 api ERROR dial tcp: lookup db.internal: no such host';
   const LEDGER = '10:00:01 api ERROR ledger 7 is sealed';
 
-  it('keep a pattern from being a clear match, and are quoted once for each kind', () => {
+  it('keep a pattern from being a clear match, and the first is quoted', () => {
     const answer = match({ logs: [LOOKUP, LEDGER, LEDGER.replace('7', '8')].join('\n') });
     expect(answer.verdict).toBe('weak');
     expect(answer.matches?.[0]).toMatchObject({
       pattern: 'dns-failure',
-      unexplained: [{ quote: LEDGER, where: 'logs:2' }],
+      check: `Does not explain logs:2: ${LEDGER}`,
     });
     expect(textOf(answer)).toContain(LEDGER);
   });
@@ -343,7 +406,8 @@ describe('unexplained errors', () => {
   ])('do not include %s', (_name, lines) => {
     const top = first({ logs: [LOOKUP, ...lines].join('\n') });
     expect(top?.score).toBeGreaterThanOrEqual(0.4);
-    expect([top?.pattern, top?.unexplained]).toEqual(['dns-failure', undefined]);
+    expect(top?.pattern).toBe('dns-failure');
+    expect(JSON.stringify(top)).not.toMatch(/unexplained|Does not explain/);
   });
 });
 
@@ -377,7 +441,7 @@ describe('effects', () => {
   ])('of any fault are no clear match: %s', (_name, line) => {
     const { verdict, matches } = match({ logs: Array(8).fill(`10:00:00 ${line}`).join('\n') });
     expect(verdict).toBe('weak');
-    expect(matches?.[0]?.effect).toContain('many faults look like this');
+    expect(matches?.[0]?.check).toContain('many faults look like this');
   });
 
   it('do not include the root cause of an analysis', () => {

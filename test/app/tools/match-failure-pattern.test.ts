@@ -65,6 +65,19 @@ describe('match_failure_pattern', () => {
     expect(textOf(expired)).toContain('analyze_logs');
   });
 
+  it('lists a pattern of the project, and gives it by its slug alone', async () => {
+    const sealed =
+      'id: ledger-sealed\ntitle: The books were sealed\nmatch: [window sealed]\nadvice: Reopen them.\n';
+    const { call } = await startServer(temporaryFolder({ '.dsdebug/patterns/sealed.yaml': sealed }));
+    const listed = await call('match_failure_pattern', { symptoms: 'postings are odd' });
+    expect(listed.structuredContent?.catalog).toContain('ledger-sealed: The books were sealed');
+    expect(textOf(await call('match_failure_pattern', { pattern: 'ledger-sealed' }))).toContain(
+      'Reopen them.',
+    );
+    const both = await call('match_failure_pattern', { pattern: 'ledger-sealed', symptoms: 'odd' });
+    expect([both.isError, textOf(both)]).toEqual([true, expect.stringContaining('alone')]);
+  });
+
   it('finds nothing in ordinary text', async () => {
     const { call } = await startServer(GOLDEN);
     const none = await call('match_failure_pattern', {
@@ -94,7 +107,13 @@ describe('dsdebug match', () => {
     }
   });
 
+  it('shows one pattern', async () => {
+    const { status, stdout } = await run(['--pattern', 'missed-wakeup']);
+    expect([status, stdout]).toEqual([0, expect.stringContaining('subscribe first')]);
+  });
+
   it.each([
+    [['--pattern', 'weather'], /No pattern is called "weather"/],
     [[], /nothing to match/],
     [['--logs', 'nowhere.log'], /No such file or folder: nowhere\.log/],
     [['no leader', '--category', 'weather'], /consensus/],

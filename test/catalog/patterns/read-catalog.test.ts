@@ -92,8 +92,8 @@ describe('names file, line, entry and key', () => {
     expect(
       problemsOf(patternFiles('node/a', patternText('a', 'b', 'severety: low\ncauses: [No Slug]'))),
     ).toEqual([
-      'node/a.yaml:22: causes[0]: must be lower-case words joined by hyphens, such as peer-unreachable',
-      'node/a.yaml:21: unknown key "severety"',
+      'node/a.yaml:23: causes[0]: must be lower-case words joined by hyphens, such as peer-unreachable',
+      'node/a.yaml:22: unknown key "severety"',
     ]);
   });
 
@@ -165,7 +165,7 @@ describe('the symptoms of a pattern', () => {
 
   it("are refused in the pattern's own file", () => {
     expect(problemsOf(patternFiles('node/a', patternText('a', 'b', 'accounts: [It hung.]')))).toEqual([
-      'node/a.yaml:21: unknown key "accounts"',
+      'node/a.yaml:22: unknown key "accounts"',
     ]);
   });
 });

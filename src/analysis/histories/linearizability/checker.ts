@@ -194,6 +194,7 @@ class ObjectHistory {
     );
     return {
       stuck: stuck.operation,
+      initial: this.#transitions.stateValue(this.#initial),
       states: search.states.map((state) => this.#transitions.stateValue(state)),
       operations: kept.map(({ operation }) => operation),
     };

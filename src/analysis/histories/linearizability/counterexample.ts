@@ -66,6 +66,7 @@ export async function shrink(
 export interface Contradiction {
   /** The first operation that cannot be linearized. */
   stuck: ClientOperation;
+  initial: HistoryValue;
   /** Some of the states that the object could have at that point. */
   states: HistoryValue[];
   /** The smallest contradictory set of operations found. It includes `stuck`. */
@@ -97,7 +98,7 @@ export function explainContradiction(
   else if (isFunction(stuck.f, 'dequeue'))
     finding = explainDequeue(stuck, all, `${who} dequeued ${formatValue(stuck.output)} from ${object}`);
   else if (isFunction(stuck.f, 'read'))
-    finding = explainRead(stuck, operations, all, `${who} read ${formatValue(stuck.output)}`, then);
+    finding = explainRead(contradiction, all, `${who} read ${formatValue(stuck.output)}`, then);
   const [type, summary] = finding;
   return { type, summary, operations };
 }
@@ -126,8 +127,7 @@ function explainDequeue(
 }
 
 function explainRead(
-  stuck: ClientOperation,
-  operations: readonly ClientOperation[],
+  { stuck, operations, initial }: Contradiction,
   all: readonly ClientOperation[],
   read: string,
   then: string,
@@ -138,11 +138,13 @@ function explainRead(
   const writers = hasSingleWriter
     ? all.filter((operation) => writesValue(operation, value) && !failedAfter(operation, stuck))
     : [];
-  if (value !== null && hasSingleWriter && writers.length === 0)
+  // The initial value needs no writer.
+  const needsWriter = hasSingleWriter && canonicalize(value) !== canonicalize(initial);
+  if (value !== null && needsWriter && writers.length === 0)
     return ['unwritten-read', `${read}, which was never written${then}`];
-  if (writers.length > 0 && writers.every(({ outcome }) => outcome === 'fail'))
+  if (needsWriter && writers.length > 0 && writers.every(({ outcome }) => outcome === 'fail'))
     return ['aborted-read', `${read}, which only failed operations had written${then}`];
-  if (writers.length > 0 && writers.every(({ calledAt }) => calledAt > stuck.endedAt))
+  if (needsWriter && writers.length > 0 && writers.every(({ calledAt }) => calledAt > stuck.endedAt))
     return ['future-read', `${read} before it was written${then}`];
   const before = operations.filter(({ endedAt }) => endedAt < stuck.calledAt);
   const lastWrite = before.findLast(({ f }) => !isFunction(f, 'read'));
