@@ -47,7 +47,8 @@ const CLEAN_GAP = 0.85;
 /** A race is in all runs that fail, but does no harm in some others. */
 const NECESSARY_GAP = 0.6;
 /** As shares of the items of a good run. */
-const [MISSING_DELAY, ORDER_LEAD] = [0.25, 0.05];
+const MISSING_DELAY = 0.25;
+const RACE_LEAD: Partial<Record<Feature['type'], number>> = { order: 0.05, interleaving: 0.01 };
 /** A shorter run counts as this many items, or a few stray lines would outweigh those shares. */
 const MIN_LENGTH = 20;
 /** The report of a test runner has no time, and comes last, in the order of its lines. */
@@ -106,7 +107,8 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     const passes = detectable === undefined ? Math.abs(cut?.gap ?? 0) === 1 : test.passes(i);
     if (cut === undefined || !passes || Math.abs(cut.gap) < MIN_GAP) return [];
     if (isFlag(column.feature) && cut.gap < 0 && column.feature.opposite === undefined) return [];
-
+    // An event between two steps can only be what saves a run if nearly all good runs have it there.
+    if (column.family === 'interleaving' && cut.gap < 0 && !isClean(cut)) return [];
     if (!isFlag(column.feature) && (scale === 'time' || detectable === undefined) && column.ratio < MIN_RATIO)
       return [];
     // Only a test can tell that a value differs between any two runs.
@@ -182,8 +184,9 @@ const BAD_OUTCOME = /^error=(?!none)|(?:status|code)=[45]\d\d$/i;
 /** A line that is missing says less than the one that is there in its place, at about the same time. A race
  * comes before an effect of the same moment. */
 function lateness({ when, feature, gap }: Separation): number {
-  const isMissing = gap < 0 && (feature.type === 'presence' || feature.type === 'count');
-  return when + (isMissing ? MISSING_DELAY : feature.type === 'order' ? -ORDER_LEAD : 0);
+  const isMissing =
+    gap < 0 && (feature.type === 'presence' || feature.type === 'count' || feature.type === 'interleaving');
+  return when + (isMissing ? MISSING_DELAY : -(RACE_LEAD[feature.type] ?? 0));
 }
 
 /** In a run the earliest difference is the likeliest cause. A period has no such order, and there the largest is first. */
@@ -252,8 +255,9 @@ function exampleOf(
   const example = typical(bad, 0, gap > 0) ?? typical(good, bad.length, gap < 0);
   if (example === undefined) return { shown: [], unit: undefined, when: UNTIMED };
   const { unit, shown } = example;
-  const [kind, item] =
-    (feature.type === 'repeat' && feature.kinds.length === 1 ? shown.at(-1) : undefined) ?? example.first;
+  const showsAtEnd =
+    feature.type === 'interleaving' || (feature.type === 'repeat' && feature.kinds.length === 1);
+  const [kind, item] = (showsAtEnd ? shown.at(-1) : undefined) ?? example.first;
   const timeMs = kind.store.timeOf(item);
   if (Number.isNaN(timeMs)) return { shown, unit, when: UNTIMED + 1e-6 * kind.store.lineOf(item) };
   // Items are counted, since a held message or a time-out stretches the time of a bad run.

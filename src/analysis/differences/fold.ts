@@ -4,7 +4,7 @@ import { isBanner, namesFailedTest } from '#catalog/tests/runners';
 import { maxBy, memoize } from '#common/collections';
 import type { ItemKind, SourceFile } from './evidence/evidence.ts';
 import { withoutIncidentals } from './evidence/fields.ts';
-import { FEATURE_TYPES } from './features/feature.ts';
+import { FEATURE_TYPES, type Feature } from './features/feature.ts';
 import type { Unit } from './groups/unit.ts';
 import type { Separation } from './separation.ts';
 
@@ -34,17 +34,16 @@ export function fold(all: readonly Separation[], common: readonly ItemKind[]): S
     (a, b) =>
       Number((b.score - a.score).toFixed(6)) || plainness(a) - plainness(b) || distanceMs(a) - distanceMs(b),
   );
-  // The kinds that a stronger feature has in another place, or not at all. Where they fall among others follows from that.
-  const moved = new Set<ItemKind | undefined>();
-  const kept = strongest.filter(({ feature: { type, kinds, focus } }) => {
+  const isRestated = restatements(all);
+  const interleaved = new Set<ItemKind | undefined>();
+  const kept = strongest.filter((separation) => {
+    const { type, kinds, focus } = separation.feature;
     if (type === 'interleaving') {
       const [, event] = kinds;
-      const isNew = !moved.has(event);
-      moved.add(event);
-      return isNew;
+      if (interleaved.has(event) || isRestated(separation)) return false;
+      interleaved.add(event);
+      return true;
     }
-    if (type === 'presence' || (type === 'order' && kinds.length > 1))
-      for (const kind of kinds) moved.add(kind);
     const column = kinds[0]?.isTable && focus?.split('=')[0];
     const keys = [
       ...(column ? [`${kinds[0]?.owner}\n${column}`] : kinds),
@@ -58,6 +57,38 @@ export function fold(all: readonly Separation[], common: readonly ItemKind[]): S
     feature.type === 'presence' && shown[0]?.[0].store.noun === 'line';
   return [...kept.filter((separation) => !isLine(separation)), ...foldBlocks(kept.filter(isLine), common)];
 }
+
+/**
+ * Whether an interleaving says no more than a plainer feature that separates the groups as well: its event has another
+ * order, is there in only one group, or is missing between the steps and has another count. A rare event
+ * between steps that have moved themselves is part of that shift.
+ */
+function restatements(all: readonly Separation[]): (interleaving: Separation) => boolean {
+  const byKind = new Map<ItemKind | undefined, Separation[]>();
+  for (const separation of all) {
+    const { type, kinds } = separation.feature;
+    if (type === 'presence' || type === 'count' || (type === 'order' && kinds.length > 1))
+      for (const kind of kinds) byKind.getOrInsert(kind, []).push(separation);
+  }
+  return ({ feature, gap, unit }) => {
+    const [first, event, second] = feature.kinds;
+    const has = (kind: ItemKind | undefined, type: Feature['type']): boolean =>
+      (byKind.get(kind) ?? []).some(
+        (other) => other.feature.type === type && Math.abs(other.gap) >= Math.abs(gap) - GAP_TOLERANCE,
+      );
+    const isRare = event !== undefined && (unit?.itemsOf(event).length ?? 0) < MIN_FREQUENT;
+    return (
+      has(event, 'order') ||
+      has(event, 'presence') ||
+      (gap < 0 && has(event, 'count')) ||
+      (isRare && (has(first, 'order') || has(second, 'order')))
+    );
+  };
+}
+
+const MIN_FREQUENT = 3;
+/** Two features seldom apply to quite the same units. */
+const GAP_TOLERANCE = 0.1;
 
 /** `api-2` for both `upstream=api-2` and `node=api-2`. A short or common value means nothing without its name. */
 function foldedLabel(label = ''): string {

@@ -34,7 +34,7 @@ export interface TestResult {
  * The chance of a false result in each family. Each is tested apart, since the many cuts of amounts and the many
  * interleavings would hide a flag that only a few failures have.
  */
-const ALPHA = { flag: 0.015, amount: 0.015, interleaving: 0.01 };
+const ALPHA = { flag: 0.015, amount: 0.015, interleaving: 0.005 };
 export type Family = keyof typeof ALPHA;
 const SHUFFLES = 400;
 /** Beyond this many steps of shuffling, Bonferroni's bound is used. It is stricter, by little where there are many units. */
