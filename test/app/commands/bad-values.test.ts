@@ -157,6 +157,7 @@ const TABLES: Table[] = [
       logs: missingFile,
       'analysis-id': ['an-0', 'unknown --analysis-id "an-0"'],
       category: ['livness', '--category: unknown value "livness"; did you mean liveness?'],
+      pattern: ['split-brian', 'Did you mean split-brain?', []],
       limit: ['21', '--limit must be an integer from 1 to 20'],
       'max-bytes': maxBytes,
     },
