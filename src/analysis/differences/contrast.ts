@@ -10,12 +10,13 @@ import { foldConsequences } from './consequences.ts';
 import type { ItemField, ItemKind } from './evidence/evidence.ts';
 import { isVersionName } from './evidence/fields.ts';
 import { type Feature, isFlag, type Probe } from './features/feature.ts';
+import { probesOfInterleavings } from './features/of-interleavings.ts';
 import { examples, probesOfKind, type Scale } from './features/of-kind.ts';
-import { probesOfPairs } from './features/of-pairs.ts';
+import { pairKinds, probesOfPairs } from './features/of-pairs.ts';
 import { fold, plainness } from './fold.ts';
 import type { Group, Groups, Unit } from './groups/unit.ts';
 import type { Separation } from './separation.ts';
-import { type Column, type Cut, testColumns } from './significance.ts';
+import { type Column, type Cut, type Family, testColumns } from './significance.ts';
 
 export interface Contrast {
   readonly separations: readonly Separation[];
@@ -46,7 +47,8 @@ const CLEAN_GAP = 0.85;
 /** A race is in all runs that fail, but does no harm in some others. */
 const NECESSARY_GAP = 0.6;
 /** As shares of the items of a good run. */
-const [MISSING_DELAY, ORDER_LEAD] = [0.25, 0.05];
+const MISSING_DELAY = 0.25;
+const RACE_LEAD: Partial<Record<Feature['type'], number>> = { order: 0.05, interleaving: 0.01 };
 /** A shorter run counts as this many items, or a few stray lines would outweigh those shares. */
 const MIN_LENGTH = 20;
 /** The report of a test runner has no time, and comes last, in the order of its lines. */
@@ -73,7 +75,7 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
           feature,
           probe,
           values,
-          isFlag: isFlag(feature),
+          family: familyOf(feature),
           ratio: isFlag(feature)
             ? ratioOfCounts(
                 readings.map((reading) => reading[i]?.count ?? 0),
@@ -93,8 +95,10 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     context.signal?.throwIfAborted();
   }
   const events = kinds.slice(0, done).filter(({ store }) => store.noun !== 'test');
-  const pairs = probesOfPairs(scale === 'time' ? [] : events, units, scale === 'run');
-  pairs.probes.forEach(measure);
+  const pairing = pairKinds(scale === 'time' ? [] : events, units, scale === 'run');
+  probesOfPairs(pairing).forEach(measure);
+  // Any two runs interleave differently somewhere, so several must show what is usual.
+  if (scale === 'run' && good.length >= MIN_TESTED) probesOfInterleavings(pairing, units).forEach(measure);
 
   const test = testColumns(measured, bad.length, good.length);
   const detectable = Math.min(bad.length, good.length) >= MIN_TESTED ? test.detectable : undefined;
@@ -102,9 +106,10 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     const cut = test.cuts[i];
     const passes = detectable === undefined ? Math.abs(cut?.gap ?? 0) === 1 : test.passes(i);
     if (cut === undefined || !passes || Math.abs(cut.gap) < MIN_GAP) return [];
-    if (column.isFlag && cut.gap < 0 && column.feature.opposite === undefined) return [];
-
-    if (!column.isFlag && (scale === 'time' || detectable === undefined) && column.ratio < MIN_RATIO)
+    if (isFlag(column.feature) && cut.gap < 0 && column.feature.opposite === undefined) return [];
+    // An event between two steps can only be what saves a run if nearly all good runs have it there.
+    if (column.family === 'interleaving' && cut.gap < 0 && !isClean(cut)) return [];
+    if (!isFlag(column.feature) && (scale === 'time' || detectable === undefined) && column.ratio < MIN_RATIO)
       return [];
     // Only a test can tell that a value differs between any two runs.
     if (detectable === undefined && isRandom(column.feature)) return [];
@@ -113,9 +118,13 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     );
     return { ...column, ...cut, holders, ...exampleOf(column, cut, bad, good) };
   });
-  // Without a test, an amount is the likeliest to differ by chance, and then a value without a name.
+  // Without a test, an amount or an interleaving is the likeliest to differ by chance, and then a value without a name.
   const doubt = ({ feature }: Separation): number =>
-    detectable !== undefined ? 0 : !isFlag(feature) ? 2 : Number(feature.focus?.includes('=') === false);
+    detectable !== undefined
+      ? 0
+      : familyOf(feature) !== 'flag'
+        ? 2
+        : Number(feature.focus?.includes('=') === false);
   const common = kinds.filter((kind) =>
     [bad, good].every((group) => group.some((unit) => unit.itemsOf(kind).length > 0)),
   );
@@ -126,9 +135,13 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     separations: scale === 'time' ? sorted : (scale === 'run' ? foldConsequences : withFirstOmission)(sorted),
     detectable,
     tested: bad.length,
-    unpaired: pairs.skipped,
+    unpaired: pairing.skipped,
     unmeasured: kinds.length - done,
   };
+}
+
+function familyOf(feature: Feature): Family {
+  return feature.type === 'interleaving' ? feature.type : isFlag(feature) ? 'flag' : 'amount';
 }
 
 function isRandom({ focus = '', type }: Feature): boolean {
@@ -171,8 +184,9 @@ const BAD_OUTCOME = /^error=(?!none)|(?:status|code)=[45]\d\d$/i;
 /** A line that is missing says less than the one that is there in its place, at about the same time. A race
  * comes before an effect of the same moment. */
 function lateness({ when, feature, gap }: Separation): number {
-  const isMissing = gap < 0 && (feature.type === 'presence' || feature.type === 'count');
-  return when + (isMissing ? MISSING_DELAY : feature.type === 'order' ? -ORDER_LEAD : 0);
+  const isMissing =
+    gap < 0 && (feature.type === 'presence' || feature.type === 'count' || feature.type === 'interleaving');
+  return when + (isMissing ? MISSING_DELAY : -(RACE_LEAD[feature.type] ?? 0));
 }
 
 /** In a run the earliest difference is the likeliest cause. A period has no such order, and there the largest is first. */
@@ -241,8 +255,9 @@ function exampleOf(
   const example = typical(bad, 0, gap > 0) ?? typical(good, bad.length, gap < 0);
   if (example === undefined) return { shown: [], unit: undefined, when: UNTIMED };
   const { unit, shown } = example;
-  const [kind, item] =
-    (feature.type === 'repeat' && feature.kinds.length === 1 ? shown.at(-1) : undefined) ?? example.first;
+  const showsAtEnd =
+    feature.type === 'interleaving' || (feature.type === 'repeat' && feature.kinds.length === 1);
+  const [kind, item] = (showsAtEnd ? shown.at(-1) : undefined) ?? example.first;
   const timeMs = kind.store.timeOf(item);
   if (Number.isNaN(timeMs)) return { shown, unit, when: UNTIMED + 1e-6 * kind.store.lineOf(item) };
   // Items are counted, since a held message or a time-out stretches the time of a bad run.

@@ -1,6 +1,13 @@
 import type { CheckBudget, HistoryAnomaly } from '../check.ts';
-import { type ClientOperation, describeClient, describeOperation, isFunction } from '../operation.ts';
-import { canonicalize, formatValue, type HistoryValue, isList } from '../value.ts';
+import {
+  type ClientOperation,
+  describeClient,
+  describeOperation,
+  failedAfter,
+  isFunction,
+} from '../operation.ts';
+import { canonicalize, formatValue, type HistoryValue } from '../value.ts';
+import { valueWritten } from './initial-value.ts';
 import { buildSchedule, type ScheduledOperation, type Transitions } from './schedule.ts';
 import { LinearizationSearch } from './search.ts';
 
@@ -59,6 +66,7 @@ export async function shrink(
 export interface Contradiction {
   /** The first operation that cannot be linearized. */
   stuck: ClientOperation;
+  initial: HistoryValue;
   /** Some of the states that the object could have at that point. */
   states: HistoryValue[];
   /** The smallest contradictory set of operations found. It includes `stuck`. */
@@ -90,7 +98,7 @@ export function explainContradiction(
   else if (isFunction(stuck.f, 'dequeue'))
     finding = explainDequeue(stuck, all, `${who} dequeued ${formatValue(stuck.output)} from ${object}`);
   else if (isFunction(stuck.f, 'read'))
-    finding = explainRead(stuck, operations, all, `${who} read ${formatValue(stuck.output)}`, then);
+    finding = explainRead(contradiction, all, `${who} read ${formatValue(stuck.output)}`, then);
   const [type, summary] = finding;
   return { type, summary, operations };
 }
@@ -119,8 +127,7 @@ function explainDequeue(
 }
 
 function explainRead(
-  stuck: ClientOperation,
-  operations: readonly ClientOperation[],
+  { stuck, operations, initial }: Contradiction,
   all: readonly ClientOperation[],
   read: string,
   then: string,
@@ -128,12 +135,16 @@ function explainRead(
   const value = stuck.output;
   // A value built by appends or adds has no single writer.
   const hasSingleWriter = !all.some(({ f }) => isFunction(f, 'append') || isFunction(f, 'add'));
-  const writers = hasSingleWriter ? all.filter((operation) => writesValue(operation, value)) : [];
-  if (value !== null && hasSingleWriter && writers.length === 0)
+  const writers = hasSingleWriter
+    ? all.filter((operation) => writesValue(operation, value) && !failedAfter(operation, stuck))
+    : [];
+  // The initial value needs no writer.
+  const needsWriter = hasSingleWriter && canonicalize(value) !== canonicalize(initial);
+  if (value !== null && needsWriter && writers.length === 0)
     return ['unwritten-read', `${read}, which was never written${then}`];
-  if (writers.length > 0 && writers.every(({ outcome }) => outcome === 'fail'))
+  if (needsWriter && writers.length > 0 && writers.every(({ outcome }) => outcome === 'fail'))
     return ['aborted-read', `${read}, which only failed operations had written${then}`];
-  if (writers.length > 0 && writers.every(({ calledAt }) => calledAt > stuck.endedAt))
+  if (needsWriter && writers.length > 0 && writers.every(({ calledAt }) => calledAt > stuck.endedAt))
     return ['future-read', `${read} before it was written${then}`];
   const before = operations.filter(({ endedAt }) => endedAt < stuck.calledAt);
   const lastWrite = before.findLast(({ f }) => !isFunction(f, 'read'));
@@ -157,9 +168,9 @@ function explainRead(
 }
 
 /** Whether an operation writes a value, or appends a part of it. */
-function writesValue({ f, input }: ClientOperation, value: HistoryValue): boolean {
+function writesValue(operation: ClientOperation, value: HistoryValue): boolean {
+  const { f, input } = operation;
   if (isFunction(f, 'append')) return value !== null && formatValue(value).includes(formatValue(input));
-  const written =
-    isFunction(f, 'cas') && isList(input) ? (input[1] ?? null) : isFunction(f, 'write') ? input : undefined;
+  const written = valueWritten(operation);
   return written !== undefined && canonicalize(written) === canonicalize(value);
 }
