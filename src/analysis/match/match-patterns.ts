@@ -55,7 +55,12 @@ export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAns
     if (verdict === 'match') return summarizeIfUnmatched(match);
     if (verdict === 'none') return headOf(match);
     const rival = entries[rank + 1] ?? entries[rank - 1];
-    return { ...headOf(match), check: doubtOf(match) ?? distinguishingCheck(matcher.words, entry, rival) };
+    const head = {
+      ...headOf(match),
+      check: doubtOf(match) ?? distinguishingCheck(matcher.words, entry, rival),
+    };
+    // The best candidate keeps its details, which spares a second call whenever it is right.
+    return rank === 0 ? { ...head, ...summarizeIfUnmatched(match) } : head;
   });
   const omissions = truncationNotes(request, records);
   return fitMatches(

@@ -123,8 +123,10 @@ export class SignalMatcher {
     if (isFailure && (isNegated(text, start, end) || isQuotedData(text, start))) return;
     if (isInPath(text, start, end)) return;
     const { level, message } = this.#record;
-    if (isFailure && this.#lineOffset === 0 && isOrdinary(level) && isInQuotation(text, message, start, end))
-      return;
+    // A duration in a quoted field is the program's own measurement.
+    const mayQuote =
+      isFailure && this.#lineOffset === 0 && isOrdinary(level) && !this.#leastMs.has(rule.signal);
+    if (mayQuote && isInQuotation(text, message, start, end)) return;
     if (!reportsEvent(this.#record, { lineOffset: this.#lineOffset, start, isFailure })) return;
     const known = this.#known(rule.signal);
     if (known === undefined) {

@@ -231,19 +231,22 @@ describe('the catalog', () => {
   it.each([
     ['weak', 'writes vanish after failover, and two masters'],
     ['none', 'please add dark mode to the web interface'],
-  ])('comes with the verdict %s, in a line for each pattern and each candidate', (verdict, symptoms) => {
-    const answer = match({ symptoms });
-    const { catalog = [], matches = [] } = answer;
-    expect(answer).toMatchObject({ verdict, hint: expect.stringContaining('"pattern"') });
-    expect(answer.omissions).toBeUndefined();
-    expect(catalog.map((line) => line.split(': ')[0])).toEqual([...matcher.catalog.patterns.keys()]);
-    expect(catalog.filter((line) => line.length > 80)).toEqual([]);
-    const lines = textOf(answer).split('\n');
-    for (const { pattern, check = '', mitigations } of matches) {
-      expect(mitigations).toBeUndefined();
-      expect(lines.some((line) => line.includes(pattern) && line.includes(check))).toBe(true);
-    }
-  });
+  ])(
+    'comes with the verdict %s, in a line for each pattern and each further candidate',
+    (verdict, symptoms) => {
+      const answer = match({ symptoms });
+      const { catalog = [], matches = [] } = answer;
+      expect(answer).toMatchObject({ verdict, hint: expect.stringContaining('"pattern"') });
+      expect(answer.omissions).toBeUndefined();
+      expect(catalog.map((line) => line.split(': ')[0])).toEqual([...matcher.catalog.patterns.keys()]);
+      expect(catalog.filter((line) => line.length > 80)).toEqual([]);
+      const lines = textOf(answer).split('\n');
+      for (const { pattern, check = '', mitigations } of matches.slice(verdict === 'weak' ? 1 : 0)) {
+        expect(mitigations).toBeUndefined();
+        expect(lines.some((line) => line.includes(pattern) && line.includes(check))).toBe(true);
+      }
+    },
+  );
 
   it('does not come with a match', () => {
     expect(match({ logs: 'java.net.UnknownHostException: zk-1.zk' })).not.toHaveProperty('catalog');
