@@ -4,7 +4,7 @@
 //   node eval/lab/run.mjs SYSTEM SCENARIO OUT   records into the folder OUT
 //   node eval/lab/run.mjs SYSTEM A,B,C OUT      records one long run with these scenarios, calm between them
 //   node eval/lab/run.mjs SYSTEM all OUT        records each scenario into OUT/SYSTEM-NN-SCENARIO
-// Other circumstances: --before, --seconds, --after (how long the calm, the fault and the recovery last, in seconds),
+// Other settings: --before, --seconds, --after (how long the calm, the fault and the recovery last, in seconds),
 // --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none), --noise always|sweep (see noise.mjs),
 // --stopped HOST or --dead HOST (another host that is away since before the fault), --pattern SLUG (what the fault amounts to then),
 // --from-start (the fault is there before the first start and is never healed; see first-start.mjs),
@@ -51,12 +51,12 @@ if (target === undefined) {
 const system = await load(systemName);
 requirePackages();
 if (wanted === 'all') process.exit(recordAll());
-const { load: loads = 1, ...circumstances } = circumstancesOf(values);
+const { load: loads = 1, ...scenarioSettings } = settingsOf(values);
 const scenarios = wanted
   .split(',')
   .map((name) => ({
     ...(system.scenarios[name] ?? NAME_SERVER_FAULTS[name] ?? failUnknown(name)),
-    ...circumstances,
+    ...scenarioSettings,
   }))
   .map((scenario) => ((values.stopped ?? values.dead) ? whileAway(scenario, values) : scenario));
 await record(resolve(target));
@@ -138,8 +138,8 @@ async function runFromHealth(lab, network) {
   return { faults, upMs };
 }
 
-/** What the options say of a scenario's circumstances, as parts of a scenario. */
-function circumstancesOf({
+/** What the options say of a scenario's settings, as parts of a scenario. */
+function settingsOf({
   hit,
   noise = 'always',
   stopped,
@@ -199,7 +199,7 @@ async function startCleanNetwork() {
     rmSync(dir, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   });
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => process.exit(1));
-  const asked = ['before', 'seconds', 'after'].reduce((sum, name) => sum + (circumstances[name] ?? 0), 0);
+  const asked = ['before', 'seconds', 'after'].reduce((sum, name) => sum + (scenarioSettings[name] ?? 0), 0);
   const seconds = (LONGEST_SECONDS + asked) * scenarios.length;
   setTimeout(() => fail(`gave up after ${seconds} s`), seconds * 1000).unref();
   return network;

@@ -53,7 +53,7 @@ export class GroupedWarnings {
 
   /** Notes why a path was skipped, where that deserves no warning. */
   addQuietly(reason: string, path: string): void {
-    if (!this.reasons.has(path)) this.reasons.set(path, reason);
+    this.reasons.getOrInsert(path, reason);
   }
 
   /**

@@ -109,7 +109,7 @@ export class Repeats {
     this.#outcomes.push(outcome);
     // With a restart for each run, a crash does not reach the next.
     for (const service of this.#recorder.system.fresh ? [] : crashed)
-      if (!this.#crashes.has(service.name)) this.#crashes.set(service.name, number);
+      this.#crashes.getOrInsert(service.name, number);
     if (failure === undefined) return;
     this.#failures.push(failure);
     const ending = outcome.timed_out ? `did not end within ${outcome.timed_out} s` : describeEnding(outcome);

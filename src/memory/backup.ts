@@ -130,7 +130,7 @@ function isAccountedFor(db: Database, { record: { id, updated_ms }, history }: M
 }
 
 const IMPORT_BATCH = 200;
-const MAX_FAULTS = 20;
+const MAX_REASONS = 20;
 
 export interface ImportAnswer {
   added: number;
@@ -139,8 +139,8 @@ export interface ImportAnswer {
   /** Existing memories that needed no change. */
   unchanged: number;
   /** The first errors of skipped lines, with their line numbers. */
-  faults: string[];
-  faultCount: number;
+  reasons: string[];
+  skipped: number;
   warnings: string[];
 }
 
@@ -156,8 +156,8 @@ export async function importMemories(
     added: 0,
     updated: 0,
     unchanged: 0,
-    faults: [],
-    faultCount: 0,
+    reasons: [],
+    skipped: 0,
     warnings: [],
   };
   let batch: MemoryWithHistory[] = [];
@@ -177,9 +177,9 @@ export async function importMemories(
     try {
       batch.push(deserialize(JSON.parse(line)));
     } catch (error) {
-      answer.faultCount += 1;
-      if (answer.faults.length < MAX_FAULTS)
-        answer.faults.push(
+      answer.skipped += 1;
+      if (answer.reasons.length < MAX_REASONS)
+        answer.reasons.push(
           `line ${number}: ${describeFault(error)}; expected a line written by dsdebug memory export`,
         );
     }

@@ -113,7 +113,7 @@ export async function moduleHealth(path: string, nowMs = Date.now()): Promise<Mo
     lastChecked ??= typeof content.lastChecked === 'string' ? content.lastChecked : undefined;
     if (isObject(content.knownIssues)) {
       for (const [issue, state] of Object.entries(content.knownIssues))
-        if (!issues.has(issue)) issues.set(issue, { issue, state: String(state), from: memory.id });
+        issues.getOrInsert(issue, { issue, state: String(state), from: memory.id });
     }
     if (isObject(content.healthMetrics))
       for (const [name, value] of Object.entries(content.healthMetrics)) metrics[name] ??= value;

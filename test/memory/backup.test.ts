@@ -45,7 +45,7 @@ describe('export and import', () => {
       added: 2,
       updated: 0,
       unchanged: 0,
-      faultCount: 0,
+      skipped: 0,
       warnings: [],
     });
     expect((await exported()).sort()).toEqual([...lines].sort());
@@ -84,8 +84,8 @@ describe('export and import', () => {
         JSON.stringify({ ...record, content: '' }),
       ]),
     );
-    expect(answer).toMatchObject({ added: 1, faultCount: 6 });
-    expect(answer.faults.map((fault) => fault.split(':')[0])).toEqual([
+    expect(answer).toMatchObject({ added: 1, skipped: 6 });
+    expect(answer.reasons.map((reason) => reason.split(':')[0])).toEqual([
       'line 1',
       'line 4',
       'line 5',
@@ -93,7 +93,7 @@ describe('export and import', () => {
       'line 7',
       'line 8',
     ]);
-    expect(answer.faults[2]).toContain('importance');
+    expect(answer.reasons[2]).toContain('importance');
     // Its successor is missing, so it is no longer superseded.
     expect(answer.warnings).toEqual([expect.stringContaining('Dropped 1 link whose')]);
     expect((await searchMemory({ limit: 5 })).total).toBe(1);
@@ -170,10 +170,10 @@ describe('the history', () => {
     { at: '2026-01-01T00:00:00Z', action: 'updated', details: { was: { ended_ms: 1e30 } } },
   ])('is refused with the entry %j', async (entry) => {
     const { line } = await withHistory();
-    const { faults } = await importMemories(
+    const { reasons } = await importMemories(
       each([JSON.stringify({ ...JSON.parse(line), history: [entry] })]),
     );
-    expect(faults).toEqual([expect.stringContaining('history.0')]);
+    expect(reasons).toEqual([expect.stringContaining('history.0')]);
   });
 });
 
@@ -184,7 +184,7 @@ describe('a memory that updates have grown', () => {
     for (let line = 1; line <= 60; line += 1) await updateMemory({ id, evidence: [{ file: 'a.log', line }] });
     const lines = await exported();
     temporaryMemory();
-    expect(await importMemories(each(lines))).toMatchObject({ added: 1, faults: [] });
+    expect(await importMemories(each(lines))).toMatchObject({ added: 1, reasons: [] });
     expect(await exported()).toEqual(lines);
   });
 });

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { relayTo } from '../experiments/protocols/conversation.ts';
+import { relayTo } from '../experiments/taps/protocols/conversation.ts';
 import { fromConda } from './support/install.ts';
 import { freePort, type RunningServer, serverFolder, startServer } from './support/process.ts';
 

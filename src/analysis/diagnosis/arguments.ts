@@ -41,7 +41,7 @@ export const analyzeLogsInput = z.strictObject({
     .register(flag, { value: 'GLOB', form: 'repeated' }),
   before_paths: z
     .array(z.string())
-    .describe('A run with the fault, to see if it is gone')
+    .describe('A run with the problem, to see if it is gone')
     .optional()
     .register(flag, { value: 'GLOB', form: 'repeated' }),
   timezone: timezoneParam,

@@ -10,11 +10,11 @@ export const DEFAULT_ROWS = 6;
 const UNITS = ['folder', 'file', 'request', 'time'] as const;
 
 export const findDifferencesInput = z.strictObject({
-  paths: pathsParam.describe('The runs or the period with the fault'),
+  paths: pathsParam.describe('The runs or the period with the problem'),
   baseline_paths: pathsParam
     .describe('Those without it')
     .optional()
-    .register(flag, { value: 'GLOB', form: 'repeated', help: 'The runs or the period without the fault' }),
+    .register(flag, { value: 'GLOB', form: 'repeated', help: 'The runs or the period without the problem' }),
   where: z
     .array(z.string())
     .min(1)

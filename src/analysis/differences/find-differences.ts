@@ -107,7 +107,7 @@ const IGNORED_TOPICS: readonly WarningTopic[] = ['assumed-zone', 'no-times', 'pl
 function checkChoice({ baseline_paths, where, unit }: DifferenceArguments): void {
   if ((baseline_paths === undefined) === (where === undefined))
     throw new UserError(
-      'Give either "baseline_paths", the runs or the period without the fault, or "where", which selects the bad requests, such as duration_ms>1000',
+      'Give either "baseline_paths", the runs or the period without the problem, or "where", which selects the bad requests, such as duration_ms>1000',
     );
   if (unit !== undefined && (unit === 'request') !== (where !== undefined))
     throw new UserError(

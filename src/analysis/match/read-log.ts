@@ -51,7 +51,7 @@ export function readLog(
     if (!hasLevels || isSevere || isError) messages.push(event.message);
     if (isError) {
       const kind = [...signals, ...event.message.split(' ').filter((word) => !/\d/.test(word))].join(' ');
-      if (!errors.has(kind)) errors.set(kind, { line: event.line, text: event.raw, signals });
+      errors.getOrInsert(kind, { line: event.line, text: event.raw, signals });
     }
     for (const { signal, lineOffset } of found) {
       hits.push({

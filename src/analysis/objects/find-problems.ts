@@ -121,8 +121,8 @@ export function findProblems(scene: Scene, matters: (problem: ObjectProblem) => 
     groups.push(group);
     if (!isFirm(entry)) continue;
     for (const object of entry.members.flatMap(({ affects }) => affects))
-      if (!explainedBy.has(object)) explainedBy.set(object, group);
-    for (const name of servicesOf(entry)) if (!problemOf.has(name)) problemOf.set(name, group);
+      explainedBy.getOrInsert(object, group);
+    for (const name of servicesOf(entry)) problemOf.getOrInsert(name, group);
   }
   return groups;
 }

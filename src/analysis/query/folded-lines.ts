@@ -89,7 +89,7 @@ class Folder {
     const { table } = this.#access.loaded;
     const form = table.formOf(row);
     if (this.#isFull && !form.isOverflow && !this.#shapes.has(this.#shapeOf(form))) return false;
-    if (!this.#shownOfForm.has(form)) this.#shownOfForm.set(form, this.#shownValues(row));
+    this.#shownOfForm.getOrInsertComputed(form, () => this.#shownValues(row));
     const shown = this.#shownOfForm.get(form);
     if (shown === undefined) return this.#foldByText(row);
     const hash = this.#valuesHash.start(form.id, table.stream[row]);

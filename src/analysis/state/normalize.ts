@@ -91,7 +91,7 @@ export class Normalizer {
   }
 
   #note(rule: Relaxation, name: string): void {
-    if (!this.relaxed.has(rule)) this.relaxed.set(rule, name);
+    this.relaxed.getOrInsert(rule, name);
   }
 
   /** Undefined if the member is left out. */

@@ -112,7 +112,7 @@ class Collector implements SpanInspector {
     const byProcess = new Map<string | undefined, Annotations['resource'] | undefined>();
     this.#pending = this.#pending.filter(({ record, annotations }) => {
       const { processKey } = record;
-      if (!byProcess.has(processKey)) byProcess.set(processKey, readResourceAttributes(envelope, record));
+      byProcess.getOrInsertComputed(processKey, () => readResourceAttributes(envelope, record));
       const resource = byProcess.get(processKey);
       if (resource === undefined) return !isDocument;
       annotations.resource = resource;

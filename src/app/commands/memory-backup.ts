@@ -143,13 +143,13 @@ function isSameFile(a: BigIntStats | undefined, b: BigIntStats | undefined): boo
 
 /** Imports an export from a file or stdin. Returns exit status 2 if a line was skipped. */
 async function importFromFile(path: string, terminal: Terminal, json: boolean): Promise<number> {
-  const { added, updated, unchanged, faults, faultCount, warnings } = await importMemories(textLines(path));
+  const { added, updated, unchanged, reasons, skipped, warnings } = await importMemories(textLines(path));
   if (json) {
-    const answer = { added, updated, unchanged, left_out: faultCount, faults, warnings };
+    const answer = { added, updated, unchanged, left_out: skipped, faults: reasons, warnings };
     terminal.out(`${JSON.stringify(sanitize(answer))}\n`);
-  } else terminal.out(`${added} added, ${updated} updated, ${unchanged} unchanged, ${faultCount} skipped\n`);
-  for (const warning of [...faults, ...warnings]) terminal.err(`dsdebug: ${warning}\n`);
-  return faultCount > 0 ? 2 : 0;
+  } else terminal.out(`${added} added, ${updated} updated, ${unchanged} unchanged, ${skipped} skipped\n`);
+  for (const warning of [...reasons, ...warnings]) terminal.err(`dsdebug: ${warning}\n`);
+  return skipped > 0 ? 2 : 0;
 }
 
 /** Lines are truncated at about this length. A memory's line holds every former version of its content. */

@@ -122,9 +122,9 @@ export class InputOpener {
     const isWanted = (name: string): boolean => parts?.some((part) => isInPart(name, part)) ?? true;
     const holdsWanted = (name: string): boolean =>
       name === '' || isWanted(name) || parts?.some(({ inner }) => inner.startsWith(`${name}/`)) === true;
-    const faults = unpacked.problems.filter(({ name }) => holdsWanted(name));
-    for (const { name, problem } of faults) problems.add(problem.replace(/^is /, ''), pathOf(name));
-    if (faults.length === 0) for (const part of parts ?? []) checkPart(part, archive.path, unpacked);
+    const damaged = unpacked.problems.filter(({ name }) => holdsWanted(name));
+    for (const { name, problem } of damaged) problems.add(problem.replace(/^is /, ''), pathOf(name));
+    if (damaged.length === 0) for (const part of parts ?? []) checkPart(part, archive.path, unpacked);
     if (unpacked.members.length === 0) problems.addQuietly('archive without files', archive.path);
     for (const { name, content } of unpacked.members) {
       const named = name === '' ? archive.named : parts?.some(({ inner }) => inner === name) === true;

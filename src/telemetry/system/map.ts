@@ -150,5 +150,5 @@ function copyEntries<Value>(from: ReadonlyMap<string, Value>, to: Map<string, Va
 }
 
 function link(links: Map<string, Set<string>>, from: string, to: string): void {
-  links.set(from, (links.get(from) ?? new Set<string>()).add(to));
+  links.getOrInsertComputed(from, () => new Set()).add(to);
 }

@@ -99,7 +99,7 @@ function toKinds(forms: readonly Form[], templates: readonly string[]): Kind[] {
       cause: cause === exception ? undefined : cause,
     };
     const key = JSON.stringify(kind);
-    if (!byKey.has(key)) byKey.set(key, kind);
+    byKey.getOrInsert(key, kind);
     return byKey.get(key) ?? kind;
   });
 }
@@ -127,7 +127,7 @@ function fewValuedMembers(forms: readonly Form[], counts: ArrayLike<number>): Se
   for (const [i, { members }] of forms.entries())
     for (const [name, value] of members ?? []) {
       if (value === undefined || counts[i] === 0) continue;
-      values.set(name, (values.get(name) ?? new Set<string>()).add(value));
+      values.getOrInsertComputed(name, () => new Set()).add(value);
       increment(rows, name, counts[i]);
     }
   const isFew = (name: string, { size }: Set<string>): boolean =>

@@ -1,11 +1,11 @@
 /** The ids and names in a symptom, and the records that have them. */
 
-import { evenly } from '#analysis/requests/problems/line-sample';
 import { distinct } from '#common/collections';
 import { stemsIn } from '#common/stems';
 import type { Rows } from '#common/time-order';
 import { inTimeOrder } from '#common/time-order';
 import { matchText } from '../../query/filters.ts';
+import { evenly } from '../../requests/problems/line-sample.ts';
 import type { Run } from '../run/run.ts';
 import { askedIn, stemsOf } from './wording.ts';
 

@@ -76,10 +76,10 @@ export function recognitionOf(
     .filter(({ lead }) => isError(lead) && !chief?.changes.includes(lead))
     .slice(0, OTHER_EPISODES);
   const roots = findings.filter(({ role }) => role === 'root-cause');
-  // If no error began at some time, a faulty run is told by the errors that it has throughout.
-  const isFaulty = remaining !== undefined || failedCommands(run).length > 0;
-  const standing = chief?.changes.some(isError) ? [] : standingErrors(changes, isFaulty, remaining ?? []);
-  const told = distinct(chief?.changes ?? [], isFaulty && !isKnownByOthers(observed) ? standing : []);
+  // If no error began at some time, a failed run is told by the errors that it has throughout.
+  const hasFailed = remaining !== undefined || failedCommands(run).length > 0;
+  const standing = chief?.changes.some(isError) ? [] : standingErrors(changes, hasFailed, remaining ?? []);
+  const told = distinct(chief?.changes ?? [], hasFailed && !isKnownByOthers(observed) ? standing : []);
   const around = [...told.map(lineOfChange), ...contextLines(observed)];
   const workLines = [...linesOfWork(observed), ...around];
   // Earlier releases labeled broken work with the pattern of its finding.
@@ -131,10 +131,10 @@ export function recognitionOfEarlier(
   return isGone || fixed.incidents[0]?.length ? fixed : recognitionOf(earlier, findings, []);
 }
 
-/** The errors that are not known to be usual. Those of a start or a stop count only if a faulty run has no others. */
+/** The errors that are not known to be usual. Those of a start or a stop count only if a failed run has no others. */
 function standingErrors(
   changes: readonly Change[],
-  isFaulty: boolean,
+  hasFailed: boolean,
   remaining: readonly Change[],
 ): Change[] {
   const wordsOf = ({ log }: Change): string => constantWords(textOf(log)).join();
@@ -143,7 +143,7 @@ function standingErrors(
     (change) => isError(change) && change.behavior !== 'usual' && !usual.has(wordsOf(change)),
   );
   const running = errors.filter(({ behavior }) => !isPhase(behavior));
-  return running.length === 0 && isFaulty ? errors : running;
+  return running.length === 0 && hasFailed ? errors : running;
 }
 
 /** Whether a fact other than the exit status of a command tells the incident. */

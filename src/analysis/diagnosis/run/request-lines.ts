@@ -47,7 +47,7 @@ export async function readRequestLines(
       if (traced.has(called) || traced.has(callee)) return -1;
     }
     const operation = operations.intern(called === undefined ? writer : `${writer} to ${called}`, route);
-    if (!indexOf.has(operation)) indexOf.set(operation, indexOf.size);
+    indexOf.getOrInsert(operation, indexOf.size);
     return indexOf.get(operation) ?? -1;
   });
   const lists =

@@ -26,7 +26,7 @@ export async function tracedLines(run: Run): Promise<LoggedLine[]> {
   for (const { rows, kind } of [...withIds].sort((a, b) => a.rows.length - b.rows.length)) {
     if (wanted.length + rows.length > MAX_LINES) break;
     for (const row of rows) wanted.push(row);
-    if (!templates.has(kind.template)) templates.set(kind.template, templates.size);
+    templates.getOrInsert(kind.template, templates.size);
   }
   wanted.sort((a, b) => a - b);
   const lines: LoggedLine[] = [];

@@ -40,14 +40,14 @@ export function endingsOf({ lines }: RunPair, { store }: ItemKind): Endings {
 
 /**
  * A sign for each other bad ending that has become significantly more frequent.
- * @param isFault whether a request has the problem itself
- * @param faulty how often the earlier run had the problem
+ * @param isProblem whether a request has the problem itself
+ * @param earlierCount how often the earlier run had the problem
  */
 export function otherEnding(
   pair: RunPair,
   kind: ItemKind,
   isProblem: (item: number) => boolean,
-  faulty: number,
+  earlierCount: number,
 ): Sign[] {
   const { outcomeOf, durationOf, statusOf } = endingsOf(pair, kind);
   const [earlier, later] = [pair.itemsOf(kind, EARLIER), pair.itemsOf(kind, LATER)];
@@ -72,7 +72,7 @@ export function otherEnding(
       `${was.bad} of ${was.all}`,
       `${bad} of ${later.length}`,
     ];
-    const isRarer = MIN_FACTOR * (bad / later.length - was.bad / was.all) <= faulty / was.all;
+    const isRarer = MIN_FACTOR * (bad / later.length - was.bad / was.all) <= earlierCount / was.all;
     const sentence = `${what} ${after} times instead, before ${before}`;
     return [{ what, before, after, outcome: isRarer ? 'reduced' : 'still there', sentence }];
   });

@@ -122,11 +122,11 @@ function lackOfReplica(pair: RunPair, bad: readonly number[], step: ItemKind): s
   const [before, now] = [EARLIER, LATER].map(
     (side) => new Set(pair.itemsOf(step, side).map(pair.lines.nodeOf)),
   );
-  const faulty = distinct(bad.map(pair.lines.nodeOf)).filter((node) => before?.has(node));
-  if (faulty.length === before?.size) return undefined;
-  const idle = faulty.find((node) => !now?.has(node) && pair.lines.sides[LATER]?.nodes.includes(node));
+  const affected = distinct(bad.map(pair.lines.nodeOf)).filter((node) => before?.has(node));
+  if (affected.length === before?.size) return undefined;
+  const idle = affected.find((node) => !now?.has(node) && pair.lines.sides[LATER]?.nodes.includes(node));
   return idle === undefined
-    ? lackOfNodes(pair, faulty, true)
+    ? lackOfNodes(pair, affected, true)
     : `${quoteLine(idle)} has no ${pair.nameOf(step)} in this run`;
 }
 

@@ -132,7 +132,7 @@ function normalizeKeys(record: ReadonlyMap<string, HistoryValue>): ReadonlyMap<s
     if (!/[A-Z_-]/.test(key)) continue;
     normalized ??= new Map(record);
     const name = key.toLowerCase().replace(/(?<=[a-z])[_-]/g, '');
-    if (!normalized.has(name)) normalized.set(name, value);
+    normalized.getOrInsert(name, value);
   }
   return normalized ?? record;
 }

@@ -38,7 +38,7 @@ export function analyzeRwRegister(
   for (const transaction of transactions) {
     const { operation, ops } = transaction;
     if (operation.outcome === 'fail') continue;
-    for (const { key } of ops) byKey.set(key, (byKey.get(key) ?? new Set()).add(transaction));
+    for (const { key } of ops) byKey.getOrInsertComputed(key, () => new Set()).add(transaction);
     if (operation.outcome !== 'ok') continue;
     checkInternalRegisters(transaction, anomalies);
     for (const { f, key, value } of ops) {

@@ -16,7 +16,7 @@ function holders<Key>(
 ): [Key, Set<Request>][] {
   const found = new Map<Key, Set<Request>>();
   for (const request of requests)
-    for (const key of keysOf(request)) found.set(key, (found.get(key) ?? new Set<Request>()).add(request));
+    for (const key of keysOf(request)) found.getOrInsertComputed(key, () => new Set()).add(request);
   return [...found].filter(([, members]) => members.size >= MIN_BAD);
 }
 

@@ -240,8 +240,7 @@ function oppositeMatchers(rows: readonly LokiRecord[], used: readonly string[]):
   const valuesByName = new Map<string, Set<string>>();
   for (const stream of new Set(rows.map((row) => row.stream)))
     for (const [name, value] of Object.entries(stream))
-      if (/^[a-zA-Z_]\w*$/.test(name))
-        valuesByName.set(name, (valuesByName.get(name) ?? new Set()).add(value));
+      if (/^[a-zA-Z_]\w*$/.test(name)) valuesByName.getOrInsertComputed(name, () => new Set()).add(value);
   for (const [name, values] of [...valuesByName].sort(([, a], [, b]) => b.size - a.size)) {
     const half = [...values].slice(0, Math.min(Math.ceil(values.size / 2), MAX_SPLIT_VALUES));
     const pattern = JSON.stringify(

@@ -227,7 +227,7 @@ function exponentialBuckets(point: JsonObject, count: number): Map<number, numbe
     if (inBucket === 0) continue;
     const index = Math.floor((offset + i) / 2 ** (scale - merged));
     const [lower, upper] = [2 ** (index / 2 ** merged), 2 ** ((index + 1) / 2 ** merged)];
-    if (!upTo.has(lower)) upTo.set(lower, below);
+    upTo.getOrInsert(lower, below);
     below += inBucket;
     upTo.set(upper, below);
   }

@@ -100,7 +100,7 @@ function tellsWritersApart(
     const { node, origin, program } = table.streamOf(row);
     if (origin !== undefined) return true;
     if (node === undefined) continue;
-    if (!firstParts.has(node)) firstParts.set(node, part);
+    firstParts.getOrInsert(node, part);
     if (firstParts.get(node) === part) continue;
     if (program !== undefined) return true;
     recurring.add(node);

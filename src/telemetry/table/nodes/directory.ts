@@ -22,7 +22,7 @@ class Index {
   add(node: string, names: readonly (string | undefined)[]): void {
     for (const name of names) {
       const key = name?.toLowerCase();
-      if (key) this.entries.set(key, (this.entries.get(key) ?? new Set<string>()).add(node));
+      if (key) this.entries.getOrInsertComputed(key, () => new Set()).add(node);
     }
   }
 

@@ -70,8 +70,7 @@ class FolderLayout {
     this.#byStem = Map.groupBy(files, ({ stem }) => stem);
     for (const file of files) {
       const machine = this.#machineOf(file);
-      if (machine !== undefined)
-        this.#machines.set(machine, (this.#machines.get(machine) ?? new Set()).add(file.stem));
+      if (machine !== undefined) this.#machines.getOrInsertComputed(machine, () => new Set()).add(file.stem);
     }
     this.#machinesIn = tally([...this.#machines.keys()].map(parentOf));
   }

@@ -65,7 +65,7 @@ async function readColumn(access: TableAccess): Promise<RequestColumn> {
   // Most exchanges are seen again in the same stream, which saves building their key.
   const lastIds = new WeakMap<Exchange, Map<number, number>>();
   const addKind = (row: number, exchange: Exchange, { layout }: FormReader): number => {
-    if (!layouts.has(layout)) layouts.set(layout, layouts.size);
+    layouts.getOrInsert(layout, layouts.size);
     const source = `${table.fileOf(row).firstRow} ${layouts.get(layout)}`;
     const node = exchange.caller ?? nodes.byStream[table.stream[row] ?? 0];
     const key = `${source}\n${node}\n${Object.values(exchange).join('\n')}`;

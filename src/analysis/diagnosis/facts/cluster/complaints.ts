@@ -66,7 +66,7 @@ export async function findLinks(
     const { peerOf, rows } = byWriter(run.nodeOf(row));
     const to = peerOf(mentions);
     if (to === undefined || hasSignal(run, row, ['auth-failure']) || isPassedOn(run, row)) return;
-    if (!rows.has(to)) rows.set(to, { complaints: [], returns: [] });
+    rows.getOrInsert(to, { complaints: [], returns: [] });
     rows.get(to)?.complaints.push(row);
   });
   const byName = new Map(run.nodes.map((node) => [node.name, node]));

@@ -37,7 +37,7 @@ const BY_PLAIN_KEY = new Map<string, KeyRole>();
 for (const role of ROLES)
   for (const [rank, { name, kind }] of keysOf(role).entries()) {
     const found = { role, slot: SLOTS.indexOf(SLOTS.find((slot) => slot === kind) ?? role), rank, name };
-    if (!BY_KEY.has(name)) BY_KEY.set(name, found);
+    BY_KEY.getOrInsert(name, found);
     if (!BY_PLAIN_KEY.has(plainKey(name))) BY_PLAIN_KEY.set(plainKey(name), found);
   }
 

@@ -151,7 +151,7 @@ function split(series: readonly number[], cells: readonly string[]): number[] {
   const numbers = new Map<string, number>();
   return series.map((number, row) => {
     const key = `${number} ${cells[row]}`;
-    if (!numbers.has(key)) numbers.set(key, numbers.size);
+    numbers.getOrInsert(key, numbers.size);
     return numbers.get(key) ?? 0;
   });
 }
