@@ -121,7 +121,7 @@ async function queryRecords(access: FieldAccess, source: QuerySource, query: Que
   checkCursor(cursor, loaded.table);
   const selection = await select(access, query, range);
   const { tests, rows, endRow } = selection;
-  const input = describeInput(source, loaded, (range.sinceMs ?? range.untilMs) !== undefined);
+  const input = describeInput(source, loaded);
   const isLate = endRow < loaded.table.rows;
   const answer: QueryAnswer = {
     notice: [...describeCoverage(loaded, cursor.firstRow, endRow, query.grouping), ...input.notices].join(

@@ -19,12 +19,10 @@ export interface QuerySource {
 export function describeInput(
   source: QuerySource,
   loaded: LoadedTable,
-  hasRange: boolean,
 ): { notices: string[]; warnings: string[] } {
   const changes = source.describeChanges(loaded.inputs.files);
   const isRepeat = source.isAnalyzed && changes === undefined;
-  // The zone matters only to a query that selects by time.
-  const ofFiles = listFileWarnings(loaded.fileWarnings, hasRange ? [] : ['assumed-zone']);
+  const ofFiles = listFileWarnings(loaded.fileWarnings);
   const warnings = isRepeat ? [] : [...loaded.inputWarnings, ...ofFiles];
   const notices = noticesOf(loaded).map((notice) =>
     isRepeat ? notice.replace('(see "warnings")', '(see the warnings of the analysis)') : notice,

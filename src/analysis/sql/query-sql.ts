@@ -42,7 +42,7 @@ export async function querySql(args: SqlArguments, context: SqlContext): Promise
           'The files could not be read within the time budget. Repeat the call to read on, or pass fewer files.',
         );
       const { range, warnings } = rangeInTable(requested, loaded, timezone);
-      const input = describeInput(source, loaded, (range.sinceMs ?? range.untilMs) !== undefined);
+      const input = describeInput(source, loaded);
       const inputs = { loaded, timezone, notices: input.notices, warnings: [...warnings, ...input.warnings] };
       const names = nodes?.flatMap((name) => [name, ...loaded.nodes.named(name)]);
       return loadDatabase(inputs, { ...range, nodes: names, parts }, limits, context);

@@ -91,7 +91,7 @@ export interface LogFile {
   state?: { takenMs?: number; onlyLogs?: boolean };
   /** The lines that belong to thread dumps. */
   dumpLines?: ReadonlySet<number>;
-  /** The zone of timestamps that have none, if its last write or other logs prove it (`UTC+02:00`). */
+  /** The zone of timestamps that have none, if its last write or its envelopes prove it (`UTC+02:00`). */
   timezone?: string;
   /** A zone in which it would start or end with the other logs. That is no proof, so it is only mentioned. */
   fittingZone?: string;

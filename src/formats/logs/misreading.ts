@@ -50,7 +50,7 @@ const MAX_JOINED_LINES = 1_000;
 const TIMES = new RegExp(String.raw`${CLOCK.source}|(?<![\w.-])1[4-9]\d{8}(?:\d{3}){0,3}(?![\w-])`, 'g');
 /** A level before a message, or under a key for levels. A setting such as `root = INFO` is neither. */
 const LEVELS =
-  /(?<![\w.]|[=:] ?)(?:DEBUG|INFO|WARN|WARNING|ERROR|FATAL)[ \t\]|:,;>~#-]{1,8}[\w[]|["'](?:[Ll]evel|[Ss]everity)\w{0,5}\\?["']: ?\\?["'][A-Za-z]/g;
+  /(?<![\w.]|[=:] ?)(?:DEBUG|INFO|WARN|WARNING|ERROR|FATAL)[ \t\]|:,;>~#-]{1,8}[\w[]|\[(?:debug|info|warn|warning|error|fatal) {0,4}\] ?[\w[]|["'](?:[Ll]evel|[Ss]everity)\w{0,5}\\?["']: ?\\?["'][A-Za-z]/g;
 const LEVEL_VALUE = /^(?:debug|info|warn|warning|error|fatal)$/i;
 /** The start of a frame, a nested value, a row of a table or a setting. */
 const DETAIL = /^(?:[\s|+(*#-]|Caused by|[A-Za-z][\w .()/-]{0,80}(?:=|: ))/;

@@ -57,7 +57,7 @@ export function timeWarnings(
   if (sawZoneless && timezone === undefined) {
     const reading = `${name}: timestamps have no time zone and were read as ${inferredZone ?? DEFAULT_ZONE}`;
     const warning = inferredZone
-      ? `${reading}, as the file's modification time or events that other logs share show; set "timezone" if that is wrong.`
+      ? `${reading}, as the file's modification time or the other times in its lines show; set "timezone" if that is wrong.`
       : fittingZone
         ? `${reading}. As ${fittingZone} they would line up with the other logs; set "timezone" if that is their zone.`
         : `${reading}; set "timezone" if they are local time.`;

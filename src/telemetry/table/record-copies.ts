@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import { distinct, soleItem } from '#common/collections';
 import { ALL_TIME, overlap, type Period } from '#common/interval';
+import { PLACEHOLDER } from './nodes/log-names.ts';
 import { RecordReader } from './record-reader.ts';
 import type { Table, TableFile } from './table.ts';
 
@@ -12,6 +13,8 @@ const LEVELS =
 /** The other words that do not say whose log it is: dates, with glog's time and process id, and endings. */
 const INCIDENTAL =
   /20\d\d-?\d\d-?\d\d(?:-\d{6}\.\d{1,9})?|(?<![a-z])(?:logs?|txt|jsonl?|out|stdout|debug|combined|all)(?![a-z])/gi;
+/** In an `owner`, what tells the instances of a program apart. */
+const INSTANCE = /,?\d{1,20}|,[a-z](?![^,])/gi;
 /** A file is compared with at most this many larger ones. */
 const MAX_COMPARED = 8;
 /** Rotated files that merely follow each other may share a second. */
@@ -40,8 +43,12 @@ export function dropCopies(
 ): boolean {
   const logs = files.map((file) => logOf(table, file)).sort((a, b) => sizeOf(b) - sizeOf(a));
   const nodesOf = new Map<TableFile, string[]>();
-  for (const [i, { file }] of table.streams.entries())
+  for (const [i, { file, node, program }] of table.streams.entries()) {
     if (nodes[i]) nodesOf.getOrInsert(file, []).push(nodes[i]);
+    // A machine's syslog sends a line to several files, such as `syslog` and `kern.log`, which may each name a node.
+    if (node !== undefined && program !== undefined && !PLACEHOLDER.test(node))
+      nodesOf.getOrInsert(file, []).push(`${posix.dirname(file.log.name)}\0${node}`);
+  }
   const byFolder = Map.groupBy(logs, ({ folder }) => folder);
   const byNode = new Map<string, Log[]>();
   const reader = new RecordReader(table);
@@ -87,9 +94,10 @@ const sourceOf = ({ log }: TableFile): string => log.source ?? log.name;
 const sizeOf = ({ file }: Log): number => file.endRow - file.firstRow;
 
 /**
- * The rows of a log that others have too, each with such a log. Equal lines within a whole second, or without a time,
- * may well be separate events. They count only if a log with more records, or another file of the same rotation, has all
- * that this one has in its time.
+ * The rows of a log that others have too, each with such a log. Equal lines within a whole second may well be separate
+ * events of one program, or of its replicas. They count only if a log with more records, another file of the same
+ * rotation or one in another folder has all that this one has in its time. Different programs do not write equal lines,
+ * so any that another log beside it has is a copy.
  * @param whole those of `others` of which it may hold some levels
  */
 function twinsOf(
@@ -99,18 +107,41 @@ function twinsOf(
   others: readonly Log[],
   whole: readonly Log[],
 ): Map<number, Log> {
-  const twins = new Map<number, Log>();
   const isShared = (timeMs: number): boolean =>
     others.some(({ period }) => !(timeMs < period.startMs || timeMs > period.endMs));
   const rows = rowsOf(log, (row) => isShared(table.timeOf(row)));
-  const isExact = rows.some((row) => table.timeOf(row) % 1000 > 0);
-  const rotated = others
-    .filter(({ file, period }) => sourceOf(file) === sourceOf(log.file) && period !== ALL_TIME)
+  if (rows.some((row) => table.timeOf(row) % 1000 > 0)) return equalRows(table, reader, rows, others);
+  const isSameLog = ({ file, folder, owner }: Log): boolean =>
+    sourceOf(file) === sourceOf(log.file) || (folder !== log.folder && owner === log.owner);
+  const parts = others
+    .filter((other) => isSameLog(other) && other.period !== ALL_TIME)
     .filter(({ period }) => overlap(log.period, period, -MIN_OVERLAP_MS));
   const fuller = whole.filter((other) => sizeOf(other) > rows.length);
-  const compared = isExact ? others : distinct(fuller, rotated);
+  const twins = equalRows(table, reader, rows, distinct(fuller, parts));
   // A rotation cuts within a second, so the other file has only a part of its first and its last.
-  const edges = rotated.flatMap(({ period }) => [period.startMs, period.endMs]);
+  const edges = parts.flatMap(({ period }) => [period.startMs, period.endMs]);
+  if (twins.size > 0 && rows.every((row) => twins.has(row) || edges.includes(table.timeOf(row))))
+    return twins;
+  const beside = others.filter(
+    (other) => other.folder === log.folder && !isSameLog(other) && !areReplicas(log, other),
+  );
+  const timed = rows.filter((row) => !Number.isNaN(table.timeOf(row)));
+  return equalRows(table, reader, timed, beside);
+}
+
+/** Whether the names of two logs differ only in a number or a letter. */
+function areReplicas(a: Log, b: Log): boolean {
+  return a.owner !== b.owner && a.owner.replace(INSTANCE, '') === b.owner.replace(INSTANCE, '');
+}
+
+/** The rows whose time and text some other logs have, each with such a log. A record there is the twin of one row. */
+function equalRows(
+  table: Table,
+  reader: RecordReader,
+  rows: readonly number[],
+  compared: readonly Log[],
+): Map<number, Log> {
+  const twins = new Map<number, Log>();
   if (compared.length === 0) return twins;
   // Times and levels rule out most records without reading them.
   const times = new Set(rows.map((row) => table.timeOf(row)));
@@ -131,7 +162,6 @@ function twinsOf(
   for (const row of rows) {
     const holder = shared.has(table.timeOf(row)) ? holders.get(textOf(row).trimEnd())?.pop() : undefined;
     if (holder !== undefined) twins.set(row, holder);
-    else if (!isExact && !edges.includes(table.timeOf(row))) return new Map();
   }
   return twins;
 }

@@ -579,15 +579,18 @@ describe('a record in two files', () => {
   const lines = (fraction) =>
     [1, 2, 3].map((n) => `2026-11-03T08:00:0${n}${fraction}Z ERROR worker ${n} did not register\n`).join('');
 
-  it('counts once for one node', async () => {
-    const { verdict, page } = await diagnoseFiles({ 'pool.out': lines('.250'), 'pool.err': lines('.250') });
+  it.each(['.250', ''])('counts once for one node, with the fraction %j', async (fraction) => {
+    const { verdict, page } = await diagnoseFiles({
+      'pool.out': lines(fraction),
+      'pool.err': lines(fraction),
+    });
     expect(verdict).toContain('pool logged 3 lines');
     expect(page).toContain('Counted once: 3 records of pool.');
   });
 
   it.each([
     ['for two nodes', { 'east.log': lines('.250'), 'west.log': lines('.250') }],
-    ['with times in whole seconds', { 'pool.out': lines(''), 'pool.err': lines('') }],
+    ['for two nodes in whole seconds', { 'east.log': lines(''), 'west.log': lines('') }],
   ])('counts twice %s', async (_, files) => {
     expect((await diagnoseFiles(files)).verdict).toContain('logged 6 lines');
   });

@@ -170,13 +170,12 @@ describe('a file with some levels of another', () => {
     expect((await call('query_sql', { paths: ['.'], sql }, context)).rows).toEqual([[7]]);
   });
 
-  it('is no copy if it is of another replica, or has other records in whole seconds', async () => {
+  it('is no copy if it is of another replica, and keeps the records that only it has', async () => {
     const other = { 'web-1.log': whole(FORMATS.exact), 'web-2.error.log': errors(FORMATS.exact) };
     expect(await nodesOf(other)).toEqual({ 'web-1': 50, 'web-2.error': 5 });
     const own = `${errors(FORMATS.seconds)}${FORMATS.seconds(47, 'ERROR')}\n`;
     expect(await nodesOf({ 'app.log': whole(FORMATS.seconds), 'error.log': own })).toEqual({
-      app: 50,
-      error: 6,
+      app: 51,
     });
   });
 });
@@ -203,6 +202,14 @@ describe('a name in several runs', () => {
     ['files of parallel suites', { 'login.log': compose(0), 'search.log': compose(20.5) }],
     ['folders of runs', folders('run-1', 'run-2')],
     ['folders of suites', folders('login', 'search', 'pay')],
+    [
+      'files of suites in which one node logs no start',
+      { 'login.log': compose(0), 'pay.log': compose(100, false) },
+    ],
+    [
+      'folders of suites in which one node logs no start',
+      { ...folders('login', 'pay'), 'pay/db.log': life(100, '', false) },
+    ],
   ])('has not restarted in %s', async (_, files) => {
     const { page } = await diagnoseFiles(files);
     expect(page).toMatch(/^No failure found/);
@@ -220,7 +227,10 @@ describe('a name in several runs', () => {
   });
 
   it.each([
-    ['while another node goes on', { 'first.log': compose(0), 'second.log': compose(50, false) }],
+    [
+      'while another log goes on',
+      { 'first.log': compose(0), 'second.log': compose(50, false), 'client.log': life(20, '', false) },
+    ],
     ['within a run', { 'login.log': compose(0), 'pay.log': `${compose(100)}\n${compose(150, false)}` }],
   ])('has restarted %s', async (_, files) => {
     expect((await diagnoseFiles(files)).page.match(/^api_1 logged a new start at .*:\d+$/gm)).toHaveLength(1);

@@ -206,10 +206,10 @@ describe('query_logs', () => {
     expect((await query({ text: 'job 7' })).records?.[0]?.matches).toBeUndefined();
   });
 
-  it('warns of a missing time zone only where a time range depends on it', async () => {
+  it('warns of a missing time zone unless one is given', async () => {
     const since = '2026-11-02T10:00:01Z';
-    expect((await query({})).warnings).toBeUndefined();
-    expect((await query({ since })).warnings?.join()).toContain('worker.log: timestamps have no time zone');
+    for (const range of [{}, { since }])
+      expect((await query(range)).warnings?.join()).toContain('worker.log: timestamps have no time zone');
     expect((await query({ since, timezone: 'UTC' })).warnings).toBeUndefined();
   });
 

@@ -29,8 +29,8 @@ it('gives the last exception of a trace of Python', () => {
   );
 });
 
-it('gives an error printed after an info record', () => {
-  expect(errorText('INFO loading', 'Error: unknown directive responde')).toBe(
+it('gives an error printed after an info record that announces it', () => {
+  expect(errorText('INFO loading:', 'Error: unknown directive responde')).toBe(
     'Error: unknown directive responde',
   );
 });

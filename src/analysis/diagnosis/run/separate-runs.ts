@@ -14,7 +14,7 @@ const MAX_PREAMBLE_ROWS = 200;
  */
 export const separateRuns: (run: Run) => readonly Run[] = memoizeWeakly((run: Run): readonly Run[] => {
   const { table, loaded } = run;
-  const { byStream, areNamed } = loaded.nodes.runs;
+  const { byStream, areSeparate } = loaded.nodes.runs;
   const names = distinct([...byStream.values()]);
   // The manifest of a recording says what its runs are.
   if (names.length < 2 || loaded.inputs.recordings.length > 0) return [run];
@@ -30,7 +30,9 @@ export const separateRuns: (run: Run) => readonly Run[] = memoizeWeakly((run: Ru
     );
     return { ...run, rows, period: periodOf(table, rows), nodes, streams: streamsOf(run, rows) };
   });
-  return areNamed || startAnew(run, runs.slice(0, -1)) ? runs.filter(({ rows }) => rows.length > 0) : [run];
+  return areSeparate || startAnew(run, runs.slice(0, -1))
+    ? runs.filter(({ rows }) => rows.length > 0)
+    : [run];
 });
 
 /** Whether most nodes that recur in the runs of several nodes begin with a start. In the parts of one run they go on. */

@@ -2,16 +2,9 @@ import type { LogFile } from '../event.ts';
 import { latestTimeMs } from '../file-context.ts';
 import type { FormatContext } from '../parsers/format.ts';
 import { END_BYTES, fileHead, fileTail, tryReading } from '../parsers/probe/file-ends.ts';
-import {
-  adoptYear,
-  detectMargin,
-  inferYear,
-  type SampledRecord,
-  timedRecords,
-} from '../parsers/probe/tail.ts';
+import { adoptYear, detectMargin, inferYear, recordTimes } from '../parsers/probe/tail.ts';
 import { readLine } from '../parsers/registry.ts';
 import { DAY_MS } from './calendar.ts';
-import { SampledEvents } from './shared-events.ts';
 import { withoutStrays } from './stray-times.ts';
 import { TimestampParser } from './timestamp-parser.ts';
 import { fixedZone, roundToZoneOffset } from './zones.ts';
@@ -34,14 +27,13 @@ interface LogPeriod {
   zoneless: boolean;
   /** The UTC offset in minutes of times without a zone, if the records in envelopes or the last write reveal it. */
   ownOffset?: number;
-  /** The records at its ends, by its own clock. */
-  events: SampledEvents;
 }
 
 /**
  * Sets `timezone` on logs whose timestamps have no zone, if something proves it: envelopes that state theirs, which then
- * holds for all files of that log; a modification time a zone offset away from the last record; or events that another
- * log has too. A log that merely starts or ends a zone offset away from the others gets a `fittingZone`, and stays put.
+ * holds for all files of that log, or a modification time a zone offset away from the last record. Other logs prove
+ * nothing, since work may be done an hour after it was ordered. A log that starts or ends a zone offset away from them
+ * gets a `fittingZone`, and stays put.
  */
 export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
   if (files.length > MAX_FILES) return [...files];
@@ -59,24 +51,20 @@ export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
     if (fileOffset !== undefined) return { ...file, timezone: fixedZone(fileOffset) };
     if (period === undefined || !period.zoneless) return file;
     const fitting = offsetFromReference(period, reference, periods) ?? atEnd.get(period);
-    const others = reference.filter((other) => other !== period && (fitting || !overlaps(period, other)));
-    const proven = offsetFromEvents(period, others);
-    if (proven !== undefined) return { ...file, timezone: fixedZone(proven) };
     return fitting === undefined ? file : { ...file, fittingZone: fixedZone(fitting) };
   });
 }
 
-/** The period of a file whose first and last records have times with a zone. It is sampled only if another log needs that. */
+/** The period of a file whose first and last records have times with a zone. */
 function statedPeriod(file: LogFile): LogPeriod | undefined {
   const context = utcContext(file);
-  const head = timedRecords(fileHead(file).split('\n', PROBED_LINES), context);
+  const head = recordTimes(fileHead(file).split('\n', PROBED_LINES), context);
   if (head.length === 0 || context.time.sawZoneless) return undefined;
-  const tail = timedRecords(fileTail(file).split('\n').slice(-PROBED_LINES), context);
+  const tail = recordTimes(fileTail(file).split('\n').slice(-PROBED_LINES), context);
   const times = timesOf(file, [head, tail]);
   const [firstMs] = times;
   if (tail.length === 0 || firstMs === undefined || context.time.sawZoneless) return undefined;
-  const events = new SampledEvents(() => sampleEnds(file, utcContext(file)).flat());
-  return { file, firstMs, lastMs: Math.max(...times), zoneless: false, events };
+  return { file, firstMs, lastMs: Math.max(...times), zoneless: false };
 }
 
 /** By log: the UTC offset of the times inside envelopes that state their zone. */
@@ -107,34 +95,27 @@ function utcContext(file: LogFile): FormatContext {
   };
 }
 
-/** The records at the start and at the end of a file. None of a compressed one. */
-function sampleEnds(file: LogFile, context: FormatContext): SampledRecord[][] {
+/** The times at the start and at the end of a file. None of a compressed one. */
+function sampleEnds(file: LogFile, context: FormatContext): number[][] {
   const tail = fileTail(file);
   if (tail === '') return [];
   context.margin = detectMargin(tail, context);
   inferYear(tail, context);
   adoptYear(fileHead(file), tail, context);
   const ends = file.bytes <= END_BYTES ? [tail] : [fileHead(file), tail.slice(tail.indexOf('\n') + 1)];
-  return ends.map((text) => timedRecords(text.split('\n'), context));
+  return ends.map((text) => recordTimes(text.split('\n'), context));
 }
 
-function timesOf(file: LogFile, samples: readonly SampledRecord[][]): number[] {
-  return samples.flatMap((sample) =>
-    withoutStrays(
-      sample.map(({ timeMs }) => timeMs),
-      latestTimeMs(file),
-    ),
-  );
+function timesOf(file: LogFile, samples: readonly number[][]): number[] {
+  return samples.flatMap((sample) => withoutStrays(sample, latestTimeMs(file)));
 }
 
 function readPeriod(file: LogFile): LogPeriod | undefined {
   const context = utcContext(file);
-  const samples = sampleEnds(file, context);
-  const times = timesOf(file, samples);
+  const times = timesOf(file, sampleEnds(file, context));
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
-  const events = new SampledEvents(() => samples.flat());
-  const period = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless, events };
+  const period = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
   const [envelopeOffset, ...others] = context.envelopesAhead ?? [];
   if (!period.zoneless || others.length > 0) return period;
   const ownOffset = envelopeOffset ?? offsetFromLastWrite(period);
@@ -146,7 +127,6 @@ function readPeriod(file: LogFile): LogPeriod | undefined {
     lastMs: period.lastMs - aheadMs,
     zoneless: false,
     ownOffset,
-    events,
   };
 }
 
@@ -162,16 +142,6 @@ function offsetFromLastWrite({ file, lastMs }: LogPeriod): number | undefined {
   if (!minutes || (minutes < 0 && !isLocal)) return undefined;
   // Only a file on disk has a version. A zip archive stores times without their zone, and a pipe has none.
   return tryReading(file, ({ version }) => version) === undefined ? undefined : minutes;
-}
-
-/** The offset from UTC that the events which a log shares with others show, in minutes. They must agree on it. */
-function offsetFromEvents(period: LogPeriod, others: readonly LogPeriod[]): number | undefined {
-  const offsets = others.flatMap((other) => {
-    const minutes = period.events.minutesAheadOf(other.events);
-    return minutes === undefined ? [] : minutes + (other.ownOffset ?? 0);
-  });
-  const [first] = offsets;
-  return first && offsets.every((minutes) => minutes === first) ? first : undefined;
 }
 
 /** The logs that others are compared with: those with an explicit zone, else the largest concurrent group. */

@@ -20,7 +20,8 @@ import { type LocalClock, localClock, NO_ZONE } from './zones.ts';
 
 /** The year of a date that states none. */
 const NO_YEAR = 0;
-const UNSET_CLOCK_MS = Date.UTC(1972, 0);
+/** A clock that shows an earlier time was never set. */
+export const UNSET_CLOCK_MS = Date.UTC(1972, 0);
 const POWERS_OF_TEN = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
 
 export interface TimestampOptions {

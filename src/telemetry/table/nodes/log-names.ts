@@ -10,7 +10,7 @@ import { isDeclared, type Nodes, stated } from './sources.ts';
 import { isWrapped, type Log, type LogWriter } from './writers.ts';
 
 /** Names that any machine may have before it is configured. */
-const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|unknown)$/i;
+export const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|unknown)$/i;
 
 /** @param emptyFiles they show the layout too: `db1/repmgrd.log` belongs to db1 even if `db2/repmgrd.log` is empty */
 export function nameLogs(logs: readonly Log[], emptyFiles: readonly string[]): Nodes {

@@ -11,8 +11,11 @@ import type { StreamSource } from './sources.ts';
 export interface Runs {
   /** The folder or the log that is the run of each stream, by its index. Streams beside the runs have none. */
   readonly byStream: ReadonlyMap<number, string>;
-  /** Whether their names say that they are runs. Otherwise they may be the parts of one. */
-  readonly areNamed: boolean;
+  /**
+   * Whether their names say that they are runs, or each ends before the next begins. What happened between them is then
+   * not in the input. Otherwise they may be the parts of one.
+   */
+  readonly areSeparate: boolean;
   readonly areFolders: boolean;
 }
 
@@ -31,14 +34,16 @@ export function findRuns(sources: readonly StreamSource[]): Runs {
       const run = runOf(logOf(source));
       if (run !== undefined) byStream.set(source.index, run);
     }
-    return { byStream, areFolders, areNamed: byStream.values().every(isNamedAsRun) };
+    const parts = [...Map.groupBy(sources, ({ index }) => byStream.get(index))];
+    const inRuns = parts.flatMap(([run, streams]) => (run === undefined ? [] : totalActivity(streams)));
+    const takeTurns = (areFolders || inRuns.length === parts.length) && areSuccessive(inRuns);
+    const hasPods = byStream.values().some((run) => posix.basename(run).split('_').some(isPod));
+    const areSeparate = byStream.values().every(isNamedAsRun) || (takeTurns && !hasPods);
+    return { byStream, areFolders, areSeparate };
   };
   if (hasRunFolders(side, NO_SIDE)) {
     const runs = runsBy(folderOfRun(side), true);
-    const folders = Map.groupBy(sources, ({ index }) => runs.byStream.get(index));
-    folders.delete(undefined);
-    const hasPods = folders.keys().some((folder = '') => posix.basename(folder).split('_').some(isPod));
-    if (runs.areNamed || (!hasPods && areSuccessive([...folders.values()].map(totalActivity)))) return runs;
+    if (runs.areSeparate) return runs;
   }
   if (hasRunFiles(side, NO_SIDE) && side.files.every(isNamedAsRun)) return runsBy((log) => log, false);
   // Each log with several writers may be the output of a whole system.

@@ -14,10 +14,12 @@ import { Spool } from '#formats/files/spool';
 import type { LogFile } from '#formats/logs/event';
 import { createFileContext, DEFAULT_ZONE, isDocument } from '#formats/logs/file-context';
 import { fileHead } from '#formats/logs/parsers/probe/file-ends';
+import { traceDirection } from '#formats/logs/parsers/traces/direction';
 import { timestampWarnings } from '#formats/logs/reading-warnings';
 import { Table, type TableFile, type TableLimits } from '../table.ts';
 import { placeStrays } from '../time-warnings.ts';
 import { FileScan, MAX_LINE_BYTES } from './file-scan.ts';
+import { dateFirstLines } from './first-dates.ts';
 import { hasMoreLines } from './line-count.ts';
 import type { LineScanner } from './line-scanner.ts';
 import { isPlain, spoolText } from './plain-text.ts';
@@ -60,6 +62,8 @@ const DENSE = { lineBytes: 8, probedLines: 64, chunkBytes: 64 * 1024 };
 /** A file is newest first if its times step back at least this often, and this many times as often as forward. */
 const MIN_STEPS_BACK = 2;
 const BACK_PER_FORWARD = 4;
+/** So much of such a file is searched for a stack trace. */
+const MAX_PROBED_BYTES = 128 * MIB;
 /** Fewer say too little about the rest. */
 const MIN_PROJECTED_ROWS = 10_000;
 const POLL_MS = 50;
@@ -187,6 +191,7 @@ export class TableScan {
     const { log } = scan.file;
     const { timezone } = this.#options;
     scan.finish(problem, () => timestampWarnings(log, scan.context, timezone));
+    dateFirstLines(this.table, scan.file);
     placeStrays(this.table, scan.file);
   }
 
@@ -253,12 +258,28 @@ export class TableScan {
     return !log.state && back >= MIN_STEPS_BACK && back > forward * BACK_PER_FORWARD;
   }
 
+  /** Whether the lines of each record are in order, in a file whose newest record comes first. */
+  #readsTopDown(open: OpenFile): boolean {
+    const { file, context } = open.scan;
+    if (context.columns !== undefined || context.json !== undefined) return file.pipeline.isTopDown;
+    const probe: OpenFile = { ...open, content: undefined, offset: 0 };
+    let direction: ReturnType<typeof traceDirection>;
+    while (direction === undefined && probe.offset < MAX_PROBED_BYTES) {
+      const chunk = this.#read(probe);
+      if (chunk === undefined) break;
+      direction = traceDirection(chunk.bytes.toString('latin1').split('\n'));
+      probe.offset = chunk.next;
+    }
+    close(probe);
+    return direction === undefined ? file.pipeline.isTopDown : direction === 'upright';
+  }
+
   /** Starts a file over with its lines reversed, so that the lines of its stack traces join. */
   async #reverse(open: OpenFile, context: RunContext): Promise<void> {
     const { table } = this;
     const { file } = open.scan;
     file.isNewestFirst = true;
-    if (file.pipeline.isTopDown) {
+    if (this.#readsTopDown(open)) {
       if (file.report !== undefined) this.#open = undefined;
       return;
     }

@@ -111,24 +111,9 @@ describe('time zones of logs without one', () => {
   };
   const api = saying(lines(0, 'Z'), (i) => `accepted order ${700 + i}`);
 
-  it('are proven by ids that another log has at the same moments', async () => {
-    const shipping = (ahead) => saying(lines(ahead), (i) => `packed order ${700 + i}`);
-    expect(await zonesOf('ids', { api, b: shipping(-300) })).toEqual([undefined, 'UTC-05:00']);
-    const elected = (i) => `elected 8f3a9c1b27e${i}d4 as leader`;
-    const nodes = {
-      a: saying(lines(0), elected),
-      b: saying(lines(0), elected).replaceAll('.000', '.040'),
-      c: saying(lines(60), elected),
-    };
-    expect(await zonesOf('nodes', nodes)).toEqual([undefined, undefined, 'UTC+01:00']);
-  });
-
-  it('are not proven by a second run of one job, by other ids, or by work that is done later', async () => {
-    const again = saying(lines(60), (i) => `accepted order ${700 + i}`);
-    const others = saying(lines(60), (i) => `packed parcel ${700 + i}`);
-    const later = saying(lines(60), (i) => `packed order ${724 - i}`);
-    for (const [name, b] of Object.entries({ again, others, later }))
-      expect(await zonesOf(name, { api, b })).toEqual([undefined, 'UTC+01:00?']);
+  it('are only suggested by ids that another log has an hour earlier: the work may have been due then', async () => {
+    const due = saying(lines(60), (i) => `packed order ${700 + i}`);
+    expect(await zonesOf('ids', { api, b: due })).toEqual([undefined, 'UTC+01:00?']);
   });
 
   it('leave the times alone if they only fit, with a warning', async () => {
@@ -143,7 +128,7 @@ describe('time zones of logs without one', () => {
   });
 
   it('correct the times of the records, with a warning', async () => {
-    await zonesOf('read', { a: api, b: saying(lines(330), (i) => `packed order ${700 + i}`) });
+    await zonesOf('read', { a: api, b: lines(330) }, { a: 2, b: 2 });
     const found = await findFiles([join(folder, 'read-*.log')], { baseFolder: folder });
     const file = inferTimeZones(found.files)[1];
     const times: (number | undefined)[] = [];

@@ -99,12 +99,14 @@ export function takeAngleBrackets(header: LineHeader, rest: string): string | un
   return after.replace(/^@\S*/, '');
 }
 
-/** Braces before the level: ClickHouse's `{query} <Error>`, Airflow's `{file.py:12} INFO`. */
+/** The level in braces, or braces before it: ClickHouse's `{query} <Error>`, Airflow's `{file.py:12} INFO`. */
 export function takeBraces(header: LineHeader, rest: string): string | undefined {
   const close = closingBracket(rest, 0, 200);
   if (close < 0 || header.level !== undefined) return undefined;
   const [inner, next] = [rest.slice(1, close), rest.slice(close + 1).trimStart()];
-  if (!next.startsWith('<') && !startsWithUppercaseLevel(next)) return undefined;
+  header.level = isTimed(header) ? levelNamed(inner) : undefined;
+  if (header.level === undefined && !next.startsWith('<') && !startsWithUppercaseLevel(next))
+    return undefined;
   if (inner.includes('.py:')) header.component ??= inner;
   return next;
 }

@@ -39,6 +39,8 @@ function takeToken(header: LineHeader, rest: string): string | undefined {
       header.isComplete = header.level !== undefined && header.component !== undefined;
       return rest.slice(1);
     case '|':
+      // Logback's reports on itself: `|-INFO in `.
+      if (rest[1] === '-' && startsWithUppercaseLevel(rest.slice(2))) return rest.slice(2);
       header.hasPipes = true;
       return rest.slice(1);
     case ',':

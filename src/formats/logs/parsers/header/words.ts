@@ -1,7 +1,7 @@
 // The bare words of a header: levels, loggers, modules and source locations.
 
 import { isSecretName } from '#common/safety/secrets/secret-names';
-import { levelNamed, levelOfLetter } from '../text/levels.ts';
+import { isMentioned, levelNamed, levelOfLetter } from '../text/levels.ts';
 import {
   charBefore,
   isIdentifier,
@@ -74,7 +74,9 @@ export function takeLogger(header: LineHeader, rest: string): string | undefined
   }
   if (word.endsWith(':')) return takeLoggerWithColon(header, word.slice(0, -1), rest);
   if (!hasLevel && isTimed(header) && startsWithUppercaseLevel(next))
-    return setComponent(header, word, after);
+    return isMentioned(rest.slice(0, -next.length), next.replace(/^\w+/, ''))
+      ? undefined
+      : setComponent(header, word, after);
   if (/^-[ \t]/.test(next)) return takeLoggerBeforeDash(header, word, next.slice(1));
   if (header.component !== undefined)
     return hasLevel && LOCATION.test(word) && after[0] === '\t' ? after : undefined;

@@ -1,5 +1,4 @@
 import { isUtf8 } from 'node:buffer';
-import type { LogEvent } from '../../event.ts';
 import { DAY_MS } from '../../times/calendar.ts';
 import type { FormatContext } from '../format.ts';
 import { createRecordJoiner } from '../records/joiner.ts';
@@ -8,27 +7,17 @@ import { END_BYTES } from './file-ends.ts';
 // What the last lines of a log show before it is read: its margin, and the year or date that its timestamps
 // omit.
 
-/** The times of the records in some sample lines, UTC ms. */
+/** The times of the records in some sample lines, UTC ms. Only the context's timestamp parser keeps state from them. */
 export function recordTimes(lines: readonly string[], context: FormatContext): number[] {
-  return timedRecords(lines, context).map(({ timeMs }) => timeMs);
-}
-
-export interface SampledRecord {
-  readonly timeMs: number;
-  readonly event: LogEvent;
-}
-
-/** The records in some sample lines that have a time. Only the context's timestamp parser keeps state from them. */
-export function timedRecords(lines: readonly string[], context: FormatContext): SampledRecord[] {
   const { margin } = context;
-  const records: SampledRecord[] = [];
-  const joiner = createRecordJoiner({ ...context }, (event) => {
-    if (event.timeMs !== undefined) records.push({ timeMs: event.timeMs, event });
+  const times: number[] = [];
+  const joiner = createRecordJoiner({ ...context }, ({ timeMs }) => {
+    if (timeMs !== undefined) times.push(timeMs);
   });
   for (const line of lines.map(decodeUtf8))
     joiner.push(margin === undefined ? line : line.replace(margin, ''), 0);
   joiner.end();
-  return records;
+  return times;
 }
 
 /** File ends are read one character per byte, but month names and the space before `PM` may be non-ASCII. */
@@ -174,9 +163,12 @@ function hasOwnYear(line: string, [timeMs]: readonly number[], context: FormatCo
   return movedMs === timeMs;
 }
 
-/** A line that starts with a time of day, or with one word and then that. */
-const BARE_CLOCK_LINE = /^\W{0,2}(?:[A-Za-z]{1,7}\W{1,4})?\d\d?:\d\d:\d\d/m;
-const LINE_WITH_YEAR = /^(?=.{0,40}\b20\d\d[-/:. ,]).{1,400}/gm;
+/** A line with a time of day that follows no full date, perhaps behind a label. */
+const MAYBE_DATELESS_LINE =
+  /^(?![^\n]{0,200}\d{4}[-/]\d\d[-/]\d\d[T ]\d)(?=[^\n]{0,200}\d:\d\d:\d\d)[^\n]{1,4000}/gm;
+/** A line with a year, a time since the epoch, or a day as syslog and klog write it. */
+const MAYBE_DATED_LINE =
+  /^(?=[^\n]{0,200}\b(?:20\d\d[-/:. ,]|1\d{9}|(?:[A-Z][a-z]{2} {1,2}\d\d?|[IWEF]\d{4}) \d\d:))[^\n]{1,4000}/gm;
 const MAX_LINES_TRIED = 200;
 
 /**
@@ -185,16 +177,24 @@ const MAX_LINES_TRIED = 200;
  */
 export function adoptDate(head: string, texts: () => readonly string[], context: FormatContext): void {
   const { time } = context;
-  if (!BARE_CLOCK_LINE.test(head)) return;
-  let tried = 0;
+  const read = (lines: readonly string[]): { firstMs: number | undefined; isDateless: boolean } => {
+    const [firstMs] = recordTimes(lines, context);
+    const isDateless = time.sawDateless;
+    time.forgetLines();
+    return { firstMs, isDateless };
+  };
+  if (!read(head.match(MAYBE_DATELESS_LINE)?.slice(0, YEAR_SAMPLE_LINES) ?? []).isDateless) return;
+  const tried = new Set<string>();
   for (const text of [head, ...texts()])
-    for (const [line] of text.matchAll(LINE_WITH_YEAR)) {
-      if (tried++ >= MAX_LINES_TRIED) return;
-      const [datedMs] = recordTimes([line], context);
-      const { sawDateless } = time;
-      time.forgetLines();
-      if (datedMs === undefined || sawDateless) continue;
-      time.dateFrom(datedMs);
+    for (const [line] of text.matchAll(MAYBE_DATED_LINE)) {
+      if (tried.size >= MAX_LINES_TRIED) return;
+      // Many lines without a date may mention a year or a long number in the same words.
+      const wording = line.replace(/\d+/g, '0');
+      if (tried.has(wording)) continue;
+      tried.add(wording);
+      const { firstMs, isDateless } = read([line]);
+      if (firstMs === undefined || isDateless) continue;
+      time.dateFrom(firstMs);
       return;
     }
 }

@@ -15,7 +15,7 @@ const CLOSES_BRACKET = /^\s{0,200}[}\])]/;
 const ANNOUNCES = /(?::|\bis)$/;
 /** What a message says of an exception that was passed to the logger with it. */
 const MENTIONS_EXCEPTION =
-  /exception|error|fail|caught|thr[eo]w|retr[iy]|ignor|unable|cannot|n[o']t\b|trace/i;
+  /(?:exception|error|fail|caught|thr[eo]w|retr[iy]|ignor|unable|cannot|n[o']t\b|trace\b|stack|problem|unexpected|invalid|interrupt|abort|cancel|reject|refus|disconnect|clos(?:ed|ing)|lost|timed? ?out)(?!\w{0,8}=)/i;
 
 /**
  * Whether a line that would continue a record is its equal instead.
@@ -26,6 +26,7 @@ export function startsRecord(record: LogEvent, text: string, isHeaderless: boole
   if (record.format === 'crash' || isFrame(text) || isCauseLine(text)) return false;
   const { raw, rest = [] } = record.own ?? record;
   if (namesException(text.trimStart())) return isNewException(record, [raw, ...rest], text, isHeaderless);
+  if (startsPythonTrace(text) && isUnrelated(record, text)) return true;
   if (!isHeaderless || CLOSES_BRACKET.test(text) || OPENS_BRACKET.test(raw) || isFrame(raw)) return false;
   const indent = skipSpaces(raw, 0);
   if (indent > 0 && skipSpaces(text, 0) <= indent) return true;
@@ -34,8 +35,20 @@ export function startsRecord(record: LogEvent, text: string, isHeaderless: boole
   );
 }
 
-function introducesException(line: string): boolean {
-  return ANNOUNCES.test(line) || MENTIONS_EXCEPTION.test(line);
+/**
+ * Whether an exception is below a routine record that says nothing of it. Standard error and other threads write to the
+ * same place, so it follows whatever was logged last.
+ */
+function isUnrelated(record: LogEvent, text: string): boolean {
+  if (record.level === undefined || isProblem(record.level)) return false;
+  const { message } = record;
+  const { raw, rest = [] } = record.own ?? record;
+  // The message may be that of the exception.
+  if (raw.endsWith(text.slice(text.indexOf(': ') + 1))) return false;
+  return (
+    message !== '' &&
+    ![message, ...rest].some((line) => ANNOUNCES.test(line) || MENTIONS_EXCEPTION.test(line))
+  );
 }
 
 /** A record has one exception, with those that are nested in it. Python names it below its frames. */
@@ -49,8 +62,7 @@ function isNewException(record: LogEvent, lines: string[], text: string, isHeade
   if (earlier !== undefined)
     return indent <= skipSpaces(earlier, 0) && (indent > 0 || !ANNOUNCES.test(lines.at(-1) ?? ''));
   if (isProblem(record.level)) return false;
-  // A wrapper also collects standard error, where a dying program prints an exception below whatever it logged last.
-  if (record.isWrapped && record.level !== undefined && !lines.some(introducesException)) return true;
+  if (isUnrelated(record, text)) return true;
   // A logger prints the exception of a lesser record directly below it, or without indentation.
   return isHeaderless || (indent > 0 && (record.level === undefined || lines.length > 1));
 }

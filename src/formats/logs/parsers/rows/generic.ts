@@ -40,10 +40,10 @@ export const LEVEL_FIRST_ROWS: readonly FormatRow[] = [
       },
     ],
   },
-  // An uppercase level or a bracket, with or without a time, also after an uptime (`[0.123s]`).
+  // An uppercase level or a bracket, with or without a time, also after an uptime (`[0.123s]`, `[0,123s]`, `[123ms]`).
   {
     name: 'level-first',
-    pattern: /\[ {0,8}\d{1,9}\.\d{1,9}s\] *|(?=[A-Z]{2}|\[(?!\{))/y,
+    pattern: /\[ {0,8}\d{1,19}(?:[.,]\d{1,9}s|[mn]s) {0,8}\] *|(?=[A-Z]{2}|\[(?!\{))/y,
     rest: 'header',
     samples: [
       {
@@ -53,6 +53,7 @@ export const LEVEL_FIRST_ROWS: readonly FormatRow[] = [
         message: 'boom',
       },
       { text: '[0.123s][warning][gc] heap is full', level: 'warn', message: 'heap is full' },
+      { text: '[0,123s][info][gc] heap has room', level: 'info', message: 'heap has room' },
     ],
   },
 ];

@@ -53,15 +53,28 @@ function continuesMysqlSlow(event: LogEvent, text: string): boolean {
   );
 }
 
-/** The message is the statistics and the statement. Without `# Time`, the time is that of `SET timestamp`. */
-function finishMysqlSlow(event: LogEvent): void {
+const MYSQL_STAMP = /^SET (?:\w{1,20}=\d{1,20},){0,2}timestamp=([\d.]{1,20})/;
+const MYSQL_TIME = '# Time:';
+
+/**
+ * The message is the statistics and the statement. MariaDB, and MySQL before 5.7, write `# Time` in local time and only
+ * once a second. The time is then that of `SET timestamp`, which is in UTC.
+ */
+function finishMysqlSlow(event: LogEvent, { time }: FormatContext): void {
   const { raw, rest = [] } = event.own ?? event;
   const lines = [raw, ...rest];
-  const stamp = lines.find((line) => line.startsWith('SET timestamp='));
-  event.timeMs ??= epochTextToMs(/\d+/.exec(stamp ?? '')?.[0] ?? '');
+  const stamp = lines.find((line) => MYSQL_STAMP.test(line));
+  event.timeMs ??= epochTextToMs(MYSQL_STAMP.exec(stamp ?? '')?.[1] ?? '');
+  if (
+    event.timeMs === undefined &&
+    raw.startsWith(MYSQL_TIME) &&
+    time.readAt(raw.slice(MYSQL_TIME.length).trim(), 0)
+  )
+    event.timeMs = time.ms;
   const content = lines.filter(
     (line) =>
-      line.startsWith('# Query_time') || (!line.startsWith('#') && !/^(?:SET timestamp|use )/.test(line)),
+      line.startsWith('# Query_time') ||
+      (!line.startsWith('#') && !line.startsWith('use ') && line !== stamp),
   );
   event.message = content.map((line) => line.replace(/^# /, '').trim()).join(' ') || raw;
 }
@@ -122,7 +135,7 @@ export const MULTILINE_ROWS: readonly FormatRow[] = [
   // MySQL's slow query log.
   {
     name: 'mysql-slow',
-    pattern: /# (?:Time: {1,8}(?<time>\d.*)|User@Host: )/y,
+    pattern: /# (?:Time: {1,8}(?:(?<time>\d{4}-[\d:.T-]{1,30}(?:Z|[+-]\d\d:\d\d))|\d)|User@Host: )/y,
     takesLine: continuesMysqlSlow,
     finish: finishMysqlSlow,
     samples: [

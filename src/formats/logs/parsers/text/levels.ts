@@ -1,4 +1,4 @@
-import type { Level } from '../../event.ts';
+import { isProblem, type Level } from '../../event.ts';
 
 export const LEVELS: readonly Level[] = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
 
@@ -98,10 +98,35 @@ export function levelInside(text: string, words: number): Level | undefined {
     const level = levelNamed(token);
     if (level === undefined) continue;
     const before = text.slice(0, index);
-    if (isSetApart(before, token, text.slice(index + token.length), wordsBefore))
+    const after = text.slice(index + token.length);
+    if (isMentioned(before, after)) continue;
+    if (isSetApart(before, token, after, wordsBefore))
       return level === 'error' && before.endsWith('atal ') ? 'fatal' : level;
+    // A header of unknown layout has said that this is no problem, whatever its message goes on to name.
+    const neighbors = `${before.at(-1) ?? ' '}${after.charAt(0)}`;
+    const isEnclosed = wordsBefore === 0 && ENCLOSING.has(neighbors);
+    if (!isProblem(level) && (isEnclosed || (ROUTINE_WORD.test(token) && !IN_NAME.test(neighbors))))
+      return level;
   }
   return undefined;
+}
+
+const ENCLOSING = new Set(['()', '==', '**']);
+const ROUTINE_WORD = /^(?:TRACE|DEBUG|INFO|NOTICE)$/;
+/** A neighbor that makes a word part of a name, a path or a quotation, or a value. */
+const IN_NAME = /[\w./="']/;
+/** A word that sentences have, and the names in a header do not. */
+const SENTENCE_WORD =
+  /(?:^| )(?:an|the|no|any|to|at|of|from|with|for|is|are|was|has|or|and|than|level) |^(?:An?|No|The) /;
+/** What a level may be an attribute of. */
+const LEVEL_NOUN = /^ (?:levels?|logging|lines)\b/;
+/** The last word of a sentence so far. A lone word in lower case is the name of a program or a thread. */
+const LAST_WORD = /(?:^[A-Z][a-z]{1,20}|[a-z] [a-z\d]{1,20}) $/;
+
+/** Whether a sentence speaks of the level between two texts: `Set the root logger to ERROR now`, `Found 3 ERROR lines`. */
+export function isMentioned(before: string, after: string): boolean {
+  if (after.startsWith(':') || !/[A-Za-z\d] \[?$/.test(before)) return false;
+  return SENTENCE_WORD.test(before) || (LEVEL_NOUN.test(after) && LAST_WORD.test(before));
 }
 
 /** What encloses the level in a header without spaces: `app:ERROR:`, `(ERROR)`. */

@@ -63,7 +63,7 @@ describe('a line with a timestamp', () => {
     'link/ether 02:42:10:11:00:05 ERROR state',
     `\r${BAR}`,
   ])('continues a record if the time is a value: %j', (line) => {
-    expect(read(FIRST, line)).toHaveLength(1);
+    expect(read(`${FIRST} with these values:`, line)).toHaveLength(1);
   });
 
   it('is read alike by the table', async () => {

@@ -248,7 +248,7 @@ const SAMPLES: Sample[] = [
     level: 'info',
     message: 'A group of walrus emerges from the ocean     animal=walrus size=10',
   },
-  { name: 'apex', text: '  INFO[0000] hi', message: 'INFO[0000] hi' },
+  { name: 'apex', text: '  INFO[0000] hi', level: 'info', message: 'INFO[0000] hi' },
   {
     name: 'charm',
     text: '2024/01/15 10:30:45 ERRO failed to bake cookies err="butter"',
