@@ -35,7 +35,7 @@ const withTies = (ids) => lines(ids.toReversed().map((i) => `${timeOf(i >> 2)} I
 export const EXPORTS = {
   'plain.log': (ids) => lines(ids.map(plain)),
   'traces.log': (ids) =>
-    lines(ids.map((i) => `${plain(i)}\njava.io.IOException: late\n\tat a.B.c(B.java:1)`)),
+    lines(ids.map((i) => `${timeOf(i)} WARN ${text(i)}\njava.io.IOException: late\n\tat a.B.c(B.java:1)`)),
   'dateless.log': (ids) => lines(ids.map((i) => `${timeOf(i).slice(11, 23)} INFO ${text(i)}`)),
   'newest-first.log': withTies,
   'newest-first.log.gz': (ids) => gzipSync(withTies(ids)),
