@@ -110,7 +110,7 @@ describe('a stack trace', () => {
         );
         expect(records.slice(1)).toMatchObject([
           { rest: undefined },
-          { level: 'error', raw: rest[0], rest: rest.slice(1) },
+          { level: 'error', timeMs: Date.parse(at(0)), raw: rest[0], rest: rest.slice(1) },
         ]);
       },
     );
@@ -121,6 +121,11 @@ describe('a stack trace', () => {
         expect(await recordsOf([`${at(0)} ${line}`, ...rest].join('\n'))).toMatchObject([{ rest }]);
       },
     );
+  });
+
+  it('has no time below another one', async () => {
+    const records = await recordsOf([`${at(0)} INFO order saved`, ...STACKS.Java, ...STACKS.Java].join('\n'));
+    expect(records.map(({ timeMs }) => timeMs)).toEqual([Date.parse(at(0)), Date.parse(at(0)), undefined]);
   });
 
   it('continues an info line that has its message', async () => {

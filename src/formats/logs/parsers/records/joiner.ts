@@ -309,11 +309,14 @@ export function createRecordJoiner(
         (headersKnown && !full && !repeatsLastLine(current, stripEscapes(raw))) ||
         current.format === 'crash');
     if (joins) return append(raw, line);
+    // The exception below a routine line takes its time, to stay beside it. Further ones may be of any later time.
+    const isBelowRoutine = current?.level !== undefined && !isProblem(current.level);
+    const timeMs = isBelowRoutine && (trace || namesException(text)) ? current?.timeMs : undefined;
     flush();
-    if (trace !== undefined) return begin(trace, raw, line);
+    if (trace !== undefined) return begin(Object.assign(trace, { timeMs }), raw, line);
     joiner.unparsed++;
     const level = levelOfMessage(text.trimStart()) ?? levelInside(text, LEVEL_WORDS);
-    return begin(createEvent('unknown', text.trim(), { level }), raw, line);
+    return begin(createEvent('unknown', text.trim(), { level, timeMs }), raw, line);
   }
 
   function isHolding(): boolean {
