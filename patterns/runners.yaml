@@ -253,7 +253,7 @@
     - fail: '/(?:^|\s)(?<name>[\w.]{1,100}(?:Tests?|IT|Spec)(?: - |[.#:]|: )\w{1,100}|[tT]est[_A-Z]\w{1,100}) FAILED(?:$|: (?<message>.{1,300}))/'
 
 - name: job
-  marker: '/ERROR: Job failed|Process completed with exit code [1-9]|script returned exit code [1-9]|Finished: FAILURE|marked build as failure|The command exited with status [1-9]/'
+  marker: '/ERROR: Job failed|Process completed with exit code [1-9]|script returned exit code [1-9]|Finished: FAILURE|marked build as failure|The command exited with status [1-9]|\] (?:Error 1[2-4]\d|Killed|Terminated|Interrupt)/'
   streams: true
   lines:
     - job_fail: '/^(?:ERROR: )?Job failed(?: \([a-z ]+\))?: (?<message>.+)/'
@@ -261,6 +261,8 @@
     - job_fail: '/^(?:ERROR: )?script returned (?<message>exit code [1-9]\d*)/'
     - job_fail: '/^(?:🚨 )?(?:Error: )?The command exited with (?<message>status [1-9]\d*)/'
     - job_fail: '/^(?:Finished: FAILURE|Build step .{1,100} marked build as failure)/'
+    # A signal ended the command, so a runner that it started may not have finished.
+    - job_fail: '/^g?make(?:\[\d+\])?: \*\*\* \[.{1,200}\] (?<message>Error 1[2-4]\d|Killed|Terminated|Interrupt)$/'
     # What follows the script is clean-up.
     - end: '/^(?:section_end:\d+:(?:step|build)_script|Running after.script|Uploading artifacts for failed job|Cleaning up (?:project directory|file based)|\[Pipeline\] \{ \(Declarative: Post Actions|Stage .{1,200} skipped due to earlier failure)/'
     - output: '/^##\[endgroup\]/'

@@ -37,7 +37,7 @@ contradicts:
 causes: [quorum-loss, leader-election-churn, split-brain, stale-leader, replication-lag, cascading-failure, message-loss, message-delay, membership-flapping, split-brain-recovery, partition-detection-delay, latency-spike, state-divergence, retry-storm, connection-exhaustion, throughput-collapse, dns-failure, message-duplication]
 confusable:
   - { pattern: node-crash, tell: 'A crashed node logs nothing and restarts with a startup banner; a partitioned one keeps logging.' }
-  - { pattern: process-pause, tell: 'A paused process has a gap in its own log and then resumes with the same process id; a partitioned one has no gap.' }
+  - { pattern: process-pause, tell: 'A paused process has a gap in its own log and then resumes with the same process id; a partitioned one has a gap only if all that it logs is work that reaches it.' }
   - { pattern: asymmetric-partition, tell: 'In a full partition every link between the sides fails in both directions; in a partial one only some links or one direction do.' }
   - { pattern: membership-flapping, tell: 'Flapping is many short outages; a partition is one long outage.' }
   - { pattern: dns-failure, tell: 'If addresses can be reached and only names fail, the resolver is at fault.' }

@@ -27,7 +27,7 @@ expects:
 contradicts:
   - only temporary files of another program are affected
   - writes to the same volume by another process succeed
-causes: [node-crash, crash-loop, quorum-loss, leader-election-churn, message-loss, throughput-collapse, replication-lag, network-partition, tls-auth-failure, data-corruption]
+causes: [node-crash, crash-loop, quorum-loss, leader-election-churn, message-loss, throughput-collapse, replication-lag, network-partition, data-corruption]
 confusable:
   - { pattern: slow-disk, tell: 'A slow disk still writes.' }
   - { pattern: node-crash, tell: 'The crash that follows is a consequence.' }

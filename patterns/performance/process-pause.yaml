@@ -30,7 +30,7 @@ contradicts:
 causes: [leader-election-churn, stale-leader, split-brain, membership-flapping, cascading-failure, latency-spike, connection-exhaustion, throughput-collapse, retry-storm, message-delay, message-duplication]
 confusable:
   - { pattern: node-crash, tell: 'A crashed process restarts with a startup banner.' }
-  - { pattern: network-partition, tell: 'A partitioned process keeps logging and reports its peers as unreachable.' }
+  - { pattern: network-partition, tell: 'A partitioned process reports its peers as unreachable, if it logs more than the work that reaches it. Look at its timers, its collector and the firewall.' }
   - { pattern: slow-disk, tell: 'With a slow disk the process logs slow sync times, and reads continue.' }
   - { pattern: clock-skew, tell: 'After a clock jump the times stay wrong.' }
   - { pattern: zombie-process, tell: 'If the process resumes and keeps working on a role or task that was reassigned during the pause, check for damage from that.' }
@@ -46,8 +46,8 @@ mitigations:
 advice:
   lasting: take a stack dump of <node> and check its state (T or D in ps); if it held a lease or leadership, fence it before it resumes
   over:
-    - find what paused <node> at <time> (garbage collection log, hypervisor events, SIGSTOP, swap)
-    - check whether it acted on a lease or leadership that it lost during the pause
+    - check whether <node> stood still at <time> or was cut off (garbage collection log, hypervisor events, SIGSTOP, swap)
+    - check whether it acted on a lease or leadership that it lost meanwhile
     - set lease and session times above the longest expected pause, and fence late writers
 verify:
   - no gap in the log or in heartbeats longer than a lease, under the same load

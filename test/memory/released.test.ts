@@ -119,7 +119,7 @@ describe('an export', () => {
       baseline: {
         lines: [{ template: 'served <*>', count: 9, file: 'a.log', line: 1 }],
         durations: [],
-        reasons: [],
+        faults: [],
       },
     };
     const { root, run, exported, sync, read, write, folder } = user();

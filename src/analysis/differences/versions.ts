@@ -32,8 +32,9 @@ const CANDIDATE =
 const EVIDENT = /^(?:v|\d{1,4}\.(?:0|[1-9]\d{0,2})\.(?:0|[1-9]\d{0,2})(?![\d.]))/i;
 /** What makes a version of any number: `version "17"`, `image: postgres:16`. */
 const ANNOUNCED = /(?:version\W{1,4}|image\W{1,3}[\w./-]{1,80}:)$/i;
-/** What makes a version of `22.04`: `ubuntu-22.04`, `okhttp/3.1`, `pg@8.11`, `numpy==2.1`. */
-const ATTACHED = /[a-z](?:[-/@]|==)$/i;
+/** What makes a version of `22.04`: `ubuntu-22.04`, `okhttp/3.1`, `pg@8.11`, `numpy==2.1`, `Python 3.13`, `using libpq 17.2`. */
+const ATTACHED =
+  /(?:[a-z](?:[-/@]|==)|\b(?:python|node(?:\.js)?|go|java|jdk|ruby|php|perl|rust|(?:using|running) [a-z][\w.+-]{0,30}) )$/i;
 
 /** The subjects of which the good side names one version, and the bad side one other, in the order of their lines. */
 export function compareVersions(store: LineStore, kinds: readonly ItemKind[]): ChangedVersion[] {

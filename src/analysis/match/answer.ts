@@ -30,15 +30,21 @@ export function fitMatches(answer: MatchAnswer, maxBytes: number): MatchAnswer {
           { tests: 0 },
           { shrink: 'matches', to: 1 },
         ]
-      : [{ signs: false }, { shrink: 'slugs', to: 0 }, { shrink: 'matches', to: 1 }],
+      : [
+          { advice: 0, tests: 0, quotes: 0 },
+          { signs: false },
+          { shrink: 'slugs', to: 0 },
+          { shrink: 'matches', to: 1 },
+        ],
     build(caps, omitted) {
       if (caps.advice === Infinity && caps.signs) return answer;
       const count = all.length - caps.matches;
-      omitted.add({
-        what: isClear
-          ? 'details of matches; ask for one "pattern", a smaller "limit" or a larger max_bytes'
-          : 'the signs in the catalog; ask for one "category" or a larger max_bytes',
-      });
+      if (caps.advice !== Infinity && answer.verdict !== 'none')
+        omitted.add({
+          what: 'details of matches; ask for one "pattern", a smaller "limit" or a larger max_bytes',
+        });
+      if (!caps.signs)
+        omitted.add({ what: 'the signs in the catalog; ask for one "category" or a larger max_bytes' });
       omitted.add({ what: 'slugs of the catalog; raise max_bytes', count: catalog.length - caps.slugs });
       omitted.add({ what: `lower-ranked ${plural(count, 'match')}; raise max_bytes`, count });
       const matches = all
@@ -46,7 +52,11 @@ export function fitMatches(answer: MatchAnswer, maxBytes: number): MatchAnswer {
         .map((match) => ({ ...match, matched: match.matched.slice(0, caps.quotes) }))
         .map((match, rank) => (rank < caps.advice ? match : withoutAdvice(match)))
         .map((match, rank) => (rank < caps.tests ? match : withoutTests(match)));
-      return { ...answer, matches, ...(!isClear && { catalog: catalog.slice(0, caps.slugs).map(slugOf) }) };
+      return {
+        ...answer,
+        matches,
+        ...(!isClear && { catalog: caps.signs ? catalog : catalog.slice(0, caps.slugs).map(slugOf) }),
+      };
     },
     measure: (fitted) => jsonBytes(fitted) + MARGIN_BYTES,
   });

@@ -14,6 +14,8 @@ type ThreadGroup = readonly [Thread, ...Thread[]];
 const MIN_QUEUE = 5;
 const MIN_QUEUE_BEHIND_IDLE = 2;
 const LONG_WAIT_MS = 60_000;
+/** Fewer threads at one place say nothing in a single dump. */
+const MIN_STALLED = 4;
 const SITE_CHARS = 90;
 const MAX_NAMED = 3;
 
@@ -50,19 +52,25 @@ export function flawOf(dump: Dump): string | undefined {
 }
 
 /**
- * The largest group that has waited at one place for a minute, or since an earlier dump, as a clause. That may be a hang,
+ * The largest group that has waited at one place for a minute, or since an earlier dump, or that is most of a process, as a clause. That may be a hang,
  * or workers without work. A single thread does not count, since most programs have one that waits for their end.
  */
 export function describeLastingWait(dump: Dump, earlier: Dump | undefined): string | undefined {
   const keyOf = ({ name, frames }: Thread): string => [name, ...frames.map(({ text }) => text)].join('\n');
   const before = new Set(earlier?.threads.map(keyOf));
   const isOld = ({ waitedMs = 0 }: Thread): boolean => waitedMs >= LONG_WAIT_MS;
-  const lasting = waitingGroups(dump)
+  const waiting = waitingGroups(dump)
     .flat()
-    .filter((thread) => thread.state === 'waiting' && (isOld(thread) || before.has(keyOf(thread))));
+    .filter(({ state }) => state === 'waiting');
+  const lasting = waiting.filter((thread) => isOld(thread) || before.has(keyOf(thread)));
   const [group] = groupsOf(lasting, siteOf);
-  if (group === undefined || group.length === 1 || dump.noun === 'session') return undefined;
-  return `${describeGroup(group, dump)}${group.some(isOld) ? '' : ', as in the dump before'}`;
+  if (dump.noun === 'session') return undefined;
+  if (group !== undefined && group.length > 1)
+    return `${describeGroup(group, dump)}${group.some(isOld) ? '' : ', as in the dump before'}`;
+  const [largest] = groupsOf(waiting, siteOf);
+  const isMost =
+    largest !== undefined && largest.length >= MIN_STALLED && 2 * largest.length > dump.threads.length;
+  return isMost ? describeGroup(largest, dump) : undefined;
 }
 
 /** The threads of unknown state in application code. One among others does not count: it makes no cycle or queue. */

@@ -39,7 +39,7 @@ const VALUE = new RegExp(
 const CLAUSE_END = /[,;|)}\]"\n]|\.? {0,8}$|\. | {1,8}(?:[(|/-]|[\w.]{1,40}[=:])/y;
 /** The word before a count. Any other makes the number a name: `job 3 failed`, `attempt 2 of 5 failed`. */
 const BEFORE_COUNT =
-  /(?<=^|\n {0,16}|[^\w\s#] {0,8}|(?:\b(?:with|and|but|has|had|have|done|complete|ok|[a-z]{2,20}ed)|\d [a-z]{1,20}) {1,8})/iy;
+  /(?<=^|\n {0,16}|[^\w\s#:] {0,8}|: {1,8}|(?<![a-z]):|(?:\b(?:with|and|but|has|had|have|done|complete|ok|[a-z]{2,20}ed)|\d [a-z]{1,20}) {1,8})/iy;
 const LAST_WORD = /(?<=([A-Za-z]{1,20}) )/y;
 const AMOUNT_WORD = /^(?:count|cnt|total|num|[a-z]{2,20}[^su]s)$/;
 const SHARE_WORD = /^(?:rate|ratio|percent|percentage|pct)$/;

@@ -7,6 +7,9 @@ const QUOTED =
 /** What introduces the program's own report: `error=`, `"reason":`, `failed with`. */
 const REPORTS =
   /(?:(?:err|error|exception|reason|cause|failure|warning|status|state|result|details?|stderr|message|msg)[\w.-]{0,12}"? ?[=:] ?\[?|(?:failed|failed with|because|due to|returned|answered):? )$/i;
+/** After these, the rest of a message is somebody's words, even without quotation marks. */
+const WORDS_FOLLOW =
+  /\b(?:subject|title|question|comment|prompt|feedback|asked|asks|said|says|wrote|typed|searched for|(?:message|mail|post|reply) from [\w@.-]{1,60}): /i;
 const INTRODUCTION_CHARS = 40;
 const MAX_READ_CHARS = 4_000;
 
@@ -25,6 +28,7 @@ export function isInQuotation(line: string, message: string, start: number, end:
   // In a structured line the message has quotation marks of its own.
   const inMessage = message.indexOf(line.slice(start, end));
   const [text, at] = inMessage >= 0 ? [message, inMessage] : [line, start];
+  if (WORDS_FOLLOW.test(text.slice(0, Math.min(at, MAX_READ_CHARS))) && inMessage >= 0) return true;
   return text
     .slice(0, MAX_READ_CHARS)
     .matchAll(QUOTED)
@@ -33,7 +37,8 @@ export function isInQuotation(line: string, message: string, start: number, end:
 
 /** A message without its quotations of several words. A single word in quotation marks is more often a state. */
 export function withoutQuotations(message: string): string {
-  return message.replace(QUOTED, (quote, index) =>
-    quote.includes(' ') && isQuotation(message, index) ? '""' : quote,
-  );
+  const words = WORDS_FOLLOW.exec(message);
+  return message
+    .slice(0, words?.index)
+    .replace(QUOTED, (quote, index) => (quote.includes(' ') && isQuotation(message, index) ? '""' : quote));
 }

@@ -11,7 +11,8 @@ const MAX_VALUES = 4;
 const MAX_CELLS = 64;
 const MAX_BATCHES = 8;
 const WORD_BREAK = /[\s,;="'()[\]]+/;
-const NUMBER_OR_TIME = /^(?:[\d.]*|\d[\d.]{0,20}(?:[mnu\u00b5]?s|%|[kKMG]i?B)|\d\d:\d\d:[\d.]*)$/;
+const NUMBER_OR_TIME =
+  /^(?:\d{1,20}(?:\.\d{0,20})?|\d[\d.]{0,20}(?:[mnu\u00b5]?s|%|[kKMG]i?B)|\d\d:\d\d:[\d.]*)$/;
 const COUNT = /^\d{1,9}$/;
 const NAME = /^[a-z][\w.-]{1,40}:?$/i;
 const UNIT = /^(?:[mnu\u00b5]?s|sec|seconds|%|[kmg]i?b|bytes)\.?$/i;

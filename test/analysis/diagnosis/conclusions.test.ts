@@ -66,6 +66,8 @@ describe('a phrase in an info line', () => {
     ['double quotes', plain('user asked: how do I fix "No space left on device" on my laptop?')],
     ['single quotes', plain("search for 'java.lang.OutOfMemoryError: Java heap space' gave 12 hits")],
     ['a field', plain('ticket created title="deadlock detected in my app"')],
+    ['a subject', plain('ticket 306 created with subject: No space left on device')],
+    ['a chat', plain('chat message from bob: my job failed, it is out of memory')],
     ['a JSON member', json({ msg: 'ticket created', title: 'No space left on device' })],
     ['a quotation in a JSON message', json({ msg: 'indexed the page "No space left on device"' })],
     ['words of failed work', plain('user asked: "why has my payment job failed again"')],
@@ -93,7 +95,9 @@ describe('a new start', () => {
       const life = (s: number) => (s % 200 === 0 ? 'INFO Starting PostgreSQL 16.4' : `INFO served read ${s}`);
       const log = logOf(400, (s) => (s === 170 ? `INFO ${last}` : (s < 170 || s >= 200) && life(s)));
       const { page } = await diagnoseFiles({ 'db.log': log }, { detail: 'full' });
-      expect(page).toContain(`db logged a new start at 08:03:20 (previous record: 08:02:50); last line before: "${last}"`);
+      expect(page).toContain(
+        `db logged a new start at 08:03:20 (previous record: 08:02:50); last line before: "${last}"`,
+      );
       expect(page).not.toMatch(/crash|no shutdown/);
     },
   );

@@ -27,6 +27,7 @@ describe('a planned restart', () => {
   it.each([
     'WARN cannot reach store-2: connection refused',
     'ERROR dial tcp 10.0.0.9:6335: connect: connection refused',
+    'ERROR heartbeat to store-2 failed: connection refused',
     'WARN store-2 lags behind, skipping its shard',
   ])('excuses the report %s', async (line) => {
     const { verdict, page } = await restart(line);
@@ -38,6 +39,8 @@ describe('a planned restart', () => {
     request('PUT /points', 500),
     request('GET /search', 503),
     'ERROR write failed: cannot reach store-2: connection refused',
+    'ERROR checkout failed for cart 201: connect ECONNREFUSED store-2:6379',
+    'ERROR payment 201 aborted: connect ECONNREFUSED store-2:6379',
     'ERROR job 17 failed after 3 attempts',
     'ERROR index is locked: permission denied',
   ])('does not excuse %s on other nodes', async (line) => {
@@ -119,6 +122,13 @@ describe('requests that end in 404', () => {
       s % 10 ? request('POST /orders', 404) : request('GET /', 200),
     );
     expect(verdict).toContain('Requests on web were rejected 180 of 200 times');
+  });
+
+  it('have failed if only health probes succeed', async () => {
+    const verdict = await verdictOf(200, (s) =>
+      s % 2 ? request('POST /orders', 404) : request('GET /healthz', 200),
+    );
+    expect(verdict).toContain('rejected 100 of 100 times');
   });
 
   it('are ordinary if the route also finds things, or is seldom asked for', async () => {

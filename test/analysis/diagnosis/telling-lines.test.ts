@@ -41,6 +41,14 @@ describe('a folded row', () => {
     expect(row).toContain('08:05:00');
   });
 
+  it('shows an address that changes among the errors', async () => {
+    const row = await rowOf(
+      (s) => s >= 300 && `ERROR write failed host=10.0.0.${s < 390 ? 4 : 9}`,
+      'write failed host=10.0.0.4 (',
+    );
+    expect(row).toContain('(10.0.0.4 90x, 10.0.0.9 10x from 08:06:30)');
+  });
+
   it('divides values that are there all the time, and calls none new', async () => {
     const row = await rowOf((s) => `INFO routed to db-${1 + (s % 2)}`, 'routed');
     expect(row).toContain('routed to db-1 (db-1 200x, db-2 200x)');
@@ -117,6 +125,7 @@ describe('what the symptom names', () => {
 
   it.each([
     ['ord-7300 is missing', '"ord-7300" is in 1 record', 'ord-7300'],
+    ['Globex sees nothing', '"Globex" is in 1 record', 'tenant=globex'],
     ['job 42 never ended', '"42" is in 1 record', 'job 42 '],
   ])('brings up its lines: %s', async (symptom, heading, text) => {
     const rows = sectionOf((await diagnoseFiles(files, { symptom })).page, TITLE);
@@ -131,10 +140,14 @@ describe('what the symptom names', () => {
   );
 
   it('brings up the lines of a name that is a value', async () => {
-    const line = (s: number) => JSON.stringify({ time: timeAt(s), level: 'info', msg: 'served', tenant: s === 77 ? 'globex' : 'acme' });
+    const line = (s: number) =>
+      JSON.stringify({ time: timeAt(s), level: 'info', msg: 'served', tenant: s === 77 ? 'globex' : 'acme' });
     const log = Array.from({ length: 400 }, (_, s) => `${line(s)}\n`).join('');
     const { page } = await diagnoseFiles({ 'api.log': log }, { symptom: 'globex sees nothing' });
-    expect(sectionOf(page, TITLE)).toEqual(['"globex" is in 1 record', expect.stringMatching(/globex.*api.log:78/)]);
+    expect(sectionOf(page, TITLE)).toEqual([
+      '"globex" is in 1 record',
+      expect.stringMatching(/globex.*api.log:78/),
+    ]);
   });
 
   it('finds no secret', async () => {
@@ -163,6 +176,12 @@ describe('errors that are spread over the run', () => {
       'INFO tick',
     ]);
     expect(verdict).toContain('throughout the logs (8 of 400 logged requests, 2%)');
+  });
+
+  it('are an incident if numbered work fails, whatever it is called', async () => {
+    expect(await verdictOf((s) => (s % 2 ? `ERROR payment ${s} failed: declined` : 'INFO tick'))).toMatch(
+      /^api logged .*50%/,
+    );
   });
 
   it('have a share if they are no incident', async () => {

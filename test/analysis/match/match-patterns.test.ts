@@ -241,9 +241,9 @@ describe('the catalog', () => {
       expect(catalog.map((line) => line.split(': ')[0])).toEqual([...matcher.catalog.patterns.keys()]);
       expect(catalog.filter((line) => line.length > 80)).toEqual([]);
       const lines = textOf(answer).split('\n');
-      for (const { pattern, check = '', mitigations } of matches.slice(verdict === 'weak' ? 1 : 0)) {
+      for (const { pattern, mitigations } of matches.slice(verdict === 'weak' ? 1 : 0)) {
         expect(mitigations).toBeUndefined();
-        expect(lines.some((line) => line.includes(pattern) && line.includes(check))).toBe(true);
+        expect(lines.some((line) => line.includes(pattern))).toBe(true);
       }
     },
   );

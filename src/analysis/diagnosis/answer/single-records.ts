@@ -43,7 +43,7 @@ function tellingRows(run: Run, { rows }: Mention, limit: number): number[] {
   return all.filter((row) => chosen.has(row));
 }
 
-/** @param quoted the records that other rows quote */
+/** @param quoted the other rows. If they quote all of these records, there are none. */
 export function precedingLines(
   { run, incident }: Diagnosis,
   writer: RowWriter,
@@ -52,7 +52,8 @@ export function precedingLines(
   const lead = incident?.episode?.lead;
   if (lead === undefined || !(isError(lead) || lead.log.isFailedWork || lead.log.isKnownProblem)) return [];
   const error = firstRow(lead);
-  const rows = precedingRows(run, error).filter((row) => !quoted.some((other) => other.quoted === row));
+  const rows = precedingRows(run, error);
+  if (rows.every((row) => quoted.some((other) => other.quoted === row))) return [];
   return rows.map((row, order) => ({
     section: 'preceding',
     order,

@@ -1,9 +1,11 @@
 /** The ids and names in a symptom, and the records that have them. */
 
+import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { distinct } from '#common/collections';
 import { stemsIn } from '#common/stems';
 import type { Rows } from '#common/time-order';
 import { inTimeOrder } from '#common/time-order';
+import { levelNamed } from '#formats/logs/parsers/text/levels';
 import { matchText } from '../../query/filters.ts';
 import { evenly } from '../../requests/problems/line-sample.ts';
 import type { Run } from '../run/run.ts';
@@ -58,10 +60,13 @@ export async function findMentions(run: Run, symptom: string): Promise<Mentions>
       return i > 0
         ? `${RegExp.escape(words[i - 1] ?? '')}(?:[_ ]?id)?\\W{1,4}${word}(?!\\w|\\.\\d)`
         : undefined;
-    // Any other word is a name if it is no part of any wording, and a record has it as a whole value.
+    // Any other word is a name where a record has it as a whole value, unless it says how something went.
     const stems = [...stemsIn(word)];
-    if (!stems.some((stem) => asked.has(stem)) || stems.every((stem) => worded.has(stem))) return undefined;
-    return word.includes('-') ? whole : `(?<=[="'])${RegExp.escape(word)}(?=["',;\\s]|$)`;
+    if (!stems.some((stem) => asked.has(stem)) || isWordedAsFailure(word) || levelNamed(word))
+      return undefined;
+    const escaped = RegExp.escape(word);
+    const isWording = stems.every((stem) => worded.has(stem));
+    return word.includes('-') && !isWording ? whole : `=${escaped}(?![\\w.-])|["']${escaped}["'](?!\\s?:)`;
   };
   const searches = words
     .flatMap((name, i) => {

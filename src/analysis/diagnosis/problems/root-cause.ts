@@ -21,9 +21,18 @@ export function isRootCause(
   const all = [...causes.keys()].filter(({ pattern }) => pattern !== undefined);
   const chain = all.filter((other) => ancestorsOf(other, causes).has(problem));
   const period = periodOf(chain);
+  // That one basic problem can cause another does not show that it did on another node. Objects name what they need.
+  const isExplained = (other: Problem): boolean =>
+    chain.includes(other) &&
+    (other === problem ||
+      !isBasicProblem(other) ||
+      other.component !== undefined ||
+      (causes.get(other) ?? []).some(({ culprits }) =>
+        culprits.some((node) => other.culprits.includes(node)),
+      ));
   // Clocks differ, so a second basic problem is a rival whenever it began. Of the rest, only what began earlier is.
   const isRival = (other: Problem): boolean =>
-    !chain.includes(other) &&
+    !isExplained(other) &&
     other.role === undefined &&
     other.confidence >= CONFIDENCE.stated &&
     (isBasicProblem(other) ||

@@ -44,6 +44,8 @@ export function isAboutWork(text: string): boolean {
 /** Not a count of zero, and not a state that was left. */
 const BAD_OUTCOME =
   /(?<![\w/.-]|\b(?:0|no|from|from state) )(?:failed|timed out|crashed|restarting)\b(?!=|: ?0\b)/i;
+/** Whatever is numbered and fails is a piece of work: `payment 7 failed`, `upload f-31 timed out`. */
+const NUMBERED_WORK = /^[a-z][a-z ]{1,30} [a-z#_-]{0,12}\d[\w-]{0,60} (?:failed|timed out)\b/i;
 /** The work that an outcome belongs to is named within this many characters of it. */
 const CLAUSE_CHARS = 50;
 const FAILED_WORK: readonly Signal[] = ['request-failed', 'write-failed', 'retries-exhausted'];
@@ -62,6 +64,7 @@ function saysWorkFailed(text: string, isError: boolean): boolean {
   // `Task billing.charge raised KeyError`
   if (isAboutWork(/^[a-z]{1,20}(?= )/i.exec(text)?.[0] ?? '')) return isError || found !== null;
   if (found === null) return false;
+  if (isError && NUMBERED_WORK.test(text)) return true;
   const before = text.slice(Math.max(0, found.index - CLAUSE_CHARS), found.index);
   const [after = ''] = text.slice(found.index, found.index + CLAUSE_CHARS).split(',', 1);
   return isAboutWork(before + after) || (isError && /^(?:crashed|restarting)/i.test(found[0]));

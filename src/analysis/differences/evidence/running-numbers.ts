@@ -9,6 +9,7 @@ import { itemOf, type LineStore } from './line-store.ts';
 const MIN_VALUES = { byOne: 3, leaping: 5 };
 /** A number that leaps, such as an offset, must be in this many forms and in most lines. Otherwise it may be a total. */
 const MIN_FORMS = 3;
+const RUN_NAME = /(?:^|[ _.-])(?:build|run|pipeline)(?:[ _.-]?(?:number|id))?$/i;
 
 /** The values that one number has on one side. */
 class Series {
@@ -45,7 +46,11 @@ export function slotKey(form: number, position: number): string {
 }
 
 /** The slots of the numbers that run at the same pace on all sides. One that skips or goes back on one side is none. */
-export function findRunningSlots({ sides }: LineStore): Set<string> {
+export function findRunningSlots(store: LineStore): Set<string> {
+  return findCounters(store).union(findRunNumbers(store));
+}
+
+function findCounters({ sides }: LineStore): Set<string> {
   const bySide = sides.map(({ table, rows, slotsOf }, side) => {
     const byName = new Map<string, Series>();
     const byForm: (readonly (readonly [series: Series, position: number])[] | undefined)[] = [];
@@ -74,6 +79,30 @@ export function findRunningSlots({ sides }: LineStore): Set<string> {
         : [],
     ),
   );
+}
+
+/** The slots that number the runs themselves, such as `build #906`: no value occurs twice. A build that several runs share is a version. */
+function findRunNumbers({ sides }: LineStore): Set<string> {
+  const found = sides.flatMap(({ table, rows, slotsOf }, side) => {
+    const positionsOf = new Map<number, number[]>();
+    return Array.from(
+      Iterator.from(rows).flatMap((row) => {
+        const form = table.form[row] ?? 0;
+        const positions = positionsOf.getOrInsertComputed(form, () =>
+          slotsOf(row).flatMap(({ name, isNumber, position }) =>
+            isNumber && RUN_NAME.test(name) ? position : [],
+          ),
+        );
+        return positions.map((at) => ({
+          slot: slotKey(itemOf(form, side), at),
+          value: table.valueAt(row, at),
+        }));
+      }),
+    );
+  });
+  const isUnique =
+    found.length > sides.length && new Set(found.map(({ value }) => value)).size === found.length;
+  return new Set(isUnique ? found.map(({ slot }) => slot) : []);
 }
 
 /** A number is followed through all forms by its name, and without a key also as the first or the last of its line. */

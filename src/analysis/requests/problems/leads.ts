@@ -4,6 +4,7 @@ import type { Period } from '#common/interval';
 import { contains } from '#common/interval';
 import { MIN_FACTOR } from '#common/statistics/change-test';
 import { logLikelihoodRatio } from '#common/statistics/significance';
+import { isProbe } from '#formats/logs/requests/routes';
 import type { Request } from '#telemetry/requests/request';
 import { entryOf, inOrder } from '#telemetry/requests/request';
 import type { Selector } from '#telemetry/requests/split';
@@ -101,12 +102,17 @@ function steadyFailures(operations: Operations, told: ReadonlySet<Request>): Lea
 }
 
 /** Clients ask for what they may not have at any time, but not from one replica only, and not in most requests. */
-function steadyRejections(operations: Operations, told: ReadonlySet<Request>): Lead[] {
+function steadyRejections(served: Operations, told: ReadonlySet<Request>): Lead[] {
+  const work = served.filter(([first]) => !isProbe(first?.operation.name ?? ''));
+  const operations = work.length > 0 ? work : served;
   const all = operations.flat().filter(isOfRun);
   // A lookup may well find nothing, and scanners ask for anything. But then some requests work.
-  const neverOk = operations.filter((operation) => !operation.some((one) => isOfRun(one) && one.outcome === 'ok'));
+  const neverOk = operations.filter(
+    (operation) => !operation.some((one) => isOfRun(one) && one.outcome === 'ok'),
+  );
   const findsNothing =
-    countOf(neverOk.flat().filter((one) => isOfRun(one) && one.status === NOT_FOUND)) >= NOT_FOUND_SHARE * countOf(all);
+    countOf(neverOk.flat().filter((one) => isOfRun(one) && one.status === NOT_FOUND)) >=
+    NOT_FOUND_SHARE * countOf(all);
   const isBad = (request: Request): boolean =>
     request.outcome === 'rejected' &&
     request.error !== undefined &&

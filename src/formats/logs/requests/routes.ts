@@ -23,6 +23,13 @@ export function withoutIds(target: string): string {
   return target.replace(VARIABLE_SEGMENT, '/0');
 }
 
+const PROBE = /\b(?:GET|HEAD)\b.{0,40}\/(?:health|ready|readiness|live|liveness|ping|status|metrics)/;
+
+/** Whether a route or a request line is one that a platform asks for all the time. Such a request is no work. */
+export function isProbe(text: string): boolean {
+  return PROBE.test(text);
+}
+
 /** The routes of one service: the method and path, with `*` for variable segments (`GET /books/*`). */
 export class Routes {
   readonly #root: Branch = { route: '', below: new Map() };

@@ -56,7 +56,7 @@ export function describeGrowth(
   clock: Clock,
 ): string {
   const [first, last] = [rows[0], rows.at(-1)].map((row = 0) =>
-    unit === '' ? String(numberAt(row)) : `${Math.round(numberAt(row) / 2 ** 20)} MB`,
+    unit === '' ? String(numberAt(row)) : `${Math.round(numberAt(row) / 1e6)} MB`,
   );
   return `${quoteLine(label)}${nodes[0] ? ` of ${nodes[0]}` : ''} grew steadily from ${first} to ${last}, ${clock.during(period)}`;
 }

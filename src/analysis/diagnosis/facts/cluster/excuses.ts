@@ -2,6 +2,7 @@
 
 import type { Signal } from '#catalog/patterns/names';
 import { memoize } from '#common/collections';
+import { isProbe } from '#formats/logs/requests/routes';
 import { COMPLAINT, ERROR } from '../../run/error-score.ts';
 import { isAboutPeer } from '../../run/form-signals.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
@@ -10,16 +11,25 @@ import { hasSignal } from './signal-rows.ts';
 
 /** What a cluster logs when a member is away. Such a line names the leader or a candidate, and not that member. */
 export const ELECTION_SIGNALS: readonly Signal[] = ['leader-lost', 'election-started', 'quorum-lost'];
-/** A platform asks these of a process until it is up. They are no work. */
-const PROBE = /\b(?:GET|HEAD)\b.{0,40}\/(?:health|ready|readiness|live|liveness|ping|status|metrics)/;
+/** What an error, and what a warning, says of work that was not done. */
+const UNDONE = {
+  error: /\b(?:fail|abort|drop|discard|cancel|gave up|giving up|could not|cannot|unable)/i,
+  warning: /\b(?:abort|drop|discard|gave up|giving up)/i,
+};
+/** What is undone with one of these is the link itself, or the upkeep of the cluster. */
+const OF_LINK =
+  /connect|dial|reach|contact|heartbeat|ping|prob|health|peer|stream|socket|link|channel|lease|leader|raft|replica|sync|vot|gossip|watch|member|session (?:exp|clos)|\b(?:node|rpc)/i;
 /** About a quarter of a second. Further records are taken to name what the last of their form did. */
 const MAX_PARSES = 3_000;
 
 /** Whether a record says that a request, a job or a write failed. */
 export function reportsFailedWork(run: Run, row: number): boolean {
   const { kind, isFailedWork, errorScore } = run.kindOf(row);
-  if ((kind.status ?? 0) >= 500) return !PROBE.test(run.table.formOf(row).message);
-  return isFailedWork && errorScore >= ERROR;
+  if ((kind.status ?? 0) >= 500) return !isProbe(run.table.formOf(row).message);
+  // `checkout failed: connection refused` says first what failed, and then why.
+  const [what = ''] = run.table.formOf(row).message.split(': ', 1);
+  const isUndone = UNDONE[errorScore >= ERROR ? 'error' : 'warning'].test(what) && !OF_LINK.test(what);
+  return isUndone || (isFailedWork && errorScore >= ERROR);
 }
 
 /**

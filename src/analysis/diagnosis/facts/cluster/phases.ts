@@ -116,7 +116,7 @@ function lookUpIn(
     const timeMs = run.table.timeOf(row);
     if (!isInAny(timeMs)) return undefined;
     const { errorScore, kind } = run.kindOf(row);
-    if (kind.status !== undefined && reportsFailedWork(run, row)) return undefined;
+    if ((kind.status ?? 0) >= 500 && reportsFailedWork(run, row)) return undefined;
     const applies = ([{ isSettling, node, away }, contains]: (typeof shared)[number]): boolean =>
       contains(timeMs) &&
       (!isSettling || errorScore < ERROR || hasSignal(run, row, FORMING)) &&
