@@ -31,11 +31,11 @@ describe('nodes', () => {
       'db.log': node({ 120: START }, [100, 120]),
       'api.log': node(during(100, 119, refused('db'))),
     });
-    expect(page).toContain('db logged a new start at 08:02:00 (previous record: 08:01:39); last line before: "applied entry 99"');
-    expect(suspects?.map(({ component }) => component)).toEqual(['db']);
-    expect(timeline).toContainEqual(
-      expect.objectContaining({ node: 'db', event: 'started again' }),
+    expect(page).toContain(
+      'db logged a new start at 08:02:00 (previous record: 08:01:39); last line before: "applied entry 99"',
     );
+    expect(suspects?.map(({ component }) => component)).toEqual(['db']);
+    expect(timeline).toContainEqual(expect.objectContaining({ node: 'db', event: 'started again' }));
   });
 
   it.each([

@@ -47,6 +47,12 @@ describe('a planned restart', () => {
     expect((await restart(line)).verdict).not.toMatch(ALL_CLEAR);
   });
 
+  it('does not excuse a warning that work was dropped', async () => {
+    expect((await restart('WARN dropping message 7: store-2 unavailable')).verdict).not.toContain(
+      'no new warnings',
+    );
+  });
+
   it('does not excuse a report about a third node', async () => {
     const { page } = await restart('ERROR cannot reach store-0: connection refused');
     expect(page).toMatch(/\dx error store-1, store-0: cannot reach|\dx error store-0, store-1: cannot reach/);
@@ -128,7 +134,7 @@ describe('requests that end in 404', () => {
     const verdict = await verdictOf(200, (s) =>
       s % 2 ? request('POST /orders', 404) : request('GET /healthz', 200),
     );
-    expect(verdict).toContain('rejected 100 of 100 times');
+    expect(verdict).toContain('other than health probes on web were rejected 100 of 100 times');
   });
 
   it('are ordinary if the route also finds things, or is seldom asked for', async () => {

@@ -51,9 +51,7 @@ export function timelineRows(run: Run, { lifetimes, downtimes, leaderships }: Cl
     node === undefined ? [] : [{ time: iso(run.table.timeOf(row)), node, event, ...run.placeOf(row) }];
   const restartsOf = ({ node, end, next }: Lifetime): TimelineRow[] => [
     ...(end ? rowOf(node.name, end.row, end.how === 'stop' ? 'stopped' : 'ended with an error') : []),
-    ...(next?.start
-      ? rowOf(node.name, next.start.row, 'started again')
-      : []),
+    ...(next?.start ? rowOf(node.name, next.start.row, 'started again') : []),
   ];
   const troubled = new Set(downtimes.map(({ node }) => node));
   const restarted = new Set(lifetimes.map(({ next }) => next));

@@ -43,9 +43,7 @@ export async function applyNormals(
 
   const covered = ({ baseline }: KnownNormal): number =>
     usual.filter(templateTest(baseline?.lines.map(({ template }) => template) ?? [])).length / usual.length;
-  const fitting = normals.filter(
-    (one) => one.baseline && isSame(one) && covered(one) >= MIN_COVERED,
-  );
+  const fitting = normals.filter((one) => one.baseline && isSame(one) && covered(one) >= MIN_COVERED);
   const chosen = maxBy(fitting, ({ isShared }) => Number(!isShared));
   return {
     run,

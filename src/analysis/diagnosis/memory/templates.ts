@@ -1,7 +1,7 @@
 /** The kinds of a run in the words of stored fingerprints and baselines. */
 
-import { distinct } from '#common/collections';
 import { hash } from 'node:crypto';
+import { distinct } from '#common/collections';
 import { constantWords, MAX_SYSTEM_LINES } from '#formats/logs/templates/fingerprint';
 import { workloadOf } from '#telemetry/system/names';
 import type { Kind } from '#telemetry/table/kinds';

@@ -27,6 +27,8 @@ export interface Lead {
   readonly selector: Selector | undefined;
   /** For slow requests: how many times the usual duration they take at least. */
   readonly factor: number | undefined;
+  /** Set if `all` lacks the service's health probes, although it stands for all of its routes. */
+  readonly lacksProbes?: boolean;
   /** What the tests found, if it has an onset. */
   readonly tested?: BadRequests;
 }
@@ -126,7 +128,9 @@ function steadyRejections(served: Operations, told: ReadonlySet<Request>): Lead[
   const isOfReplica =
     (role === 'instance' || role === 'version') && inside && inside.bad >= REJECTED_SHARE * inside.all;
   const isAll = all.every(isBad);
-  return lead.bad.length >= (isAll ? MIN_BAD : MIN_REJECTED) && (isMost || isOfReplica) ? [lead] : [];
+  return lead.bad.length >= (isAll ? MIN_BAD : MIN_REJECTED) && (isMost || isOfReplica)
+    ? [{ ...lead, lacksProbes: findsNothing && operations.length < served.length }]
+    : [];
 }
 
 function steadyLead(

@@ -135,6 +135,7 @@ function countLines(lines: RequestLines, { usual }: RequestSurvey, lead: Lead): 
     writer,
     called,
     failureMode,
+    lacksProbes: lead.lacksProbes,
     routes: ranked.map(({ name }) => name),
     errors: highestFirst(errors).flatMap(([status]) => (status === undefined ? [] : `status ${status}`)),
     times: failureMode === 'slow' ? { before: usual(worst).ownMs, during: slowMs() } : undefined,

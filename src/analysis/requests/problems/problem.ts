@@ -28,6 +28,8 @@ export interface RequestProblem extends Counts {
   readonly called: string | undefined;
   /** The routes or operations that are counted, the worst first. An empty name stands for unknown routes. */
   readonly routes: readonly string[];
+  /** Set if health probes are left out of requests that no route names. */
+  readonly lacksProbes?: boolean | undefined;
   /** The statuses or the texts of the bad requests, the most frequent first. Not masked. */
   readonly errors: readonly string[];
   /** For slow requests: the usual duration and their median one, in milliseconds. */

@@ -22,7 +22,10 @@ export function describeDowntime(run: Run, { downtime, nodes }: FactOf<'downtime
     `${nameAll(nodes)} ${whatHappened(run, downtime, quoted(run, downtime.row, maxChars))}`;
   const reported = loss ? `; ${whoReported(run, loss, loss.peer === nodes[0] ? 'it' : loss.peer)}` : '';
   if (downtime.type !== 'silence')
-    return { sentence: describeLine(SHORT_QUOTE_CHARS) + reported, row: describeLine() + lastLineOf(run, downtime) };
+    return {
+      sentence: describeLine(SHORT_QUOTE_CHARS) + reported,
+      row: describeLine() + lastLineOf(run, downtime),
+    };
   const { usualMs, isAlone } = downtime.silence;
   const details = [
     isAlone && 'others went on',
@@ -37,7 +40,8 @@ export function describeDowntime(run: Run, { downtime, nodes }: FactOf<'downtime
 
 /** Where no line is known as the end of a process, its last one may still tell the reader how it ended. */
 function lastLineOf(run: Run, downtime: Downtime): string {
-  const lifetimes = downtime.type === 'end' ? [downtime.lifetime] : downtime.type === 'loop' ? downtime.lifetimes : [];
+  const lifetimes =
+    downtime.type === 'end' ? [downtime.lifetime] : downtime.type === 'loop' ? downtime.lifetimes : [];
   const row = lifetimes.some(({ end }) => end) ? undefined : lifetimes.at(-1)?.rows.at(-1);
   return row === undefined ? '' : `; last line before: ${quoted(run, row, SHORT_QUOTE_CHARS)}`;
 }

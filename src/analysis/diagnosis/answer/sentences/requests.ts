@@ -50,12 +50,12 @@ export function describePeers({ component, why }: Difference): Wording {
   return { sentence: plain(`${component} differs from its peers: ${why}`).sentence, row: why };
 }
 
-function subjectOf({ routes, writer, called }: RequestProblem): string {
+function subjectOf({ routes, writer, called, lacksProbes }: RequestProblem): string {
   const [worst = ''] = routes;
   const [route, from, to] = [worst, writer, called ?? ''].map((name) => quoteLine(name, NAME_CHARS));
   const others = routes.length > 1 ? ` and ${counted(routes.length - 1, 'other operation')}` : '';
   const where = to ? `${from && ` from ${from}`} to ${to}` : from && ` on ${from}`;
-  return `${route ? route + others : 'Requests'}${where}`;
+  return `${route ? route + others : `Requests${lacksProbes ? ' other than health probes' : ''}`}${where}`;
 }
 
 function describeErrors({ errors }: RequestProblem): string | undefined {

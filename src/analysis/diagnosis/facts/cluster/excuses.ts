@@ -18,7 +18,7 @@ const UNDONE = {
 };
 /** What is undone with one of these is the link itself, or the upkeep of the cluster. */
 const OF_LINK =
-  /connect|dial|reach|contact|heartbeat|ping|prob|health|peer|stream|socket|link|channel|lease|leader|raft|replica|sync|vot|gossip|watch|member|session (?:exp|clos)|\b(?:node|rpc)/i;
+  /connect|dial|reach|contact|heartbeat|\bping|\bprob[ei]|health|peer|stream|socket|link|channel|lease|leader|raft|replica|sync|vot|gossip|watch|member|session (?:exp|clos)|\b(?:node|rpc)/i;
 /** About a quarter of a second. Further records are taken to name what the last of their form did. */
 const MAX_PARSES = 3_000;
 
