@@ -43,6 +43,7 @@ describe('a root cause', () => {
   it.each([
     [320, 'could not write block: No space left on device'],
     [380, 'could not write block: No space left on device'],
+    [300, 'write failed: No space left on device'],
     [350, 'x509: certificate has expired or is not yet valid'],
   ])('is not named beside a second one that is stamped %i s: %s', async (fromS, error) => {
     expect((await diagnoseFiles({ ...crash, 'db.log': db(fromS, error) })).verdict).not.toContain(
@@ -117,5 +118,27 @@ describe('a new start', () => {
     });
     expect(page).toContain('n1 from 08:00:02, then n2 from 08:01:55, then n1 from 08:08:21');
     expect(page).not.toMatch(/both claimed|Two leaders/);
+  });
+});
+
+describe('no all-clear', () => {
+  it.each(['Error 137', 'Killed'])('is given for tests whose command make reports as %s', async (ending) => {
+    const passed = 'ok  \texample.com/a\t0.01s\n';
+    expect((await diagnoseFiles({ 'out.log': passed })).verdict).toContain('The tests passed');
+    const { verdict } = await diagnoseFiles({
+      'out.log': `${passed}make: *** [Makefile:4: test] ${ending}\n`,
+    });
+    expect(verdict).toMatch(/^The job failed/);
+    expect(verdict).not.toContain('passed');
+  });
+
+  it('is given for a dump in which most threads wait at one place of the application', async () => {
+    const waiting = (id: number) =>
+      `goroutine ${id} [chan receive]:\nmain.(*Shop).pay(0xc0001)\n\t/app/shop.go:44 +0x25\n\n`;
+    const verdictOf = async (count: number) =>
+      (await diagnoseFiles({ 'dump.txt': Array.from({ length: count }, (_, i) => waiting(i + 2)).join('') }))
+        .verdict;
+    expect(await verdictOf(8)).toMatch(/^Undecided.*8 goroutines are waiting .*shop.go:44/);
+    expect(await verdictOf(3)).toMatch(/^No failure/);
   });
 });

@@ -110,14 +110,19 @@ describe('what the symptom names', () => {
   const files = {
     'api.log': logOf(900, (s) => [
       `INFO picked order ord-${s + 7000} job ${s} tenant=${s === 77 ? 'globex' : 'acme'}`,
-      s === 101 && 'ERROR cannot price ord-7100: no tariff',
+      s === 101 && 'ERROR cannot price ord-7100 for customer Initech: no tariff',
     ]),
     'db.log': logOf(900, (s) => (s > 700 && s < 800 ? 'ERROR index is locked' : `INFO checkpoint ${s}`)),
   };
 
   it('leads, although another incident is larger', async () => {
     expect((await diagnoseFiles(files)).verdict).toMatch(/^db logged "index is locked"/);
-    for (const symptom of ['ord-7100 was never delivered', 'where is order 7100?', 'api misbehaves'])
+    for (const symptom of [
+      'ord-7100 was never delivered',
+      'where is order 7100?',
+      'api misbehaves',
+      'Initech complains',
+    ])
       expect((await diagnoseFiles(files, { symptom })).verdict, symptom).toMatch(
         /^api logged "cannot price ord-7100/,
       );

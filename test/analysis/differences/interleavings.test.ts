@@ -150,6 +150,13 @@ describe('a running number', () => {
     });
   });
 
+  it('is also the number of a build that each run has to itself, but not one that runs share', async () => {
+    const withBuild = (numberOf: (isBad: boolean, run: number) => number) =>
+      compare((isBad, run) => [`INFO CI build #${numberOf(isBad, run)} started`, `INFO ${STEPS[0]}`]);
+    expect((await withBuild((isBad, run) => (isBad ? 900 : 400) + run)).differences).toBeUndefined();
+    expect((await withBuild((isBad) => (isBad ? 900 : 400))).differences[0].what).toContain('build');
+  });
+
   it.each<[string, string, number[], number[]]>([
     ['a number that skips in the bad runs', 'position', [1, 2, 3, 5, 6], [1, 2, 3, 4, 5]],
     ['a number that stands still', 'position', [1, 2, 3, 3, 4], [1, 2, 3, 4, 5]],

@@ -18,6 +18,8 @@ const CHANGES = [
   ['Found Python # in the cache', '3.12.1', '3.11.7'],
   ['Successfully installed idna-3.4 urllib3-# six-1.16.0', '2.0.2', '1.26.15'],
   ['openjdk version "#"', '21', '17'],
+  ['Python #', '3.13', '3.12'],
+  ['using libpq #', '17.2', '16.4'],
   ['Runner is ubuntu-#', '24.04', '22.04'],
   ['Pulled image postgres:#', '16.1', '15.4'],
   ['added pg@#', '8.12.0-rc.1', '8.11.3'],

@@ -31,6 +31,8 @@ const ID = /\p{L}.{0,120}\d|\d.{0,120}\p{L}|\p{L}[_.@/]\p{L}|\d{4}|\d\.\d{1,3}\.
 /** A time, a date, an amount, a percentile or a class of statuses. */
 const MEASURE =
   /^(?:\d\d?:\d\d|\d{4}-\d\d-\d\d|p\d{2,3}$|\dxx$|[\d.]{1,12}(?:[mnu]?s|m|min|h|x|[kmgt]i?b?|st|nd|rd|th|[ap]m)$)/i;
+/** What a name follows in a sentence. */
+const NAMED = 'customer|tenant|user|account|client|project|queue|topic|table|bucket';
 const MAX_SEARCHES = 12;
 const MAX_IDS = 3;
 /** What this share of the records has, or this many, identifies no piece of work. */
@@ -66,7 +68,9 @@ export async function findMentions(run: Run, symptom: string): Promise<Mentions>
       return undefined;
     const escaped = RegExp.escape(word);
     const isWording = stems.every((stem) => worded.has(stem));
-    return word.includes('-') && !isWording ? whole : `=${escaped}(?![\\w.-])|["']${escaped}["'](?!\\s?:)`;
+    return word.includes('-') && !isWording
+      ? whole
+      : `(?:=|\\b(?:${NAMED}):? )${escaped}(?![\\w.-])|["']${escaped}["'](?!\\s?:)`;
   };
   const searches = words
     .flatMap((name, i) => {
