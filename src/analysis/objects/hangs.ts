@@ -52,7 +52,7 @@ export function flawOf(dump: Dump): string | undefined {
 }
 
 /**
- * The largest group that has waited at one place for a minute, or since an earlier dump, or that is most of a process, as a clause. That may be a hang,
+ * The largest group that has waited at one place for a minute, or since an earlier dump, or that is most of a process and waits for a result, as a clause. That may be a hang,
  * or workers without work. A single thread does not count, since most programs have one that waits for their end.
  */
 export function describeLastingWait(dump: Dump, earlier: Dump | undefined): string | undefined {
@@ -67,7 +67,11 @@ export function describeLastingWait(dump: Dump, earlier: Dump | undefined): stri
   if (dump.noun === 'session') return undefined;
   if (group !== undefined && group.length > 1)
     return `${describeGroup(group, dump)}${group.some(isOld) ? '' : ', as in the dump before'}`;
-  const [largest] = groupsOf(waiting, siteOf);
+  // A worker without work waits for a queue or a channel, and not for a result.
+  const [largest] = groupsOf(
+    waiting.filter(({ awaits }) => awaits === 'a result'),
+    siteOf,
+  );
   const isMost =
     largest !== undefined && largest.length >= MIN_STALLED && 2 * largest.length > dump.threads.length;
   return isMost ? describeGroup(largest, dump) : undefined;

@@ -132,13 +132,20 @@ describe('no all-clear', () => {
     expect(verdict).not.toContain('passed');
   });
 
-  it('is given for a dump in which most threads wait at one place of the application', async () => {
+  it('is given for a dump in which most threads wait for a result at one place of the application', async () => {
     const waiting = (id: number) =>
-      `goroutine ${id} [chan receive]:\nmain.(*Shop).pay(0xc0001)\n\t/app/shop.go:44 +0x25\n\n`;
-    const verdictOf = async (count: number) =>
-      (await diagnoseFiles({ 'dump.txt': Array.from({ length: count }, (_, i) => waiting(i + 2)).join('') }))
-        .verdict;
-    expect(await verdictOf(8)).toMatch(/^Undecided.*8 goroutines are waiting .*shop.go:44/);
+      [
+        `"exec-${id}" #${id} daemon prio=5 os_prio=0 tid=0x00007f${id} nid=0x1${id} waiting on condition  [0x00007f]`,
+        '   java.lang.Thread.State: WAITING (parking)',
+        '\tat java.util.concurrent.CompletableFuture.get(java.base@21/CompletableFuture.java:2072)',
+        '\tat com.shop.Checkout.pay(Checkout.java:44)\n\n',
+      ].join('\n');
+    const verdictOf = async (count: number) => {
+      const threads = Array.from({ length: count }, (_, i) => waiting(i + 1)).join('');
+      const dump = `Full thread dump OpenJDK 64-Bit Server VM (21.0.1+12 mixed mode):\n\n${threads}JNI global refs: 15, weak refs: 0\n`;
+      return (await diagnoseFiles({ 'dump.txt': dump })).verdict;
+    };
+    expect(await verdictOf(8)).toMatch(/^Undecided.*8 threads are waiting .*Checkout.java:44/);
     expect(await verdictOf(3)).toMatch(/^No failure/);
   });
 });

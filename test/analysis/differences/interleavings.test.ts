@@ -153,7 +153,7 @@ describe('a running number', () => {
   it('is also the number of a build that each run has to itself, but not one that runs share', async () => {
     const withBuild = (numberOf: (isBad: boolean, run: number) => number) =>
       compare((isBad, run) => [`INFO CI build #${numberOf(isBad, run)} started`, `INFO ${STEPS[0]}`]);
-    expect((await withBuild((isBad, run) => (isBad ? 900 : 400) + run)).differences).toBeUndefined();
+    expect((await withBuild((isBad, run) => (isBad ? 900 : 400) + run)).differences).toEqual([]);
     expect((await withBuild((isBad) => (isBad ? 900 : 400))).differences[0].what).toContain('build');
   });
 

@@ -118,9 +118,9 @@ describe('a kind', () => {
 
   it.each([
     [(i) => `db-${i % 4 ? 3 : 1}`, 'db-3 150x, db-1 50x'],
-    [(i) => `db-${i % 4}`, undefined],
+    [(i) => `db-${i % 5}`, undefined],
     [() => 'db-1', undefined],
-  ])('counts a word that has two or three values (%#)', async (host, words) => {
+  ])('counts a word that has two to four values (%#)', async (host, words) => {
     const baseFolder = temporaryFolder({
       'a.log': lines(200, (i) => `${at(i)} WARN heartbeat h${i} to ${host(i)} failed`),
     });

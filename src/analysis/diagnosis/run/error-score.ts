@@ -44,8 +44,9 @@ export function isAboutWork(text: string): boolean {
 /** Not a count of zero, and not a state that was left. */
 const BAD_OUTCOME =
   /(?<![\w/.-]|\b(?:0|no|from|from state) )(?:failed|timed out|crashed|restarting)\b(?!=|: ?0\b)/i;
-/** Whatever is numbered and fails is a piece of work: `payment 7 failed`, `upload f-31 timed out`. */
-const NUMBERED_WORK = /^[a-z][a-z ]{1,30} [a-z#_-]{0,12}\d[\w-]{0,60} (?:failed|timed out)\b/i;
+/** Whatever is numbered and fails is a piece of work, unless it is a node or a try: `payment 7 failed`, `upload f-31 timed out`. */
+const NUMBERED_WORK =
+  /^(?!node|peer|host|member|server|replica|connection|attempt|retry|try)[a-z]{2,20} [a-z#_-]{0,12}\d[\w-]{0,60} (?:failed|timed out)\b/i;
 /** The work that an outcome belongs to is named within this many characters of it. */
 const CLAUSE_CHARS = 50;
 const FAILED_WORK: readonly Signal[] = ['request-failed', 'write-failed', 'retries-exhausted'];
