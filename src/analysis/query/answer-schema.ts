@@ -59,7 +59,7 @@ export const queryLogsOutput = z.object({
     end: optionalString,
     stats: z.object(distribution).optional(),
     ...secondary({
-      /** Of a kind: the counts by a word that has two or three values, such as `db-3 31x, db-1 11x`. */
+      /** Of a kind: the counts by a word that has two to four values, such as `db-3 31x, db-1 11x`. */
       words: optionalString,
       /** Of a file: its size, and what it was taken as or why it was skipped. */
       bytes: optionalNumber,

@@ -154,7 +154,7 @@ describe('a running number', () => {
     const withBuild = (numberOf: (isBad: boolean, run: number) => number) =>
       compare((isBad, run) => [`INFO CI build #${numberOf(isBad, run)} started`, `INFO ${STEPS[0]}`]);
     expect((await withBuild((isBad, run) => (isBad ? 900 : 400) + run)).differences).toEqual([]);
-    expect((await withBuild((isBad) => (isBad ? 900 : 400))).differences[0].what).toContain('build');
+    expect((await withBuild((isBad) => (isBad ? 900 : 400))).differences[0].what).toContain('900');
   });
 
   it.each<[string, string, number[], number[]]>([
