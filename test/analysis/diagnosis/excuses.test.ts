@@ -28,6 +28,7 @@ describe('a planned restart', () => {
     'WARN cannot reach store-2: connection refused',
     'ERROR dial tcp 10.0.0.9:6335: connect: connection refused',
     'ERROR heartbeat to store-2 failed: connection refused',
+    'ERROR failed to get version of store-2: connection refused',
     'WARN store-2 lags behind, skipping its shard',
   ])('excuses the report %s', async (line) => {
     const { verdict, page } = await restart(line);

@@ -19,6 +19,7 @@ const UNDONE = {
 /** What is undone with one of these is the link itself, or the upkeep of the cluster. */
 const OF_LINK =
   /connect|dial|reach|contact|heartbeat|\bping|\bprob[ei]|health|peer|stream|socket|link|channel|lease|leader|raft|replica|sync|vot|gossip|watch|member|session (?:exp|clos)|\b(?:node|rpc)/i;
+const FAILED_TO = /\b(?:failed to|could not|cannot|unable to)\b/i;
 /** About a quarter of a second. Further records are taken to name what the last of their form did. */
 const MAX_PARSES = 3_000;
 
@@ -26,10 +27,18 @@ const MAX_PARSES = 3_000;
 export function reportsFailedWork(run: Run, row: number): boolean {
   const { kind, isFailedWork, errorScore } = run.kindOf(row);
   if ((kind.status ?? 0) >= 500) return !isProbe(run.table.formOf(row).message);
-  // `checkout failed: connection refused` says first what failed, and then why.
-  const [what = ''] = run.table.formOf(row).message.split(': ', 1);
-  const isUndone = UNDONE[errorScore >= ERROR ? 'error' : 'warning'].test(what) && !OF_LINK.test(what);
-  return isUndone || (isFailedWork && errorScore >= ERROR);
+  return isFailedWork && errorScore >= ERROR;
+}
+
+/**
+ * Whether a report also says that something was not done: `checkout failed: connection refused`.
+ * @param isOfReplica whether its writer is a replica of the node that is away. What that fails to do with it is upkeep.
+ */
+function reportsUndone(run: Run, row: number, isOfReplica: boolean): boolean {
+  const { message, level } = run.table.formOf(row);
+  const [what = ''] = message.split(': ', 1);
+  if (OF_LINK.test(what) || (isOfReplica && FAILED_TO.test(what))) return false;
+  return UNDONE[level === 'error' || level === 'fatal' ? 'error' : 'warning'].test(what);
 }
 
 /**
@@ -61,6 +70,10 @@ export function absenceTest(
     if (run.kindOf(row).errorScore < COMPLAINT || hasSignal(run, row, ELECTION_SIGNALS)) return true;
     if (reportsFailedWork(run, row)) return false;
     const named = nodeIn(row);
+    const other = named ?? away?.name;
+    const isOfReplica =
+      other === undefined || map.serviceOf(other) === map.serviceOf(run.nodeOf(row).name ?? '');
+    if (reportsUndone(run, row, isOfReplica)) return false;
     if (named === undefined) return run.signals.of(row).some(isAboutPeer);
     return away?.name === undefined || named === away.name || named === map.serviceOf(away.name);
   };
