@@ -1,7 +1,7 @@
 // The bare words of a header: levels, loggers, modules and source locations.
 
 import { isSecretName } from '#common/safety/secrets/secret-names';
-import { isMentioned, levelNamed, levelOfLetter } from '../text/levels.ts';
+import { isMentioned, levelInside, levelNamed, levelOfLetter } from '../text/levels.ts';
 import {
   charBefore,
   isIdentifier,
@@ -74,7 +74,7 @@ export function takeLogger(header: LineHeader, rest: string): string | undefined
   }
   if (word.endsWith(':')) return takeLoggerWithColon(header, word.slice(0, -1), rest);
   if (!hasLevel && isTimed(header) && startsWithUppercaseLevel(next))
-    return isMentioned(rest.slice(0, -next.length), next.replace(/^\w+/, ''))
+    return isMentioned(rest.slice(0, -next.length), next.replace(/^\w+/, '')) || levelInside(rest, 1)
       ? undefined
       : setComponent(header, word, after);
   if (/^-[ \t]/.test(next)) return takeLoggerBeforeDash(header, word, next.slice(1));

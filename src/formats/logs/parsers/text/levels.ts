@@ -100,6 +100,7 @@ export function levelInside(text: string, words: number): Level | undefined {
     const before = text.slice(0, index);
     const after = text.slice(index + token.length);
     if (isMentioned(before, after)) continue;
+    if (wordsBefore === 0 && after.startsWith(' ') && isLabelled(before, token)) return level;
     if (isSetApart(before, token, after, wordsBefore))
       return level === 'error' && before.endsWith('atal ') ? 'fatal' : level;
     // A header of unknown layout has said that this is no problem, whatever its message goes on to name.
@@ -123,10 +124,28 @@ const LEVEL_NOUN = /^ (?:levels?|logging|lines)\b/;
 /** The last word of a sentence so far. A lone word in lower case is the name of a program or a thread. */
 const LAST_WORD = /(?:^[A-Z][a-z]{1,20}|[a-z] [a-z\d]{1,20}) $/;
 
+/** The next and the previous item of a list of counts: `0 WARN, 2 ERROR`. */
+const NEXT_COUNT = /^(?:[,;]| and| \/) \d{1,12} ([A-Z]{3,13})\b/;
+const PREVIOUS_COUNT = /\d ([A-Z]{3,13})(?:[,;]| and| \/) \d{1,12} $/;
+
+function isCounted(before: string, after: string): boolean {
+  if (!/\d $/.test(before)) return false;
+  return [NEXT_COUNT.exec(after), PREVIOUS_COUNT.exec(before)].some((item) => levelNamed(item?.[1]));
+}
+
 /** Whether a sentence speaks of the level between two texts: `Set the root logger to ERROR now`, `Found 3 ERROR lines`. */
 export function isMentioned(before: string, after: string): boolean {
   if (after.startsWith(':') || !/[A-Za-z\d] \[?$/.test(before)) return false;
+  if (isCounted(before, after)) return true;
   return SENTENCE_WORD.test(before) || (LEVEL_NOUN.test(after) && LAST_WORD.test(before));
+}
+
+const LEVEL_KEY = /^(?:level|lvl|severity)=$/i;
+
+/** Whether the first word gives the level after a key or a channel: `severity=WARN`, `app.INFO`. */
+function isLabelled(before: string, word: string): boolean {
+  // A sentence may begin with a constant such as `logging.ERROR`, which must not become a problem.
+  return LEVEL_KEY.test(before) || (/^[\w-]{1,60}\.$/.test(before) && ROUTINE_WORD.test(word));
 }
 
 /** What encloses the level in a header without spaces: `app:ERROR:`, `(ERROR)`. */
