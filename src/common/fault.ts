@@ -27,6 +27,23 @@ export const faultSchema = z
     to: text.describe('Receiver').optional(),
     reply: z.boolean().describe('Act on its reply').optional(),
     ms: z.number().min(1).max(MAX_MS).describe('Duration').optional(),
+    until: z
+      .union(
+        [
+          text,
+          z.strictObject({
+            on: text,
+            nth: z.int().min(1).optional(),
+            from: text.optional(),
+            to: text.optional(),
+          }),
+        ],
+        {
+          error: 'expected a text, or a mapping of on, nth, from and to',
+        },
+      )
+      .describe('End a hold once this message has completed')
+      .optional(),
     target: text.describe('Service to hit').optional(),
   })
   .superRefine(({ action, ms, target }, context) => {

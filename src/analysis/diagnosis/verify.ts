@@ -2,7 +2,6 @@
 
 import { distinct } from '#common/collections';
 import { overlap } from '#common/interval';
-import type { Verification } from '#experiments/verification/outcome';
 import {
   DISTURBANCES,
   furtherFault,
@@ -14,7 +13,8 @@ import {
   recurs,
   type Trial,
   verifyByExperiment,
-} from '#experiments/verification/trials';
+} from '#experiments/verdicts/gone';
+import type { Verification } from '#experiments/verdicts/outcome';
 import { workloadOf } from '#telemetry/system/names';
 import { readEvidence } from '../differences/read-evidence.ts';
 import type { EarlierProblem } from '../differences/verification/problems.ts';

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import * as z from 'zod';
 import { memoize } from '#common/collections';
+import { faultSchema } from '#common/fault';
 import type { Period } from '#common/interval';
 import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '#common/json';
 import { counted } from '#common/plural';
@@ -32,19 +33,27 @@ export interface ServiceRecord extends Ending {
   ended_at?: string;
   /** Set if the recorder ended it. */
   stopped?: true;
+  /** Set if it did not shut down within this many seconds, and was killed. */
+  killed_after?: number;
 }
 
-/** A fault that was to be injected into a run, with the keys that its user gave. */
-const faultRecord = z.object({
-  action: z.enum(['hold', 'cut', 'pause', 'isolate', 'kill']),
-  /** With secrets masked. */
-  on: z.string(),
-  nth: z.number().optional(),
-  from: z.string().optional(),
+/** A message, or a line of output, as its decoder understood it. Its texts are masked. */
+const messageRecord = z.object({
+  from: z.string(),
+  /** Absent for a line of output. */
   to: z.string().optional(),
-  reply: z.boolean().optional(),
-  ms: z.number().optional(),
-  target: z.string().optional(),
+  /** Its first 1,000 characters. */
+  text: z.string(),
+  /** The part of the text that names it, usually its operation and key. It can be a fault's `on`. */
+  head: z.string(),
+  keys: z.array(z.string()),
+  access: z.enum(['read', 'write', 'none']),
+});
+export type MessageRecord = z.infer<typeof messageRecord>;
+
+/** A fault that was to be injected into a run, with the keys that its user gave. Secrets in its texts are masked. */
+const faultRecord = z.object({
+  ...faultSchema.shape,
   fired: z.boolean(),
   fired_at: z.string().optional(),
   /** When its effect was over. For `kill`, when the service was ready again. */
@@ -53,6 +62,12 @@ const faultRecord = z.object({
   at: z.string().optional(),
   /** The service that it paused, isolated or killed, or both ends of the connection that it held or cut. */
   hit: z.array(z.string()).optional(),
+  /** The message or line that matched `on`; with `reply`, the request. Earlier builds wrote only `at`. */
+  message: messageRecord.optional(),
+  /** The message at which `until` ended it. Absent if that never came. */
+  until_at: z.string().optional(),
+  /** If it did not fire: the service that had no process left that it could hit. */
+  unreachable: z.string().optional(),
   /** If it did not fire: how many messages matched, and those most like `on`. */
   matches: z.number().optional(),
   nearest: z.array(z.string()).optional(),
@@ -80,6 +95,12 @@ export interface RecordingManifest extends Ending {
   /** The same in all folders of one repeated command. */
   recording?: string;
   faults?: readonly FaultRecord[];
+  /** In a run with faults: each different message that is no reply, in their order. */
+  messages?: readonly MessageRecord[];
+  /** Set if there were too many to list them all. */
+  more_messages?: true;
+  /** Set if the command passed, and the exit status is that of the system's `check`. */
+  check_failed?: true;
   /** Set if the recorder ended the command after this many seconds. The run has then failed. */
   timed_out?: number;
   /** Set if the command only printed the cached result of an earlier run. Its status is then no evidence. */
@@ -105,6 +126,8 @@ export interface CommandRun {
   readonly outcome: 'passed' | 'failed' | 'replayed' | 'unfinished';
   readonly commandLine: string;
   readonly isTimedOut: boolean;
+  /** Undefined if the manifest lists none, as without faults and in the recordings of earlier builds. */
+  readonly messages?: { readonly listed: readonly MessageRecord[]; readonly isComplete: boolean };
   /** Set for a repeated command. `saved` counts the runs in the folders around it, whether they are inputs or not. */
   readonly series?: { readonly id: string; readonly number: number; readonly saved: Failures };
 }
@@ -201,6 +224,14 @@ function commandRunOf(manifest: JsonObject, folder: string, savedIn: (root: stri
     outcome: isUnfinished ? 'unfinished' : status !== 0 || isTimedOut ? 'failed' : passed,
     commandLine: elementsOf(manifest.command).join(' '),
     isTimedOut,
+    ...(manifest.messages !== undefined && {
+      messages: {
+        listed: objectsIn(manifest.messages).flatMap(
+          (message) => messageRecord.safeParse(message).data ?? [],
+        ),
+        isComplete: manifest.more_messages === undefined,
+      },
+    }),
     ...(number && { series: { id: asString(manifest.recording) ?? root, number, saved: savedIn(root) } }),
   };
 }
@@ -237,7 +268,9 @@ function describe(file: Located, savedIn: (root: string) => Failures): Recording
   return {
     folder,
     ...(complete !== true && { gap: `the recording in ${name} is incomplete (${why})` }),
-    ...(failure && { failure: `command recorded in ${name} ${failure}` }),
+    ...(failure && {
+      failure: `${manifest.check_failed ? 'check' : 'command'} recorded in ${name} ${failure}`,
+    }),
     isRepeat: manifest.run !== undefined,
     ...(hasRun && { commandRun: commandRunOf(manifest, folder, savedIn) }),
     faults: objectsIn(manifest.faults).flatMap((fault) => faultRecord.safeParse(fault).data ?? []),

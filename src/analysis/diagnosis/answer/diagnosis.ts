@@ -1,5 +1,5 @@
 import type { RecalledMemory } from '#common/answer-fields';
-import type { Verification } from '#experiments/verification/outcome';
+import type { Verification } from '#experiments/verdicts/outcome';
 import type { Judged } from '../problems/judge.ts';
 import type { Findings } from './findings.ts';
 

@@ -7,7 +7,7 @@ import { lengthOf } from '#common/interval';
 import { counted } from '#common/plural';
 import type { Rows } from '#common/time-order';
 import { periodOf } from '#common/time-order';
-import type { Verification } from '#experiments/verification/outcome';
+import type { Verification } from '#experiments/verdicts/outcome';
 import { isNoAnswer, wireMessageOf } from '#formats/logs/parsers/wire';
 import { MIN_HISTORY } from '../changes/behavior.ts';
 import type { Change } from '../changes/change.ts';

@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import { distinct } from '#common/collections';
-import { hasFailed, type Trial } from '#experiments/verification/trials';
+import { hasFailed, type Trial } from '#experiments/verdicts/gone';
 import { describeEnding } from '#formats/files/recording-manifest';
 import { quoteRecord } from '#telemetry/table/quote-record';
 import type { Observed } from '../observed.ts';

@@ -6,7 +6,7 @@ import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { listAndCount } from '#common/shorten';
 import { median } from '#common/statistics/quantile';
-import type { BeforeAndAfter } from '#experiments/verification/outcome';
+import type { BeforeAndAfter } from '#experiments/verdicts/outcome';
 import { baseName } from '#telemetry/system/names';
 import { rounded } from '../../metrics/describe.ts';
 import type { ItemField, ItemKind } from '../evidence/evidence.ts';

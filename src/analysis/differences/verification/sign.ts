@@ -4,7 +4,7 @@ import { duration } from '#common/format-numbers';
 import { contains, type Period } from '#common/interval';
 import { counted } from '#common/plural';
 import { logLikelihoodRatio } from '#common/statistics/significance';
-import type { BeforeAndAfter, Outcome } from '#experiments/verification/outcome';
+import type { BeforeAndAfter, Outcome } from '#experiments/verdicts/outcome';
 
 export interface Sign extends BeforeAndAfter {
   readonly outcome: Outcome;

@@ -9,7 +9,7 @@ import {
   type Outcome,
   sentenceOf,
   type Verification,
-} from '#experiments/verification/outcome';
+} from '#experiments/verdicts/outcome';
 import { baseName } from '#telemetry/system/names';
 import { itemOf } from '../evidence/line-store.ts';
 import { type EarlierProblem, signsOf } from './problems.ts';

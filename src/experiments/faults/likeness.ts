@@ -1,0 +1,13 @@
+const RUN_CHARS = 3;
+
+/** Returns a function that gives the share of a text's runs of three characters that another has too, in any case. */
+export function likeness(wanted: string): (text: string) => number {
+  const lower = wanted.toLowerCase();
+  const runs = Array.from({ length: Math.max(1, lower.length - RUN_CHARS + 1) }, (_, i) =>
+    lower.slice(i, i + RUN_CHARS),
+  );
+  return (text) => {
+    const other = text.toLowerCase();
+    return runs.filter((run) => other.includes(run)).length / runs.length;
+  };
+}
