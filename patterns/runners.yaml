@@ -4,6 +4,9 @@
 - name: go test
   marker: '/--- (?:FAIL|PASS): \S|=== RUN {3}|(?:FAIL|ok {2}|\? {3})\t\S{1,200}[\t ][\d(\[]|"Action": ?"(?:run|pass|fail|start","Package)"|=== FAIL: \S|DONE \d{1,9} tests(?:, \d| in \d)/'
   streams: true
+  names:
+    - passed: '/^--- PASS: (?<name>\S+)/'
+    - skipped: '/^--- SKIP: (?<name>\S+)/'
   lines:
     - start: '/^=== RUN +(?<name>\S+)/'
     - output: '/^=== (?:CONT|NAME) +(?<name>\S+)/'
@@ -29,6 +32,11 @@
 
 - name: pytest
   marker: '/= test session starts =|= short test summary info =|(?:\d (?:passed|failed|errors?|skipped|deselected)(?:, \d{1,9} [a-z]{1,12}(?: [a-z]{1,12})?){0,8}|no tests ran) in \d{1,9}\.\d\ds|FAILED \S{1,200}\.py::/'
+  names:
+    - passed: '/^(?<name>[^\s:]{1,200}\.py::.{1,300}) PASSED\b/'
+    - passed: '/^(?:\[gw\d{1,9}\] \[[ \d]{3}%\] )?PASSED (?<name>[^\s:]{1,200}\.py::.+)/'
+    - skipped: '/^(?<name>[^\s:]{1,200}\.py::\S{1,300}) (?:SKIPPED|XFAIL|XPASS)\b/'
+    - skipped: '/^(?:\[gw\d{1,9}\] \[[ \d]{3}%\] )?(?:SKIPPED|XFAIL|XPASS) (?<name>[^\s:]{1,200}\.py::\S+)/'
   lines:
     - begin: '/^={3,200} test session starts =/'
     - run_fail: '/^!{3,200} (?<message>(?:Interrupted: \d|stopping after |xdist\.dsession\.Interrupted: stopping).{0,300}) !{3,200}$/'
@@ -54,6 +62,9 @@
 
 - name: unittest
   marker: '/Ran \d{1,9} tests? in \d/'
+  names:
+    - passed: '/^(?<name>\w+ \([\w.]+\)) \.\.\. ok$/'
+    - skipped: '/^(?<name>\w+ \([\w.]+\)) \.\.\. (?:skipped|expected failure)/'
   lines:
     - fail: '/^(?:FAIL|ERROR): (?<name>\w+ \([\w.]+\))/'
     - fail: '/^(?<message>UNEXPECTED SUCCESS): (?<name>\w+ \([\w.]+\))/'
@@ -63,6 +74,9 @@
 
 - name: Jest
   marker: '/Tests: {1,9}\d{1,9} (?:failed|passed|skipped|total)|Test Suites: \d|● {2}process\.exit called|No tests found, exiting with code \d/'
+  names:
+    - passed: '/^[✓√] (?<name>.{1,300}?)(?: \([\d.]{1,12} m?s\))?$/'
+    - skipped: '/^(?:○ skipped|✎ todo) (?<name>.+)/'
   lines:
     - abort: '/^(?:● {2})?(?<message>process\.exit called with .*|Test run was interrupted\.)/'
     - run_fail: '/^(?<message>Test Suites: \d+ failed.*|Jest: .{1,300} threshold .*)/'
@@ -79,6 +93,9 @@
 
 - name: Vitest
   marker: '/Test Files {2}\d|Failed (?:Tests|Suites) \d{1,9} ⎯|RUN {2}v\d{1,3}\.\d|No test files found, exiting/'
+  names:
+    - passed: '/^✓ (?!.{1,300} \(\d{1,9} tests?\b)(?<name>.{1,300}) \d{1,9}ms\b/'
+    - skipped: '/^[↓□] (?<name>.{1,300}?)(?: \d{1,9}ms)?(?: \[[^\]]{1,200}\])?$/'
   lines:
     - begin: '/^RUN {2}v\d/'
     - abort: '/^⎯{1,200} (?:Unhandled Error|Unhandled Rejection|Uncaught Exception|Startup Error) ⎯(?<message>)/'
@@ -96,6 +113,9 @@
 
 - name: node --test
   marker: '/ℹ (?:tests|pass|fail) \d|✖ failing tests:/'
+  names:
+    - passed: '/^✔ (?<name>.{1,300}) \([\d.]{1,20}ms\)$/'
+    - skipped: '/^[✔﹣⚠✖] (?<name>.{1,300}) \([\d.]{1,20}ms\) # /'
   lines:
     - group: '/^▶ (?<name>.+)/'
     # A file that failed outside its tests. Its error was printed before.
@@ -110,6 +130,9 @@
 
 - name: TAP
   marker: '/TAP version 1\d|(?:^|\s)not ok \d{1,9} |(?:^|\n)1\.\.\d{1,9}(?:\r?\n|$)/'
+  names:
+    - passed: '/^ok \d{1,9} (?!.{0,300}# (?:SKIP|TODO|skip|todo))(?:- )?(?<name>.+)/'
+    - skipped: '/^(?:not )?ok \d{1,9} (?:- )?(?<name>.{1,300}) # (?:SKIP|TODO|skip|todo)/'
   lines:
     - start: '/^# Subtest: (?<name>.+)/'
     - skip: '/^(?:not )?ok \d[^#]*# (?:SKIP|TODO|skip|todo)/'
@@ -152,6 +175,9 @@
 
 - name: Gradle
   marker: '/\d tests? completed, \d| > [^>\n]{1,200} (?:FAILED|PASSED)(?:\r?\n|$)|> Task :(?:[\w:.-]{1,200}(?::t|T)|t)est(?:\r?\n|$)|FAILURE: Build (?:failed with an|completed with \d)/'
+  names:
+    - passed: '/^(?<name>[\w.$]{1,200} > .{1,300}) PASSED$/'
+    - skipped: '/^(?<name>[\w.$]{1,200} > .{1,300}) SKIPPED$/'
   lines:
     - fail: '/^(?<name>[\w.$]{1,200} > .{1,300}) FAILED$(?<message>)/'
     - output: '/^(?<name>[\w.$]{1,200} > .{1,300}) STANDARD_(?:OUT|ERROR)$/'
@@ -167,6 +193,9 @@
 
 - name: cargo test
   marker: '/test result: (?:ok|FAILED)\. \d| \.\.\. FAILED|Running (?:unittests )?\S{1,200}\.rs \(|error: (?:could not compile `|test failed, to rerun)/'
+  names:
+    - passed: '/^test (?<name>.{1,300}) \.\.\. ok$/'
+    - skipped: '/^test (?<name>.{1,300}) \.\.\. ignored\b/'
   lines:
     - begin: '/^running \d{1,9} tests?$/'
     - progress: '/^(?:Running (?:unittests )?\S{1,200}\.rs \(|Doc-tests )/'
@@ -186,6 +215,9 @@
 - name: Playwright
   marker: '/Running \d{1,9} tests? using \d{1,9} worker|\.[cm]?[jt]sx?:\d{1,9}:\d{1,9} › |\d passed \(\d[\d.]{0,9}m?[smh]\)|Error: No tests found/'
   flaky_apart: true
+  names:
+    - passed: '/^(?:✓|ok) {1,9}\d{1,9} (?<name>.{1,400}?)(?: \(retry #\d{1,9}\))? \([\d.]{1,12}m?[smh]\)$/'
+    - skipped: '/^- {1,9}\d{1,9} (?<name>.+)/'
   lines:
     - begin: '/^Running \d{1,9} tests? using /'
     - fail: '/^[✘x] {1,9}\d{1,9} (?<name>.{1,400}?)(?: \(retry #\d{1,9}\))? \([\d.]{1,12}m?[smh]\)$/'
@@ -214,6 +246,9 @@
 
 - name: dotnet
   marker: '/A total of \d{1,9} test files matched|(?:Passed|Failed|Skipped)! {1,2}- Failed: |Test Run (?:Successful|Failed|Aborted)\.|Test run summary: |Test summary: total: |\): error (?:CS|FS|BC)\d{4}: /'
+  names:
+    - passed: '/^Passed (?<name>.{1,400}) \[(?:< )?\d[\d hms]{1,20}\]$/'
+    - skipped: '/^Skipped (?<name>.{1,400}) \[(?:< )?\d[\d hms]{1,20}\]$/'
   lines:
     - begin: '/^A total of \d{1,9} test files matched/'
     - fail: '/^Failed (?<name>.{1,400}) \[(?:< )?\d[\d hms]{1,20}\]$/'

@@ -18,6 +18,7 @@ import {
   text,
   texts,
 } from '#common/answer-fields';
+import { OUTCOMES } from '#experiments/verdicts/outcome';
 
 const period = { start: optionalString, end: optionalString };
 const comparisons = rows({ what: string, before: string, after: string });
@@ -54,7 +55,7 @@ export const analyzeLogsOutput = z.object({
   /** With `before_paths`: the signs of that run's incident in both runs, and what is new or more frequent. */
   verification: z
     .object({
-      outcome: z.enum(['gone', 'reduced', 'still there', 'not exercised']),
+      outcome: z.enum(OUTCOMES),
       rows: comparisons,
       worse: comparisons,
     })

@@ -4,6 +4,7 @@ import { DEFAULT_MAX_BYTES } from '#common/arguments';
 import { ALL_TIME } from '#common/interval';
 import { checkOutputPath } from '#common/safety/output-file';
 import { UserError } from '#common/user-error';
+import { isAbsent } from '#experiments/verdicts/outcome';
 import { pipeName } from '#formats/files/streams';
 import { fileVersions } from '#formats/logs/file-versions';
 import type { KnownNormal } from '#formats/logs/templates/fingerprint';
@@ -100,7 +101,7 @@ export async function diagnose(
     const { run, baseline } = await applyNormals(read, normals, healthy && baselineOf(healthy.run, read));
     const observed = await observe(run, question, baseline);
     const verification = earlier && (await (await import('./verify.ts')).verifyFix(earlier, observed));
-    const isGone = earlier !== undefined && verification?.outcome === 'gone';
+    const isProblemAbsent = isAbsent(verification?.outcome);
     // What was not read may have come first, and the verdict on a fix only says whether it worked.
     const named = findingsOf(observed, args, gapsOf(observed).length === 0 && !earlier);
     const earlierFindings = earlier ? findingsOf(earlier).findings : [];
@@ -140,12 +141,12 @@ export async function diagnose(
       severity: severityOfRun(diagnosis, earlierFindings),
       hasFailedCommand: failedCommands(observed.run).length > 0 || hasFailedTests(observed),
       // A test may print nothing when it passes.
-      isEmpty: !isGone && isEmpty(observed),
+      isEmpty: !isProblemAbsent && isEmpty(observed),
       hasIncident: diagnosis.incident !== undefined,
       gaps: gapsOf(diagnosis),
-      isGone,
+      isProblemAbsent,
       recognition:
-        (earlier && recognitionOfEarlier(earlier, earlierFindings, observed, isGone)) ?? recognition,
+        (earlier && recognitionOfEarlier(earlier, earlierFindings, observed, isProblemAbsent)) ?? recognition,
       asBaseline: asBaseline(observed, named.findings),
     };
     if (knownId === undefined) context.analyses.put(kept);

@@ -2,19 +2,18 @@
 
 import { distinct } from '#common/collections';
 import { overlap } from '#common/interval';
+import { lackOfDisturbance, recurs } from '#experiments/verdicts/disturbance';
+import { verifyByExperiment } from '#experiments/verdicts/gone';
+import { injectedTrigger } from '#experiments/verdicts/injected-trigger';
+import type { Verification } from '#experiments/verdicts/outcome';
 import {
   DISTURBANCES,
-  furtherFault,
+  type FaultedRun,
   hasFailed,
-  injectedTrigger,
   isEvidence,
-  lackOfDisturbance,
   lackOfEvidence,
-  recurs,
   type Trial,
-  verifyByExperiment,
-} from '#experiments/verdicts/gone';
-import type { Verification } from '#experiments/verdicts/outcome';
+} from '#experiments/verdicts/trial';
 import { workloadOf } from '#telemetry/system/names';
 import { readEvidence } from '../differences/read-evidence.ts';
 import type { EarlierProblem } from '../differences/verification/problems.ts';
@@ -51,17 +50,12 @@ const CLUSTER_TOPICS: readonly (Topic | undefined)[] = ['nodes', 'links', 'leade
 
 export async function verifyFix(earlier: Judged, later: Judged): Promise<Verification> {
   const [before, after] = [trialsOf(earlier), trialsOf(later)];
-  if (!before.some(hasFailed) || after.length === 0) return verifyByLogs(earlier, later, before, after);
+  if (!before.some(hasFailed) || after.length === 0) return verifyByLogs(earlier, later, after);
   const unreadable = later.run.loaded.inputs.recordings.find(({ isUnreadable }) => isUnreadable);
   return verifyByExperiment(before, after, unreadable?.gap);
 }
 
-async function verifyByLogs(
-  earlier: Judged,
-  later: Judged,
-  before: readonly Trial[],
-  after: readonly Trial[],
-): Promise<Verification> {
+async function verifyByLogs(earlier: Judged, later: Judged, after: readonly Trial[]): Promise<Verification> {
   const [old, run] = [earlier.run, later.run];
   const gaps: string[] = [];
   const evidence = await readEvidence(
@@ -69,7 +63,8 @@ async function verifyByLogs(
     [old.telemetry, run.telemetry],
     { context: run.context, gaps, warnings: [] },
   );
-  const injected = injectedTrigger(before);
+  const injected = await injectedTrigger(faultedRunsOf(earlier));
+  const faulted = faultedRunsOf(later);
   // Alone, a disturbance is the problem. Beside work that went wrong it is the trigger, which the test of a fix repeats.
   const [shown = [], shownNow = []] = [earlier, later].map((side) =>
     failuresOf(earlier).some(({ type }) => type === 'work')
@@ -77,8 +72,8 @@ async function verifyByLogs(
       : [],
   );
   const logged = DISTURBANCES.find((name) => shown.includes(name));
-  const isTriggerSeen = (injected ?? logged) !== undefined;
-  const further = injected && furtherFault(before, after.filter(injected.isIn));
+  const isTriggerKnown = (injected ?? logged) !== undefined;
+  const further = injected?.furtherIn(faulted.filter(injected.isIn));
   const doubts = [
     ...failedCommands(run).map((failure) => `the ${failure}`),
     ...gapsOf(later).map((gap) => `this run was read only in part: ${gap}`),
@@ -90,15 +85,22 @@ async function verifyByLogs(
     ...(after.some(({ outcome }) => outcome === 'replayed') && !after.some(isEvidence)
       ? [lackOfEvidence(after)]
       : []),
-    ...(injected && !after.some(injected.isIn) ? [injected.lack] : []),
+    ...(injected && !faulted.some(injected.isIn) ? [await injected.lackIn(faulted)] : []),
     ...(further ? [further] : []),
     ...(!injected && logged && !recurs(logged, shownNow) ? [lackOfDisturbance(logged)] : []),
   ];
   return verify(new RunPair(evidence, later.question.period), {
-    ...signsOf(earlier, later, isTriggerSeen),
+    ...signsOf(earlier, later, isTriggerKnown),
     doubts,
-    isTriggerSeen,
+    isTriggerKnown,
   });
+}
+
+/** A system that a test starts has faults too, though it has no command. */
+function faultedRunsOf({ run }: Judged): FaultedRun[] {
+  return run.loaded.inputs.recordings.flatMap(({ faults = [], commandRun }) =>
+    faults.length > 0 ? { ...commandRun, faults } : [],
+  );
 }
 
 /** @param isTriggered whether disturbances are the trigger, and so no problem */
@@ -106,7 +108,7 @@ function signsOf(
   earlier: Judged,
   later: Judged,
   isTriggered: boolean,
-): Omit<Findings, 'doubts' | 'isTriggerSeen'> {
+): Omit<Findings, 'doubts' | 'isTriggerKnown'> {
   const { episode } = earlier.incident ?? {};
   const failure = earlier.incident?.failure?.fact;
   const ofWork = failuresOf(earlier).find(({ type }) => type === 'work');

@@ -18,7 +18,7 @@ export const command: CommandSpec = {
     'fail-on': {
       type: 'string',
       value: 'SEVERITY',
-      help: 'Exit with status 1 if a finding is at least this severe: critical, high, medium, low or info, the result is partial or empty, or a recorded command failed. With --before, if it is new or the fault is not gone',
+      help: 'Exit with status 1 if a finding is at least this severe: critical, high, medium, low or info, the result is partial or empty, or a recorded command failed. With --before, if it is new, or the outcome is neither "gone" nor "not seen again"',
     },
     json: JSON_OPTION,
   },
@@ -37,9 +37,9 @@ export const command: CommandSpec = {
     // The answer may list only some of the findings.
     const analysis = analyses.get(answer.analysis_id ?? '');
     if (analysis === undefined) throw new Error('the analysis was not kept');
-    const { severity, gaps, hasFailedCommand, isEmpty, isGone } = analysis;
+    const { severity, gaps, hasFailedCommand, isEmpty, isProblemAbsent } = analysis;
     const isSevere = severity !== undefined && SEVERITIES.indexOf(severity) <= failOn;
-    const isUnfixed = input.all('before').length > 0 && !isGone;
+    const isUnfixed = input.all('before').length > 0 && !isProblemAbsent;
     return Number(isSevere || isUnfixed || hasFailedCommand || isEmpty || gaps.length > 0);
   },
 };

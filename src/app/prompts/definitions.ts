@@ -185,11 +185,11 @@ const verifyFix: PromptSpec = {
   build: ({ paths, before_paths, baseline_paths, symptoms }) => ({
     text: `Verify a fix${symptoms === undefined ? '' : ` for: "${symptoms}"`}. A quiet log does not prove that it works.
 
-1. analyze_logs { ${analyzeArguments(paths, symptoms)}${before_paths === undefined ? '' : `, "before_paths": ${formatPaths(before_paths)}`}${baseline_paths === undefined ? '' : `, "baseline_paths": ${formatPaths(baseline_paths)}`} }.${before_paths === undefined ? ' Add "before_paths", the run that had the fault; ask if it is not known.' : ''} If there is no run yet, make one with: dsdebug record --out fixed -- COMMAND
-2. Read the outcome. Not exercised: repeat the run with what the verdict says it lacked. Reduced or still there: report both figures and investigate again. Gone: unless the verdict names the trigger, check with query_logs that it occurred in this run.
+1. analyze_logs { ${analyzeArguments(paths, symptoms)}${before_paths === undefined ? '' : `, "before_paths": ${formatPaths(before_paths)}`}${baseline_paths === undefined ? '' : `, "baseline_paths": ${formatPaths(baseline_paths)}`} }.${before_paths === undefined ? ' Add "before_paths", the run that had the fault; ask if it is not known.' : ''} If there is no run yet, make one with: dsdebug record --repeat 5 --out fixed -- COMMAND
+2. Read the outcome. Not exercised: repeat the run with what the verdict says it lacked. Reduced or still there: report both figures and investigate again. Not seen again: this is no proof, so do what the verdict says would be one, or report the fix as unproved.
 3. For each row under Worse, read its lines with query_logs and say whether the fix explains it.
 4. For a race, search again (dsdebug provoke, or run_experiment), since a first fix is often incomplete, and keep the fault as a test in CI.
-5. If it is gone, make the page's memory_create call with your fix filled in, or memory_update if this incident has a memory.`,
+5. Only if it is Gone, make the page's memory_create call with your fix filled in, or memory_update if this incident has a memory.`,
   }),
 };
 

@@ -49,6 +49,10 @@ export const runnersFile = z
         .boolean()
         .default(false)
         .describe('Whether it counts only if no other runner reports a test'),
+      names: z
+        .array(z.partialRecord(z.enum(['passed', 'skipped']), regexEntry))
+        .default([])
+        .describe('The lines that name a test which did not fail'),
       lines: z
         .array(z.partialRecord(role, regexEntry))
         .describe('The first that matches gives a line its role'),

@@ -36,12 +36,16 @@ export const COUNTS = [
 
 export type Counts = Record<(typeof COUNTS)[number], number>;
 
+/** The tests that did not fail, as far as the output names them. Many runners do so only when asked to be verbose. */
+export type TestNames = Record<'passed' | 'skipped', string[]>;
+
 export interface TestResults {
   readonly runner: string;
   readonly counts: Counts;
   readonly failures: readonly TestFailure[];
   /** The failed attempts of the flaky tests that the runner names. */
   readonly flakes: readonly TestFailure[];
+  readonly names: TestNames;
   /** Whether every run that began has the runner's last word. Otherwise more tests may have run. */
   readonly isComplete: boolean;
   /** The numbers of the lines that the runner wrote, and not the code under test. */

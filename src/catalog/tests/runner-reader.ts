@@ -8,10 +8,11 @@ import {
   noCounts,
   OUTPUT_LINES,
   type TestFailure,
+  type TestNames,
   type TestResults,
 } from './results.ts';
 import { RunState } from './run-state.ts';
-import { matchLine, type Runner, type RunnerLine } from './runners.ts';
+import { matchLine, matchName, type Runner, type RunnerLine } from './runners.ts';
 import { isNamedAgain } from './test-names.ts';
 import { type Label, labelOf } from './totals.ts';
 
@@ -53,6 +54,7 @@ export class RunnerReader {
   readonly #groups = new Set<string>();
   readonly #failed: Test[] = [];
   readonly #failedByName = new Map<string, Test>();
+  readonly #names: TestNames = { passed: [], skipped: [] };
   readonly #ownLines: number[] = [];
   readonly #resultLines: number[] = [];
   /** The test that the next lines are about. Between tests it has no name. */
@@ -78,6 +80,8 @@ export class RunnerReader {
     if (this.#expects === 'source' && line.line > this.#lastLine + 1) this.#expects = 'message';
     this.#lastLine = line.line;
     this.#isMarked ||= this.#runner.marker.test(text);
+    const named = matchName(this.#runner, line.texts);
+    if (named) this.#names[named.role === 'passed' ? 'passed' : 'skipped'].push(named.groups.name ?? '');
     const match = matchLine(this.#runner, line.texts);
     const isOfFailure = this.#test.failure !== undefined && this.#expects !== 'output';
     const { streams, fallback } = this.#runner;
@@ -328,7 +332,7 @@ export class RunnerReader {
     const failures = ofRun ? [ofRun] : failed;
     if (!isSeen && failures.length === 0 && !hasTests({ counts })) return undefined;
     const [ownLines, resultLines] = [this.#ownLines, this.#resultLines];
-    return { runner, counts, failures, flakes, isComplete, ownLines, resultLines };
+    return { runner, counts, failures, flakes, names: this.#names, isComplete, ownLines, resultLines };
   }
 }
 

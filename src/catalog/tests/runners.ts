@@ -4,9 +4,10 @@ import { loadCatalog } from '../patterns/load-catalog.ts';
 import { parseRegexEntry } from '../patterns/regex-entry.ts';
 import type { RunnerEntry } from '../patterns/runner-schema.ts';
 
-export interface Runner extends Omit<RunnerEntry, 'marker' | 'lines'> {
+export interface Runner extends Omit<RunnerEntry, 'marker' | 'lines' | 'names'> {
   readonly marker: RegExp;
   readonly lines: readonly { readonly role: string; readonly regex: RegExp }[];
+  readonly names: Runner['lines'];
 }
 
 /** A line's role, and what its row captured. */
@@ -25,9 +26,8 @@ export function runners(): Runner[] {
   compiled ??= loadCatalog().runners.map((entry) => ({
     ...entry,
     marker: compile(entry.marker),
-    lines: entry.lines
-      .flatMap(Object.entries<string>)
-      .map(([role, regex]) => ({ role, regex: compile(regex) })),
+    lines: compileRoles(entry.lines),
+    names: compileRoles(entry.names),
   }));
   return compiled;
 }
@@ -38,19 +38,31 @@ export function runnerNamed(name: string): Runner {
   return runner;
 }
 
+function compileRoles(entries: readonly Record<string, string>[]): Runner['lines'] {
+  return entries.flatMap(Object.entries<string>).map(([role, regex]) => ({ role, regex: compile(regex) }));
+}
+
 function compile(entry: string): RegExp {
   const { source = '', flags } = parseRegexEntry(entry) ?? {};
   return RegExp(source, flags);
 }
 
 /** @param texts the readings of one line, without indentation: as written, and without its header */
-export function matchLine({ lines }: Runner, texts: readonly string[]): RunnerLine | undefined {
+export function matchLine(
+  { lines }: Pick<Runner, 'lines'>,
+  texts: readonly string[],
+): RunnerLine | undefined {
   for (const text of texts)
     for (const { role, regex } of lines) {
       const match = regex.exec(text);
       if (match) return { role, text, groups: match.groups ?? {} };
     }
   return undefined;
+}
+
+/** The test that a line names as passed or as skipped. */
+export function matchName({ names }: Runner, texts: readonly string[]): RunnerLine | undefined {
+  return matchLine({ lines: names }, texts);
 }
 
 /** Whether some text shows that a runner or a job wrote it. */

@@ -18,6 +18,13 @@ export function isNamedAgain(earlier: string, later: string): boolean {
   );
 }
 
+/** Whether two runs name one test. Either may leave out its file and its suites, and an edit may have moved it. */
+export function isSameTest(earlier: string, later: string): boolean {
+  const keyOf = (name: string): string => testKey(name.replace(POSITION, '')).replace(/ [>›] /g, '.');
+  const [first, second] = [keyOf(earlier), keyOf(later)];
+  return first.endsWith(second) || second.endsWith(first);
+}
+
 /** The line and column of a test in its file. */
 const POSITION = /:\d{1,9}:\d{1,9}/;
 /** Longer names are compared by their ends. */

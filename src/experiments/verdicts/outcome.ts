@@ -1,6 +1,8 @@
 /** The answer to "is it fixed?", whether exit statuses or logs decide it. */
 
-export type Outcome = 'gone' | 'reduced' | 'still there' | 'not exercised';
+/** `gone` is a proof, and `not seen again` is the same absence without one. */
+export const OUTCOMES = ['gone', 'not seen again', 'reduced', 'still there', 'not exercised'] as const;
+export type Outcome = (typeof OUTCOMES)[number];
 
 /** Something in both runs, in words. Its texts are masked. */
 export interface BeforeAndAfter {
@@ -16,11 +18,14 @@ export interface Verification {
   /** The one that decides comes first. */
   readonly rows: readonly BeforeAndAfter[];
   readonly worse: readonly BeforeAndAfter[];
-  /** Whether it is known what triggered the fault, so that `gone` says that this came again. */
-  readonly isTriggerSeen: boolean;
 }
 
 export const MAX_ROWS = 5;
+
+/** Whether the later run did the work without the problem, be that a proof or not. */
+export function isAbsent(outcome: Outcome | undefined): boolean {
+  return outcome === 'gone' || outcome === 'not seen again';
+}
 
 export function sentenceOf(outcome: Outcome, reason: string): string {
   return `${outcome.charAt(0).toUpperCase()}${outcome.slice(1)}: ${reason}`;

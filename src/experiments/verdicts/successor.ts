@@ -2,24 +2,79 @@
 
 import { maxBy } from '#common/collections';
 import type { MessageRecord } from '#formats/files/recording-manifest';
-import { resourceOf } from '../events/keys.ts';
+import { resourceOf, shareKey } from '../events/keys.ts';
 import { likeness } from '../faults/likeness.ts';
 
 /** What is known of the earlier message. A fault that did not fire knows only its `on`. */
-export type Predecessor = Pick<MessageRecord, 'text'> & Partial<Pick<MessageRecord, 'access'>>;
+export type Predecessor = Pick<MessageRecord, 'text'> &
+  Partial<Pick<MessageRecord, 'access' | 'head' | 'keys'>>;
+
+/** What makes a message near. Each outweighs all that follow, and the likeness of the texts, at most 1, comes last. */
+const WEIGHTS = { newKind: 16, sameKey: 8, sameAccess: 4, newText: 2 };
 
 /**
  * The nearest of the messages that are about the same key or resource. What a race holds is usually a write, so an old
  * message whose access is unknown is taken for one.
+ * @param earlier the messages that were sent beside the old one, if they are known
  */
-export function successorOf(old: Predecessor, messages: readonly MessageRecord[]): MessageRecord | undefined {
-  const { text, access = 'write' } = old;
-  const isNamed = (key: string): boolean => hasWhole(text, key);
-  const likenessTo = likeness(text);
+export function successorOf(
+  old: Predecessor,
+  messages: readonly MessageRecord[],
+  earlier: readonly MessageRecord[] = [],
+): MessageRecord | undefined {
+  return nearestBy(ranking(old, earlier), old, messages);
+}
+
+/** Returns a test for the successor, and for the messages that differ from it only in their ids and values. */
+export function successorTest(
+  old: Predecessor,
+  messages: readonly MessageRecord[],
+  earlier: readonly MessageRecord[],
+): (message: MessageRecord) => boolean {
+  const rankOf = ranking(old, earlier);
+  const best = nearestBy(rankOf, old, messages);
+  return (now) => best !== undefined && kindOf(now) === kindOf(best) && rankOf(now) === rankOf(best);
+}
+
+/** 0 for a message that cannot be the successor. */
+type Ranking = (message: MessageRecord) => number;
+
+function nearestBy(
+  rankOf: Ranking,
+  old: Predecessor,
+  messages: readonly MessageRecord[],
+): MessageRecord | undefined {
+  const likenessTo = likeness(old.text);
   return maxBy(
-    messages.filter(({ keys }) => keys.some((key) => isNamed(resourceOf(key)))),
-    (now) => 4 * Number(now.keys.some(isNamed)) + 2 * Number(now.access === access) + likenessTo(now.text),
+    messages.filter((now) => rankOf(now) > 0),
+    (now) => rankOf(now) + likenessTo(now.text),
   );
+}
+
+function ranking(old: Predecessor, earlier: readonly MessageRecord[]): Ranking {
+  const { text, head = text, access = 'write', keys = [] } = old;
+  const isKey = (key: string): boolean => (keys.length > 0 ? shareKey(keys, [key]) : hasWhole(text, key));
+  const isResource = (name: string): boolean =>
+    keys.length > 0 ? keys.map(resourceOf).includes(name) : hasWhole(text, name);
+  const others = earlier.filter((message) => message.text !== text);
+  const [texts, kinds] = [new Set(others.map((message) => message.text)), new Set(others.map(kindOf))];
+  kinds.delete(kindOf({ head }));
+  return (now) => {
+    const [isNew, isSameAccess] = [!kinds.has(kindOf(now)), now.access === access];
+    // A read that was always there does not take the place of a write.
+    if (!now.keys.map(resourceOf).some(isResource) || !(isNew || isSameAccess)) return 0;
+    return (
+      WEIGHTS.newKind * Number(isNew) +
+      WEIGHTS.sameKey * Number(now.keys.some(isKey)) +
+      WEIGHTS.sameAccess * Number(isSameAccess) +
+      WEIGHTS.newText * Number(!texts.has(now.text))
+    );
+  };
+}
+
+/** A head without its ids, which differ from run to run. */
+function kindOf({ head }: Pick<MessageRecord, 'head'>): string {
+  return head.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
 }
 
 /** Whether a text has a name that is not a part of a longer word. */

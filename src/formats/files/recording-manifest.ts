@@ -219,6 +219,8 @@ function commandRunOf(manifest: JsonObject, folder: string, savedIn: (root: stri
     (timeOf(manifest.interrupted_at) ?? Infinity) < (timeOf(manifest.command_ended_at) ?? Infinity);
   const isUnfinished = isCutShort || (status === undefined && !isTimedOut);
   const passed = manifest.replayed === true ? 'replayed' : 'passed';
+  const given = elementsOf(manifest.messages);
+  const listed = given.flatMap((message) => messageRecord.safeParse(message).data ?? []);
   const root = basename(folder) === 'unfinished' ? dirname(folder) : dirname(dirname(folder));
   return {
     outcome: isUnfinished ? 'unfinished' : status !== 0 || isTimedOut ? 'failed' : passed,
@@ -226,10 +228,8 @@ function commandRunOf(manifest: JsonObject, folder: string, savedIn: (root: stri
     isTimedOut,
     ...(manifest.messages !== undefined && {
       messages: {
-        listed: objectsIn(manifest.messages).flatMap(
-          (message) => messageRecord.safeParse(message).data ?? [],
-        ),
-        isComplete: manifest.more_messages === undefined,
+        listed,
+        isComplete: manifest.more_messages === undefined && listed.length === given.length,
       },
     }),
     ...(number && { series: { id: asString(manifest.recording) ?? root, number, saved: savedIn(root) } }),
@@ -273,7 +273,9 @@ function describe(file: Located, savedIn: (root: string) => Failures): Recording
     }),
     isRepeat: manifest.run !== undefined,
     ...(hasRun && { commandRun: commandRunOf(manifest, folder, savedIn) }),
-    faults: objectsIn(manifest.faults).flatMap((fault) => faultRecord.safeParse(fault).data ?? []),
+    faults: objectsIn(manifest.faults)
+      .flatMap((fault) => faultRecord.safeParse(fault).data ?? [])
+      .map(withMessage),
     ...(readyMs !== undefined && { readyMs }),
     ...(teardown.startMs <= teardown.endMs && { teardown }),
     ...(stopMs <= teardown.endMs && { stopMs }),
@@ -282,6 +284,20 @@ function describe(file: Located, savedIn: (root: string) => Failures): Recording
     }),
     services: objectsIn(manifest.services).map((service) => processOf(folder, String(service.name), service)),
   };
+}
+
+/**
+ * Gives a fault of an earlier build the `message` that its `at` tells. Its keys are unknown, and it is taken for a write,
+ * which is what a race usually holds. With `reply`, `at` is the answer, and only `on` is known of the request.
+ */
+function withMessage(fault: FaultRecord): FaultRecord {
+  const { at, on, reply, message } = fault;
+  if (message !== undefined || at === undefined) return fault;
+  const [route = '', ...words] = at.split(': ');
+  const ends = route.replace(/ #\d{1,15}$/, '').split(' -> ');
+  const [from = '', to] = reply ? ends.toReversed() : ends;
+  const text = reply ? on : words.join(': ');
+  return { ...fault, message: { from, ...(to && { to }), text, head: on, keys: [], access: 'write' } };
 }
 
 function processOf(folder: string, name: string, record: JsonObject): ProcessState {

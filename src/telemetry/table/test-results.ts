@@ -2,7 +2,7 @@
 
 import { OutputReader } from '#catalog/tests/output-reader';
 import { isOfCommand, type TestResults } from '#catalog/tests/results';
-import { hasRunnerMarker, matchLine, runners } from '#catalog/tests/runners';
+import { hasRunnerMarker, matchLine, matchName, runners } from '#catalog/tests/runners';
 import { namesInLogs, testKey } from '#catalog/tests/test-names';
 import { memoize } from '#common/collections';
 import { takeTurns } from '#common/take-turns';
@@ -88,7 +88,7 @@ async function readOutput(access: TableAccess, file: TableFile): Promise<TestRes
     const row = firstRows.get(form);
     if (row === undefined || !table.formOf(row).isScanned || table.formOf(row).isPlainJson) return true;
     const [texts = []] = linesOf(access.reader.event(row));
-    return runners().some((runner) => matchLine(runner, texts));
+    return runners().some((runner) => matchLine(runner, texts) ?? matchName(runner, texts));
   });
   for (let [row, next] = [file.firstRow, file.firstRow]; row < file.endRow; row++) {
     if (row % ROWS_PER_TURN === 0) {

@@ -151,7 +151,7 @@ describe('a value in a message', () => {
       },
       { paths: ['after'], before_paths: ['before'] },
     );
-    expect(page).toMatch(/^Gone/);
+    expect(page).toMatch(/^Not seen again/);
   });
 });
 

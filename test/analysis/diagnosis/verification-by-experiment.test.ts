@@ -1,65 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { runCommand } from '../../app/run-command.ts';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
-import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
-
-type Files = Record<string, string>;
-interface Setup {
-  manifest?: object;
-  failure?: string;
-  /** What the worker logs in the middle of the run. */
-  worker?: string[];
-}
-
-const HOLD = { action: 'hold', ms: 250, on: 'PUT /owner', fired: true };
-const under = (...faults: object[]): Setup => ({ manifest: { faults } });
-
-function recording(folder: string, hasFailed: boolean, setup: Setup = {}, run?: number): Files {
-  const { manifest, failure = 'ERROR task 7 was done twice', worker = [] } = setup;
-  const start = 20 * (run ?? 0);
-  const log = (lines: string[]) => lines.map((line, i) => `${timeAt(start + 1 + i / 2)} ${line}\n`).join('');
-  const work = [1, 2, 3, 4].map((n) => `INFO polled queue size=${n}`);
-  return {
-    [`${folder}/test.log`]: log(['INFO test began', hasFailed ? failure : 'INFO all is well']),
-    [`${folder}/worker.log`]: log([...work, ...worker]),
-    [`${folder}/dsdebug-recording.json`]: JSON.stringify({
-      format: 1,
-      command: ['node', 'test.mjs'],
-      command_log: 'test.log',
-      started_at: timeAt(start),
-      command_started_at: timeAt(start),
-      command_ended_at: timeAt(start + 10),
-      ended_at: timeAt(start + 11),
-      exit_status: Number(hasFailed),
-      services: [{ name: 'worker', command: 'node worker.mjs' }],
-      complete: true,
-      run,
-      ...manifest,
-    }),
-  };
-}
-
-/** @param runs `F` for each failed run and `.` for each passed one */
-function repeated(folder: string, runs: string, setup: Setup | ((run: number) => Setup) = {}): Files {
-  const files = [...runs].map((mark, i) =>
-    recording(
-      `${folder}/${mark === 'F' ? 'failed' : 'passed'}/run-${i + 1}`,
-      mark === 'F',
-      typeof setup === 'function' ? setup(i + 1) : setup,
-      i + 1,
-    ),
-  );
-  return Object.assign(
-    recording(`${folder}/services`, false, { manifest: { exit_status: undefined } }, 0),
-    ...files,
-  );
-}
-
-async function compare(files: Files[], after = 'after', before = 'before') {
-  const args = { paths: [after], before_paths: [before] };
-  const { verdict, verification, page } = await diagnoseFiles(Object.assign({}, ...files), args);
-  return { verdict, page, ...verification };
-}
+import { logOf, timeAt } from './diagnose-files.ts';
+import { compare, HOLD, recording, repeated, type Setup, under } from './recorded-runs.ts';
 
 describe('repeated runs under an injected fault', () => {
   const broken = repeated('before', 'FFF.F', under(HOLD));
@@ -72,7 +15,7 @@ describe('repeated runs under an injected fault', () => {
     expect(rows).toEqual([
       { what: 'the command failed under the same hold', before: '4 of 5', after: '0 of 5' },
     ]);
-    expect(page).not.toContain('do not show whether');
+    expect(page).toContain('confirmed');
   });
 
   it.each([
@@ -158,7 +101,7 @@ describe('repeated runs under an injected fault', () => {
 
   it('are still there if they fail in the same way without the fault', async () => {
     expect((await after('.....F', (run) => (run > 5 ? {} : under(HOLD)))).verdict).toMatch(
-      /^Still there: failed 1 of 1 without the hold/,
+      /^Still there: failed 1 of 1 without the same hold/,
     );
   });
 
@@ -236,7 +179,7 @@ describe('two single recordings', () => {
     ['a lost connection', { worker: ['WARN lost connection to db'] }],
     ['a killed service', ended(137)],
   ])('need %s to recur, which is no fault', async (_, setup) => {
-    expect([await outcomeOf(setup, setup), await outcomeOf(setup, {})]).toEqual(['gone', 'not exercised']);
+    expect([await outcomeOf(setup, setup), await outcomeOf(setup, {})]).toEqual(['not seen again', 'not exercised']);
   });
 
   it.each([
@@ -244,7 +187,22 @@ describe('two single recordings', () => {
     ['a service that died of its own error', ended(1, 'ERROR TypeError: owner is undefined')],
     ['a failure that is worded like one', { failure: 'ERROR lease expired' }],
   ])('need only to pass after %s', async (_, setup) => {
-    expect(await outcomeOf(setup, {})).toBe('gone');
+    expect(await outcomeOf(setup, {})).toBe('not seen again');
+  });
+
+  it.each([
+    ['without --repeat', [recording('before', true), recording('after', false)]],
+    ['with --repeat 1', [repeated('before', 'F'), repeated('after', '.')]],
+    ['under a fault', [repeated('before', 'F', under(HOLD)), recording('after', false, under(HOLD))]],
+  ])('are no proof %s, and nothing is stored', async (_, files) => {
+    const { verdict, page } = await compare(files);
+    expect(verdict).toMatch(/^Not seen again: failed 0 of 1.* may be chance; .*--repeat 5\.$/);
+    expect(page).not.toMatch(/confirmed|Verified/);
+  });
+
+  it('are not made of one run that was picked from several', async () => {
+    const files = [repeated('before', 'F...'), recording('after', false)];
+    expect((await compare(files, 'after', 'before/failed')).outcome).toBe('not exercised');
   });
 
   it('do not take a lost link for the crash', async () => {
@@ -276,5 +234,9 @@ describe('two single recordings', () => {
     const after = (setup: Setup) => ({ ...recording('after', false, setup), 'after/worker.log': log(false) });
     expect((await compare([before, after(under(HOLD))])).outcome).toBe('gone');
     expect((await compare([before, after({})])).verdict).toContain('did not fire again');
+    const started = (fired: boolean): Setup => ({ manifest: { command: [], faults: [{ ...HOLD, ms: undefined, fired }] } });
+    const fromTest = { ...before, ...recording('before', false, started(true)), 'before/worker.log': log(true) };
+    expect((await compare([fromTest, after(started(true))])).outcome).toBe('gone');
+    expect((await compare([fromTest, after(started(false))])).outcome).toBe('not exercised');
   });
 });

@@ -11,7 +11,12 @@ async function compare(before: Files, after: Files, args: object = {}) {
     Object.fromEntries([...under('before', before), ...under('after', after)]),
     { paths: ['after'], before_paths: ['before'], ...args },
   );
-  return { verdict, page, ...verification, isGone: context.analyses.get(analysis_id)?.isGone };
+  return {
+    verdict,
+    page,
+    ...verification,
+    isProblemAbsent: context.analyses.get(analysis_id)?.isProblemAbsent,
+  };
 }
 
 describe('an error in a step with an id', () => {
@@ -28,7 +33,7 @@ describe('an error in a step with an id', () => {
 
   it('is gone if the step ran without it, on a pod of another name', async () => {
     const { verdict, page, worse } = await compare(broken, orders({ file: 'api-5c6b7f9d8c-zqvjb.log' }));
-    expect(verdict).toMatch(/^Gone: .*payment failed.* 0 times in 400 steps, before 100 times in 400 steps/);
+    expect(verdict).toMatch(/^Not seen again: .*payment failed.* 0 times in 400 steps, before 100 times in 400 steps/);
     expect(page).toContain('do not show whether the same input');
     expect(worse).toBeUndefined();
   });
@@ -52,19 +57,19 @@ describe('an error in a step with an id', () => {
   });
 
   it('passes --fail-on only if it is gone', async () => {
-    expect((await compare(broken, orders())).isGone).toBe(true);
-    expect((await compare(broken, orders({ seconds: 150 }))).isGone).toBe(false);
+    expect((await compare(broken, orders())).isProblemAbsent).toBe(true);
+    expect((await compare(broken, orders({ seconds: 150 }))).isProblemAbsent).toBe(false);
   });
 
   it('applies "since" to this run alone', async () => {
     const { verdict } = await compare(broken, orders({ seconds: 900 }), { since: timeAt(500) });
-    expect(verdict).toMatch(/^Gone: .* 0 times in 400 steps, before 100 times/);
+    expect(verdict).toMatch(/^Not seen again: .* 0 times in 400 steps, before 100 times/);
   });
 
   it('lists a new warning as worse', async () => {
     const mail = logOf(400, (s) => ['INFO outbox is empty', s % 50 === 0 && 'WARN template is deprecated']);
     expect(await compare(broken, { ...orders(), 'mail.log': mail })).toMatchObject({
-      outcome: 'gone',
+      outcome: 'not seen again',
       worse: [{ what: expect.stringContaining('deprecated'), before: '0 times', after: '8 times' }],
     });
   });
@@ -77,7 +82,7 @@ describe('an error in a step with an id', () => {
       ]),
     });
     const before = once('ERROR payment failed', 400);
-    expect((await compare(before, once(''))).outcome).toBe('gone');
+    expect((await compare(before, once(''))).outcome).toBe('not seen again');
     expect((await compare(before, once('ERROR could not charge'))).verdict).toMatch(
       /^Not exercised: a new error is about as rare/,
     );
@@ -122,7 +127,7 @@ describe('the operation of a plain error', () => {
     const busy = (work: (s: number) => (string | false)[]) => log((s) => [...work(s), 'INFO cache swept']);
     const build = name === 'its neighbor' ? log : busy;
     const before = name === 'the line that it displaces' ? log(broken) : build(broken);
-    expect((await compare(before, build(fixed))).outcome).toBe('gone');
+    expect((await compare(before, build(fixed))).outcome).toBe('not seen again');
     expect(
       (
         await compare(
@@ -158,7 +163,7 @@ describe('bad requests', () => {
       failing,
       requests(() => OK),
     );
-    expect(verdict).toBe('Gone: POST /import failed 0 of 200 times, before 100 of 200.');
+    expect(verdict).toBe('Not seen again: POST /import failed 0 of 200 times, before 100 of 200.');
     expect(rows).toEqual([{ what: 'POST /import failed', before: '100 of 200', after: '0 of 200' }]);
   });
 
@@ -181,7 +186,7 @@ describe('bad requests', () => {
           requests(() => 'status=401 duration_ms=1'),
         )
       ).outcome,
-    ).not.toBe('gone');
+    ).not.toBe('not seen again');
     expect((await compare(failing, slow)).verdict).toMatch(/^Still there: POST \/import took over 300 ms/);
   });
 
@@ -190,8 +195,8 @@ describe('bad requests', () => {
     ['still there', 'was rejected', (s: number) => (s % 2 ? 'status=429 duration_ms=30' : OK)],
     ['still there', 'took over', () => 'status=200 duration_ms=9000'],
     ['reduced', 'abandoned by its client', (s: number) => (s % 60 ? OK : 'status=499 duration_ms=30')],
-    ['gone', 'failed 0 of 200', (s: number) => (s === 90 ? 'status=499 duration_ms=30' : OK)],
-    ['gone', 'failed 0 of 200', () => 'status=200 duration_ms=90'],
+    ['not seen again', 'failed 0 of 200', (s: number) => (s === 90 ? 'status=499 duration_ms=30' : OK)],
+    ['not seen again', 'failed 0 of 200', () => 'status=200 duration_ms=90'],
   ])('are %s if they end in another way: %s', async (outcome, reason, ending) => {
     expect(await compare(failing, requests(ending))).toMatchObject({
       outcome,
@@ -205,9 +210,9 @@ describe('bad requests', () => {
   });
 
   it.each([
-    ['gone', 'ERROR could not refresh the list of countries', 1],
-    ['gone', 'ERROR TypeError: cannot read properties of undefined', 1],
-    ['gone', 'ERROR mail to the admin bounced', 2],
+    ['not seen again', 'ERROR could not refresh the list of countries', 1],
+    ['not seen again', 'ERROR TypeError: cannot read properties of undefined', 1],
+    ['not seen again', 'ERROR mail to the admin bounced', 2],
     ['still there', 'ERROR mail to the admin bounced', 30],
     ['still there', 'FATAL the ledger is lost', 1],
   ])('are %s beside "%s", %i times', async (outcome, error, times) => {
@@ -227,7 +232,7 @@ describe('bad requests', () => {
           requests(() => OK),
         )
       ).outcome,
-    ).toBe('gone');
+    ).toBe('not seen again');
     expect((await compare(slow, slow)).outcome).toBe('still there');
   });
 });
@@ -256,7 +261,7 @@ describe('spans that fail throughout', () => {
   const broken = spans((n) => (n % 3 > 0 ? 500 : 200));
 
   it.each([
-    ['gone', spans(() => 200)],
+    ['not seen again', spans(() => 200)],
     ['still there', broken],
     ['not exercised', spans(() => 200, 'GET /help')],
   ])('are %s', async (outcome, after) => {
@@ -274,7 +279,7 @@ describe('a metric that rose', () => {
   const broken = metrics((s) => (s < 200 ? 20 : 2_000));
 
   it.each([
-    ['gone', metrics(() => 20)],
+    ['not seen again', metrics(() => 20)],
     ['still there', metrics(() => 2_000)],
     ['not exercised', metrics(() => 20, 'api:queue_depth')],
   ])('is %s', async (outcome, after) => {
@@ -300,7 +305,7 @@ describe('a node that was lost', () => {
   const ALL = ['db-1', 'db-2', 'db-3'];
 
   it.each([
-    ['gone', cluster(ALL)],
+    ['not seen again', cluster(ALL)],
     ['still there', cluster(ALL, true)],
     ['not exercised', cluster(['db-1', 'db-2'])],
     ['not exercised', cluster(ALL, false, 150)],
@@ -320,7 +325,7 @@ describe('orders that never end', () => {
   const broken = orders((s) => s < 200 || s > 260);
 
   it.each([
-    ['gone', orders(() => true)],
+    ['not seen again', orders(() => true)],
     ['still there', broken],
     ['not exercised', orders(() => false)],
   ])('are %s', async (outcome, after) => {
@@ -338,7 +343,7 @@ describe('orders that never end', () => {
             orders(() => true, line),
           )
         ).outcome,
-      ).toBe('gone');
+      ).toBe('not seen again');
       expect(
         (
           await compare(
@@ -373,7 +378,7 @@ describe('a broken object', () => {
   const waiting = { waiting: { reason: 'ImagePullBackOff', message: 'Back-off pulling image "orders:2"' } };
 
   it.each([
-    ['gone', pods('orders-5c6b7f9d8c-zqvjb', { running: {} })],
+    ['not seen again', pods('orders-5c6b7f9d8c-zqvjb', { running: {} })],
     ['still there', pods('orders-5c6b7f9d8c-zqvjb', waiting)],
     ['not exercised', pods('search-5c6b7f9d8c-zqvjb', { running: {} })],
   ])('is %s', async (outcome, after) => {
@@ -390,7 +395,7 @@ describe('a hang in a dump', () => {
   });
 
   it.each([
-    ['gone', dump('java-idle.txt')],
+    ['not seen again', dump('java-idle.txt')],
     ['still there', dump('java-held.txt')],
     ['not exercised', dump('java-idle.txt', 'search.txt')],
   ])('is %s', async (outcome, after) => {

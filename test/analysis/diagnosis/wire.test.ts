@@ -105,7 +105,7 @@ describe('a fix that only the wire shows', () => {
 
   it.each(['failed', 'rejected', 'slow', 'closed'] as const)('is gone after %s requests', async (ending) => {
     expect(await verdictOf(wire(ending), wire('ok'))).toMatch(
-      /^Gone: POST \/order from api to db .* 0 of 100/,
+      /^Not seen again: POST \/order from api to db .* 0 of 100/,
     );
   });
 

@@ -389,7 +389,7 @@ describe('a few requests', () => {
       { 'api-1.log': log(() => ({ status: 302 })), 'api-2.log': log(() => ({ status: 302 })) },
       'not exercised',
     ],
-    ['its replica serves them', { 'api-2.log': log(() => ({ status: 201 })) }, 'gone'],
+    ['its replica serves them', { 'api-2.log': log(() => ({ status: 201 })) }, 'not seen again'],
   ])('that failed are judged after a fix where %s', async (_, after, outcome) => {
     const { verification, verdict } = await diagnoseFiles(
       {

@@ -39,7 +39,7 @@ describe('the manifest of a recording', () => {
     const { status, verdict, summary, warnings } = await analyze(cwd, 'run');
     expect([status, summary.files, warnings]).toEqual([0, 1, undefined]);
     expect(verdict).toMatch(/^No failure found/);
-    expect((await analyze(cwd, 'run', '--before=before')).verification.outcome).toBe('gone');
+    expect((await analyze(cwd, 'run', '--before=before')).verification.outcome).toBe('not seen again');
   });
 
   it.each([

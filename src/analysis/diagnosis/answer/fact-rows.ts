@@ -23,26 +23,21 @@ const FIRST = { facts: 2, notes: 2 };
 const FIRST_OF_TOPIC: Partial<Record<Topic, number>> = { objects: 4, tests: 5, spans: 3 };
 const MAX_REASONS = 2;
 
-const UNSEEN_TRIGGER =
-  'The logs do not show whether the same input or disturbance triggered the work this time.';
-
 /** The verdict has told the first sign already. */
 function verificationRows({ verification }: Diagnosis): PageRow[] {
   if (verification === undefined) return [];
-  const { outcome, rows, worse, isTriggerSeen } = verification;
+  const { rows, worse } = verification;
   const describe = ({ what, before, after }: (typeof rows)[number]): string =>
     `${what}: now ${after}; before ${before}`;
-  return [
-    ...rows.slice(1).map(describe),
-    ...worse.map((row) => `Worse: ${describe(row)}`),
-    ...(outcome === 'gone' && !isTriggerSeen ? [UNSEEN_TRIGGER] : []),
-  ].map((text, order) => ({
-    section: 'verification',
-    order,
-    isEssential: true,
-    noun: 'fact',
-    text: () => text,
-  }));
+  return [...rows.slice(1).map(describe), ...worse.map((row) => `Worse: ${describe(row)}`)].map(
+    (text, order) => ({
+      section: 'verification',
+      order,
+      isEssential: true,
+      noun: 'fact',
+      text: () => text,
+    }),
+  );
 }
 
 /** The rows before and after those that quote records. */

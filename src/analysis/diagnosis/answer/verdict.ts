@@ -7,7 +7,7 @@ import { lengthOf } from '#common/interval';
 import { counted } from '#common/plural';
 import type { Rows } from '#common/time-order';
 import { periodOf } from '#common/time-order';
-import type { Verification } from '#experiments/verdicts/outcome';
+import { isAbsent, type Verification } from '#experiments/verdicts/outcome';
 import { isNoAnswer, wireMessageOf } from '#formats/logs/parsers/wire';
 import { MIN_HISTORY } from '../changes/behavior.ts';
 import type { Change } from '../changes/change.ts';
@@ -98,7 +98,7 @@ function describeFailures(diagnosis: Diagnosis, writer: RowWriter): string[] {
 }
 
 function describeFix({ outcome, sentence, worse: [worst] }: Verification): string[] {
-  return outcome === 'gone' && worst ? [sentence, `New or more frequent: ${worst.what}`] : [sentence];
+  return isAbsent(outcome) && worst ? [sentence, `New or more frequent: ${worst.what}`] : [sentence];
 }
 
 /** What a sentence of the verdict tells: a fact, or the records of one kind. */

@@ -40,6 +40,7 @@ export type TestTotals = FactBase & {
 export type TestFact = FailedTest | FlakyTest | TestTotals;
 
 export interface TestFacts extends Observations<TestFact> {
+  readonly found: FoundTests['found'];
   /** The names of the files with results. */
   readonly files: ReadonlySet<string>;
   /** Those that are documents and no logs. */
@@ -73,6 +74,7 @@ export async function observeTests({ table, access, aside }: Run): Promise<TestF
       ...failuresOf(read, 'flakes').map((flake) => ({ ...flake, type: 'test-flake' as const })),
     ],
     gaps,
+    found,
     reports,
     files: new Set(found.map(({ file }) => file.log.name)),
     hasPassed: (row) => passed.has(table.fileOf(row)),

@@ -21,8 +21,8 @@ export interface KeptAnalysis extends AnalyzedFiles {
   readonly hasIncident: boolean;
   /** Why the result is partial, as clauses. */
   readonly gaps: readonly string[];
-  /** Whether it verified that a problem is gone. */
-  readonly isGone: boolean;
+  /** Whether the problem of an earlier run is `gone` or `not seen again`. */
+  readonly isProblemAbsent: boolean;
   /** What a memory that is linked to it can store. If a fix left no incident, it is that of the earlier run. */
   readonly recognition: Recognition;
   readonly asBaseline: StoredBaseline;

@@ -124,11 +124,11 @@ export function recognitionOfEarlier(
   earlier: Judged,
   findings: readonly FindingRow[],
   later: Judged,
-  isGone: boolean,
+  isProblemAbsent: boolean,
 ): Recognition | undefined {
-  if (!isGone && later.incident !== undefined) return undefined;
+  if (!isProblemAbsent && later.incident !== undefined) return undefined;
   const fixed = recognitionOf(earlier, findings, later.changes);
-  return isGone || fixed.incidents[0]?.length ? fixed : recognitionOf(earlier, findings, []);
+  return isProblemAbsent || fixed.incidents[0]?.length ? fixed : recognitionOf(earlier, findings, []);
 }
 
 /** The errors that are not known to be usual. Those of a start or a stop count only if a failed run has no others. */

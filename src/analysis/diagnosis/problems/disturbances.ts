@@ -1,7 +1,7 @@
 /** The crashes, pauses and lost links that logs show. They trigger a bug, and its fix does not remove them. */
 
 import type { Signal } from '#catalog/patterns/names';
-import type { Disturbance } from '#experiments/verdicts/gone';
+import type { Disturbance } from '#experiments/verdicts/trial';
 import type { Fact, Observed } from '../observed.ts';
 import { ERROR } from '../run/error-score.ts';
 import { stagesOf } from '../run/recordings.ts';

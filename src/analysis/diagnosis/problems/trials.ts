@@ -1,8 +1,9 @@
 /** The runs of a recorded command, each with what disturbed it and what it failed with. */
 
 import { dirname } from 'node:path';
+import { runners } from '#catalog/tests/runners';
 import { distinct } from '#common/collections';
-import { hasFailed, type Trial } from '#experiments/verdicts/gone';
+import { hasFailed, type Trial } from '#experiments/verdicts/trial';
 import { describeEnding } from '#formats/files/recording-manifest';
 import { quoteRecord } from '#telemetry/table/quote-record';
 import type { Observed } from '../observed.ts';
@@ -22,6 +23,12 @@ export function trialsOf(observed: Observed): Trial[] {
     findDisturbances(observed).filter(({ row }) => !failures.has(row)),
     ({ row }) => (row === undefined ? '' : dirname(run.table.fileOf(row).log.path)),
   );
+  // A test that logs its own result does so only when it fails.
+  const fallbacks = new Set(runners().flatMap(({ name, fallback }) => (fallback ? name : [])));
+  const tests = Map.groupBy(
+    observed.tests.found.filter(({ results }) => !fallbacks.has(results.runner)),
+    ({ file }) => dirname(file.log.path),
+  );
   return recordings.flatMap(({ folder, commandRun, command, faults = [] }) => {
     if (commandRun === undefined) return [];
     const runRows = [folder, ''].flatMap((key) => byFolder.get(key) ?? []);
@@ -33,7 +40,8 @@ export function trialsOf(observed: Observed): Trial[] {
     };
     return {
       ...commandRun,
-      fired: faults.filter(({ fired }) => fired),
+      faults,
+      tests: tests.get(folder)?.map(({ results }) => results) ?? [],
       disturbances: distinct(runRows.map(({ name }) => name)),
       text: hasFailed(commandRun) ? textOf() : '',
     };

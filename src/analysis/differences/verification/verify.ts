@@ -34,11 +34,15 @@ export interface Findings {
   readonly failures: readonly string[];
   /** Why the later run cannot show that anything is gone, as clauses. */
   readonly doubts: readonly string[];
-  readonly isTriggerSeen: boolean;
+  /** Whether an injected fault or a logged disturbance set the earlier problem off. One that did not recur is among the doubts. */
+  readonly isTriggerKnown: boolean;
 }
 
 /** From this many records on, a complaint shows a rate. Any run may have a stray error or two. */
 export const MIN_REPEATS = 3;
+
+const UNKNOWN_TRIGGER =
+  'Its trigger is unknown and may not have recurred; for a proof, record a failing test before and after the fix';
 
 export function verify(pair: RunPair, findings: Findings): Verification {
   const [main = [], further = []] = [findings.main, findings.further].map((problems) =>
@@ -55,15 +59,17 @@ export function verify(pair: RunPair, findings: Findings): Verification {
   const doubt =
     findings.doubts[0] ??
     (isAsRare ? `a new error is about as rare as the fault, and may be the same: ${successor}` : undefined);
-  const { outcome, sign, reason } = decide(main, further, replacement, doubt);
+  const { outcome: decided, sign, reason } = decide(main, further, replacement, doubt);
   const signs = firstOfEach(distinct(sign ? [sign] : [], main, further.filter(isLeft)), ({ what }) => what);
   const plain = ({ what, before, after }: BeforeAndAfter): BeforeAndAfter => ({ what, before, after });
+  const isUnproved = decided === 'gone' && !findings.isTriggerKnown;
+  const outcome = isUnproved ? 'not seen again' : decided;
+  const figures = reason ?? sign?.sentence ?? '';
   return {
     outcome,
-    sentence: sentenceOf(outcome, reason ?? sign?.sentence ?? ''),
+    sentence: sentenceOf(outcome, isUnproved ? `${figures}. ${UNKNOWN_TRIGGER}` : figures),
     rows: signs.slice(0, MAX_ROWS).map(plain),
     worse: [...failures, ...grown].slice(0, MAX_ROWS).map(plain),
-    isTriggerSeen: findings.isTriggerSeen,
   };
 }
 

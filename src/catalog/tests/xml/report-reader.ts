@@ -70,7 +70,7 @@ export class XmlReportReader {
 
   /** Undefined for a document that only has elements of these names, such as a runner's settings. */
   results(): TestResults | undefined {
-    const { counts, failures, flakes, lacksResults } = this.#report;
+    const { counts, failures, flakes, names, lacksResults } = this.#report;
     if (!this.#dialect || !(DIALECTS.has(this.#root) || hasTests({ counts }))) return undefined;
     const lines = Array.from({ length: this.#parser.line }, (_, i) => i + 1);
     return {
@@ -78,6 +78,7 @@ export class XmlReportReader {
       counts,
       failures,
       flakes,
+      names,
       isComplete: this.#element === undefined && !lacksResults,
       ownLines: failures.length > 0 ? this.#ownLines : [...this.#ownLines, ...this.#detailLines],
       resultLines: lines.filter((line) => !this.#printedLines.has(line)),

@@ -1,7 +1,7 @@
 /** What the readers of the XML dialects share. */
 
 import type { Period } from '#common/interval';
-import { noCounts, OUTPUT_LINES, type TestFailure } from '../results.ts';
+import { noCounts, OUTPUT_LINES, type TestFailure, type TestNames } from '../results.ts';
 
 /** Of an element's text, this much of the start or of the end is looked at. */
 const MAX_TEXT_CHARS = 8_000;
@@ -38,6 +38,7 @@ export class Report {
   readonly counts = noCounts();
   readonly failures: TestFailure[] = [];
   readonly flakes: TestFailure[] = [];
+  readonly names: TestNames = { passed: [], skipped: [] };
   readonly timeOf: (text: string | undefined) => number | undefined;
   lacksResults = false;
   /** The index of the last failure of each name. */
@@ -50,6 +51,7 @@ export class Report {
   addTest({ outcome, ...test }: Case): void {
     if (outcome === 'unknown') this.lacksResults = true;
     else this.counts[outcome]++;
+    if (outcome === 'passed' || outcome === 'skipped') this.names[outcome].push(test.name);
     if (outcome === 'failed') this.#failed.set(test.name, this.failures.push({ ...test, unit: 'test' }) - 1);
     if (outcome === 'flaky') {
       this.counts.passed++;

@@ -153,7 +153,7 @@ describe('a dump with a hang', () => {
   });
 
   it.each([
-    ['java-idle.txt', 'gone'],
+    ['java-idle.txt', 'not seen again'],
     ['java-held.txt', 'still there'],
   ])('is compared with %s as %s', async (name, outcome) => {
     const { verification } = await analyze(fixture(name), '--before', save(fixture('java-held.txt')));
@@ -231,7 +231,7 @@ describe('a dump that could hide a hang', () => {
 
   it('does not show that a hang is gone', async () => {
     const [before, after] = [fixture('jdk21-file-held.txt'), fixture('jdk25-jstack-virtual.txt')];
-    expect((await analyze(after, '--before', save(before))).verification?.outcome).not.toBe('gone');
+    expect((await analyze(after, '--before', save(before))).verification?.outcome).not.toBe('not seen again');
     expect(await pageOf(`${before}${after}`)).not.toContain('a later dump shows no hang');
   });
 });
@@ -389,7 +389,7 @@ describe('a wait that may be a hang', () => {
     const text = fixture('go-idle.txt').replaceAll('[chan receive]', '[chan receive, 45 minutes]');
     expect((await analyze(text)).verdict).toMatch(/^Undecided: .*for 45 minutes in main.worker/);
     expect((await analyze(text, '--before', save(fixture('go-held.txt')))).verification?.outcome).toBe(
-      'gone',
+      'not seen again',
     );
   });
 

@@ -1,0 +1,88 @@
+/** The injected faults as the trigger of some earlier runs. */
+
+import { maxBy } from '#common/collections';
+import type { FaultRecord } from '#formats/files/recording-manifest';
+import { matcherOf } from '../faults/check.ts';
+import { describeAim, describeMiss } from './missed-fault.ts';
+import { differenceOf, type EarlierFault } from './same-fault.ts';
+import type { FaultedRun, Trigger } from './trial.ts';
+
+export interface InjectedTrigger extends Trigger<FaultedRun> {
+  /** Why some runs prove nothing if a fault fired in them that the earlier ones did not have. */
+  furtherIn(runs: readonly FaultedRun[]): string | undefined;
+}
+
+/** The faults that fired in one of some runs: in that with the most. Undefined if none fired. */
+export async function injectedTrigger(earlier: readonly FaultedRun[]): Promise<InjectedTrigger | undefined> {
+  const all = await earlierFaults(earlier);
+  const fullest = maxBy(earlier.map(firedIn), ({ length }) => length) ?? [];
+  const needed = all.filter(({ firings }) => firings.some((firing) => fullest.includes(firing)));
+  const [first] = needed;
+  if (first === undefined) return undefined;
+  const name = needed.length === 1 ? first.fault.action : `${needed.length} faults`;
+  const optional = all.filter((old) => !needed.includes(old));
+  return {
+    present: ` under the same ${name}`,
+    absent: ` without the same ${name}`,
+    isIn: (run) => pair(needed, run).missed.length === 0,
+    furtherIn: (runs) => describeFurther(runs.flatMap((run) => pair([...needed, ...optional], run).further)),
+    async lackIn(runs) {
+      const misses = needed.flatMap((old) => {
+        const lacking = runs.filter((run) => pair(needed, run).missed.includes(old));
+        return lacking.length > 0 || runs.length === 0 ? describeMiss(old, lacking) : [];
+      });
+      return (await Promise.all(misses)).join('; and ');
+    },
+  };
+}
+
+/** Why later runs prove nothing if any fault fired in them, where none did in the earlier ones. */
+export function furtherFault(later: readonly FaultedRun[]): string | undefined {
+  return describeFurther(later.flatMap(firedIn));
+}
+
+function describeFurther([fault]: readonly FaultRecord[]): string | undefined {
+  return fault && `a further ${describeAim(fault)} fired, which may hide the failure; record without it`;
+}
+
+function firedIn({ faults }: FaultedRun): FaultRecord[] {
+  return faults.filter(({ fired }) => fired);
+}
+
+/** Each earlier fault is repeated by one of a run at most: two holds in the place of one may hide a race. */
+function pair(
+  faults: readonly EarlierFault[],
+  run: FaultedRun,
+): { missed: EarlierFault[]; further: FaultRecord[] } {
+  const further = firedIn(run);
+  const missed: EarlierFault[] = [];
+  for (const old of faults) {
+    const index = further.findIndex((now) => differenceOf(old, now, run) === undefined);
+    if (index < 0) missed.push(old);
+    else further.splice(index, 1);
+  }
+  return { missed, further };
+}
+
+async function earlierFaults(runs: readonly FaultedRun[]): Promise<EarlierFault[]> {
+  const firings = runs.flatMap((run) =>
+    run.faults.flatMap((fault, i) => {
+      const { action, on, nth, from, to, reply, target, ms, until } = fault;
+      const key = JSON.stringify([i, action, on, nth, from, to, reply, target, ms, until]);
+      return fault.fired ? { key, fault, run } : [];
+    }),
+  );
+  const faults: EarlierFault[] = [];
+  for (const [first, ...others] of Map.groupBy(firings, ({ key }) => key).values()) {
+    if (first === undefined) continue;
+    const same = [first, ...others];
+    faults.push({
+      fault: first.fault,
+      firings: same.map(({ fault }) => fault),
+      messages: same.flatMap(({ run }) => run.messages?.listed ?? []),
+      // Masking may have broken a regular expression, and then nothing shows that its message is no longer sent.
+      matches: await matcherOf(first.fault).catch(() => () => true),
+    });
+  }
+  return faults;
+}

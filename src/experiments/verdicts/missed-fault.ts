@@ -1,0 +1,78 @@
+/** Says why some runs do not repeat an earlier fault, and which fault would. */
+
+import { distinct, maxBy } from '#common/collections';
+import { type Fault, formatFault, hitsProcess } from '#common/fault';
+import { shellQuote } from '#common/safety/command-line';
+import { quoteLine } from '#common/safety/quote-line';
+import type { FaultRecord } from '#formats/files/recording-manifest';
+import { narrowed, redirected } from './better-aim.ts';
+import { DIFFERENCES, differenceOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
+import type { FaultedRun } from './trial.ts';
+
+const AIM_CHARS = 60;
+const SAME_FAULT = 'record with the same --fault';
+const NO_SUCCESSOR = 'no fault was found that repeats it, so check that the test still does that work';
+
+export function describeAim({ action, ms, on }: FaultRecord): string {
+  return `${action}${ms === undefined ? '' : ` of ${ms} ms`} on ${quote(on)}`;
+}
+
+/** @param runs none of them repeats it */
+export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[]): Promise<string> {
+  const fired = runs.flatMap((run) =>
+    run.faults.flatMap((now) => (now.fired ? { now, difference: differenceOf(old, now, run) ?? 'aim' } : [])),
+  );
+  const { now = old.fault, difference = 'aim' } =
+    maxBy(fired, (firing) => DIFFERENCES.indexOf(firing.difference)) ?? {};
+  const changed = await redirected(old, runs);
+  const advice = adviceOf(changed) ?? SAME_FAULT;
+  const missed = `the earlier ${describeAim(old.fault)} did not fire again`;
+  const other = `${missed}, and the one on ${quote(now.on)}`;
+  switch (difference) {
+    case 'ends': {
+      const before = distinct(old.firings.map(describeHit)).join(' or ');
+      const aimed =
+        adviceOf(changed ?? narrowedFrom(old, now)) ?? 'make the test send its messages as before';
+      return `the ${describeAim(now)} hit ${describeHit(now)}, before ${before}; ${aimed}`;
+    }
+    case 'unlisted':
+      return `${other} proves nothing: the recording does not list all its messages in full, so the old one may still be sent; record a shorter test`;
+    case 'still sent':
+      return `${other} does not replace it, since the old message is still sent; ${SAME_FAULT}`;
+    case 'other message':
+      return `${other} hit ${quote(now.message?.text ?? '')}, which has not taken the old message's place; ${adviceOf(changed) ?? NO_SUCCESSOR}`;
+    case 'shorter':
+      return `${missed} for as long; ${advice}`;
+    case 'aim': {
+      if (changed) return `${missed}, since its message has changed; ${advice}`;
+      const isTried = (run: FaultedRun): boolean =>
+        run.faults.some(
+          ({ fired, action, on }) => !fired && action === old.fault.action && on === old.fault.on,
+        );
+      return `${missed}; ${runs.every(isTried) ? NO_SUCCESSOR : SAME_FAULT}`;
+    }
+  }
+}
+
+/** Undefined if the narrowed fault would hit the same as this one. */
+function narrowedFrom(old: EarlierFault, { message: now }: FaultRecord): Fault | undefined {
+  const message = old.firings[0]?.message;
+  const fault = message && narrowed(old, message);
+  if (!fault || !now || hasSameEnds(message, now)) return fault;
+  return (fault.from ?? now.from) === now.from && (fault.to ?? now.to) === now.to ? undefined : fault;
+}
+
+function adviceOf(fault: Fault | undefined): string | undefined {
+  return fault && `record with --fault ${shellQuote(formatFault(fault))} in its place`;
+}
+
+/** `worker -> db`, or `db (at worker -> db)` for a fault that acts on a process. */
+function describeHit({ action, message, hit = [] }: FaultRecord): string {
+  const route = [message?.from, message?.to].flatMap((end) => nameOf(end) ?? []).join(' -> ');
+  const place = message?.to === undefined ? `a line of ${route}` : route;
+  return quoteLine(hitsProcess(action) ? `${hit.join(', ')} (at ${place})` : route);
+}
+
+function quote(text: string): string {
+  return `"${quoteLine(text, AIM_CHARS)}"`;
+}

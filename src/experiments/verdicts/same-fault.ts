@@ -1,0 +1,111 @@
+/** Whether a fault that fired in a later run repeats one of the earlier runs. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { hitsProcess, isDelay } from '#common/fault';
+import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
+import { successorTest } from './successor.ts';
+import type { FaultedRun } from './trial.ts';
+
+/** One fault of the earlier runs. */
+export interface EarlierFault {
+  readonly fault: FaultRecord;
+  /** One for each run in which it fired. Their senders and receivers may differ. */
+  readonly firings: readonly FaultRecord[];
+  /** Those of the same runs. */
+  readonly messages: readonly MessageRecord[];
+  /** The test of its `on`. */
+  matches(text: string): boolean;
+}
+
+/** How a fault differs from an earlier one. The later in this list, the nearer it comes to repeating it. */
+export const DIFFERENCES = ['aim', 'ends', 'unlisted', 'still sent', 'other message', 'shorter'] as const;
+export type Difference = (typeof DIFFERENCES)[number];
+
+type Ends = Pick<MessageRecord, 'from' | 'to'>;
+
+/** The `ms` of a hold that has only `until`. */
+const UNTIL_MS = 2_000;
+/** The times in a manifest are whole milliseconds, and a timer may be as early. */
+const ROUNDING_MS = 2;
+/** Of a longer message, a manifest has only the start. */
+const LISTED_CHARS = 1_000;
+const ADDRESS = /^(?:[\d.]{7,15}|[\da-f[]{0,5}:[\da-f:.\]]{1,45}):\d{1,5}$/i;
+
+/** Undefined if it repeats the earlier fault. @param run the one in which it fired */
+export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRun): Difference | undefined {
+  if (!isAimedAlike(old.fault, now)) return 'aim';
+  const firings = old.firings.filter(
+    (firing) =>
+      hasSameEnds(firing.message, now.message) &&
+      (!hitsProcess(now.action) || isDeepStrictEqual(firing.hit, now.hit)),
+  );
+  if (firings.length === 0) return now.on === old.fault.on ? 'ends' : 'aim';
+  if (now.on !== old.fault.on) {
+    if (now.message === undefined) return 'aim';
+    const change = changeOf(old, now.message, run);
+    if (typeof change === 'string') return change;
+    if (!change(now.message)) return 'other message';
+  }
+  return firings.some((firing) => lastsAsLong(firing, now)) ? undefined : 'shorter';
+}
+
+/** A test for the messages that have replaced the old one between two processes of a run, or why there are none. */
+export function changeOf(
+  old: EarlierFault,
+  ends: Ends,
+  { messages }: FaultedRun,
+): 'unlisted' | 'still sent' | ((message: MessageRecord) => boolean) {
+  const isBetween = (message: MessageRecord | undefined): boolean => hasSameEnds(message, ends);
+  const sent = messages?.listed.filter(isBetween) ?? [];
+  if (sent.some(({ text }) => old.matches(text))) return 'still sent';
+  const predecessors = old.firings.flatMap(({ message }) => (message && isBetween(message) ? message : []));
+  const mayMatchBeyond =
+    predecessors.some(({ text }) => !old.matches(text)) &&
+    sent.some(({ text }) => text.length >= LISTED_CHARS);
+  if (!messages?.isComplete || mayMatchBeyond) return 'unlisted';
+  const earlier = old.messages.filter(isBetween);
+  const different = new Map(predecessors.map((message) => [message.text, message]));
+  const tests = Array.from(different.values(), (message) => successorTest(message, sent, earlier));
+  return (message) => isBetween(message) && tests.some((test) => test(message));
+}
+
+/** The first match between two processes is the same however it is narrowed to them, and a later one is not. */
+function isAimedAlike(old: FaultRecord, now: FaultRecord): boolean {
+  const aimOf = ({ action, nth = 1, reply = false, from, to, target }: FaultRecord): unknown[] =>
+    nth === 1 ? [action, reply] : [action, reply, nth, from, to, target];
+  return isDeepStrictEqual(aimOf(old), aimOf(now));
+}
+
+export function hasSameEnds(a: Ends | undefined, b: Ends | undefined): boolean {
+  return nameOf(a?.from) === nameOf(b?.from) && nameOf(a?.to) === nameOf(b?.to);
+}
+
+/** A client that is known only by its address has another port each time. */
+export function nameOf(end: string | undefined): string | undefined {
+  return end !== undefined && ADDRESS.test(end) ? end.slice(0, end.lastIndexOf(':')) : end;
+}
+
+/** Where the settings cannot be compared, the time that a fault has in fact lasted decides. */
+function lastsAsLong(old: FaultRecord, now: FaultRecord): boolean {
+  if (!isDelay(old.action)) return true;
+  const [oldMs, nowMs] = [limitOf(old), limitOf(now)];
+  // A test releases both.
+  if (oldMs === undefined && nowMs === undefined) return true;
+  const mayEndEarlier = now.until !== undefined && !isDeepStrictEqual(untilOf(old), untilOf(now));
+  const lastedMs = nowMs === undefined || mayEndEarlier ? lengthOf(now) + ROUNDING_MS : nowMs;
+  return lastedMs >= (oldMs ?? lengthOf(old));
+}
+
+/** Undefined for a fault that lasts until a test releases it. */
+function limitOf({ ms, until }: FaultRecord): number | undefined {
+  return ms ?? (until === undefined ? undefined : UNTIL_MS);
+}
+
+/** NaN if it is unknown. */
+function lengthOf({ fired_at: start = '', ended_at: end = '' }: FaultRecord): number {
+  return Date.parse(end) - Date.parse(start);
+}
+
+function untilOf({ until }: FaultRecord): unknown {
+  return until && { nth: 1, ...(typeof until === 'string' ? { on: until } : until) };
+}

@@ -1,0 +1,107 @@
+/** Whether a run that passed has run the tests that failed before. */
+
+import type { TestResults } from '#catalog/tests/results';
+import { isSameTest } from '#catalog/tests/test-names';
+import { distinct } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { counted } from '#common/plural';
+import { quoteLine } from '#common/safety/quote-line';
+import type { Trial } from './trial.ts';
+
+const NAME_CHARS = 80;
+/** A file that fails outside its tests is reported like a test, but not when it passes. */
+const FILE = /\.(?:[cm]?[jt]s|py)$/;
+
+/** What one runner reported in one run. */
+interface Tally {
+  readonly ran: number;
+  readonly skipped: number;
+  readonly packages: number;
+  /** Whether only whole packages or builds were said to pass. */
+  readonly isCoarse: boolean;
+  readonly names: Record<'passed' | 'skipped' | 'failed', readonly string[]>;
+}
+
+/** Why a run that passed says nothing about the tests of some failed ones, as clauses. */
+export function lackOfTests(failed: readonly Trial[], passed: Trial): string | undefined {
+  return pairsOf(failed, passed)
+    .map(([old, now]) => lackOf(old, now))
+    .find(Boolean);
+}
+
+/** Whether a test failed before, and the output of this run would be the same if it had been skipped. */
+export function hidesSkips(failed: readonly Trial[], passed: Trial): boolean {
+  return pairsOf(failed, passed).some(([old, now]) => old.names.failed.length > 0 && now.isCoarse);
+}
+
+/** Each runner of each failed run, with its results in the later one. Another reporter looks like another runner. */
+function pairsOf(failed: readonly Trial[], { tests }: Trial): [Tally, Tally][] {
+  return failed.flatMap((trial) =>
+    [...Map.groupBy(trial.tests, ({ runner }) => runner)].flatMap(([runner, results]): [Tally, Tally][] => {
+      if (!results.some(hasFailure)) return [];
+      const same = tests.filter((other) => other.runner === runner);
+      return [[tallyOf(results), tallyOf(same.length > 0 ? same : tests)]];
+    }),
+  );
+}
+
+/** A run that was cut off may have hung in a test. */
+function hasFailure({ counts, failures, isComplete }: TestResults): boolean {
+  return failures.length > 0 ? failures.some(({ unit }) => unit !== 'job') : counts.failed > 0 || !isComplete;
+}
+
+function tallyOf(results: readonly TestResults[]): Tally {
+  const sum = (...keys: (keyof TestResults['counts'])[]): number =>
+    sumBy(results, ({ counts }) => sumBy(keys, (key) => counts[key]));
+  const ran = sum('passed', 'failed');
+  const failures = results.flatMap(({ failures }) => failures);
+  return {
+    ran,
+    skipped: sum('skipped'),
+    packages: sum('passedPackages', 'failedPackages'),
+    isCoarse: ran + sum('skipped') === 0 && sum('passedPackages', 'passedBuilds') > 0,
+    names: {
+      // A summary may repeat the names.
+      passed: results.flatMap(({ names: { passed }, counts }) =>
+        passed.length === 2 * counts.passed && distinct(passed).length === counts.passed
+          ? distinct(passed)
+          : passed,
+      ),
+      skipped: results.flatMap(({ names }) => names.skipped),
+      failed: failures.flatMap(({ unit, name }) => (unit === 'test' && name && !FILE.test(name) ? name : [])),
+    },
+  };
+}
+
+function lackOf(old: Tally, now: Tally): string | undefined {
+  const countIn = (names: readonly string[], name: string): number =>
+    names.filter((other) => isSameTest(name, other)).length;
+  // Tests of two suites may have one name, and the one that always passed says nothing about the other.
+  const missing = old.names.failed.filter(
+    (name) => countIn(now.names.passed, name) <= countIn(old.names.passed, name),
+  );
+  if (old.names.failed.length > 0 && missing.length === 0) return undefined;
+  const describe = (name: string): string => `the test that failed, "${quoteLine(name, NAME_CHARS)}",`;
+  const skipped = missing.find((name) => countIn(now.names.skipped, name) > countIn(old.names.skipped, name));
+  if (skipped !== undefined) return `${describe(skipped)} was skipped; run it`;
+  const areAllNamed = now.ran > 0 && now.names.passed.length >= now.ran;
+  const absent = missing.find((name) => areAllNamed && countIn(now.names.passed, name) === 0);
+  if (absent !== undefined)
+    return `${describe(absent)} is not among those that passed; run it under that name`;
+  const lack = lackByCounts(old, now);
+  const subject = missing[0] === undefined ? 'the test that failed' : describe(missing[0]);
+  return (
+    lack && `${subject} may not have run: ${lack}; run the same tests, or make the runner list them by name`
+  );
+}
+
+function lackByCounts(old: Tally, now: Tally): string | undefined {
+  if (now.isCoarse)
+    return now.packages < old.packages
+      ? `${counted(now.packages, 'package')} ran, before ${old.packages}`
+      : undefined;
+  if (now.skipped > old.skipped)
+    return `the runner skipped ${counted(now.skipped, 'test')}, before ${old.skipped}`;
+  if (now.ran === 0) return 'the output shows no test that passed';
+  return now.ran < old.ran ? `${counted(now.ran, 'test')} ran, before ${old.ran}` : undefined;
+}

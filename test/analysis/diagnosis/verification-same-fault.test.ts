@@ -1,0 +1,182 @@
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import type { MessageRecord } from '#formats/files/recording-manifest';
+import { timeAt } from './diagnose-files.ts';
+import { compare, repeated, type Setup, under } from './recorded-runs.ts';
+
+type Runs = Setup | ((run: number) => Setup);
+
+/** Its first two words are its head, and a path's first two parts or the second word are its key. */
+function message(text: string, from = 'ada', to = 'board'): MessageRecord {
+  const [operation = '', key = ''] = text.split(' ');
+  const access = operation === 'GET' ? 'read' : 'write';
+  return { from, to, text, head: `${operation} ${key}`, keys: [key.split('/', 3).join('/')], access };
+}
+
+const hold = (on: string, more: object = {}) => ({ action: 'hold', ms: 250, on, ...more });
+const firedAt = (fault: object, hit: MessageRecord) => ({ ...fault, fired: true, message: hit, hit: [hit.from, hit.to] });
+
+/** A run that sends some messages, under a fault that fires at the first one which it matches. */
+function sending(messages: MessageRecord[], fault: { on: string; from?: string }, more: object = {}): Setup {
+  const matches = (text: string) => (fault.on.startsWith('/^') ? RegExp(fault.on.slice(1, -1)).test(text) : text.includes(fault.on));
+  const hit = messages.find(({ from, text }) => (fault.from ?? from) === from && matches(text));
+  return { manifest: { messages, faults: [hit ? firedAt(fault, hit) : { ...fault, fired: false }], ...more } };
+}
+
+const verify = (before: Runs, after: Runs) => compare([repeated('before', 'FFFF', before), repeated('after', '....', after)]);
+
+function suggestionIn(verdict: string): { on: string; from?: string } {
+  const [, fault = 'null'] = /--fault ["'](\{.*\})["'] in its place/.exec(verdict) ?? [];
+  return parse(fault);
+}
+
+const READ = message('GET /tasks/lint/owner');
+const PUT = message('PUT /tasks/lint/owner {"by":"ada"}');
+const CLAIM = message('POST /tasks/lint/claim {"by":"ada"}');
+const STATUS = message('PUT /tasks/lint/status done');
+const HEALTH = message('GET /health');
+const OLD = hold('PUT /tasks/lint/owner');
+const by = (from: string, sent = PUT): MessageRecord => ({ ...sent, from });
+
+describe('the same `on`', () => {
+  const before = sending([PUT], OLD);
+
+  it('must hit the same sender, and the verdict gives the fault that does', async () => {
+    const seeded = [by('test'), PUT];
+    const { verdict } = await verify(before, sending(seeded, OLD));
+    expect(verdict).toMatch(/^Not exercised: .* hit test -> board, before ada -> board; /);
+    expect(suggestionIn(verdict)).toEqual({ ...OLD, from: 'ada', to: 'board' });
+    expect((await verify(before, sending(seeded, suggestionIn(verdict)))).outcome).toBe('gone');
+  });
+
+  it('must hit the same receiver', async () => {
+    expect((await verify(before, sending([{ ...PUT, to: 'cache' }], OLD))).outcome).toBe('not exercised');
+  });
+
+  it('may hit any sender at which it failed before, and no other', async () => {
+    const either = (run: number) => sending([by(run % 2 ? 'ada' : 'ben')], OLD);
+    expect((await verify(either, sending([by('ben')], OLD))).outcome).toBe('gone');
+    const files = [repeated('before', 'F.F.F.F.', either), repeated('after', '........', sending([by('ben')], OLD))];
+    expect((await compare(files)).outcome).toBe('not exercised');
+  });
+
+  it('is not repeated by two holds in the place of one', async () => {
+    const either = (run: number) => sending([by(run % 2 ? 'ada' : 'ben')], OLD);
+    const both = under(...['ada', 'ben'].map((from) => firedAt({ ...OLD, from }, by(from))));
+    expect((await verify(either, both)).verdict).toMatch(/^Not exercised: a further hold/);
+  });
+
+  it.each([
+    ['127.0.0.1:50001', '127.0.0.1:50777', 'gone'],
+    ['::1:50001', '::1:50777', 'gone'],
+    ['127.0.0.1:50001', '127.0.0.2:50001', 'not exercised'],
+    ['worker:1', 'worker:2', 'not exercised'],
+  ])('from %s and then from %s is %s', async (old, now, outcome) => {
+    expect((await verify(sending([by(old)], OLD), sending([by(now)], OLD))).outcome).toBe(outcome);
+  });
+
+  it('cannot be narrowed if it counts matches', async () => {
+    const second = under(firedAt({ ...OLD, nth: 2 }, PUT));
+    expect((await verify(second, second)).outcome).toBe('gone');
+    expect((await verify(second, under(firedAt({ ...OLD, nth: 2, from: 'ada' }, PUT)))).outcome).toBe('not exercised');
+    expect((await verify(second, under(firedAt({ ...OLD, nth: 2 }, by('test'))))).verdict).not.toContain('--fault');
+  });
+
+  it('must pause the same service', async () => {
+    const pause = (target: string) => under({ ...OLD, action: 'pause', target, fired: true, message: PUT, hit: [target] });
+    expect((await verify(pause('board'), pause('board'))).outcome).toBe('gone');
+    expect((await verify(pause('board'), pause('ada'))).verdict).toContain('hit ada (at ada -> board), before board (at ada -> board)');
+  });
+
+  it.each([
+    [{}, 'ada -> board #3: PUT /tasks/lint/owner', 'gone'],
+    [{}, 'test -> board #3: PUT /tasks/lint/owner', 'not exercised'],
+    [{ reply: true }, 'board -> ada #3: HTTP/1.1 200 OK', 'gone'],
+    [{ reply: true }, 'board -> test #3: HTTP/1.1 200 OK', 'not exercised'],
+  ])('is compared with a released recording: %j at %s is %s', async (more, at, outcome) => {
+    const released = under({ ...OLD, ...more, fired: true, at });
+    expect((await verify(released, sending([PUT], { ...OLD, ...more }))).outcome).toBe(outcome);
+  });
+
+  const lasting = (seconds: number) => ({ fired_at: timeAt(1), ended_at: timeAt(1 + seconds) });
+  it.each([
+    [{ until: 'done' }, { until: { on: 'done', nth: 1 }, ...lasting(0.1) }, 'gone'],
+    [{ until: 'done' }, { ms: 2000 }, 'gone'],
+    [{ until: 'done' }, { ms: 1999 }, 'not exercised'],
+    [{ until: 'done' }, { until: 'done', ms: 100 }, 'not exercised'],
+    [{ until: 'done' }, { until: 'begun', ...lasting(0.1) }, 'not exercised'],
+    [{ until: { on: 'done', nth: 2 } }, { until: 'done', ...lasting(0.1) }, 'not exercised'],
+    [{ ms: 500 }, { ms: 500, until: 'begun', ...lasting(0.1) }, 'not exercised'],
+    [{ ms: 500 }, { until: 'never', ...lasting(2) }, 'gone'],
+    [{ ms: 500 }, lasting(0.1), 'not exercised'],
+    [lasting(1), lasting(0.5), 'gone'],
+    [lasting(1), { ms: 500 }, 'not exercised'],
+    [lasting(1), { ms: 1500 }, 'gone'],
+  ])('held with %j and then with %j is %s', async (old, now, outcome) => {
+    const held = (more: object) => under(firedAt({ action: 'hold', on: OLD.on, ...more }, PUT));
+    expect((await verify(held(old), held(now))).outcome).toBe(outcome);
+  });
+});
+
+describe('a changed `on`', () => {
+  const before = sending([HEALTH, READ, PUT, STATUS], OLD);
+  const fixed = [HEALTH, READ, CLAIM, STATUS];
+
+  it.each([
+    ['a text', before],
+    ['a regular expression', sending([READ, PUT, STATUS], hold('/^PUT .*owner/'))],
+  ])('is suggested for %s that no longer matches, and then counts', async (_, old) => {
+    const { verdict } = await verify(old, sending(fixed, OLD));
+    expect(verdict).toMatch(/^Not exercised: .* its message has changed/);
+    expect(suggestionIn(verdict)).toEqual(hold('POST /tasks/lint/claim'));
+    expect((await verify(old, sending(fixed, suggestionIn(verdict)))).outcome).toBe('gone');
+  });
+
+  it('counts after a released recording', async () => {
+    const released = under({ ...hold('GET /seat/set'), fired: true, at: 'ada -> board #1: GET /seat/set HTTP/1.1' });
+    const sent = ['GET /reset', 'GET /owner', 'GET /seat/claim'].map((text) => message(text));
+    expect((await verify(released, sending(sent, hold('GET /seat/claim')))).outcome).toBe('gone');
+    expect((await verify(released, sending(sent, hold('GET /reset')))).outcome).toBe('not exercised');
+  });
+
+  it.each([
+    ['an unrelated message', fixed, 'GET /health', 'has not taken'],
+    ['a read of the same key', fixed, 'GET /tasks', 'has not taken'],
+    ['a write that was there before', fixed, 'PUT /tasks/lint/status', 'has not taken'],
+    ['a write of another key', [message('POST /tasks/docs/claim'), CLAIM], 'POST /tasks', 'has not taken'],
+    ['a read, where the write went elsewhere', [READ, message('PUT /locks/a')], 'GET /tasks', 'has not taken'],
+    ['a new message beside the old one', [CLAIM, PUT], 'POST /tasks', 'is still sent'],
+    ['the message of another sender', [by('test', CLAIM), CLAIM], 'POST /tasks', 'did not fire again'],
+  ])('does not count at %s', async (_, sent, on, reason) => {
+    const { verdict, outcome } = await verify(before, sending(sent, hold(on)));
+    expect([outcome, verdict]).toEqual(['not exercised', expect.stringContaining(reason)]);
+  });
+
+  it('counts although another sender still sends the old message', async () => {
+    const sent = [by('test'), by('test', CLAIM), CLAIM];
+    const fault = suggestionIn((await verify(before, sending(sent, OLD))).verdict);
+    expect(fault).toEqual(hold('POST /tasks/lint/claim', { from: 'ada', to: 'board' }));
+    expect((await verify(before, sending(sent, fault))).outcome).toBe('gone');
+  });
+
+  it('is cut to what all runs share', async () => {
+    const old = (run: number) => sending([message(`SET job:a${run}1 active`)], hold('SET job:'));
+    const after = (fault: { on: string }) => (run: number) => sending([message(`GET job:b${run}2`), message(`INCR job:b${run}2`)], fault);
+    const fault = suggestionIn((await verify(old, after(hold('SET job:')))).verdict);
+    expect(fault.on).toBe('INCR job:');
+    expect((await verify(old, after(fault))).outcome).toBe('gone');
+  });
+
+  it('is told from an earlier message with the same head', async () => {
+    const seed = message('SET stock 100');
+    const [old, sent] = [sending([seed, message('SET stock 9')], hold('SET stock 9')), [seed, message('SET stock 8 XX')]];
+    const { verdict, outcome } = await verify(old, sending(sent, hold('SET stock')));
+    expect([outcome, suggestionIn(verdict).on]).toEqual(['not exercised', 'SET stock 8 XX']);
+    expect((await verify(old, sending(sent, suggestionIn(verdict)))).outcome).toBe('gone');
+  });
+
+  it.each([{ more_messages: true }, { messages: undefined }, { messages: [CLAIM, 7] }])('is not proved with %j', async (more) => {
+    expect((await verify(before, sending(fixed, hold('POST /tasks'), more))).verdict).toMatch(/^Not exercised: .*does not list all its messages/);
+    expect((await verify(before, sending(fixed, OLD, more))).verdict).not.toContain('in its place');
+  });
+});
