@@ -9,7 +9,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { only: { type: 'string', default: '' } },
 });
-const EXPECTED = { healthy: 'gone', itself: 'still there', again: 'still there' };
+const EXPECTED = { healthy: ['gone', 'not seen again'], itself: ['still there'], again: ['still there'] };
 
 function casesIn(folder) {
   return readdirSync(folder).flatMap((name) => {
@@ -63,7 +63,7 @@ for (const folder of positionals) {
         ...(fault.symptom && { symptom: fault.symptom }),
       });
       counts[kind][verification.outcome] = (counts[kind][verification.outcome] ?? 0) + 1;
-      if (verification.outcome !== EXPECTED[kind] || values.only)
+      if (!EXPECTED[kind].includes(verification.outcome) || values.only)
         process.stdout.write(`${fault.name}, ${kind}: ${verdict.split(' In this run')[0]}\n`);
     }
   }

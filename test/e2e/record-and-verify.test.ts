@@ -5,11 +5,17 @@ import { runInShell } from '../documents/shell-blocks.ts';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 
 const PROGRAM = fileURLToPath(new URL('../../sessions/agents-double-claim/agents.mjs', import.meta.url));
+const TEST = `import { spawnSync } from 'node:child_process';
+const { stdout, stderr } = spawnSync(process.execPath, [process.env.PROGRAM, ...process.argv.slice(2)]);
+process.stdout.write(stdout + stderr);
+const claims = (stdout + stderr).match(/claimed ticket.*?T-\\d+/g).map((line) => line.split('T-')[1]);
+process.exitCode = Number(new Set(claims).size < claims.length);
+`;
 
 it('records a double claim, verifies its fix, and recalls the fix when the fault returns', {
   timeout: 120_000,
 }, () => {
-  const cwd = temporaryFolder();
+  const cwd = temporaryFolder({ 'test.mjs': TEST });
   const run = (command: string, status = 0) => {
     const result = runInShell(command, { cwd, env: { DSDEBUG_DB: join(cwd, 'memory.db'), PROGRAM } });
     expect(result.status, result.stderr).toBe(status);
@@ -25,7 +31,16 @@ it('records a double claim, verifies its fix, and recalls the fix when the fault
   expect(run('dsdebug analyze again --before broken --fail-on critical', 1)).toMatch(/^Still there: /);
 
   const page = run('dsdebug analyze fixed --before broken --fail-on medium');
-  const [, store] = /^Next, [^:]*: (.*)$/m.exec(page) ?? [];
+  expect(page).toMatch(/^Not seen again: /);
+  expect(page).not.toContain('memory create');
+
+  // A test that fails on a double claim turns the same fix into a proof.
+  const test = (out: string, flag: string) =>
+    `dsdebug record --port 0 --repeat 3 --out ${out} -- "$NODE" test.mjs ${flag}`;
+  run(test('failing', ''), 1);
+  run(test('passing', '--fixed'));
+  const proof = run('dsdebug analyze passing --before failing --fail-on medium');
+  const [, store] = /^Next, [^:]*: (.*)$/m.exec(proof) ?? [];
   run(store.replace('WHAT YOU CHANGED', 'claim in one step'));
   expect(run('dsdebug analyze again')).toMatch(/^Seen before.*\n.*Fix: claim in one step/m);
 });
@@ -41,6 +56,6 @@ it('analyzes and verifies a test that prints nothing', () => {
   });
   expect(run('dsdebug analyze fixed --before broken --fail-on high')).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/^Gone: /),
+    stdout: expect.stringMatching(/^Not seen again: /),
   });
 });

@@ -36,7 +36,7 @@ export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[
       return `the ${describeAim(now)} hit ${describeHit(now)}, before ${before}; ${aimed}`;
     }
     case 'unlisted':
-      return `${other} proves nothing: the recording does not list all its messages in full, so the old one may still be sent; record a shorter test`;
+      return `${other} proves nothing, since the old message may still be sent: ${lackOfMessages(runs)}`;
     case 'still sent':
       return `${other} does not replace it, since the old message is still sent; ${SAME_FAULT}`;
     case 'other message':
@@ -49,9 +49,18 @@ export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[
         run.faults.some(
           ({ fired, action, on }) => !fired && action === old.fault.action && on === old.fault.on,
         );
-      return `${missed}; ${runs.every(isTried) ? NO_SUCCESSOR : SAME_FAULT}`;
+      if (runs.length === 0 || !runs.every(isTried)) return `${missed}; ${SAME_FAULT}`;
+      return runs.every(({ messages }) => messages?.isComplete)
+        ? `${missed}; ${NO_SUCCESSOR}`
+        : `${missed}, and what replaced its message is unknown: ${lackOfMessages(runs)}`;
     }
   }
+}
+
+function lackOfMessages(runs: readonly FaultedRun[]): string {
+  return runs.some(({ messages }) => messages)
+    ? 'the recording does not list all its messages in full; record a shorter test'
+    : 'the recording does not list its messages; record it again';
 }
 
 /** Undefined if the narrowed fault would hit the same as this one. */

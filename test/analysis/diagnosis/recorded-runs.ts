@@ -61,4 +61,3 @@ export async function compare(files: Files[], after = 'after', before = 'before'
   const { verdict, verification, page } = await diagnoseFiles(Object.assign({}, ...files), args);
   return { verdict, page, ...verification };
 }
-

@@ -179,7 +179,10 @@ describe('two single recordings', () => {
     ['a lost connection', { worker: ['WARN lost connection to db'] }],
     ['a killed service', ended(137)],
   ])('need %s to recur, which is no fault', async (_, setup) => {
-    expect([await outcomeOf(setup, setup), await outcomeOf(setup, {})]).toEqual(['not seen again', 'not exercised']);
+    expect([await outcomeOf(setup, setup), await outcomeOf(setup, {})]).toEqual([
+      'not seen again',
+      'not exercised',
+    ]);
   });
 
   it.each([
@@ -234,8 +237,14 @@ describe('two single recordings', () => {
     const after = (setup: Setup) => ({ ...recording('after', false, setup), 'after/worker.log': log(false) });
     expect((await compare([before, after(under(HOLD))])).outcome).toBe('gone');
     expect((await compare([before, after({})])).verdict).toContain('did not fire again');
-    const started = (fired: boolean): Setup => ({ manifest: { command: [], faults: [{ ...HOLD, ms: undefined, fired }] } });
-    const fromTest = { ...before, ...recording('before', false, started(true)), 'before/worker.log': log(true) };
+    const started = (fired: boolean): Setup => ({
+      manifest: { command: [], faults: [{ ...HOLD, ms: undefined, fired }] },
+    });
+    const fromTest = {
+      ...before,
+      ...recording('before', false, started(true)),
+      'before/worker.log': log(true),
+    };
     expect((await compare([fromTest, after(started(true))])).outcome).toBe('gone');
     expect((await compare([fromTest, after(started(false))])).outcome).toBe('not exercised');
   });

@@ -14,16 +14,25 @@ function message(text: string, from = 'ada', to = 'board'): MessageRecord {
 }
 
 const hold = (on: string, more: object = {}) => ({ action: 'hold', ms: 250, on, ...more });
-const firedAt = (fault: object, hit: MessageRecord) => ({ ...fault, fired: true, message: hit, hit: [hit.from, hit.to] });
+const firedAt = (fault: object, hit: MessageRecord) => ({
+  ...fault,
+  fired: true,
+  message: hit,
+  hit: [hit.from, hit.to],
+});
 
 /** A run that sends some messages, under a fault that fires at the first one which it matches. */
 function sending(messages: MessageRecord[], fault: { on: string; from?: string }, more: object = {}): Setup {
-  const matches = (text: string) => (fault.on.startsWith('/^') ? RegExp(fault.on.slice(1, -1)).test(text) : text.includes(fault.on));
+  const matches = (text: string) =>
+    fault.on.startsWith('/^') ? RegExp(fault.on.slice(1, -1)).test(text) : text.includes(fault.on);
   const hit = messages.find(({ from, text }) => (fault.from ?? from) === from && matches(text));
-  return { manifest: { messages, faults: [hit ? firedAt(fault, hit) : { ...fault, fired: false }], ...more } };
+  return {
+    manifest: { messages, faults: [hit ? firedAt(fault, hit) : { ...fault, fired: false }], ...more },
+  };
 }
 
-const verify = (before: Runs, after: Runs) => compare([repeated('before', 'FFFF', before), repeated('after', '....', after)]);
+const verify = (before: Runs, after: Runs) =>
+  compare([repeated('before', 'FFFF', before), repeated('after', '....', after)]);
 
 function suggestionIn(verdict: string): { on: string; from?: string } {
   const [, fault = 'null'] = /--fault ["'](\{.*\})["'] in its place/.exec(verdict) ?? [];
@@ -56,7 +65,10 @@ describe('the same `on`', () => {
   it('may hit any sender at which it failed before, and no other', async () => {
     const either = (run: number) => sending([by(run % 2 ? 'ada' : 'ben')], OLD);
     expect((await verify(either, sending([by('ben')], OLD))).outcome).toBe('gone');
-    const files = [repeated('before', 'F.F.F.F.', either), repeated('after', '........', sending([by('ben')], OLD))];
+    const files = [
+      repeated('before', 'F.F.F.F.', either),
+      repeated('after', '........', sending([by('ben')], OLD)),
+    ];
     expect((await compare(files)).outcome).toBe('not exercised');
   });
 
@@ -78,14 +90,21 @@ describe('the same `on`', () => {
   it('cannot be narrowed if it counts matches', async () => {
     const second = under(firedAt({ ...OLD, nth: 2 }, PUT));
     expect((await verify(second, second)).outcome).toBe('gone');
-    expect((await verify(second, under(firedAt({ ...OLD, nth: 2, from: 'ada' }, PUT)))).outcome).toBe('not exercised');
-    expect((await verify(second, under(firedAt({ ...OLD, nth: 2 }, by('test'))))).verdict).not.toContain('--fault');
+    expect((await verify(second, under(firedAt({ ...OLD, nth: 2, from: 'ada' }, PUT)))).outcome).toBe(
+      'not exercised',
+    );
+    expect((await verify(second, under(firedAt({ ...OLD, nth: 2 }, by('test'))))).verdict).not.toContain(
+      '--fault',
+    );
   });
 
   it('must pause the same service', async () => {
-    const pause = (target: string) => under({ ...OLD, action: 'pause', target, fired: true, message: PUT, hit: [target] });
+    const pause = (target: string) =>
+      under({ ...OLD, action: 'pause', target, fired: true, message: PUT, hit: [target] });
     expect((await verify(pause('board'), pause('board'))).outcome).toBe('gone');
-    expect((await verify(pause('board'), pause('ada'))).verdict).toContain('hit ada (at ada -> board), before board (at ada -> board)');
+    expect((await verify(pause('board'), pause('ada'))).verdict).toContain(
+      'hit ada (at ada -> board), before board (at ada -> board)',
+    );
   });
 
   it.each([
@@ -133,7 +152,11 @@ describe('a changed `on`', () => {
   });
 
   it('counts after a released recording', async () => {
-    const released = under({ ...hold('GET /seat/set'), fired: true, at: 'ada -> board #1: GET /seat/set HTTP/1.1' });
+    const released = under({
+      ...hold('GET /seat/set'),
+      fired: true,
+      at: 'ada -> board #1: GET /seat/set HTTP/1.1',
+    });
     const sent = ['GET /reset', 'GET /owner', 'GET /seat/claim'].map((text) => message(text));
     expect((await verify(released, sending(sent, hold('GET /seat/claim')))).outcome).toBe('gone');
     expect((await verify(released, sending(sent, hold('GET /reset')))).outcome).toBe('not exercised');
@@ -144,7 +167,12 @@ describe('a changed `on`', () => {
     ['a read of the same key', fixed, 'GET /tasks', 'has not taken'],
     ['a write that was there before', fixed, 'PUT /tasks/lint/status', 'has not taken'],
     ['a write of another key', [message('POST /tasks/docs/claim'), CLAIM], 'POST /tasks', 'has not taken'],
-    ['a read, where the write went elsewhere', [READ, message('PUT /locks/a')], 'GET /tasks', 'has not taken'],
+    [
+      'a read, where the write went elsewhere',
+      [READ, message('PUT /locks/a')],
+      'GET /tasks',
+      'has not taken',
+    ],
     ['a new message beside the old one', [CLAIM, PUT], 'POST /tasks', 'is still sent'],
     ['the message of another sender', [by('test', CLAIM), CLAIM], 'POST /tasks', 'did not fire again'],
   ])('does not count at %s', async (_, sent, on, reason) => {
@@ -161,7 +189,8 @@ describe('a changed `on`', () => {
 
   it('is cut to what all runs share', async () => {
     const old = (run: number) => sending([message(`SET job:a${run}1 active`)], hold('SET job:'));
-    const after = (fault: { on: string }) => (run: number) => sending([message(`GET job:b${run}2`), message(`INCR job:b${run}2`)], fault);
+    const after = (fault: { on: string }) => (run: number) =>
+      sending([message(`GET job:b${run}2`), message(`INCR job:b${run}2`)], fault);
     const fault = suggestionIn((await verify(old, after(hold('SET job:')))).verdict);
     expect(fault.on).toBe('INCR job:');
     expect((await verify(old, after(fault))).outcome).toBe('gone');
@@ -169,14 +198,24 @@ describe('a changed `on`', () => {
 
   it('is told from an earlier message with the same head', async () => {
     const seed = message('SET stock 100');
-    const [old, sent] = [sending([seed, message('SET stock 9')], hold('SET stock 9')), [seed, message('SET stock 8 XX')]];
+    const [old, sent] = [
+      sending([seed, message('SET stock 9')], hold('SET stock 9')),
+      [seed, message('SET stock 8 XX')],
+    ];
     const { verdict, outcome } = await verify(old, sending(sent, hold('SET stock')));
     expect([outcome, suggestionIn(verdict).on]).toEqual(['not exercised', 'SET stock 8 XX']);
     expect((await verify(old, sending(sent, suggestionIn(verdict)))).outcome).toBe('gone');
   });
 
-  it.each([{ more_messages: true }, { messages: undefined }, { messages: [CLAIM, 7] }])('is not proved with %j', async (more) => {
-    expect((await verify(before, sending(fixed, hold('POST /tasks'), more))).verdict).toMatch(/^Not exercised: .*does not list all its messages/);
-    expect((await verify(before, sending(fixed, OLD, more))).verdict).not.toContain('in its place');
-  });
+  it.each([{ more_messages: true }, { messages: undefined }, { messages: [CLAIM, 7] }])(
+    'is not proved with %j',
+    async (more) => {
+      expect((await verify(before, sending(fixed, hold('POST /tasks'), more))).verdict).toMatch(
+        /^Not exercised: .*does not list (?:all )?its messages/,
+      );
+      expect((await verify(before, sending(fixed, OLD, more))).verdict).toMatch(
+        /is unknown: the recording does not list/,
+      );
+    },
+  );
 });

@@ -4,14 +4,17 @@ import { compare, repeated } from './recorded-runs.ts';
 type Result = 'pass' | 'fail' | 'skip';
 type Printer = (tests: [string, Result][], counts: Record<Result, number>) => (string | false)[];
 
-const failuresIn = (tests: [string, Result][]) => tests.flatMap(([name, result]) => (result === 'fail' ? name : []));
+const failuresIn = (tests: [string, Result][]) =>
+  tests.flatMap(([name, result]) => (result === 'fail' ? name : []));
 
 const pytest: Printer = (tests, { pass, fail, skip }) => [
   ...failuresIn(tests).map((name) => `FAILED test_a.py::${name} - assert 2 == 1`),
   `===== ${fail} failed, ${pass} passed, ${skip} skipped in 0.10s =====`,
 ];
 const vitest: Printer = (tests, { pass, fail, skip }) => [
-  ...failuresIn(tests).map((name) => ` FAIL  a.test.js > orders > ${name}\nAssertionError: expected 2 to be 1`),
+  ...failuresIn(tests).map(
+    (name) => ` FAIL  a.test.js > orders > ${name}\nAssertionError: expected 2 to be 1`,
+  ),
   fail === 0 && ` ✓ a.test.js (${tests.length} tests) 4ms`,
   ` Test Files  1 ${fail ? 'failed' : 'passed'} (1)`,
   `      Tests  ${fail} failed | ${pass} passed | ${skip} skipped (${tests.length})`,
@@ -20,24 +23,41 @@ const vitest: Printer = (tests, { pass, fail, skip }) => [
 /** These name every test. */
 const VERBOSE: Record<string, Printer> = {
   'node --test': (tests, { pass, fail, skip }) => [
-    ...tests.map(([name, result]) => ({ pass: `✔ ${name} (1.2ms)`, fail: `✖ ${name} (1.2ms)`, skip: `﹣ ${name} (0.1ms) # later` })[result]),
+    ...tests.map(
+      ([name, result]) =>
+        ({ pass: `✔ ${name} (1.2ms)`, fail: `✖ ${name} (1.2ms)`, skip: `﹣ ${name} (0.1ms) # later` })[
+          result
+        ],
+    ),
     `ℹ tests ${tests.length}\nℹ pass ${pass}\nℹ fail ${fail}\nℹ skipped ${skip}`,
   ],
   TAP: (tests) => [
     'TAP version 13',
-    ...tests.map(([name, result], i) => `${result === 'fail' ? 'not ' : ''}ok ${i + 1} - ${name}${result === 'skip' ? ' # SKIP' : ''}`),
+    ...tests.map(
+      ([name, result], i) =>
+        `${result === 'fail' ? 'not ' : ''}ok ${i + 1} - ${name}${result === 'skip' ? ' # SKIP' : ''}`,
+    ),
     `1..${tests.length}`,
   ],
   'pytest -v': (tests, counts) => [
-    ...tests.map(([name, result]) => `test_a.py::${name} ${{ pass: 'PASSED', fail: 'FAILED', skip: 'SKIPPED (later)' }[result]}   [ 50%]`),
+    ...tests.map(
+      ([name, result]) =>
+        `test_a.py::${name} ${{ pass: 'PASSED', fail: 'FAILED', skip: 'SKIPPED (later)' }[result]}   [ 50%]`,
+    ),
     ...pytest(tests, counts),
   ],
   Vitest: (tests, counts) => [
-    ...tests.map(([name, result]) => ` ${{ pass: '✓', fail: '×', skip: '↓' }[result]} a.test.js > orders > ${name}${result === 'skip' ? '' : ' 3ms'}`),
+    ...tests.map(
+      ([name, result]) =>
+        ` ${{ pass: '✓', fail: '×', skip: '↓' }[result]} a.test.js > orders > ${name}${result === 'skip' ? '' : ' 3ms'}`,
+    ),
     ...vitest(tests, counts),
   ],
   Jest: (tests, { pass, fail, skip }) => [
-    ...tests.map(([name, result]) => ({ pass: `  ✓ ${name} (2 ms)`, fail: `  ✕ ${name}`, skip: `  ○ skipped ${name}` })[result]),
+    ...tests.map(
+      ([name, result]) =>
+        ({ pass: `  ✓ ${name} (2 ms)`, fail: `  ✕ ${name}`, skip: `  ○ skipped ${name}` })[result],
+    ),
     ...failuresIn(tests).map((name) => `  ● orders › ${name}\n\n    expected 1`),
     `Tests:       ${fail} failed, ${skip} skipped, ${pass} passed, ${tests.length} total`,
   ],
@@ -47,34 +67,53 @@ const VERBOSE: Record<string, Printer> = {
   ],
   'cargo test': (tests, { pass, fail, skip }) => [
     `running ${tests.length} tests`,
-    ...tests.map(([name, result]) => `test ${name} ... ${{ pass: 'ok', fail: 'FAILED', skip: 'ignored' }[result]}`),
+    ...tests.map(
+      ([name, result]) => `test ${name} ... ${{ pass: 'ok', fail: 'FAILED', skip: 'ignored' }[result]}`,
+    ),
     `test result: ${fail ? 'FAILED' : 'ok'}. ${pass} passed; ${fail} failed; ${skip} ignored; 0 measured`,
   ],
   'unittest -v': (tests, { fail, skip }) => [
-    ...tests.map(([name, result]) => `${name} (a.Orders.${name}) ... ${{ pass: 'ok', fail: 'FAIL', skip: "skipped 'later'" }[result]}`),
+    ...tests.map(
+      ([name, result]) =>
+        `${name} (a.Orders.${name}) ... ${{ pass: 'ok', fail: 'FAIL', skip: "skipped 'later'" }[result]}`,
+    ),
     ...failuresIn(tests).map((name) => `FAIL: ${name} (a.Orders.${name})`),
     `Ran ${tests.length} tests in 0.001s`,
     fail ? `FAILED (failures=${fail}, skipped=${skip})` : `OK (skipped=${skip})`,
   ],
   Playwright: (tests, { pass, fail, skip }) => [
     `Running ${tests.length} tests using 1 worker`,
-    ...tests.map(([name, result], i) => `  ${{ pass: '✓', fail: '✘', skip: '-' }[result]}  ${i + 1} a.spec.js:${3 + fail}:1 › ${name}${result === 'skip' ? '' : ' (21ms)'}`),
+    ...tests.map(
+      ([name, result], i) =>
+        `  ${{ pass: '✓', fail: '✘', skip: '-' }[result]}  ${i + 1} a.spec.js:${3 + fail}:1 › ${name}${result === 'skip' ? '' : ' (21ms)'}`,
+    ),
     ...failuresIn(tests).map((name) => `  1 failed\n    a.spec.js:4:1 › ${name}`),
     `  ${skip} skipped\n  ${pass} passed (1.0s)`,
   ],
   Gradle: (tests, { fail, skip }) => [
     '> Task :test',
-    ...tests.map(([name, result]) => `OrderTest > ${name}() ${{ pass: 'PASSED', fail: 'FAILED', skip: 'SKIPPED' }[result]}`),
-    fail ? `${tests.length} tests completed, ${fail} failed, ${skip} skipped\nBUILD FAILED in 1s` : 'BUILD SUCCESSFUL in 1s',
+    ...tests.map(
+      ([name, result]) =>
+        `OrderTest > ${name}() ${{ pass: 'PASSED', fail: 'FAILED', skip: 'SKIPPED' }[result]}`,
+    ),
+    fail
+      ? `${tests.length} tests completed, ${fail} failed, ${skip} skipped\nBUILD FAILED in 1s`
+      : 'BUILD SUCCESSFUL in 1s',
   ],
   dotnet: (tests, { pass, fail, skip }) => [
     'A total of 1 test files matched the specified pattern.',
-    ...tests.map(([name, result]) => `  ${{ pass: 'Passed', fail: 'Failed', skip: 'Skipped' }[result]} Shop.${name} [3 ms]`),
+    ...tests.map(
+      ([name, result]) =>
+        `  ${{ pass: 'Passed', fail: 'Failed', skip: 'Skipped' }[result]} Shop.${name} [3 ms]`,
+    ),
     `${fail ? 'Failed' : 'Passed'}!  - Failed: ${fail}, Passed: ${pass}, Skipped: ${skip}, Total: ${tests.length}`,
   ],
   'JUnit XML': (tests) => [
     '<?xml version="1.0"?>\n<testsuite name="a">',
-    ...tests.map(([name, result]) => `<testcase name="${name}">${{ pass: '', fail: '<failure message="2"/>', skip: '<skipped/>' }[result]}</testcase>`),
+    ...tests.map(
+      ([name, result]) =>
+        `<testcase name="${name}">${{ pass: '', fail: '<failure message="2"/>', skip: '<skipped/>' }[result]}</testcase>`,
+    ),
     '</testsuite>',
   ],
 };
@@ -149,12 +188,15 @@ describe('the test that failed', () => {
   it('may be named only in the later run', async () => {
     const before = outputOf(pytest, 'once:fail other:pass');
     expect((await verifyOutput(before, outputOf(verbose, 'once:pass'))).outcome).toBe('gone');
-    expect((await verifyOutput(before, 'nothing to do\n')).verdict).toMatch(/^Not exercised: .*no test that passed/);
+    expect((await verifyOutput(before, 'nothing to do\n')).verdict).toMatch(
+      /^Not exercised: .*no test that passed/,
+    );
   });
 
   it('is not proved to have run by a package that passed', async () => {
     const before = '--- FAIL: TestOnce (0.00s)\nFAIL\nFAIL\tshop\t0.01s\nok  \tcart\t0.01s\n';
-    const outcomeOf = async (shop: string) => (await verifyOutput(before, `${shop}\nok  \tcart\t0.01s\n`)).outcome;
+    const outcomeOf = async (shop: string) =>
+      (await verifyOutput(before, `${shop}\nok  \tcart\t0.01s\n`)).outcome;
     expect(await outcomeOf('ok  \tshop\t0.01s')).toBe('not seen again');
     expect(await outcomeOf('ok  \tshop\t0.01s [no tests to run]')).toBe('not exercised');
   });

@@ -31,9 +31,11 @@ describe('an error in a step with an id', () => {
   });
   const broken = orders({ error: PAYMENT });
 
-  it('is gone if the step ran without it, on a pod of another name', async () => {
+  it('is not seen again if the step ran without it, on a pod of another name', async () => {
     const { verdict, page, worse } = await compare(broken, orders({ file: 'api-5c6b7f9d8c-zqvjb.log' }));
-    expect(verdict).toMatch(/^Not seen again: .*payment failed.* 0 times in 400 steps, before 100 times in 400 steps/);
+    expect(verdict).toMatch(
+      /^Not seen again: .*payment failed.* 0 times in 400 steps, before 100 times in 400 steps/,
+    );
     expect(page).toContain('do not show whether the same input');
     expect(worse).toBeUndefined();
   });
@@ -186,7 +188,7 @@ describe('bad requests', () => {
           requests(() => 'status=401 duration_ms=1'),
         )
       ).outcome,
-    ).not.toBe('not seen again');
+    ).not.toMatch(/gone|not seen again/);
     expect((await compare(failing, slow)).verdict).toMatch(/^Still there: POST \/import took over 300 ms/);
   });
 
@@ -343,7 +345,7 @@ describe('orders that never end', () => {
             orders(() => true, line),
           )
         ).outcome,
-      ).toBe('not seen again');
+      ).toBe('gone');
       expect(
         (
           await compare(

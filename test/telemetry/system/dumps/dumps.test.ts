@@ -231,7 +231,7 @@ describe('a dump that could hide a hang', () => {
 
   it('does not show that a hang is gone', async () => {
     const [before, after] = [fixture('jdk21-file-held.txt'), fixture('jdk25-jstack-virtual.txt')];
-    expect((await analyze(after, '--before', save(before))).verification?.outcome).not.toBe('not seen again');
+    expect((await analyze(after, '--before', save(before))).verification?.outcome).toBe('not exercised');
     expect(await pageOf(`${before}${after}`)).not.toContain('a later dump shows no hang');
   });
 });
