@@ -36,7 +36,8 @@ describe('an error in a step with an id', () => {
     expect(verdict).toMatch(
       /^Not seen again: .*payment failed.* 0 times in 400 steps, before 100 times in 400 steps/,
     );
-    expect(page).toContain('do not show whether the same input');
+    expect(verdict).toContain('Its trigger is unknown');
+    expect(page).not.toMatch(/confirmed|Verified/);
     expect(worse).toBeUndefined();
   });
 
@@ -165,7 +166,7 @@ describe('bad requests', () => {
       failing,
       requests(() => OK),
     );
-    expect(verdict).toBe('Not seen again: POST /import failed 0 of 200 times, before 100 of 200.');
+    expect(verdict).toMatch(/^Not seen again: POST \/import failed 0 of 200 times, before 100 of 200\. /);
     expect(rows).toEqual([{ what: 'POST /import failed', before: '100 of 200', after: '0 of 200' }]);
   });
 
