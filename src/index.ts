@@ -14,6 +14,7 @@ export {
   querySql,
   reconstructTrace,
   runExperiment,
+  startSystem,
 } from '#app/library/api';
 export type * from '#app/library/types';
 export { UserError } from '#common/user-error';

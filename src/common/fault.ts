@@ -1,4 +1,4 @@
-/** A fault as its user writes it, in a system file or after `--fault`. */
+/** A fault as its user writes it, in a system file or after `--fault`. Each action says which of these keys it takes. */
 
 import * as z from 'zod';
 
@@ -6,66 +6,53 @@ export const ACTIONS = ['hold', 'cut', 'pause', 'isolate', 'kill'] as const;
 export type Action = (typeof ACTIONS)[number];
 const MAX_MS = 3_600_000;
 
-/** Whether an action is aimed at a process, and not at a message. */
-export function hitsProcess(action: Action): action is 'pause' | 'isolate' | 'kill' {
-  return action !== 'hold' && action !== 'cut';
-}
-
-export function isDelay(action: Action): boolean {
-  return action !== 'cut' && action !== 'kill';
-}
-
 /** YAML reads `404` as a number. */
 const text = z.preprocess((value) => (typeof value === 'number' ? String(value) : value), z.string().min(1));
 
-export const faultSchema = z
-  .strictObject({
-    action: z.enum(ACTIONS).describe('What to do'),
-    on: text.describe('Text or /regex/ in a message'),
-    nth: z.int().min(1).describe('Which match').optional(),
-    from: text.describe('Sender').optional(),
-    to: text.describe('Receiver').optional(),
-    reply: z.boolean().describe('Act on its reply').optional(),
-    ms: z.number().min(1).max(MAX_MS).describe('Duration').optional(),
-    until: z
-      .union(
-        [
-          text,
-          z.strictObject({
-            on: text,
-            nth: z.int().min(1).optional(),
-            from: text.optional(),
-            to: text.optional(),
-          }),
-        ],
-        {
-          error: 'expected a text, or a mapping of on, nth, from and to',
-        },
-      )
-      .describe('End a hold once this message has completed')
-      .optional(),
-    target: text.describe('Service to hit').optional(),
-  })
-  .superRefine(({ action, ms, target }, context) => {
-    const refuse = (key: string, message: string): void =>
-      context.addIssue({ code: 'custom', path: [key], message });
-    if (isDelay(action) && ms === undefined) refuse('ms', `is missing: ${action} needs a duration`);
-    if (!isDelay(action) && ms !== undefined) refuse('ms', `${action} has no duration`);
-    if (!hitsProcess(action) && target !== undefined)
-      refuse('target', `${action} acts on a message; choose it with "from" and "to"`);
-  });
+/** Chooses an event: the nth that has some words, and perhaps a sender and a receiver. */
+const selectorSchema = z.strictObject({
+  on: text.describe('Text or /regex/ in a message'),
+  nth: z.int().min(1).describe('Which match').optional(),
+  from: text.describe('Sender').optional(),
+  to: text.describe('Receiver').optional(),
+});
+export type Selector = z.infer<typeof selectorSchema>;
+
+export const faultSchema = z.strictObject({
+  action: z.enum(ACTIONS).describe('What to do'),
+  ...selectorSchema.shape,
+  reply: z.boolean().describe('Act on its reply').optional(),
+  ms: z.number().min(1).max(MAX_MS).describe('Duration').optional(),
+  until: z
+    .union([text, selectorSchema], { error: 'expected a text, or a mapping of on, nth, from and to' })
+    .describe('The message that ends a hold')
+    .optional(),
+  target: text.describe('Service to hit').optional(),
+});
 
 export type Fault = z.infer<typeof faultSchema>;
 
+/** The event that ends a fault, in its long form. */
+export function untilOf({ until }: Pick<Fault, 'until'>): Selector | undefined {
+  return typeof until === 'string' ? { on: until } : until;
+}
+
 /** A fault as YAML on one line, which `--fault` takes. */
 export function formatFault(fault: Fault): string {
-  // The shells of Windows do not agree on how to pass a double quote on.
-  const quote = (value: unknown): string =>
-    process.platform === 'win32' && typeof value === 'string' && !/\p{Cc}/u.test(value)
-      ? `'${value.replaceAll("'", "''")}'`
-      : JSON.stringify(value);
-  const members = Object.entries(fault).map(
-    ([key, value]) => `${key}: ${key === 'action' ? value : quote(value)}`,
+  return formatMapping(fault);
+}
+
+function formatMapping(mapping: object): string {
+  const members = Object.entries(mapping).flatMap(([key, value]) =>
+    value === undefined ? [] : `${key}: ${key === 'action' ? value : formatValue(value)}`,
   );
   return `{${members.join(', ')}}`;
+}
+
+function formatValue(value: unknown): string {
+  if (typeof value === 'object' && value !== null) return formatMapping(value);
+  // The shells of Windows do not agree on how to pass a double quote on.
+  return process.platform === 'win32' && typeof value === 'string' && !/\p{Cc}/u.test(value)
+    ? `'${value.replaceAll("'", "''")}'`
+    : JSON.stringify(value);
 }

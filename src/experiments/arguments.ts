@@ -13,13 +13,14 @@ import {
   strings,
 } from '#common/answer-fields';
 import { ACTIONS, faultSchema } from '#common/fault';
+import { timedFaultSchema } from './faults/actions.ts';
 
 export const MAX_RUNS = 10_000;
 export const MAX_SECONDS = 86_400;
 
 export const runExperimentInput = z.strictObject({
   system: z.string().min(1).describe('Its name; omit to list them').optional(),
-  faults: z.array(faultSchema).describe('Injected in each run').optional(),
+  faults: z.array(timedFaultSchema).describe('Injected in each run').optional(),
   repeat: z.int().min(1).max(MAX_RUNS).describe('Runs; default 6').optional(),
   search: z.boolean().describe('Find the faults that make it fail').optional(),
   actions: z.array(z.enum(ACTIONS)).min(1).describe('What a search tries').optional(),
@@ -52,6 +53,12 @@ export const runExperimentOutput = z.object({
     command: string,
     ...secondary({ faults: z.array(faultSchema).optional() }),
   }),
+  unconfirmed: rows({
+    failure: string,
+    failed: string,
+    folder: string,
+    ...secondary({ command: string, faults: z.array(faultSchema).optional() }),
+  }),
   intolerant: rows({ action: string, failure: string, count: number }),
   /** Of repeated runs. */
   failed: optionalNumber,
@@ -59,6 +66,8 @@ export const runExperimentOutput = z.object({
   failed_with: strings,
   /** Whether and where each fault fired. */
   faults: strings,
+  /** For each fault, whether it fired, and in how many runs. */
+  injected: rows({ action: string, on: string, fired: z.boolean(), runs: number }),
   folder: optionalString,
   next_steps: nextSteps,
   warnings: strings,

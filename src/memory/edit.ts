@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { parseFault } from '#catalog/patterns/parse-settings';
 import { iso } from '#common/iso';
 import { UserError } from '#common/user-error';
+import { timedFaultSchema } from '#experiments/faults/actions';
 import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
 import { parseTime } from '#formats/logs/times/parse-time';
 import { type MemoryContent, readContent, safeStrings } from './content.ts';
@@ -93,7 +94,9 @@ export function editMemory<Memory extends NewRecord>(before: Memory, edit: Edit,
   if (edit.links) memory.links = distinctLinks([...before.links, ...edit.links.map(readLink)]);
   if (edit.expected) memory.expected = readExpected(edit.expected);
   if (edit.fault)
-    memory.fault = readFaults(edit.fault.flatMap((text) => (text === '' ? [] : parseFault(text, '"fault"'))));
+    memory.fault = readFaults(
+      edit.fault.flatMap((text) => (text === '' ? [] : parseFault(text, '"fault"', timedFaultSchema))),
+    );
   if (edit.baseline === false) memory.baseline = undefined;
   if (edit.type !== undefined) memory.type = edit.type;
   if (edit.outcome !== undefined) memory.outcome = edit.outcome;

@@ -67,21 +67,26 @@ export function readExpected(given: readonly string[]): string[] {
 export function readFaults(given: readonly Fault[]): Fault[] {
   if (given.length > MAX_FAULTS)
     throw new UserError(`"fault": ${given.length} entries; at most ${MAX_FAULTS} are allowed`);
-  return given.map((fault) => {
-    const safe = { ...fault };
-    for (const key of ['on', 'from', 'to', 'target'] as const) {
-      const text = fault[key];
-      if (text === undefined) continue;
-      // Not trimmed: "SET job:1 " does not match job:10.
-      const masked = maskSecrets(cleanText(text));
-      if (masked === '' || masked.length > MAX_PHRASE_CHARS)
-        throw new UserError(
-          `"fault": "${key}" has ${masked.length} visible characters; expected 1 to ${MAX_PHRASE_CHARS}. Give a short text that identifies it.`,
-        );
-      safe[key] = masked;
-    }
-    return safe;
-  });
+  return given.map((fault) => readFaultTexts(fault));
+}
+
+/** The same for a fault and for its `until`. */
+function readFaultTexts<Mapping extends object>(mapping: Mapping): Mapping {
+  const read = (key: string, value: unknown): unknown => {
+    if (typeof value === 'object' && value !== null) return readFaultTexts(value);
+    if (typeof value !== 'string') return value;
+    // Not trimmed: "SET job:1 " does not match job:10.
+    const masked = maskSecrets(cleanText(value));
+    if (masked === '' || masked.length > MAX_PHRASE_CHARS)
+      throw new UserError(
+        `"fault": "${key}" has ${masked.length} visible characters; expected 1 to ${MAX_PHRASE_CHARS}. Give a short text that identifies it.`,
+      );
+    return masked;
+  };
+  return {
+    ...mapping,
+    ...Object.fromEntries(Object.entries(mapping).map(([key, value]) => [key, read(key, value)])),
+  };
 }
 
 export function readWord(given: string | undefined): string | undefined {

@@ -3,9 +3,9 @@
 import { extname } from 'node:path';
 import { z } from 'zod';
 import { errorMessage } from '#common/errors';
-import { faultSchema } from '#common/fault';
 import { formatTime, iso } from '#common/iso';
 import { isObject } from '#common/json';
+import { timedFaultSchema } from '#experiments/faults/actions';
 import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
 import { readContent, safeJson, safeLine, safeStrings } from './content.ts';
 import {
@@ -40,7 +40,7 @@ function hasValidTimes(details: unknown): boolean {
   );
 }
 
-/** Format 1 has no `history`, format 2 none of `expected`, `fingerprint` and `baseline`, and format 3 no `fault`. */
+/** Format 1 has no `history`, format 2 none of `expected`, `fingerprint` and `baseline`, format 3 no `fault`, and format 4 no `until` in it. */
 const serialized = z.strictObject({
   id: z.string().regex(/^mem-[0-9a-f]{12}$/, 'must look like mem-0123456789ab'),
   type: z.enum(MEMORY_TYPES),
@@ -55,7 +55,7 @@ const serialized = z.strictObject({
   symptoms: texts,
   ruled_out: texts,
   expected: texts,
-  fault: z.array(faultSchema).default([]),
+  fault: z.array(timedFaultSchema).default([]),
   evidence: z.array(evidenceLine).default([]),
   links: z.array(z.object({ rel: z.string(), to: z.string() })).default([]),
   created_at: time,

@@ -1,7 +1,8 @@
 import { parseFault } from '#catalog/patterns/parse-settings';
+import { untilOf } from '#common/fault';
 import { currentRoots } from '#common/project-folders';
 import { UserError } from '#common/user-error';
-import { isRegex, textSearch } from '#formats/logs/text-search';
+import { matcherOf } from '#experiments/faults/matcher';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { changeMemory, readMemory } from './connection.ts';
 import { indexText, safeLine } from './content.ts';
@@ -116,10 +117,12 @@ export async function updateMemory(request: UpdateRequest, nowMs = Date.now()): 
   return { ...value, warnings };
 }
 
-/** Throws a `UserError` for a fault whose `on` is a bad regular expression, since no experiment could use it. */
+/** Throws a `UserError` for a fault whose `on` or `until` is a bad regular expression, since no experiment could use it. */
 async function checkExpressions(faults: readonly string[] = []): Promise<void> {
-  for (const { on } of faults.filter((text) => text !== '').map((text) => parseFault(text, '"fault"')))
-    if (isRegex(on)) await textSearch(on, 'on');
+  for (const fault of faults.filter((text) => text !== '').map((text) => parseFault(text, '"fault"'))) {
+    await matcherOf(fault.on);
+    await matcherOf(untilOf(fault)?.on ?? '', 'until');
+  }
 }
 
 /** Fields that are not reported as changed. */

@@ -100,11 +100,12 @@ describe.runIf(process.platform === 'linux')('run_experiment', () => {
 
   it('gives no all-clear under a fault that never fires, and neither does record', async () => {
     const { cwd } = await counterSystem(ATOMIC);
-    const { verdict } = await runExperiment(
+    const { verdict, injected } = await runExperiment(
       { system: 'system.yaml', faults: [HOLD], repeat: 1 },
       { baseFolder: cwd },
     );
     expect(verdict).toBe('No run failed, but that shows nothing, since a fault never fired.');
+    expect(injected).toEqual([{ action: 'hold', on: 'PUT /count', fired: false, runs: 0 }]);
     const options = [
       '--system',
       'system.yaml',
@@ -124,8 +125,8 @@ describe.runIf(process.platform === 'linux')('run_experiment', () => {
       { system: 'system.yaml', faults: [HOLD], repeat: 1 },
       { baseFolder },
     );
-    expect(repeated).toMatchObject({ failed: 1, root: baseFolder });
+    expect(repeated).toMatchObject({ failed: 1, root: baseFolder, injected: [{ fired: true, runs: 1 }] });
     const { verdict } = await provoke({ system: 'system.yaml', max_time_s: 0.001 }, { baseFolder });
-    expect(verdict).toMatch(/^No failure found.*The search ran out of its budget/);
+    expect(verdict).toMatch(/^Nothing was injected.*The search ran out of its budget/);
   });
 });

@@ -44,13 +44,13 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
       [
         {
           failure: 'Error: 2 were added, but the count rose by 1',
-          faults: [{ action: 'hold' }],
+          faults: [{ action: 'hold', until: expect.anything() }],
           overtaken: true,
         },
       ],
     ]);
     expect(failures[0].sequence.join('\n')).toMatch(
-      /\/count.*held\].*check -> store #\d+: PUT \/count.*the held \w+ arrives.*; 2 messages overtook it/s,
+      /\/count.*held\].*check -> store #\d+: \w+ \/count.*the held \w+ arrives.*; \d messages? overtook it/s,
     );
     expect(failures[0].command).toMatch(
       /^dsdebug record .*--system system.yaml --repeat 6 --fault '\{action: hold/,
@@ -91,7 +91,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
     expect([status, stdout]).toEqual([
       0,
       expect.stringMatching(
-        /^(?:No fault found|Nothing confirmed).* Without any fault, \d+ of \d+ runs failed like "Error: unlucky"/,
+        /^No fault found.* Without any fault, \d+ of \d+ runs failed like "Error: unlucky"/,
       ),
     ]);
   });
@@ -105,7 +105,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
         if (performance.now() - start > 480) fail('no answer in time');
       }`;
     writeFileSync(join(cwd, 'check.mjs'), timed);
-    const { stdout, status } = await provokeIn(cwd, '--actions', 'hold', '--max-runs', '9', '--json');
+    const { stdout, status } = await provokeIn(cwd, '--actions', 'hold', '--max-runs', '13', '--json');
     expect([status, JSON.parse(stdout)]).toMatchObject([
       0,
       { failures: [], intolerant: [{ action: 'hold', failure: 'Error: no answer in time' }] },
@@ -153,13 +153,14 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
     expect([status, stdout]).toEqual([
       0,
       expect.stringMatching(
-        /^Nothing confirmed in 3 runs.*interrupted.* Not confirmed: "Error: 2 were added.*" in 1 of 1 run.*--fault/,
+        /^A failure was seen, but nothing was confirmed in 3 runs.*interrupted.*\nNot confirmed: "Error: 2 were added.*" came in 1 of 1 runs.*\n.*--fault/,
       ),
     ]);
   });
 
   it('says why an action had no point', async () => {
-    const { stdout } = await provoke(ATOMIC, '--actions', 'cut');
+    const { stdout, status } = await provoke(ATOMIC, '--actions', 'cut');
+    expect(status).toBe(2);
     expect(stdout).toContain('No point allowed cut: only a hold touches what the command itself sends');
   });
 

@@ -66,6 +66,17 @@ describe('the fault of a memory', () => {
     expect(readFileSync(join(root, 'out.jsonl'), 'utf8')).not.toContain('hunter2secret');
   });
 
+  it('has its until masked too', async () => {
+    const { create, get } = user();
+    const id = await create(
+      'Race',
+      ...flags('{action: hold, on: COMMIT, until: {on: "GET /?password=hunter2secret", nth: 2}}'),
+    );
+    expect((await get(id)).fault).toEqual([
+      '{action: hold, on: "COMMIT", until: {on: "GET /?password=[REDACTED]", nth: 2}}',
+    ]);
+  });
+
   it('is kept by export and import', async () => {
     const { create, run, root } = user();
     const id = await create('A write is gone', ...flags(HOLD, KILL));

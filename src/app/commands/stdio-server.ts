@@ -7,7 +7,7 @@ import {
   folderStatus,
   HOW_TO_ALLOW,
 } from '#common/safety/allowed-paths';
-import type { NamedSystem } from '#experiments/named-systems';
+import type { NamedSystem } from '#experiments/tool/named-systems';
 import { parseSources } from '#sources/config';
 import type { SourceConfig } from '#sources/source';
 import { buildServer, connectStreams } from '../server.ts';
@@ -85,7 +85,7 @@ export async function serve(folders: readonly string[], definitions: readonly st
 }
 
 async function readSystems(list: string | undefined): Promise<NamedSystem[]> {
-  return list ? (await import('#experiments/named-systems')).readNamedSystems(list) : [];
+  return list ? (await import('#experiments/tool/named-systems')).readNamedSystems(list) : [];
 }
 
 /** Lets the tools read what is fetched. Without a capture folder the server still runs, and a fetch reports why. */

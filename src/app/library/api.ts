@@ -136,7 +136,7 @@ export async function runExperiment(
   args: types.RunExperimentArguments,
   options?: CallOptions,
 ): Promise<types.RunExperimentAnswer> {
-  const { readNamedSystem, readNamedSystems } = await import('#experiments/named-systems');
+  const { readNamedSystem, readNamedSystems } = await import('#experiments/tool/named-systems');
   const systems = await readNamedSystems(process.env.DSDEBUG_SYSTEMS ?? '');
   const system = args?.system;
   if (typeof system !== 'string' || systems.some(({ name }) => name === system))
@@ -151,6 +151,17 @@ export function provoke(
   options?: CallOptions,
 ): Promise<types.RunExperimentAnswer> {
   return runExperiment({ ...args, search: true }, options);
+}
+
+const startOptions = z.strictObject({ out: z.string().min(1).optional() });
+
+/** Starts the services of a system file, or of an object with its keys, so that a test can inject faults. */
+export async function startSystem(
+  system: string | URL | types.SystemDescription,
+  options?: types.StartOptions,
+): Promise<types.RunningSystem> {
+  const { startSystem: start } = await import('#experiments/start-system');
+  return start(system, parseOptions(startOptions, options));
 }
 
 const openOptions = z.strictObject({ path: z.string().min(1).optional() });

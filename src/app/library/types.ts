@@ -62,6 +62,15 @@ export type RunExperimentArguments = z.input<typeof runExperimentInput>;
 export type RunExperimentAnswer = z.input<typeof runExperimentOutput>;
 export type ProvokeArguments = Omit<RunExperimentArguments, 'search' | 'repeat'>;
 
+export type { Fault } from '#common/fault';
+export type {
+  InjectedFault,
+  RunningSystem,
+  ServiceDescription,
+  StartOptions,
+  SystemDescription,
+} from '#experiments/library-types';
+
 export type MemoryCreateArguments = z.input<typeof parameters.memoryCreateInput>;
 export type MemoryCreateAnswer = z.input<typeof answers.memoryCreateOutput>;
 

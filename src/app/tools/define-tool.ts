@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { AnalysisContext } from '#analysis/diagnosis/memory/kept-analysis';
 import type { MarkdownStyle } from '#common/safety/markup';
-import type { NamedSystem } from '#experiments/named-systems';
+import type { NamedSystem } from '#experiments/tool/named-systems';
 import type { SourceConfig } from '#sources/source';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */

@@ -39,7 +39,7 @@ function relax(node: JsonSchema): void {
   if (node.items) relax(node.items);
 }
 
-/** The JSON Schema of a zod object, without keywords that constrain nothing. */
+/** The JSON Schema of a zod object, without keywords that tell a model nothing. */
 export function toJsonSchema(schema: z.ZodObject): ObjectSchema {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
     io: 'input',
@@ -47,6 +47,8 @@ export function toJsonSchema(schema: z.ZodObject): ObjectSchema {
     override: ({ jsonSchema }) => {
       if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
       if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
+      // A model does not send an empty text, and the call would say so.
+      if (jsonSchema.minLength === 1) delete jsonSchema.minLength;
       delete jsonSchema.propertyNames;
     },
   });

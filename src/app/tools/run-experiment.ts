@@ -11,7 +11,7 @@ export const runExperimentTool = defineTool({
   // It runs the user's commands, which may do anything, and its faults can harm their data.
   annotations: { readOnlyHint: false, destructiveHint: true, idempotentHint: false, openWorldHint: true },
   async handler(args, context) {
-    const { runExperiment } = await import('#experiments/run-experiment');
+    const { runExperiment } = await import('#experiments/tool/run-experiment');
     return toolResult(await runExperiment(args, context.systems ?? [], context));
   },
 });

@@ -22,6 +22,21 @@ export function parseSettings<Schema extends z.ZodType>(
   return content;
 }
 
+/** Like `parseSettings`, for a value that a program gave. */
+export function parseValue<Schema extends z.ZodType>(
+  schema: Schema,
+  given: unknown,
+  name: string,
+  advice: string,
+): z.infer<Schema> {
+  const parsed = schema.safeParse(given);
+  if (parsed.success) return parsed.data;
+  const problems = parsed.error.issues.map(({ path, message }) =>
+    [path.join('.'), message].filter(Boolean).join(': '),
+  );
+  throw new UserError(`${name} is not valid: ${problems.slice(0, PROBLEMS_SHOWN).join('; ')}. ${advice}`);
+}
+
 export function keysOf({ shape }: z.ZodObject): string {
   return Object.keys(shape).join(', ');
 }
@@ -29,10 +44,11 @@ export function keysOf({ shape }: z.ZodObject): string {
 /**
  * @param text a mapping in YAML or JSON
  * @param name the option or parameter that gave it
+ * @param schema may be stricter than the shape of a fault
  * @throws UserError that names the key that is wrong
  */
-export function parseFault(text: string, name: string): Fault {
+export function parseFault(text: string, name: string, schema: z.ZodType<Fault> = faultSchema): Fault {
   const example = `{action: hold, ms: 250, on: "PUT /tasks"}`;
   const advice = `A fault is like '${example}', with the keys ${keysOf(faultSchema)}.`;
-  return parseSettings(faultSchema, name, text, advice);
+  return parseSettings(schema, name, text, advice);
 }

@@ -1,8 +1,16 @@
-import type { Target } from './target.ts';
+import { type ActionKind, sendingService } from './action.ts';
 
 /** Holds all tapped traffic of a service, as a partition that heals does. The service and its timers keep running. */
-export async function isolate(target: Target, duration: () => Promise<void>): Promise<void> {
-  const reconnect = target.disconnect();
-  await duration();
-  reconnect();
-}
+export const isolate: ActionKind = {
+  hits: 'process',
+  keys: ['ms', 'target'],
+  isHarmful: false,
+  needsTap: true,
+  words: { done: 'isolated', over: 'is connected again' },
+  search: { level: 1, perRun: 2, ms: 1_000, variantsAt: sendingService },
+  async apply(target, over) {
+    const reconnect = target.disconnect();
+    await over;
+    reconnect();
+  },
+};

@@ -1,8 +1,20 @@
-import type { Target } from './target.ts';
+import { type ActionKind, sendingService } from './action.ts';
 
 /** Stops a service and continues it, as a long garbage collection does. Its host still accepts connections. */
-export async function pause(target: Target, duration: () => Promise<void>): Promise<void> {
-  const resume = target.suspend();
-  await duration();
-  resume();
-}
+export const pause: ActionKind = {
+  hits: 'process',
+  keys: ['ms', 'target'],
+  isHarmful: false,
+  needsTap: false,
+  obstacle: () =>
+    process.platform === 'win32'
+      ? 'pause is not possible on Windows, which has no signal that stops a process. Try isolate'
+      : undefined,
+  words: { done: 'paused', over: 'continues' },
+  search: { level: 1, perRun: 2, ms: 1_000, variantsAt: sendingService },
+  async apply(target, over) {
+    const resume = target.suspend();
+    await over;
+    resume();
+  },
+};

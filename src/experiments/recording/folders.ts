@@ -25,14 +25,13 @@ export interface Sink {
 export class Folders implements Sink {
   /** The lines of output and of followed files. */
   lines = 0;
-  /** Gets what arrives now. */
-  current: RecordingFolder;
   /** The one recording, or with repeats that of the time outside the runs. */
   readonly base: RecordingFolder;
   readonly #runs: RecordingFolder[] = [];
   readonly #path: string;
   readonly #ignored: readonly string[];
   readonly #onProblem: (problem: string) => void;
+  #current: RecordingFolder;
   #isHidden = false;
   /** When the last run ended. */
   #endMs = Infinity;
@@ -47,7 +46,12 @@ export class Folders implements Sink {
     // A folder that the user made may later get other files.
     this.#ignored = createEmpty(path) ? ['*'] : [GIT_IGNORE, ...own].map((name) => `/${name}`);
     this.base = new RecordingFolder(isRepeated ? join(path, SUBFOLDERS.services) : path, onProblem);
-    this.current = this.base;
+    this.#current = this.base;
+  }
+
+  /** Gets what arrives now. */
+  get current(): RecordingFolder {
+    return this.#current;
   }
 
   get all(): readonly RecordingFolder[] {
@@ -76,13 +80,15 @@ export class Folders implements Sink {
 
   /** Makes a new folder the current one. It is `unfinished` until it is moved. */
   startRun(): RecordingFolder {
-    this.current = new RecordingFolder(join(this.#path, SUBFOLDERS.unfinished), this.#onProblem);
+    this.#endMs = Infinity;
+    this.#current = new RecordingFolder(join(this.#path, SUBFOLDERS.unfinished), this.#onProblem);
     this.#runs.push(this.current);
     return this.current;
   }
 
+  /** What arrives from now on belongs to no run, until the next one starts. */
   endRuns(): void {
-    this.current = this.base;
+    this.#current = this.base;
     this.#endMs = Date.now();
   }
 

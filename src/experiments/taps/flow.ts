@@ -1,7 +1,8 @@
 /** Forwards one direction of a connection. Bytes may be delayed, but are never changed or reordered. */
 
 import type { Socket } from 'node:net';
-import { type Direction, Passage } from './passage.ts';
+import type { Event } from '../events/event.ts';
+import type { Gate, Journal } from '../events/journal.ts';
 import { type Dissector, MAX_MESSAGE_BYTES, type Message, type Side } from './protocols/dissector.ts';
 
 /** The sender is not read while more than this waits. */
@@ -16,23 +17,20 @@ export interface Link {
   readonly names: Readonly<Record<Side, string>>;
   readonly sockets: Readonly<Record<Side, Socket>>;
   readonly dissector: Dissector;
-  readonly requests: WeakMap<Message, Passage>;
-  isWatched(): boolean;
+  readonly requests: WeakMap<Message, Event>;
+  readonly journal: Journal;
   isIsolated(): boolean;
-  /** Called when a message is the next to be delivered. It may be held or cut then. */
-  onTurn(passage: Passage): void;
-  /** Called when it was delivered or cut. */
-  onLeft(passage: Passage): void;
+  /** Called when a message was delivered or cut. */
+  onDeparture(event: Event): void;
 }
 
 /** Bytes, which may complete a message, or the way in which the sender ended. */
-type Item = { bytes: Buffer; passage?: Passage; hadTurn?: boolean } | 'end' | 'reset';
+type Item = { bytes: Buffer; event?: Event; hadTurn?: boolean } | 'end' | 'reset';
 
-export class Flow implements Direction {
-  readonly connection: number;
-  readonly side: Side;
-  readonly from: string;
-  readonly to: string;
+export class Flow implements Gate {
+  readonly #side: Side;
+  readonly #from: string;
+  readonly #to: string;
   readonly #link: Link;
   readonly #source: Socket;
   readonly #target: Socket;
@@ -47,11 +45,10 @@ export class Flow implements Direction {
 
   constructor(link: Link, side: Side) {
     const other = side === 'client' ? 'server' : 'client';
-    this.connection = link.number;
-    this.from = link.names[side];
-    this.to = link.names[other];
+    this.#from = link.names[side];
+    this.#to = link.names[other];
     this.#link = link;
-    this.side = side;
+    this.#side = side;
     this.#source = link.sockets[side];
     this.#target = link.sockets[other];
     this.#source.on('data', (chunk: Buffer) => this.#receive(chunk));
@@ -97,23 +94,23 @@ export class Flow implements Direction {
   /** @returns whether the item has left the queue */
   #deliver(item: Item): boolean {
     if (this.#holds > 0 || this.#link.isIsolated()) {
-      if (typeof item === 'object' && item.passage) item.passage.fate = 'held';
+      if (typeof item === 'object' && item.event) item.event.fate = 'held';
       return false;
     }
     if (typeof item === 'string') {
       this.#close(item);
       return true;
     }
-    const { bytes, passage, hadTurn } = item;
-    if (passage && !hadTurn) {
+    const { bytes, event, hadTurn } = item;
+    if (event && !hadTurn) {
       item.hadTurn = true;
-      this.#link.onTurn(passage);
-      if (this.#target.destroyed) passage.fate = 'cut';
+      this.#link.journal.turn(event, this);
+      if (this.#target.destroyed) event.fate = 'cut';
       else if (this.#holds > 0) return this.#deliver(item);
     }
     this.#queuedBytes -= bytes.length;
-    if (passage?.fate !== 'cut' && bytes.length > 0) this.#target.write(bytes);
-    if (passage) this.#link.onLeft(passage);
+    if (event?.fate !== 'cut' && bytes.length > 0) this.#target.write(bytes);
+    if (event) this.#link.onDeparture(event);
     return true;
   }
 
@@ -127,7 +124,7 @@ export class Flow implements Direction {
 
   #receive(chunk: Buffer): void {
     const { dissector } = this.#link;
-    const messages = dissector.read(this.side, chunk);
+    const messages = dissector.read(this.#side, chunk);
     if (messages.length === 0 && this.#shouldLinger(chunk)) {
       this.#start.push(chunk);
       this.#startBytes += chunk.length;
@@ -142,7 +139,7 @@ export class Flow implements Direction {
   #shouldLinger({ length }: Buffer): boolean {
     const isSmall = this.#startBytes + length < MAX_MESSAGE_BYTES;
     return (
-      this.#mayLinger && isSmall && this.#link.isWatched() && this.#link.dissector.isInMessage(this.side)
+      this.#mayLinger && isSmall && this.#link.journal.isGated && this.#link.dissector.isInMessage(this.#side)
     );
   }
 
@@ -153,7 +150,7 @@ export class Flow implements Direction {
   }
 
   #finish(how: 'end' | 'reset'): void {
-    this.#enqueue(NO_BYTES, how === 'end' ? this.#link.dissector.end(this.side) : []);
+    this.#enqueue(NO_BYTES, how === 'end' ? this.#link.dissector.end(this.#side) : []);
     this.#queue.push(how);
     this.pump();
   }
@@ -170,11 +167,28 @@ export class Flow implements Direction {
     if (at > 0) this.#queue.push({ bytes: all.subarray(0, at) });
     for (const [i, message] of messages.entries()) {
       const end = Math.max(at, startOf(messages[i + 1]));
-      const passage = new Passage(this, message, message.request && this.#link.requests.get(message.request));
-      if (message.request === undefined) this.#link.requests.set(message, passage);
-      this.#queue.push({ bytes: all.subarray(at, end), passage });
+      const event = this.#arrive(message);
+      this.#queue.push({ bytes: all.subarray(at, end), event });
       at = end;
     }
     this.#queuedBytes += all.length;
+  }
+
+  #arrive(message: Message): Event {
+    const { journal, number, requests } = this.#link;
+    const { words, operation, request, outcome, decode } = message;
+    const event = journal.arrive({
+      from: this.#from,
+      to: this.#to,
+      connection: number,
+      isFromServer: this.#side === 'server',
+      words,
+      operation,
+      request: request && requests.get(request),
+      outcome,
+      decode,
+    });
+    if (request === undefined) requests.set(message, event);
+    return event;
   }
 }

@@ -1,7 +1,7 @@
 /** The requests of a connection that have no answer yet. Those that never get one are told when it closes. */
 
 import { nowMs } from '../clock.ts';
-import { type Direction, Passage } from './passage.ts';
+import type { Event, EventFacts } from '../events/event.ts';
 import type { Side } from './protocols/dissector.ts';
 
 const MAX_REQUESTS = 100;
@@ -9,25 +9,26 @@ const MAX_REQUESTS = 100;
 const MIN_WAIT_MS = 100;
 
 export class OpenRequests {
-  readonly #requests = new Set<Passage>();
+  readonly #requests = new Set<Event>();
 
-  note(passage: Passage): void {
-    if (passage.request) this.#requests.delete(passage.request);
-    else if (passage.message.operation && this.#requests.size < MAX_REQUESTS) this.#requests.add(passage);
+  note(event: Event): void {
+    if (event.request) this.#requests.delete(event.request);
+    else if (event.operation && this.#requests.size < MAX_REQUESTS) this.#requests.add(event);
   }
 
   /**
    * A failed reply for each, in the name of the server.
    * @param isAnswering whether the server has ever answered. Some protocols of lines have no answers.
    */
-  close(closer: Side, replies: Direction, isAnswering: boolean): Passage[] {
-    const words = `no answer: ${closer === 'server' ? replies.from : replies.to} closed the connection`;
-    const isAwaited = ({ message: { operation = '' }, arrivedMs, fate }: Passage): boolean =>
+  close(closer: Side, isAnswering: boolean): EventFacts[] {
+    const isAwaited = ({ operation = '', timeMs, fate }: Event): boolean =>
       fate !== 'cut' &&
       (isAnswering || operation.includes('/')) &&
-      (closer === 'server' || nowMs() - arrivedMs >= MIN_WAIT_MS);
+      (closer === 'server' || nowMs() - timeMs >= MIN_WAIT_MS);
     return [...this.#requests].filter(isAwaited).map((request) => {
-      return new Passage(replies, { words, start: 0, request: request.message, outcome: 'failed' }, request);
+      const { from: client, to: server = '', connection } = request;
+      const words = `no answer: ${closer === 'server' ? server : client} closed the connection`;
+      return { from: server, to: client, connection, isFromServer: true, words, request, outcome: 'failed' };
     });
   }
 }

@@ -1,7 +1,7 @@
 /** A proxy on loopback in front of one service. */
 
 import { once } from 'node:events';
-import { connect, createServer, type Server, type Socket } from 'node:net';
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorCode, errorReason } from '#common/errors';
 import { UserError } from '#common/user-error';
@@ -15,11 +15,13 @@ const DRAIN = { quietMs: 20, maxMs: 2_000 };
 const BACKLOG = 4_096;
 const SOCKET_OPTIONS = { allowHalfOpen: true, noDelay: true };
 
+export type Client = Pick<Socket, 'remoteAddress' | 'remotePort' | 'localPort'>;
 /** The name of the process that opened a connection. */
-export type NameClient = (client: Socket) => Promise<string>;
+export type NameClient = (client: Client) => Promise<string>;
 
 export class Tap {
-  readonly port: number;
+  /** 0 until a free one was chosen. */
+  port: number;
   readonly #service: string;
   readonly #wire: Wire;
   readonly #nameClient: NameClient;
@@ -45,6 +47,7 @@ export class Tap {
       this.#servers.push(server);
       try {
         await once(server.listen(this.port, host, BACKLOG), 'listening');
+        this.port = (server.address() as AddressInfo).port;
         // A failure to accept, as when descriptors run out, only concerns that connection.
         server.on('error', () => {});
       } catch (error) {

@@ -2,7 +2,7 @@
 
 import { quoteLine } from '#common/safety/quote-line';
 import { stamp } from '../clock.ts';
-import type { Passage } from './passage.ts';
+import type { Event } from '../events/event.ts';
 
 export const WIRE_LOG = 'wire';
 const MAX_WORDS_CHARS = 1_000;
@@ -13,16 +13,16 @@ const BATCH = { ms: 10, messages: 256 };
 export class WireLog {
   messages = 0;
   readonly #append: (lines: string) => void;
-  #batch: Passage[] = [];
+  #batch: Event[] = [];
   #timer: NodeJS.Timeout | undefined;
 
   constructor(append: (lines: string) => void) {
     this.#append = append;
   }
 
-  add(passage: Passage): void {
+  add(event: Event): void {
     this.messages++;
-    if (this.#batch.push(passage) >= BATCH.messages) this.flush();
+    if (this.#batch.push(event) >= BATCH.messages) this.flush();
     else this.#timer ??= setTimeout(() => this.flush(), BATCH.ms);
   }
 
@@ -35,15 +35,12 @@ export class WireLog {
 }
 
 /** `TIME db -> worker #3: OK (answered in 0.41 ms: SET) (held 250 ms)`. A duration is the one that the asker saw. */
-function lineOf({ route, message, request, arrivedMs, leftMs = arrivedMs, fate }: Passage): string {
-  let line = `${stamp(leftMs, 6)} ${route}: ${quoteLine(message.words, MAX_WORDS_CHARS)}`;
+function lineOf({ route, words, outcome, request, timeMs, leftMs = timeMs, fate }: Event): string {
+  let line = `${stamp(leftMs, 6)} ${route}: ${quoteLine(words, MAX_WORDS_CHARS)}`;
   if (request !== undefined) {
-    const operation = quoteLine(request.message.operation ?? 'request', MAX_OPERATION_CHARS).replace(
-      /[()]/g,
-      '',
-    );
-    line += ` (${message.outcome ?? 'answered'} in ${Number((leftMs - request.arrivedMs).toFixed(2))} ms: ${operation})`;
+    const operation = quoteLine(request.operation ?? 'request', MAX_OPERATION_CHARS).replace(/[()]/g, '');
+    line += ` (${outcome ?? 'answered'} in ${Number((leftMs - request.timeMs).toFixed(2))} ms: ${operation})`;
   }
-  if (fate !== undefined) line += fate === 'cut' ? ' (cut)' : ` (held ${Math.round(leftMs - arrivedMs)} ms)`;
+  if (fate !== undefined) line += fate === 'cut' ? ' (cut)' : ` (held ${Math.round(leftMs - timeMs)} ms)`;
   return `${line}\n`;
 }

@@ -3,7 +3,7 @@
 import { distinct } from '#common/collections';
 import { type Fault, faultSchema } from '#common/fault';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
-import { matcherOf } from '../faults/check.ts';
+import { matcherOf } from '../faults/matcher.ts';
 import { changeOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
 import type { FaultedRun } from './trial.ts';
 
@@ -39,7 +39,7 @@ export async function redirected(old: EarlierFault, runs: readonly FaultedRun[])
     for (const aim of aims) {
       const fault = { ...aim, on };
       const { from, to, nth = 1 } = fault;
-      const matches = await matcherOf(fault).catch(() => () => false);
+      const matches = await matcherOf(on).catch(() => () => false);
       const isRight = later.every(({ listed, isSuccessor }) => {
         const matched = listed.filter(
           (message) =>
@@ -56,13 +56,13 @@ export async function redirected(old: EarlierFault, runs: readonly FaultedRun[])
 }
 
 /** The keys that a user gave. */
-function settingsOf(record: FaultRecord): Fault {
+export function settingsOf(record: FaultRecord): Fault {
   const settings = Object.entries(record).filter(([key]) => key in faultSchema.shape);
   return { action: record.action, on: record.on, ...Object.fromEntries(settings) };
 }
 
 /** It does not end within a word, since that may be an id of which these texts share a part by chance. */
-function sharedStart([first = '', ...others]: readonly string[]): string {
+export function sharedStart([first = '', ...others]: readonly string[]): string {
   if (others.every((text) => text === first)) return first;
   let end = 0;
   while (end < first.length && others.every((text) => text[end] === first[end])) end++;

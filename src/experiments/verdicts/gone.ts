@@ -12,7 +12,7 @@ import { hasFailed, isEvidence, lackOfEvidence, type Trial } from './trial.ts';
 
 const SINGLE_RUN = 'One run against one may be chance; for a proof, record both versions with --repeat 5';
 const HIDDEN_SKIPS =
-  'The output neither names nor counts the tests, so the one that failed may have been skipped; for a proof, make the runner list them';
+  'The output neither names nor counts the tests, so the one that failed may have been skipped; for a proof, make the runner list them, as with go test -v';
 
 /**
  * @param earlier at least one of them has failed
@@ -83,7 +83,8 @@ export async function verifyByExperiment(
     return answer('not seen again', `${figures}. ${SINGLE_RUN}`);
   const more = moreRunsNeeded(before, after);
   if (more === 0)
-    return valid.some((trial) => hidesSkips(reproduced, trial))
+    // A fault that fired again shows that the test has run.
+    return !injected && valid.some((trial) => hidesSkips(reproduced, trial))
       ? answer('not seen again', `${figures}. ${HIDDEN_SKIPS}`)
       : answer('gone', figures);
   const uncounted = later.length - after.runs;

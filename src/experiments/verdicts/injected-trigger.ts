@@ -2,7 +2,7 @@
 
 import { maxBy } from '#common/collections';
 import type { FaultRecord } from '#formats/files/recording-manifest';
-import { matcherOf } from '../faults/check.ts';
+import { matcherOf } from '../faults/matcher.ts';
 import { describeAim, describeMiss } from './missed-fault.ts';
 import { differenceOf, type EarlierFault } from './same-fault.ts';
 import type { FaultedRun, Trigger } from './trial.ts';
@@ -81,7 +81,7 @@ async function earlierFaults(runs: readonly FaultedRun[]): Promise<EarlierFault[
       firings: same.map(({ fault }) => fault),
       messages: same.flatMap(({ run }) => run.messages?.listed ?? []),
       // Masking may have broken a regular expression, and then nothing shows that its message is no longer sent.
-      matches: await matcherOf(first.fault).catch(() => () => true),
+      matches: await matcherOf(first.fault.on).catch(() => () => true),
     });
   }
   return faults;

@@ -1,10 +1,11 @@
 /** Says why some runs do not repeat an earlier fault, and which fault would. */
 
 import { distinct, maxBy } from '#common/collections';
-import { type Fault, formatFault, hitsProcess } from '#common/fault';
+import { type Fault, formatFault } from '#common/fault';
 import { shellQuote } from '#common/safety/command-line';
 import { quoteLine } from '#common/safety/quote-line';
 import type { FaultRecord } from '#formats/files/recording-manifest';
+import { hitsProcess } from '../faults/actions.ts';
 import { narrowed, redirected } from './better-aim.ts';
 import { DIFFERENCES, differenceOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
 import type { FaultedRun } from './trial.ts';

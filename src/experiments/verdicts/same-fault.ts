@@ -1,8 +1,10 @@
 /** Whether a fault that fired in a later run repeats one of the earlier runs. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { hitsProcess, isDelay } from '#common/fault';
+import { untilOf } from '#common/fault';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
+import { RECORDED_CHARS } from '../events/records.ts';
+import { durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
 import { successorTest } from './successor.ts';
 import type { FaultedRun } from './trial.ts';
 
@@ -23,12 +25,8 @@ export type Difference = (typeof DIFFERENCES)[number];
 
 type Ends = Pick<MessageRecord, 'from' | 'to'>;
 
-/** The `ms` of a hold that has only `until`. */
-const UNTIL_MS = 2_000;
 /** The times in a manifest are whole milliseconds, and a timer may be as early. */
 const ROUNDING_MS = 2;
-/** Of a longer message, a manifest has only the start. */
-const LISTED_CHARS = 1_000;
 const ADDRESS = /^(?:[\d.]{7,15}|[\da-f[]{0,5}:[\da-f:.\]]{1,45}):\d{1,5}$/i;
 
 /** Undefined if it repeats the earlier fault. @param run the one in which it fired */
@@ -61,7 +59,7 @@ export function changeOf(
   const predecessors = old.firings.flatMap(({ message }) => (message && isBetween(message) ? message : []));
   const mayMatchBeyond =
     predecessors.some(({ text }) => !old.matches(text)) &&
-    sent.some(({ text }) => text.length >= LISTED_CHARS);
+    sent.some(({ text }) => text.length >= RECORDED_CHARS);
   if (!messages?.isComplete || mayMatchBeyond) return 'unlisted';
   const earlier = old.messages.filter(isBetween);
   const different = new Map(predecessors.map((message) => [message.text, message]));
@@ -88,24 +86,16 @@ export function nameOf(end: string | undefined): string | undefined {
 /** Where the settings cannot be compared, the time that a fault has in fact lasted decides. */
 function lastsAsLong(old: FaultRecord, now: FaultRecord): boolean {
   if (!isDelay(old.action)) return true;
-  const [oldMs, nowMs] = [limitOf(old), limitOf(now)];
+  const [oldMs, nowMs] = [durationOf(old), durationOf(now)];
   // A test releases both.
   if (oldMs === undefined && nowMs === undefined) return true;
-  const mayEndEarlier = now.until !== undefined && !isDeepStrictEqual(untilOf(old), untilOf(now));
+  const mayEndEarlier =
+    now.until !== undefined && !isDeepStrictEqual({ nth: 1, ...untilOf(old) }, { nth: 1, ...untilOf(now) });
   const lastedMs = nowMs === undefined || mayEndEarlier ? lengthOf(now) + ROUNDING_MS : nowMs;
   return lastedMs >= (oldMs ?? lengthOf(old));
-}
-
-/** Undefined for a fault that lasts until a test releases it. */
-function limitOf({ ms, until }: FaultRecord): number | undefined {
-  return ms ?? (until === undefined ? undefined : UNTIL_MS);
 }
 
 /** NaN if it is unknown. */
 function lengthOf({ fired_at: start = '', ended_at: end = '' }: FaultRecord): number {
   return Date.parse(end) - Date.parse(start);
-}
-
-function untilOf({ until }: FaultRecord): unknown {
-  return until && { nth: 1, ...(typeof until === 'string' ? { on: until } : until) };
 }

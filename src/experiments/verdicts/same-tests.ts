@@ -29,9 +29,11 @@ export function lackOfTests(failed: readonly Trial[], passed: Trial): string | u
     .find(Boolean);
 }
 
-/** Whether a test failed before, and the output of this run would be the same if it had been skipped. */
+/** Whether a test failed before, and this run only says that its package passed, as it would if the test were skipped. */
 export function hidesSkips(failed: readonly Trial[], passed: Trial): boolean {
-  return pairsOf(failed, passed).some(([old, now]) => old.names.failed.length > 0 && now.isCoarse);
+  return pairsOf(failed, passed).some(
+    ([old, now]) => old.names.failed.length > 0 && now.isCoarse && now.packages > 0,
+  );
 }
 
 /** Each runner of each failed run, with its results in the later one. Another reporter looks like another runner. */

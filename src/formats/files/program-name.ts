@@ -13,8 +13,21 @@ const LAUNCHERS = new Set(
     'cmd /c /d /s call powershell pwsh py caffeinate',
   ].flatMap((names) => names.split(' ')),
 );
-/** These take a file before the program. */
-const BEFORE_OPERAND = new Set(['flock', 'chroot', '--require', '--import']);
+/** The launchers that take a file before the program, and the options whose value may be a word of its own. */
+const BEFORE_OPERAND = new Set(
+  [
+    'flock chroot',
+    // Node.js, Deno and Bun
+    '-r --require --import -C --conditions --loader --experimental-loader --env-file --env-file-if-exists --title',
+    '--disable-warning --dns-result-order --unhandled-rejections --input-type --watch-path --redirect-warnings',
+    '--diagnostic-dir --cpu-prof-dir --cpu-prof-name --heap-prof-dir --allow-fs-read --allow-fs-write --preload --config',
+    '--test-reporter --test-reporter-destination --test-name-pattern --test-skip-pattern --test-isolation --test-shard',
+    '--test-global-setup --test-coverage-exclude --test-coverage-include --localstorage-file --config-file --tsconfig',
+    // Package managers, Python and Java
+    '--prefix --workspace --filter --cwd --project --with --python -W -X -cp -classpath --class-path --add-opens',
+    '--add-exports --add-modules --module-path',
+  ].flatMap((names) => names.split(' ')),
+);
 /** An option, a variable, a version of Python, or the duration, number or signal that a launcher takes. */
 const LAUNCHER_WORD =
   /^(?:-.*|\w{1,100}=.*|python[\d.]{0,5}|[\d.,-]{1,20}[smhd]?|(?:SIG)?(?:TERM|KILL|INT|QUIT|HUP))$/s;

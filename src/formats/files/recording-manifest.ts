@@ -7,7 +7,6 @@ import { memoize } from '#common/collections';
 import { faultSchema } from '#common/fault';
 import type { Period } from '#common/interval';
 import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '#common/json';
-import { counted } from '#common/plural';
 import type { Failures } from '#common/statistics/fisher';
 import { fileContent, type Located, openContent, readPart } from './content.ts';
 
@@ -71,6 +70,8 @@ const faultRecord = z.object({
   /** If it did not fire: how many messages matched, and those most like `on`. */
   matches: z.number().optional(),
   nearest: z.array(z.string()).optional(),
+  /** If nothing matched: the `head` of the nearest message about the same key or resource. */
+  successor: z.string().optional(),
 });
 export type FaultRecord = z.infer<typeof faultRecord>;
 
@@ -155,18 +156,11 @@ export interface RecordingState {
   readonly services?: readonly ProcessState[];
 }
 
-/** `exited with status 3` */
-export function describeEnding({ exit_status: status, signal }: Ending): string {
+/** `exited with status 3`, or `did not end within 30 s`. */
+export function describeEnding(ending: Ending & Pick<RecordingManifest, 'timed_out'>): string {
+  const { exit_status: status, signal, timed_out: seconds } = ending;
+  if (seconds !== undefined) return `did not end within ${seconds} s`;
   return signal === undefined ? `exited with status ${status}` : `was killed by ${signal}`;
-}
-
-/** Why a fault did not fire, as a clause. */
-export function whyUnfired({ action, matches = 0, nth = 1, reply, from, to, target }: FaultRecord): string {
-  if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
-  if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;
-  const needsService = action !== 'hold' && action !== 'cut' && target === undefined;
-  const ends = `${from ? ` from ${from}` : needsService ? ' from a service' : ''}${to ? ` to ${to}` : ''}`;
-  return `nothing${ends} matched`;
 }
 
 /** Whether a line is the one that the recorder adds to the log of a service that it kills. */

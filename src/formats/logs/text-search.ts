@@ -25,8 +25,16 @@ const SLASHES = /^\/(.+)\/([a-z]*)$/s;
  * @param parameter names the option in the `UserError` thrown for a bad regular expression.
  */
 export async function textSearch(text: string, parameter: string): Promise<TextSearch> {
-  const slashes = SLASHES.exec(text);
-  return slashes ? regexSearch(slashes[1] ?? '', slashes[2] ?? '', parameter) : substringSearch(text);
+  return SLASHES.test(text) ? (await loadRegexSearch())(text, parameter) : substringSearch(text);
+}
+
+/** Loads the engine, and returns a function that compiles `/regex/` at once. */
+export async function loadRegexSearch(): Promise<(text: string, parameter: string) => TextSearch> {
+  const { RE2JS } = await import('re2js');
+  return (text, parameter) => {
+    const [, source = '', flags = ''] = SLASHES.exec(text) ?? [];
+    return regexSearch(RE2JS, source, flags, parameter);
+  };
 }
 
 /** `/api/health` has the form of a regular expression with flags, but is a path. */
@@ -54,12 +62,11 @@ function substringSearch(text: string): TextSearch {
   return { test: (line) => indexIn(line) >= 0, indexIn, required: [text] };
 }
 
-async function regexSearch(source: string, flagText: string, parameter: string): Promise<TextSearch> {
-  const { RE2JS } = await import('re2js');
+function regexSearch(engine: typeof RE2JS, source: string, flagText: string, parameter: string): TextSearch {
   const known: Record<string, number> = {
-    i: RE2JS.CASE_INSENSITIVE,
-    m: RE2JS.MULTILINE,
-    s: RE2JS.DOTALL,
+    i: engine.CASE_INSENSITIVE,
+    m: engine.MULTILINE,
+    s: engine.DOTALL,
     g: 0,
     u: 0,
   };
@@ -70,7 +77,8 @@ async function regexSearch(source: string, flagText: string, parameter: string):
       throw new UserError(`"${parameter}": unknown regular expression flag "${flag}"; use i, m or s`);
     flags |= bit;
   }
-  const regex = await compileRegex(
+  const regex = compileWith(
+    engine,
     source,
     flags,
     parameter,
@@ -94,9 +102,18 @@ export async function compileRegex(
   parameter: string,
   advice: string = '',
 ): Promise<RE2JS> {
-  const { RE2JS } = await import('re2js');
+  return compileWith((await import('re2js')).RE2JS, source, flags, parameter, advice);
+}
+
+function compileWith(
+  engine: typeof RE2JS,
+  source: string,
+  flags: number,
+  parameter: string,
+  advice: string,
+): RE2JS {
   try {
-    return RE2JS.compile(source, flags);
+    return engine.compile(source, flags);
   } catch (error) {
     throw new UserError(
       `"${parameter}" is not a valid RE2 regular expression: ${errorMessage(error)}. ` +

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { faultSchema } from '#common/fault';
+import { timedFaultSchema } from '#experiments/faults/actions';
 import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
 
 export const MEMORY_TYPES = ['procedural', 'episodic', 'semantic', 'working'] as const;
@@ -71,7 +71,7 @@ export const memoryRow = z.object({
   fingerprint: optional(json(fingerprintSchema)),
   baseline: optional(json(baselineSchema)),
   /** The faults that together reproduce its bug. */
-  fault: list(faultSchema).prefault('[]'),
+  fault: list(timedFaultSchema).prefault('[]'),
   tags: list(z.string()),
   links: list(link),
   /** Set if it has a file in a repository. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { FailureReader } from '#experiments/failure';
+import { FailureReader } from '#experiments/verdicts/failure';
 import { runCommand } from '../../app/run-command.ts';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
@@ -57,9 +57,7 @@ describe.each([
 });
 
 function failureOf(text: string) {
-  const reader = new FailureReader(undefined);
-  for (const line of text.split('\n')) reader.add(line);
-  return reader.read({ exit_status: 1 });
+  return new FailureReader(undefined).judge(text.split('\n'), { exit_status: 1 }).failure;
 }
 
 describe('failed tests', () => {

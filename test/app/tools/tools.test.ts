@@ -68,6 +68,7 @@ describe('the listed schemas', () => {
       'check_history.history',
       'check_history.initial_value',
       'memory_update.content',
+      'run_experiment.faults[].until',
     ]);
   });
 

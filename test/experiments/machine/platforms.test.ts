@@ -5,8 +5,9 @@ import { type Action, formatFault } from '#common/fault';
 import { additionFor, assignmentFor, quoteFor } from '#common/safety/shell-syntax';
 import { sharedReading } from '#experiments/machine/programs';
 import { forShell } from '#experiments/machine/shell';
-import { chooseActions } from '#experiments/provocation';
-import { checkSystem, NO_SYSTEM, type System } from '#experiments/system';
+import { chooseActions } from '#experiments/provoke';
+import { checkSystem } from '#experiments/system/check-system';
+import { NO_SYSTEM, type SystemSpec as System } from '#experiments/system/spec';
 import { programName, wordsOf } from '#formats/files/program-name';
 
 function asWindows(): void {
@@ -16,7 +17,7 @@ function asWindows(): void {
 }
 
 describe('on Windows', () => {
-  const system = (more: Partial<System>): System => ({ ...NO_SYSTEM, command: ['test'], ...more });
+  const system = (more: Partial<System>): System => ({ ...NO_SYSTEM, command: { run: ['test'] }, ...more });
   const service = {
     name: 'api',
     command: 'node api.js',
@@ -38,7 +39,7 @@ describe('on Windows', () => {
       { services: [service], faults: [{ action: 'pause', ms: 5, on: 'up' }] },
       'pause is not possible on Windows',
     ],
-    [{ command: 'npm run build\nnpm test' }, '"command" has several lines'],
+    [{ command: { run: 'npm run build\nnpm test' } }, '"command" has several lines'],
     [{ services: [{ ...service, folder: '\\\\nas\\shop' }] }, 'service api would run in \\\\nas\\shop'],
   ])('%j is refused', async (more, message) => {
     await checkSystem(system(more));

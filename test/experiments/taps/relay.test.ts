@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { buffer, text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Journal } from '#experiments/events/journal';
 import { findListener, freePort } from '#experiments/taps/loopback';
-import type { Passage } from '#experiments/taps/passage';
 import { findOwner, pidInNetstat } from '#experiments/taps/socket-owner';
 import { Tap } from '#experiments/taps/tap';
 import { Wire } from '#experiments/taps/wire';
@@ -13,8 +13,9 @@ import { Wire } from '#experiments/taps/wire';
 async function tapped(serve: (socket: Socket) => void) {
   const server = createServer({ allowHalfOpen: true }, (socket) => serve(socket.on('error', () => {})));
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const passages: Passage[] = [];
-  const wire = new Wire((passage) => passages.push(passage));
+  const [journal, delivered] = [new Journal(), []];
+  journal.watch({ onDeparture: (event) => delivered.push(event) });
+  const wire = new Wire(journal);
   const tap = new Tap('db', await freePort(), wire, async () => 'app');
   await tap.open({ host: '127.0.0.1', port: server.address().port });
   onTestFinished(() => {
@@ -22,7 +23,7 @@ async function tapped(serve: (socket: Socket) => void) {
     server.close();
   });
   const open = () => connect({ port: tap.port, host: '127.0.0.1', allowHalfOpen: true, noDelay: true });
-  return { wire, tap, passages, open, server };
+  return { wire, journal, tap, delivered, open, server };
 }
 
 const echo = (socket: Socket) => socket.pipe(socket);
@@ -50,9 +51,9 @@ describe('a tap', () => {
     ],
     ['many small messages', () => Buffer.from(command('GET', 'a').repeat(20_000))],
   ])('forwards %s unchanged, with or without a watcher', async (_, make) => {
-    const { wire, open } = await tapped(echo);
-    for (const watcher of [undefined, () => {}]) {
-      wire.watcher = watcher;
+    const { journal, open } = await tapped(echo);
+    for (const onTurn of [undefined, () => {}]) {
+      journal.watch({ onTurn });
       const [bytes, client] = [make(), open()];
       client.end(bytes);
       expect(digest(await buffer(client))).toBe(digest(bytes));
@@ -90,35 +91,37 @@ describe('a tap', () => {
   });
 
   it('holds one message of a pipeline and what follows it, and delivers them although the sender has gone', async () => {
-    const { wire, open, got, passages } = await collecting();
+    const { journal, open, got, delivered } = await collecting();
     let release: (() => void) | undefined;
-    wire.watcher = ({ text: words, direction }) => {
-      if (words === 'SET b 2') release = direction.hold();
-    };
+    journal.watch({
+      onTurn({ words }, gate) {
+        if (words === 'SET b 2') release = gate.hold();
+      },
+    });
     const sent = [command('SET', 'a', '1'), command('SET', 'b', '2'), command('SET', 'c', '3')];
     open().end(sent.join(''));
     await vi.waitUntil(() => release && got.text !== '', 60_000);
     expect(got.text).toBe(sent[0]);
     release?.();
     await vi.waitUntil(() => got.text === sent.join(''), 60_000);
-    expect(passages.map(({ fate }) => fate)).toEqual([undefined, 'held', undefined]);
+    expect(delivered.map(({ fate }) => fate)).toEqual([undefined, 'held', undefined]);
   });
 
   it('delivers what came before a message that is cut, and nothing after it', async () => {
-    const { wire, open, got, passages } = await collecting();
-    wire.watcher = ({ text: words, direction }) => words === 'SET b 2' && direction.cut();
+    const { journal, open, got, delivered } = await collecting();
+    journal.watch({ onTurn: ({ words }, gate) => words === 'SET b 2' && gate.cut() });
     const client = open().on('error', () => {});
     client.resume().write(command('SET', 'a', '1') + command('SET', 'b', '2') + command('SET', 'c', '3'));
     await vi.waitUntil(() => got.text !== '' && (client.readableEnded || client.destroyed), 60_000);
-    expect([got.text, passages.map(({ fate }) => fate)]).toEqual([
+    expect([got.text, delivered.map(({ fate }) => fate)]).toEqual([
       command('SET', 'a', '1'),
       [undefined, 'cut'],
     ]);
   });
 
   it('does not wait for the rest of a message that never comes', async () => {
-    const { wire, open, got } = await collecting();
-    wire.watcher = () => {};
+    const { journal, open, got } = await collecting();
+    journal.watch({ onTurn() {} });
     const start = 'POST /upload HTTP/1.1\r\nContent-Length: 9\r\n\r\nabc';
     open().write(start);
     await expect(vi.waitUntil(() => got.text === start, 60_000)).resolves.toBe(true);

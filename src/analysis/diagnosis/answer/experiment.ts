@@ -1,9 +1,12 @@
 /** Words what the recorder did: the faults that it injected, and the runs of a repeated command. */
 
 import { distinct, maxBy } from '#common/collections';
+import { untilOf } from '#common/fault';
 import { iso } from '#common/iso';
 import { quoteLine } from '#common/safety/quote-line';
-import { type FaultRecord, whyUnfired } from '#formats/files/recording-manifest';
+import { whyUnfired } from '#experiments/answers/describe-faults';
+import { durationOf, hitsProcess, isDelay, KINDS } from '#experiments/faults/actions';
+import type { FaultRecord } from '#formats/files/recording-manifest';
 import { COMPLAINT } from '../run/error-score.ts';
 import { repeatsOf } from '../run/recordings.ts';
 import type { Run } from '../run/run.ts';
@@ -13,7 +16,6 @@ const QUOTE_CHARS = { on: 80, at: 160, nearest: 100 };
 const NEAREST_SHOWN = 3;
 /** A timer may end this much early by the wall clock. */
 const TIMER_SLACK_MS = 10;
-const DONE = { hold: 'held', cut: 'cut', pause: 'paused', isolate: 'isolated', kill: 'killed' } as const;
 
 /** One fault, with its record from each run that had it. */
 interface Planned {
@@ -24,8 +26,8 @@ interface Planned {
 
 function plannedFaults(run: Run): Planned[] {
   const runs = run.loaded.inputs.recordings.filter(({ isRepeat, commandRun }) => !isRepeat || commandRun);
-  const keyOf = ({ action, on, nth, from, to, reply, ms, target }: FaultRecord): string =>
-    JSON.stringify([action, on, nth, from, to, reply, ms, target]);
+  const keyOf = ({ action, on, nth, from, to, reply, ms, until, target }: FaultRecord): string =>
+    JSON.stringify([action, on, nth, from, to, reply, ms, until, target]);
   // A run may have the same fault twice.
   const all = runs.flatMap(({ faults = [] }) => faults.map((fault, i) => ({ fault, key: i + keyOf(fault) })));
   return [...Map.groupBy(all, ({ key }) => key).values()].flatMap((same) => {
@@ -49,11 +51,24 @@ export function describeUnfired(run: Run): string[] {
 }
 
 /** `500 ms`, or how long it really lasted in the runs that ended before it. */
-function describeDuration(plannedMs: number, fired: readonly FaultRecord[]): string {
+function describeDuration(fault: FaultRecord, fired: readonly FaultRecord[]): string {
   const lasted = fired.map(({ fired_at = '', ended_at = '' }) => Date.parse(ended_at) - Date.parse(fired_at));
   const known = lasted.filter((ms) => ms >= 0).sort((a, b) => a - b);
   const [least, most = 0] = [known[0], known.at(-1)];
-  if (least === undefined) return `up to ${plannedMs} ms (its end was not recorded)`;
+  const [plannedMs, until] = [durationOf(fault), untilOf(fault)];
+  if (least === undefined)
+    return `${plannedMs ? `up to ${plannedMs} ms` : 'for a time'} (its end was not recorded)`;
+  if (plannedMs === undefined || until) {
+    const came = fired.filter(({ until_at }) => until_at !== undefined).length;
+    const missed =
+      came === fired.length
+        ? ''
+        : came === 0
+          ? ', which did not come'
+          : `, which came in ${came} of ${fired.length} runs`;
+    const ending = until ? `"${quoteLine(until.on, QUOTE_CHARS.on)}"${missed}` : 'the test released it';
+    return `${distinct([least, most]).join(' to ')} ms (until ${ending})`;
+  }
   if (least >= plannedMs - TIMER_SLACK_MS) return `${plannedMs} ms`;
   return `${distinct([least, Math.min(most, plannedMs)]).join(' to ')} ms (of ${plannedMs} ms; the run ended first)`;
 }
@@ -62,13 +77,12 @@ function describeDuration(plannedMs: number, fired: readonly FaultRecord[]): str
 export function describeInjected(run: Run): string[] {
   return plannedFaults(run).flatMap(({ fault, records, fired }) => {
     if (fired.length === 0) return [];
-    const { action, ms, hit = [], at = fault.on, reply } = fault;
-    const whom =
-      action === 'hold' || action === 'cut' ? [] : distinct(fired.flatMap((record) => record.hit ?? hit));
+    const { action, hit = [], at = fault.on, reply } = fault;
+    const whom = hitsProcess(action) ? distinct(fired.flatMap((record) => record.hit ?? hit)) : [];
     const what = [
-      DONE[action],
+      KINDS[action].words.done,
       quoteLine(whom.join(' or ')),
-      ms !== undefined && describeDuration(ms, fired),
+      isDelay(action) && describeDuration(fault, fired),
     ].filter(Boolean);
     const text = `${what.join(' ')} at ${reply && !fault.at ? 'the reply to ' : ''}${quoteLine(at, QUOTE_CHARS.at)}`;
     if (records.length > 1) return `${text}; fired in ${fired.length} of ${records.length} runs`;

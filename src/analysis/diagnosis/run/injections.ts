@@ -3,6 +3,7 @@
 import type { Signal } from '#catalog/patterns/names';
 import { memoizeWeakly } from '#common/collections';
 import { contains, overlap, type Period } from '#common/interval';
+import { durationOf, hitsProcess, KINDS } from '#experiments/faults/actions';
 import { type FaultRecord, isKillNote } from '#formats/files/recording-manifest';
 import { isGivenUp, isNoAnswer, isWire, wireMessageOf } from '#formats/logs/parsers/wire';
 import { ALWAYS_SERIOUS } from './error-score.ts';
@@ -40,7 +41,10 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
     faults.flatMap((fault): Injection | [] => {
       const startMs = Date.parse(fault.fired_at ?? '');
       // A fault without an end outlasted its run, unless it takes no time.
-      const lastMs = fault.action === 'cut' ? startMs : (teardown?.endMs ?? startMs + (fault.ms ?? 0));
+      const lastMs =
+        KINDS[fault.action].words.over === undefined
+          ? startMs
+          : (teardown?.endMs ?? startMs + (durationOf(fault) ?? 0));
       const endMs = Date.parse(fault.ended_at ?? '') || lastMs;
       return fault.fired && startMs <= endMs ? { fault, startMs, endMs } : [];
     }),
@@ -55,12 +59,11 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
     const message = wireMessageOf(run.access.reader.event(row));
     if (message === undefined || !isNoAnswer(message)) return false;
     const { action, at = '' } = injection.fault;
-    const isHit =
-      action === 'hold' || action === 'cut'
-        ? at.split(' ', 4)[3] === `#${message.connection}:`
-        : hits(injection, message.from) || hits(injection, message.to);
+    const isHit = hitsProcess(action)
+      ? hits(injection, message.from) || hits(injection, message.to)
+      : at.split(' ', 4)[3] === `#${message.connection}:`;
     // A delay closes no connection, but may make the asker give up.
-    return isHit && (action === 'cut' || action === 'kill' || isGivenUp(message));
+    return isHit && (KINDS[action].isHarmful || isGivenUp(message));
   };
   return {
     periods,
@@ -72,7 +75,7 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
       if (isWire(table.formOf(row))) return during.some((injection) => leftUnanswered(injection, row));
       // Anybody may miss a process, but only its two ends notice what happens to a connection.
       const isConcerned = (injection: Injection): boolean =>
-        !['hold', 'cut'].includes(injection.fault.action) || hits(injection, writerOf(row));
+        hitsProcess(injection.fault.action) || hits(injection, writerOf(row));
       return isLoss(run.signals.of(row)) && during.some(isConcerned);
     },
     isRestarting: (row) =>

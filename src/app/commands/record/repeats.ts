@@ -4,22 +4,30 @@ import { join } from 'node:path';
 import { counted } from '#common/plural';
 import { pathOperand, shellQuote } from '#common/safety/command-line';
 import { sanitizeLines } from '#common/safety/safe-output';
+import { answerOfRepeats } from '#experiments/answers/repeat-answer';
 import { SUBFOLDERS } from '#experiments/recording/folders';
-import type { Repeats } from '#experiments/repeats';
+import type { Repeat } from '#experiments/strategies/repeat';
 import type { Terminal } from '../define-command.ts';
 import { runProgram } from '../program.ts';
+import type { RecordSettings } from './settings.ts';
 
 const BAR_CHARS = 20;
 
 /** `██████░░░░ 3 of 5 runs: 1 failed, 2 passed` */
-export function progressBar({ finished, wanted, progress }: Repeats): string {
-  const done = Math.round((BAR_CHARS * finished) / wanted);
+export function progressBar({ runs, wanted, progress }: Repeat): string {
+  const done = Math.round((BAR_CHARS * runs.length) / wanted);
   return `${'█'.repeat(done)}${'░'.repeat(BAR_CHARS - done)} ${progress}`;
 }
 
 /** Prints the counts, and the differences if there are runs of both sorts. */
-export async function printRepeats(repeats: Repeats, out: string, terminal: Terminal): Promise<void> {
-  const { finished, wanted, failed, passed, faults, summary, failedWith } = repeats;
+export async function printRepeats(
+  repeat: Repeat,
+  { out, system }: RecordSettings,
+  terminal: Terminal,
+): Promise<void> {
+  const { runs, wanted, failed, passed } = repeat;
+  const { faults, summary, failedWith } = answerOfRepeats(runs, system.fresh);
+  const finished = runs.length;
   const interruption =
     finished < wanted ? [`Interrupted after ${finished} of ${counted(wanted, 'run')}.`] : [];
   terminal.out(

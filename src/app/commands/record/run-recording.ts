@@ -1,101 +1,102 @@
 /** Runs `dsdebug record`. Standard output is the command's, the variables if there is none, or the result of repeats. */
 
-import { once } from 'node:events';
+import { basename } from 'node:path';
 import { counted } from '#common/plural';
 import { pathOperand, shellQuote } from '#common/safety/command-line';
 import { assignmentFor } from '#common/safety/shell-syntax';
-import { describeFaults } from '#experiments/faults/describe';
-import type { CommandOutcome, Recorder } from '#experiments/recording/recorder';
-import { Repeats } from '#experiments/repeats';
+import { describeFaults } from '#experiments/answers/describe-faults';
+import { Experiment } from '#experiments/experiment';
+import { recordOnce } from '#experiments/record-once';
+import type { Recording } from '#experiments/recording/recording';
+import { digitsFor, Repeat } from '#experiments/strategies/repeat';
+import { isUnexposed } from '#experiments/verdicts/rate';
+import { describeEnding } from '#formats/files/recording-manifest';
 import type { Terminal } from '../define-command.ts';
 import { printRepeats, progressBar } from './repeats.ts';
 import { Session } from './session.ts';
 import type { RecordSettings } from './settings.ts';
-import type { StatusLine } from './status-line.ts';
 
 const INTERRUPTED = 130;
 
 /** @returns the command's exit status, or 1 if one of its repeats failed; 2 if that is 0, and something was not written or a fault of the repeats never fired */
-export async function record(settings: RecordSettings, terminal: Terminal): Promise<number> {
-  const { out, repeat } = settings;
-  const { command } = settings.system;
-  const session = new Session(settings, terminal, (): string =>
-    repeats ? progressBar(repeats) : `Recording: ${describeCounts(recorder)}`,
+export function record(settings: RecordSettings, terminal: Terminal): Promise<number> {
+  const { repeat } = settings;
+  return repeat === undefined ? recordOne(settings, terminal) : recordMany(settings, repeat, terminal);
+}
+
+async function recordOne(settings: RecordSettings, terminal: Terminal): Promise<number> {
+  const session = new Session(
+    settings,
+    false,
+    terminal,
+    (): string => `Recording: ${describeCounts(site.recording)}`,
   );
-  const { recorder, status, say } = session;
-  const repeats = repeat === undefined ? undefined : new Repeats(recorder, out, repeat, say);
-  const outcome = await session.run(async () => {
-    if (repeats) {
-      await repeats.runAll();
-      return recorder.hasRunCommand ? { run: 0 } : {};
-    }
-    await recorder.startServices();
-    if (command.length === 0) return waitForSignal(recorder, terminal, say);
-    return recorder.interruption.aborted ? {} : runOnce(recorder, status);
-  });
+  const { site, status, say } = session;
+  const outcome = await session.run(() =>
+    recordOnce(site, {
+      show(name, chunk, done) {
+        if (process[name].isTTY) status.yieldTo(chunk);
+        // Unlike 'drain', the callback also follows a write that failed.
+        process[name].write(chunk, done);
+      },
+      onWaiting(variables) {
+        say('set these variables for your programs, and press Ctrl-C when they are done:');
+        const lines = Object.entries(variables).map(([name, value]) =>
+          assignmentFor(process.platform, name, value),
+        );
+        terminal.out(lines.map((line) => `${line}\n`).join(''));
+      },
+    }),
+  );
   for (const line of describeFaults([outcome.faults ?? []])) terminal.err(`${line}\n`);
-  if (outcome.timed_out) say(`the command did not end within ${outcome.timed_out} s`);
+  if (outcome.timed_out || outcome.check_failed)
+    say(`the ${outcome.check_failed ? 'check' : 'command'} ${describeEnding(outcome)}`);
   if (outcome.replayed)
     say('the command only replayed a cached result. Turn off the cache of the test runner.');
-  say(`recorded ${describeCounts(recorder)}`);
-  if (!recorder.receiver.hasReceived && recorder.wireLog.messages === 0)
+  const isWritten = reportRecording(site.recording);
+  if (!site.recording.folders.base.isEmpty)
+    terminal.err(`Next: dsdebug analyze ${shellQuote(pathOperand(settings.out))}\n`);
+  const isCutShort = settings.system.command !== undefined && outcome.exit_status === undefined;
+  return outcome.exit_status || (isWritten ? (isCutShort ? INTERRUPTED : 0) : 2);
+}
+
+async function recordMany(settings: RecordSettings, wanted: number, terminal: Terminal): Promise<number> {
+  const session = new Session(settings, true, terminal, (): string => progressBar(repeat));
+  const repeat: Repeat = new Repeat(wanted, ({ failure, folder }) => {
+    if (failure) session.say(`${basename(folder.path)} ${failure.ending} (${repeat.progress})`);
+  });
+  const experiment = new Experiment(session.site, repeat, { digits: digitsFor(wanted) });
+  await session.run(() => experiment.advance());
+  const isWritten = reportRecording(session.site.recording);
+  await printRepeats(repeat, settings, terminal);
+  if (repeat.failed > 0) return 1;
+  if (!isWritten || isUnexposed(repeat.runs)) return 2;
+  return repeat.runs.length < wanted ? INTERRUPTED : 0;
+}
+
+/** Says what was saved, and what it lacks. @returns whether all could be written */
+function reportRecording(recording: Recording): boolean {
+  const { say, folders, hasTelemetry, wireLog, outcome } = recording;
+  say(`recorded ${describeCounts(recording)}`);
+  if (!hasTelemetry && wireLog.messages === 0)
     say(
       'no OTLP arrived. For spans, a program needs an OpenTelemetry SDK with an OTLP exporter, and must export before it ends.',
     );
-  const { all, base } = recorder.folders;
-  const hasFailedWrite = all.some((folder) => folder.hasFailedWrite);
+  const hasFailedWrite = folders.all.some((folder) => folder.hasFailedWrite);
   if (hasFailedWrite) say('the recording is incomplete, because some of it could not be written');
-  else if (all.some((folder) => folder.hasLostExports))
+  else if (folders.all.some((folder) => folder.hasLostExports))
     say('the recording is incomplete, because exports were refused');
-  for (const clause of recorder.outcome.missing ?? []) say(`the recording is incomplete, because ${clause}`);
-  if (repeats) await printRepeats(repeats, out, terminal);
-  else if (!base.isEmpty) terminal.err(`Next: dsdebug analyze ${shellQuote(pathOperand(out))}\n`);
-  const isCutShort = repeats
-    ? repeats.finished < repeats.wanted
-    : command.length > 0 && outcome.exit_status === undefined;
-  const ofCommand = repeats ? Number(repeats.failed > 0) : outcome.exit_status;
-  return ofCommand || (hasFailedWrite || repeats?.hasIdleFault ? 2 : isCutShort ? INTERRUPTED : 0);
+  for (const clause of outcome.missing ?? []) say(`the recording is incomplete, because ${clause}`);
+  return !hasFailedWrite;
 }
 
-async function runOnce(recorder: Recorder, status: StatusLine): Promise<CommandOutcome> {
-  const outcome = await recorder.runCommand(recorder.system.faults, (name, chunk, done) => {
-    if (process[name].isTTY) status.yieldTo(chunk);
-    // Unlike 'drain', the callback also follows a write that failed.
-    process[name].write(chunk, done);
-  });
-  await recorder.receiver.settle(true);
-  await recorder.endCommand();
-  return outcome;
-}
-
-async function waitForSignal(
-  recorder: Recorder,
-  terminal: Terminal,
-  say: (message: string) => void,
-): Promise<CommandOutcome> {
-  recorder.begin();
-  say('set these variables for your programs, and press Ctrl-C when they are done:');
-  terminal.out(
-    Object.entries(recorder.variables)
-      .map(([name, value]) => `${assignmentFor(process.platform, name, value)}\n`)
-      .join(''),
-  );
-  const { interruption, system } = recorder;
-  const [, faults] = await recorder.withFaults(
-    system.faults,
-    async () => interruption.aborted || once(interruption, 'abort'),
-  );
-  await recorder.receiver.settle(true);
-  return faults.length > 0 ? { faults } : {};
-}
-
-function describeCounts({ receiver: { counts, refused }, folders: { lines }, wireLog }: Recorder): string {
+function describeCounts({ exports, folders: { lines }, wireLog }: Recording): string {
   return [
-    counted(counts.traces, 'span'),
-    counted(counts.logs, 'log record'),
-    counted(counts.metrics, 'metric'),
+    counted(exports.traces, 'span'),
+    counted(exports.logs, 'log record'),
+    counted(exports.metrics, 'metric'),
     ...(wireLog.messages > 0 ? [counted(wireLog.messages, 'message')] : []),
     ...(lines > 0 ? [`${counted(lines, 'line')} of output`] : []),
-    ...(refused > 0 ? [`${counted(refused, 'request')} refused`] : []),
+    ...(exports.refused > 0 ? [`${counted(exports.refused, 'request')} refused`] : []),
   ].join(', ');
 }

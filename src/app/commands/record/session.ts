@@ -1,45 +1,51 @@
-/** A recorder on the command line: its messages, its line of progress, and the signals that interrupt it. */
+/** An experiment on the command line: its messages, its line of progress, and the signals that interrupt it. */
 
 import { setFlagsFromString } from 'node:v8';
-import type { ProcessOutcomes } from '#experiments/recording/folder';
-import { Recorder, type RecordingSettings } from '#experiments/recording/recorder';
+import { openSite, type Site } from '#experiments/system/site';
 import type { Terminal } from '../define-command.ts';
+import type { RecordSettings } from './settings.ts';
 import { StatusLine } from './status-line.ts';
 
 /** On Windows, SIGBREAK is Ctrl-Break, and SIGHUP the closing of the console. */
 const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGBREAK'];
 
 export class Session {
-  readonly recorder: Recorder;
+  readonly site: Site;
   readonly status: StatusLine;
   readonly say: (message: string) => void;
 
   /** @throws UserError if the folder or a followed file cannot be used */
-  constructor(settings: RecordingSettings, terminal: Terminal, progress: () => string) {
-    if (settings.system.services.some(({ tap }) => tap)) collectEarly();
+  constructor(
+    { system, out, otlp }: RecordSettings,
+    isRepeated: boolean,
+    terminal: Terminal,
+    progress: () => string,
+  ) {
+    if (system.services.some(({ tap }) => tap)) collectEarly();
     this.status = new StatusLine(terminal.progress, progress);
     this.say = (message) => {
       this.status.clear();
       terminal.err(`dsdebug: ${message}\n`);
     };
-    const onListening = (endpoint: string): void =>
-      this.say(`recording into ${settings.out}; OTLP endpoint ${endpoint}`);
-    this.recorder = new Recorder({ ...settings, onListening }, this.say);
+    let isAnnounced = false;
+    const onListening = (endpoint: string): void => {
+      if (!isAnnounced) this.say(`recording into ${out}; OTLP endpoint ${endpoint}`);
+      isAnnounced = true;
+    };
+    this.site = openSite(system, { out, otlp, isRepeated, say: this.say, onListening });
   }
 
-  /** Records during some work, and then ends all that was started. @param work returns what the manifest is to say */
-  async run(work: () => Promise<ProcessOutcomes>): Promise<ProcessOutcomes> {
-    const { recorder, status } = this;
-    const onSignal = (signal: NodeJS.Signals): void => recorder.signal(signal);
+  /** Shows the progress during some work, and passes signals on to it. */
+  async run<Result>(work: () => Promise<Result>): Promise<Result> {
+    const { site, status } = this;
+    const onSignal = (signal: NodeJS.Signals): void => site.interruption.send(signal);
     // The program's handler exits when the output is closed (`| head`), but a recording goes on without showing it.
     for (const stream of [process.stdout, process.stderr])
       stream.removeAllListeners('error').on('error', () => {});
     for (const signal of SIGNALS) process.on(signal, onSignal);
     try {
-      return await recorder.during(() => {
-        status.start();
-        return work();
-      });
+      status.start();
+      return await work();
     } finally {
       status.stop();
       for (const signal of SIGNALS) process.off(signal, onSignal);

@@ -3,23 +3,29 @@
 import { resolve, sep } from 'node:path';
 import { parseFault } from '#catalog/patterns/parse-settings';
 import { distinct } from '#common/collections';
+import { maskArguments } from '#common/safety/mask-secrets';
 import { UserError } from '#common/user-error';
 import { MAX_RUNS, MAX_SECONDS } from '#experiments/arguments';
-import type { RecordingSettings } from '#experiments/recording/recorder';
+import { timedFaultSchema } from '#experiments/faults/actions';
+import { checkSystem } from '#experiments/system/check-system';
+import { readSystemFile } from '#experiments/system/read-system';
 import {
-  checkSystem,
   MAX_PORT,
   NO_SYSTEM,
   parseTap,
-  readSystemFile,
   SERVICE_NAME,
   type ServiceSpec,
-  type System,
+  type SystemSpec,
   type TapSpec,
-} from '#experiments/system';
+} from '#experiments/system/spec';
 import type { CommandInput } from '../define-command.ts';
+import { SYSTEM_OPTIONS } from './options.ts';
 
-export interface RecordSettings extends RecordingSettings {
+export interface RecordSettings {
+  readonly out: string;
+  /** Where OTLP is received. */
+  readonly otlp: { readonly host: string; readonly port: number };
+  readonly system: SystemSpec;
   /** The number of runs, if the command is repeated. */
   readonly repeat: number | undefined;
 }
@@ -39,28 +45,32 @@ export async function readSettings(input: CommandInput): Promise<RecordSettings>
       '--follow names a file in the folder of --out. Let the program write its log elsewhere.',
     );
   const repeat = input.text('repeat');
-  if (repeat !== undefined && system.command.length === 0)
+  if (repeat !== undefined && system.command === undefined)
     throw new UserError('--repeat needs a command: dsdebug record --repeat N -- COMMAND...');
   return {
     out,
-    host: input.text('host') ?? '127.0.0.1',
-    port: wholeNumber('--port', input.text('port') ?? '4318', 0, MAX_PORT),
+    otlp: {
+      host: input.text('host') ?? '127.0.0.1',
+      port: wholeNumber('--port', input.text('port') ?? '4318', 0, MAX_PORT),
+    },
     system,
-    isRepeated: repeat !== undefined,
     repeat: repeat === undefined ? undefined : wholeNumber('--repeat', repeat, 1, MAX_RUNS),
   };
 }
 
 /** The system of the file, with what the other options add or override. */
-function readSystem(input: CommandInput): System {
+function readSystem(input: CommandInput): SystemSpec {
   const path = input.text('system');
   const file = path === undefined ? NO_SYSTEM : readSystemFile(path);
   return {
     ...file,
-    ...(input.positionals.length > 0 && { command: input.positionals, folder: undefined }),
-    services: readServices(input, file.services),
+    ...(input.positionals.length > 0 && { command: { run: input.positionals, env: file.env } }),
+    services: readServices(input, file),
     fresh: input.flag('fresh') || file.fresh,
-    faults: [...file.faults, ...input.all('fault').map((text) => parseFault(text, '--fault'))],
+    faults: [
+      ...file.faults,
+      ...input.all('fault').map((text) => parseFault(text, '--fault', timedFaultSchema)),
+    ],
     follow: distinct(
       file.follow,
       input.all('follow').map((name) => resolve(name)),
@@ -70,7 +80,7 @@ function readSystem(input: CommandInput): System {
   };
 }
 
-function readServices(input: CommandInput, ofFile: readonly ServiceSpec[]): ServiceSpec[] {
+function readServices(input: CommandInput, { services: ofFile, env }: SystemSpec): ServiceSpec[] {
   const commands = valuesByName(input, 'service', "NAME=COMMAND, such as api='python api.py'");
   const signs = valuesByName(input, 'ready', "NAME=PORT or NAME=TEXT, such as db=5432 or api='Listening on'");
   const taps = valuesByName(input, 'tap', 'NAME=PORT or NAME=PORT:TO_PORT, such as db=6379');
@@ -85,6 +95,8 @@ function readServices(input: CommandInput, ofFile: readonly ServiceSpec[]): Serv
     const [declared, sign, tap] = [known.get(name), signs.get(name), taps.get(name)];
     const isPort = sign !== undefined && /^\d+$/.test(sign);
     return {
+      env,
+      ...declared,
       name,
       command: commands.get(name) ?? declared?.command,
       folder: commands.has(name) ? undefined : declared?.folder,
@@ -98,7 +110,7 @@ function readServices(input: CommandInput, ofFile: readonly ServiceSpec[]): Serv
 
 function readTap(name: string, text: string): TapSpec {
   const tap = parseTap(text);
-  if (tap === undefined)
+  if (!tap?.port)
     throw new UserError(
       `--tap ${name} must be PORT or PORT:TO_PORT, from 1 to ${MAX_PORT}, but got "${text}"`,
     );
@@ -136,4 +148,17 @@ export function wholeNumber(what: string, text: string, min: number, max: number
   if (!/^\d+$/.test(text) || Number(text) < min || Number(text) > max)
     throw new UserError(`${what} must be a whole number from ${min} to ${max}, but got "${text}"`);
   return Number(text);
+}
+
+/** The words of the options that describe the system, with which `record` runs it again. */
+export function systemWords(input: CommandInput): { options: string[]; operands: string[] } {
+  const options = Object.entries(SYSTEM_OPTIONS).flatMap(([name, { type }]) => {
+    if (name === 'out') return [];
+    if (type === 'boolean') return input.flag(name) ? `--${name}` : [];
+    return input.all(name).flatMap((value) => [`--${name}`, value]);
+  });
+  return {
+    options,
+    operands: input.positionals.length > 0 ? ['--', ...maskArguments(input.positionals)] : [],
+  };
 }

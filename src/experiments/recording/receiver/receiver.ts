@@ -23,11 +23,16 @@ const POLL_MS = 25;
 const NO_TLS =
   'a sender used TLS, which is not received. Give its exporter an http:// endpoint, or set its option "insecure".';
 
+/** The spans, log records and metrics that were written, and the requests that were refused. */
+export type ExportCounts = Record<OtlpSignal | 'refused', number>;
+
+export function noExports(): ExportCounts {
+  return { traces: 0, logs: 0, metrics: 0, refused: 0 };
+}
+
 /** Receives OTLP over HTTP and gRPC, and acknowledges an export once it is a line of its signal's file. */
 export class Receiver {
-  /** The spans, log records and metrics that were written. */
-  readonly counts: Record<OtlpSignal, number> = { traces: 0, logs: 0, metrics: 0 };
-  refused = 0;
+  readonly counts: ExportCounts;
   readonly #folders: Folders;
   readonly #onProblem: (problem: string) => void;
   #port: SharedPort | undefined;
@@ -38,13 +43,11 @@ export class Receiver {
   /** The longest that a sender has held back a span or a log record. */
   #delayMs = 0;
 
-  constructor(folders: Folders, onProblem: (problem: string) => void) {
+  /** @param counts to which it adds */
+  constructor(folders: Folders, onProblem: (problem: string) => void, counts: ExportCounts = noExports()) {
+    this.counts = counts;
     this.#folders = folders;
     this.#onProblem = onProblem;
-  }
-
-  get hasReceived(): boolean {
-    return Object.values(this.counts).some((count) => count > 0);
   }
 
   /** @returns the endpoint for senders on this machine @throws UserError if the address cannot be used */
@@ -94,7 +97,7 @@ export class Receiver {
   }
 
   #countRefusal(isExport: boolean, problem: string | undefined): void {
-    this.refused++;
+    this.counts.refused++;
     if (isExport) this.#folders.current.hasLostExports = true;
     if (problem !== undefined) this.#onProblem(problem);
   }

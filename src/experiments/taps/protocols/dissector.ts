@@ -1,4 +1,6 @@
-/** What a tap needs of a protocol: where its messages begin, and their words. */
+/** What a tap needs of a protocol: where its messages begin, their words, and what they do. */
+
+import type { Decode } from '../../events/meaning.ts';
 
 /** The end of a connection that sent some bytes. */
 export type Side = 'client' | 'server';
@@ -20,6 +22,8 @@ export interface Message {
   readonly request?: Message | undefined;
   /** Set for a reply that reports a fault of the server, or that turns the request down. */
   readonly outcome?: 'failed' | 'rejected' | undefined;
+  /** Tells what it reads or writes. Without it, its words are all that is known. */
+  readonly decode?: Decode | undefined;
 }
 
 /** Reads both directions of one connection. It never changes or holds back a byte, and its memory is bounded. */

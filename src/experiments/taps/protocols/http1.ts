@@ -4,6 +4,7 @@
  */
 import { Body, bodyWords, httpOperation, httpOutcome, isStreamType } from './body.ts';
 import type { Message, Side } from './dissector.ts';
+import { httpRequestMeaning, httpResponseMeaning } from './http-meaning.ts';
 import { http2 } from './http2.ts';
 import { type Input, LINE_FEED, type Parser, type Protocol } from './input.ts';
 import { Unanswered } from './unanswered.ts';
@@ -117,7 +118,7 @@ export function http1(): Protocol {
   function* readRequest(input: Input): Parser {
     let operation = '';
     const transfer = new Transfer(input, (words) => {
-      const message = input.emit(words, { operation });
+      const message = input.emit(words, { operation, decode: httpRequestMeaning });
       if (!isAnsweredEarly) unanswered.add({ message });
       isAnsweredEarly = false;
       isRequestArriving = false;
@@ -139,7 +140,7 @@ export function http1(): Protocol {
     let request: Message | undefined;
     let status = 0;
     const transfer = new Transfer(input, (words) =>
-      input.emit(words, { request, outcome: httpOutcome(status) }),
+      input.emit(words, { request, outcome: httpOutcome(status), decode: httpResponseMeaning }),
     );
     transfer.head = wordsOf(yield* input.line());
     status = Number(STATUS_LINE.exec(transfer.head)?.[1]);

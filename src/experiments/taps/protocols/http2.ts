@@ -1,9 +1,11 @@
 /** HTTP/2 without TLS (RFC 9113). hpack.js decodes the header blocks; a frame is only nine bytes and a payload. */
 import { createRequire } from 'node:module';
 import type * as Hpack from 'hpack.js';
+import { meaningOfChore } from '../../events/meaning.ts';
 import { Body, bodyWords, httpOperation, httpOutcome, isStreamType } from './body.ts';
 import { MAX_MESSAGE_BYTES, type Message, type Side } from './dissector.ts';
 import { grpcStatus, readGrpc } from './grpc.ts';
+import { grpcMeaning, httpRequestMeaning, httpResponseMeaning } from './http-meaning.ts';
 import { Input, LINE_FEED, type Parser, type Protocol } from './input.ts';
 import { joinWords, wordsOf } from './words.ts';
 
@@ -100,14 +102,16 @@ class Half {
     const { head, input, operation, stream } = this;
     const words = joinWords([head, body]);
     this.head = '';
-    if (head && operation) stream.request = input.emit(words, { operation });
+    const decode = this.grpc ? grpcMeaning : httpRequestMeaning;
+    if (head && operation) stream.request = input.emit(words, { operation, decode });
     else if (head) answer(input, stream, words, httpOutcome(this.status));
     else if (words) input.emit(words);
   }
 }
 
 function answer(input: Input, stream: Stream, words: string, outcome: Message['outcome']): void {
-  input.emit(words, { request: stream.request, outcome });
+  const decode = words.startsWith('HTTP/2 ') ? httpResponseMeaning : meaningOfChore;
+  input.emit(words, { request: stream.request, outcome, decode });
   stream.request = undefined;
 }
 
@@ -218,7 +222,9 @@ export function http2(): Protocol {
         const bytes = yield* input.payload(frame.length);
         if (frame.type === FRAME.reset) onReset(side, input, frame.id, bytes.readUInt32BE());
         if (frame.type === FRAME.goAway)
-          input.emit(joinWords(['GOAWAY', ERRORS[bytes.readUInt32BE(4)], wordsOf(bytes.subarray(8))]));
+          input.emit(joinWords(['GOAWAY', ERRORS[bytes.readUInt32BE(4)], wordsOf(bytes.subarray(8))]), {
+            decode: meaningOfChore,
+          });
       }
       input.finish();
       if (stream?.server?.isEnded && stream.client?.isEnded !== false) streams.delete(frame.id);

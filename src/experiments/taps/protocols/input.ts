@@ -83,8 +83,8 @@ export class Input {
     complete?.();
   }
 
-  emit(words: string, { operation, request, outcome }: Partial<Message> = {}): Message {
-    const message = { words, start: this.start, operation, request, outcome };
+  emit(words: string, { operation, request, outcome, decode }: Partial<Message> = {}): Message {
+    const message = { words, start: this.start, operation, request, outcome, decode };
     this.messages.push(message);
     this.isStartUsed = true;
     return message;

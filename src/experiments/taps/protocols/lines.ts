@@ -1,5 +1,7 @@
 /** Protocols of lines: NATS, memcached, SMTP, FTP, IMAP, POP, and any other that answers a line with a line. */
 import { REDACTED } from '#common/safety/secrets/redaction';
+import { resourceOf } from '../../events/keys.ts';
+import { type Meaning, meaningOfChore, withoutDigits } from '../../events/meaning.ts';
 import type { Message } from './dissector.ts';
 import type { Input, Parser, Protocol } from './input.ts';
 import { commandWords } from './resp.ts';
@@ -72,6 +74,22 @@ const POP: Dialect = {
 };
 const OTHER: Dialect = { first: /^/ };
 
+const READING = /^(?:m?gets?|mg|read|list|fetch|find|sub|retr)$/i;
+const CHORE =
+  /^(?:p[io]ng|info|connect|auth|login|[eh][eh]lo|noop|quit|version|stats|health(?:check)?|\+OK)$/i;
+
+/** A command is a verb, and then its key. A verb that is not known may change something. */
+function commandMeaning(text: string): Meaning {
+  const [verb = '', key] = text.split(' ', 2);
+  if (CHORE.test(verb)) return meaningOfChore(text);
+  return {
+    access: READING.test(verb) ? 'read' : 'write',
+    keys: key === undefined ? [] : [key],
+    head: joinWords([verb, key]),
+    kind: key?.includes(':') ? `${verb} ${withoutDigits(resourceOf(key))}` : verb,
+  };
+}
+
 export function lines(firstLine: string): Protocol {
   const dialect =
     [NATS, MEMCACHED, SMTP_OR_FTP, IMAP, POP].find(({ first }) => first.test(firstLine)) ?? OTHER;
@@ -93,7 +111,10 @@ export function lines(firstLine: string): Protocol {
     const verb = masked.split(' ', 2)[dialect.isTagged ? 1 : 0] ?? '';
     const operation = !isContent && /^[A-Za-z][\w.-]{0,39}$/.test(verb) ? verb : undefined;
     const isAnswered = !isContent && !dialect.unanswered?.test(line) && !(dialect.isTagged && !operation);
-    const message = input.emit(masked, { operation: isAnswered ? (operation ?? 'line') : undefined });
+    const message = input.emit(masked, {
+      operation: isAnswered ? (operation ?? 'line') : undefined,
+      decode: operation && !dialect.isTagged ? commandMeaning : undefined,
+    });
     if (isAnswered) unanswered.add({ message });
   }
 
@@ -105,7 +126,8 @@ export function lines(firstLine: string): Protocol {
     if (unanswered.isEmpty && !LOGIN_GOES_ON.test(line)) isLoggingIn = false;
     isInMail ||= dialect === SMTP_OR_FTP && line.startsWith('354');
     const rejected = dialect.rejected?.test(line) ? 'rejected' : undefined;
-    input.emit(words, { request, outcome: dialect.failed?.test(line) ? 'failed' : rejected });
+    const decode = dialect === NATS ? commandMeaning : undefined;
+    input.emit(words, { request, outcome: dialect.failed?.test(line) ? 'failed' : rejected, decode });
   }
 
   function* read(input: Input, onMessage: typeof onClient): Parser {

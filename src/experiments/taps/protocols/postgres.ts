@@ -5,6 +5,8 @@
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { isSecretName } from '#common/safety/secrets/secret-names';
+import { meaningOfChore } from '../../events/meaning.ts';
+import { sqlDecoder } from '../../events/sql-meaning.ts';
 import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
 import type { Input, Parser, Protocol } from './input.ts';
 import { Unanswered } from './unanswered.ts';
@@ -127,7 +129,7 @@ function* readStartup(input: Input, { unanswered }: Session): Parser {
     operation = SPECIAL_REQUESTS[header.readUInt32BE(4)] ?? 'StartupMessage';
     const content = wordsOf(yield* input.bytes(header.readUInt32BE() - 8));
     const words = joinWords([operation, operation === 'CancelRequest' ? REDACTED : content]);
-    unanswered.add({ message: input.emit(words, { operation }) });
+    unanswered.add({ message: input.emit(words, { operation, decode: meaningOfChore }) });
     input.finish();
   }
 }
@@ -177,6 +179,7 @@ function firstKeyword(text: string): string | undefined {
 
 function* readClient(input: Input, session: Session): Parser {
   yield* readStartup(input, session);
+  const decoderOf = sqlDecoder();
   let wasExtended = false;
   /** The server ignores the Sync of a batch that starts a COPY, so the one after the data takes its place. */
   let repeatsSync = false;
@@ -189,7 +192,10 @@ function* readClient(input: Input, session: Session): Parser {
     let batch: Batch | undefined;
     input.begin(() => {
       const operation = isAnswered ? (request.operation ?? name) : undefined;
-      batch = { message: input.emit(joinWords(request.parts) || name, { operation }) };
+      const words = joinWords(request.parts) || name;
+      const other = first === 'd' ? undefined : meaningOfChore;
+      const decode = request.operation ? decoderOf(request.operation, words) : other;
+      batch = { message: input.emit(words, { operation, decode }) };
       if (isAnswered) session.unanswered.add(batch);
     });
     let type = first;

@@ -7,6 +7,7 @@ import { REDACTED } from '#common/safety/secrets/redaction';
 import { isSecretName } from '#common/safety/secrets/secret-names';
 import type { Message } from './dissector.ts';
 import type { Input, Parser, Protocol } from './input.ts';
+import { pushMeaning, respDecoder } from './resp-meaning.ts';
 import { Unanswered } from './unanswered.ts';
 import { joinWords, wordsOf } from './words.ts';
 
@@ -127,6 +128,7 @@ export function resp(): Protocol {
   const subscribed = { plain: false, sharded: false };
   /** Each channel of a command is confirmed by itself, and only the first confirmation is the reply. */
   let owedConfirmations = 0;
+  const decoderOf = respDecoder();
   let isMonitoring = false;
   let replyMode = 'ON';
   /** Until a client sends an array, this may be another protocol of lines with the same commands. */
@@ -135,7 +137,7 @@ export function resp(): Protocol {
   function onCommand(input: Input, { items }: Value): void {
     const operation = items[0]?.toUpperCase();
     if (!operation) return;
-    const message = input.emit(commandWords(items), { operation });
+    const message = input.emit(commandWords(items), { operation, decode: decoderOf(operation, items) });
     const isSkipped = replyMode === 'SKIP';
     if (isSkipped) replyMode = 'ON';
     const mode =
@@ -169,7 +171,8 @@ export function resp(): Protocol {
     const request = requestOf(value);
     if (request?.operation === 'MONITOR') isMonitoring = true;
     if (request?.operation === 'RESET') isMonitoring = subscribed.plain = subscribed.sharded = false;
-    input.emit(replyWords(value, request), { request, outcome: outcomeOf(value, request) });
+    const decode = request ? undefined : pushMeaning;
+    input.emit(replyWords(value, request), { request, outcome: outcomeOf(value, request), decode });
   }
 
   function* read(input: Input, isClient: boolean): Parser {

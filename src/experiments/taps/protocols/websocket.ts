@@ -4,6 +4,7 @@
  */
 import { inflateRawSync } from 'node:zlib';
 import { REDACTED } from '#common/safety/secrets/redaction';
+import { meaningOfChore } from '../../events/meaning.ts';
 import { Body, decompressStart } from './body.ts';
 import { isMqttConnect } from './chunks.ts';
 import { type Input, NO_BYTES, type Parser } from './input.ts';
@@ -63,7 +64,9 @@ export function* readWebSocket(input: Input): Parser {
     const bytes = unmask(yield* control ? input.bytes(length) : input.payload(length), key);
     if (control) {
       const code = control === 'Close' && length >= 2 ? String(bytes.readUInt16BE()) : '';
-      input.emit(joinWords([control, code, wordsOf(bytes.subarray(code ? 2 : 0))]));
+      input.emit(joinWords([control, code, wordsOf(bytes.subarray(code ? 2 : 0))]), {
+        decode: meaningOfChore,
+      });
       continue;
     }
     if (input.isInMessage) body.add(bytes);

@@ -1,0 +1,61 @@
+/** Says what became of the faults of some runs. */
+
+import { formatFault, untilOf } from '#common/fault';
+import { counted } from '#common/plural';
+import { shellQuote } from '#common/safety/command-line';
+import type { FaultRecord } from '#formats/files/recording-manifest';
+import { durationOf, hitsProcess } from '../faults/actions.ts';
+import { settingsOf, sharedStart } from '../verdicts/better-aim.ts';
+
+/**
+ * A line for each fault, first those that did not always fire, each with its nearest messages.
+ * @param runs each with the same faults
+ */
+export function describeFaults(runs: readonly (readonly FaultRecord[])[]): string[] {
+  const byFault = (runs[0] ?? []).map((_, i) => runs.flatMap((faults) => faults[i] ?? []));
+  const hasMissed = (records: readonly FaultRecord[]): number => Number(records.some(({ fired }) => !fired));
+  return byFault.sort((a, b) => hasMissed(b) - hasMissed(a)).flatMap(describe);
+}
+
+function describe(records: readonly FaultRecord[]): string[] {
+  const missed = records.filter(({ fired }) => !fired);
+  // The first run of new services is the least typical.
+  const record = missed[0] ?? records.at(-1);
+  if (record === undefined) return [];
+  const { action, on, at, unreachable } = record;
+  const nearest = unreachable === undefined ? (record.nearest ?? []) : [];
+  const name = `The ${action} on "${on}"`;
+  const among = (count: number): string =>
+    records.length > 1 ? ` in ${count} of ${records.length} runs` : '';
+  if (missed.length === 0) {
+    const waited = record.until === undefined ? [] : records.filter(({ until_at }) => until_at === undefined);
+    const limit = `"${untilOf(record)?.on}" did not complete${among(waited.length)} while it lasted, for up to ${durationOf(record)} ms.`;
+    return [`${name} fired${among(records.length)}, at ${at}`, ...(waited.length > 0 ? [`  ${limit}`] : [])];
+  }
+  return [
+    `${name} did not fire${among(missed.length)}: ${whyUnfired(record)}.${nearest.length > 0 ? ' The nearest:' : ''}`,
+    ...nearest.map((line) => `  ${line}`),
+    ...describeSuccessor(record, records),
+  ];
+}
+
+/** Only if no run had the message, and each had another about the same key or resource. */
+function describeSuccessor(fault: FaultRecord, records: readonly FaultRecord[]): string[] {
+  const on = sharedStart(records.map(({ successor = '' }) => successor));
+  if (on.trim() === '') return [];
+  return [
+    `If a fix has changed the message, use this fault in its place: --fault ${shellQuote(formatFault({ ...settingsOf(fault), on }))}`,
+  ];
+}
+
+/** Why a fault did not fire, as a clause. */
+export function whyUnfired(record: FaultRecord): string {
+  const { action, matches = 0, nth = 1, reply, from, to, target, unreachable } = record;
+  if (unreachable !== undefined)
+    return `service ${unreachable} had ended, or is a daemon whose process cannot be found; run it in the foreground`;
+  if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
+  if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;
+  const needsService = hitsProcess(action) && target === undefined;
+  const ends = `${from ? ` from ${from}` : needsService ? ' from a service' : ''}${to ? ` to ${to}` : ''}`;
+  return `nothing${ends} matched`;
+}

@@ -1,0 +1,184 @@
+/** Tells what happened around a fault: the delayed message, those that overtook it, and what followed. */
+
+import { distinct, firstOfEach } from '#common/collections';
+import { counted } from '#common/plural';
+import { quoteLine } from '#common/safety/quote-line';
+import type { SequenceStep } from '#reports/sequence-chart';
+import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
+import { durationOf, hitsProcess, isDelay, KINDS } from '../faults/actions.ts';
+import { type Effect, effectsOf, sharesKey } from '../faults/effect.ts';
+import type { Run } from '../run.ts';
+
+/** How many events are shown. */
+const SHOWN = { during: 6, after: 3 };
+const TEXT_CHARS = { request: 100, reply: 60 };
+/** A delay that lasted less than this share of its time was ended by the end of the command. */
+const CUT_SHORT_SHARE = 0.9;
+
+export interface Explanation {
+  /** Whether a message that shares a key with a delayed one passed it, or was needed for the failure. */
+  readonly overtaken: boolean;
+  /** Times count from the first. */
+  readonly steps: readonly SequenceStep[];
+}
+
+/** A step that has its time of day. A reply that is quoted in it came at `answeredMs`. */
+type Step = SequenceStep & { readonly answeredMs?: number | undefined };
+type Replies = ReadonlyMap<Event, Event>;
+
+export function explain(run: Run): Explanation {
+  const [effects, replies] = [effectsOf(run), repliesIn(run.events)];
+  const subjects = effects.map(({ subject }) => subject);
+  const around = distinct(effects.flatMap((effect) => eventsAround(effect, run.events, replies)));
+  const steps = [
+    ...around
+      .filter((event) => !subjects.includes(event))
+      .map((event) => stepOf(event, replies, subjects[0])),
+    ...effects.flatMap((effect) => marksOf(effect, replies)),
+  ];
+  return { overtaken: effects.some((effect) => causesOf(effect).length > 0), steps: fromZero(steps) };
+}
+
+/** The same stretch of a run without faults. Empty if that run lacks the place of the first fault. */
+export function counterpart(failing: Run, { events }: Run): SequenceStep[] {
+  const [first] = effectsOf(failing).sort((a, b) => a.event.number - b.event.number);
+  if (first === undefined) return [];
+  const isMatch = ({ text, request }: Event): boolean => !request && text.includes(first.firing.fault.on);
+  const matches = events.filter(isMatch);
+  const subject = matches[failing.events.filter(isMatch).indexOf(first.subject)] ?? matches.at(-1);
+  if (subject === undefined) return [];
+  const replies = repliesIn(events);
+  const kinds = new Set(causesOf(first).map(({ meaning }) => meaning.kind));
+  const later = events.filter(
+    (event) =>
+      event.number > subject.number &&
+      event.isUnasked &&
+      (sharesKey(subject, event) || kinds.has(event.meaning.kind)),
+  );
+  const shown = [
+    ...leadingTo(subject, events, [subject]),
+    ...withoutRepeats(later, replies).slice(0, SHOWN.during),
+  ];
+  return fromZero([
+    ...shown.map((event) => stepOf(event, replies, subject)),
+    { ...stepOf(subject, replies), role: 'place' },
+  ]);
+}
+
+/** The overtakers. If the failure needed an event, also that and the rivals about its keys. */
+function causesOf({ overtakers, rivals, awaited }: Effect): Event[] {
+  const needed = awaited ? [...rivals.filter((rival) => sharesKey(awaited, rival)), awaited] : [];
+  return distinct(overtakers, needed);
+}
+
+function eventsAround(effect: Effect, events: readonly Event[], replies: Replies): Event[] {
+  const { firing, subject, during, endMs, awaited } = effect;
+  const causes = causesOf(effect);
+  const topics = [subject, ...causes.slice(0, SHOWN.during)];
+  const isRelated = (event: Event): boolean => topics.some((topic) => sharesKey(topic, event));
+  const isWrite = ({ meaning }: Event): boolean => meaning.access === 'write';
+  // What is lost in a cut or a kill shows in what the others write.
+  const meanwhile = isDelay(firing.fault.action)
+    ? distinct(
+        causes.filter(isWrite),
+        causes,
+        during.filter((event) => event.isLine && sharesKey(subject, event)),
+      )
+    : distinct(during.filter(isRelated), during.filter(isWrite));
+  const later = events.filter((event) => event.timeMs > endMs && event !== subject && !event.request);
+  const nextWrite = later.filter((event) => event.from === subject.from && isWrite(event)).slice(0, 1);
+  return [
+    ...leadingTo(subject, events, topics),
+    ...distinct(awaited ? [awaited] : [], withoutRepeats(meanwhile, replies)).slice(0, SHOWN.during),
+    ...distinct(nextWrite, withoutRepeats(later.filter(isRelated), replies)).slice(0, SHOWN.after),
+  ];
+}
+
+/** The last message of its own process that is about the same keys, or else its last write, and the last such one of another. */
+function leadingTo(subject: Event, events: readonly Event[], topics: readonly Event[]): Event[] {
+  const earlier = events.filter(({ number, isUnasked }) => number < subject.number && isUnasked);
+  return [true, false].flatMap((isSameProcess) => {
+    const ofSide = earlier.filter(({ from }) => (from === subject.from) === isSameProcess);
+    const last = ofSide.findLast((event) => topics.some((topic) => sharesKey(topic, event)));
+    return (
+      last ?? (isSameProcess ? ofSide.findLast(({ meaning }) => meaning.access === 'write') : undefined) ?? []
+    );
+  });
+}
+
+/** A poll is shown once for each answer. */
+function withoutRepeats(events: readonly Event[], replies: Replies): Event[] {
+  return firstOfEach(events, (event) => `${event.from} ${event.text} ${replies.get(event)?.text}`);
+}
+
+function stepOf(event: Event, replies: Replies, subject?: Event): Step {
+  const { timeMs, from, to, connection, isLine } = event;
+  const reply = replies.get(event);
+  const text = isLine ? `printed "${wordsOf(event)}"` : wordsOf(event, subject) + replyOf(reply);
+  return { timeMs, from, to, connection, text, answeredMs: reply?.leftMs };
+}
+
+/** If its words are cut, a key that it shares with another event follows the cut. */
+function wordsOf({ text, meaning }: Event, other?: Event): string {
+  const words = quoteLine(meaning.brief ?? text, TEXT_CHARS.request);
+  const hidden = meaning.keys.find((key) => other?.meaning.keys.includes(key) && !words.includes(key));
+  return words.endsWith('…') && hidden ? `${words} ${quoteLine(hidden, TEXT_CHARS.reply)}` : words;
+}
+
+/** ` = 200 {"owner":null}`, or nothing. */
+function replyOf(reply: Event | undefined): string {
+  return reply ? ` = ${quoteLine(reply.meaning.brief ?? reply.text, TEXT_CHARS.reply)}` : '';
+}
+
+/** `; 2 messages overtook it`. Those that wait behind a held one on its connection cannot. */
+function describeCauses(effect: Effect): string {
+  const causes = causesOf(effect);
+  const queued = causes.filter((cause) => isSameDirection(effect.event, cause)).length;
+  return [
+    causes.length > queued ? `; ${counted(causes.length - queued, 'message')} overtook it` : '',
+    queued > 0 ? `; ${counted(queued, 'message')} had been sent behind it` : '',
+  ].join('');
+}
+
+/** The steps of the fault itself: where it began, and how it ended. */
+function marksOf(effect: Effect, replies: Replies): Step[] {
+  const { firing, subject, endMs, awaited } = effect;
+  const { fault, hit, startMs } = firing;
+  const { action, reply } = fault;
+  const { done, over } = KINDS[action].words;
+  const isCutShort = !awaited && endMs - startMs < CUT_SHORT_SHARE * (durationOf(fault) ?? 0);
+  const ending = (from: string, text: string): Step => ({
+    timeMs: endMs,
+    from,
+    text: (isCutShort ? `the command ends during the ${action}` : text) + describeCauses(effect),
+    role: 'end',
+  });
+  const [victim = '', receiver = victim] = hit;
+  const at = stepOf(subject, replies);
+  if (hitsProcess(action))
+    return [
+      { ...at, role: 'place' },
+      { timeMs: startMs, from: victim, text: `${victim} is ${done}`, role: 'fault' },
+      ending(victim, `${victim} ${over}`),
+    ];
+  const answer = replyOf(replies.get(subject));
+  const text = reply
+    ? `${wordsOf(subject)}${answer}  [its reply is ${done}]`
+    : `${wordsOf(subject)}  [${done}]`;
+  const begun: Step = { ...at, answeredMs: undefined, timeMs: startMs, text, role: 'fault' };
+  if (over === undefined) return [begun];
+  return [
+    begun,
+    ending(receiver, reply ? `the ${done} reply ${over}` : `the ${done} message ${over}${answer}`),
+  ];
+}
+
+/** Sorts the steps, and counts their times from the first. A reply that came after the next step gets its own time. */
+function fromZero(steps: Step[]): SequenceStep[] {
+  const [first] = steps.sort((a, b) => a.timeMs - b.timeMs);
+  const since = (timeMs: number): number => Math.round(timeMs - (first?.timeMs ?? 0));
+  return steps.map(({ answeredMs = 0, timeMs, text, ...step }, i) => {
+    const isLate = since(answeredMs) > since(steps[i + 1]?.timeMs ?? Infinity);
+    return { ...step, timeMs: since(timeMs), text: isLate ? `${text} (at +${since(answeredMs)} ms)` : text };
+  });
+}

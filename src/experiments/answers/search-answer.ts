@@ -1,0 +1,192 @@
+/** The result of a search, as data and as text. */
+
+import { join } from 'node:path';
+import { type Action, type Fault, formatFault } from '#common/fault';
+import { counted } from '#common/plural';
+import type { Failures } from '#common/statistics/fisher';
+import { formatStep } from '#reports/sequence-chart';
+import { isDelay } from '../faults/actions.ts';
+import type { Found, Intolerance } from '../strategies/findings.ts';
+import type { Search } from '../strategies/search.ts';
+import type { SystemSpec } from '../system/spec.ts';
+import { explain } from './explain.ts';
+import { describeGaps, whyNothingFired } from './search-gaps.ts';
+
+const FLAKY_SHOWN = 2;
+
+export interface Unconfirmed {
+  readonly failure: string;
+  readonly faults: Fault[];
+  readonly failed: string;
+  readonly folder: string;
+  readonly command: string;
+}
+
+export interface Finding extends Unconfirmed {
+  readonly without: string;
+  readonly overtaken: boolean;
+  readonly sequence: string[];
+}
+
+export interface SearchAnswer {
+  readonly verdict: string;
+  readonly seconds: number;
+  readonly runs: number;
+  readonly points: { readonly tried: number; readonly total: number };
+  /** Those that something overtook come first. */
+  readonly failures: Finding[];
+  readonly unconfirmed: Unconfirmed[];
+  readonly intolerant: Intolerance[];
+}
+
+export interface SearchContext {
+  readonly spec: SystemSpec;
+  readonly out: string;
+  readonly actions: readonly Action[];
+  readonly failsWith: string | undefined;
+  readonly seconds: number;
+  /** Why a search that could go on has not: `was interrupted`. */
+  readonly stoppedBy: string;
+  /** The command line that runs the system under some faults. @param isFresh whether each run needs new services */
+  commandOf(faults: readonly Fault[], isFresh: boolean): string;
+}
+
+/** Whether a search that found nothing could not have found anything. */
+export function isVoid({ coverage, end }: Search): boolean {
+  return !coverage?.tried.size || end === 'broken';
+}
+
+export function answerOf(search: Search, context: SearchContext): SearchAnswer {
+  const { findings, coverage, history } = search;
+  const { seconds } = context;
+  const failures = findings.found
+    .map((found) => findingOf(found, search, context))
+    .sort((a, b) => Number(b.overtaken) - Number(a.overtaken));
+  const unconfirmed = findings.unconfirmed.map((sighting) => ({
+    failure: sighting.failure,
+    faults: [...sighting.faults],
+    failed: ratio(sighting),
+    folder: sighting.folder,
+    command: context.commandOf(sighting.faults, coverage?.onReuse !== undefined),
+  }));
+  const effort = `${counted(history.runs, 'run')} (${seconds} s)`;
+  const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other failure')}` : '';
+  const rest = describeRest(search, context);
+  const sentences = failures[0]
+    ? [`Found in ${effort}: "${failures[0].failure}"${others}`, ...rest]
+    : coverage?.tried.size
+      ? [
+          describeMiss(search, effort, context),
+          ...rest,
+          ...(isVoid(search) ? [] : describeGaps(search, context.actions)),
+        ]
+      : [
+          `Nothing was injected in ${effort}, so this shows nothing`,
+          ...whyNothingFired(search, context.spec, context.actions),
+          ...rest,
+        ];
+  return {
+    verdict: sentences.join('. ') + (failures[0] && rest.length === 0 ? '' : '.'),
+    seconds,
+    runs: history.runs,
+    points: { tried: coverage?.tried.size ?? 0, total: coverage?.points.length ?? 0 },
+    failures,
+    unconfirmed,
+    intolerant: findings.intolerant,
+  };
+}
+
+function ratio({ failed, runs }: Failures): string {
+  return `${failed} of ${runs}`;
+}
+
+function findingOf(found: Found, { history }: Search, { spec, out, commandOf }: SearchContext): Finding {
+  const { failure, faults, under, without, example, group } = found;
+  const { overtaken, steps } = explain(example);
+  const isOnUsed = history.entries.some(
+    (entry) => !entry.hasNewServices && entry.fired.length > 0 && entry.failure?.kind === failure.kind,
+  );
+  const notes = [
+    !example.hasNewServices &&
+      'It was proved on services that had served one plain run, and not on new ones, so repeat it without --fresh.',
+    !overtaken &&
+      faults.every(({ action }) => isDelay(action)) &&
+      'No message about the same key overtook it: the delay itself causes the failure, or an order of messages that share no key or pass no tap.',
+  ];
+  return {
+    failure: failure.line,
+    faults: [...faults],
+    failed: ratio(under),
+    without: ratio(without),
+    overtaken,
+    sequence: [...steps.map(formatStep), ...notes.filter((note) => note !== false)],
+    folder: join(out, group),
+    command: commandOf(faults, !isOnUsed && spec.services.some(({ command }) => command !== undefined)),
+  };
+}
+
+function describeMiss({ findings, coverage }: Search, effort: string, { failsWith }: SearchContext): string {
+  const { tried, points = [], used = [] } = coverage ?? {};
+  const unnamed = findings.intolerant.length > 0 ? 'No failure but those of nearly any delay' : 'No failure';
+  const what = failsWith === undefined ? `${unnamed} found` : 'That failure was not found';
+  const unproved = findings.flaky.length > 0 ? 'No fault found that makes it fail' : undefined;
+  const seen = findings.unconfirmed.length > 0 ? 'A failure was seen, but nothing was confirmed' : what;
+  return `${unproved ?? seen} in ${effort}, with ${[...used].join(', ')} at ${tried?.size} of ${counted(points.length, 'point')}`;
+}
+
+/** What came without a fault, and what was left undone. */
+function describeRest({ findings, coverage, end }: Search, { stoppedBy }: SearchContext): string[] {
+  const planned = coverage?.planned.size ?? 0;
+  const left = planned > 0 ? `, with ${counted(planned, 'planned run')} left` : '';
+  const stop = {
+    complete: undefined,
+    budget: `ran out of its budget${left}`,
+    broken:
+      'ended because the command passed at first and now fails every time without a fault. It may leave files or data behind: remove them with "reset" in a system file',
+    open: stoppedBy + left,
+  }[end ?? 'open'];
+  const sentences = [
+    coverage?.onReuse &&
+      `The command passes on new services and fails the second time, with "${coverage.onReuse.line}", so every further run got new ones, as with --fresh. A "reset" in the system file that removes its data would be quicker`,
+    ...findings.flaky
+      .slice(0, FLAKY_SHOWN)
+      .map(
+        (seen) =>
+          `Without any fault, ${ratio(seen)} runs failed like "${seen.failure}", such as ${seen.folder}`,
+      ),
+    stop && `The search ${findings.found.length > 0 ? 'for others ' : ''}${stop}`,
+  ];
+  return sentences.filter((sentence) => sentence !== undefined);
+}
+
+/** `failed 4 of 4; without it 0 of 4` */
+export function describeRates({ faults, failed, without }: Finding): string {
+  return `failed ${failed}; without ${faults.length > 1 ? 'them' : 'it'} ${without}`;
+}
+
+export function describeIntolerance({ action, failure, count }: Intolerance): string {
+  return `Nearly any ${action} causes "${failure}" (${counted(count, 'run')}), as a tight time-out would.`;
+}
+
+export function describeUnconfirmed({ failure, faults, failed, folder }: Unconfirmed): string {
+  return `Not confirmed: "${failure}" came in ${failed} runs under ${formatFaults(faults)}, such as ${folder}`;
+}
+
+function formatFaults(faults: readonly Fault[]): string {
+  return faults.map(formatFault).join(' with ');
+}
+
+export function renderAnswer({ verdict, failures, unconfirmed, intolerant }: SearchAnswer): string {
+  const blocks = failures.flatMap((finding, i) => [
+    ...(i > 0 ? ['', `Also: "${finding.failure}"`] : []),
+    `  ${formatFaults(finding.faults)}    ${describeRates(finding)}`,
+    ...finding.sequence.map((step) => `  ${step}`),
+    `Recorded in ${finding.folder}`,
+    `Again: ${finding.command}`,
+  ]);
+  const seen = unconfirmed.flatMap((entry) => [
+    describeUnconfirmed(entry),
+    `  To try it again: ${entry.command}`,
+  ]);
+  return `${[verdict, ...blocks, ...seen, ...intolerant.map(describeIntolerance)].join('\n')}\n`;
+}

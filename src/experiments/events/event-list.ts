@@ -1,0 +1,28 @@
+/** Keeps the events of a run, in bounded memory. */
+
+import { MIB } from '#common/quantity';
+import type { Event } from './event.ts';
+import type { Watcher } from './journal.ts';
+
+/** Lines and messages are counted apart, so that a chatty service does not crowd out the messages. */
+const MAX_EVENTS = 5_000;
+const MAX_CHARS = 16 * MIB;
+
+export class EventList implements Watcher {
+  readonly events: Event[] = [];
+  /** Whether some messages were left out. */
+  hasMoreMessages = false;
+  readonly #room = { lines: newRoom(), messages: newRoom() };
+
+  onArrival(event: Event): void {
+    const room = event.isLine ? this.#room.lines : this.#room.messages;
+    room.events--;
+    room.chars -= event.words.length;
+    if (room.events >= 0 && room.chars >= 0) this.events.push(event);
+    else this.hasMoreMessages ||= !event.isLine;
+  }
+}
+
+function newRoom(): { events: number; chars: number } {
+  return { events: MAX_EVENTS, chars: MAX_CHARS };
+}

@@ -1,0 +1,94 @@
+/** One thing that a process does to something shared: a message, a reply, or a line of output. */
+
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { nowMs } from '../clock.ts';
+import { type Decode, type Meaning, meaningOfLine, meaningOfWords } from './meaning.ts';
+
+/** What its source knows of an event. */
+export interface EventFacts {
+  readonly from: string;
+  /** The receiver, and the number of the connection. A line of output has neither. */
+  readonly to?: string | undefined;
+  readonly connection?: number | undefined;
+  /** Whether its sender is the end that accepted the connection. */
+  readonly isFromServer?: boolean | undefined;
+  /** Not masked yet. */
+  readonly words: string;
+  /** Set for a request that awaits a reply: what it asks for, such as `HSET` or `PUT /tasks/lint`. */
+  readonly operation?: string | undefined;
+  /** Set for a reply: the event that it answers. */
+  readonly request?: Event | undefined;
+  readonly outcome?: 'failed' | 'rejected' | undefined;
+  readonly decode?: Decode | undefined;
+}
+
+/** Masking and decoding wait until they are asked for, since most messages are only forwarded and logged. */
+export class Event {
+  /** From 1, in the order in which the events of a system came. */
+  readonly number: number;
+  readonly from: string;
+  readonly to: string | undefined;
+  readonly connection: number | undefined;
+  readonly isFromServer: boolean;
+  readonly words: string;
+  readonly operation: string | undefined;
+  readonly request: Event | undefined;
+  readonly outcome: EventFacts['outcome'];
+  readonly timeMs: number;
+  /** When it was delivered or dropped. */
+  leftMs: number | undefined;
+  /** Set if a fault delayed or dropped it. */
+  fate: 'held' | 'cut' | undefined;
+  readonly #decode: Decode;
+  #text: string | undefined;
+  #meaning: Meaning | undefined;
+
+  constructor(number: number, facts: EventFacts, timeMs: number = nowMs()) {
+    this.number = number;
+    this.from = facts.from;
+    this.to = facts.to;
+    this.connection = facts.connection;
+    this.isFromServer = facts.isFromServer ?? false;
+    this.words = facts.words;
+    this.operation = facts.operation;
+    this.request = facts.request;
+    this.outcome = facts.outcome;
+    this.timeMs = timeMs;
+    this.#decode = facts.decode ?? (facts.to === undefined ? meaningOfLine : meaningOfWords);
+  }
+
+  /** All its words, masked. */
+  get text(): string {
+    this.#text ??= maskSecrets(this.words);
+    return this.#text;
+  }
+
+  get meaning(): Meaning {
+    this.#meaning ??= this.#decode(this.text);
+    return this.#meaning;
+  }
+
+  get isLine(): boolean {
+    return this.to === undefined;
+  }
+
+  /** Whether it is a message that answers no other: a request, or what a server pushes. */
+  get isUnasked(): boolean {
+    return this.to !== undefined && this.request === undefined;
+  }
+
+  /** `worker -> db #3`, or the writer of a line. */
+  get route(): string {
+    return this.isLine ? this.from : `${this.from} -> ${this.to} #${this.connection}`;
+  }
+}
+
+/** Whether two messages go the same way on one connection, so that the later cannot pass the earlier. */
+export function isSameDirection(a: Event, b: Event): boolean {
+  return a.connection !== undefined && a.connection === b.connection && a.isFromServer === b.isFromServer;
+}
+
+/** The reply to each request that has one. */
+export function repliesIn(events: readonly Event[]): Map<Event, Event> {
+  return new Map(events.flatMap((event) => (event.request ? [[event.request, event] as const] : [])));
+}

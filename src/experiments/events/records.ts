@@ -1,0 +1,48 @@
+/** Events as a manifest has them. */
+
+import { firstOfEach } from '#common/collections';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { quoteLine } from '#common/safety/quote-line';
+import { keepStart } from '#common/shorten';
+import type { MessageRecord, RecordingManifest } from '#formats/files/recording-manifest';
+import type { Event } from './event.ts';
+import type { EventList } from './event-list.ts';
+
+/** Of a longer message, a manifest has only the start. */
+export const RECORDED_CHARS = 1_000;
+const MAX_KEYS = 20;
+const MAX_LISTED_CHARS = 100_000;
+
+/** `worker -> db #3: HSET job:7`, or `worker: a line of output`. */
+export function quoteEvent({ route, text }: Event): string {
+  return quoteLine(`${route}: ${text}`);
+}
+
+export function messageRecordOf({ from, to, text, meaning }: Event): MessageRecord {
+  const { head, keys, access } = meaning;
+  return {
+    from,
+    ...(to !== undefined && { to }),
+    text: text.length > RECORDED_CHARS ? keepStart(text, RECORDED_CHARS) : text,
+    head,
+    keys: keys.slice(0, MAX_KEYS).map((key) => maskSecrets(key)),
+    access,
+  };
+}
+
+/** Each different message that is no reply, as far as there is room. */
+export function listMessages(list: EventList): Pick<RecordingManifest, 'messages' | 'more_messages'> {
+  const different = firstOfEach(
+    list.events.filter(({ isUnasked }) => isUnasked),
+    ({ from, to, words }) => `${from} ${to} ${words.slice(0, RECORDED_CHARS)}`,
+  );
+  const messages: MessageRecord[] = [];
+  let room = MAX_LISTED_CHARS;
+  for (const event of different) {
+    const record = messageRecordOf(event);
+    room -= JSON.stringify(record).length;
+    if (room < 0) break;
+    messages.push(record);
+  }
+  return { messages, ...((room < 0 || list.hasMoreMessages) && { more_messages: true }) };
+}

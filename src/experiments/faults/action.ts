@@ -1,0 +1,72 @@
+/** What the file of each action says: its settings, its effect, its words, and where a search tries it. */
+
+import type { Fault } from '#common/fault';
+import type { Gate } from '../events/journal.ts';
+
+/** What a fault can do to a service. */
+export interface Target {
+  readonly name: string;
+  /** Whether the system starts it. Otherwise it is only tapped. */
+  readonly isStarted: boolean;
+  /** Whether it has a process that a signal would reach. */
+  isReachable(): boolean;
+  /** Stops its processes. @returns a function that continues them */
+  suspend(): () => void;
+  /** Holds its tapped traffic. @returns a function that ends this */
+  disconnect(): () => void;
+  /** Ends its processes at once, and resolves when they are gone. */
+  crash(): Promise<void>;
+  /** Starts it after a crash, and resolves when it is ready or has failed. */
+  recover(): Promise<void>;
+}
+
+/** An event of a plain run, as far as it decides which faults make sense there. */
+export interface Place {
+  readonly isMessage: boolean;
+  readonly hasReply: boolean;
+  /** Whether its sender, and the process that opened its connection, are services that the system starts. */
+  readonly isFromService: boolean;
+  readonly isOpenedByService: boolean;
+  /** Its receiver, if that is such a service. */
+  readonly receivingService: string | undefined;
+}
+
+export type Variant = Pick<Fault, 'reply' | 'target'>;
+
+interface Settings {
+  /** The keys that it takes, beside those that choose its event. One with `ms` lasts for a time. */
+  readonly keys: readonly ('ms' | 'until' | 'target')[];
+  /** Whether it can harm data, and so runs only on request. The others do what a slow network or machine may. */
+  readonly isHarmful: boolean;
+  /** Whether it works only through a tap. Otherwise it needs a process to send signals to. */
+  readonly needsTap: boolean;
+  /** Why this machine cannot do it, if so. */
+  obstacle?(): string | undefined;
+  /** `paused` for what it does, and `continues` for its end if it has one. */
+  readonly words: { readonly done: string; readonly over?: string };
+  readonly search: {
+    /** Lower levels are milder, and are tried first. */
+    readonly level: number;
+    /** How many such faults share a run. */
+    readonly perRun: number;
+    readonly ms?: number;
+    variantsAt(place: Place): Variant[];
+  };
+}
+
+/** The effect begins before `apply` returns, and so before the message is delivered. `over` tells when a delay ends. */
+export type ActionKind = Settings &
+  (
+    | { readonly hits: 'message'; apply(gate: Gate, over: Promise<void>): Promise<void> }
+    | { readonly hits: 'process'; apply(target: Target, over: Promise<void>): Promise<void> }
+  );
+
+/** A message, and its reply if it has one. */
+export function messageAndReply({ isMessage, hasReply }: Place): Variant[] {
+  return isMessage ? [{}, ...(hasReply ? [{ reply: true }] : [])] : [];
+}
+
+/** The sender or writer, if it is a service. The command's own processes are never hit. */
+export function sendingService({ isFromService }: Place): Variant[] {
+  return isFromService ? [{}] : [];
+}

@@ -1,0 +1,32 @@
+/** Waits, from the start of a hold, until an operation has completed. */
+
+import type { Selector } from '#common/fault';
+import { type Event, isSameDirection } from '../events/event.ts';
+import type { Watcher } from '../events/journal.ts';
+import { isBetween, type Matcher } from './matcher.ts';
+
+/**
+ * A request has completed once its reply has come, and any other event once it was delivered. One that waits behind the
+ * held message can do neither, so it counts as soon as it is sent.
+ */
+export function watchUntil(
+  held: Event,
+  selector: Selector,
+  test: Matcher,
+  onCompleted: (event: Event) => void,
+): Watcher {
+  let matches = 0;
+  let awaited: Event | undefined;
+  return {
+    onArrival(event) {
+      if (awaited === undefined) {
+        if (!isBetween(selector, event) || !test(event.text) || ++matches < (selector.nth ?? 1)) return;
+        awaited = event;
+        if (isSameDirection(held, event)) onCompleted(event);
+      } else if (event.request === awaited) onCompleted(awaited);
+    },
+    onDeparture(event) {
+      if (event === awaited && event.operation === undefined) onCompleted(event);
+    },
+  };
+}

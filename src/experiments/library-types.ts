@@ -1,0 +1,58 @@
+/** The types of `startSystem`. They import little, which keeps the library's .d.ts files few. */
+
+import type { Fault } from '#common/fault';
+
+type Command = string | readonly string[];
+type Variables = Readonly<Record<string, string | number | boolean>>;
+
+/** The keys of a system file. */
+export interface SystemDescription {
+  services?: Readonly<Record<string, ServiceDescription>>;
+  command?: Command;
+  setup?: Command;
+  reset?: Command;
+  check?: Command;
+  env?: Variables;
+  cwd?: string;
+  fresh?: boolean;
+  faults?: readonly Fault[];
+  follow?: string | readonly string[];
+  timeout?: number;
+  ready_timeout?: number;
+  actions?: readonly Fault['action'][];
+}
+
+export interface ServiceDescription {
+  run?: string;
+  ready?: number | string;
+  /** A port, or `"PORT:TO_PORT"`. With 0 a free one is chosen, which `address` tells. */
+  tap?: number | string;
+  env?: Variables;
+  cwd?: string;
+  stop_timeout?: number;
+}
+
+export interface StartOptions {
+  /** A new or empty folder for the recording. Default: a temporary one. */
+  out?: string | undefined;
+}
+
+export interface InjectedFault {
+  /** The message at which it fired, such as `ada -> board #3: PUT /tasks/lint`. After 10 s it rejects, with the nearest ones. */
+  readonly reached: Promise<string>;
+  /** Ends the fault. It resolves once the effect is over, which for `kill` is when the service is ready again. */
+  release(): Promise<void>;
+}
+
+export interface RunningSystem extends AsyncDisposable {
+  /** The recording. */
+  readonly folder: string;
+  /** The lines of `wire.log` so far. */
+  readonly messages: string[];
+  /** Where the tap of a service listens. */
+  address(service: string): { host: string; port: number };
+  /** Matches count from now on. Without `ms` or `until`, the fault lasts until it is released. */
+  inject(fault: Fault): InjectedFault;
+  /** Ends everything. It rejects if a fault never fired, or the system's `check` fails. */
+  stop(): Promise<void>;
+}

@@ -1,0 +1,74 @@
+/** Controls a process tree on Linux and macOS, with signals. */
+
+import { type ChildProcess, spawn } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { findDescendants, isMarked, MARK, MARK_FD, WITH_ENVIRONMENT } from '../machine/marked-processes.ts';
+import { endingOf, type Stop, type TreeControl } from './tree-control.ts';
+
+/** How long a process may take to go after SIGKILL. */
+const KILL_MS = 5_000;
+const POLL_MS = 10;
+/**
+ * Ends the process group `$1` and the processes with the mark `$2` once its standard input closes, which happens even if
+ * this process is killed. They get `$3` seconds. One that a fault has stopped must be continued to get its signal.
+ */
+const WATCHER = `read _; group=$1 mark=$2
+marked() {
+  if [ -r /proc/self/environ ]
+  then { grep -ls "$mark" /proc/[0-9]*/environ; find /proc/[0-9]*/fd/${MARK_FD} -lname "*$mark*"; } | cut -d/ -f3
+  else ps ax${WITH_ENVIRONMENT} -o pid= -o command= | awk "/${MARK}[=]$mark/"' { print $1 }'
+  fi
+}
+send() { kill -s $1 -- -$group $(marked); }
+send TERM; send CONT; sleep $3; send KILL`;
+
+/** @param child leads a process group, and has the mark @param graceMs its time to shut down */
+export function controlGroup(child: ChildProcess, pid: number, mark: string, graceMs: number): TreeControl {
+  const watcher = spawn('/bin/sh', ['-c', WATCHER, 'sh', `${pid}`, mark, `${Math.ceil(graceMs / 1_000)}`], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
+  // Without a shell there is no watcher, and the recording works all the same.
+  watcher.on('error', () => {});
+  const running = (): number[] => findDescendants(pid, mark) ?? [-pid].filter((id) => send(id, 0));
+  return {
+    exited: new Promise((resolve) => child.once('exit', (code, signal) => resolve(endingOf(code, signal)))),
+    signal: (signal) => void send(-pid, signal),
+    signalAll(signal) {
+      // The group first, since finding the others takes a moment.
+      send(-pid, signal);
+      for (const id of running()) send(id, signal);
+    },
+    has: (owner) =>
+      owner.leaders.includes(pid) ||
+      (owner.environment?.includes(`${MARK}=${mark}`) ?? isMarked(String(owner.pid), mark)),
+    isRunning: () => (child.exitCode ?? child.signalCode) === null || running().length > 0,
+    async stop() {
+      let left = running();
+      let stop: Stop = 'had ended';
+      for (const signal of ['SIGTERM', 'SIGKILL'] as const) {
+        const untilMs = performance.now() + (signal === 'SIGTERM' ? graceMs : KILL_MS);
+        if (left.length > 0) stop = signal === 'SIGTERM' ? 'stopped' : 'killed';
+        for (const id of left) {
+          send(id, signal);
+          send(id, 'SIGCONT');
+        }
+        while (left.length > 0 && performance.now() < untilMs) {
+          await sleep(POLL_MS);
+          left = running();
+        }
+      }
+      watcher.kill('SIGKILL');
+      return stop;
+    },
+  };
+}
+
+/** False if there is no such process, or it belongs to another user. */
+function send(id: number, signal: NodeJS.Signals | 0): boolean {
+  try {
+    return process.kill(id, signal);
+  } catch {
+    return false;
+  }
+}

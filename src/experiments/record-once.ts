@@ -1,0 +1,51 @@
+/** Records one run of the command. Without a command, it records until a signal comes. */
+
+import { once } from 'node:events';
+import { loadCompiler } from './faults/matcher.ts';
+import type { Show } from './processes/recorded-process.ts';
+import type { ProcessOutcomes } from './recording/folder.ts';
+import { attempt } from './runs/attempt.ts';
+import { Injection } from './runs/injection.ts';
+import { setUp } from './system/program.ts';
+import type { Site } from './system/site.ts';
+import { System } from './system/system.ts';
+
+export interface Spectator {
+  /** Gets the command's output. */
+  readonly show: Show;
+  /** Called when there is no command, with the variables that lead a program's telemetry to the recording. */
+  onWaiting(variables: Readonly<Record<string, string>>): void;
+}
+
+/** @returns what the manifest says of the run @throws UserError if the system cannot run */
+export async function recordOnce(site: Site, { show, onWaiting }: Spectator): Promise<ProcessOutcomes> {
+  const { command, faults, timeoutMs } = site.spec;
+  const system = new System(site);
+  let outcome: ProcessOutcomes = {};
+  try {
+    await setUp(site);
+    await system.start();
+    const linger = (): Promise<void> => system.settle(true);
+    if (command === undefined) outcome = await waitForSignal(system, onWaiting);
+    else
+      ({ outcome } = await attempt(system, command, { faults, timeoutMs, show, linger, needsEvents: false }));
+    return outcome;
+  } finally {
+    await system[Symbol.asyncDispose]();
+    site.recording.finish({ ...system.outcome, ...outcome });
+  }
+}
+
+async function waitForSignal(system: System, onWaiting: Spectator['onWaiting']): Promise<ProcessOutcomes> {
+  const { spec, recording, interruption } = system.site;
+  await system.reset();
+  await using injection = new Injection(system, await loadCompiler(spec.faults), spec.faults.length > 0);
+  for (const fault of spec.faults) injection.arm(fault);
+  recording.begin();
+  injection.save();
+  onWaiting(system.variables);
+  if (!interruption.signal.aborted) await once(interruption.signal, 'abort');
+  const outcome = await injection.end();
+  await system.settle(true);
+  return outcome;
+}

@@ -1,0 +1,97 @@
+/** All that an experiment saves: its folders, the log of its messages, the files that it follows, and its problems. */
+
+import { parse } from 'node:path';
+import { errorReason } from '#common/errors';
+import { WIRE_LOG, WireLog } from '../taps/wire-log.ts';
+import type { ProcessOutcomes } from './folder.ts';
+import { Folders } from './folders.ts';
+import { FollowedFile } from './followed-file.ts';
+import { type ExportCounts, noExports } from './receiver/receiver.ts';
+
+const MAX_PROBLEMS_SHOWN = 20;
+
+export interface RecordingSettings {
+  readonly out: string;
+  /** Whether each run has a folder of its own. */
+  readonly isRepeated: boolean;
+  /** The words of the command, for the manifest. */
+  readonly command: readonly string[];
+  /** Absolute paths of log files. */
+  readonly follow: readonly string[];
+  /** The names of the logs that the services and their taps write. */
+  readonly reserved: readonly string[];
+  /** Shows a message to the user. */
+  say(message: string): void;
+}
+
+export class Recording {
+  readonly path: string;
+  readonly folders: Folders;
+  readonly wireLog: WireLog;
+  readonly exports: ExportCounts = noExports();
+  readonly say: (message: string) => void;
+  readonly #command: readonly string[];
+  readonly #problems = new Set<string>();
+  readonly #taken: Set<string>;
+  readonly #followed: FollowedFile[];
+
+  /** @throws UserError if the folder or a followed file cannot be used */
+  constructor({ out, isRepeated, command, follow, reserved, say }: RecordingSettings) {
+    this.path = out;
+    this.say = say;
+    this.#command = command;
+    this.#taken = new Set(reserved.map((name) => name.toLowerCase()));
+    this.folders = new Folders(out, isRepeated, (problem) => this.report(problem));
+    this.wireLog = new WireLog((lines) => this.folders.current.append(`${WIRE_LOG}.log`, lines));
+    this.#followed = follow.map((path) => new FollowedFile(path, this.claim(parse(path).name), this.folders));
+  }
+
+  get hasTelemetry(): boolean {
+    const { traces, logs, metrics } = this.exports;
+    return traces + logs + metrics > 0;
+  }
+
+  /** What the manifest says about the followed files. */
+  get outcome(): ProcessOutcomes {
+    const missing = this.#followed.flatMap(({ wasFound, path }) => (wasFound ? [] : `${path} never existed`));
+    return missing.length > 0 ? { missing } : {};
+  }
+
+  /** The name of a new log. It gets a number if it is taken, in any case: `app`, `app-2`. */
+  claim(wanted: string): string {
+    let name = wanted;
+    for (let number = 2; this.#taken.has(name.toLowerCase()); number++) name = `${wanted}-${number}`;
+    this.#taken.add(name.toLowerCase());
+    return name;
+  }
+
+  /** Writes the first manifest of the current folder. A recording that never gets that far leaves its folder empty. */
+  begin(): void {
+    this.folders.begin(this.#command);
+  }
+
+  /** Saves what is still held back, into the current folder. */
+  flush(): void {
+    this.wireLog.flush();
+    for (const file of this.#followed)
+      try {
+        file.poll();
+      } catch (error) {
+        this.folders.current.hasFailedWrite = true;
+        this.report(`cannot follow ${file.path}: ${errorReason(error)}. The recording is incomplete.`);
+      }
+  }
+
+  /** Says each problem once. */
+  report(problem: string): void {
+    if (this.#problems.has(problem) || this.#problems.size >= MAX_PROBLEMS_SHOWN) return;
+    this.#problems.add(problem);
+    this.say(problem);
+  }
+
+  /** @param outcome of the one run, or with repeats of the time outside the runs */
+  finish(outcome: ProcessOutcomes): void {
+    for (const file of this.#followed) file.close();
+    this.folders.base.finish({ ...outcome, ...this.outcome });
+  }
+}

@@ -1,0 +1,71 @@
+/** One run of the command: faults in; events, firings and the failure out. */
+
+import type { Fault } from '#common/fault';
+import type { FaultRecord } from '#formats/files/recording-manifest';
+import type { Event } from './events/event.ts';
+import type { Firing } from './faults/firing.ts';
+
+/** What a strategy asks for. */
+export interface Plan {
+  /** They are injected beside those of the system. */
+  readonly faults: readonly Fault[];
+  /** `new` restarts the services. `same` needs those of the last run, so nothing may come between the two. */
+  readonly services: 'new' | 'same' | 'any';
+  /** The subfolder of its recording, such as `tried`. Empty for none. */
+  readonly group: string;
+  /** Whether the strategy will read its events. */
+  readonly needsEvents: boolean;
+  /** Used unless the system has a timeout. */
+  readonly timeoutMs?: number | undefined;
+  /** Whether no run follows. */
+  readonly isLast?: boolean;
+}
+
+export interface Failure {
+  /** Masked. */
+  readonly line: string;
+  /** The same for lines that differ only in their numbers and ids. */
+  readonly kind: string;
+  /** Whether the command printed it. Otherwise it tells how the command ended. */
+  readonly isQuoted: boolean;
+  /** How the command or its check ended: `exited with status 1`. */
+  readonly ending: string;
+  /** Whether it is the failure that is looked for. Any is, unless one was named. */
+  readonly isWanted: boolean;
+}
+
+export interface Run {
+  /** From 1. */
+  readonly number: number;
+  /** Those of its plan. */
+  readonly faults: readonly Fault[];
+  /** Of those faults, in the same order. One that did not fire has none. */
+  readonly firings: readonly Firing[];
+  /** What its manifest says of those faults, and then of the system's. */
+  readonly records: readonly FaultRecord[];
+  /** The messages, and the lines of the services and the command, in the order in which they came. */
+  readonly events: readonly Event[];
+  /** Undefined if it passed. */
+  readonly failure: Failure | undefined;
+  /** Why its pass is no evidence, if so. */
+  readonly vacuous: 'replayed' | 'skipped' | undefined;
+  /** Whether its services were started for it. */
+  readonly hasNewServices: boolean;
+  /** The services that had ended with an error by themselves. */
+  readonly crashed: readonly string[];
+  /** The time of the command, and the time with the start of the services and all waits. */
+  readonly commandMs: number;
+  readonly totalMs: number;
+  /** Its recording. The path changes if the folder is moved. */
+  readonly folder: { readonly path: string };
+}
+
+/** Asks for one run after another, and gets each as the value of its `yield`. */
+export type Steps<Result = void> = Generator<Plan, Result, Run>;
+
+/** From earlier runs to the next faults, without I/O. So it can be tried on a simulated system. */
+export interface Strategy {
+  steps(): Steps;
+  /** A line for the user. */
+  readonly progress: string;
+}

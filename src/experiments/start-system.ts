@@ -1,0 +1,162 @@
+/** A running system in which a test injects faults itself. */
+
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { keysOf, parseValue } from '#catalog/patterns/parse-settings';
+import { type Fault, faultSchema } from '#common/fault';
+import { UserError } from '#common/user-error';
+import type { FaultRecord } from '#formats/files/recording-manifest';
+import { describeFaults } from './answers/describe-faults.ts';
+import { quoteEvent } from './events/records.ts';
+import { releasableFaultSchema } from './faults/actions.ts';
+import type { ArmedFault } from './faults/armed-fault.ts';
+import { checkFault } from './faults/check.ts';
+import { type Compile, loadCompiler } from './faults/matcher.ts';
+import type { InjectedFault, RunningSystem, StartOptions } from './library-types.ts';
+import { Injection } from './runs/injection.ts';
+import { checkSystem } from './system/check-system.ts';
+import { runStep, setUp } from './system/program.ts';
+import { readSystemFile, readSystemObject } from './system/read-system.ts';
+import { openSite } from './system/site.ts';
+import { System } from './system/system.ts';
+import { LOOPBACK } from './taps/loopback.ts';
+import { WIRE_LOG } from './taps/wire-log.ts';
+
+const REACHED_MS = 10_000;
+/** The name of the caller in `wire.log`, and for `from` and `to`. */
+const CALLER = 'test';
+
+/** @param given a system file, or an object with its keys @throws UserError if the system is not valid or cannot start */
+export async function startSystem(given: unknown, { out }: StartOptions): Promise<RunningSystem> {
+  const isFile = typeof given === 'string' || given instanceof URL;
+  const file = isFile
+    ? readSystemFile(given instanceof URL ? fileURLToPath(given) : given)
+    : readSystemObject(given);
+  // The caller takes the place of the command.
+  const spec = { ...file, command: undefined };
+  await checkSystem(spec, true);
+  const compile = await loadCompiler();
+  const folder = out === undefined ? mkdtempSync(join(tmpdir(), 'dsdebug-recording-')) : resolve(out);
+  const say = (message: string): void => void process.stderr.write(`dsdebug: ${message}\n`);
+  const site = openSite(spec, { out: folder, isRepeated: false, caller: CALLER, say });
+  const system = new System(site);
+  try {
+    await setUp(site);
+    await system.start();
+    await system.reset();
+  } catch (error) {
+    await system[Symbol.asyncDispose]();
+    site.recording.finish(system.outcome);
+    throw error;
+  }
+  site.recording.begin();
+  return new TestedSystem(system, compile);
+}
+
+class TestedSystem implements RunningSystem {
+  readonly folder: string;
+  readonly #system: System;
+  readonly #compile: Compile;
+  readonly #injection: Injection;
+  readonly #ending = new AbortController();
+  #stopped: Promise<void> | undefined;
+
+  constructor(system: System, compile: Compile) {
+    this.folder = system.site.recording.path;
+    this.#system = system;
+    this.#compile = compile;
+    this.#injection = new Injection(system, compile, true);
+    for (const fault of system.site.spec.faults) this.#injection.arm(fault);
+    process.on('exit', this.#failIfUnfired);
+  }
+
+  get messages(): string[] {
+    const path = join(this.folder, `${WIRE_LOG}.log`);
+    this.#system.site.recording.wireLog.flush();
+    return existsSync(path) ? readFileSync(path, 'utf8').split('\n').slice(0, -1) : [];
+  }
+
+  address(name: string): { host: string; port: number } {
+    const tapped = this.#system.targets.filter(({ tapPort }) => tapPort !== undefined);
+    const port = tapped.find((service) => service.name === name)?.tapPort;
+    if (port !== undefined) return { host: LOOPBACK[0], port };
+    const names = tapped.map((service) => service.name).join(', ');
+    throw new UserError(`no service named "${name}" has a tap${names && `; these have one: ${names}`}.`);
+  }
+
+  inject(given: Fault): InjectedFault {
+    if (this.#stopped) throw new UserError('the system has stopped, so no fault can be injected.');
+    const fault = parseValue(
+      releasableFaultSchema,
+      given,
+      'the fault',
+      `A fault has ${keysOf(faultSchema)}.`,
+    );
+    checkFault(fault, this.#system.site.spec.services, this.#compile);
+    const armed = this.#injection.arm(fault);
+    const wait = (): Promise<string> => this.#waitFor(armed);
+    let reached: Promise<string> | undefined;
+    return {
+      // The time counts from the first use, so a fault that nobody waits for may come late.
+      get reached() {
+        reached ??= wait();
+        return reached;
+      },
+      release: () => armed.release(),
+    };
+  }
+
+  stop(): Promise<void> {
+    this.#stopped ??= this.#stop();
+    return this.#stopped;
+  }
+
+  /** A test that has seen `stop` reject is not told again. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await (this.#stopped?.catch(() => {}) ?? this.stop());
+  }
+
+  async #waitFor(armed: ArmedFault): Promise<string> {
+    const limit = sleep(REACHED_MS, undefined, { signal: this.#ending.signal }).catch(() => {});
+    const event = await Promise.race([armed.fired, limit]);
+    if (event) return quoteEvent(event);
+    throw new UserError(describeUnfired([armed.record(this.#injection.events)]));
+  }
+
+  async #stop(): Promise<void> {
+    const system = this.#system;
+    const { site } = system;
+    const { check, timeoutMs } = site.spec;
+    process.off('exit', this.#failIfUnfired);
+    const outcome = await this.#injection.end();
+    this.#ending.abort();
+    try {
+      const unfired = describeUnfired(outcome.faults ?? []);
+      if (unfired !== '') throw new UserError(unfired);
+      if (check)
+        await runStep(site, 'check', (onLine) =>
+          system.launch(check, { role: 'check', log: site.logs.command, timeoutMs, onLine }),
+        );
+    } finally {
+      if (site.recording.hasTelemetry) await system.settle(true);
+      await system.drain();
+      await system[Symbol.asyncDispose]();
+      site.recording.finish({ ...system.outcome, ...outcome });
+    }
+  }
+
+  /** For a test that forgot to stop the system. */
+  readonly #failIfUnfired = (): void => {
+    const unfired = describeUnfired(this.#injection.records());
+    if (unfired === '') return;
+    this.#system.site.recording.say(unfired);
+    process.exitCode ||= 1;
+  };
+}
+
+function describeUnfired(records: readonly FaultRecord[]): string {
+  return describeFaults([records.filter(({ fired }) => !fired)]).join('\n');
+}

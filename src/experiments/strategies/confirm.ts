@@ -1,0 +1,72 @@
+/** Checks that some faults are the cause of a failure, by runs with and without them. */
+
+import type { Fault } from '#common/fault';
+import type { Run, Steps } from '../run.ts';
+import { type Comparison, isCertain, isHopeless, isProved } from '../verdicts/found.ts';
+import { type Inquiry, reproduce, scaled, shows } from './inquiry.ts';
+import { findOrders, keepsOrder } from './order.ts';
+
+/** A duration is not shortened below this, which the noise of a busy machine would undo. */
+const SHORT_MS = 250;
+
+export interface Confirmation extends Comparison {
+  readonly faults: readonly Fault[];
+  /** The runs under the faults, and those without them. */
+  readonly trials: readonly Run[];
+  readonly controls: readonly Run[];
+}
+
+/**
+ * Confirms a failure as an order of two events if one repeats it, and else with the shortest delays that do.
+ * @param failed a run under these faults
+ * @returns undefined if the faults do not bring it about
+ */
+export function* confirm(
+  inquiry: Inquiry,
+  faults: readonly Fault[],
+  failed: Run,
+): Steps<Confirmation | undefined> {
+  const { history, kind } = inquiry;
+  // The delay is there to fall back on, so an order must not miss.
+  const isMiss = (run: Run): boolean => !keepsOrder(run) || (!shows(run, kind) && !history.isFlaky(kind));
+  for (const ordered of yield* findOrders(inquiry, failed, faults)) {
+    const confirmed = yield* compare(inquiry, ordered, isMiss);
+    if (confirmed) return confirmed;
+  }
+  // One failed run says nothing about the duration if the command also fails by itself.
+  const shortest = history.isFlaky(kind) ? faults : yield* shorten(inquiry, faults);
+  const confirmed = yield* compare(inquiry, shortest);
+  if (shortest === faults || (confirmed && isCertain(confirmed.under))) return confirmed;
+  return (yield* compare(inquiry, faults)) ?? confirmed;
+}
+
+/** A duration at its edge repeats badly, so this keeps twice the shortest that failed. */
+function* shorten(inquiry: Inquiry, faults: readonly Fault[]): Steps<readonly Fault[]> {
+  if (faults.every(({ ms = 0 }) => ms <= SHORT_MS)) return faults;
+  const failed = yield* reproduce(inquiry, scaled(faults, 1 / 4));
+  return failed ? yield* shorten(inquiry, scaled(faults, 1 / 2)) : faults;
+}
+
+/** Makes pairs of runs that start alike, in random order. @param isMiss whether a run under the faults ends the attempt */
+function* compare(
+  { history, kind, start, random }: Inquiry,
+  faults: readonly Fault[],
+  isMiss: (run: Run) => boolean = () => false,
+): Steps<Confirmation | undefined> {
+  const [trials, controls]: [Run[], Run[]] = [[], []];
+  const comparison = (): Comparison => ({
+    under: { failed: trials.filter((run) => shows(run, kind)).length, runs: trials.length },
+    without: { failed: controls.filter((run) => shows(run, kind)).length, runs: controls.length },
+  });
+  for (;;) {
+    for (const isControl of random() < 0.5 ? [true, false] : [false, true]) {
+      const run = yield* history.trial(isControl ? [] : faults, start);
+      (isControl ? controls : trials).push(run);
+      const isPair = trials.length === controls.length;
+      if (!isControl && isMiss(run)) return undefined;
+      if (isPair && isProved(comparison(), history.isFlaky(kind)))
+        return { faults, ...comparison(), trials, controls };
+      if (isHopeless(comparison(), history.isFlaky(kind))) return undefined;
+    }
+  }
+}

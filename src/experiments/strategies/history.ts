@@ -1,0 +1,139 @@
+/** The runs of a search so far. It asks for further ones within the budget, and decides how their services start. */
+
+import { sumBy } from '#common/counting';
+import type { Fault } from '#common/fault';
+import type { Failures } from '#common/statistics/fisher';
+import { durationOf, KINDS } from '../faults/actions.ts';
+import type { Plan, Run, Steps } from '../run.ts';
+
+/** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
+const PATIENCE = { factor: 5, minMs: 15_000 };
+/** After so many failures in a row without a fault, no fault can be told from that. */
+const BROKEN_RUNS = 12;
+
+export interface Budget {
+  readonly maxRuns: number;
+  readonly maxMs: number;
+}
+
+/** The state of the services at the start of a run: just started, or after one plain run. */
+export type Start = 'new' | 'warm';
+
+/** What is remembered of every run. */
+export interface Entry extends Pick<Run, 'failure' | 'folder' | 'hasNewServices'> {
+  /** The faults that fired. */
+  readonly fired: readonly Fault[];
+}
+
+/** Thrown in place of a run. `broken` if the command has come to fail without any fault. */
+export class SearchEnded extends Error {
+  readonly reason: 'budget' | 'broken';
+
+  constructor(reason: SearchEnded['reason']) {
+    super(reason);
+    this.reason = reason;
+  }
+}
+
+export class History {
+  readonly #budget: Budget;
+  #entries: Entry[] = [];
+  #runs = 0;
+  #elapsedMs = 0;
+  #plainMs = 0;
+  #longestPlainMs: number | undefined;
+  #needsRestart = false;
+  #isAlwaysFresh = false;
+
+  constructor(budget: Budget) {
+    this.#budget = budget;
+  }
+
+  get runs(): number {
+    return this.#runs;
+  }
+
+  get entries(): readonly Entry[] {
+    return this.#entries;
+  }
+
+  /** Those in which no fault fired. */
+  get plain(): Entry[] {
+    return this.#entries.filter(({ fired }) => fired.length === 0);
+  }
+
+  /** How long the last run took that passed without a fault. */
+  get plainMs(): number {
+    return this.#plainMs;
+  }
+
+  get left(): Budget {
+    return { maxRuns: this.#budget.maxRuns - this.#runs, maxMs: this.#budget.maxMs - this.#elapsedMs };
+  }
+
+  /** How often a kind of failure has come without a fault. */
+  byItself(kind: string): Failures {
+    const { plain } = this;
+    return { failed: plain.filter(({ failure }) => failure?.kind === kind).length, runs: plain.length };
+  }
+
+  isFlaky(kind: string): boolean {
+    return this.byItself(kind).failed > 0;
+  }
+
+  /** Gives every further run new services. The runs that had used ones say nothing about those. */
+  keepFresh(): void {
+    this.#isAlwaysFresh = this.#needsRestart = true;
+    this.#entries = this.#entries.filter(({ hasNewServices }) => hasNewServices);
+  }
+
+  /** A run that looks for a failure. @throws SearchEnded */
+  *explore(faults: readonly Fault[]): Steps<Run> {
+    if (this.left.maxMs <= 0) throw new SearchEnded('budget');
+    return yield* this.#run(faults, this.#needsRestart ? 'new' : 'any');
+  }
+
+  /** A run that follows a failure up, even if the time is over. It restarts the services only if it must. */
+  *probe(faults: readonly Fault[], start: Start): Steps<Run> {
+    return yield* this.#needsRestart ? this.trial(faults, start) : this.#run(faults, 'any');
+  }
+
+  /** A run of a proof. All with the same `start` begin alike, whatever came before. */
+  *trial(faults: readonly Fault[], start: Start): Steps<Run> {
+    if (start === 'new') return yield* this.#run(faults, 'new');
+    yield* this.#run([], 'new');
+    return yield* this.#run(faults, 'same');
+  }
+
+  *#run(faults: readonly Fault[], services: Plan['services']): Steps<Run> {
+    if (this.left.maxRuns <= 0) throw new SearchEnded('budget');
+    const group = faults.length === 0 ? 'plain' : 'tried';
+    const run = yield { faults, services, group, needsEvents: true, timeoutMs: this.#timeoutOf(faults) };
+    const { failure, folder, hasNewServices, commandMs } = run;
+    const fired = run.firings.map(({ fault }) => fault);
+    this.#runs++;
+    this.#elapsedMs += run.totalMs;
+    this.#entries.push({ fired, failure, folder, hasNewServices });
+    // A failure may leave a service stuck, or its data broken.
+    this.#needsRestart =
+      this.#isAlwaysFresh ||
+      failure !== undefined ||
+      run.crashed.length > 0 ||
+      fired.some(({ action }) => KINDS[action].isHarmful);
+    if (faults.length === 0 && failure === undefined) {
+      this.#plainMs = commandMs;
+      this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
+    }
+    const latest = this.plain.slice(-BROKEN_RUNS);
+    if (latest.length === BROKEN_RUNS && latest.every((entry) => entry.failure))
+      throw new SearchEnded('broken');
+    return run;
+  }
+
+  #timeoutOf(faults: readonly Fault[]): number {
+    if (this.#longestPlainMs === undefined) return Math.max(PATIENCE.minMs, this.#budget.maxMs);
+    const delaysMs = sumBy(faults, (fault) => durationOf(fault) ?? 0);
+    const patienceMs = Math.max(PATIENCE.minMs, PATIENCE.factor * this.#longestPlainMs);
+    return 1_000 * Math.ceil((patienceMs + delaysMs) / 1_000);
+  }
+}

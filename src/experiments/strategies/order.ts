@@ -1,0 +1,67 @@
+/** Turns a hold of some milliseconds into an order of two events: hold this until that has completed. */
+
+import { distinct, firstOfEach } from '#common/collections';
+import type { Fault } from '#common/fault';
+import type { Event } from '../events/event.ts';
+import { KINDS, UNTIL_MS } from '../faults/actions.ts';
+import { type Effect, effectsOf } from '../faults/effect.ts';
+import type { Run, Steps } from '../run.ts';
+import { type Inquiry, reproduce } from './inquiry.ts';
+
+/** Of the events that may have raced with the held one, the first ones and the last are tried. */
+const MAX_RIVALS = 16;
+
+/**
+ * Bisects the rivals of the one hold among some faults, for the earliest that it must wait for.
+ * @param failed a run under these faults
+ * @returns the faults with that order, and then with the latest. Empty if there is no such hold, or it has no rival.
+ */
+export function* findOrders(
+  inquiry: Inquiry,
+  failed: Run,
+  faults: readonly Fault[],
+): Steps<(readonly Fault[])[]> {
+  const [effect, ...others] = effectsOf(failed).filter(({ firing }) =>
+    KINDS[firing.fault.action].keys.includes('until'),
+  );
+  if (effect === undefined || others.length > 0) return [];
+  const held = effect.firing.fault;
+  const all = firstOfEach(
+    effect.rivals
+      .slice(0, MAX_RIVALS)
+      .concat(effect.rivals.slice(-1))
+      .flatMap((rival) => untilFor(inquiry, failed, effect, rival) ?? []),
+    (until) => JSON.stringify(until),
+  ).map((until) =>
+    faults.map((fault) =>
+      fault === held ? { ...fault, ms: Math.max(UNTIL_MS, held.ms ?? 0), until } : fault,
+    ),
+  );
+  let [low, high] = [0, all.length - 1];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const run = yield* reproduce(inquiry, all[middle] ?? []);
+    if (run && keepsOrder(run)) high = middle;
+    else low = middle + 1;
+  }
+  return distinct(all.slice(high, high + 1), all.slice(-1));
+}
+
+/** Whether each fault that waits for an event was ended by it, and not by its time limit. */
+export function keepsOrder({ firings }: Run): boolean {
+  return firings.every(({ fault, until }) => fault.until === undefined || until !== undefined);
+}
+
+/** Undefined for a repeat, such as a poll. To count those would only measure time. */
+function untilFor({ nameOf }: Inquiry, { events }: Run, { event }: Effect, rival: Event): Fault['until'] {
+  const { head } = rival.meaning;
+  const known = nameOf(rival);
+  // What only the failure sets off is in no plain run, and a head without digits has no id.
+  const on = /^[^\d/[][^\d[]*$/.test(head) ? head : known;
+  if (on === '') return undefined;
+  const earlier = events.filter(
+    ({ number, text }) => number > event.number && number < rival.number && text.includes(on),
+  );
+  if (earlier.some(({ from, text }) => from === rival.from && text === rival.text)) return undefined;
+  return earlier.length === 0 ? on : { on, nth: earlier.length + 1 };
+}

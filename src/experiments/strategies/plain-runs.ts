@@ -1,0 +1,42 @@
+/** The first runs of a search, which show that the command passes and which messages it has. */
+
+import { UserError } from '#common/user-error';
+import type { Failure, Run, Steps } from '../run.ts';
+import type { History } from './history.ts';
+
+/** Two must pass, of at most this many. A command that fails the first few is taken to fail always. */
+const PLAIN_RUNS = { most: 12, hopeless: 6 };
+/** How often it must pass on new services and then fail on the same ones. */
+const ALTERNATIONS = 3;
+
+export interface PlainRuns {
+  /** The earlier and the later of two that passed. They are the same if only one did. */
+  readonly passed: readonly [Run, Run];
+  /** Set if the command leaves something in the services with which it fails the second time. */
+  readonly onReuse: Failure | undefined;
+}
+
+/** @throws UserError if the command does not pass without faults */
+export function* runPlain(history: History): Steps<PlainRuns> {
+  const runs: Run[] = [];
+  for (;;) {
+    runs.push(yield* history.explore([]));
+    const failures = runs.flatMap(({ failure }) => failure ?? []);
+    const [first, second] = runs.filter(({ failure }) => failure === undefined);
+    const alternates =
+      failures.length > 0 &&
+      runs.every(({ failure, hasNewServices }) =>
+        hasNewServices ? !failure : failure?.kind === failures[0]?.kind,
+      );
+    const isLeftover = alternates && failures.length >= ALTERNATIONS;
+    const isEnough = second !== undefined && (!alternates || isLeftover);
+    if (first && (isEnough || runs.length >= PLAIN_RUNS.most)) {
+      if (isLeftover) history.keepFresh();
+      return { passed: [first, second ?? first], onReuse: isLeftover ? failures[0] : undefined };
+    }
+    if (!first && runs.length >= PLAIN_RUNS.hopeless)
+      throw new UserError(
+        `the command failed in all ${runs.length} runs without any fault: "${failures[0]?.line}". Make it pass first. Its output and its messages are in ${runs[0]?.folder.path}.`,
+      );
+  }
+}

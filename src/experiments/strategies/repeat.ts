@@ -1,0 +1,52 @@
+/** Runs the command some times under the faults of its system. */
+
+import { counted } from '#common/plural';
+import type { Run, Steps, Strategy } from '../run.ts';
+
+/** Enough runs for a verification. */
+export const REPEATS = 6;
+
+/** The width of the numbers in the names of the runs' folders. */
+export function digitsFor(runs: number): number {
+  return Math.max(2, String(runs).length);
+}
+
+export type RepeatedRun = Omit<Run, 'events'>;
+
+export class Repeat implements Strategy {
+  readonly wanted: number;
+  readonly runs: RepeatedRun[] = [];
+  readonly #onRun: (run: RepeatedRun) => void;
+
+  constructor(wanted: number, onRun: (run: RepeatedRun) => void = () => {}) {
+    this.wanted = wanted;
+    this.#onRun = onRun;
+  }
+
+  get failed(): number {
+    return this.runs.filter(({ failure }) => failure).length;
+  }
+
+  get passed(): number {
+    return this.runs.length - this.failed;
+  }
+
+  get progress(): string {
+    return `${this.runs.length} of ${counted(this.wanted, 'run')}: ${this.failed} failed, ${this.passed} passed`;
+  }
+
+  *steps(): Steps {
+    while (this.runs.length < this.wanted) {
+      const isLast = this.runs.length + 1 === this.wanted;
+      const { events: _events, ...run } = yield {
+        faults: [],
+        services: 'any',
+        group: '',
+        needsEvents: false,
+        isLast,
+      };
+      this.runs.push(run);
+      this.#onRun(run);
+    }
+  }
+}

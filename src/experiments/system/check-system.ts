@@ -1,0 +1,46 @@
+import { UserError } from '#common/user-error';
+import { checkFault } from '../faults/check.ts';
+import { loadCompiler, matcherOf } from '../faults/matcher.ts';
+import { checkShellLine } from '../machine/shell.ts';
+import { WIRE_LOG } from '../taps/wire-log.ts';
+import { type CommandSpec, STEPS, type SystemSpec } from './spec.ts';
+
+/**
+ * @param canAskPorts whether the test can learn a port that was chosen for a tap
+ * @throws UserError if the parts of a system do not fit together
+ */
+export async function checkSystem(system: SystemSpec, canAskPorts: boolean = false): Promise<void> {
+  const { services, faults } = system;
+  const checkCommand = (what: string, { run, folder }: CommandSpec): void => {
+    if (typeof run === 'string') checkShellLine(what, run, folder);
+  };
+  for (const step of ['command', ...STEPS] as const)
+    if (system[step]) checkCommand(`"${step}"`, system[step]);
+  const names = new Set(services.some(({ tap }) => tap) ? [WIRE_LOG] : []);
+  const tapPorts = services.flatMap(({ tap }) => tap?.port || []);
+  for (const { name, command, folder, env, ready, tap } of services) {
+    const refuse = (problem: string): UserError => new UserError(`service ${name}: ${problem}`);
+    // Names that differ only in case would share a file.
+    if (names.has(name.toLowerCase())) throw refuse('another log has that name. Choose another.');
+    names.add(name.toLowerCase());
+    if (command !== undefined) checkCommand(`service ${name}`, { run: command, folder });
+    if (command === undefined && tap?.toPort === undefined)
+      throw refuse('"run" is missing. Give it a command, or tap a running server with "PORT:TO_PORT".');
+    if (command === undefined && typeof ready === 'string')
+      throw refuse('"ready" names a text, but nothing is run.');
+    if (typeof ready === 'string') await matcherOf(ready, 'ready');
+    if (tap === undefined) continue;
+    if (tap.port === 0 && !canAskPorts)
+      throw refuse(
+        'the command could not learn the port of "tap: 0", which is for startSystem. Give a port.',
+      );
+    if (tap.toPort === undefined && env?.PORT !== undefined)
+      throw refuse(`its tap chooses $PORT. Take PORT out of "env", or tap it as "OTHER_PORT:${env.PORT}".`);
+    if (tapPorts.indexOf(tap.port) !== tapPorts.lastIndexOf(tap.port))
+      throw refuse(`another "tap" has the port ${tap.port} too.`);
+    if (tap.toPort !== undefined && tapPorts.includes(tap.toPort))
+      throw refuse(`its "tap" leads to port ${tap.toPort}, which is a tap itself.`);
+  }
+  const compile = await loadCompiler(faults);
+  for (const fault of faults) checkFault(fault, services, compile);
+}

@@ -1,0 +1,111 @@
+/** Runs a command that ends by itself: the test, or a step around it. */
+
+import { quoteLine } from '#common/safety/quote-line';
+import { UserError } from '#common/user-error';
+import { describeEnding, type Ending, type RecordingManifest } from '#formats/files/recording-manifest';
+import { startTree } from '../processes/process-tree.ts';
+import { type RecordedProcess, recordOutput, type Show } from '../processes/recorded-process.ts';
+import { OutputLog } from '../recording/output-log.ts';
+import { type Site, wordsOfCommand } from './site.ts';
+import type { CommandSpec } from './spec.ts';
+import { uncachedVariables } from './test-caches.ts';
+
+/** The exit status that `timeout` gives. */
+const TIMED_OUT = 124;
+/** The time that it gets to end, and so do the processes that it leaves running. */
+const GRACE_MS = 5_000;
+
+export type ProgramEnding = Ending & Pick<RecordingManifest, 'timed_out'>;
+
+export interface ProgramOptions {
+  /** What messages call it: `command`, `reset`. */
+  readonly role: string;
+  readonly log: string;
+  /** Those that lead its telemetry to the recording. */
+  readonly variables?: Readonly<Record<string, string>>;
+  readonly timeoutMs?: number | undefined;
+  /** Gets its output. With it, the program also reads this process's input. */
+  readonly show?: Show | undefined;
+  onLine?(line: string): void;
+}
+
+export interface Program extends Pick<RecordedProcess, 'has'> {
+  readonly ended: Promise<ProgramEnding>;
+  /** Ends what it left running, and saves the rest of its output. @returns whether anything was running */
+  stop(): Promise<boolean>;
+}
+
+/** The variables of each process of a system, before its own. */
+export function baseEnvironment(): NodeJS.ProcessEnv {
+  // Python holds back its output in a pipe, so its lines would get late times.
+  return { PYTHONUNBUFFERED: '1', ...process.env, ...uncachedVariables(process.env) };
+}
+
+/** @throws UserError if it cannot be started */
+export async function startProgram(
+  site: Site,
+  command: CommandSpec,
+  options: ProgramOptions,
+): Promise<Program> {
+  const { recording, interruption } = site;
+  const { role, timeoutMs, show } = options;
+  const tree = await startTree(command.run, {
+    env: { ...baseEnvironment(), ...options.variables, ...command.env },
+    folder: command.folder,
+    stdin: show ? 'inherit' : 'ignore',
+    graceMs: GRACE_MS,
+  });
+  recording.begin();
+  const log = new OutputLog(recording.folders, options.log, wordsOfCommand(command), options.onLine);
+  const running = recordOutput(tree, log, show);
+  const listening = interruption.listen((signal) => running.signal(signal));
+  if (interruption.signal.aborted) tree.signal('SIGINT');
+  let late: ProgramEnding | undefined;
+  const giveUp = (seconds: number): void => {
+    late = { timed_out: seconds, exit_status: TIMED_OUT };
+    log.note(`ERROR dsdebug: the ${role} did not end within ${seconds} s`);
+    void tree.stop();
+  };
+  const timer = timeoutMs === undefined ? undefined : setTimeout(giveUp, timeoutMs, timeoutMs / 1_000);
+  return {
+    has: running.has,
+    ended: running.exited.then((ending) => {
+      clearTimeout(timer);
+      return late ?? ending;
+    }),
+    async stop() {
+      using _listening = listening;
+      const wasRunning = (await running.stop()) !== 'had ended';
+      if (wasRunning) recording.report(`stopped the processes that the ${role} left running`);
+      return wasRunning;
+    },
+  };
+}
+
+/** Runs a step without which there is no run. @throws UserError if it fails, unless a signal ended it */
+export async function runStep(
+  site: Site,
+  role: string,
+  start: (onLine: (line: string) => void) => Promise<Program>,
+): Promise<void> {
+  let lastLine = '';
+  const program = await start((line) => {
+    lastLine = line.trim() || lastLine;
+  });
+  const ending = await program.ended;
+  await program.stop();
+  if (ending.exit_status === 0 || site.interruption.signal.aborted) return;
+  const words = lastLine === '' ? '' : `; its last line is "${quoteLine(lastLine)}"`;
+  throw new UserError(
+    `"${role}" ${describeEnding(ending)}${words}. Its output is in ${site.recording.folders.current.path}.`,
+  );
+}
+
+/** Runs the system's `setup`, if it has one. @throws UserError if that fails */
+export async function setUp(site: Site): Promise<void> {
+  const { setup } = site.spec;
+  if (setup === undefined) return;
+  await runStep(site, 'setup', (onLine) =>
+    startProgram(site, setup, { role: 'setup', log: site.logs.setup, onLine }),
+  );
+}

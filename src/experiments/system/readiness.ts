@@ -1,0 +1,123 @@
+/** Waits until a service that was started can be used. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { quoteLine } from '#common/safety/quote-line';
+import { UserError } from '#common/user-error';
+import { describeEnding, type Ending } from '#formats/files/recording-manifest';
+import { type Matcher, matcherOf } from '../faults/matcher.ts';
+import { findListener } from '../taps/loopback.ts';
+import type { Site } from './site.ts';
+import type { ServiceSpec } from './spec.ts';
+
+/** A service without a sign of readiness is taken for ready once its output pauses, or at the latest after `maxMs`. */
+const PAUSE = { ms: 1_000, maxMs: 5_000 };
+const POLL_MS = 20;
+/** A daemon that cannot be found, such as a container, gets this long after its launcher has ended. */
+const DAEMON_MS = 1_000;
+/** A sign is looked for in this much of the latest output. */
+const MAX_OUTPUT_CHARS = 256 * 1024;
+
+/** The process of the service. */
+export interface Starting {
+  /** Undefined while it runs. */
+  ending(): Ending | undefined;
+  /** Whether it has ended and is known to have left no process. */
+  isGone(): boolean;
+}
+
+export class Readiness {
+  readonly #spec: ServiceSpec;
+  readonly #site: Site;
+  readonly #process: Starting;
+  /** Kept only until the service is ready. */
+  #output: string | undefined = '';
+  #lastLine = '';
+  #lastOutputMs = 0;
+
+  constructor(spec: ServiceSpec, site: Site, process: Starting) {
+    this.#spec = spec;
+    this.#site = site;
+    this.#process = process;
+  }
+
+  /** `; its last line is "…"`, or nothing. */
+  get lastWords(): string {
+    return this.#lastLine === '' ? '' : `; its last line is "${quoteLine(this.#lastLine)}"`;
+  }
+
+  addLine(line: string): void {
+    if (this.#output !== undefined) this.#output += `${line}\n`;
+    this.#lastLine = line || this.#lastLine;
+    this.#lastOutputMs = performance.now();
+  }
+
+  /** Waits for the sign that `ready` names. @throws UserError if the service fails or the time passes first */
+  async waitForSign(): Promise<void> {
+    const { ready, tap } = this.#spec;
+    if (typeof ready === 'string') {
+      const test = await matcherOf(ready, 'ready');
+      await this.#waitFor(`print "${ready}"`, this.#searcher(test));
+    }
+    this.#output = undefined;
+    // The tap's own port only opens once the service is ready.
+    if (typeof ready === 'number' && ready !== tap?.port)
+      await this.#waitFor(`open port ${ready}`, () => findListener(ready));
+    else if (ready === undefined && tap === undefined) await this.#waitForPause();
+  }
+
+  /** @returns the address at which the port behind its tap is open; undefined after an interruption */
+  waitForPort(port: number): Promise<string | undefined> {
+    const { name, tap } = this.#spec;
+    return this.#waitFor(`open port ${port}${tap?.toPort ? '' : ' (its $PORT)'}`, async () => {
+      const host = await findListener(port);
+      if (host === undefined && tap?.port && (await findListener(tap.port)))
+        throw new UserError(
+          `service ${name} listens on port ${tap.port}, which is that of its tap. Let it listen on $PORT, or tap it as "OTHER_PORT:${tap.port}".`,
+        );
+      return host;
+    });
+  }
+
+  /** Searches the output again only when it has grown. */
+  #searcher(test: Matcher): () => boolean {
+    let searched = '';
+    return () => {
+      const output = this.#output ?? '';
+      if (output === searched) return false;
+      searched = this.#output = output.slice(-MAX_OUTPUT_CHARS);
+      return test(output.slice(0, -1));
+    };
+  }
+
+  async #waitForPause(): Promise<void> {
+    const startMs = performance.now();
+    const dueMs = (): number =>
+      Math.min(Math.max(startMs, this.#lastOutputMs) + PAUSE.ms, startMs + PAUSE.maxMs);
+    while (!this.#site.interruption.signal.aborted && !this.#process.ending() && performance.now() < dueMs())
+      await sleep(POLL_MS);
+    if (this.#process.ending()?.exit_status)
+      throw new UserError(`service ${this.#spec.name} failed before it was ready.`);
+  }
+
+  /** Undefined after an interruption. */
+  async #waitFor<Sign>(what: string, look: () => Sign | Promise<Sign>): Promise<Sign | undefined> {
+    const { interruption, spec } = this.#site;
+    const untilMs = performance.now() + spec.readyTimeoutMs;
+    let goneMs = Infinity;
+    for (; !interruption.signal.aborted; await sleep(POLL_MS)) {
+      const ending = this.#process.ending();
+      const sign = await look();
+      if (sign) return sign;
+      if (goneMs === Infinity && this.#process.isGone()) goneMs = performance.now();
+      if (ending && (ending.exit_status || performance.now() > goneMs + DAEMON_MS))
+        throw new UserError(
+          `service ${this.#spec.name} ended and did not ${what}: it ${describeEnding(ending)}${this.lastWords}.`,
+        );
+      if (performance.now() > untilMs)
+        throw new UserError(
+          `service ${this.#spec.name} did not ${what} within ${spec.readyTimeoutMs / 1_000} s${this.lastWords}. Check --ready, or raise --ready-timeout.`,
+        );
+    }
+    return undefined;
+  }
+}

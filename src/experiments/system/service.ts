@@ -1,0 +1,195 @@
+/** A named process that runs beside the command, with its tap. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { errorMessage } from '#common/errors';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { UserError } from '#common/user-error';
+import { wordsOf } from '#formats/files/program-name';
+import { describeEnding, type Ending, type ServiceRecord } from '#formats/files/recording-manifest';
+import type { Journal } from '../events/journal.ts';
+import type { Target } from '../faults/action.ts';
+import { startTree } from '../processes/process-tree.ts';
+import { type RecordedProcess, recordOutput } from '../processes/recorded-process.ts';
+import { OutputLog } from '../recording/output-log.ts';
+import { findListener, freePort } from '../taps/loopback.ts';
+import type { Owner } from '../taps/socket-owner.ts';
+import { type NameClient, Tap } from '../taps/tap.ts';
+import type { Wire } from '../taps/wire.ts';
+import { baseEnvironment } from './program.ts';
+import { Readiness } from './readiness.ts';
+import type { Site } from './site.ts';
+import { type ServiceSpec, STOP_TIMEOUT_MS } from './spec.ts';
+import { instanceVariable } from './variables.ts';
+
+/** The wait for the exit of a process that may belong to another user, and so cannot be ended. */
+const EXIT_MS = 1_000;
+
+/** What the services of a system share. */
+export interface ServiceHost {
+  readonly site: Site;
+  readonly journal: Journal;
+  readonly wire: Wire;
+  readonly nameClient: NameClient;
+  /** Those that lead telemetry to the recording. */
+  variables(): Readonly<Record<string, string>>;
+}
+
+export class Service implements Target {
+  readonly name: string;
+  readonly isStarted: boolean;
+  readonly #spec: ServiceSpec;
+  readonly #host: ServiceHost;
+  readonly #log: OutputLog;
+  readonly #tap: Tap | undefined;
+  #record: ServiceRecord | undefined;
+  #readiness: Readiness | undefined;
+  #process: RecordedProcess | undefined;
+  #recorded: Promise<void> | undefined;
+  #isStopping = false;
+  #pauses = 0;
+
+  constructor(spec: ServiceSpec, host: ServiceHost) {
+    const { name, command = '', tap } = spec;
+    this.name = name;
+    this.isStarted = spec.command !== undefined;
+    this.#spec = spec;
+    this.#host = host;
+    this.#tap = tap && new Tap(name, tap.port, host.wire, host.nameClient);
+    this.#log = new OutputLog(host.site.recording.folders, name, wordsOf(command), (line) => {
+      this.#readiness?.addLine(line);
+      host.journal.print(name, line);
+    });
+  }
+
+  /** Its state, for the manifest. Undefined until it is started, and for a server that is only tapped. */
+  get record(): ServiceRecord | undefined {
+    return this.#record;
+  }
+
+  /** Undefined without a tap. */
+  get tapPort(): number | undefined {
+    return this.#tap?.port;
+  }
+
+  /** A daemon counts if it still has the mark of the command that started it. */
+  isReachable(): boolean {
+    return !this.#isStopping && this.#process?.isRunning() === true;
+  }
+
+  /** Whether a process is one of its own. */
+  has(owner: Owner): boolean {
+    return this.#process?.has(owner) === true;
+  }
+
+  /** @throws UserError if another process has a port that it needs, or none has that of a server that is only tapped */
+  async checkPorts(): Promise<void> {
+    const { name, command, ready, tap } = this.#spec;
+    const needed = command === undefined ? [tap?.port] : [tap?.port, tap?.toPort, ready];
+    for (const port of needed)
+      if (typeof port === 'number' && port > 0 && (await findListener(port)))
+        throw new UserError(
+          `port ${port} accepts connections before service ${name} has started, so the command would talk to another process. Stop that one.`,
+        );
+    if (command === undefined && tap?.toPort !== undefined && !(await findListener(tap.toPort)))
+      throw new UserError(
+        `the tap of ${name} leads to port ${tap.toPort}, but nothing listens there on loopback. Start that server, or give the service a command.`,
+      );
+  }
+
+  /** Starts it, waits until it is ready, and opens its tap. @throws UserError if it does not get ready */
+  async start(): Promise<void> {
+    const { command, tap } = this.#spec;
+    const port = tap && (tap.toPort ?? (await freePort()));
+    const ending = (): Ending | undefined =>
+      this.#record?.ended_at === undefined ? undefined : this.#record;
+    const isGone = (): boolean => ending() !== undefined && this.#process?.isRunning() === false;
+    const readiness = new Readiness(this.#spec, this.#host.site, { ending, isGone });
+    this.#readiness = readiness;
+    if (command !== undefined) await this.#launch(command, tap?.toPort === undefined ? port : undefined);
+    await readiness.waitForSign();
+    if (port === undefined) return;
+    const host = await readiness.waitForPort(port);
+    if (host !== undefined) await this.#tap?.open({ host, port });
+  }
+
+  /** Lets the connections to its tap arrive. */
+  async drain(): Promise<void> {
+    await this.#tap?.drain();
+  }
+
+  /** Ends it and all that it started. */
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    this.#tap?.refuse();
+    const stop = await this.#process?.stop();
+    await Promise.race([this.#recorded, sleep(EXIT_MS, undefined, { ref: false })]);
+    if (stop === 'killed') this.#noteKill();
+    this.#process = undefined;
+    this.#tap?.close();
+  }
+
+  kill(): void {
+    this.#isStopping = true;
+    this.#process?.signalAll('SIGKILL');
+  }
+
+  suspend(): () => void {
+    if (this.#pauses++ === 0) this.#process?.signalAll('SIGSTOP');
+    return () => {
+      if (--this.#pauses === 0) this.#process?.signalAll('SIGCONT');
+    };
+  }
+
+  disconnect(): () => void {
+    return this.#host.wire.isolate(this.name);
+  }
+
+  async crash(): Promise<void> {
+    this.kill();
+    await this.stop();
+    this.#log.note(`INFO dsdebug: service ${this.name} was killed by an injected fault`);
+  }
+
+  async recover(): Promise<void> {
+    try {
+      await this.start();
+    } catch (error) {
+      this.#host.site.recording.say(`after the kill, ${errorMessage(error)}`);
+    }
+  }
+
+  async #launch(command: string, port: number | undefined): Promise<void> {
+    const { name, folder, stopTimeoutMs: graceMs = STOP_TIMEOUT_MS } = this.#spec;
+    const given = { ...baseEnvironment(), ...this.#host.variables(), ...this.#spec.env };
+    const env = { ...given, ...instanceVariable(name, given), ...(port && { PORT: String(port) }) };
+    // Some development servers exit at the end of their input, so it stays open.
+    const tree = await startTree(command, { env, folder, stdin: 'pipe', hasTerminal: true, graceMs });
+    this.#isStopping = false;
+    this.#record = { name, command: maskSecrets(command) };
+    this.#process = recordOutput(tree, this.#log);
+    this.#recorded = this.#process.exited.then((ending) => this.#onExit(command, ending));
+    this.#host.site.recording.begin();
+  }
+
+  #onExit(command: string, ending: Ending): void {
+    const { name } = this;
+    const ended = { name, command: maskSecrets(command), ended_at: new Date().toISOString(), ...ending };
+    this.#record = this.#isStopping ? { ...ended, stopped: true } : ended;
+    if (this.#isStopping) return;
+    const hasFailed = ending.exit_status !== 0;
+    // One that exits with 0 may have left a daemon.
+    if (hasFailed) this.#tap?.refuse();
+    const isDaemon = !hasFailed && this.isReachable();
+    const event = `service ${name} ${isDaemon ? 'goes on as a daemon' : describeEnding(ending)}`;
+    if (!isDaemon) this.#host.site.recording.say(event + this.#readiness?.lastWords);
+    this.#log.note(`${hasFailed ? 'ERROR' : 'INFO'} dsdebug: ${event}`);
+  }
+
+  #noteKill(): void {
+    const seconds = (this.#spec.stopTimeoutMs ?? STOP_TIMEOUT_MS) / 1_000;
+    if (this.#record) this.#record = { ...this.#record, killed_after: seconds };
+    this.#host.site.recording.report(
+      `service ${this.name} did not shut down within ${seconds} s of SIGTERM and was killed, so it may have lost data. If it needs longer, raise its "stop_timeout" in a system file.`,
+    );
+  }
+}

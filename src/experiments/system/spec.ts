@@ -1,0 +1,80 @@
+/** A system under test, as its user describes it: its services, its commands and its faults. */
+
+import type { Action, Fault } from '#common/fault';
+
+export const MAX_PORT = 65_535;
+/** The name of a service is also that of a file, and a value in a list of attributes. */
+export const SERVICE_NAME = /^\w[\w.-]{0,63}$/;
+export const STOP_TIMEOUT_MS = 10_000;
+
+export interface TapSpec {
+  /** 0 for a free one. */
+  readonly port: number;
+  /** The port of a server that listens by itself. Without it, the service gets a free one in `$PORT`. */
+  readonly toPort: number | undefined;
+}
+
+/** Where a command runs, if not in the working directory, and the variables that it gets in addition. */
+export interface Setting {
+  readonly folder?: string | undefined;
+  readonly env?: Readonly<Record<string, string>> | undefined;
+}
+
+export interface ServiceSpec extends Setting {
+  readonly name: string;
+  /** A line for the shell. Undefined for a server that is only tapped. */
+  readonly command: string | undefined;
+  /** A port on this machine that accepts connections once it is ready, or a text or `/regex/` that it then prints. */
+  readonly ready: number | string | undefined;
+  readonly tap: TapSpec | undefined;
+  /** How long it may take to shut down before it is killed. */
+  readonly stopTimeoutMs?: number | undefined;
+}
+
+export interface CommandSpec extends Setting {
+  /** A program with its arguments, or a line for the shell. */
+  readonly run: readonly string[] | string;
+}
+
+/** The commands around the test: once before the services first start, before each run, and after it. */
+export const STEPS = ['setup', 'reset', 'check'] as const;
+
+export interface SystemSpec extends Partial<Record<(typeof STEPS)[number], CommandSpec | undefined>> {
+  /** In the order in which they start. */
+  readonly services: readonly ServiceSpec[];
+  readonly command: CommandSpec | undefined;
+  /** The variables of the file, which also a command or a service from the command line gets. */
+  readonly env?: Setting['env'];
+  /** Whether the services are restarted for each run. */
+  readonly fresh: boolean;
+  readonly faults: readonly Fault[];
+  /** Absolute paths of log files. */
+  readonly follow: readonly string[];
+  readonly timeoutMs: number | undefined;
+  readonly readyTimeoutMs: number;
+  /** What a search may try. */
+  readonly actions: readonly Action[] | undefined;
+}
+
+export const NO_SYSTEM: SystemSpec = {
+  services: [],
+  command: undefined,
+  fresh: false,
+  faults: [],
+  follow: [],
+  timeoutMs: undefined,
+  readyTimeoutMs: 60_000,
+  actions: undefined,
+};
+
+/** Undefined unless the text is `PORT` or `PORT:TO_PORT`. */
+export function parseTap(text: string): TapSpec | undefined {
+  const [, from, to] = /^(\d{1,5})(?::(\d{1,5}))?$/.exec(text) ?? [];
+  const [port, toPort] = [Number(from), to === undefined ? undefined : Number(to)];
+  return port <= MAX_PORT && toPort !== 0 && (toPort ?? 0) <= MAX_PORT ? { port, toPort } : undefined;
+}
+
+/** The names of the services that the system starts, and that a fault can therefore hit. */
+export function startedServices({ services }: SystemSpec): Set<string> {
+  return new Set(services.flatMap(({ name, command }) => (command === undefined ? [] : name)));
+}

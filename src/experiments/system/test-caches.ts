@@ -1,0 +1,36 @@
+/** Build tools replay the result of a test that passed before. Such a run shows nothing. */
+
+import { existsSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+
+/** What Go, Bazel, Gradle, Turborepo and Nx print in place of running a test. */
+const REPLAYED = [
+  /^ok\s.{1,500}\(cached\)/,
+  /\(cached\) PASSED/,
+  // Gradle's `cleanTest` deletes results, and `compileTest` or `processTest` prepares tests. Neither runs any.
+  /^> Task (?::[^\s:]{1,100}){0,20}:(?!clean|compile|process|generate|assemble|package|merge)\w{0,100}[tT]est (?:UP-TO-DATE|FROM-CACHE)/,
+  /:test\S{0,80} cache hit, replaying/,
+  /:test\S{0,80} {1,8}\[(?:local cache|remote cache|existing outputs match the cache)/,
+];
+
+export function isReplayedResult(line: string): boolean {
+  return REPLAYED.some((pattern) => pattern.test(line));
+}
+
+/** The variable that makes `go test` run its tests. Other commands of Go ignore the flag. */
+export function uncachedVariables(env: NodeJS.ProcessEnv): Record<string, string> {
+  const flags = env.GOFLAGS || storedGoFlags(env);
+  return flags.includes('-count') ? {} : { GOFLAGS: `${flags} -count=1`.trim() };
+}
+
+/** Those of `go env -w`, which the variable would hide. The file is in Go's `os.UserConfigDir`. */
+function storedGoFlags({ GOENV, APPDATA = '', XDG_CONFIG_HOME }: NodeJS.ProcessEnv): string {
+  const folders: Partial<Record<NodeJS.Platform, string>> = {
+    win32: APPDATA,
+    darwin: join(homedir(), 'Library/Application Support'),
+  };
+  const path =
+    GOENV || join(folders[process.platform] ?? (XDG_CONFIG_HOME || join(homedir(), '.config')), 'go/env');
+  return (existsSync(path) && /^GOFLAGS=(.{0,4096})/m.exec(readFileSync(path, 'utf8'))?.[1]) || '';
+}

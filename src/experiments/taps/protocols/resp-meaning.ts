@@ -1,0 +1,89 @@
+/** What the commands of Redis and Valkey read and write. */
+
+import { resourceOf } from '../../events/keys.ts';
+import { type Decode, type Meaning, withoutDigits } from '../../events/meaning.ts';
+
+const setOf = (...lists: string[]): Set<string> => new Set(lists.flatMap((list) => list.split(' ')));
+
+const READS = setOf(
+  'GET MGET GETRANGE STRLEN LCS EXISTS TYPE TTL PTTL EXPIRETIME PEXPIRETIME DUMP OBJECT KEYS SCAN DBSIZE RANDOMKEY WATCH',
+  'HGET HMGET HGETALL HEXISTS HKEYS HVALS HLEN HSTRLEN HSCAN HRANDFIELD HTTL LINDEX LLEN LRANGE LPOS',
+  'SMEMBERS SISMEMBER SMISMEMBER SCARD SSCAN SRANDMEMBER SINTER SUNION SDIFF PFCOUNT GETBIT BITCOUNT BITPOS',
+  'ZRANGE ZRANGEBYSCORE ZRANGEBYLEX ZREVRANGE ZREVRANGEBYSCORE ZSCORE ZMSCORE ZCARD ZCOUNT ZRANK ZREVRANK ZSCAN',
+  'XRANGE XREVRANGE XLEN XREAD XINFO XPENDING GEOPOS GEODIST GEOSEARCH EVAL_RO EVALSHA_RO FCALL_RO JSON.GET',
+  'SUBSCRIBE PSUBSCRIBE SSUBSCRIBE',
+);
+/** They concern the connection or the server, and no data. */
+const CHORES = setOf(
+  'INFO PING ECHO HELLO CLIENT COMMAND AUTH QUIT SELECT RESET TIME ROLE CONFIG ACL SCRIPT MULTI DISCARD UNWATCH',
+  'CLUSTER SENTINEL READONLY READWRITE ASKING REPLCONF MIGRATE',
+);
+const ALL_KEYS = setOf(
+  'DEL UNLINK MGET EXISTS TOUCH WATCH SINTER SUNION SDIFF SINTERSTORE SUNIONSTORE SDIFFSTORE PFCOUNT PFMERGE',
+  'SUBSCRIBE SSUBSCRIBE UNSUBSCRIBE SUNSUBSCRIBE',
+);
+const TWO_KEYS = setOf('RENAME RENAMENX COPY RPOPLPUSH BRPOPLPUSH LMOVE BLMOVE SMOVE ZRANGESTORE LCS');
+const KEYS_THEN_TIMEOUT = setOf('BLPOP BRPOP BZPOPMIN BZPOPMAX');
+const SUBCOMMAND_THEN_KEY = setOf('XGROUP XINFO OBJECT');
+const SCRIPTS = setOf('EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO');
+/** By each command, the place of the argument that counts the keys after it. */
+const KEY_COUNT_AT: Readonly<Record<string, number>> = { LMPOP: 0, ZMPOP: 0, BLMPOP: 1, BZMPOP: 1 };
+const SCRIPT_KEYS_NAMED = 2;
+const MAX_QUEUED = 50;
+
+/** Follows the commands of one connection, since `EXEC` does what was queued since `MULTI`. */
+export function respDecoder(): (name: string, items: readonly string[]) => Decode {
+  let queued: (readonly string[])[] | undefined;
+  return (name, items) => {
+    const done = name === 'EXEC' ? queued : undefined;
+    if (name === 'MULTI') queued = [];
+    else if (name === 'EXEC' || name === 'DISCARD') queued = undefined;
+    else if (queued && queued.length < MAX_QUEUED) queued.push(items);
+    return (text) => ({ ...meaningOf(items, text), ...(done && { keys: done.flatMap(keysOf) }) });
+  };
+}
+
+function meaningOf(items: readonly string[], text: string): Meaning {
+  const [verb = '', first = '', count = ''] = items;
+  const name = verb.toUpperCase();
+  const keys = keysOf(items);
+  const [key = ''] = keys;
+  // A script is sent whole at first and later as its hash, so only its keys name it in both forms.
+  const head =
+    SCRIPTS.has(name) && keys.length > 0
+      ? [count, ...keys.slice(0, SCRIPT_KEYS_NAMED)].join(' ')
+      : items.slice(0, Math.max(0, items.indexOf(key, 1)) + 1).join(' ');
+  const shape = `${resourceOf(key)} ${key.split(':').length}`;
+  return {
+    access: CHORES.has(name) ? 'none' : READS.has(name) ? 'read' : 'write',
+    keys,
+    head: text.includes(head) ? head : verb,
+    kind: withoutDigits(SCRIPTS.has(name) ? head : `${name} ${shape}`),
+    ...(name.startsWith('EVALSHA') && { brief: text.replace(first, `${first.slice(0, 8)}…`) }),
+  };
+}
+
+function keysOf([verb = '', ...args]: readonly string[]): string[] {
+  const name = verb.toUpperCase();
+  if (CHORES.has(name)) return [];
+  if (ALL_KEYS.has(name)) return args;
+  if (KEYS_THEN_TIMEOUT.has(name)) return args.slice(0, -1);
+  if (SUBCOMMAND_THEN_KEY.has(name)) return args.slice(1, 2);
+  if (name === 'MSET' || name === 'MSETNX') return args.filter((_, i) => i % 2 === 0);
+  const countAt = SCRIPTS.has(name) ? 1 : KEY_COUNT_AT[name];
+  if (countAt !== undefined) return args.slice(countAt + 1, countAt + 1 + (Number(args[countAt]) || 0));
+  if (name === 'XREAD' || name === 'XREADGROUP') {
+    const rest = args.slice(args.findIndex((word) => word.toUpperCase() === 'STREAMS') + 1);
+    return rest.slice(0, rest.length / 2);
+  }
+  return args.slice(0, TWO_KEYS.has(name) ? 2 : 1);
+}
+
+/** What a server sends by itself: `message CHANNEL PAYLOAD`, `pmessage PATTERN CHANNEL PAYLOAD` or `invalidate KEY`. */
+export function pushMeaning(text: string): Meaning {
+  const words = text.split(' ', text.startsWith('pmessage ') ? 3 : 2);
+  const [type = ''] = words;
+  const access = type.endsWith('subscribe') ? 'none' : 'write';
+  const keys = words.slice(1).slice(-1);
+  return { access, keys, head: words.join(' '), kind: withoutDigits(`${type} ${resourceOf(keys[0] ?? '')}`) };
+}

@@ -1,0 +1,25 @@
+/** Runs an experiment for the time of one call, with its progress and its cancellation. */
+
+import type { RunContext } from '#common/run-context';
+import type { Experiment } from '../experiment.ts';
+
+/** How long a command may take to end after a cancellation. */
+const CANCEL_GRACE_MS = 2_000;
+const PROGRESS_MS = 1_000;
+
+/** Progress counts seconds. @returns whether the experiment has ended @throws UserError if the system cannot run */
+export async function advanceInCall(experiment: Experiment, context: RunContext): Promise<boolean> {
+  const { deadlineMs, signal, onProgress } = context;
+  const { interruption } = experiment.site;
+  using resources = new DisposableStack();
+  const cancel = (): void => {
+    interruption.send('SIGTERM');
+    resources.use(setTimeout(() => interruption.send('SIGKILL'), CANCEL_GRACE_MS));
+  };
+  signal?.addEventListener('abort', cancel);
+  resources.defer(() => signal?.removeEventListener('abort', cancel));
+  const report = (): void =>
+    onProgress?.(Math.round(experiment.activeMs) / 1_000, 0, experiment.strategy.progress);
+  resources.use(setInterval(report, PROGRESS_MS));
+  return await experiment.advance(deadlineMs);
+}

@@ -1,0 +1,46 @@
+/** What counts as proof that some faults bring a failure about. */
+
+import { type Failures, failsMoreOften, fisherTest } from '#common/statistics/fisher';
+
+/**
+ * The pairs of runs that prove it. Three would pass Fisher's test, but say little about its rate. A command that mostly
+ * fails by itself needs many.
+ */
+const PAIRS = { least: 4, most: 30 };
+/** A failure that also comes by itself is put to the test many times in a search, so 5% would be met by chance. */
+const FLAKY_LEVEL = 0.001;
+/** The share of its runs from which a failure counts as on demand. */
+const CERTAIN = 0.8;
+
+/** Runs with some faults and as many without, which started alike and came in random order. */
+export interface Comparison {
+  readonly under: Failures;
+  readonly without: Failures;
+}
+
+export function isCertain({ failed, runs }: Failures): boolean {
+  return failed >= CERTAIN * runs;
+}
+
+/** @param isFlaky whether any run without a fault has had the failure, before these or after them */
+export function isProved({ under, without }: Comparison, isFlaky: boolean): boolean {
+  if (Math.min(under.runs, without.runs) < PAIRS.least) return false;
+  return isFlaky ? fisherTest(under, without) <= FLAKY_LEVEL : failsMoreOften(under, without);
+}
+
+/** What fails less than half of the time is not on demand, and what is flaky anyway must become nearly certain. */
+export function isHopeless({ under, without }: Comparison, isFlaky: boolean): boolean {
+  const misses = under.runs - under.failed;
+  return (
+    misses > Math.max(1, under.failed / (isFlaky ? 4 : 1)) || Math.min(under.runs, without.runs) >= PAIRS.most
+  );
+}
+
+/**
+ * Whether nearly any delay causes a failure.
+ * @param moved the runs with the delay at unrelated points
+ * @param plain all runs without a fault, of which the last came after those and passed
+ */
+export function isIntolerance(moved: Failures, plain: Failures): boolean {
+  return moved.failed === moved.runs && (plain.failed === 0 || fisherTest(moved, plain) <= FLAKY_LEVEL);
+}

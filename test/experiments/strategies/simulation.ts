@@ -1,0 +1,92 @@
+// A system in virtual time: processes that are generators, one store, and holds. A search of it takes milliseconds.
+import { untilOf } from '#common/fault';
+import { answerOf, isVoid } from '#experiments/answers/search-answer';
+import { Event } from '#experiments/events/event';
+import { durationOf } from '#experiments/faults/actions';
+import { seededRandom } from '#experiments/strategies/random';
+import { Search } from '#experiments/strategies/search';
+import { NO_SYSTEM } from '#experiments/system/spec';
+import { respDecoder } from '#experiments/taps/protocols/resp-meaning';
+
+/**
+ * `scenario(world)` gives the processes of one run by their names, and `verdict()` if the run can fail. A process yields a
+ * number to sleep, or a command such as `GET stock`, and gets `{ value, ms }`.
+ */
+function simulate(scenario, faults, world) {
+  const { verdict, ...processes } = scenario(world);
+  const [events, firings, queue, waiting] = [[], [], [], []];
+  const matches = faults.map(() => 0);
+  let now = 0;
+  const at = (time, step) => queue.push({ time, step });
+  const add = (facts) => events[events.push(new Event(events.length + 1, facts, now)) - 1];
+
+  function deliver(event, go) {
+    const fault = faults.find((one, i) => {
+      const subject = one.reply ? event.request : event;
+      return subject?.text.includes(one.on) && ++matches[i] === (one.nth ?? 1);
+    });
+    if (fault === undefined) return at(now + 1, go);
+    const firing = { fault, event: event.number, hit: [event.from, event.to], startMs: now };
+    const release = (until) => {
+      if (firing.endMs !== undefined) return;
+      Object.assign(firing, { endMs: now, until });
+      at(now + 1, go);
+    };
+    firings.push(firing);
+    if (fault.until) waiting.push({ ...untilOf(fault), seen: 0, after: event.number, release });
+    return at(now + durationOf(fault), release);
+  }
+
+  function resume(from, connection, process, answer) {
+    const { value: words, done } = process.next(answer);
+    const next = (result) => resume(from, connection, process, result);
+    if (done) return;
+    if (typeof words === 'number') return void at(now + words, next);
+    const [operation, key, stored] = words.split(' ');
+    const decode = respDecoder()(operation, words.split(' '));
+    const request = add({ from, to: 'db', connection, words, operation, decode });
+    deliver(request, () => {
+      if (operation === 'SET') world.data.set(key, stored);
+      if (operation === 'INCR') world.data.set(key, Number(world.data.get(key) ?? 0) + 1);
+      const value = world.data.get(key);
+      const reply = add({ from: 'db', to: from, connection, isFromServer: true, words: `${value}`, request });
+      for (const hold of waiting)
+        if (request.number > hold.after && words.includes(hold.on) && ++hold.seen === (hold.nth ?? 1))
+          hold.release(request.number);
+      deliver(reply, () => next({ value, ms: now - request.timeMs }));
+    });
+  }
+
+  for (const [i, [name, process]] of Object.entries(processes).entries()) resume(name, i + 1, process());
+  while (queue.length > 0) {
+    const [{ time, step }] = queue.sort((a, b) => a.time - b.time).splice(0, 1);
+    now = time;
+    step();
+  }
+  firings.sort((a, b) => faults.indexOf(a.fault) - faults.indexOf(b.fault));
+  return { events, firings, line: verdict?.(), ms: now };
+}
+
+/** The world has the store's `data` and the number of its `uses`, which a restart resets, and a `disk` that stays. */
+export function searchSimulated(scenario, { seed = 1, failsWith = undefined, maxRuns = 400 } = {}) {
+  const options = { actions: ['hold'], failsWith, seed, maxRuns, maxMs: 300_000, say() {}, onFound() {} };
+  const search = new Search({ ...options, services: new Set(['db']), isNamed: failsWith !== undefined });
+  const [steps, runs] = [search.steps(), []];
+  const world = { random: seededRandom(1_000_003 * seed), disk: { runs: 0 }, data: new Map(), uses: 0 };
+  for (let next = steps.next(); !next.done; next = steps.next(runs.at(-1))) {
+    const { faults, services } = next.value;
+    if (services === 'new') Object.assign(world, { data: new Map(), uses: 0 });
+    const uses = world.uses++;
+    world.disk.runs++;
+    Object.assign(world, { isPlain: faults.length === 0 });
+    const { line, ms, ...seen } = simulate(scenario, faults, world);
+    const failure = line ? { line, kind: line, isWanted: line.includes(failsWith ?? '') } : undefined;
+    const number = runs.length + 1;
+    const rest = { crashed: [], commandMs: ms, totalMs: ms + 100, folder: { path: `run-${number}` } };
+    runs.push({ ...seen, ...rest, number, faults, failure, uses, hasNewServices: uses === 0 });
+  }
+  const spec = { ...NO_SYSTEM, services: [{ name: 'db', command: 'db', tap: { port: 6379 } }] };
+  const commandOf = (_, isFresh) => (isFresh ? 'record --fresh' : 'record');
+  const answer = answerOf(search, { ...options, spec, out: 'out', seconds: 0, stoppedBy: '', commandOf });
+  return { ...answer, all: runs, found: search.findings.found, isVoid: isVoid(search) };
+}
