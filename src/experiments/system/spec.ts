@@ -15,7 +15,7 @@ export interface TapSpec {
 }
 
 /** Where a command runs, if not in the working directory, and the variables that it gets in addition. */
-export interface Setting {
+interface Setting {
   readonly folder?: string | undefined;
   readonly env?: Readonly<Record<string, string>> | undefined;
 }

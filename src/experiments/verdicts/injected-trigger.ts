@@ -80,6 +80,7 @@ async function earlierFaults(runs: readonly FaultedRun[]): Promise<EarlierFault[
       fault: first.fault,
       firings: same.map(({ fault }) => fault),
       messages: same.flatMap(({ run }) => run.messages?.listed ?? []),
+      roles: first.run.roles ?? new Map(),
       // Masking may have broken a regular expression, and then nothing shows that its message is no longer sent.
       matches: await matcherOf(first.fault.on).catch(() => () => true),
     });

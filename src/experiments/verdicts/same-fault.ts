@@ -15,6 +15,7 @@ export interface EarlierFault {
   readonly firings: readonly FaultRecord[];
   /** Those of the same runs. */
   readonly messages: readonly MessageRecord[];
+  readonly roles: ReadonlyMap<string, string>;
   /** The test of its `on`. */
   matches(text: string): boolean;
 }
@@ -32,11 +33,18 @@ const ADDRESS = /^(?:[\d.]{7,15}|[\da-f[]{0,5}:[\da-f:.\]]{1,45}):\d{1,5}$/i;
 /** Undefined if it repeats the earlier fault. @param run the one in which it fired */
 export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRun): Difference | undefined {
   if (!isAimedAlike(old.fault, now)) return 'aim';
-  const firings = old.firings.filter(
-    (firing) =>
-      hasSameEnds(firing.message, now.message) &&
-      (!hitsProcess(now.action) || isDeepStrictEqual(firing.hit, now.hit)),
-  );
+  const firings = old.firings.filter((firing) => {
+    const sender =
+      now.message && firing.message && now.on === old.fault.on && isTwin(old, firing.message, now.message)
+        ? firing.message.from
+        : now.message?.from;
+    const hit = now.hit?.map((name) => (name === now.message?.from ? sender : name));
+    return (
+      nameOf(firing.message?.from) === nameOf(sender) &&
+      nameOf(firing.message?.to) === nameOf(now.message?.to) &&
+      (!hitsProcess(now.action) || isDeepStrictEqual(firing.hit, hit))
+    );
+  });
   if (firings.length === 0) return now.on === old.fault.on ? 'ends' : 'aim';
   if (now.on !== old.fault.on) {
     if (now.message === undefined) return 'aim';
@@ -45,6 +53,16 @@ export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRu
     if (!change(now.message)) return 'other message';
   }
   return firings.some((firing) => lastsAsLong(firing, now)) ? undefined : 'shorter';
+}
+
+/**
+ * Whether two senders are copies of one program that both sent the message in the earlier runs. Which of them comes first
+ * is then chance, and the fault hits the same role.
+ */
+function isTwin({ roles, messages, matches }: EarlierFault, old: Ends, now: Ends): boolean {
+  const role = roles.get(old.from);
+  const hasSent = messages.some((message) => hasSameEnds(message, now) && matches(message.text));
+  return role !== undefined && role === roles.get(now.from) && hasSent;
 }
 
 /** A test for the messages that have replaced the old one between two processes of a run, or why there are none. */

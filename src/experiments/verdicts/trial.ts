@@ -7,7 +7,7 @@ import type { CommandRun, FaultRecord } from '#formats/files/recording-manifest'
 export const DISTURBANCES = ['crash', 'pause', 'lost link', 'lost lease or leader'] as const;
 export type Disturbance = (typeof DISTURBANCES)[number];
 
-export interface FaultedRun extends Pick<CommandRun, 'messages'> {
+export interface FaultedRun extends Pick<CommandRun, 'messages' | 'roles'> {
   /** Those that were to be injected, whether they fired or not. */
   readonly faults: readonly FaultRecord[];
 }

@@ -127,6 +127,8 @@ export interface CommandRun {
   readonly outcome: 'passed' | 'failed' | 'replayed' | 'unfinished';
   readonly commandLine: string;
   readonly isTimedOut: boolean;
+  /** The command of each service without its own name. Two copies of one agent have the same. */
+  readonly roles?: ReadonlyMap<string, string>;
   /** Undefined if the manifest lists none, as without faults and in the recordings of earlier builds. */
   readonly messages?: { readonly listed: readonly MessageRecord[]; readonly isComplete: boolean };
   /** Set for a repeated command. `saved` counts the runs in the folders around it, whether they are inputs or not. */
@@ -220,6 +222,12 @@ function commandRunOf(manifest: JsonObject, folder: string, savedIn: (root: stri
     outcome: isUnfinished ? 'unfinished' : status !== 0 || isTimedOut ? 'failed' : passed,
     commandLine: elementsOf(manifest.command).join(' '),
     isTimedOut,
+    roles: new Map(
+      objectsIn(manifest.services).map(({ name, command }) => [
+        String(name),
+        String(command).replaceAll(` ${name}`, ''),
+      ]),
+    ),
     ...(manifest.messages !== undefined && {
       messages: {
         listed,

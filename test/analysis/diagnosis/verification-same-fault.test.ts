@@ -1,5 +1,5 @@
+import { load } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
-import { parse } from 'yaml';
 import type { MessageRecord } from '#formats/files/recording-manifest';
 import { timeAt } from './diagnose-files.ts';
 import { compare, repeated, type Setup, under } from './recorded-runs.ts';
@@ -36,7 +36,7 @@ const verify = (before: Runs, after: Runs) =>
 
 function suggestionIn(verdict: string): { on: string; from?: string } {
   const [, fault = 'null'] = /--fault ["'](\{.*\})["'] in its place/.exec(verdict) ?? [];
-  return parse(fault);
+  return load(fault);
 }
 
 const READ = message('GET /tasks/lint/owner');
@@ -70,6 +70,19 @@ describe('the same `on`', () => {
       repeated('after', '........', sending([by('ben')], OLD)),
     ];
     expect((await compare(files)).outcome).toBe('not exercised');
+  });
+
+  it.each([
+    ['node agent.mjs ben', [PUT, by('ben')], 'gone'],
+    ['node agent.mjs ben', [PUT], 'not exercised'],
+    ['node seeder.mjs', [PUT, by('ben')], 'not exercised'],
+  ])('may hit a copy of its sender that took part before: %s %#', async (command, sent, outcome) => {
+    const services = [
+      { name: 'ada', command: 'node agent.mjs ada' },
+      { name: 'ben', command },
+    ];
+    const after = sending([by('ben'), PUT], OLD, { services });
+    expect((await verify(sending(sent, OLD, { services }), after)).outcome).toBe(outcome);
   });
 
   it('is not repeated by two holds in the place of one', async () => {
