@@ -17,28 +17,34 @@ const CHORES = new Set(
 );
 const ENDS = new Set(['COMMIT', 'END', 'ROLLBACK']);
 
-/** Follows the statements of one connection, since `COMMIT` writes what its transaction has changed. */
-export function sqlDecoder(): (operation: string, statement: string) => Decode {
+/**
+ * Follows the statements of one connection, since `COMMIT` writes what its transaction has changed. The function that it
+ * returns takes the code of a statement without its comments and strings.
+ */
+export function sqlDecoder(): (operation: string, code: string) => Decode {
   let transaction: string[] = [];
-  return (operation, statement) => {
+  return (operation, code) => {
     const ended = ENDS.has(operation) ? transaction : undefined;
     if (ended || operation === 'BEGIN' || operation === 'START') transaction = [];
-    else if (operation !== 'SELECT' && transaction.push(statement.slice(0, READ_CHARS)) > MAX_REMEMBERED)
+    else if (operation !== 'SELECT' && transaction.push(code.slice(0, READ_CHARS)) > MAX_REMEMBERED)
       transaction.shift();
     return (text) => {
-      const meaning = meaningOf(operation, text.slice(0, READ_CHARS));
+      const meaning = meaningOf(operation, code.slice(0, READ_CHARS), text);
       return ended ? { ...meaning, keys: distinct(ended.flatMap(tablesIn)) } : meaning;
     };
   };
 }
 
-function meaningOf(operation: string, text: string): Meaning {
-  const keys = distinct(tablesIn(text), CHANNEL.exec(text)?.slice(1) ?? []);
-  const [table] = text.matchAll(TABLE);
-  const end = table ? table.index + table[0].length : 0;
-  const head = end > MAX_HEAD_CHARS ? (table?.[0] ?? '') : text.slice(0, end) || text.split(' ', 2).join(' ');
-  const access = READS.has(operation) && !WRITING.test(text) ? 'read' : 'write';
-  const isChore = keys.length === 0 && (CHORES.has(operation) || text.toUpperCase().startsWith('SELECT 1'));
+function meaningOf(operation: string, code: string, text: string): Meaning {
+  const keys = distinct(tablesIn(code), CHANNEL.exec(code)?.slice(1) ?? []);
+  const [table] = code.matchAll(TABLE);
+  const [verb = '', object] = code.split(' ', 2);
+  const heads = table
+    ? [code.slice(0, table.index + table[0].length), table[0]]
+    : [object === undefined ? verb : `${verb} ${object}`];
+  const head = heads.find((start) => start.length <= MAX_HEAD_CHARS && text.includes(start)) ?? verb;
+  const access = READS.has(operation) && !WRITING.test(code) ? 'read' : 'write';
+  const isChore = keys.length === 0 && (CHORES.has(operation) || code.toUpperCase().startsWith('SELECT 1'));
   return { access: isChore ? 'none' : access, keys, head, kind: [operation, ...keys].join(' ') };
 }
 

@@ -83,8 +83,8 @@ export class Input {
     complete?.();
   }
 
-  emit(words: string, { operation, request, outcome, decode }: Partial<Message> = {}): Message {
-    const message = { words, start: this.start, operation, request, outcome, decode };
+  emit(words: string, { operation, request, outcome, isSecret, decode }: Partial<Message> = {}): Message {
+    const message = { words, start: this.start, operation, request, outcome, isSecret, decode };
     this.messages.push(message);
     this.isStartUsed = true;
     return message;

@@ -1,0 +1,51 @@
+/**
+ * What all protocols hide, beside their logins. A request that names a secret has its values masked, and so has all that
+ * answers it: rows, the text of an error, and copied data. Names, statuses, codes and counts stay.
+ */
+
+import { LRUCache } from 'lru-cache';
+import { REDACTED } from '#common/safety/secrets/redaction';
+import { isSecretName } from '#common/safety/secrets/secret-names';
+
+const MAX_NAME_CHARS = 1_000;
+/** The same names come again and again, and the test is slow beside the rest of a message's way. */
+const judged = new LRUCache<string, boolean>({ max: 2_000 });
+
+/** Whether any part of a key, path, topic, column or field is named like a secret: `refresh_token:user:42`. */
+export function namesSecret(name: string = ''): boolean {
+  return name !== '' && name.length <= MAX_NAME_CHARS && name.split(/[\s:/.|#]/).some(isSecretPart);
+}
+
+/** Whether any identifier in a statement or a script is. */
+export function mentionsSecret(code: string): boolean {
+  return code.split(/[^\w-]+/).some(isSecretPart);
+}
+
+function isSecretPart(part: string): boolean {
+  if (part.length < 3) return false;
+  let isSecret = judged.get(part);
+  if (isSecret === undefined) {
+    isSecret = isSecretName(part) || /(?:^|[_-])jwt$|[a-z]Jwt$/i.test(part);
+    if (part.length <= MAX_NAME_CHARS) judged.set(part, isSecret);
+  }
+  return isSecret;
+}
+
+/** Some values, or the mask in their place. */
+export function veiled(isSecret: boolean | undefined, values: string): string {
+  return isSecret && values !== '' ? REDACTED : values;
+}
+
+/** The values of a row or a map, each masked if its column or field names a secret. */
+export function veiledByName(names: readonly string[], values: readonly string[]): string[] {
+  return values.map((value, i) => veiled(namesSecret(names[i]), value));
+}
+
+/**
+ * The text of an error or a notice. It may quote the values of its request, or a whole row with any column, so if the
+ * request or the text itself names a secret, the text ends where its first quotation or value begins.
+ */
+export function errorWords(isSecret: boolean | undefined, text: string): string {
+  const quote = isSecret || mentionsSecret(text) ? text.search(/['"`({[=]|: /) : -1;
+  return quote < 0 ? text : `${text.slice(0, quote).trimEnd()} ${REDACTED}`.trimStart();
+}

@@ -1,0 +1,83 @@
+/** Reads the text of a statement, for every protocol that carries SQL. */
+
+import { REDACTED } from '#common/safety/secrets/redaction';
+import { mentionsSecret } from './secrets.ts';
+import { wordsOf } from './words.ts';
+
+/** In MySQL a backslash escapes, `#` begins a comment, and double quotes make a string. */
+export type Dialect = 'postgres' | 'mysql';
+
+export interface Statement {
+  /** With its comments. Its strings are masked if it names a secret. */
+  readonly words: string;
+  /** The same without its comments and strings. */
+  readonly code: string;
+  /** Its first keyword, in capitals. */
+  readonly operation: string | undefined;
+  /** Whether it names a secret. Which value goes into which column would take a parser, so all are then masked. */
+  readonly isSecret: boolean;
+}
+
+const OPENING: Record<Dialect, RegExp> = {
+  postgres: /--|\/\*|(?<!\w)[eE]'|['"]|(?<![\w$])\$(?:[A-Za-z_]\w{0,63})?\$/g,
+  mysql: /--(?=\s)|#|\/\*|['"`]/g,
+};
+/** `IDENTIFIED BY` sets a password without naming one. */
+const CREDENTIALS = /\bIDENTIFIED\b/i;
+const KEYWORD = /[a-z]{1,32}/i;
+
+interface Part {
+  readonly type: 'code' | 'comment' | 'string';
+  readonly text: string;
+}
+
+export function readStatement(bytes: Buffer, dialect: Dialect): Statement {
+  const parts = split(bytes.toString(), dialect);
+  const join = (texts: readonly string[]): string => wordsOf(Buffer.from(texts.join('')));
+  const plain = parts.length === 1 ? wordsOf(bytes) : undefined;
+  const code = plain ?? join(parts.map(({ type, text }) => (type === 'code' ? text : ' ')));
+  // A table of settings has the name in a string: `WHERE name = 'api_key'`.
+  const isSecret =
+    mentionsSecret(code) ||
+    CREDENTIALS.test(code) ||
+    parts.some((part) => part.type === 'string' && mentionsSecret(part.text));
+  const shown = ({ type, text }: Part): string => (type === 'string' && isSecret ? `'${REDACTED}'` : text);
+  const words = plain ?? (isSecret ? join(parts.map(shown)) : wordsOf(bytes));
+  return { words, code, operation: KEYWORD.exec(code)?.[0].toUpperCase(), isSecret };
+}
+
+function split(text: string, dialect: Dialect): Part[] {
+  const opening = OPENING[dialect];
+  const parts: Part[] = [];
+  let at = 0;
+  opening.lastIndex = 0;
+  for (let match = opening.exec(text); match; match = opening.exec(text)) {
+    const [mark] = match;
+    const end = endOf(text, mark, opening.lastIndex, dialect);
+    const isName = mark === (dialect === 'postgres' ? '"' : '`');
+    const type = isName ? 'code' : mark === '--' || mark === '#' || mark === '/*' ? 'comment' : 'string';
+    parts.push(
+      { type: 'code', text: text.slice(at, match.index) },
+      { type, text: text.slice(match.index, end) },
+    );
+    at = opening.lastIndex = end;
+  }
+  return [...parts, { type: 'code', text: text.slice(at) }];
+}
+
+/** Where a comment, a string or a quoted name ends. One that is not closed runs to the end. */
+function endOf(text: string, mark: string, from: number, dialect: Dialect): number {
+  const after = (closing: string): number => {
+    const at = text.indexOf(closing, from);
+    return at < 0 ? text.length : at + closing.length;
+  };
+  if (mark === '--' || mark === '#') return after('\n');
+  if (mark === '/*') return after('*/');
+  if (mark.startsWith('$')) return after(mark);
+  const quote = mark.at(-1);
+  const hasEscapes = dialect === 'mysql' ? quote !== '`' : mark.length > 1;
+  for (let at = from; at < text.length; at++)
+    if ((hasEscapes && text[at] === '\\') || (text[at] === quote && text[at + 1] === quote)) at++;
+    else if (text[at] === quote) return at + 1;
+  return text.length;
+}
