@@ -19,7 +19,7 @@ export function whyNothingFired(
     return ['The command only replayed a cached result: turn off the cache of the test runner'];
   if (candidates.length > 0)
     return end === 'complete'
-      ? [`No fault fired, since the messages differ from run to run, such as "${points[0]?.on}"`]
+      ? [`No fault fired, since the messages differ from run to run, such as "${points[0]?.selector.on}"`]
       : [];
   if (taps.length === 0)
     return [
@@ -46,7 +46,7 @@ export function describeGaps({ coverage, history, end }: Search, actions: readon
   )?.failure;
   const sentences = [
     ...idle,
-    untried !== undefined && `No fault fired at some points, such as "${untried.on}"`,
+    untried !== undefined && `No fault fired at some points, such as "${untried.selector.on}"`,
     other !== undefined && `Runs failed in other ways, such as "${other.line}"`,
     !hasReordered &&
       used.values().some(isDelay) &&

@@ -8,6 +8,8 @@ export interface Meaning {
   readonly head: string;
   /** The same for events that differ only in their keys and ids. */
   readonly kind: string;
+  /** Set if no decoder knows where its operation and key end, so that a shorter start of its head may do as well. */
+  readonly isGuessed?: boolean;
   /** Its text without what tells a reader nothing, if it has any such part. */
   readonly brief?: string;
 }
@@ -19,23 +21,40 @@ export type Decode = (text: string) => Meaning;
 const READ_CHARS = 400;
 const MIN_KEY_CHARS = 3;
 const HEAD_WORDS = 3;
+const SIZE = /^\d{1,15} bytes?(?: |$)/;
+const NAME = /^[A-Za-z_/][\w.:/-]{2,99}$/;
 /** Keywords, and the names of JSON's members, which keep their colon. */
 const NO_KEY = /^(?:[A-Z]{1,20}|true|false|null|nil)$|:$/;
 
 /** For a message whose content no decoder understands: any value in it may be a key, and it may change something. */
 export function meaningOfWords(text: string): Meaning {
-  const head = text.slice(0, READ_CHARS).split(' ', HEAD_WORDS).join(' ');
-  return { access: 'write', keys: valuesIn(text), head, kind: withoutDigits(head.split(' ', 1)[0] ?? '') };
+  const size = SIZE.exec(text)?.[0] ?? '';
+  const content = text.slice(size.length, READ_CHARS);
+  // Numbers in binary data turn into stray letters.
+  const head =
+    size === '' ? content.split(' ', HEAD_WORDS).join(' ') : firstRun(content, (word) => NAME.test(word));
+  const kind = withoutDigits(head.split(' ', 1)[0] ?? '');
+  return { access: 'write', keys: valuesIn(content), head, kind, isGuessed: true };
+}
+
+/** Whether a message's words begin with its size, as those of bytes that no decoder understands do. */
+export function isOpaque(text: string): boolean {
+  return SIZE.test(text);
 }
 
 /** A line is named by its first few plain words in a row, which come after its time and its ids. */
 export function meaningOfLine(text: string): Meaning {
-  const words = text.slice(0, READ_CHARS).split(' ');
-  const isPlain = (word: string): boolean => /^\D{1,40}$/.test(word) && /\p{L}/u.test(word);
-  const rest = words.slice(Math.max(0, words.findIndex(isPlain))).slice(0, HEAD_WORDS);
-  const end = rest.findIndex((word) => !isPlain(word));
-  const head = rest.slice(0, end < 0 ? undefined : end).join(' ');
-  return { access: 'none', keys: valuesIn(words.slice(1).join(' ')), head, kind: head };
+  const start = text.slice(0, READ_CHARS);
+  const head = firstRun(start, (word) => /^\D{1,40}$/.test(word) && /\p{L}/u.test(word));
+  return { access: 'none', keys: valuesIn(start.slice(start.indexOf(' ') + 1)), head, kind: head };
+}
+
+/** The first few words in a row that pass a test. */
+function firstRun(text: string, isName: (word: string) => boolean): string {
+  const words = text.split(' ');
+  const rest = words.slice(Math.max(0, words.findIndex(isName))).slice(0, HEAD_WORDS);
+  const end = rest.findIndex((word) => !isName(word));
+  return rest.slice(0, end < 0 ? undefined : end).join(' ');
 }
 
 export function valuesIn(text: string): string[] {

@@ -2,7 +2,9 @@
 
 import { memoize } from '#common/collections';
 import { increment } from '#common/counting';
+import type { Selector } from '#common/fault';
 import { type Event, repliesIn } from '../events/event.ts';
+import { isOpaque } from '../events/meaning.ts';
 import type { Namer } from '../events/names.ts';
 import type { Place } from '../faults/action.ts';
 
@@ -12,7 +14,8 @@ const WEIGHT = { line: 1, chore: -2 };
 
 export interface Point {
   readonly event: Event;
-  readonly on: string;
+  /** What a fault needs to find it, without the count. */
+  readonly selector: Omit<Selector, 'nth'>;
   readonly place: Place;
   /** Points of one kind differ only in their keys. `rank` counts them from 0. */
   readonly kind: string;
@@ -32,14 +35,14 @@ export function findPoints(events: readonly Event[], nameOf: Namer, services: Re
   const having = memoize((on: string) => events.filter(({ text }) => text.includes(on)));
   const ranks = new Map<string, number>();
   return [...messages, ...lines].flatMap((event): Point | [] => {
-    const on = nameOf(event);
-    if (on === '') return [];
+    const selector = selectorOf(event, nameOf(event));
+    if (selector === undefined) return [];
     const { from, to = '', isLine, isFromServer, meaning } = event;
-    const kind = `${to} ${meaning.kind}`;
+    const kind = `${selector.from} ${to} ${meaning.kind}`;
     increment(ranks, kind);
     return {
       event,
-      on,
+      selector,
       place: {
         isMessage: !isLine,
         hasReply: replies.has(event),
@@ -50,9 +53,16 @@ export function findPoints(events: readonly Event[], nameOf: Namer, services: Re
       kind,
       rank: (ranks.get(kind) ?? 1) - 1,
       weight: weights.get(event) ?? WEIGHT.line,
-      matches: () => having(on).filter(({ number }) => number <= event.number),
+      matches: () => having(selector.on).filter(({ number }) => number <= event.number),
     };
   });
+}
+
+/** A message without words of its own is the nth between its sender and its receiver. An address is no lasting name. */
+function selectorOf({ from, to, text }: Event, name: string): Point['selector'] | undefined {
+  if (name !== '') return { on: name };
+  if (to === undefined || !isOpaque(text)) return undefined;
+  return { on: 'byte', ...(!from.includes(':') && { from }), ...(!to.includes(':') && { to }) };
 }
 
 /** A write matters more than a read, and most after its sender has read a key that another connection uses too. */

@@ -113,8 +113,8 @@ function candidatesOf(points: readonly Point[], { actions, ms }: Level, planning
         KINDS[action].search.variantsAt(point.place).map((variant) => {
           const nth = point
             .matches()
-            .filter((event) => canMatch({ action, ...variant }, event, isService)).length;
-          const fault = { action, ...(ms && { ms }), on: point.on, ...(nth > 1 && { nth }), ...variant };
+            .filter((event) => canMatch({ action, ...point.selector, ...variant }, event, isService)).length;
+          const fault = { action, ...(ms && { ms }), ...point.selector, ...(nth > 1 && { nth }), ...variant };
           return {
             point,
             fault,

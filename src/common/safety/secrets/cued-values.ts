@@ -4,8 +4,8 @@ import type { TextRange } from '../../text-range.ts';
 import { isNumber, isSecretArgument, readArgument, readValue } from './values.ts';
 
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
-/** A path, a URL, an address, a variable, a format, a call or another field. */
-const REFERENCE = /^[/~.$%<[({-]|:\/\/|@[\w-]{1,63}\.|^[\w.-]{1,60}(?:=[^=]|\(|:\d{1,9}$)/;
+/** A path, a URL, an address, a variable, a format, a call, another field, or the version after a request's path. */
+const REFERENCE = /^[/~.$%<[({-]|^HTTP\/\d|:\/\/|@[\w-]{1,63}\.|^[\w.-]{1,60}(?:=[^=]|\(|:\d{1,9}$)/;
 
 /** Digits, letters that are no word, or letters with digits or symbols, except the name of an algorithm. */
 export function looksChosen(value: string): boolean {

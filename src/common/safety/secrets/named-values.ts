@@ -22,7 +22,7 @@ const NAMES = [
   `${PASSWORD_WORDS}(?:[_-]?(?:confirmation|hash|digest)|_?m?\\d)?`,
   `${ONE_TIME_CODES}|pin(?:[_-]?code)?`,
   `(?:${KEY_QUALIFIERS}|shared[_-]?access)[_.-]?key(?:[_-]?base)?`,
-  'secret|token|credentials?|erlang[_-]?cookie|client-key-data|dockerconfigjson|tls\\.key|cvv2?',
+  'secret|token|jwt|credentials?|erlang[_-]?cookie|client-key-data|dockerconfigjson|tls\\.key|cvv2?',
   `${OTLP_HEADERS}|pass|pwd?|auth`,
 ].join('|');
 const NAME = new RegExp(`(${NAMES})${ENCODING}(?![a-z])`, 'gi');
@@ -71,7 +71,7 @@ type SecretKind = 'password' | 'token' | 'pass' | 'auth' | 'digits';
 function classifyName(name: string, before: string): SecretKind | undefined {
   const lower = name.toLowerCase();
   if (lower === 'token') return CREDENTIAL_TOKEN.test(before) ? 'password' : 'token';
-  if (lower.startsWith('credential')) return 'token';
+  if (lower.startsWith('credential') || lower === 'jwt') return 'token';
   if (/^(?:[th]?otp|pin)/.test(lower))
     return /[a-z]$/i.test(before) && !/^[A-Z][a-z]/.test(name) ? undefined : 'digits';
   if (lower === 'auth') return /(?:master|redis(?:cli)?_)$/i.test(before) ? 'password' : 'auth';

@@ -28,7 +28,7 @@ export const ENCODING = '(?:[_.-]?(?:b64|base64|encoded))?';
  * masking of answers also looks at the value, and so can accept ambiguous names such as `auth`.
  */
 const SECRET_NAME = new RegExp(
-  `(?:${PASSWORD_WORDS}(?:.?(?:hash|digest))?|(?<![a-z])(?:pass|pwd|${ONE_TIME_CODES})|secret|token|credentials?|authorization|cookie|` +
+  `(?:${PASSWORD_WORDS}(?:.?(?:hash|digest))?|(?<![a-z])(?:pass|pwd|${ONE_TIME_CODES})|secret|token|jwt|credentials?|authorization|cookie|` +
     `(?:${KEY_QUALIFIERS}).?key(?:.base)?|(?<!dis)card.?(?:number|num|no)|credit.?card|cvv)${ENCODING}\\)?$`,
   'i',
 );

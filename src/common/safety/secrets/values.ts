@@ -7,8 +7,8 @@ export interface WrittenValue extends TextRange {
   isQuoted: boolean;
 }
 
-/** A quote, escaped or doubled as in CSV, perhaps opening a list, an Erlang binary or a Python byte string. */
-const OPENING_QUOTE = /(?:\[|<<|b)?(?:""(?=\w)|\\{0,7}["'])/y;
+/** A quote, escaped or doubled as in CSV, perhaps opening a list, an Erlang binary, a Python byte string or an escape string of SQL. */
+const OPENING_QUOTE = /(?:\[|<<|b|[EN](?='))?(?:""(?=\w)|\\{0,7}["'])/y;
 /** `&` belongs to a word unless the next parameter follows it. The start of a long word is enough to judge it. */
 const WORD = /(?![=:])(?:[^\s"'\\,;&(){}[\]<>]|&(?![\w.%[\]-]{1,60}=|[a-z]{2,4};|[\s&"']|$)){1,256}/y;
 /**

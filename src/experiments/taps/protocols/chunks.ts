@@ -1,6 +1,5 @@
 /** Bytes of no known protocol: each chunk is a message, with its size and its printable words. */
 import { REDACTED } from '#common/safety/secrets/redaction';
-import { type Meaning, meaningOfWords } from '../../events/meaning.ts';
 import type { Dissector, Message, Side } from './dissector.ts';
 import { joinWords, sizeWords, wordsOf } from './words.ts';
 
@@ -16,12 +15,6 @@ export function isMqttConnect(bytes: Buffer): boolean {
 function isEncrypted(bytes: Buffer): boolean {
   const isTlsHandshake = bytes[0] === 0x16 && (bytes[1] ?? 3) === 3;
   return isTlsHandshake || bytes.toString('latin1', 0, 4) === 'SSH-';
-}
-
-/** The size says nothing about what a chunk does, and names it only if it has no words. */
-function chunkMeaning(text: string): Meaning {
-  const size = text.split(' ', 2).join(' ');
-  return text === size ? { ...meaningOfWords(''), head: size } : meaningOfWords(text.slice(size.length + 1));
 }
 
 export function chunks(): Dissector {
@@ -58,7 +51,7 @@ export function chunks(): Dissector {
       isSizeOnly ??= isEncrypted(chunk);
       const words = joinWords([sizeWords(chunk.length), isSizeOnly ? '' : describe(side, chunk)]);
       lastSide = side;
-      return [{ words, start: 0, decode: chunkMeaning }];
+      return [{ words, start: 0 }];
     },
     end: () => [],
     isInMessage: () => false,

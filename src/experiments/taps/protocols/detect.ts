@@ -3,7 +3,8 @@ import { http1, REQUEST_LINE } from './http1.ts';
 import { http2, PREFACE } from './http2.ts';
 import { LINE_FEED, type Protocol } from './input.ts';
 import { lines } from './lines.ts';
-import { isStartup, postgres } from './postgres.ts';
+import { isStartup } from './postgres/client.ts';
+import { postgres } from './postgres/postgres.ts';
 import { resp } from './resp.ts';
 
 /** Commands that begin an inline session of RESP. In lowercase, `get` and `set` are memcached's. */

@@ -16,6 +16,11 @@ export function namesSecret(name: string = ''): boolean {
   return name !== '' && name.length <= MAX_NAME_CHARS && name.split(/[\s:/.|#]/).some(isSecretPart);
 }
 
+/** Whether a parameter is the name of a secret, as in a table of settings. A sentence with such a word is none. */
+export function isSecretParameter(value: string): boolean {
+  return !value.includes(' ') && namesSecret(value);
+}
+
 /** Whether any identifier in a statement or a script is. */
 export function mentionsSecret(code: string): boolean {
   return code.split(/[^\w-]+/).some(isSecretPart);
@@ -25,7 +30,7 @@ function isSecretPart(part: string): boolean {
   if (part.length < 3) return false;
   let isSecret = judged.get(part);
   if (isSecret === undefined) {
-    isSecret = isSecretName(part) || /(?:^|[_-])jwt$|[a-z]Jwt$/i.test(part);
+    isSecret = isSecretName(part);
     if (part.length <= MAX_NAME_CHARS) judged.set(part, isSecret);
   }
   return isSecret;

@@ -24,6 +24,10 @@ const OPENING: Record<Dialect, RegExp> = {
 };
 /** `IDENTIFIED BY` sets a password without naming one. */
 const CREDENTIALS = /\bIDENTIFIED\b/i;
+/** What gives a name to a statement, a cursor or, in MySQL, a value. */
+const DEFINITION = /(?:\b(?:PREPARE|DECLARE) ["`]?|@)(\w{1,64})/gi;
+/** With more names than this, every statement is taken to use one. */
+const MAX_NAMES = 10_000;
 const KEYWORD = /[a-z]{1,32}/i;
 
 interface Part {
@@ -31,7 +35,21 @@ interface Part {
   readonly text: string;
 }
 
-export function readStatement(bytes: Buffer, dialect: Dialect): Statement {
+/** Follows the statements of one connection, since `EXECUTE` and `FETCH` have only the name that `PREPARE` or `DECLARE` gave. */
+export function statementReader(dialect: Dialect): (bytes: Buffer) => Statement {
+  const secretNames = new Set<string>();
+  const usesOne = (code: string): boolean =>
+    secretNames.size >= MAX_NAMES ||
+    (secretNames.size > 0 && code.split(/\W+/).some((word) => secretNames.has(word.toLowerCase())));
+  return (bytes) => {
+    const statement = readStatement(bytes, dialect, usesOne);
+    for (const [, name = ''] of statement.isSecret ? statement.code.matchAll(DEFINITION) : [])
+      if (secretNames.size < MAX_NAMES) secretNames.add(name.toLowerCase());
+    return statement;
+  };
+}
+
+function readStatement(bytes: Buffer, dialect: Dialect, usesSecret: (code: string) => boolean): Statement {
   const parts = split(bytes.toString(), dialect);
   const join = (texts: readonly string[]): string => wordsOf(Buffer.from(texts.join('')));
   const plain = parts.length === 1 ? wordsOf(bytes) : undefined;
@@ -39,6 +57,7 @@ export function readStatement(bytes: Buffer, dialect: Dialect): Statement {
   // A table of settings has the name in a string: `WHERE name = 'api_key'`.
   const isSecret =
     mentionsSecret(code) ||
+    usesSecret(code) ||
     CREDENTIALS.test(code) ||
     parts.some((part) => part.type === 'string' && mentionsSecret(part.text));
   const shown = ({ type, text }: Part): string => (type === 'string' && isSecret ? `'${REDACTED}'` : text);

@@ -36,7 +36,7 @@ it.each([
     (name) => [
       ...LOGIN,
       client(
-        pg('P', `\0UPDATE users SET ${name} = $1\0\0\0`),
+        pg('P', `\0UPDATE users SET ${name} = $1 -- bob\0\0\0`),
         pg('B', `\0\0\0\0${values(SECRET)}\0\0`),
         pg('S'),
       ),

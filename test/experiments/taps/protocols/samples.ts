@@ -185,8 +185,8 @@ export const SAMPLES: Record<string, { turns: Turn[]; lines: string[] }> = {
     turns: [
       STARTUP,
       server(pg('R', '\0\0\0\0'), READY),
-      client(pg('P', 's\0copy t\0\0\0'), pg('D', 'Ss\0'), pg('H')),
-      server(pg('1'), pg('t', '\0\0'), pg('n')),
+      client(pg('P', 's\0copy t\0\0\x01\0\0\0\x17'), pg('D', 'Ss\0'), pg('H')),
+      server(pg('1'), pg('t', '\0\x01\0\0\0\x17'), pg('n')),
       client(pg('B', '\0s\0\0\x01\0\x01\0\x01\0\0\0\x04\0\0\x01\0\0\0'), pg('E', '\0\0\0\0\0'), pg('S')),
       server(pg('2'), pg('G', '\0\0\0')),
       client(pg('d', 'a\tb\n'), pg('c'), pg('S'), pg('Q', 'COMMIT\0')),

@@ -1,0 +1,14 @@
+/**
+ * PostgreSQL's protocol 3. pg-protocol is not used: it reads only the server's side, keeps whole messages and gives no
+ * offsets.
+ */
+
+import type { Protocol } from '../input.ts';
+import { readClient } from './client.ts';
+import { readServer } from './server.ts';
+import { Session } from './session.ts';
+
+export function postgres(): Protocol {
+  const session = new Session();
+  return { client: (input) => readClient(input, session), server: (input) => readServer(input, session) };
+}
