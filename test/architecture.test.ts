@@ -49,7 +49,7 @@ const LAYERS = {
   ],
   experiments: [
     ['tool', 'start-system.ts', 'record-once.ts'],
-    ['provoke.ts', 'library-types.ts'],
+    ['provoke.ts', 'library-types.ts', 'test-runner.ts'],
     ['answers', 'experiment.ts'],
     ['strategies', 'runs'],
     ['verdicts', 'system'],

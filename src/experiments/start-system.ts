@@ -24,6 +24,7 @@ import { openSite } from './system/site.ts';
 import { System } from './system/system.ts';
 import { LOOPBACK } from './taps/loopback.ts';
 import { WIRE_LOG } from './taps/wire-log.ts';
+import { type AfterTest, findTestRunner } from './test-runner.ts';
 
 const REACHED_MS = 10_000;
 /** The name of the caller in `wire.log`, and for `from` and `to`. */
@@ -53,18 +54,20 @@ export async function startSystem(given: unknown, { out }: StartOptions): Promis
     throw error;
   }
   site.recording.begin();
-  return new TestedSystem(system, compile);
+  return new TestedSystem(system, compile, await findTestRunner());
 }
 
 class TestedSystem implements RunningSystem {
   readonly folder: string;
   readonly #system: System;
   readonly #compile: Compile;
+  readonly #afterTest: AfterTest;
   readonly #injection: Injection;
   readonly #ending = new AbortController();
   #stopped: Promise<void> | undefined;
 
-  constructor(system: System, compile: Compile) {
+  constructor(system: System, compile: Compile, afterTest: AfterTest) {
+    this.#afterTest = afterTest;
     this.folder = system.site.recording.path;
     this.#system = system;
     this.#compile = compile;
@@ -97,6 +100,11 @@ class TestedSystem implements RunningSystem {
     );
     checkFault(fault, this.#system.site.spec.services, this.#compile);
     const armed = this.#injection.arm(fault);
+    // The system may be shared by several tests, or never be stopped.
+    this.#afterTest(() => {
+      const unfired = this.#stopped ? '' : describeUnfired([armed.record(this.#injection.events)]);
+      if (unfired !== '') throw new UserError(unfired);
+    });
     const wait = (): Promise<string> => this.#waitFor(armed);
     let reached: Promise<string> | undefined;
     return {
@@ -148,7 +156,7 @@ class TestedSystem implements RunningSystem {
     }
   }
 
-  /** For a test that forgot to stop the system. */
+  /** For a program that forgot to stop the system, outside a test runner. */
   readonly #failIfUnfired = (): void => {
     const unfired = describeUnfired(this.#injection.records());
     if (unfired === '') return;

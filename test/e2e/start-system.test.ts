@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { findListener } from '#experiments/taps/loopback';
 import { startSystem } from '#index';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
@@ -81,6 +81,30 @@ describe.runIf(process.platform === 'linux')('startSystem', () => {
     await expect(system.stop()).rejects.toThrow('The hold on "GET /order" did not fire');
     await waited;
     expect(await findListener(system.address('store').port)).toBeUndefined();
+  });
+
+  describe('that several tests share', () => {
+    let shared: Awaited<ReturnType<typeof start>>;
+    afterAll(() => expect(shared.stop()).rejects.toThrow('did not fire'));
+
+    it.fails('fails the test whose fault never fired', async () => {
+      shared = await startSystem({
+        ...described(),
+        cwd: ROOT,
+        services: { store: { run: `${NODE} --input-type=module -e "${STORE}"`, tap: 0 } },
+      });
+      shared.inject({ action: 'cut', on: 'PUT' });
+    });
+  });
+
+  it('says why a fault did not fire although its message came', async () => {
+    const system = await start();
+    await system.inject({ action: 'hold', on: 'GET /a' }).release();
+    for (const action of ['cut', 'hold']) system.inject({ action, on: 'GET /a' });
+    await ask(system, '/a');
+    await expect(system.stop()).rejects.toThrow(
+      /released before its message came.*another fault had acted on its message/s,
+    );
   });
 
   it('rejects if the check fails', async () => {

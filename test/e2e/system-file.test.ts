@@ -1,11 +1,12 @@
 // The steps and settings of a system file, and services that end in odd ways.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import { freePort } from '#experiments/taps/loopback';
 import { programName, wordsOf } from '#formats/files/program-name';
 import { runCommand } from '../app/run-command.ts';
+import { spawnCommand } from './built-program.ts';
 import { NODE } from './counter-system.ts';
 import { manifestIn, startRecording } from './recording.ts';
 
@@ -41,6 +42,19 @@ describe.runIf(process.platform === 'linux')('a system file', () => {
     expect([status, stdout]).toEqual([1, expect.stringContaining('1 run failed like "Error: two owners"')]);
     expect(manifestIn(cwd, 'failed/run-01')).toMatchObject({ exit_status: 3, check_failed: true });
     expect((await runCommand(['analyze', 'run'], { cwd })).stdout).toContain('two owners');
+  });
+
+  it('proves no fix by runs without the check that failed', async () => {
+    const { cwd } = await record({ command: 'echo done', check: 'exit 3' }, ['--repeat=3']);
+    const outcomeWith = async (out: string, more: object) => {
+      writeFileSync(join(cwd, 'system.yaml'), JSON.stringify({ command: 'echo done', ...more }));
+      spawnCommand(['record', '--system=system.yaml', '--port=0', '--repeat=3', '--out', out], { cwd });
+      return (await runCommand(['analyze', out, '--before', 'run'], { cwd })).stdout;
+    };
+    expect(await outcomeWith('dropped', {})).toMatch(
+      /^Not exercised: the check that failed, "exit 3", did not run/,
+    );
+    expect(await outcomeWith('fixed', { check: 'exit 0' })).toMatch(/^Gone/);
   });
 
   it.each(['setup', 'reset'])('counts no run if its %s fails', async (step) => {
@@ -82,7 +96,7 @@ describe.runIf(process.platform === 'linux')('a system file', () => {
       worker: { build: . }`;
     const { status, stderr } = await record(compose);
     expect([status, stderr]).toEqual([2, expect.stringContaining('is a Compose file')]);
-    expect(stderr.match(/\S+: \{ tap: "[\d:]+" \}/g)).toEqual([
+    expect(stderr.match(/[\w-]+: \{ tap: "[\d:]+" \}/g)).toEqual([
       'db: { tap: "15432:5432" }',
       'cache: { tap: "16380:6380" }',
       'cache-8080: { tap: "18080:8080" }',
@@ -135,6 +149,7 @@ it.each([
   ['node --conditions development -r ./hook.cjs worker.mjs', 'worker'],
   ['node --env-file .env --title shop api.js', 'api'],
   ['python3 -X faulthandler -W ignore app.py', 'app'],
+  ['node --test-isolation=process order.test.mjs', 'order-test'],
   ['java -cp lib/all.jar Main', 'Main'],
 ])('a client is named after its script, and not after the value of an option: %s', (line, name) => {
   expect(programName(wordsOf(line))).toBe(name);

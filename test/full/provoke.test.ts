@@ -180,6 +180,26 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
     ]);
   });
 
+  it('refuses a command that skips all its tests', async () => {
+    const { status, stderr } = await provoke(
+      "console.log('TAP version 13\\nok 1 - a # SKIP\\n1..1'); process.exit(0)",
+    );
+    expect([status, stderr]).toEqual([2, expect.stringContaining('skipped all its tests')]);
+  });
+
+  it('gives no all-clear under a given fault that never fires', async () => {
+    const { status, stdout } = await provoke(
+      ATOMIC,
+      '--max-runs=3',
+      '--fault',
+      '{action: hold, ms: 5, on: nope}',
+    );
+    expect([status, stdout]).toEqual([
+      2,
+      expect.stringContaining('The given hold on "nope" fired in no run'),
+    ]);
+  });
+
   it('names an unknown action', async () => {
     const { status, stderr } = await provoke(ATOMIC, '--actions', 'hold,kil');
     expect([status, stderr]).toEqual([2, expect.stringContaining('did you mean kill?')]);

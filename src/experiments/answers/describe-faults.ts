@@ -5,7 +5,8 @@ import { counted } from '#common/plural';
 import { shellQuote } from '#common/safety/command-line';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import { durationOf, hitsProcess } from '../faults/actions.ts';
-import { settingsOf, sharedStart } from '../verdicts/better-aim.ts';
+import { settingsOf } from '../verdicts/better-aim.ts';
+import { sharedStart } from '../verdicts/heads.ts';
 
 /**
  * A line for each fault, first those that did not always fire, each with its nearest messages.
@@ -28,7 +29,8 @@ function describe(records: readonly FaultRecord[]): string[] {
   const among = (count: number): string =>
     records.length > 1 ? ` in ${count} of ${records.length} runs` : '';
   if (missed.length === 0) {
-    const waited = record.until === undefined ? [] : records.filter(({ until_at }) => until_at === undefined);
+    const waited =
+      record.until === undefined ? [] : records.filter(({ until_message }) => until_message === undefined);
     const limit = `"${untilOf(record)?.on}" did not complete${among(waited.length)} while it lasted, for up to ${durationOf(record)} ms.`;
     return [`${name} fired${among(records.length)}, at ${at}`, ...(waited.length > 0 ? [`  ${limit}`] : [])];
   }
@@ -53,9 +55,11 @@ export function whyUnfired(record: FaultRecord): string {
   const { action, matches = 0, nth = 1, reply, from, to, target, unreachable } = record;
   if (unreachable !== undefined)
     return `service ${unreachable} had ended, or is a daemon whose process cannot be found; run it in the foreground`;
+  if (record.missed === 'released') return 'it was released before its message came';
+  if (record.missed === 'taken') return 'another fault had acted on its message';
   if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
   if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;
   const needsService = hitsProcess(action) && target === undefined;
   const ends = `${from ? ` from ${from}` : needsService ? ' from a service' : ''}${to ? ` to ${to}` : ''}`;
-  return `nothing${ends} matched`;
+  return `nothing${ends} matched${needsService ? '; to hit a service at a message of the command, give a "target"' : ''}`;
 }

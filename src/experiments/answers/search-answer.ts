@@ -9,10 +9,13 @@ import { isDelay } from '../faults/actions.ts';
 import type { Found, Intolerance } from '../strategies/findings.ts';
 import type { Search } from '../strategies/search.ts';
 import type { SystemSpec } from '../system/spec.ts';
+import { whyUnfired } from './describe-faults.ts';
 import { explain } from './explain.ts';
 import { describeGaps, whyNothingFired } from './search-gaps.ts';
 
 const FLAKY_SHOWN = 2;
+/** From this many failures in a row without a fault, the command is taken to have stopped passing. */
+const FAILING_RUNS = 5;
 
 export interface Unconfirmed {
   readonly failure: string;
@@ -52,8 +55,8 @@ export interface SearchContext {
 }
 
 /** Whether a search that found nothing could not have found anything. */
-export function isVoid({ coverage, end }: Search): boolean {
-  return !coverage?.tried.size || end === 'broken';
+export function isVoid({ coverage, history }: Search): boolean {
+  return !coverage?.tried.size || history.failingStreak >= FAILING_RUNS || history.idleFaults.length > 0;
 }
 
 export function answerOf(search: Search, context: SearchContext): SearchAnswer {
@@ -135,19 +138,24 @@ function describeMiss({ findings, coverage }: Search, effort: string, { failsWit
 }
 
 /** What came without a fault, and what was left undone. */
-function describeRest({ findings, coverage, end }: Search, { stoppedBy }: SearchContext): string[] {
+function describeRest({ findings, coverage, history, end }: Search, { stoppedBy }: SearchContext): string[] {
   const planned = coverage?.planned.size ?? 0;
   const left = planned > 0 ? `, with ${counted(planned, 'planned run')} left` : '';
   const stop = {
     complete: undefined,
     budget: `ran out of its budget${left}`,
-    broken:
-      'ended because the command passed at first and now fails every time without a fault. It may leave files or data behind: remove them with "reset" in a system file',
+    broken: `ended early${left}`,
     open: stoppedBy + left,
   }[end ?? 'open'];
   const sentences = [
     coverage?.onReuse &&
       `The command passes on new services and fails the second time, with "${coverage.onReuse.line}", so every further run got new ones, as with --fresh. A "reset" in the system file that removes its data would be quicker`,
+    coverage !== undefined && history.failingStreak >= FAILING_RUNS
+      ? `The command passed at first, and has now failed ${history.failingStreak} times in a row without a fault. It may leave files or data behind: remove them with "reset" in a system file`
+      : undefined,
+    ...history.idleFaults.map(
+      (fault) => `The given ${fault.action} on "${fault.on}" fired in no run: ${whyUnfired(fault)}`,
+    ),
     ...findings.flaky
       .slice(0, FLAKY_SHOWN)
       .map(

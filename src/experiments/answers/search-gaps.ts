@@ -14,9 +14,6 @@ export function whyNothingFired(
   if (coverage === undefined) return [];
   const { plain, points, candidates } = coverage;
   const taps = services.flatMap(({ name, tap }) => (tap ? `${tap.port} for ${name}` : []));
-  if (plain.vacuous === 'skipped') return ['The command skipped all its tests'];
-  if (plain.vacuous === 'replayed')
-    return ['The command only replayed a cached result: turn off the cache of the test runner'];
   if (candidates.length > 0)
     return end === 'complete'
       ? [`No fault fired, since the messages differ from run to run, such as "${points[0]?.on}"`]

@@ -1,5 +1,6 @@
 /** One thing that a process does to something shared: a message, a reply, or a line of output. */
 
+import type { Action } from '#common/fault';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { nowMs } from '../clock.ts';
 import { type Decode, type Meaning, meaningOfLine, meaningOfWords } from './meaning.ts';
@@ -39,6 +40,8 @@ export class Event {
   leftMs: number | undefined;
   /** Set if a fault delayed or dropped it. */
   fate: 'held' | 'cut' | undefined;
+  /** That of the first fault that fired at it as a message. */
+  action: Action | undefined;
   readonly #decode: Decode;
   #text: string | undefined;
   #meaning: Meaning | undefined;

@@ -42,6 +42,7 @@ export class ArmedFault {
   /** With `reply`, the request whose answer it waits for. */
   #request: Event | undefined;
   #unreachable: string | undefined;
+  #missed: FaultRecord['missed'];
   #effect: Effect | undefined;
   #ended: Promise<void> | undefined;
 
@@ -60,8 +61,14 @@ export class ArmedFault {
     return { fault: this.fault, event: event.number, hit, startMs, endMs, until: until?.number };
   }
 
+  /** Like `end`, at the word of a test. */
+  release(): Promise<void> {
+    this.#missed ??= this.#unreachable === undefined ? 'released' : undefined;
+    return this.end();
+  }
+
   /** Ends a delay at once, or keeps the fault from firing. It resolves once a killed service is back. */
-  async release(): Promise<void> {
+  async end(): Promise<void> {
     this.#watching[Symbol.dispose]();
     this.#over.resolve();
     await this.#ended;
@@ -75,6 +82,7 @@ export class ArmedFault {
         ...given,
         fired: false,
         ...(this.#unreachable !== undefined && { unreachable: this.#unreachable }),
+        ...(this.#missed && { missed: this.#missed }),
         ...(events && { matches: this.#matches, nearest: nearestTo(given.on, events) }),
       };
     const { event, hit, startMs, endMs, until } = this.#effect;
@@ -86,7 +94,7 @@ export class ArmedFault {
       at: quoteEvent(event),
       hit: [...hit],
       message: messageRecordOf(this.#request ?? event),
-      ...(until && { until_at: quoteEvent(until) }),
+      ...(until && { until_message: messageRecordOf(until) }),
     };
   }
 
@@ -116,7 +124,10 @@ export class ArmedFault {
     const [over, target] = [this.#over.promise, this.#targetOf(sender)];
     this.#watching[Symbol.dispose]();
     if (kind.hits === 'message') {
-      if (gate) this.#begin(event, [event.from, event.to ?? ''], () => kind.apply(gate, over));
+      // A message cannot be both held and cut.
+      event.action ??= this.fault.action;
+      if (event.action !== this.fault.action) this.#missed = 'taken';
+      else if (gate) this.#begin(event, [event.from, event.to ?? ''], () => kind.apply(gate, over));
     } else if (target && (kind.needsTap || target.isReachable()))
       this.#begin(event, [target.name], () => kind.apply(target, over));
     else this.#unreachable = target?.name;

@@ -1,6 +1,7 @@
 /** Runs the command once on a running system: the reset, the command under its faults, and the check. */
 
 import type { Fault } from '#common/fault';
+import { maskSecrets } from '#common/safety/mask-secrets';
 import type { Event } from '../events/event.ts';
 import type { Firing } from '../faults/firing.ts';
 import { loadCompiler } from '../faults/matcher.ts';
@@ -88,6 +89,7 @@ export async function attempt(
     command_started_at: startedAt,
     command_ended_at: endedAt,
     ...ending,
+    ...(check && { check: maskSecrets([check.run].flat().join(' ')) }),
     ...(isReplayed && ending.exit_status === 0 ? { replayed: true } : {}),
     ...ofFaults,
     ...(hadLeftovers && { stopping_at: stoppingAt }),

@@ -59,13 +59,15 @@ export class Injection implements AsyncDisposable {
     const faults = this.records().map((record) => {
       const sent = listed.messages?.filter((message) => isBetween(record, message)) ?? [];
       const successor = record.matches === 0 ? successorOf({ text: record.on }, sent)?.head : undefined;
-      return successor ? { ...record, successor } : record;
+      return successor && !successor.includes(record.on) && !record.missed
+        ? { ...record, successor }
+        : record;
     });
     return { faults, ...listed };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#watching?.[Symbol.dispose]();
-    await Promise.all(this.#armed.map((armed) => armed.release()));
+    await Promise.all(this.#armed.map((armed) => armed.end()));
   }
 }

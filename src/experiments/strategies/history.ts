@@ -3,6 +3,7 @@
 import { sumBy } from '#common/counting';
 import type { Fault } from '#common/fault';
 import type { Failures } from '#common/statistics/fisher';
+import type { FaultRecord } from '#formats/files/recording-manifest';
 import { durationOf, KINDS } from '../faults/actions.ts';
 import type { Plan, Run, Steps } from '../run.ts';
 
@@ -38,6 +39,8 @@ export class SearchEnded extends Error {
 export class History {
   readonly #budget: Budget;
   #entries: Entry[] = [];
+  /** For each fault of the system, its record from the last run, or from one in which it fired. */
+  readonly #given: FaultRecord[] = [];
   #runs = 0;
   #elapsedMs = 0;
   #plainMs = 0;
@@ -69,6 +72,17 @@ export class History {
 
   get left(): Budget {
     return { maxRuns: this.#budget.maxRuns - this.#runs, maxMs: this.#budget.maxMs - this.#elapsedMs };
+  }
+
+  /** The faults that the user gave, and that have fired in no run. */
+  get idleFaults(): FaultRecord[] {
+    return this.#given.filter(({ fired }) => !fired);
+  }
+
+  /** How many of the last runs without a fault have failed in a row. */
+  get failingStreak(): number {
+    const { plain } = this;
+    return plain.length - 1 - plain.findLastIndex(({ failure }) => failure === undefined);
   }
 
   /** How often a kind of failure has come without a fault. */
@@ -112,6 +126,8 @@ export class History {
     const { failure, folder, hasNewServices, commandMs } = run;
     const fired = run.firings.map(({ fault }) => fault);
     this.#runs++;
+    for (const [i, record] of run.records.slice(faults.length).entries())
+      if (!this.#given[i]?.fired) this.#given[i] = record;
     this.#elapsedMs += run.totalMs;
     this.#entries.push({ fired, failure, folder, hasNewServices });
     // A failure may leave a service stuck, or its data broken.
@@ -124,9 +140,7 @@ export class History {
       this.#plainMs = commandMs;
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
     }
-    const latest = this.plain.slice(-BROKEN_RUNS);
-    if (latest.length === BROKEN_RUNS && latest.every((entry) => entry.failure))
-      throw new SearchEnded('broken');
+    if (this.failingStreak >= BROKEN_RUNS) throw new SearchEnded('broken');
     return run;
   }
 

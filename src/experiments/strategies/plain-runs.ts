@@ -8,6 +8,10 @@ import type { History } from './history.ts';
 const PLAIN_RUNS = { most: 12, hopeless: 6 };
 /** How often it must pass on new services and then fail on the same ones. */
 const ALTERNATIONS = 3;
+const VACUOUS = {
+  skipped: 'skipped all its tests',
+  replayed: "only replayed a result from its runner's cache",
+};
 
 export interface PlainRuns {
   /** The earlier and the later of two that passed. They are the same if only one did. */
@@ -21,6 +25,9 @@ export function* runPlain(history: History): Steps<PlainRuns> {
   const runs: Run[] = [];
   for (;;) {
     runs.push(yield* history.explore([]));
+    const vacuous = runs.at(-1)?.vacuous;
+    if (vacuous !== undefined)
+      throw new UserError(`the command ${VACUOUS[vacuous]}, so no fault could make it fail.`);
     const failures = runs.flatMap(({ failure }) => failure ?? []);
     const [first, second] = runs.filter(({ failure }) => failure === undefined);
     const alternates =

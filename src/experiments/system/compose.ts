@@ -12,26 +12,23 @@ const PUBLISHED = /(?:^|:|:?-)(\d{1,5})\}?:\d{1,5}(?:\/tcp)?$/;
 
 /** Undefined for any other file. */
 export function adviceOnCompose(path: string, content: unknown): string | undefined {
-  const services = Object.entries(isObject(content) && isObject(content.services) ? content.services : {});
-  if (!services.some(([, service]) => isObject(service) && SERVICE_KEYS.some((key) => key in service)))
+  const entries = Object.entries(isObject(content) && isObject(content.services) ? content.services : {});
+  if (!entries.some(([, service]) => isObject(service) && SERVICE_KEYS.some((key) => key in service)))
     return undefined;
-  const taps = services.flatMap(([name, service]) =>
+  const taps = entries.flatMap(([name, service]) =>
     publishedPorts(isObject(service) && SERVICE_NAME.test(name) ? service.ports : []).map((port, i) => {
       const tap = port + (port + TAP_OFFSET > MAX_PORT ? -TAP_OFFSET : TAP_OFFSET);
-      return `  ${i === 0 ? name : `${name}-${port}`}: { tap: "${tap}:${port}" }`;
+      return `${i === 0 ? name : `${name}-${port}`}: { tap: "${tap}:${port}" }`;
     }),
   );
-  const isPublished = taps.length > 0;
+  const services = `services: { ${taps.slice(0, MAX_SHOWN).join(', ') || 'db: { tap: "15432:5432" }'} }`;
   return [
-    `${path} is a Compose file, and not a system file. Start its containers with \`docker compose -f ${shellQuote(path)} up -d --wait\`, and tap their published ports in a system file of its own:`,
-    'services:',
-    ...(isPublished ? taps.slice(0, MAX_SHOWN) : ['  db: { tap: "15432:5432" }']),
-    'command: npm test',
-    ...(isPublished
+    `${path} is a Compose file, and not a system file. Start its containers with \`docker compose -f ${shellQuote(path)} up -d --wait\`, and tap their published ports in a system file with the line \`${services}\`.`,
+    ...(taps.length > 0
       ? []
       : ['No service publishes a fixed port yet, so first add one, such as ports: ["5432:5432"].']),
     'Let the test connect to the first port of each tap. What the containers send each other does not pass a tap.',
-  ].join('\n');
+  ].join(' ');
 }
 
 function publishedPorts(ports: unknown): number[] {

@@ -4,6 +4,7 @@ import { distinct } from '#common/collections';
 import { type Fault, faultSchema } from '#common/fault';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
 import { matcherOf } from '../faults/matcher.ts';
+import { sharedStart } from './heads.ts';
 import { changeOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
 import type { FaultedRun } from './trial.ts';
 
@@ -59,14 +60,4 @@ export async function redirected(old: EarlierFault, runs: readonly FaultedRun[])
 export function settingsOf(record: FaultRecord): Fault {
   const settings = Object.entries(record).filter(([key]) => key in faultSchema.shape);
   return { action: record.action, on: record.on, ...Object.fromEntries(settings) };
-}
-
-/** It does not end within a word, since that may be an id of which these texts share a part by chance. */
-export function sharedStart([first = '', ...others]: readonly string[]): string {
-  if (others.every((text) => text === first)) return first;
-  let end = 0;
-  while (end < first.length && others.every((text) => text[end] === first[end])) end++;
-  if ([first, ...others].some((text) => /\w/.test(text[end] ?? '')))
-    while (/\w/.test(first[end - 1] ?? '')) end--;
-  return first.slice(0, end);
 }

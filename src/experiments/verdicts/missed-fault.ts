@@ -5,8 +5,8 @@ import { type Fault, formatFault } from '#common/fault';
 import { shellQuote } from '#common/safety/command-line';
 import { quoteLine } from '#common/safety/quote-line';
 import type { FaultRecord } from '#formats/files/recording-manifest';
-import { hitsProcess } from '../faults/actions.ts';
-import { narrowed, redirected } from './better-aim.ts';
+import { durationOf, hitsProcess } from '../faults/actions.ts';
+import { narrowed, redirected, settingsOf } from './better-aim.ts';
 import { DIFFERENCES, differenceOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
 import type { FaultedRun } from './trial.ts';
 
@@ -41,7 +41,14 @@ export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[
     case 'still sent':
       return `${other} does not replace it, since the old message is still sent; ${SAME_FAULT}`;
     case 'other message':
+      if (now.on === old.fault.on)
+        return `the ${describeAim(now)} hit ${quote(now.message?.text ?? '')}, before ${quote(old.fault.message?.text ?? '')}; make the test send its messages as before, or record both versions with an "on" that matches only the right one`;
       return `${other} hit ${quote(now.message?.text ?? '')}, which has not taken the old message's place; ${adviceOf(changed) ?? NO_SUCCESSOR}`;
+    case 'other until': {
+      const { until: _until, ...timed } = settingsOf(old.fault);
+      const whole = adviceOf({ ...timed, ms: durationOf(old.fault) });
+      return `the ${describeAim(now)} was ended by ${quote(now.until_message?.text ?? '')} from ${now.until_message?.from}, and not by the message that it waited for before; ${whole}`;
+    }
     case 'shorter':
       return `${missed} for as long; ${advice}`;
     case 'aim': {

@@ -5,6 +5,7 @@ import { untilOf } from '#common/fault';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
 import { RECORDED_CHARS } from '../events/records.ts';
 import { durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
+import { hasHeadOf, isNewcomer } from './same-message.ts';
 import { successorTest } from './successor.ts';
 import type { FaultedRun } from './trial.ts';
 
@@ -21,7 +22,15 @@ export interface EarlierFault {
 }
 
 /** How a fault differs from an earlier one. The later in this list, the nearer it comes to repeating it. */
-export const DIFFERENCES = ['aim', 'ends', 'unlisted', 'still sent', 'other message', 'shorter'] as const;
+export const DIFFERENCES = [
+  'aim',
+  'ends',
+  'unlisted',
+  'still sent',
+  'other message',
+  'other until',
+  'shorter',
+] as const;
 export type Difference = (typeof DIFFERENCES)[number];
 
 type Ends = Pick<MessageRecord, 'from' | 'to'>;
@@ -51,8 +60,36 @@ export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRu
     const change = changeOf(old, now.message, run);
     if (typeof change === 'string') return change;
     if (!change(now.message)) return 'other message';
-  }
-  return firings.some((firing) => lastsAsLong(firing, now)) ? undefined : 'shorter';
+  } else if (now.message && !isSameMessage(old, firings, now.message, run)) return 'other message';
+  if (!firings.some((firing) => lastsAsLong(firing, now))) return 'shorter';
+  return isEndedAlike(old, now) ? undefined : 'other until';
+}
+
+/** Words that match more than one message must have met the old one, or the one that a fix has put in its place. */
+function isSameMessage(
+  old: EarlierFault,
+  firings: readonly FaultRecord[],
+  now: MessageRecord,
+  run: FaultedRun,
+): boolean {
+  const hit = firings.flatMap(({ message }) => message ?? []);
+  const after = run.messages?.listed.filter((message) => hasSameEnds(message, now)) ?? [];
+  if (hasHeadOf(hit, now))
+    return old.messages.length === 0 || !isNewcomer(hit, now, { before: old.messages, after });
+  const earlier = old.messages.filter((message) => hasSameEnds(message, now));
+  const isGone = run.messages?.isComplete === true && !after.some((message) => hasHeadOf(hit, message));
+  return isGone && hit.some((message) => successorTest(message, after, earlier)(now));
+}
+
+/** A hold that its `until` has ended must have waited for the same message, of the same role, or else for its whole time. */
+function isEndedAlike({ fault, firings, roles }: EarlierFault, now: FaultRecord): boolean {
+  const [awaited, message] = [firings.flatMap(({ until_message }) => until_message ?? []), now.until_message];
+  if (message === undefined || lengthOf(now) + ROUNDING_MS >= (durationOf(fault) ?? Infinity)) return true;
+  const roleOf = ({ from }: Ends): string | undefined => roles.get(from) ?? nameOf(from);
+  return (
+    awaited.some((old) => roleOf(old) === roleOf(message) && nameOf(old.to) === nameOf(message.to)) &&
+    hasHeadOf(awaited, message)
+  );
 }
 
 /**

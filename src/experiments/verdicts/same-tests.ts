@@ -6,6 +6,7 @@ import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
+import { programWord, wordsOf } from '#formats/files/program-name';
 import type { Trial } from './trial.ts';
 
 const NAME_CHARS = 80;
@@ -24,6 +25,13 @@ interface Tally {
 
 /** Why a run that passed says nothing about the tests of some failed ones, as clauses. */
 export function lackOfTests(failed: readonly Trial[], passed: Trial): string | undefined {
+  const check = failed.find((trial) => trial.check?.hasFailed)?.check?.commandLine;
+  const programOf = (line: string | undefined): string => programWord(wordsOf(line));
+  if (
+    check !== undefined &&
+    (passed.check === undefined || programOf(passed.check.commandLine) !== programOf(check))
+  )
+    return `the check that failed, "${quoteLine(check, NAME_CHARS)}", did not run; keep it in the system file`;
   return pairsOf(failed, passed)
     .map(([old, now]) => lackOf(old, now))
     .find(Boolean);

@@ -4,6 +4,7 @@ import { maxBy } from '#common/collections';
 import type { MessageRecord } from '#formats/files/recording-manifest';
 import { resourceOf, shareKey } from '../events/keys.ts';
 import { likeness } from '../faults/likeness.ts';
+import { kindOf } from './heads.ts';
 
 /** What is known of the earlier message. A fault that did not fire knows only its `on`. */
 export type Predecessor = Pick<MessageRecord, 'text'> &
@@ -70,11 +71,6 @@ function ranking(old: Predecessor, earlier: readonly MessageRecord[]): Ranking {
       WEIGHTS.newText * Number(!texts.has(now.text))
     );
   };
-}
-
-/** A head without its ids, which differ from run to run. */
-function kindOf({ head }: Pick<MessageRecord, 'head'>): string {
-  return head.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
 }
 
 /** Whether a text has a name that is not a part of a longer word. */

@@ -69,7 +69,10 @@ export function programWord(command: readonly string[]): string {
 export function programName(command: readonly string[]): string {
   if (isCompose(command)) return 'compose';
   const word = programWord(command);
-  const name = win32.parse(word).name.replaceAll(':', '-');
+  const name = win32
+    .parse(word)
+    .name.replaceAll(':', '-')
+    .replace(/\.(?=(?:test|spec)$)/, '-');
   // A word with spaces is a script, unless it is a path.
   return (!word.includes(' ') || (win32.isAbsolute(word) && /\.\w{1,4}$/.test(word))) &&
     /^\w[\w-]{0,63}$/.test(name)

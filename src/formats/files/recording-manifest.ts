@@ -64,7 +64,9 @@ const faultRecord = z.object({
   /** The message or line that matched `on`; with `reply`, the request. Earlier builds wrote only `at`. */
   message: messageRecord.optional(),
   /** The message at which `until` ended it. Absent if that never came. */
-  until_at: z.string().optional(),
+  until_message: messageRecord.optional(),
+  /** If it did not fire: a test released it first, or a fault of another action had its message. */
+  missed: z.enum(['released', 'taken']).optional(),
   /** If it did not fire: the service that had no process left that it could hit. */
   unreachable: z.string().optional(),
   /** If it did not fire: how many messages matched, and those most like `on`. */
@@ -100,6 +102,8 @@ export interface RecordingManifest extends Ending {
   messages?: readonly MessageRecord[];
   /** Set if there were too many to list them all. */
   more_messages?: true;
+  /** The system's `check`, with secrets masked, if it ran. */
+  check?: string;
   /** Set if the command passed, and the exit status is that of the system's `check`. */
   check_failed?: true;
   /** Set if the recorder ended the command after this many seconds. The run has then failed. */
@@ -127,6 +131,8 @@ export interface CommandRun {
   readonly outcome: 'passed' | 'failed' | 'replayed' | 'unfinished';
   readonly commandLine: string;
   readonly isTimedOut: boolean;
+  /** Set if the system's `check` ran. */
+  readonly check?: { readonly commandLine: string; readonly hasFailed: boolean };
   /** The command of each service without its own name. Two copies of one agent have the same. */
   readonly roles?: ReadonlyMap<string, string>;
   /** Undefined if the manifest lists none, as without faults and in the recordings of earlier builds. */
@@ -222,6 +228,9 @@ function commandRunOf(manifest: JsonObject, folder: string, savedIn: (root: stri
     outcome: isUnfinished ? 'unfinished' : status !== 0 || isTimedOut ? 'failed' : passed,
     commandLine: elementsOf(manifest.command).join(' '),
     isTimedOut,
+    ...(typeof manifest.check === 'string' && {
+      check: { commandLine: manifest.check, hasFailed: manifest.check_failed === true },
+    }),
     roles: new Map(
       objectsIn(manifest.services).map(({ name, command }) => [
         String(name),

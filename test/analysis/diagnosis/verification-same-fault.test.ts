@@ -58,6 +58,29 @@ describe('the same `on`', () => {
     expect((await verify(before, sending(seeded, suggestionIn(verdict)))).outcome).toBe('gone');
   });
 
+  it.each([
+    ['another key that it also matches', [message('PUT /tasks/lint/owners 0'), PUT], 'not exercised'],
+    ['a new first write of the same key', [message('PUT /tasks/lint/owner null'), PUT], 'not exercised'],
+    [
+      'the same write with other values',
+      [message('PUT /tasks/lint/owner {"by":"ada","ifFree":true}')],
+      'gone',
+    ],
+    ['the message that has replaced the old one', [message('PUT /tasks/lint/owner-if-free ada')], 'gone'],
+  ])('that hits %s', async (_, sent, outcome) => {
+    expect((await verify(before, sending(sent, OLD))).outcome).toBe(outcome);
+  });
+
+  it.each([
+    [by('ben', READ), 'gone'],
+    [by('ben', message('GET /tasks/lint/owners')), 'not exercised'],
+    [by('monitor', READ), 'not exercised'],
+  ])('must be ended by the message that it waited for: %#', async (awaited, outcome) => {
+    const endedBy = (until_message: MessageRecord) =>
+      under({ ...firedAt({ ...OLD, until: 'GET /tasks/lint/owner' }, PUT), until_message });
+    expect((await verify(endedBy(by('ben', READ)), endedBy(awaited))).outcome).toBe(outcome);
+  });
+
   it('must hit the same receiver', async () => {
     expect((await verify(before, sending([{ ...PUT, to: 'cache' }], OLD))).outcome).toBe('not exercised');
   });

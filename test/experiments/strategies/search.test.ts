@@ -151,7 +151,7 @@ describe('a test that leaves something behind', () => {
 
   it('on the disk ends the search without an all-clear', () => {
     expect(searchSimulated(correct(({ disk }) => disk.runs > 2 && 'the spool is full'))).toMatchObject({
-      verdict: expect.stringContaining('passed at first and now fails every time'),
+      verdict: expect.stringContaining('passed at first, and has now failed 12 times in a row'),
       failures: [],
       intolerant: [],
       isVoid: true,

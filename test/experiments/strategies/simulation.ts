@@ -82,7 +82,13 @@ export function searchSimulated(scenario, { seed = 1, failsWith = undefined, max
     const { line, ms, ...seen } = simulate(scenario, faults, world);
     const failure = line ? { line, kind: line, isWanted: line.includes(failsWith ?? '') } : undefined;
     const number = runs.length + 1;
-    const rest = { crashed: [], commandMs: ms, totalMs: ms + 100, folder: { path: `run-${number}` } };
+    const rest = {
+      crashed: [],
+      records: [],
+      commandMs: ms,
+      totalMs: ms + 100,
+      folder: { path: `run-${number}` },
+    };
     runs.push({ ...seen, ...rest, number, faults, failure, uses, hasNewServices: uses === 0 });
   }
   const spec = { ...NO_SYSTEM, services: [{ name: 'db', command: 'db', tap: { port: 6379 } }] };

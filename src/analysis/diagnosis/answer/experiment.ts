@@ -59,7 +59,7 @@ function describeDuration(fault: FaultRecord, fired: readonly FaultRecord[]): st
   if (least === undefined)
     return `${plannedMs ? `up to ${plannedMs} ms` : 'for a time'} (its end was not recorded)`;
   if (plannedMs === undefined || until) {
-    const came = fired.filter(({ until_at }) => until_at !== undefined).length;
+    const came = fired.filter(({ until_message }) => until_message !== undefined).length;
     const missed =
       came === fired.length
         ? ''

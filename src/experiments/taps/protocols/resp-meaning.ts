@@ -28,7 +28,7 @@ const SUBCOMMAND_THEN_KEY = setOf('XGROUP XINFO OBJECT');
 const SCRIPTS = setOf('EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO');
 /** By each command, the place of the argument that counts the keys after it. */
 const KEY_COUNT_AT: Readonly<Record<string, number>> = { LMPOP: 0, ZMPOP: 0, BLMPOP: 1, BZMPOP: 1 };
-const SCRIPT_KEYS_NAMED = 2;
+const SCRIPT_KEYS_NAMED = 3;
 const MAX_QUEUED = 50;
 
 /** Follows the commands of one connection, since `EXEC` does what was queued since `MULTI`. */
@@ -48,10 +48,11 @@ function meaningOf(items: readonly string[], text: string): Meaning {
   const name = verb.toUpperCase();
   const keys = keysOf(items);
   const [key = ''] = keys;
-  // A script is sent whole at first and later as its hash, so only its keys name it in both forms.
+  // A script is sent whole at first and later as its hash, so only its keys name it in both forms. A new
+  // version often has another number of them, but one key by itself would match other commands too.
   const head =
     SCRIPTS.has(name) && keys.length > 0
-      ? [count, ...keys.slice(0, SCRIPT_KEYS_NAMED)].join(' ')
+      ? (keys.length > 1 ? keys.slice(0, SCRIPT_KEYS_NAMED) : [count, key]).join(' ')
       : items.slice(0, Math.max(0, items.indexOf(key, 1)) + 1).join(' ');
   const shape = `${resourceOf(key)} ${key.split(':').length}`;
   return {
