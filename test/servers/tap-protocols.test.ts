@@ -1,8 +1,10 @@
-// What a tap makes of ioredis and pg, talking to real servers.
-import { execFileSync } from 'node:child_process';
+// What a tap makes of ioredis, pg and psycopg, talking to real servers.
+import { execFile, execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
+import * as fc from 'fast-check';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -96,7 +98,7 @@ describe.each([2, 3] as const)('ioredis with RESP %i', (protocol) => {
   });
 });
 
-describe('pg', () => {
+describe('PostgreSQL', () => {
   let serverPort = 0;
   const clientOf = (port: number): pg.Client =>
     new pg.Client({ host, port, user: 'ann', password, database: 'postgres' }).on('error', () => undefined);
@@ -148,5 +150,84 @@ describe('pg', () => {
       '< ERROR 23505 duplicate key value violates unique constraint "jobs_pkey" Key (id)=(1) already exists. (failed) @INSERT',
       ...['> SELECT 1 {SELECT}', '< 1 SELECT 1 @SELECT', '> Terminate'],
     ]);
+  });
+
+  async function psycopg(port: number, task: string, input: unknown = []): Promise<string[]> {
+    const python = join(fromConda('psycopg'), 'bin/python');
+    const address = `host=${host} port=${port} user=ann password=${password} dbname=postgres`;
+    const running = promisify(execFile)(python, [
+      join(import.meta.dirname, 'postgres-client.py'),
+      address,
+      task,
+    ]);
+    running.child.stdin.end(JSON.stringify(input));
+    return (await running).stdout.trim().split('\n');
+  }
+
+  it("has psycopg's binary parameters and rows worded as the server writes them in text", async () => {
+    const { port, lines } = await relayTo(serverPort);
+    const texts = await psycopg(port, 'values');
+    const exchanges = lines().flatMap((line, i, all) =>
+      line.includes('AS sent') ? [[line, all[i + 1]]] : [],
+    );
+    expect(texts.length).toBeGreaterThan(10);
+    expect(exchanges).toEqual(
+      texts.map((text) => [`> SELECT $1 AS sent ${text} {SELECT}`, `< ${text} SELECT 1 @SELECT`]),
+    );
+  });
+
+  it('has nothing fail when a client cancels its statement', async () => {
+    const { port, lines } = await relayTo(serverPort);
+    expect(await psycopg(port, 'cancel')).toEqual(['canceled']);
+    expect(lines()).toContain('> CancelRequest [REDACTED]');
+    expect(lines().join('\n')).toMatch(/canceling statement due to user request @SELECT/);
+    expect(lines().join('\n')).not.toContain('(failed)');
+  });
+
+  const withPg = async (port: number, session: [string, string[]][]): Promise<void> => {
+    const database = clientOf(port);
+    await database.connect();
+    for (const [text, values] of session.filter(([statement]) => !statement.includes('STDIN')))
+      await database.query({ text, values, ...(values.length > 0 && { name: text }) }).catch(() => {});
+    await database.end();
+  };
+
+  it.each([
+    ['pg', withPg],
+    ['psycopg', (port, session) => psycopg(port, 'statements', session)],
+  ])('has no planted secret in the lines of %s, in any order of statements', async (_, run) => {
+    const stepsWith = (name: string, value: string): [string, string[]][][] => [
+      [[`INSERT INTO accounts (${name}, age) VALUES ($1, 1)`, [value]]],
+      [[`INSERT INTO accounts (${name}, age) VALUES ($1, NULL)`, [value]]],
+      [[`UPDATE accounts SET ${name} = E'${value}' WHERE id = 1`, []]],
+      [['UPDATE accounts SET age = NULL', []]],
+      [['SELECT * FROM accounts WHERE age = $1', ['1']]],
+      [[`SELECT upper(${name}) || ${name} AS shown FROM accounts WHERE age = $1`, ['1']]],
+      [[`SELECT ${name}::int FROM accounts`, []]],
+      [[`COPY accounts (id, ${name}) TO STDOUT`, []]],
+      [[`COPY accounts (${name}, age) FROM STDIN`, [value, '1']]],
+      ['BEGIN', `DECLARE c CURSOR FOR SELECT ${name} AS shown FROM accounts`, 'FETCH ALL c', 'COMMIT'].map(
+        (text) => [text, []],
+      ),
+    ];
+    const names = fc.constantFrom('password', 'api_key', 'refresh_token');
+    const orders = fc.shuffledSubarray([...Array(20).keys()], { minLength: 20 });
+    const linesOf = async (name: string, value: string, order: number[]): Promise<string> => {
+      const { port, lines } = await relayTo(serverPort);
+      const table = `CREATE TEMPORARY TABLE accounts (id serial, age int NOT NULL, ${name} text UNIQUE DEFERRABLE INITIALLY DEFERRED)`;
+      const steps = stepsWith(name, value);
+      await run(port, [[table, []], ...steps[0], ...order.flatMap((i) => steps[i % steps.length])]);
+      return lines().join('\n');
+    };
+    const property = fc.asyncProperty(
+      names,
+      fc.stringMatching(/^[a-z]{12}$/),
+      orders,
+      async (name, value, order) => {
+        expect(await linesOf(name, value, order)).not.toContain(value);
+      },
+    );
+    await fc.assert(property, { seed: 1, numRuns: 4, endOnFailure: true });
+    expect(await linesOf('color', 'turquoise', [4])).toContain('< 1 1 turquoise SELECT 1');
   });
 });

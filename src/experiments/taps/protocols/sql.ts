@@ -91,12 +91,23 @@ function endOf(text: string, mark: string, from: number, dialect: Dialect): numb
     return at < 0 ? text.length : at + closing.length;
   };
   if (mark === '--' || mark === '#') return after('\n');
-  if (mark === '/*') return after('*/');
+  if (mark === '/*') return dialect === 'postgres' ? endOfNested(text, from) : after('*/');
   if (mark.startsWith('$')) return after(mark);
   const quote = mark.at(-1);
   const hasEscapes = dialect === 'mysql' ? quote !== '`' : mark.length > 1;
   for (let at = from; at < text.length; at++)
     if ((hasEscapes && text[at] === '\\') || (text[at] === quote && text[at + 1] === quote)) at++;
     else if (text[at] === quote) return at + 1;
+  return text.length;
+}
+
+/** PostgreSQL's comments nest. */
+function endOfNested(text: string, from: number): number {
+  const marks = /\/\*|\*\//g;
+  marks.lastIndex = from;
+  for (let depth = 1, match = marks.exec(text); match; match = marks.exec(text)) {
+    depth += match[0] === '/*' ? 1 : -1;
+    if (depth === 0) return marks.lastIndex;
+  }
   return text.length;
 }

@@ -5,7 +5,7 @@ const MAX_WEIGHT = 2 * 1024 * 1024;
 const WEIGHT_OF_ENTRY = 128;
 
 /** The requests that await replies, in their order. If there are too many, the oldest are only counted. */
-export class Unanswered<Entry extends { readonly message: Message }> {
+export class Unanswered<Entry extends { readonly message: Message; readonly bytes?: number }> {
   /** A queue of two stacks, since `shift` is slow on a long array. */
   private newer: Entry[] = [];
   private older: Entry[] = [];
@@ -18,7 +18,7 @@ export class Unanswered<Entry extends { readonly message: Message }> {
 
   add(entry: Entry): void {
     this.newer.push(entry);
-    this.weight += WEIGHT_OF_ENTRY + entry.message.words.length;
+    this.weight += weightOf(entry);
     for (; this.weight > MAX_WEIGHT; this.forgotten++) this.remove();
   }
 
@@ -36,7 +36,12 @@ export class Unanswered<Entry extends { readonly message: Message }> {
   private remove(): Entry | undefined {
     if (this.older.length === 0) [this.older, this.newer] = [this.newer.reverse(), this.older];
     const entry = this.older.pop();
-    if (entry) this.weight -= WEIGHT_OF_ENTRY + entry.message.words.length;
+    if (entry) this.weight -= weightOf(entry);
     return entry;
   }
+}
+
+/** `bytes` is what an entry holds beside its words. */
+function weightOf({ message, bytes = 0 }: { readonly message: Message; readonly bytes?: number }): number {
+  return WEIGHT_OF_ENTRY + message.words.length + bytes;
 }

@@ -162,6 +162,7 @@ export function* readClient(input: Input, session: Session): Parser {
         message: input.emit(joinWords(parts) || name, { operation, isSecret, decode }),
         described,
         executed,
+        bytes: 8 * (described.length + executed.length),
       };
       if (isAnswered) session.unanswered.add(batch);
     });

@@ -44,6 +44,8 @@ export interface Batch {
   /** What its Describe and Execute steps are about, in their order. The server's side takes them off. */
   readonly described: (Prepared | undefined)[];
   readonly executed: (Portal | undefined)[];
+  /** The size of those lists. */
+  readonly bytes?: number;
   /** Set if it ends with Flush, so that no ReadyForQuery follows: how many steps are still unanswered. */
   steps?: number | undefined;
 }
