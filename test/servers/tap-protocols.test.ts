@@ -188,7 +188,7 @@ describe('PostgreSQL', () => {
     const database = clientOf(port);
     await database.connect();
     for (const [text, values] of session.filter(([statement]) => !statement.includes('STDIN')))
-      await database.query({ text, values, ...(values.length > 0 && { name: text }) }).catch(() => {});
+      await database.query({ text, values, ...(values.length > 0 && { name: text.slice(0, 60) }) }).catch(() => {});
     await database.end();
   };
 
