@@ -53,7 +53,7 @@ const LAYERS = {
     ['answers', 'experiment.ts'],
     ['strategies', 'runs'],
     ['verdicts', 'system'],
-    ['run.ts', 'arguments.ts', 'processes'],
+    ['run.ts', 'arguments.ts', 'processes', 'preloads'],
     ['faults', 'recording'],
     ['taps'],
     ['events', 'machine'],
@@ -70,6 +70,7 @@ const ENTRY_POINTS = [
   'app/launch/worker.ts',
   'app/launch/compile-program.ts',
   'analysis/sql/run/sql-worker.ts',
+  'experiments/preloads/node/preload.ts',
   'catalog/patterns/compile-catalog.ts',
   'analysis/match/compile-terms.ts',
 ];

@@ -14,6 +14,7 @@ export interface SystemDescription {
   check?: Command;
   env?: Variables;
   cwd?: string;
+  instrument?: boolean;
   fresh?: boolean;
   faults?: readonly Fault[];
   follow?: string | readonly string[];

@@ -83,7 +83,7 @@ class TestedSystem implements RunningSystem {
   }
 
   address(name: string): { host: string; port: number } {
-    const tapped = this.#system.targets.filter(({ tapPort }) => tapPort !== undefined);
+    const tapped = this.#system.services.filter(({ tapPort }) => tapPort !== undefined);
     const port = tapped.find((service) => service.name === name)?.tapPort;
     if (port !== undefined) return { host: LOOPBACK[0], port };
     const names = tapped.map((service) => service.name).join(', ');
@@ -98,7 +98,7 @@ class TestedSystem implements RunningSystem {
       'the fault',
       `A fault has ${keysOf(faultSchema)}.`,
     );
-    checkFault(fault, this.#system.site.spec.services, this.#compile);
+    checkFault(fault, this.#system.site.spec, this.#compile);
     const armed = this.#injection.arm(fault);
     // The system may be shared by several tests, or never be stopped.
     this.#afterTest(() => {

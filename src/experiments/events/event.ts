@@ -21,6 +21,13 @@ export interface EventFacts {
   readonly request?: Event | undefined;
   readonly outcome?: 'failed' | 'rejected' | undefined;
   readonly decode?: Decode | undefined;
+  /** The line of source code that caused it, such as `agent.mjs:14`, and the test that was running. */
+  readonly site?: string | undefined;
+  readonly test?: { readonly runner: string; readonly name: string } | undefined;
+  /** Set for an operation on a file, a database file or a program, and for its outcome. */
+  readonly isLocal?: boolean | undefined;
+  /** Set for the note of a connection to another machine. No fault can hit it. */
+  readonly isOutside?: boolean | undefined;
 }
 
 /** Masking and decoding wait until they are asked for, since most messages are only forwarded and logged. */
@@ -35,6 +42,10 @@ export class Event {
   readonly operation: string | undefined;
   readonly request: Event | undefined;
   readonly outcome: EventFacts['outcome'];
+  readonly site: string | undefined;
+  readonly test: EventFacts['test'];
+  readonly isLocal: boolean;
+  readonly isOutside: boolean;
   readonly timeMs: number;
   /** When it was delivered or dropped. */
   leftMs: number | undefined;
@@ -56,6 +67,10 @@ export class Event {
     this.operation = facts.operation;
     this.request = facts.request;
     this.outcome = facts.outcome;
+    this.site = facts.site;
+    this.test = facts.test;
+    this.isLocal = facts.isLocal ?? false;
+    this.isOutside = facts.isOutside ?? false;
     this.timeMs = timeMs;
     this.#decode = facts.decode ?? (facts.to === undefined ? meaningOfLine : meaningOfWords);
   }

@@ -22,6 +22,7 @@ export interface Watcher {
 export class Journal {
   #watchers: readonly Watcher[] = [];
   #count = 0;
+  #connections = 0;
 
   /** Whether a message may be held or cut. */
   get isGated(): boolean {
@@ -35,6 +36,11 @@ export class Journal {
         this.#watchers = this.#watchers.filter((other) => other !== watcher);
       },
     };
+  }
+
+  /** Its number, from 1. */
+  newConnection(): number {
+    return ++this.#connections;
   }
 
   arrive(facts: EventFacts): Event {

@@ -3,15 +3,19 @@
 import type { Fault } from '#common/fault';
 import type { Gate } from '../events/journal.ts';
 
-/** What a fault can do to a service. */
+/** A process that a fault may hit. */
 export interface Target {
   readonly name: string;
-  /** Whether the system starts it. Otherwise it is only tapped. */
-  readonly isStarted: boolean;
+  /** A service that the system starts, a server that is only tapped, the command, or a process that the command started. */
+  readonly origin: 'service' | 'server' | 'command' | 'child';
   /** Whether it has a process that a signal would reach. */
   isReachable(): boolean;
   /** Stops its processes. @returns a function that continues them */
   suspend(): () => void;
+}
+
+/** What a fault can also do to a service. */
+export interface ServiceTarget extends Target {
   /** Holds its tapped traffic. @returns a function that ends this */
   disconnect(): () => void;
   /** Ends its processes at once, and resolves when they are gone. */
@@ -27,6 +31,10 @@ export interface Place {
   /** Whether its sender, and the process that opened its connection, are services that the system starts. */
   readonly isFromService: boolean;
   readonly isOpenedByService: boolean;
+  /** Whether its sender is a process that the command started, and that has a preload. */
+  readonly isFromChild: boolean;
+  /** Whether one failure is looked for, so that a fault may also cause others. */
+  readonly isNamed: boolean;
   /** Its receiver, if that is such a service. */
   readonly receivingService: string | undefined;
 }
@@ -59,6 +67,7 @@ export type ActionKind = Settings &
   (
     | { readonly hits: 'message'; apply(gate: Gate, over: Promise<void>): Promise<void> }
     | { readonly hits: 'process'; apply(target: Target, over: Promise<void>): Promise<void> }
+    | { readonly hits: 'service'; apply(target: ServiceTarget, over: Promise<void>): Promise<void> }
   );
 
 /** A message, and its reply if it has one. */

@@ -15,7 +15,7 @@ export const KINDS: Readonly<Record<Action, ActionKind>> = { hold, cut, pause, i
 export const UNTIL_MS = 2_000;
 
 export function hitsProcess(action: Action): boolean {
-  return KINDS[action].hits === 'process';
+  return KINDS[action].hits !== 'message';
 }
 
 export function isDelay(action: Action): boolean {

@@ -8,7 +8,7 @@ import { nowMs } from '../clock.ts';
 import type { Event } from '../events/event.ts';
 import type { Gate, Journal } from '../events/journal.ts';
 import { messageRecordOf, quoteEvent } from '../events/records.ts';
-import type { Target } from './action.ts';
+import type { ServiceTarget, Target } from './action.ts';
 import { durationOf, KINDS } from './actions.ts';
 import type { Firing } from './firing.ts';
 import { type Compile, canMatch, type Matcher } from './matcher.ts';
@@ -18,7 +18,9 @@ import { watchUntil } from './until.ts';
 /** The system that a fault acts on. */
 export interface FaultHost {
   readonly journal: Journal;
-  readonly targets: readonly Target[];
+  readonly services: readonly ServiceTarget[];
+  /** Those of the command that have a preload. */
+  readonly children: readonly Target[];
 }
 
 interface Effect {
@@ -112,25 +114,40 @@ export class ArmedFault {
     return canMatch(this.fault, event, isTarget) && this.#matchers.on(event.text);
   }
 
-  #targetOf(sender: string): Target | undefined {
+  #serviceOf(sender: string): ServiceTarget | undefined {
     const { action, target = sender } = this.fault;
-    return this.#host.targets.find(
-      ({ name, isStarted }) => name === target && (isStarted || KINDS[action].needsTap),
+    const { needsTap } = KINDS[action];
+    return this.#host.services.find(
+      ({ name, origin }) => name === target && (origin === 'service' || needsTap),
     );
   }
 
+  #targetOf(sender: string): Target | undefined {
+    const { action, target = sender } = this.fault;
+    const children = KINDS[action].hits === 'process' ? this.#host.children : [];
+    return this.#serviceOf(sender) ?? children.find(({ name }) => name === target);
+  }
+
   #fire(event: Event, gate: Gate | undefined, sender: string): void {
-    const kind = KINDS[this.fault.action];
-    const [over, target] = [this.#over.promise, this.#targetOf(sender)];
+    const { action } = this.fault;
+    const [kind, over] = [KINDS[action], this.#over.promise];
+    const hit = <Hit extends Target>(
+      target: Hit | undefined,
+      apply: (target: Hit) => Promise<void>,
+    ): void => {
+      if (target && (kind.needsTap || target.isReachable()))
+        this.#begin(event, [target.name], () => apply(target));
+      else this.#unreachable = target?.name;
+    };
     this.#watching[Symbol.dispose]();
-    if (kind.hits === 'message') {
+    if (kind.hits === 'service') hit(this.#serviceOf(sender), (service) => kind.apply(service, over));
+    else if (kind.hits === 'process') hit(this.#targetOf(sender), (target) => kind.apply(target, over));
+    else {
       // A message cannot be both held and cut.
-      event.action ??= this.fault.action;
-      if (event.action !== this.fault.action) this.#missed = 'taken';
+      event.action ??= action;
+      if (event.action !== action) this.#missed = 'taken';
       else if (gate) this.#begin(event, [event.from, event.to ?? ''], () => kind.apply(gate, over));
-    } else if (target && (kind.needsTap || target.isReachable()))
-      this.#begin(event, [target.name], () => kind.apply(target, over));
-    else this.#unreachable = target?.name;
+    }
   }
 
   #begin(event: Event, hit: readonly string[], apply: () => Promise<void>): void {

@@ -10,12 +10,13 @@ export function isPossible(action: Action): boolean {
   return KINDS[action].obstacle?.() === undefined;
 }
 
+interface CheckedSystem {
+  readonly services: readonly { name: string; command: string | undefined; tap: unknown }[];
+  readonly instrument: boolean | undefined;
+}
+
 /** @throws UserError if a fault could never fire among these services */
-export function checkFault(
-  fault: Fault,
-  services: readonly { name: string; command: string | undefined; tap: unknown }[],
-  compile: Compile,
-): void {
+export function checkFault(fault: Fault, { services, instrument }: CheckedSystem, compile: Compile): void {
   const { action, on, target } = fault;
   const kind = KINDS[action];
   const refuse = (problem: string): UserError => new UserError(`the ${action} on "${on}": ${problem}`);
@@ -24,9 +25,13 @@ export function checkFault(
   compile(on);
   compile(untilOf(fault)?.on ?? on, 'until');
   const needsTap = kind.needsTap || fault.reply || fault.to !== undefined;
-  if (needsTap && services.every(({ tap }) => tap === undefined))
-    throw refuse('it needs messages, but no service has a "tap". Add one, or pass --tap NAME=PORT.');
-  if (kind.hits !== 'process') return;
+  // Preloads see messages too, but cannot keep all of them from a service.
+  const isSeen = instrument === true && !(kind.hits === 'service' && kind.needsTap);
+  if (needsTap && !isSeen && services.every(({ tap }) => tap === undefined))
+    throw refuse(
+      'it needs messages, but no service has a "tap". Add one, pass --tap NAME=PORT, or for Node.js and Python pass --instrument.',
+    );
+  if (kind.hits === 'message' || (kind.hits === 'process' && instrument)) return;
   const names = services
     .filter(({ command }) => command !== undefined || kind.needsTap)
     .map(({ name }) => name);

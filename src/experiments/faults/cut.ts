@@ -1,6 +1,6 @@
 import { type ActionKind, messageAndReply } from './action.ts';
 
-/** Closes a connection instead of delivering its next message. */
+/** Closes a connection instead of delivering its next message. An operation that a preload reports fails with an I/O error. */
 export const cut: ActionKind = {
   hits: 'message',
   keys: [],
@@ -10,8 +10,8 @@ export const cut: ActionKind = {
   search: {
     level: 2,
     perRun: 3,
-    // To cut the test's own connections proves nothing.
-    variantsAt: (place) => (place.isOpenedByService ? messageAndReply(place) : []),
+    // To cut the test's own connections proves nothing, unless a certain failure is looked for.
+    variantsAt: (place) => (place.isOpenedByService || place.isNamed ? messageAndReply(place) : []),
   },
   apply: async (gate) => gate.cut(),
 };

@@ -2,7 +2,7 @@ import { type ActionKind, sendingService } from './action.ts';
 
 /** Holds all tapped traffic of a service, as a partition that heals does. The service and its timers keep running. */
 export const isolate: ActionKind = {
-  hits: 'process',
+  hits: 'service',
   keys: ['ms', 'target'],
   isHarmful: false,
   needsTap: true,

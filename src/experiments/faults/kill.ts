@@ -2,7 +2,7 @@ import { type ActionKind, sendingService } from './action.ts';
 
 /** Ends a service without warning, and starts it again at once, as a supervisor does. */
 export const kill: ActionKind = {
-  hits: 'process',
+  hits: 'service',
   keys: ['target'],
   isHarmful: true,
   needsTap: false,

@@ -1,6 +1,6 @@
 import { type ActionKind, sendingService } from './action.ts';
 
-/** Stops a service and continues it, as a long garbage collection does. Its host still accepts connections. */
+/** Stops a service or a child of the command and continues it, as a long garbage collection does. Its host still accepts connections. */
 export const pause: ActionKind = {
   hits: 'process',
   keys: ['ms', 'target'],
@@ -11,7 +11,12 @@ export const pause: ActionKind = {
       ? 'pause is not possible on Windows, which has no signal that stops a process. Try isolate'
       : undefined,
   words: { done: 'paused', over: 'continues' },
-  search: { level: 1, perRun: 2, ms: 1_000, variantsAt: sendingService },
+  search: {
+    level: 1,
+    perRun: 2,
+    ms: 1_000,
+    variantsAt: (place) => (place.isFromChild ? [{}] : sendingService(place)),
+  },
   async apply(target, over) {
     const resume = target.suspend();
     await over;

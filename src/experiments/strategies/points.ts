@@ -48,6 +48,8 @@ export function findPoints(events: readonly Event[], nameOf: Namer, services: Re
         hasReply: replies.has(event),
         isFromService: services.has(from),
         isOpenedByService: services.has(isFromServer ? to : from),
+        isFromChild: false,
+        isNamed: false,
         receivingService: services.has(to) ? to : undefined,
       },
       kind,

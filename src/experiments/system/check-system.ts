@@ -2,6 +2,7 @@ import { UserError } from '#common/user-error';
 import { checkFault } from '../faults/check.ts';
 import { loadCompiler, matcherOf } from '../faults/matcher.ts';
 import { checkShellLine } from '../machine/shell.ts';
+import { canPreload, NO_PRELOADS } from '../preloads/environment.ts';
 import { WIRE_LOG } from '../taps/wire-log.ts';
 import { type CommandSpec, STEPS, type SystemSpec } from './spec.ts';
 
@@ -11,12 +12,13 @@ import { type CommandSpec, STEPS, type SystemSpec } from './spec.ts';
  */
 export async function checkSystem(system: SystemSpec, canAskPorts: boolean = false): Promise<void> {
   const { services, faults } = system;
+  if (system.instrument && !canPreload()) throw new UserError(`cannot instrument: ${NO_PRELOADS}.`);
   const checkCommand = (what: string, { run, folder }: CommandSpec): void => {
     if (typeof run === 'string') checkShellLine(what, run, folder);
   };
   for (const step of ['command', ...STEPS] as const)
     if (system[step]) checkCommand(`"${step}"`, system[step]);
-  const names = new Set(services.some(({ tap }) => tap) ? [WIRE_LOG] : []);
+  const names = new Set(system.instrument || services.some(({ tap }) => tap) ? [WIRE_LOG] : []);
   const tapPorts = services.flatMap(({ tap }) => tap?.port || []);
   for (const { name, command, folder, env, ready, tap } of services) {
     const refuse = (problem: string): UserError => new UserError(`service ${name}: ${problem}`);
@@ -42,5 +44,5 @@ export async function checkSystem(system: SystemSpec, canAskPorts: boolean = fal
       throw refuse(`its "tap" leads to port ${tap.toPort}, which is a tap itself.`);
   }
   const compile = await loadCompiler(faults);
-  for (const fault of faults) checkFault(fault, services, compile);
+  for (const fault of faults) checkFault(fault, system, compile);
 }

@@ -21,8 +21,8 @@ export interface ProgramOptions {
   /** What messages call it: `command`, `reset`. */
   readonly role: string;
   readonly log: string;
-  /** Those that lead its telemetry to the recording. */
-  readonly variables?: Readonly<Record<string, string>>;
+  /** All its variables, if it runs beside a system. */
+  readonly env?: NodeJS.ProcessEnv;
   readonly timeoutMs?: number | undefined;
   /** Gets its output. With it, the program also reads this process's input. */
   readonly show?: Show | undefined;
@@ -50,7 +50,7 @@ export async function startProgram(
   const { recording, interruption } = site;
   const { role, timeoutMs, show } = options;
   const tree = await startTree(command.run, {
-    env: { ...baseEnvironment(), ...options.variables, ...command.env },
+    env: options.env ?? { ...baseEnvironment(), ...command.env },
     folder: command.folder,
     stdin: show ? 'inherit' : 'ignore',
     graceMs: GRACE_MS,

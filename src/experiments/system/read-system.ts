@@ -52,6 +52,7 @@ function specOf(file: z.output<typeof systemSchema>, home: string): SystemSpec {
     reset: commandOf(file.reset),
     check: commandOf(file.check),
     env: file.env,
+    instrument: file.instrument,
     fresh: file.fresh ?? false,
     faults: file.faults ?? [],
     follow: [file.follow ?? []].flat().map((name) => resolve(home, name)),

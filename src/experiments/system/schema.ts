@@ -43,6 +43,7 @@ export const systemSchema = z.strictObject({
   check: command,
   env,
   cwd: line.optional(),
+  instrument: z.boolean().optional(),
   fresh: z.boolean().optional(),
   faults: z.array(timedFaultSchema).optional(),
   follow: either(line, z.array(line), 'a file, or a list of files').optional(),

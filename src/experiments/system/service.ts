@@ -7,7 +7,8 @@ import { UserError } from '#common/user-error';
 import { wordsOf } from '#formats/files/program-name';
 import { describeEnding, type Ending, type ServiceRecord } from '#formats/files/recording-manifest';
 import type { Journal } from '../events/journal.ts';
-import type { Target } from '../faults/action.ts';
+import type { ServiceTarget } from '../faults/action.ts';
+import { SERVICE_VARIABLE } from '../preloads/protocol.ts';
 import { startTree } from '../processes/process-tree.ts';
 import { type RecordedProcess, recordOutput } from '../processes/recorded-process.ts';
 import { OutputLog } from '../recording/output-log.ts';
@@ -15,7 +16,6 @@ import { findListener, freePort } from '../taps/loopback.ts';
 import type { Owner } from '../taps/socket-owner.ts';
 import { type NameClient, Tap } from '../taps/tap.ts';
 import type { Wire } from '../taps/wire.ts';
-import { baseEnvironment } from './program.ts';
 import { Readiness } from './readiness.ts';
 import type { Site } from './site.ts';
 import { type ServiceSpec, STOP_TIMEOUT_MS } from './spec.ts';
@@ -30,13 +30,13 @@ export interface ServiceHost {
   readonly journal: Journal;
   readonly wire: Wire;
   readonly nameClient: NameClient;
-  /** Those that lead telemetry to the recording. */
-  variables(): Readonly<Record<string, string>>;
+  /** All the variables of a process that has some of its own. */
+  environment(env: ServiceSpec['env']): NodeJS.ProcessEnv;
 }
 
-export class Service implements Target {
+export class Service implements ServiceTarget {
   readonly name: string;
-  readonly isStarted: boolean;
+  readonly origin: 'service' | 'server';
   readonly #spec: ServiceSpec;
   readonly #host: ServiceHost;
   readonly #log: OutputLog;
@@ -51,7 +51,7 @@ export class Service implements Target {
   constructor(spec: ServiceSpec, host: ServiceHost) {
     const { name, command = '', tap } = spec;
     this.name = name;
-    this.isStarted = spec.command !== undefined;
+    this.origin = spec.command === undefined ? 'server' : 'service';
     this.#spec = spec;
     this.#host = host;
     this.#tap = tap && new Tap(name, tap.port, host.wire, host.nameClient);
@@ -160,7 +160,7 @@ export class Service implements Target {
 
   async #launch(command: string, port: number | undefined): Promise<void> {
     const { name, folder, stopTimeoutMs: graceMs = STOP_TIMEOUT_MS } = this.#spec;
-    const given = { ...baseEnvironment(), ...this.#host.variables(), ...this.#spec.env };
+    const given = this.#host.environment({ ...this.#spec.env, [SERVICE_VARIABLE]: name });
     const env = { ...given, ...instanceVariable(name, given), ...(port && { PORT: String(port) }) };
     // Some development servers exit at the end of their input, so it stays open.
     const tree = await startTree(command, { env, folder, stdin: 'pipe', hasTerminal: true, graceMs });

@@ -35,7 +35,10 @@ export function openSite(spec: SystemSpec, settings: SiteSettings): Site {
     ...settings,
     command: [command?.run ?? []].flat(),
     follow,
-    reserved: services.flatMap(({ name, tap }) => (tap ? [name, WIRE_LOG] : name)),
+    reserved: [
+      ...services.map(({ name }) => name),
+      ...(spec.instrument || services.some(({ tap }) => tap) ? [WIRE_LOG] : []),
+    ],
   });
   const logs = {
     command: recording.claim(settings.caller ?? programName(wordsOfCommand(command))),

@@ -47,6 +47,8 @@ export interface SystemSpec extends Partial<Record<(typeof STEPS)[number], Comma
   readonly env?: Setting['env'];
   /** Whether the services are restarted for each run. */
   readonly fresh: boolean;
+  /** Whether its Node.js and Python programs get the preloads. Undefined if its user has not said. */
+  readonly instrument: boolean | undefined;
   readonly faults: readonly Fault[];
   /** Absolute paths of log files. */
   readonly follow: readonly string[];
@@ -60,6 +62,7 @@ export const NO_SYSTEM: SystemSpec = {
   services: [],
   command: undefined,
   fresh: false,
+  instrument: undefined,
   faults: [],
   follow: [],
   timeoutMs: undefined,

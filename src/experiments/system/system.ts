@@ -2,13 +2,19 @@
 
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';
 import { Journal } from '../events/journal.ts';
+import type { Target } from '../faults/action.ts';
 import type { FaultHost } from '../faults/armed-fault.ts';
+import { withPreloads } from '../preloads/environment.ts';
+import { PathNames } from '../preloads/paths.ts';
+import { Preloads } from '../preloads/preloads.ts';
+import { Processes } from '../preloads/processes.ts';
+import { Receivers } from '../preloads/receivers.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import { Receiver } from '../recording/receiver/receiver.ts';
-import { findOwner } from '../taps/socket-owner.ts';
+import { findOwner, type Owner } from '../taps/socket-owner.ts';
 import type { Client } from '../taps/tap.ts';
 import { Wire } from '../taps/wire.ts';
-import { type Program, type ProgramOptions, runStep, startProgram } from './program.ts';
+import { baseEnvironment, type Program, type ProgramOptions, runStep, startProgram } from './program.ts';
 import { Service } from './service.ts';
 import type { Site } from './site.ts';
 import type { CommandSpec } from './spec.ts';
@@ -16,23 +22,37 @@ import { exporterVariables, exporterWarnings } from './variables.ts';
 
 const FOLLOW_MS = 50;
 
+/** How a system that is instrumented is watched: `none` leaves the preloads out, and `traced` finds every source line. */
+export type Sight = 'none' | 'usual' | 'traced';
+
 export class System implements FaultHost, AsyncDisposable {
   readonly site: Site;
   readonly journal = new Journal();
-  readonly targets: readonly Service[];
+  readonly services: readonly Service[];
   readonly #wire = new Wire(this.journal);
   readonly #receiver: Receiver;
   readonly #resources = new DisposableStack();
   /** The commands that are running, each with the name of its log. */
   readonly #programs = new Map<Program, string>();
+  readonly #sight: Sight;
+  readonly #processes: Processes;
+  readonly #receivers: Receivers;
+  #preloads: Preloads | undefined;
+  #otlpPort: number | undefined;
   #variables: Record<string, string> = {};
   #stoppingAt: string | undefined;
   #stopped: Promise<void> | undefined;
 
   /** Starts nothing yet. Its owner disposes of it also if `start` fails, and its `outcome` then tells why. */
-  constructor(site: Site) {
-    const { recording, spec } = site;
+  constructor(site: Site, sight: Sight = 'usual') {
+    const { recording, spec, logs } = site;
     this.site = site;
+    this.#sight = sight;
+    this.#processes = new Processes(logs.command, new Set(spec.services.map(({ name }) => name)));
+    this.#receivers = new Receivers({
+      isOurs: (port) => port === this.#otlpPort || this.services.some(({ tapPort }) => tapPort === port),
+      nameListener: async (port) => this.#nameOf(await findOwner({ local: port, remote: 0 })),
+    });
     this.#receiver = new Receiver(
       recording.folders,
       (problem) => recording.report(problem),
@@ -42,10 +62,14 @@ export class System implements FaultHost, AsyncDisposable {
       site,
       journal: this.journal,
       wire: this.#wire,
-      variables: () => this.#variables,
+      environment: (env: CommandSpec['env']) => this.#environment(env),
       nameClient: (client: Client) => this.#nameClient(client),
     };
-    this.targets = spec.services.map((service) => new Service(service, host));
+    this.services = spec.services.map((service) => new Service(service, host));
+  }
+
+  get children(): readonly Target[] {
+    return this.#processes.children;
   }
 
   /** What makes a program send its telemetry here. */
@@ -56,7 +80,7 @@ export class System implements FaultHost, AsyncDisposable {
   /** What the manifest says about all but the command. */
   get outcome(): ProcessOutcomes {
     const { interruption, recording } = this.site;
-    const services = this.targets.flatMap(({ record }) => record ?? []);
+    const services = this.services.flatMap(({ record }) => record ?? []);
     return {
       ...(interruption.at !== undefined && { interrupted_at: interruption.at }),
       ...(this.#stoppingAt !== undefined && { stopping_at: this.#stoppingAt }),
@@ -68,9 +92,11 @@ export class System implements FaultHost, AsyncDisposable {
   /** Starts each service once the one before it is ready. @throws UserError if a port is taken, or one does not get ready */
   async start(): Promise<void> {
     const { recording, interruption, otlp = { host: '127.0.0.1', port: 0 }, spec } = this.site;
-    for (const service of this.targets) await service.checkPorts();
+    for (const service of this.services) await service.checkPorts();
     const endpoint = await this.#receiver.listen(otlp.host, otlp.port);
+    this.#otlpPort = Number(new URL(endpoint).port);
     this.site.onListening?.(endpoint);
+    if (spec.instrument && this.#sight !== 'none') await this.#startPreloads();
     const env = { ...process.env, ...spec.env };
     for (const warning of exporterWarnings(endpoint, env)) recording.report(warning);
     this.#variables = exporterVariables(endpoint, env);
@@ -80,16 +106,20 @@ export class System implements FaultHost, AsyncDisposable {
     );
     this.#resources.use(
       interruption.listen((_, isForced) => {
-        if (isForced) for (const service of this.targets) service.kill();
+        if (isForced) for (const service of this.services) service.kill();
       }),
     );
-    for (const service of this.targets) if (!interruption.signal.aborted) await service.start();
+    for (const service of this.services) if (!interruption.signal.aborted) await service.start();
     recording.flush();
   }
 
   /** Starts a command beside the services. @throws UserError if it cannot be started */
   async launch(command: CommandSpec, options: ProgramOptions): Promise<Program> {
-    const program = await startProgram(this.site, command, { ...options, variables: this.#variables });
+    if (options.role === 'command') this.#processes.beginRun();
+    const program = await startProgram(this.site, command, {
+      ...options,
+      env: this.#environment(command.env),
+    });
     this.#programs.set(program, options.log);
     return { ...program, stop: () => program.stop().finally(() => this.#programs.delete(program)) };
   }
@@ -112,7 +142,7 @@ export class System implements FaultHost, AsyncDisposable {
 
   /** Lets the connections to the taps arrive, and saves all that is held back. */
   async drain(): Promise<void> {
-    await Promise.all(this.targets.map((service) => service.drain()));
+    await Promise.all(this.services.map((service) => service.drain()));
     this.site.recording.flush();
   }
 
@@ -123,26 +153,52 @@ export class System implements FaultHost, AsyncDisposable {
   }
 
   async #stop(): Promise<void> {
-    if (this.targets.some(({ record }) => record)) this.#stoppingAt = new Date().toISOString();
+    if (this.services.some(({ record }) => record)) this.#stoppingAt = new Date().toISOString();
     this.#wire.end();
-    for (const service of this.targets.toReversed()) await service.stop();
+    for (const service of this.services.toReversed()) await service.stop();
     this.site.recording.flush();
     this.#resources.dispose();
     await this.#receiver.close();
   }
 
-  /** A service has its name, any other process that of its program, and one that is not found its address. */
+  async #startPreloads(): Promise<void> {
+    const { spec, recording } = this.site;
+    const preloads = new Preloads({
+      journal: this.journal,
+      paths: new PathNames(spec.command?.folder ?? process.cwd()),
+      processes: this.#processes,
+      receivers: this.#receivers,
+      isTraced: this.#sight === 'traced',
+      onProblem: (problem) => recording.report(problem),
+    });
+    this.#preloads = this.#resources.use(preloads);
+    await preloads.listen();
+  }
+
+  #environment(env: CommandSpec['env']): NodeJS.ProcessEnv {
+    const all = { ...baseEnvironment(), ...this.#variables, ...env };
+    return this.#preloads ? withPreloads(all, this.#preloads.path) : all;
+  }
+
+  /** One that is not found has its address. */
   async #nameClient({ remoteAddress, remotePort = 0, localPort = 0 }: Client): Promise<string> {
-    const owner = await findOwner({ local: remotePort, remote: localPort });
-    const address = `${remoteAddress}:${remotePort}`;
-    if (owner === undefined) return address;
+    return (
+      this.#nameOf(await findOwner({ local: remotePort, remote: localPort })) ??
+      `${remoteAddress}:${remotePort}`
+    );
+  }
+
+  /** A service has its name, and any other process that of its program. */
+  #nameOf(owner: Owner | undefined): string | undefined {
+    if (owner === undefined) return undefined;
     if (owner.pid === process.pid) return this.site.logs.command;
-    const service = this.targets.find((target) => target.has(owner));
-    if (service !== undefined) return service.name;
+    const known =
+      this.#processes.nameOf(owner.pid) ?? this.services.find((service) => service.has(owner))?.name;
+    if (known !== undefined) return known;
     const name = programName(owner.command);
     // The worker of a test runner says less than the command that started it.
     if (name !== UNNAMED && !programWord(owner.command).includes('node_modules')) return name;
     const [, log] = this.#programs.entries().find(([program]) => program.has(owner)) ?? [];
-    return log ?? (name === UNNAMED ? address : name);
+    return log ?? (name === UNNAMED ? undefined : name);
   }
 }

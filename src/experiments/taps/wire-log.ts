@@ -1,4 +1,4 @@
-/** Writes a line for each tapped message. */
+/** Writes a line for each message. */
 
 import { quoteLine } from '#common/safety/quote-line';
 import { stamp } from '../clock.ts';
@@ -35,8 +35,9 @@ export class WireLog {
 }
 
 /** `TIME db -> worker #3: OK (answered in 0.41 ms: SET) (held 250 ms)`. A duration is the one that the asker saw. */
-function lineOf({ route, words, outcome, request, timeMs, leftMs = timeMs, fate }: Event): string {
+function lineOf({ route, words, outcome, request, timeMs, leftMs = timeMs, fate, site }: Event): string {
   let line = `${stamp(leftMs, 6)} ${route}: ${quoteLine(words, MAX_WORDS_CHARS)}`;
+  if (site !== undefined) line += ` (at ${quoteLine(site, MAX_OPERATION_CHARS)})`;
   if (request !== undefined) {
     const operation = quoteLine(request.operation ?? 'request', MAX_OPERATION_CHARS).replace(/[()]/g, '');
     line += ` (${outcome ?? 'answered'} in ${Number((leftMs - request.timeMs).toFixed(2))} ms: ${operation})`;

@@ -15,7 +15,6 @@ export class Wire {
   readonly #flows = new Map<Link, Flow[]>();
   /** For each process, the number of faults that isolate it. */
   readonly #isolations = new Map<string, number>();
-  #connections = 0;
 
   constructor(journal: Journal) {
     this.#journal = journal;
@@ -25,7 +24,7 @@ export class Wire {
   join(names: Link['names'], sockets: Link['sockets']): void {
     const [journal, open] = [this.#journal, new OpenRequests()];
     const link: Link = {
-      number: ++this.#connections,
+      number: journal.newConnection(),
       names,
       sockets,
       dissector: dissect(),

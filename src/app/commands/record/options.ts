@@ -42,5 +42,9 @@ export const SYSTEM_OPTIONS: CommandSpec['options'] = {
     help: `Inject a hold, cut, pause, isolate or kill, such as '{action: hold, ms: 250, on: "PUT /tasks"}'; repeatable`,
   },
   follow: { type: 'string', value: 'FILE', help: 'Save what is appended to this log file; repeatable' },
+  instrument: {
+    type: 'boolean',
+    help: 'See the sockets, files, SQLite statements and child programs of Node.js and Python processes, without a tap',
+  },
   fresh: { type: 'boolean', help: 'Restart the services for each run' },
 };

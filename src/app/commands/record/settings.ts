@@ -66,6 +66,7 @@ function readSystem(input: CommandInput): SystemSpec {
     ...file,
     ...(input.positionals.length > 0 && { command: { run: input.positionals, env: file.env } }),
     services: readServices(input, file),
+    instrument: input.flag('instrument') || file.instrument,
     fresh: input.flag('fresh') || file.fresh,
     faults: [
       ...file.faults,

@@ -5,7 +5,7 @@ import { mentionsSecret } from './secrets.ts';
 import { wordsOf } from './words.ts';
 
 /** In MySQL a backslash escapes, `#` begins a comment, and double quotes make a string. */
-export type Dialect = 'postgres' | 'mysql';
+export type Dialect = 'postgres' | 'mysql' | 'sqlite';
 
 export interface Statement {
   /** With its comments. Its strings are masked if it names a secret. */
@@ -20,6 +20,7 @@ export interface Statement {
 
 const OPENING: Record<Dialect, RegExp> = {
   postgres: /--|\/\*|(?<!\w)[eE]'|['"]|(?<![\w$])\$(?:[A-Za-z_]\w{0,63})?\$/g,
+  sqlite: /--|\/\*|['"`]/g,
   mysql: /--(?=\s)|#|\/\*|['"`]/g,
 };
 /** `IDENTIFIED BY` sets a password without naming one. */
@@ -73,7 +74,7 @@ function split(text: string, dialect: Dialect): Part[] {
   for (let match = opening.exec(text); match; match = opening.exec(text)) {
     const [mark] = match;
     const end = endOf(text, mark, opening.lastIndex, dialect);
-    const isName = mark === (dialect === 'postgres' ? '"' : '`');
+    const isName = mark === '`' || (mark === '"' && dialect !== 'mysql');
     const type = isName ? 'code' : mark === '--' || mark === '#' || mark === '/*' ? 'comment' : 'string';
     parts.push(
       { type: 'code', text: text.slice(at, match.index) },

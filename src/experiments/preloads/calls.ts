@@ -1,0 +1,65 @@
+/** Words the operations on files, databases and programs, and says what they read and write. */
+
+import { basename, dirname, isAbsolute } from 'node:path';
+import { maskArguments } from '#common/safety/mask-secrets';
+import { programName, UNNAMED } from '#formats/files/program-name';
+import type { EventFacts } from '../events/event.ts';
+import { withoutDigits } from '../events/meaning.ts';
+import { sqlDecoder } from '../events/sql-meaning.ts';
+import { MAX_MESSAGE_BYTES } from '../taps/protocols/dissector.ts';
+import { isSecretParameter, veiled } from '../taps/protocols/secrets.ts';
+import { statementReader } from '../taps/protocols/sql.ts';
+import { joinWords, wordsOf } from '../taps/protocols/words.ts';
+import type { PathNames } from './paths.ts';
+import type { ReportOf } from './protocol.ts';
+
+export type CallFacts = Pick<EventFacts, 'to' | 'words' | 'operation' | 'decode'>;
+
+const clean = (text: string): string => wordsOf(Buffer.from(text.slice(0, MAX_MESSAGE_BYTES)));
+
+/** As `wire.log` has the names of senders and receivers. */
+export function asName(text: string): string {
+  return text.slice(0, 64).replace(/[^\w.-]/g, '_');
+}
+
+/** `writeFile claims/lint` */
+export function ofFile({ operation, paths, writes }: ReportOf<'file'>, names: PathNames): CallFacts {
+  const keys = paths.map((path) => clean(names.nameOf(path)));
+  const words = joinWords([operation, ...keys]);
+  const kind = withoutDigits(`${operation} ${writes} ${dirname(keys.at(-1) ?? '')}`);
+  const access = writes ? 'write' : 'read';
+  return { to: 'files', words, operation, decode: (head) => ({ access, keys, head, kind }) };
+}
+
+/** `run git commit -m done`. What a program does is unknown, so all runs of one program are taken to conflict. */
+export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFacts {
+  const [file = '', ...others] = argv;
+  const args = maskArguments(others.map((word) => (isAbsolute(word) ? names.nameOf(word) : word)));
+  const name = programName(argv);
+  const to = asName(name === UNNAMED ? basename(file) : name);
+  return {
+    to,
+    words: clean(joinWords(['run', basename(file), ...args])),
+    operation: 'run',
+    decode(text) {
+      const head = text.split(' ', 3).join(' ');
+      return { access: 'write', keys: [`program ${to}`], head, kind: withoutDigits(head) };
+    },
+  };
+}
+
+/** Returns a function that follows the statements of one connection to SQLite. */
+export function sqliteReader(names: PathNames): (report: ReportOf<'sql'>) => CallFacts {
+  const [read, decoderOf] = [statementReader('sqlite'), sqlDecoder()];
+  return ({ database, statement, parameters = [] }) => {
+    const {
+      words,
+      code,
+      operation = 'statement',
+      isSecret,
+    } = read(Buffer.from(statement.slice(0, MAX_MESSAGE_BYTES)));
+    const values = veiled(isSecret || parameters.some(isSecretParameter), clean(joinWords(parameters)));
+    const to = asName(database === '' ? 'memory' : basename(names.nameOf(database)));
+    return { to, words: joinWords([words, values]), operation, decode: decoderOf(operation, code) };
+  };
+}

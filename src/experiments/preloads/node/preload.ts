@@ -1,0 +1,2 @@
+/** The preload for Node.js. */
+export {};

@@ -1,0 +1,74 @@
+/** Gives paths names that are the same in every run. */
+
+import { realpathSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative, sep } from 'node:path';
+
+const TEMPORARY = 'TMP';
+/** pytest numbers the folders of its sessions. */
+const PYTEST_FOLDER = /^pytest-of-[^/]{1,200}\/pytest-\d{1,9}(?=\/|$)/;
+const MAX_FOLDERS = 10_000;
+/** The clock of the file system is coarser than ours. */
+const CLOCK_MS = 50;
+
+export class PathNames {
+  /** Each also as its real path. */
+  readonly #homes: readonly string[];
+  readonly #tmp: readonly string[];
+  readonly #startMs = Date.now() - CLOCK_MS;
+  readonly #temporary = new Set<string>();
+
+  /** @param home the working folder */
+  constructor(home: string) {
+    this.#homes = [home, realPathOf(home)];
+    this.#tmp = [tmpdir(), realPathOf(tmpdir())];
+  }
+
+  addTemporary(path: string): void {
+    if (this.#temporary.size < MAX_FOLDERS) this.#temporary.add(path);
+  }
+
+  /** `claims/lint` below the working folder, `TMP/claims/lint` below a temporary one that the run made, or else as it is. */
+  nameOf(path: string): string {
+    for (let folder = path; folder !== dirname(folder); folder = dirname(folder))
+      if (this.#temporary.has(folder)) return TEMPORARY + path.slice(folder.length);
+    const [inHome] = below(this.#homes, path);
+    if (inHome !== undefined) return inHome.rest || '.';
+    const [inTmp] = below(this.#tmp, path);
+    if (inTmp === undefined || inTmp.rest === '') return path;
+    const pytest = PYTEST_FOLDER.exec(inTmp.rest)?.[0];
+    const folder = join(inTmp.root, pytest ?? inTmp.rest.split(sep, 1)[0] ?? '');
+    if (pytest === undefined && !this.#isNew(folder)) return path;
+    this.addTemporary(folder);
+    return TEMPORARY + path.slice(folder.length);
+  }
+
+  /** A line of source code is relative to the working folder, or to the folder of packages that has it. */
+  siteOf(site: string): string {
+    const inPackages = /(?:node_modules|-packages)\/(?!.*(?:node_modules|-packages)\/)(.*)/s.exec(
+      site.slice(-300),
+    )?.[1];
+    return inPackages ?? below(this.#homes, site)[0]?.rest ?? this.nameOf(site);
+  }
+
+  /** Whether a program that has no preload, such as `mktemp`, has made a folder with a random name since the start. */
+  #isNew(folder: string): boolean {
+    if (!/[.-][A-Za-z\d_]{6,12}$/.test(folder) || !/[A-Z]/.test(folder.slice(-12))) return false;
+    const stats = statSync(folder, { throwIfNoEntry: false });
+    return stats?.isDirectory() === true && stats.birthtimeMs >= this.#startMs;
+  }
+}
+
+function below(roots: readonly string[], path: string): { root: string; rest: string }[] {
+  return roots.flatMap((root) =>
+    path === root || path.startsWith(root + sep) ? { root, rest: relative(root, path) } : [],
+  );
+}
+
+function realPathOf(path: string): string {
+  try {
+    return realpathSync.native(path);
+  } catch {
+    return path;
+  }
+}

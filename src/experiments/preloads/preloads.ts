@@ -1,0 +1,106 @@
+/** Receives the reports of the preloads of one system, and turns them into events. */
+
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { errorMessage } from '#common/errors';
+import { Conversation, type Shared } from './conversation.ts';
+import type { PreloadedProcess } from './processes.ts';
+import { ANSWERS, type Answer, type Report, type ReportOf } from './protocol.ts';
+
+export interface PreloadHost extends Shared {
+  /** Whether source lines are to be found at any cost. */
+  readonly isTraced: boolean;
+  onProblem(problem: string): void;
+}
+
+export class Preloads implements Disposable {
+  readonly #host: PreloadHost;
+  /** Only this user can enter it. */
+  readonly #folder = mkdtempSync(join(tmpdir(), 'dsdebug-'));
+  readonly #server = createServer((socket) => this.#accept(socket));
+  readonly #sockets = new Set<Socket>();
+  /** A thread may be told to wait before its bell has arrived. */
+  readonly #bells = new Map<string, PromiseWithResolvers<Socket>>();
+  readonly #conversations = new WeakMap<PreloadedProcess, Conversation>();
+
+  constructor(host: PreloadHost) {
+    this.#host = host;
+  }
+
+  get path(): string {
+    return join(this.#folder, 'gate');
+  }
+
+  async listen(): Promise<void> {
+    await once(this.#server.listen(this.path), 'listening');
+  }
+
+  /** A preload whose socket closes lets everything go. */
+  [Symbol.dispose](): void {
+    this.#server.close();
+    for (const socket of this.#sockets) socket.destroy();
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  #accept(socket: Socket): void {
+    let hear = (report: Report): void => {
+      if (report.type === 'bell') this.#ring(report, socket);
+      else if (report.type === 'hello') hear = this.#greet(report, socket);
+      else throw new Error('the first report is no greeting');
+    };
+    this.#sockets.add(socket);
+    socket.on('error', () => {}).on('close', () => this.#sockets.delete(socket));
+    createInterface(socket)
+      .on('error', () => {})
+      .on('line', (line) => {
+        try {
+          hear(JSON.parse(line));
+        } catch (error) {
+          // The last line of a process that was killed may be cut short.
+          if (!socket.readableEnded)
+            this.#host.onProblem(`a process is no longer watched: ${errorMessage(error)}`);
+          socket.destroy();
+        }
+      });
+  }
+
+  #bellOf({ pid, thread }: ReportOf<'hello' | 'bell'>): PromiseWithResolvers<Socket> {
+    return this.#bells.getOrInsertComputed(`${pid} ${thread}`, () => Promise.withResolvers());
+  }
+
+  #ring(report: ReportOf<'bell'>, socket: Socket): void {
+    this.#bellOf(report).resolve(socket);
+    socket.on('close', () => this.#bells.delete(`${report.pid} ${report.thread}`));
+  }
+
+  /** @returns what hears the further reports of the thread */
+  #greet(hello: ReportOf<'hello'>, socket: Socket): (report: Report) => void {
+    const { processes, isTraced } = this.#host;
+    const speaker = processes.greet(hello);
+    socket.write(speaker ? (isTraced ? ANSWERS.trace : ANSWERS.go) : ANSWERS.ignore);
+    if (speaker === undefined) return () => void socket.write(ANSWERS.go);
+    const conversation = this.#conversations.getOrInsertComputed(
+      speaker,
+      () => new Conversation(speaker, this.#host),
+    );
+    speaker.threads++;
+    socket.on('close', () => speaker.threads--);
+    return (report) => {
+      const id = 'id' in report ? report.id : undefined;
+      let state: 'open' | 'waiting' | 'answered' = 'open';
+      conversation.hear(report, hello.thread, (answer: Answer) => {
+        if (state === 'waiting')
+          void this.#bellOf(hello).promise.then((bell) => bell.write(`${id} ${answer}\n`));
+        else socket.write(answer);
+        state = 'answered';
+      });
+      if (id === undefined || state !== 'open') return;
+      state = 'waiting';
+      socket.write(ANSWERS.wait);
+    };
+  }
+}

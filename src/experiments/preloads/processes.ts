@@ -1,0 +1,115 @@
+/** The processes that have a preload, under names that are the same in every run. */
+
+import { programName, programWord, UNNAMED } from '#formats/files/program-name';
+import type { Target } from '../faults/action.ts';
+import type { Origin, ReportOf } from './protocol.ts';
+
+/** They only start the test, and keep logs and caches of their own. */
+const PACKAGE_MANAGER =
+  /(?:^|\/)(?:np[mx](?:-cli\.js|-prefix\.js)?|yarn(?:\.c?js)?|pnp[mx](?:\.[cm]?js)?|corepack(?:\.js)?)$/;
+
+export class PreloadedProcess implements Target {
+  readonly name: string;
+  readonly pid: number;
+  readonly origin: Target['origin'];
+  /** The test that its parent was running when it started it. */
+  readonly test: Origin['test'];
+  /** The number of its threads that are connected. */
+  threads = 0;
+
+  constructor(name: string, pid: number, origin: Target['origin'], test: Origin['test']) {
+    this.name = name;
+    this.pid = pid;
+    this.origin = origin;
+    this.test = test;
+  }
+
+  isReachable(): boolean {
+    return this.threads > 0;
+  }
+
+  suspend(): () => void {
+    this.#signal('SIGSTOP');
+    return () => this.#signal('SIGCONT');
+  }
+
+  /** Its id is another process's once it has ended, and its sockets then are closed. */
+  #signal(signal: NodeJS.Signals): void {
+    try {
+      if (this.isReachable()) process.kill(this.pid, signal);
+    } catch {
+      // It has just ended.
+    }
+  }
+}
+
+export class Processes {
+  readonly #command: string;
+  readonly #reserved: ReadonlySet<string>;
+  readonly #byPid = new Map<number, PreloadedProcess>();
+  /** The names that children got as they were started, which is an order that chance does not change. */
+  readonly #started = new Map<number, { script: string; name: string; test: Origin['test'] }>();
+  readonly #counts = new Map<string, number>();
+  #hasCommand = false;
+
+  /** @param command the name of the command's log @param reserved the names of the services */
+  constructor(command: string, reserved: ReadonlySet<string>) {
+    this.#command = command;
+    this.#reserved = reserved;
+  }
+
+  get children(): PreloadedProcess[] {
+    return [...this.#byPid.values()].filter(({ origin, threads }) => origin === 'child' && threads > 0);
+  }
+
+  /** Numbers the processes of the command anew. */
+  beginRun(): void {
+    for (const [pid, { origin }] of this.#byPid) if (origin !== 'service') this.#byPid.delete(pid);
+    this.#started.clear();
+    this.#counts.clear();
+    this.#hasCommand = false;
+  }
+
+  nameOf(pid: number): string | undefined {
+    return this.#byPid.get(pid)?.name;
+  }
+
+  noteStart(pid: number, argv: readonly string[], test: Origin['test']): void {
+    if (this.#byPid.has(pid)) return;
+    const script = this.#scriptOf(argv);
+    this.#started.set(pid, { script, name: this.#numbered(script), test });
+  }
+
+  /** Undefined for one whose operations are of no interest. */
+  greet({ pid, parent, argv, service }: ReportOf<'hello'>): PreloadedProcess | undefined {
+    const known = this.#byPid.get(pid);
+    if (known?.isReachable()) return known;
+    if (argv.slice(0, 2).some((word) => PACKAGE_MANAGER.test(word.slice(-100)))) return undefined;
+    const script = this.#scriptOf(argv);
+    const started = this.#started.get(pid) ?? this.#started.get(parent);
+    const isAsStarted = this.#started.has(pid) && started?.script === script;
+    const name = service ?? known?.name ?? (isAsStarted ? started.name : this.#numbered(script));
+    const origin = service === undefined ? (this.#hasCommand ? 'child' : 'command') : 'service';
+    this.#hasCommand ||= service === undefined;
+    const greeted = new PreloadedProcess(
+      name,
+      pid,
+      known?.origin ?? origin,
+      started?.test ?? this.#byPid.get(parent)?.test,
+    );
+    this.#byPid.set(pid, greeted);
+    return greeted;
+  }
+
+  /** The worker of a test runner says less than the command that started it. */
+  #scriptOf(argv: readonly string[]): string {
+    const name = programName(argv);
+    return name === UNNAMED || programWord(argv).includes('node_modules') ? this.#command : name;
+  }
+
+  #numbered(script: string): string {
+    const count = (this.#counts.get(script) ?? Number(this.#reserved.has(script))) + 1;
+    this.#counts.set(script, count);
+    return count === 1 ? script : `${script}-${count}`;
+  }
+}

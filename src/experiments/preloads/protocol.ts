@@ -1,0 +1,99 @@
+/**
+ * What a preload and the core say to each other. A preload only reports and waits; the core decodes and decides.
+ *
+ * Each thread opens a Unix socket of its own, at the path in `GATE_VARIABLE`. It writes a report as one line of JSON, and
+ * then blocks until it has read one byte, the `Answer`. So all reports of a system have one order, and an operation that
+ * is not held keeps its place in its event loop. If the socket cannot be opened or has closed, every answer is `go`.
+ *
+ * A report with `id` may be answered with `wait`: only that operation waits, and the thread goes on. Its real answer comes
+ * later as the line `ID ANSWER` on the thread's bell, a second socket whose only report is `bell`. Answers for one
+ * direction of a link come in the order of their reports.
+ */
+
+export const GATE_VARIABLE = 'DSDEBUG_GATE';
+/** Set for the processes of a service. */
+export const SERVICE_VARIABLE = 'DSDEBUG_SERVICE';
+
+export const ANSWERS = {
+  go: 'g',
+  wait: 'w',
+  /** A link is reset in place of the delivery. A call fails with an I/O error: before its work, or at `done` after it. */
+  cut: 'c',
+  /** To `hello` and `connect`: report nothing more of this thread or link. */
+  ignore: 'i',
+  /** To `hello`: go, and spare no effort to find the `site` of each operation. */
+  trace: 't',
+} as const;
+export type Answer = (typeof ANSWERS)[keyof typeof ANSWERS];
+
+export interface Origin {
+  /** The innermost line of the project's code that led to the operation, or else that of a library: `/app/agent.mjs:14`. */
+  readonly site?: string;
+  /** The test that is running, as its runner's command line takes it: an absolute path, or a node id of pytest. */
+  readonly test?: { readonly runner: 'node' | 'vitest' | 'jest' | 'mocha' | 'pytest'; readonly name: string };
+}
+
+interface Waiting {
+  /** Unique in its thread. */
+  readonly id?: number;
+}
+
+/** Links and calls are numbered by their process, so that another thread can go on with one. */
+interface Call extends Origin, Waiting {
+  readonly call: number;
+}
+
+export type Address = { readonly host: string; readonly port: number } | { readonly path: string };
+
+export type Report =
+  /** The first report of a thread, also after a fork. `argv` begins with the runtime. */
+  | {
+      readonly type: 'hello';
+      readonly pid: number;
+      readonly parent: number;
+      readonly thread: number;
+      readonly argv: readonly string[];
+      readonly service?: string;
+    }
+  /** It gets no answer. */
+  | { readonly type: 'bell'; readonly pid: number; readonly thread: number }
+  | { readonly type: 'listen'; readonly address: Address }
+  /** Once the connection is made, so `host` is an IP address. Nothing else of a link is reported before the answer. */
+  | ({
+      readonly type: 'connect';
+      readonly link: number;
+      readonly address: Address;
+      readonly localPort?: number;
+    } & Origin)
+  /** Before bytes are sent, and before those that have come are given to the program. Under TLS they are in the clear. */
+  | ({ readonly type: 'send'; readonly link: number; readonly base64: string } & Origin & Waiting)
+  | ({ readonly type: 'receive'; readonly link: number; readonly base64: string } & Origin & Waiting)
+  | { readonly type: 'close'; readonly link: number }
+  /** Absolute paths, the source before the destination. `operation` has no `Sync`: `writeFile`, `exists`, `open`. */
+  | ({
+      readonly type: 'file';
+      readonly operation: string;
+      readonly paths: readonly string[];
+      readonly writes: boolean;
+    } & Call)
+  /** `connection` tells those of a process apart. `database` is an absolute path, or empty for one in memory. */
+  | ({
+      readonly type: 'sql';
+      readonly database: string;
+      readonly connection: number;
+      readonly statement: string;
+      readonly parameters?: readonly string[];
+    } & Call)
+  /** Before a program is started. It is `done` when the program has ended. */
+  | ({ readonly type: 'run'; readonly argv: readonly string[] } & Call)
+  /** At once after a program was started, if its id is known. */
+  | { readonly type: 'started'; readonly call: number; readonly pid: number }
+  /** A temporary folder with a random name was made. */
+  | { readonly type: 'temporary'; readonly path: string }
+  /**
+   * After a call, before the program learns its outcome: `ok`, `true`, `false`, an error's code, `exit 0`, `2 changed`, or
+   * the size and a short hash of what was read, as in `12 bytes 3fa2c1`. It never has content.
+   */
+  | ({ readonly type: 'done'; readonly call: number; readonly outcome: string } & Waiting);
+
+export type ReportOf<Type extends Report['type']> = Extract<Report, { readonly type: Type }>;
