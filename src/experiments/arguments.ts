@@ -48,6 +48,7 @@ export const runExperimentOutput = z.object({
     failed: string,
     without: string,
     overtaken: z.boolean(),
+    order: optionalString,
     sequence: strings,
     folder: string,
     command: string,
@@ -59,6 +60,8 @@ export const runExperimentOutput = z.object({
     folder: string,
     ...secondary({ command: string, faults: z.array(faultSchema).optional() }),
   }),
+  /** If points were left untried: the tests that are most worth a search of their own. */
+  tests: rows({ test: string, conflicts: number, command: string }),
   intolerant: rows({ action: string, failure: string, count: number }),
   /** Of repeated runs. */
   failed: optionalNumber,

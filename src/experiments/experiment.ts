@@ -7,7 +7,7 @@ import { increment } from '#common/counting';
 import { UserError } from '#common/user-error';
 import type { ProcessOutcomes, RecordingFolder } from './recording/folder.ts';
 import { SUBFOLDERS } from './recording/folders.ts';
-import type { Plan, Run, Steps, Strategy } from './run.ts';
+import type { Plan, Run, Sight, Steps, Strategy } from './run.ts';
 import { type Attempt, attempt } from './runs/attempt.ts';
 import { setUp } from './system/program.ts';
 import type { Site } from './system/site.ts';
@@ -104,18 +104,23 @@ export class Experiment {
   async #perform(plan: Plan): Promise<Run | undefined> {
     const { spec, recording, interruption } = this.site;
     const startMs = performance.now();
-    if (plan.services === 'new') await this.#stopSystem();
+    const { sight = 'usual' } = plan;
+    if (plan.services === 'new' || this.#system?.sight !== sight) await this.#stopSystem();
     const hasNewServices = this.#system === undefined;
     // What services log while they start belongs to a run only if each run has its own.
-    if (!spec.fresh) await this.#runningSystem();
+    if (!spec.fresh) await this.#runningSystem(sight);
     if (interruption.signal.aborted) return undefined;
     recording.flush();
     const [number, folder] = [this.#folders.size + 1, recording.folders.startRun()];
     this.#folders.set(number, folder);
     let done: Attempt | undefined;
     let ofSystem: ProcessOutcomes;
+    let seen: Pick<Run, 'children' | 'unseen'>;
     try {
-      done = await this.#attempt(await this.#runningSystem(), plan, number === 1);
+      const system = await this.#runningSystem(sight);
+      const endWatch = plan.findsUnseen ? system.watchConnections() : () => [];
+      done = await this.#attempt(system, plan, number === 1).finally(endWatch);
+      seen = { children: system.childNames, unseen: endWatch() };
     } finally {
       if (spec.fresh) await this.#stopSystem();
       ofSystem = this.#system?.outcome ?? this.#servicesOutcome;
@@ -132,6 +137,7 @@ export class Experiment {
       records: outcome.faults ?? [],
       events,
       ...this.#failures.judge(output, outcome),
+      ...seen,
       hasNewServices,
       crashed: (ofSystem.services ?? []).flatMap(({ name, exit_status, stopped }) =>
         exit_status && !stopped ? name : [],
@@ -152,17 +158,17 @@ export class Experiment {
       needsEvents: plan.needsEvents,
       timeoutMs: spec.timeoutMs ?? plan.timeoutMs,
       async linger() {
-        // Where no telemetry has come, the wait for it would take longer than many tests do.
-        if (isFirst || recording.hasTelemetry)
+        // Where no telemetry has come, the wait for it would take longer than many tests do. A search has further runs.
+        if ((isFirst && !plan.needsEvents) || recording.hasTelemetry)
           await system.settle(plan.isLast === true || spec.fresh || interruption.signal.aborted);
         else if (spec.services.length > 0) await sleep(AFTERMATH_MS);
       },
     });
   }
 
-  async #runningSystem(): Promise<System> {
+  async #runningSystem(sight: Sight): Promise<System> {
     if (this.#system !== undefined) return this.#system;
-    this.#system = new System(this.site);
+    this.#system = new System(this.site, sight);
     await this.#system.start();
     return this.#system;
   }

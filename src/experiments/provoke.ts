@@ -1,12 +1,16 @@
 /** A search from its settings to its answer, as the command line, the server and the library run it. */
 
 import { ACTIONS, type Action, type Fault, formatFault } from '#common/fault';
+import { counted } from '#common/plural';
 import { shellQuote } from '#common/safety/command-line';
 import { UserError } from '#common/user-error';
-import { answerOf, type SearchAnswer } from './answers/search-answer.ts';
+import { explain } from './answers/explain.ts';
+import { narrowerSearches } from './answers/narrower.ts';
+import { answerOf, describeTests, type SearchAnswer } from './answers/search-answer.ts';
 import { Experiment } from './experiment.ts';
 import { KINDS } from './faults/actions.ts';
 import { isPossible } from './faults/check.ts';
+import { canPreload } from './preloads/environment.ts';
 import type { Budget } from './strategies/history.ts';
 import { REPEATS } from './strategies/repeat.ts';
 import { Search } from './strategies/search.ts';
@@ -24,8 +28,8 @@ export interface ProvokeSettings extends Budget {
   readonly operands: readonly string[];
   /** Gets advice on the budget. */
   advise(message: string): void;
-  /** Told of each failure once it is confirmed. */
-  onFound?(failure: string): void;
+  /** Told of each failure when it is first seen, and when it is proved. */
+  tell?(message: string): void;
 }
 
 export interface PreparedSearch {
@@ -33,6 +37,14 @@ export interface PreparedSearch {
   readonly search: Search;
   /** What was found so far. */
   answer(): SearchAnswer;
+}
+
+/** A system without any tap is instrumented, unless its user has said otherwise. */
+export function instrumented(system: SystemSpec): SystemSpec {
+  return {
+    ...system,
+    instrument: system.instrument ?? (canPreload() && system.services.every(({ tap }) => !tap)),
+  };
 }
 
 /** @param given those that were asked for, if any @throws UserError if the system cannot be searched with them */
@@ -45,26 +57,66 @@ export function chooseActions(system: SystemSpec, given: readonly Action[] | und
   // A system file may be shared with other machines, so it only loses the action.
   if (obstacle !== undefined && (given !== undefined || actions.length === 0))
     throw new UserError(`${obstacle}.`);
-  return actions;
+  // It would fire, and hold nothing.
+  const hasTap = system.services.some(({ tap }) => tap);
+  return actions.filter(
+    (action) => hasTap || !system.instrument || !(KINDS[action].hits === 'service' && KINDS[action].needsTap),
+  );
 }
 
 export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSearch {
   const { spec, recording, interruption } = site;
   const { failsWith, options, operands } = settings;
-  const search = new Search({
+  const searchOf = (command: readonly string[]): string =>
+    [
+      'dsdebug',
+      'provoke',
+      ...options,
+      ...(failsWith === undefined ? [] : ['--fails-with', failsWith]),
+      '--',
+      ...command,
+    ]
+      .map(shellQuote)
+      .join(' ');
+  const search: Search = new Search({
     ...settings,
     services: startedServices(spec),
     isNamed: failsWith !== undefined,
-    say: settings.advise,
-    onFound({ trials, group, failure }) {
+    isInstrumented: spec.instrument === true,
+    onShortage({ maxRuns, maxMs }) {
+      const { points = [] } = search.coverage ?? {};
+      const tests = describeTests(narrowerSearches(points, searchOf));
+      const limit = maxRuns > search.history.left.maxRuns ? '--max-runs' : '--max-time';
+      const remedy =
+        tests.length > 0
+          ? `Raise ${limit}, or narrow it.`
+          : `If the command is a whole suite, run one test by its name; otherwise raise ${limit}.`;
+      settings.advise(
+        `the ${counted(points.length, 'point')} need ${counted(maxRuns, 'run')} and about ${Math.ceil(maxMs / 1_000)} s, which is more than the budget. ${remedy}`,
+      );
+      for (const line of tests) settings.tell?.(line);
+    },
+    onSeen: ({ number, failure }) =>
+      settings.tell?.(
+        `run ${number} failed with "${failure?.line}". Looking for the cause, and for a proof.`,
+      ),
+    onFound({ trials, group, failure, example, faults }) {
       experiment.file(trials, group);
-      settings.onFound?.(failure.line);
+      const cause = explain(example).orders[0] ?? faults.map(formatFault).join(' with ');
+      if (failsWith === undefined)
+        settings.tell?.(`found "${failure.line}": ${cause}. Looking for others; Ctrl-C ends that.`);
     },
   });
   const experiment = new Experiment(site, search, { failsWith, digits: 3 });
   const commandOf = (faults: readonly Fault[], isFresh: boolean): string =>
     [
-      ...['dsdebug', 'record', ...options, ...(isFresh && !spec.fresh ? ['--fresh'] : [])],
+      ...[
+        'dsdebug',
+        'record',
+        ...options,
+        ...(spec.instrument && !options.includes('--instrument') ? ['--instrument'] : []),
+        ...(isFresh && !spec.fresh ? ['--fresh'] : []),
+      ],
       ...[
         '--repeat',
         String(REPEATS),
@@ -82,6 +134,7 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
       seconds: Math.round(experiment.activeMs / 1_000),
       stoppedBy: interruption.signal.aborted ? 'was interrupted' : 'is not finished',
       commandOf,
+      searchOf,
     });
   return { experiment, search, answer };
 }

@@ -1,14 +1,22 @@
 /** One run of the command: faults in; events, firings and the failure out. */
 
-import type { Fault } from '#common/fault';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Event } from './events/event.ts';
-import type { Firing } from './faults/firing.ts';
+import type { Firing, PlannedFault } from './faults/firing.ts';
+
+/** How a system that is instrumented is watched: `none` leaves the preloads out, and `traced` finds every source line. */
+export type Sight = 'none' | 'usual' | 'traced';
+
+/** A connection to a port of this machine that passed neither a tap nor a preload. */
+export interface Unseen {
+  readonly from: string;
+  readonly port: number;
+}
 
 /** What a strategy asks for. */
 export interface Plan {
   /** They are injected beside those of the system. */
-  readonly faults: readonly Fault[];
+  readonly faults: readonly PlannedFault[];
   /** `new` restarts the services. `same` needs those of the last run, so nothing may come between the two. */
   readonly services: 'new' | 'same' | 'any';
   /** The subfolder of its recording, such as `tried`. Empty for none. */
@@ -17,6 +25,10 @@ export interface Plan {
   readonly needsEvents: boolean;
   /** Used unless the system has a timeout. */
   readonly timeoutMs?: number | undefined;
+  /** Another than the last one restarts the services. */
+  readonly sight?: Sight;
+  /** Whether to look for connections that are not recorded. */
+  readonly findsUnseen?: boolean;
   /** Whether no run follows. */
   readonly isLast?: boolean;
 }
@@ -38,7 +50,7 @@ export interface Run {
   /** From 1. */
   readonly number: number;
   /** Those of its plan. */
-  readonly faults: readonly Fault[];
+  readonly faults: readonly PlannedFault[];
   /** Of those faults, in the same order. One that did not fire has none. */
   readonly firings: readonly Firing[];
   /** What its manifest says of those faults, and then of the system's. */
@@ -49,6 +61,10 @@ export interface Run {
   readonly failure: Failure | undefined;
   /** Why its pass is no evidence, if so. */
   readonly vacuous: 'replayed' | 'skipped' | undefined;
+  /** The names of the command's children that had a preload. */
+  readonly children: ReadonlySet<string>;
+  /** Empty unless its plan asked for them. */
+  readonly unseen: readonly Unseen[];
   /** Whether its services were started for it. */
   readonly hasNewServices: boolean;
   /** The services that had ended with an error by themselves. */

@@ -4,7 +4,7 @@ import { SYSTEM_OPTIONS } from './record/options.ts';
 export const command: CommandSpec = {
   name: 'provoke',
   summary: 'Make a rare failure happen: find the smallest fault that makes a passing test fail',
-  usage: '--system FILE [options] [-- COMMAND...]',
+  usage: '[options] -- COMMAND... | --system FILE [options]',
   operands: '[COMMAND...]',
   options: {
     ...SYSTEM_OPTIONS,
@@ -13,6 +13,7 @@ export const command: CommandSpec = {
       value: 'LIST',
       help: 'What to try, of hold, pause, isolate, cut and kill. The last two can harm data (default: hold,pause,isolate)',
     },
+    'no-instrument': { type: 'boolean', help: 'Use no preloads, although the system has no tap' },
     'fails-with': {
       type: 'string',
       value: 'TEXT',

@@ -56,6 +56,7 @@ export function whyUnfired(record: FaultRecord): string {
   if (unreachable !== undefined)
     return `service ${unreachable} had ended, or is a daemon whose process cannot be found; run it in the foreground`;
   if (record.missed === 'released') return 'it was released before its message came';
+  if (record.missed === 'overlapped') return 'another hold of the search lasted when its message came';
   if (record.missed === 'taken') return 'another fault had acted on its message';
   if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
   if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;

@@ -4,9 +4,10 @@ import { distinct, firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import type { SequenceStep } from '#reports/sequence-chart';
+import { sharesKey } from '../events/conflicts.ts';
 import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
 import { durationOf, hitsProcess, isDelay, KINDS } from '../faults/actions.ts';
-import { type Effect, effectsOf, sharesKey } from '../faults/effect.ts';
+import { type Effect, effectsOf } from '../faults/effect.ts';
 import type { Run } from '../run.ts';
 
 /** How many events are shown. */
@@ -18,6 +19,8 @@ const CUT_SHORT_SHARE = 0.9;
 export interface Explanation {
   /** Whether a message that shares a key with a delayed one passed it, or was needed for the failure. */
   readonly overtaken: boolean;
+  /** For each fault that waited for an event: `hold ada's writeFile a (agent.mjs:14) until ben's exists a (agent.mjs:12)`. */
+  readonly orders: readonly string[];
   /** Times count from the first. */
   readonly steps: readonly SequenceStep[];
 }
@@ -36,7 +39,11 @@ export function explain(run: Run): Explanation {
       .map((event) => stepOf(event, replies, subjects[0])),
     ...effects.flatMap((effect) => marksOf(effect, replies)),
   ];
-  return { overtaken: effects.some((effect) => causesOf(effect).length > 0), steps: fromZero(steps) };
+  return {
+    overtaken: effects.some((effect) => causesOf(effect).length > 0),
+    orders: effects.flatMap(orderOf),
+    steps: fromZero(steps),
+  };
 }
 
 /** The same stretch of a run without faults. Empty if that run lacks the place of the first fault. */
@@ -63,6 +70,18 @@ export function counterpart(failing: Run, { events }: Run): SequenceStep[] {
     ...shown.map((event) => stepOf(event, replies, subject)),
     { ...stepOf(subject, replies), role: 'place' },
   ]);
+}
+
+function orderOf({ firing: { fault }, subject, awaited }: Effect): string[] {
+  const named = (event: Event): string => `${event.from}'s ${wordsOf(event)}${siteOf(event)}`;
+  return awaited
+    ? [`${fault.action} ${fault.reply ? 'the reply to ' : ''}${named(subject)} until ${named(awaited)}`]
+    : [];
+}
+
+/** ` (agent.mjs:14)`, or nothing. */
+function siteOf({ site }: Event): string {
+  return site === undefined ? '' : ` (${quoteLine(site, TEXT_CHARS.request)})`;
 }
 
 /** The overtakers. If the failure needed an event, also that and the rivals about its keys. */
@@ -114,7 +133,9 @@ function withoutRepeats(events: readonly Event[], replies: Replies): Event[] {
 function stepOf(event: Event, replies: Replies, subject?: Event): Step {
   const { timeMs, from, to, connection, isLine } = event;
   const reply = replies.get(event);
-  const text = isLine ? `printed "${wordsOf(event)}"` : wordsOf(event, subject) + replyOf(reply);
+  const text = isLine
+    ? `printed "${wordsOf(event)}"`
+    : wordsOf(event, subject) + replyOf(reply) + siteOf(event);
   return { timeMs, from, to, connection, text, answeredMs: reply?.leftMs };
 }
 
@@ -163,13 +184,20 @@ function marksOf(effect: Effect, replies: Replies): Step[] {
     ];
   const answer = replyOf(replies.get(subject));
   const text = reply
-    ? `${wordsOf(subject)}${answer}  [its reply is ${done}]`
-    : `${wordsOf(subject)}  [${done}]`;
+    ? `${wordsOf(subject)}${answer}${siteOf(subject)}  [its reply is ${done}]`
+    : `${wordsOf(subject)}${siteOf(subject)}  [${done}]`;
   const begun: Step = { ...at, answeredMs: undefined, timeMs: startMs, text, role: 'fault' };
   if (over === undefined) return [begun];
   return [
     begun,
-    ending(receiver, reply ? `the ${done} reply ${over}` : `the ${done} message ${over}${answer}`),
+    ending(
+      receiver,
+      reply
+        ? `the ${done} reply ${over}`
+        : subject.isLocal
+          ? `${victim}'s ${subject.operation} goes on${answer}`
+          : `the ${done} message ${over}${answer}`,
+    ),
   ];
 }
 

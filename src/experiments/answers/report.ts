@@ -50,6 +50,7 @@ function blocksOf(finding: Finding, { example, controls }: Found): Block[] {
   };
   const asList = (lines: readonly string[]): Block => ({ list: lines.map((code) => ({ code })) });
   return section(finding.failure, 2, [
+    ...(finding.order === undefined ? [] : [{ paragraph: finding.order }]),
     {
       paragraph: [
         ...finding.faults.flatMap((fault) => [{ code: formatFault(fault) }, ' ']),

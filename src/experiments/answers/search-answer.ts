@@ -11,6 +11,7 @@ import type { Search } from '../strategies/search.ts';
 import type { SystemSpec } from '../system/spec.ts';
 import { whyUnfired } from './describe-faults.ts';
 import { explain } from './explain.ts';
+import { type NarrowerSearch, narrowerSearches } from './narrower.ts';
 import { describeGaps, whyNothingFired } from './search-gaps.ts';
 
 const FLAKY_SHOWN = 2;
@@ -28,6 +29,8 @@ export interface Unconfirmed {
 export interface Finding extends Unconfirmed {
   readonly without: string;
   readonly overtaken: boolean;
+  /** The two events whose order causes it, each with its process and its line of source. */
+  readonly order?: string;
   readonly sequence: string[];
 }
 
@@ -40,6 +43,8 @@ export interface SearchAnswer {
   readonly failures: Finding[];
   readonly unconfirmed: Unconfirmed[];
   readonly intolerant: Intolerance[];
+  /** If points were left untried: the tests of a suite that are most worth a search of their own. */
+  readonly tests: NarrowerSearch[];
 }
 
 export interface SearchContext {
@@ -52,11 +57,13 @@ export interface SearchContext {
   readonly stoppedBy: string;
   /** The command line that runs the system under some faults. @param isFresh whether each run needs new services */
   commandOf(faults: readonly Fault[], isFresh: boolean): string;
+  /** The command line that searches another command in the same way. */
+  searchOf(command: readonly string[]): string;
 }
 
 /** Whether a search that found nothing could not have found anything. */
 export function isVoid({ coverage, history }: Search): boolean {
-  return !coverage?.tried.size || history.failingStreak >= FAILING_RUNS || history.idleFaults.length > 0;
+  return !coverage?.used.size || history.failingStreak >= FAILING_RUNS || history.idleFaults.length > 0;
 }
 
 export function answerOf(search: Search, context: SearchContext): SearchAnswer {
@@ -77,11 +84,11 @@ export function answerOf(search: Search, context: SearchContext): SearchAnswer {
   const rest = describeRest(search, context);
   const sentences = failures[0]
     ? [`Found in ${effort}: "${failures[0].failure}"${others}`, ...rest]
-    : coverage?.tried.size
+    : coverage?.used.size
       ? [
           describeMiss(search, effort, context),
           ...rest,
-          ...(isVoid(search) ? [] : describeGaps(search, context.actions)),
+          ...(isVoid(search) ? [] : describeGaps(search, context.spec, context.actions)),
         ]
       : [
           `Nothing was injected in ${effort}, so this shows nothing`,
@@ -96,6 +103,7 @@ export function answerOf(search: Search, context: SearchContext): SearchAnswer {
     failures,
     unconfirmed,
     intolerant: findings.intolerant,
+    tests: search.end === 'complete' ? [] : narrowerSearches(coverage?.points ?? [], context.searchOf),
   };
 }
 
@@ -105,7 +113,7 @@ function ratio({ failed, runs }: Failures): string {
 
 function findingOf(found: Found, { history }: Search, { spec, out, commandOf }: SearchContext): Finding {
   const { failure, faults, under, without, example, group } = found;
-  const { overtaken, steps } = explain(example);
+  const { overtaken, orders, steps } = explain(example);
   const isOnUsed = history.entries.some(
     (entry) => !entry.hasNewServices && entry.fired.length > 0 && entry.failure?.kind === failure.kind,
   );
@@ -122,6 +130,7 @@ function findingOf(found: Found, { history }: Search, { spec, out, commandOf }: 
     failed: ratio(under),
     without: ratio(without),
     overtaken,
+    ...(orders.length > 0 && { order: orders.join('; ') }),
     sequence: [...steps.map(formatStep), ...notes.filter((note) => note !== false)],
     folder: join(out, group),
     command: commandOf(faults, !isOnUsed && spec.services.some(({ command }) => command !== undefined)),
@@ -139,7 +148,7 @@ function describeMiss({ findings, coverage }: Search, effort: string, { failsWit
 
 /** What came without a fault, and what was left undone. */
 function describeRest({ findings, coverage, history, end }: Search, { stoppedBy }: SearchContext): string[] {
-  const planned = coverage?.planned.size ?? 0;
+  const planned = coverage?.schedule.left.runs ?? 0;
   const left = planned > 0 ? `, with ${counted(planned, 'planned run')} left` : '';
   const stop = {
     complete: undefined,
@@ -180,14 +189,22 @@ export function describeUnconfirmed({ failure, faults, failed, folder }: Unconfi
   return `Not confirmed: "${failure}" came in ${failed} runs under ${formatFaults(faults)}, such as ${folder}`;
 }
 
+export function describeTests(tests: readonly NarrowerSearch[]): string[] {
+  const rows = tests.map(
+    ({ test, conflicts, command }) => `  ${test}, ${counted(conflicts, 'conflict')}: ${command}`,
+  );
+  return rows.length > 0 ? ['Search the tests with the most conflicts one by one:', ...rows] : [];
+}
+
 function formatFaults(faults: readonly Fault[]): string {
   return faults.map(formatFault).join(' with ');
 }
 
-export function renderAnswer({ verdict, failures, unconfirmed, intolerant }: SearchAnswer): string {
+export function renderAnswer({ verdict, failures, unconfirmed, intolerant, tests }: SearchAnswer): string {
   const blocks = failures.flatMap((finding, i) => [
     ...(i > 0 ? ['', `Also: "${finding.failure}"`] : []),
-    `  ${formatFaults(finding.faults)}    ${describeRates(finding)}`,
+    `  ${finding.order ?? formatFaults(finding.faults)}`,
+    `  ${describeRates(finding)}`,
     ...finding.sequence.map((step) => `  ${step}`),
     `Recorded in ${finding.folder}`,
     `Again: ${finding.command}`,
@@ -196,5 +213,5 @@ export function renderAnswer({ verdict, failures, unconfirmed, intolerant }: Sea
     describeUnconfirmed(entry),
     `  To try it again: ${entry.command}`,
   ]);
-  return `${[verdict, ...blocks, ...seen, ...intolerant.map(describeIntolerance)].join('\n')}\n`;
+  return `${[verdict, ...blocks, ...seen, ...intolerant.map(describeIntolerance), ...describeTests(tests)].join('\n')}\n`;
 }

@@ -1,14 +1,18 @@
 /** Why a search may have missed a failure. The sentences have no full stop. */
 
 import { ACTIONS, type Action } from '#common/fault';
+import { listFirst } from '#common/shorten';
 import { isDelay, KINDS } from '../faults/actions.ts';
+import type { Run } from '../run.ts';
 import type { Coverage, Search } from '../strategies/search.ts';
-import type { SystemSpec } from '../system/spec.ts';
+import { type SystemSpec, tapPortFor } from '../system/spec.ts';
+
+const UNSEEN_SHOWN = 4;
 
 /** What to change so that a fault can fire. Empty if the search only ended too soon. */
 export function whyNothingFired(
   { coverage, end }: Search,
-  { services }: SystemSpec,
+  { services, instrument }: SystemSpec,
   actions: readonly Action[],
 ): string[] {
   if (coverage === undefined) return [];
@@ -18,7 +22,14 @@ export function whyNothingFired(
     return end === 'complete'
       ? [`No fault fired, since the messages differ from run to run, such as "${points[0]?.selector.on}"`]
       : [];
-  if (taps.length === 0)
+  if (plain.unseen.length > 0 && taps.length === 0) return describeUnseen(plain);
+  if (instrument && points.length === 0)
+    return [
+      plain.events.some(({ isLine }) => !isLine)
+        ? 'The command shared no socket, file or database: nothing that it read or wrote was touched by another process or operation'
+        : 'The preloads saw no socket, file or database. They work in Node.js and Python; for other programs, give a "tap" to each server that they talk to, or pass --tap NAME=PORT:TO_PORT',
+    ];
+  if (taps.length === 0 && !instrument)
     return [
       'No service has a tap, so no message was seen: give a "tap" to each server that the command talks to, or pass --tap NAME=PORT:TO_PORT',
     ];
@@ -31,26 +42,46 @@ export function whyNothingFired(
     : ['Two plain runs had no words of a message in common, so no fault could name one'];
 }
 
-export function describeGaps({ coverage, history, end }: Search, actions: readonly Action[]): string[] {
+export function describeGaps(
+  { coverage, history, end }: Search,
+  { instrument }: SystemSpec,
+  actions: readonly Action[],
+): string[] {
   if (coverage === undefined) return [];
-  const { tried, points, hasReordered, used } = coverage;
+  const { plain, tried, points, hasReordered, used } = coverage;
   const unused = ACTIONS.filter((action) => KINDS[action].isHarmful && !actions.includes(action));
-  const idle = describeIdle(coverage, actions);
+  // Without services, these would only explain why the usual actions had nothing to hit.
+  const idle = describeIdle(
+    coverage,
+    instrument ? actions.filter((action) => KINDS[action].isHarmful) : actions,
+  );
   const untried =
     end === 'complete' && idle.length === 0 ? points.find((point) => !tried.has(point)) : undefined;
   const other = history.entries.find(
     ({ fired, failure }) => fired.length > 0 && failure?.isWanted === false,
   )?.failure;
   const sentences = [
+    ...describeUnseen(plain),
     ...idle,
-    untried !== undefined && `No fault fired at some points, such as "${untried.selector.on}"`,
+    untried !== undefined &&
+      `Some points were not tried, since no fault fired there by itself, such as "${untried.selector.on}"`,
     other !== undefined && `Runs failed in other ways, such as "${other.line}"`,
     !hasReordered &&
       used.values().some(isDelay) &&
       'Nothing overtook any delayed message: a test that awaits each step gives a delay nothing to reorder, so start the suspected operations together',
-    `This does not rule out a race within one process, on a connection without a tap, in a step that the command does not take, or one that needs ${['longer delays', ...unused].join(' or ')}`,
+    `This does not rule out a race ${instrument ? 'in memory alone, in a program or driver that the preloads do not see' : 'within one process, on a connection without a tap'}, in a step that the command does not take, or one that needs ${['longer delays', ...unused].join(' or ')}`,
   ];
   return sentences.filter((sentence) => sentence !== false);
+}
+
+function describeUnseen({ unseen }: Run): string[] {
+  const [first] = unseen;
+  if (first === undefined) return [];
+  const names = listFirst(unseen, UNSEEN_SHOWN, ({ from, port }) => `${from} to port ${port}`);
+  const tap = tapPortFor(first.port);
+  return [
+    `These connections passed neither a tap nor a preload: ${names}. To see the first, add --tap server=${tap}:${first.port} and let ${first.from} connect to port ${tap}`,
+  ];
 }
 
 function describeIdle({ candidates }: Readonly<Coverage>, actions: readonly Action[]): string[] {
@@ -58,6 +89,6 @@ function describeIdle({ candidates }: Readonly<Coverage>, actions: readonly Acti
   if (idle.length === 0) return [];
   const why = idle.includes('hold')
     ? 'no message passed a tap'
-    : 'only a hold touches what the command itself sends, so run a client as a service to try more';
+    : 'only a hold touches what the command itself sends, so run a client as a service to try more, or name the failure for a cut';
   return [`No point allowed ${idle.join(' or ')}: ${why}`];
 }

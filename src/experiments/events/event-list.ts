@@ -5,7 +5,7 @@ import type { Event } from './event.ts';
 import type { Watcher } from './journal.ts';
 
 /** Lines and messages are counted apart, so that a chatty service does not crowd out the messages. */
-const MAX_EVENTS = 5_000;
+const MAX_EVENTS = 20_000;
 const MAX_CHARS = 16 * MIB;
 
 export class EventList implements Watcher {

@@ -24,6 +24,8 @@ export interface EventFacts {
   /** The line of source code that caused it, such as `agent.mjs:14`, and the test that was running. */
   readonly site?: string | undefined;
   readonly test?: { readonly runner: string; readonly name: string } | undefined;
+  /** Set if a preload has reported it, and has not found a line of the project's code. */
+  readonly isInLibrary?: boolean | undefined;
   /** Set for an operation on a file, a database file or a program, and for its outcome. */
   readonly isLocal?: boolean | undefined;
   /** Set for the note of a connection to another machine. No fault can hit it. */
@@ -44,6 +46,7 @@ export class Event {
   readonly outcome: EventFacts['outcome'];
   readonly site: string | undefined;
   readonly test: EventFacts['test'];
+  readonly isInLibrary: boolean;
   readonly isLocal: boolean;
   readonly isOutside: boolean;
   readonly timeMs: number;
@@ -69,6 +72,7 @@ export class Event {
     this.outcome = facts.outcome;
     this.site = facts.site;
     this.test = facts.test;
+    this.isInLibrary = facts.isInLibrary ?? false;
     this.isLocal = facts.isLocal ?? false;
     this.isOutside = facts.isOutside ?? false;
     this.timeMs = timeMs;

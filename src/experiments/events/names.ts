@@ -29,7 +29,7 @@ export function namerFrom(others: readonly Event[]): Namer {
 
 /** The first word, and then `PUT /`, `PUT /tasks/` and `PUT /tasks/7`: the starts of its head up to each separator. */
 function startsOf({ meaning: { head, isGuessed }, text, isLine }: Event): string[] {
-  const parts = head.slice(0, MAX_NAME_CHARS).split(/(?<=[ /:?="])/);
+  const parts = head.slice(0, MAX_NAME_CHARS).split(/(?<=[ /:?=".])/);
   const opaque = parts.findIndex((part) => OPAQUE.test(part));
   const starts = parts
     .slice(0, opaque < 0 ? undefined : opaque)

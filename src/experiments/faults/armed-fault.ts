@@ -1,6 +1,6 @@
 /** One fault in one run: it waits for its event, acts, and ends. */
 
-import { type Fault, untilOf } from '#common/fault';
+import { untilOf } from '#common/fault';
 import { iso } from '#common/iso';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import type { FaultRecord } from '#formats/files/recording-manifest';
@@ -10,7 +10,7 @@ import type { Gate, Journal } from '../events/journal.ts';
 import { messageRecordOf, quoteEvent } from '../events/records.ts';
 import type { ServiceTarget, Target } from './action.ts';
 import { durationOf, KINDS } from './actions.ts';
-import type { Firing } from './firing.ts';
+import type { Firing, PlannedFault } from './firing.ts';
 import { type Compile, canMatch, type Matcher } from './matcher.ts';
 import { nearestTo } from './nearest.ts';
 import { watchUntil } from './until.ts';
@@ -23,19 +23,24 @@ export interface FaultHost {
   readonly children: readonly Target[];
 }
 
+/** For a hold that must not overlap with others. Undefined if it may not begin. */
+export type TakeTurn = (end: (hasGivenWay: boolean) => void) => Disposable | undefined;
+
 interface Effect {
   readonly event: Event;
   readonly hit: readonly string[];
   readonly startMs: number;
   endMs?: number;
   until?: Event;
+  hasGivenWay?: boolean;
 }
 
 export class ArmedFault {
-  readonly fault: Fault;
+  readonly fault: PlannedFault;
   /** Resolves with its event once the effect has begun. */
   readonly fired: Promise<Event>;
   readonly #host: FaultHost;
+  readonly #takeTurn: TakeTurn | undefined;
   readonly #matchers: { readonly on: Matcher; readonly until: Matcher };
   readonly #firing = Promise.withResolvers<Event>();
   readonly #over = Promise.withResolvers<void>();
@@ -49,7 +54,8 @@ export class ArmedFault {
   #ended: Promise<void> | undefined;
 
   /** Begins to count matches at once. */
-  constructor(fault: Fault, host: FaultHost, compile: Compile) {
+  constructor(fault: PlannedFault, host: FaultHost, compile: Compile, takeTurn?: TakeTurn) {
+    this.#takeTurn = takeTurn;
     this.fault = fault;
     this.fired = this.#firing.promise;
     this.#host = host;
@@ -59,8 +65,8 @@ export class ArmedFault {
 
   get firing(): Firing | undefined {
     if (this.#effect === undefined) return undefined;
-    const { event, hit, startMs, endMs, until } = this.#effect;
-    return { fault: this.fault, event: event.number, hit, startMs, endMs, until: until?.number };
+    const { event, hit, startMs, endMs, until, hasGivenWay = false } = this.#effect;
+    return { hasGivenWay, fault: this.fault, event: event.number, hit, startMs, endMs, until: until?.number };
   }
 
   /** Like `end`, at the word of a test. */
@@ -152,15 +158,26 @@ export class ArmedFault {
 
   #begin(event: Event, hit: readonly string[], apply: () => Promise<void>): void {
     const effect: Effect = { event, hit, startMs: nowMs() };
+    const turn = this.#takeTurn?.((hasGivenWay) => {
+      effect.hasGivenWay ??= hasGivenWay;
+      this.#over.resolve();
+    });
+    if (this.#takeTurn && turn === undefined) {
+      this.#missed = 'overlapped';
+      return;
+    }
     this.#effect = effect;
-    this.#ended = this.#last(effect, apply);
+    this.#ended = this.#last(effect, apply, turn);
     this.#firing.resolve(event);
   }
 
-  async #last(effect: Effect, apply: () => Promise<void>): Promise<void> {
+  async #last(effect: Effect, apply: () => Promise<void>, turn: Disposable | undefined): Promise<void> {
+    using _turn = turn;
     const [ms, selector] = [durationOf(this.fault), untilOf(this.fault)];
     const onCompleted = (event: Event): void => {
       effect.until ??= event;
+      // The next hold may be due before this one's message has gone on.
+      turn?.[Symbol.dispose]();
       this.#over.resolve();
     };
     using _timer = ms === undefined ? undefined : setTimeout(this.#over.resolve, ms);
@@ -172,7 +189,7 @@ export class ArmedFault {
   }
 }
 
-function maskFault(fault: Fault): Fault {
+function maskFault(fault: PlannedFault): PlannedFault {
   const { on, until } = fault;
   const masked =
     typeof until === 'string' ? maskSecrets(until) : until && { ...until, on: maskSecrets(until.on) };

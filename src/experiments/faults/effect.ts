@@ -1,8 +1,8 @@
 /** What a fault that fired did to the order of a run's events. */
 
 import { tally } from '#common/collections';
+import { conflict, sharesKey } from '../events/conflicts.ts';
 import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
-import { shareKey } from '../events/keys.ts';
 import { hitsProcess, isDelay } from './actions.ts';
 import type { Firing } from './firing.ts';
 
@@ -61,22 +61,14 @@ export function effectOf(firing: Firing, events: readonly Event[]): Effect | und
   const overtakers = passed.filter(
     (other) => (sharesKey(subject, other) && !isQueued(other)) || (isOfProcess && followsUp(other)),
   );
+  const overtaking = new Set(overtakers);
   const isRival = (other: Event): boolean =>
-    overtakers.includes(other) || conflict(subject, other) || followsUp(other);
+    overtaking.has(other) || conflict(subject, other) || followsUp(other);
   return { ...effect, overtakers, rivals: passed.filter(isRival) };
 }
 
 export function effectsOf(run: { firings: readonly Firing[]; events: readonly Event[] }): Effect[] {
   return run.firings.flatMap((firing) => effectOf(firing, run.events) ?? []);
-}
-
-export function sharesKey(a: Event, b: Event): boolean {
-  return shareKey(a.meaning.keys, b.meaning.keys);
-}
-
-/** Whether their order can matter: they share a key, and one of them writes. */
-export function conflict(a: Event, b: Event): boolean {
-  return (a.meaning.access === 'write' || b.meaning.access === 'write') && sharesKey(a, b);
 }
 
 function isRepeatOf(a: Event, b: Event): boolean {

@@ -1,8 +1,11 @@
 import type { Fault } from '#common/fault';
 
+/** With `quiet_ms`, a hold also ends once nothing new has happened for that long. Only a search sets it. */
+export type PlannedFault = Fault & { readonly quiet_ms?: number | undefined };
+
 /** What a fault did in a run. It names events by their numbers. */
 export interface Firing {
-  readonly fault: Fault;
+  readonly fault: PlannedFault;
   /** The message or line at which it fired. With `reply`, that is the reply. */
   readonly event: number;
   /** The service that it hit, or the sender and the receiver of the message. */
@@ -12,4 +15,6 @@ export interface Firing {
   readonly endMs: number | undefined;
   /** The event that ended it, if its `until` came. */
   readonly until: number | undefined;
+  /** Whether it was ended early for a likelier hold. */
+  readonly hasGivenWay: boolean;
 }

@@ -7,7 +7,7 @@ import { dissect } from '../taps/protocols/dissect.ts';
 import type { Dissector, Message } from '../taps/protocols/dissector.ts';
 import { type CallFacts, ofFile, ofProgram, sqliteReader } from './calls.ts';
 import { Lane } from './lane.ts';
-import type { PathNames } from './paths.ts';
+import { IN_PACKAGES, type PathNames } from './paths.ts';
 import type { PreloadedProcess, Processes } from './processes.ts';
 import { ANSWERS, type Answer, type Origin, type Report, type ReportOf } from './protocol.ts';
 import type { Receivers } from './receivers.ts';
@@ -95,8 +95,12 @@ export class Conversation {
     return undefined;
   }
 
-  #factsOf({ site, test = this.#process.test }: Origin): Pick<EventFacts, 'from' | 'site' | 'test'> {
-    return { from: this.#process.name, site: site && this.#shared.paths.siteOf(site), test };
+  #factsOf({
+    site,
+    test = this.#process.test,
+  }: Origin): Pick<EventFacts, 'from' | 'site' | 'test' | 'isInLibrary'> {
+    const isInLibrary = site === undefined || IN_PACKAGES.test(site);
+    return { from: this.#process.name, site: site && this.#shared.paths.siteOf(site), test, isInLibrary };
   }
 
   async #connect(report: ReportOf<'connect'>): Promise<Answer> {

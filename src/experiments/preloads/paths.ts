@@ -7,6 +7,7 @@ import { dirname, join, relative, sep } from 'node:path';
 const TEMPORARY = 'TMP';
 /** pytest numbers the folders of its sessions. */
 const PYTEST_FOLDER = /^pytest-of-[^/]{1,200}\/pytest-\d{1,9}(?=\/|$)/;
+export const IN_PACKAGES = /(?:node_modules|-packages)\//;
 const MAX_FOLDERS = 10_000;
 /** The clock of the file system is coarser than ours. */
 const CLOCK_MS = 50;
@@ -45,9 +46,7 @@ export class PathNames {
 
   /** A line of source code is relative to the working folder, or to the folder of packages that has it. */
   siteOf(site: string): string {
-    const inPackages = /(?:node_modules|-packages)\/(?!.*(?:node_modules|-packages)\/)(.*)/s.exec(
-      site.slice(-300),
-    )?.[1];
+    const inPackages = site.split(IN_PACKAGES).slice(1).at(-1);
     return inPackages ?? below(this.#homes, site)[0]?.rest ?? this.nameOf(site);
   }
 

@@ -62,6 +62,11 @@ export class Processes {
     return [...this.#byPid.values()].filter(({ origin, threads }) => origin === 'child' && threads > 0);
   }
 
+  /** The names of all children of this run, whether they have ended or not. */
+  get childNames(): Set<string> {
+    return new Set(this.#byPid.values().flatMap(({ origin, name }) => (origin === 'child' ? [name] : [])));
+  }
+
   /** Numbers the processes of the command anew. */
   beginRun(): void {
     for (const [pid, { origin }] of this.#byPid) if (origin !== 'service') this.#byPid.delete(pid);

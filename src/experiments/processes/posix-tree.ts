@@ -42,6 +42,7 @@ export function controlGroup(child: ChildProcess, pid: number, mark: string, gra
     has: (owner) =>
       owner.leaders.includes(pid) ||
       (owner.environment?.includes(`${MARK}=${mark}`) ?? isMarked(String(owner.pid), mark)),
+    pids: running,
     isRunning: () => (child.exitCode ?? child.signalCode) === null || running().length > 0,
     async stop() {
       let left = running();

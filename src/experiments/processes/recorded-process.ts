@@ -43,6 +43,7 @@ export function recordOutput(tree: ProcessTree, log: OutputLog, show?: Show): Re
     signal: tree.signal,
     signalAll: tree.signalAll,
     has: tree.has,
+    pids: tree.pids,
     isRunning: tree.isRunning,
     async stop() {
       const stop = await tree.stop();

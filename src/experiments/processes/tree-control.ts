@@ -11,6 +11,8 @@ export interface TreeControl {
   signalAll(signal: NodeJS.Signals): void;
   /** Whether a process is one of them. */
   has(owner: Owner): boolean;
+  /** The ids of those that are running. Empty on Windows. */
+  pids(): number[];
   /** Whether any of them is running. Undefined if the first has ended, and this machine cannot tell of the others. */
   isRunning(): boolean | undefined;
   /** Ends what is still running, by force once its time to shut down is over. */

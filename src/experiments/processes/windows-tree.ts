@@ -52,6 +52,7 @@ export function controlDescendants(
     },
     signalAll: end,
     has: (owner) => owner.leaders.includes(pid),
+    pids: () => [],
     isRunning: () => root.untilMs === undefined || undefined,
     stop: () => (stopped ??= stop()),
   };

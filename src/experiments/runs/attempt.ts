@@ -1,9 +1,8 @@
 /** Runs the command once on a running system: the reset, the command under its faults, and the check. */
 
-import type { Fault } from '#common/fault';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import type { Event } from '../events/event.ts';
-import type { Firing } from '../faults/firing.ts';
+import type { Firing, PlannedFault } from '../faults/firing.ts';
 import { loadCompiler } from '../faults/matcher.ts';
 import type { Show } from '../processes/recorded-process.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
@@ -17,7 +16,7 @@ import { Injection } from './injection.ts';
 const MAX_LINES = 5_000;
 
 export interface AttemptOptions {
-  readonly faults: readonly Fault[];
+  readonly faults: readonly PlannedFault[];
   readonly needsEvents: boolean;
   readonly timeoutMs: number | undefined;
   /** Gets the output. With it, the command also reads this process's input. */

@@ -1,13 +1,13 @@
 /** The faults of one run, and the events that it has while they are armed. */
 
-import type { Fault } from '#common/fault';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Event } from '../events/event.ts';
 import { EventList } from '../events/event-list.ts';
 import { listMessages } from '../events/records.ts';
-import { ArmedFault } from '../faults/armed-fault.ts';
-import type { Firing } from '../faults/firing.ts';
+import { ArmedFault, type TakeTurn } from '../faults/armed-fault.ts';
+import type { Firing, PlannedFault } from '../faults/firing.ts';
 import { type Compile, isBetween } from '../faults/matcher.ts';
+import { QuietHolds } from '../faults/quiet.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import type { System } from '../system/system.ts';
 import { successorOf } from '../verdicts/successor.ts';
@@ -18,6 +18,7 @@ export class Injection implements AsyncDisposable {
   readonly #list = new EventList();
   readonly #watching: Disposable | undefined;
   readonly #armed: ArmedFault[] = [];
+  #quiet: QuietHolds | undefined;
 
   constructor(system: System, compile: Compile, keepsEvents: boolean) {
     this.#system = system;
@@ -33,8 +34,14 @@ export class Injection implements AsyncDisposable {
     return this.#armed.flatMap(({ firing }) => firing ?? []);
   }
 
-  arm(fault: Fault): ArmedFault {
-    const armed = new ArmedFault(fault, this.#system, this.#compile);
+  /** Of two holds that last until things are quiet, the one that was armed first has the right of way. */
+  arm(fault: PlannedFault): ArmedFault {
+    const { quiet_ms: quietMs } = fault;
+    const rank = this.#armed.length;
+    if (quietMs !== undefined) this.#quiet ??= new QuietHolds(this.#system.journal);
+    const takeTurn: TakeTurn | undefined =
+      quietMs === undefined ? undefined : (end) => this.#quiet?.begin(rank, quietMs, end);
+    const armed = new ArmedFault(fault, this.#system, this.#compile, takeTurn);
     this.#armed.push(armed);
     void armed.fired.then(() => this.save());
     return armed;
@@ -68,6 +75,7 @@ export class Injection implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#watching?.[Symbol.dispose]();
+    this.#quiet?.[Symbol.dispose]();
     await Promise.all(this.#armed.map((armed) => armed.end()));
   }
 }

@@ -1,6 +1,7 @@
 /** Checks that some faults are the cause of a failure, by runs with and without them. */
 
 import type { Fault } from '#common/fault';
+import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Comparison, isCertain, isHopeless, isProved } from '../verdicts/found.ts';
 import { type Inquiry, reproduce, scaled, shows } from './inquiry.ts';
@@ -16,23 +17,26 @@ export interface Confirmation extends Comparison {
   readonly controls: readonly Run[];
 }
 
-/**
- * Confirms a failure as an order of two events if one repeats it, and else with the shortest delays that do.
- * @param failed a run under these faults
- * @returns undefined if the faults do not bring it about
- */
-export function* confirm(
-  inquiry: Inquiry,
-  faults: readonly Fault[],
-  failed: Run,
-): Steps<Confirmation | undefined> {
+/** Confirms a failure as an order of two events. @param failed a run that had it @returns undefined if no order repeats it */
+export function* confirmOrder(inquiry: Inquiry, failed: Run): Steps<Confirmation | undefined> {
   const { history, kind } = inquiry;
-  // The delay is there to fall back on, so an order must not miss.
+  // A delay is there to fall back on, so an order must not miss.
   const isMiss = (run: Run): boolean => !keepsOrder(run) || (!shows(run, kind) && !history.isFlaky(kind));
-  for (const ordered of yield* findOrders(inquiry, failed, faults)) {
-    const confirmed = yield* compare(inquiry, ordered, isMiss);
+  const compareWith = (faults: readonly Fault[]): Steps<Confirmation | undefined> =>
+    compare(inquiry, faults, isMiss);
+  const hadOrder = failed.firings.some(({ until }) => until !== undefined);
+  const asPlanned = hadOrder ? yield* compareWith(failed.firings.map(repeatable)) : undefined;
+  if (asPlanned) return asPlanned;
+  for (const ordered of yield* findOrders(inquiry, failed)) {
+    const confirmed = yield* compareWith(ordered);
     if (confirmed) return confirmed;
   }
+  return undefined;
+}
+
+/** Confirms a failure with the shortest delays that repeat it. @returns undefined if the faults do not bring it about */
+export function* confirmDelays(inquiry: Inquiry, faults: readonly Fault[]): Steps<Confirmation | undefined> {
+  const { history, kind } = inquiry;
   // One failed run says nothing about the duration if the command also fails by itself.
   const shortest = history.isFlaky(kind) ? faults : yield* shorten(inquiry, faults);
   const confirmed = yield* compare(inquiry, shortest);

@@ -101,17 +101,19 @@ export class Findings {
   }
 
   /** Keeps a result, unless an earlier one for the same failure repeats better. @returns it if it was kept */
-  add(confirmed: Confirmation, kind: string): Found | undefined {
+  add(confirmed: Confirmation, kind: string, traced: Run | undefined): Found | undefined {
     const { faults, trials, under } = confirmed;
     const key = keyOf(kind, faults[0]?.action ?? 'hold');
     increment(this.#confirmations, key);
     const earlier = this.#found.get(key);
     const rate = ({ failed, runs }: Failures): number => failed / runs;
     // The run with the fewest messages has the least beside the race.
-    const example = maxBy(
-      trials.filter((run) => shows(run, kind)),
-      ({ events }) => -events.length,
-    );
+    const example =
+      traced ??
+      maxBy(
+        trials.filter((run) => shows(run, kind)),
+        ({ events }) => -events.length,
+      );
     if (!example?.failure || (earlier && this.#stands(earlier) && rate(earlier.under) >= rate(under)))
       return undefined;
     const found = { ...confirmed, example, failure: example.failure, group: `failure-${++this.#groups}` };

@@ -5,7 +5,9 @@ import type { Fault } from '#common/fault';
 import type { Failures } from '#common/statistics/fisher';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import { durationOf, KINDS } from '../faults/actions.ts';
-import type { Plan, Run, Steps } from '../run.ts';
+import type { PlannedFault } from '../faults/firing.ts';
+import { repeatable } from '../faults/quiet.ts';
+import type { Plan, Run, Sight, Steps } from '../run.ts';
 
 /** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
 const PATIENCE = { factor: 5, minMs: 15_000 };
@@ -102,29 +104,35 @@ export class History {
   }
 
   /** A run that looks for a failure. @throws SearchEnded */
-  *explore(faults: readonly Fault[]): Steps<Run> {
+  *explore(faults: readonly PlannedFault[], more: Pick<Plan, 'sight' | 'findsUnseen'> = {}): Steps<Run> {
     if (this.left.maxMs <= 0) throw new SearchEnded('budget');
-    return yield* this.#run(faults, this.#needsRestart ? 'new' : 'any');
+    return yield* this.#run(faults, this.#needsRestart ? 'new' : 'any', more);
   }
 
   /** A run that follows a failure up, even if the time is over. It restarts the services only if it must. */
-  *probe(faults: readonly Fault[], start: Start): Steps<Run> {
+  *probe(faults: readonly PlannedFault[], start: Start): Steps<Run> {
     return yield* this.#needsRestart ? this.trial(faults, start) : this.#run(faults, 'any');
   }
 
   /** A run of a proof. All with the same `start` begin alike, whatever came before. */
-  *trial(faults: readonly Fault[], start: Start): Steps<Run> {
-    if (start === 'new') return yield* this.#run(faults, 'new');
-    yield* this.#run([], 'new');
-    return yield* this.#run(faults, 'same');
+  *trial(faults: readonly PlannedFault[], start: Start, sight: Sight = 'usual'): Steps<Run> {
+    if (start === 'warm') yield* this.#run([], 'new', { sight });
+    return yield* this.#run(faults, start === 'warm' ? 'same' : 'new', { sight });
   }
 
-  *#run(faults: readonly Fault[], services: Plan['services']): Steps<Run> {
+  *#run(faults: readonly PlannedFault[], services: Plan['services'], more: Partial<Plan> = {}): Steps<Run> {
     if (this.left.maxRuns <= 0) throw new SearchEnded('budget');
     const group = faults.length === 0 ? 'plain' : 'tried';
-    const run = yield { faults, services, group, needsEvents: true, timeoutMs: this.#timeoutOf(faults) };
+    const run = yield {
+      ...more,
+      faults,
+      services,
+      group,
+      needsEvents: true,
+      timeoutMs: this.#timeoutOf(faults),
+    };
     const { failure, folder, hasNewServices, commandMs } = run;
-    const fired = run.firings.map(({ fault }) => fault);
+    const fired = run.firings.map(repeatable);
     this.#runs++;
     for (const [i, record] of run.records.slice(faults.length).entries())
       if (!this.#given[i]?.fired) this.#given[i] = record;
@@ -144,7 +152,7 @@ export class History {
     return run;
   }
 
-  #timeoutOf(faults: readonly Fault[]): number {
+  #timeoutOf(faults: readonly PlannedFault[]): number {
     if (this.#longestPlainMs === undefined) return Math.max(PATIENCE.minMs, this.#budget.maxMs);
     const delaysMs = sumBy(faults, (fault) => durationOf(fault) ?? 0);
     const patienceMs = Math.max(PATIENCE.minMs, PATIENCE.factor * this.#longestPlainMs);

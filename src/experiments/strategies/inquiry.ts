@@ -1,7 +1,7 @@
 /** The follow-up of one failure. */
 
-import type { Fault } from '#common/fault';
 import type { Namer } from '../events/names.ts';
+import type { PlannedFault } from '../faults/firing.ts';
 import type { Run, Steps } from '../run.ts';
 import type { History, Start } from './history.ts';
 
@@ -23,12 +23,17 @@ export function shows(run: Run, kind: string): boolean {
 /** Tries some faults once. @returns the run if it had the failure */
 export function* reproduce(
   { history, kind, start }: Inquiry,
-  faults: readonly Fault[],
+  faults: readonly PlannedFault[],
 ): Steps<Run | undefined> {
   const run = yield* history.probe(faults, start);
   return shows(run, kind) ? run : undefined;
 }
 
-export function scaled(faults: readonly Fault[], factor: number): Fault[] {
-  return faults.map((fault) => (fault.ms ? { ...fault, ms: Math.round(fault.ms * factor) } : fault));
+/** With all their times multiplied. */
+export function scaled(faults: readonly PlannedFault[], factor: number): PlannedFault[] {
+  return faults.map((fault) => ({
+    ...fault,
+    ...(fault.ms && { ms: Math.round(fault.ms * factor) }),
+    ...(fault.quiet_ms && { quiet_ms: Math.round(fault.quiet_ms * factor) }),
+  }));
 }

@@ -5,6 +5,7 @@ import type { Fault } from '#common/fault';
 import type { Event } from '../events/event.ts';
 import { KINDS, UNTIL_MS } from '../faults/actions.ts';
 import { type Effect, effectsOf } from '../faults/effect.ts';
+import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Inquiry, reproduce } from './inquiry.ts';
 
@@ -12,30 +13,24 @@ import { type Inquiry, reproduce } from './inquiry.ts';
 const MAX_RIVALS = 16;
 
 /**
- * Bisects the rivals of the one hold among some faults, for the earliest that it must wait for.
- * @param failed a run under these faults
+ * Bisects the rivals of the one hold of a failed run, for the earliest that it must wait for.
  * @returns the faults with that order, and then with the latest. Empty if there is no such hold, or it has no rival.
  */
-export function* findOrders(
-  inquiry: Inquiry,
-  failed: Run,
-  faults: readonly Fault[],
-): Steps<(readonly Fault[])[]> {
+export function* findOrders(inquiry: Inquiry, failed: Run): Steps<(readonly Fault[])[]> {
   const [effect, ...others] = effectsOf(failed).filter(({ firing }) =>
     KINDS[firing.fault.action].keys.includes('until'),
   );
   if (effect === undefined || others.length > 0) return [];
-  const held = effect.firing.fault;
-  const all = firstOfEach(
-    effect.rivals
-      .slice(0, MAX_RIVALS)
-      .concat(effect.rivals.slice(-1))
-      .flatMap((rival) => untilFor(inquiry, failed, effect, rival) ?? []),
+  const rivals = effect.rivals.slice(0, MAX_RIVALS).concat(effect.rivals.slice(-1));
+  const untils = firstOfEach(
+    rivals.flatMap((rival) => untilFor(inquiry, failed, effect, rival) ?? []),
     (until) => JSON.stringify(until),
-  ).map((until) =>
-    faults.map((fault) =>
-      fault === held ? { ...fault, ms: Math.max(UNTIL_MS, held.ms ?? 0), until } : fault,
-    ),
+  );
+  const all = untils.map((until) =>
+    failed.firings.map((firing) => {
+      const fault = repeatable(firing);
+      return firing === effect.firing ? { ...fault, ms: Math.max(UNTIL_MS, fault.ms ?? 0), until } : fault;
+    }),
   );
   let [low, high] = [0, all.length - 1];
   while (low < high) {

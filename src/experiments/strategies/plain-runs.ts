@@ -21,10 +21,10 @@ export interface PlainRuns {
 }
 
 /** @throws UserError if the command does not pass without faults */
-export function* runPlain(history: History): Steps<PlainRuns> {
+export function* runPlain(history: History, isInstrumented: boolean): Steps<PlainRuns> {
   const runs: Run[] = [];
   for (;;) {
-    runs.push(yield* history.explore([]));
+    runs.push(yield* history.explore([], { findsUnseen: true }));
     const vacuous = runs.at(-1)?.vacuous;
     if (vacuous !== undefined)
       throw new UserError(`the command ${VACUOUS[vacuous]}, so no fault could make it fail.`);
@@ -41,6 +41,15 @@ export function* runPlain(history: History): Steps<PlainRuns> {
       if (isLeftover) history.keepFresh();
       return { passed: [first, second ?? first], onReuse: isLeftover ? failures[0] : undefined };
     }
+    if (
+      !first &&
+      isInstrumented &&
+      runs.length === PLAIN_RUNS.hopeless &&
+      !(yield* history.explore([], { sight: 'none' })).failure
+    )
+      throw new UserError(
+        `the command passes only without the preloads. With them it failed in all ${runs.length} runs: "${failures[0]?.line}". Its output is in ${runs[0]?.folder.path}. Search it with taps and --no-instrument.`,
+      );
     if (!first && runs.length >= PLAIN_RUNS.hopeless)
       throw new UserError(
         `the command failed in all ${runs.length} runs without any fault: "${failures[0]?.line}". Make it pass first. Its output and its messages are in ${runs[0]?.folder.path}.`,

@@ -3,14 +3,19 @@
 import { memoize } from '#common/collections';
 import { increment } from '#common/counting';
 import type { Selector } from '#common/fault';
+import { conflict, neighborsIn } from '../events/conflicts.ts';
 import { type Event, repliesIn } from '../events/event.ts';
 import { isOpaque } from '../events/meaning.ts';
 import type { Namer } from '../events/names.ts';
+import { News } from '../events/news.ts';
 import type { Place } from '../faults/action.ts';
+import type { Run } from '../run.ts';
 
 /** Of messages, and of lines. */
 const MAX_POINTS = 2_000;
-const WEIGHT = { line: 1, chore: -2 };
+/** Later events of one kind have the same race, if there is one. */
+const MAX_OF_KIND = 8;
+const WEIGHT = { line: 1, chore: -2, staleReply: 1.5, otherReply: -1 };
 
 export interface Point {
   readonly event: Event;
@@ -20,25 +25,42 @@ export interface Point {
   /** Points of one kind differ only in their keys. `rank` counts them from 0. */
   readonly kind: string;
   readonly rank: number;
-  /** Higher for what is likelier to matter. */
+  /** Higher for what is likelier to matter: of the event, and of its reply. */
   readonly weight: number;
+  readonly replyWeight: number;
+  /** The next message of another actor that conflicts with it. */
+  readonly rival: Event | undefined;
   /** The events up to its own that have the words of `on`. */
   matches(): readonly Event[];
 }
 
-/** @param services those that a fault can hit */
-export function findPoints(events: readonly Event[], nameOf: Namer, services: ReadonlySet<string>): Point[] {
+export interface Cast {
+  /** Those that the system starts. */
+  readonly services: ReadonlySet<string>;
+  /** Whether one failure is looked for. */
+  readonly isNamed: boolean;
+}
+
+export function findPoints({ events, children }: Run, nameOf: Namer, { services, isNamed }: Cast): Point[] {
   const replies = repliesIn(events);
-  const messages = events.filter(({ isUnasked }) => isUnasked).slice(0, MAX_POINTS);
-  const lines = events.filter(({ isLine, from }) => isLine && services.has(from)).slice(0, MAX_POINTS);
-  const weights = weightsOf(messages);
+  const messages = events.filter(({ isUnasked, isOutside }) => isUnasked && !isOutside);
+  const neighborsOf = neighborsIn(messages);
   const having = memoize((on: string) => events.filter(({ text }) => text.includes(on)));
   const ranks = new Map<string, number>();
-  return [...messages, ...lines].flatMap((event): Point | [] => {
-    const selector = selectorOf(event, nameOf(event));
-    if (selector === undefined) return [];
+  const pointAt = (event: Event): Point | [] => {
     const { from, to = '', isLine, isFromServer, meaning } = event;
-    const kind = `${selector.from} ${to} ${meaning.kind}`;
+    const selector = selectorOf(event, nameOf(event));
+    const kind = `${event.test?.name} ${selector?.from} ${to} ${meaning.kind}`;
+    const rank = ranks.get(kind) ?? 0;
+    if (selector === undefined || (rank >= MAX_OF_KIND && selector.to === undefined)) return [];
+    const neighbors = isLine ? [] : neighborsOf(event);
+    const others = neighbors.filter(
+      (other) => other.connection !== event.connection && conflict(event, other),
+    );
+    // A file that nobody else touches is not shared.
+    if (event.isLocal && others.length === 0) return [];
+    const later = others.filter(({ number }) => number > event.number);
+    const rival = later.find((other) => other.from !== from) ?? later[0];
     increment(ranks, kind);
     return {
       event,
@@ -47,16 +69,38 @@ export function findPoints(events: readonly Event[], nameOf: Namer, services: Re
         isMessage: !isLine,
         hasReply: replies.has(event),
         isFromService: services.has(from),
+        isFromChild: children.has(from) && rank === 0,
         isOpenedByService: services.has(isFromServer ? to : from),
-        isFromChild: false,
-        isNamed: false,
+        isNamed,
         receivingService: services.has(to) ? to : undefined,
       },
       kind,
-      rank: (ranks.get(kind) ?? 1) - 1,
-      weight: weights.get(event) ?? WEIGHT.line,
+      rank,
+      weight: weightOf(event, neighbors, rival),
+      replyWeight:
+        meaning.access === 'read' && rival
+          ? WEIGHT.staleReply
+          : meaning.access === 'none'
+            ? WEIGHT.chore
+            : WEIGHT.otherReply,
+      rival,
       matches: () => having(selector.on).filter(({ number }) => number <= event.number),
     };
+  };
+  const lines = events.filter(({ isLine, from }) => isLine && services.has(from));
+  return [withoutPolls(messages, replies), lines].flatMap((some) =>
+    some.flatMap(pointAt).slice(0, MAX_POINTS),
+  );
+}
+
+/** A read that is sent again and gets the same answer is no new point. */
+function withoutPolls(messages: readonly Event[], replies: ReadonlyMap<Event, Event>): Event[] {
+  const news = new News();
+  const chores = new Set<string>();
+  return messages.filter((event) => {
+    const { access, head } = event.meaning;
+    if (access === 'none') return chores.size < chores.add(`${event.from} ${head}`).size;
+    return news.add(replies.get(event) ?? event) || access === 'write';
   });
 }
 
@@ -67,20 +111,13 @@ function selectorOf({ from, to, text }: Event, name: string): Point['selector'] 
   return { on: 'byte', ...(!from.includes(':') && { from }), ...(!to.includes(':') && { to }) };
 }
 
-/** A write matters more than a read, and most after its sender has read a key that another connection uses too. */
-function weightsOf(messages: readonly Event[]): Map<Event, number> {
-  const users = new Map<string, Set<number | undefined>>();
-  for (const { meaning, connection } of messages)
-    for (const key of meaning.keys) users.getOrInsertComputed(key, () => new Set()).add(connection);
-  const read = new Set<string>();
-  return new Map(
-    messages.map((event) => {
-      const { access, keys } = event.meaning;
-      const shared = keys.some((key) => (users.get(key)?.size ?? 0) > 1);
-      const uses = keys.map((key) => `${event.from} ${key}`);
-      if (access === 'read') for (const use of uses) read.add(use);
-      const ofWrite = access === 'write' ? 1 + Number(uses.some((use) => read.has(use))) : 0;
-      return [event, access === 'none' ? WEIGHT.chore : ofWrite + Number(shared)];
-    }),
+/** The likeliest is a write after its sender has read the key, which another process then uses too. */
+function weightOf(event: Event, neighbors: readonly Event[], rival: Event | undefined): number {
+  const { access } = event.meaning;
+  if (access === 'none') return event.isLine ? WEIGHT.line : WEIGHT.chore;
+  const ofRival = rival === undefined ? 0 : rival.from === event.from ? 0.5 : 1;
+  const wasRead = neighbors.some(
+    ({ number, from, meaning }) => number < event.number && from === event.from && meaning.access === 'read',
   );
+  return ofRival + (access === 'write' ? 1 + Number(wasRead) : 0);
 }

@@ -1,36 +1,35 @@
 /** Looks for the smallest fault that makes a passing command fail. */
 
 import { firstOfEach } from '#common/collections';
-import { sumBy } from '#common/counting';
-import type { Action, Fault } from '#common/fault';
-import { counted } from '#common/plural';
+import type { Action } from '#common/fault';
 import { type Namer, namerFrom } from '../events/names.ts';
-import { effectsOf } from '../faults/effect.ts';
+import { KINDS } from '../faults/actions.ts';
+import { effectOf } from '../faults/effect.ts';
+import type { Firing } from '../faults/firing.ts';
 import type { Failure, Run, Steps, Strategy } from '../run.ts';
-import { confirm } from './confirm.ts';
+import type { Attempt, Candidate } from './candidates.ts';
 import { Findings, type Found, keyOf } from './findings.ts';
+import { followUp } from './follow-up.ts';
 import { type Budget, History, SearchEnded, type Start } from './history.ts';
-import { type Inquiry, scaled } from './inquiry.ts';
+import { scaled } from './inquiry.ts';
 import { runPlain } from './plain-runs.ts';
-import { findPoints, type Point } from './points.ts';
+import { type Cast, findPoints, type Point } from './points.ts';
 import { seededRandom } from './random.ts';
-import { shrink } from './shrink.ts';
-import { type Attempt, type Candidate, planStages, runsOf, type Stage } from './stages.ts';
-import { failuresElsewhere } from './tolerance.ts';
+import { type Batch, Schedule } from './schedule.ts';
+import { planTracks } from './tracks.ts';
 
 /** So many failures in a row that are of no interest may hide others, so the delays are halved, down to `MIN_MS`. */
 const MASKING_FAILURES = 3;
 const MIN_MS = 20;
 
-export interface SearchOptions extends Budget {
+export interface SearchOptions extends Budget, Cast {
   readonly actions: readonly Action[];
-  /** Those that a fault can hit. */
-  readonly services: ReadonlySet<string>;
   readonly seed: number;
-  /** Whether one failure is looked for, with which the search ends. */
-  readonly isNamed: boolean;
-  /** Tells the user something at once. */
-  say(message: string): void;
+  readonly isInstrumented: boolean;
+  /** Called when the first attempts at all points would take more than the budget. */
+  onShortage(needed: Budget): void;
+  /** Called when a failure is first seen, and when it is proved. */
+  onSeen(run: Run): void;
   onFound(found: Found): void;
 }
 
@@ -41,13 +40,13 @@ export interface Coverage {
   /** Set if the command fails on services that it has used before. */
   readonly onReuse: Failure | undefined;
   readonly points: readonly Point[];
-  /** The single faults at the first points. */
+  /** The single faults of each track's first stage. */
   readonly candidates: readonly Candidate[];
-  /** The points at which a fault has fired, and the actions that have. */
+  /** The points at which a fault has fired that no other can have masked. */
   readonly tried: Set<Point>;
+  /** The actions that have fired. */
   readonly used: Set<Action>;
-  /** The runs that the plan still has. */
-  readonly planned: Set<readonly Attempt[]>;
+  readonly schedule: Schedule;
   /** Whether any message passed a delayed one. */
   hasReordered: boolean;
 }
@@ -59,6 +58,9 @@ export class Search implements Strategy {
   readonly #random: () => number;
   /** For each action, what is left of its durations. */
   readonly #scales = new Map<Action, number>();
+  /** The faults that no other can have masked, by their points. */
+  readonly #unmasked = new Map<Point, Set<string>>();
+  readonly #seen = new Set<string>();
   #coverage: Coverage | undefined;
   #nameOf: Namer = () => '';
   #end: 'complete' | SearchEnded['reason'] | undefined;
@@ -86,8 +88,8 @@ export class Search implements Strategy {
   get progress(): string {
     const run = `Run ${this.history.runs + 1}`;
     if (this.#coverage === undefined) return `${run}: without faults, to learn the messages`;
-    const { tried, points, planned } = this.#coverage;
-    const leftMs = Math.max(0, Math.min(this.#durationOf([...planned]), this.history.left.maxMs));
+    const { tried, points, schedule } = this.#coverage;
+    const leftMs = Math.max(0, Math.min(this.#costOf(schedule.left).maxMs, this.history.left.maxMs));
     const state = this.#isConfirming ? 'confirming a failure, then' : `${this.findings.found.length} found,`;
     return `${run}: ${tried.size} of ${points.length} points tried, ${state} about ${Math.ceil(leftMs / 1_000)} s left`;
   }
@@ -95,7 +97,10 @@ export class Search implements Strategy {
   /** @throws UserError if the system does not work without faults */
   *steps(): Steps {
     try {
-      yield* this.#search();
+      const coverage = yield* this.#survey();
+      const isOver = (): boolean => this.#options.isNamed && this.findings.isSettled();
+      for (let batch = coverage.schedule.next(); batch && !isOver(); batch = coverage.schedule.next())
+        yield* this.#try(batch, coverage);
       this.#end = 'complete';
     } catch (error) {
       if (!(error instanceof SearchEnded)) throw error;
@@ -103,75 +108,74 @@ export class Search implements Strategy {
     }
   }
 
-  *#search(): Steps {
-    const { actions, services, isNamed } = this.#options;
-    const { passed, onReuse } = yield* runPlain(this.history);
+  /** Makes the plain runs, and plans the others. */
+  *#survey(): Steps<Coverage> {
+    const { actions, services, isNamed, isInstrumented } = this.#options;
+    const { passed, onReuse } = yield* runPlain(this.history, isInstrumented);
     const [other, plain] = passed;
     this.#nameOf = namerFrom(other.events);
-    const points = findPoints(plain.events, this.#nameOf, services);
-    const { first, later, longer } = planStages(points, { actions, services, random: this.#random });
-    const isKnownToFail = isNamed || this.findings.flaky.length > 0;
-    const stages = [...first, ...later, ...(isKnownToFail ? longer : [])].map((stage) => ({
-      ...stage,
-      runs: runsOf(stage),
-    }));
-    const coverage: Coverage = {
+    const points = findPoints(plain, this.#nameOf, this.#options);
+    const tracks = planTracks(points, {
+      plain,
+      actions,
+      nameOf: this.#nameOf,
+      isKnownToFail: isNamed || this.findings.flaky.length > 0,
+      isTarget: (name, action) =>
+        services.has(name) || (KINDS[action].hits === 'process' && plain.children.has(name)),
+      random: this.#random,
+    });
+    const isTried = (attempt: Attempt): boolean =>
+      attempt.every((candidate) => this.#unmasked.get(candidate.point)?.has(variantOf(candidate)));
+    const schedule = new Schedule(tracks, isTried);
+    const candidates = tracks.flatMap(({ stages: [first] }) => first?.attempts.flat() ?? []);
+    this.#coverage = {
       plain,
       onReuse,
       points,
-      candidates: first.flatMap(({ attempts }) => attempts.flat()),
+      candidates,
+      schedule,
       tried: new Set(),
       used: new Set(),
-      planned: new Set(stages.flatMap(({ runs }) => runs)),
       hasReordered: false,
     };
-    this.#coverage = coverage;
-    this.#warnOfBudget(points.length, first);
-    for (const { perRun, runs } of stages) {
-      const missed: Attempt[] = [];
-      for (const run of runs) {
-        missed.push(...(yield* this.#try(run, coverage)));
-        coverage.planned.delete(run);
-      }
-      // What the others in its run kept from firing gets one more.
-      for (const run of runsOf({ attempts: missed, perRun })) yield* this.#try(run, coverage);
-    }
+    const [needed, left] = [this.#costOf(schedule.opening), this.history.left];
+    if (needed.maxRuns > 0 && (needed.maxRuns > left.maxRuns || needed.maxMs > left.maxMs))
+      this.#options.onShortage(needed);
+    return this.#coverage;
   }
 
-  #durationOf(runs: readonly (readonly Attempt[])[]): number {
-    return sumBy(runs, (run) => this.history.plainMs + sumBy(run.flat(), ({ fault }) => fault.ms ?? 0));
+  #costOf({ runs, delayMs }: Schedule['left']): Budget {
+    return { maxRuns: runs, maxMs: runs * this.history.plainMs + delayMs };
   }
 
-  #warnOfBudget(points: number, stages: readonly Stage[]): void {
-    const runs = stages.flatMap(runsOf);
-    const [neededMs, { maxRuns, maxMs }] = [this.#durationOf(runs), this.history.left];
-    const limit = runs.length > maxRuns ? '--max-runs' : '--max-time';
-    if (runs.length > 0 && (neededMs > maxMs || runs.length > maxRuns))
-      this.#options.say(
-        `the ${counted(points, 'point')} need ${counted(runs.length, 'run')} and about ${Math.ceil(neededMs / 1_000)} s, which is more than the budget. If the command is a whole suite, run one test by its name; otherwise raise ${limit}.`,
-      );
-  }
-
-  /** @returns the attempts that did not fire, if the run had others */
-  *#try(attempts: readonly Attempt[], coverage: Coverage): Steps<Attempt[]> {
-    if (this.#options.isNamed && this.findings.isSettled()) return [];
-    const candidates = firstOfEach(attempts.flat(), ({ fault }) => JSON.stringify(fault));
+  *#try(batch: Batch, coverage: Coverage): Steps {
+    const candidates = firstOfEach(batch.attempts.flat(), ({ fault }) => JSON.stringify(fault));
     const faults = candidates.flatMap(({ fault }) => scaled([fault], this.#scales.get(fault.action) ?? 1));
     const run = yield* this.history.explore(faults);
-    const fired = candidates.filter((_, i) => run.firings.some(({ fault }) => fault === faults[i]));
-    for (const { point, fault } of fired) {
-      coverage.tried.add(point);
-      coverage.used.add(fault.action);
+    const firingOf = (candidate: Candidate): Firing | undefined =>
+      run.firings.find(({ fault }) => fault === faults[candidates.indexOf(candidate)]);
+    const effective = run.firings.filter((firing) => hasEffect(firing, run));
+    const [missed, masked]: [Attempt[], Attempt[]] = [[], []];
+    for (const attempt of batch.attempts) {
+      const firings = attempt.flatMap((candidate) => firingOf(candidate) ?? []);
+      // The failure of a run ends it, whichever of its faults was the cause.
+      const isMasked = (run.failure ? run.firings : effective).some((firing) => !firings.includes(firing));
+      for (const { fault } of firings) coverage.used.add(fault.action);
+      if (firings.length < attempt.length || firings.some(({ hasGivenWay }) => hasGivenWay))
+        missed.push(attempt);
+      else if (isMasked || attempt.length > 1) masked.push(attempt);
+      else for (const candidate of attempt) this.#noteTried(candidate, coverage);
     }
-    coverage.hasReordered ||= effectsOf(run).some(({ during }) =>
-      during.some(({ meaning }) => meaning.access !== 'none'),
-    );
+    coverage.hasReordered ||= effective.some((firing) => wasOvertaken(firing, run));
     if (run.failure === undefined) this.#masking = 0;
     else if ((yield* this.#mayMask(run, run.failure, coverage)) && this.#halve(run))
-      return yield* this.#try(attempts, coverage);
-    return attempts.length > 1
-      ? attempts.filter((attempt) => !attempt.some((one) => fired.includes(one)))
-      : [];
+      return yield* this.#try(batch, coverage);
+    batch.settle(missed, masked);
+  }
+
+  #noteTried(candidate: Candidate, { tried }: Coverage): void {
+    tried.add(candidate.point);
+    this.#unmasked.getOrInsertComputed(candidate.point, () => new Set()).add(variantOf(candidate));
   }
 
   /** Follows a failure up if it is new. @returns whether it is of no interest, and may hide others */
@@ -180,6 +184,8 @@ export class Search implements Strategy {
     const known = this.findings.intoleranceOf(keys);
     if (known) known.count++;
     else if (keys.length > 0 && failure.isWanted && !this.findings.isSettled(keys)) {
+      if (this.#seen.size < this.#seen.add(failure.kind).size && !this.history.isFlaky(failure.kind))
+        this.#options.onSeen(run);
       this.#isConfirming = true;
       const hasResult = yield* this.#pursue(run, failure, 'new', coverage);
       // Some failures need what an earlier run leaves behind, such as an open connection or a loaded script.
@@ -193,35 +199,40 @@ export class Search implements Strategy {
   /** @returns whether it has led to a result */
   *#pursue(run: Run, failure: Failure, start: Start, { candidates }: Coverage): Steps<boolean> {
     const { history, findings } = this;
-    const { isNamed, onFound } = this.#options;
-    const inquiry: Inquiry = {
-      history,
-      kind: failure.kind,
-      start,
-      nameOf: this.#nameOf,
-      random: this.#random,
-    };
-    function* examine(faults: readonly Fault[], failed: Run): Steps<true | undefined> {
-      const elsewhere = isNamed ? 0 : yield* failuresElsewhere(inquiry, faults, candidates);
-      if (elsewhere > 0) {
-        findings.addIntolerance(failure, faults[0]?.action ?? 'hold', 1 + elsewhere);
-        return true;
-      }
-      const confirmed = yield* confirm(inquiry, faults, failed);
-      const found = confirmed && findings.add(confirmed, failure.kind);
-      if (found) onFound(found);
-      return confirmed && true;
-    }
-    return (yield* shrink(inquiry, run, examine)) ?? false;
+    const inquiry = { history, kind: failure.kind, start, nameOf: this.#nameOf, random: this.#random };
+    const timed = candidates.filter(({ fault }) => fault.quiet_ms === undefined);
+    const result = yield* followUp(inquiry, run, this.#options.isNamed ? undefined : timed);
+    if (result === undefined) return false;
+    if ('confirmed' in result) {
+      const found = findings.add(result.confirmed, failure.kind, result.traced);
+      if (found) this.#options.onFound(found);
+    } else findings.addIntolerance(failure, result.faults[0]?.action ?? 'hold', 1 + result.elsewhere);
+    return true;
   }
 
   /** @returns whether any action's delays are now shorter */
   #halve({ firings }: Run): boolean {
     const actions = new Set(
-      firings.flatMap(({ fault: { action, ms = 0 } }) => (ms >= 2 * MIN_MS ? action : [])),
+      firings.flatMap(({ fault: { action, ms = 0, quiet_ms: quietMs = ms } }) =>
+        quietMs >= 2 * MIN_MS ? action : [],
+      ),
     );
     for (const action of actions) this.#scales.set(action, (this.#scales.get(action) ?? 1) / 2);
     this.#masking = 0;
     return actions.size > 0;
   }
+}
+
+/** The faults at one point that make each other needless. */
+function variantOf({ fault: { action, reply, target } }: Candidate): string {
+  return `${action} ${reply} ${target}`;
+}
+
+/** A hold until things are quiet has none if nothing passed it. */
+function hasEffect(firing: Firing, run: Run): boolean {
+  return firing.fault.quiet_ms === undefined || wasOvertaken(firing, run);
+}
+
+function wasOvertaken(firing: Firing, { events }: Run): boolean {
+  return effectOf(firing, events)?.during.some(({ meaning }) => meaning.access !== 'none') ?? true;
 }

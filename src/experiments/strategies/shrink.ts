@@ -1,12 +1,15 @@
 /** Reduces the faults of a failed run to the fewest. */
 
-import type { Fault } from '#common/fault';
-import { conflict, effectOf } from '../faults/effect.ts';
+import { sumBy } from '#common/counting';
+import { repeatable } from '../faults/quiet.ts';
+import { conflict } from '../events/conflicts.ts';
+import { effectOf } from '../faults/effect.ts';
+import type { PlannedFault } from '../faults/firing.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Inquiry, reproduce } from './inquiry.ts';
 
-/** Gets a set of faults and a run that failed under them alone. Undefined if they are not the cause. */
-type Examine<Result> = (faults: readonly Fault[], run: Run) => Steps<Result | undefined>;
+/** Gets a run that failed under a smallest set of faults. Undefined if they are not the cause. */
+type Examine<Result> = (run: Run) => Steps<Result | undefined>;
 
 /**
  * Examines the smallest sets of faults with which the failure comes again: each single one, the likeliest first, and then
@@ -18,29 +21,51 @@ export function* shrink<Result>(
   examine: Examine<Result>,
 ): Steps<Result | undefined> {
   const faults = likeliestFirst(failed);
-  if (faults.length === 1) return yield* examine(faults, failed);
+  if (faults.length === 1) return yield* examine(failed);
   for (const fault of faults) {
     const alone = yield* reproduce(inquiry, [fault]);
-    const result = alone && (yield* examine([fault], alone));
+    const result = alone && (yield* examine(alone));
     if (result !== undefined) return result;
   }
-  let smallest = yield* reproduce(inquiry, faults);
+  let smallest = yield* reproduce(
+    inquiry,
+    failed.firings.map(({ fault }) => fault),
+  );
   if (smallest === undefined) return undefined;
   for (const fault of faults.toReversed()) {
-    const others: Fault[] = smallest.faults.filter((other) => other !== fault);
+    const others: PlannedFault[] = smallest.faults.filter((other) => other !== fault);
     if (others.length > 1) smallest = (yield* reproduce(inquiry, others)) ?? smallest;
   }
-  return yield* examine(smallest.faults, smallest);
+  return yield* examine((yield* asOneDelay(inquiry, smallest)) ?? smallest);
 }
 
-/** A conflict with the delayed message itself counts twice. */
-function likeliestFirst({ firings, events }: Run): Fault[] {
+/** Delays that only add up, as before a time-out, can be replaced by one of them that lasts as long as all. */
+function* asOneDelay(inquiry: Inquiry, { firings }: Run): Steps<Run | undefined> {
+  const delays = firings.map((firing) => repeatable({ ...firing, until: undefined }));
+  if (delays.some(({ ms }) => ms === undefined)) return undefined;
+  for (const delay of delays) {
+    const failed = yield* reproduce(inquiry, [{ ...delay, ms: sumBy(delays, ({ ms = 0 }) => ms) }]);
+    if (failed) return failed;
+  }
+  return undefined;
+}
+
+/** Best is one that a conflicting message passed, and whose words the failure has. Of equals, the nearest to the failure. */
+function likeliestFirst({ firings, events, failure }: Run): PlannedFault[] {
+  const named = new Set(failure?.line.match(/\w{3,100}/g));
   return firings
     .map((firing) => {
-      const effect = effectOf(firing, events);
-      const direct = effect?.rivals.some((rival) => conflict(effect.subject, rival)) ?? false;
-      return { fault: firing.fault, score: Number(direct) + Math.min(1, effect?.rivals.length ?? 0) };
+      const { subject, rivals = [], during = [] } = effectOf(firing, events) ?? {};
+      const isDirect = subject !== undefined && rivals.some((rival) => conflict(subject, rival));
+      const isNamed =
+        subject?.text
+          .slice(0, 200)
+          .match(/\w{3,100}/g)
+          ?.some((word) => named.has(word)) ?? false;
+      const score =
+        2 * Number(isDirect) + Math.min(1, rivals.length) + Math.min(1, during.length) + Number(isNamed);
+      return { firing, score };
     })
-    .sort((a, b) => b.score - a.score)
-    .map(({ fault }) => fault);
+    .sort((a, b) => b.score - a.score || b.firing.event - a.firing.event)
+    .map(({ firing }) => firing.fault);
 }

@@ -2,11 +2,12 @@
 
 import { firstOfEach } from '#common/collections';
 import type { Action, Fault } from '#common/fault';
-import { conflict, effectsOf } from '../faults/effect.ts';
+import { conflict } from '../events/conflicts.ts';
+import { effectsOf } from '../faults/effect.ts';
 import type { Steps } from '../run.ts';
 import { isIntolerance } from '../verdicts/found.ts';
+import type { Candidate } from './candidates.ts';
 import type { Inquiry } from './inquiry.ts';
-import type { Candidate } from './stages.ts';
 
 /** The runs in which the delays are moved to other kinds of point. A flaky command fails a few in a row by chance. */
 const MOVED_RUNS = { usual: 3, flaky: 7 };

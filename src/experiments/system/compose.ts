@@ -2,10 +2,9 @@
 
 import { elementsOf, isObject } from '#common/json';
 import { shellQuote } from '#common/safety/command-line';
-import { MAX_PORT, SERVICE_NAME } from './spec.ts';
+import { MAX_PORT, SERVICE_NAME, tapPortFor } from './spec.ts';
 
 const SERVICE_KEYS = ['image', 'build', 'extends'];
-const TAP_OFFSET = 10_000;
 const MAX_SHOWN = 12;
 /** The short syntax of a published port: `[ADDRESS:]PUBLISHED:TARGET[/PROTOCOL]`. A variable may give its default. */
 const PUBLISHED = /(?:^|:|:?-)(\d{1,5})\}?:\d{1,5}(?:\/tcp)?$/;
@@ -17,7 +16,7 @@ export function adviceOnCompose(path: string, content: unknown): string | undefi
     return undefined;
   const taps = entries.flatMap(([name, service]) =>
     publishedPorts(isObject(service) && SERVICE_NAME.test(name) ? service.ports : []).map((port, i) => {
-      const tap = port + (port + TAP_OFFSET > MAX_PORT ? -TAP_OFFSET : TAP_OFFSET);
+      const tap = tapPortFor(port);
       return `${i === 0 ? name : `${name}-${port}`}: { tap: "${tap}:${port}" }`;
     }),
   );

@@ -29,7 +29,7 @@ export interface ProgramOptions {
   onLine?(line: string): void;
 }
 
-export interface Program extends Pick<RecordedProcess, 'has'> {
+export interface Program extends Pick<RecordedProcess, 'has' | 'pids'> {
   readonly ended: Promise<ProgramEnding>;
   /** Ends what it left running, and saves the rest of its output. @returns whether anything was running */
   stop(): Promise<boolean>;
@@ -69,6 +69,7 @@ export async function startProgram(
   const timer = timeoutMs === undefined ? undefined : setTimeout(giveUp, timeoutMs, timeoutMs / 1_000);
   return {
     has: running.has,
+    pids: running.pids,
     ended: running.exited.then((ending) => {
       clearTimeout(timer);
       return late ?? ending;

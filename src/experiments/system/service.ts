@@ -76,6 +76,10 @@ export class Service implements ServiceTarget {
     return !this.#isStopping && this.#process?.isRunning() === true;
   }
 
+  pids(): number[] {
+    return this.#process?.pids() ?? [];
+  }
+
   /** Whether a process is one of its own. */
   has(owner: Owner): boolean {
     return this.#process?.has(owner) === true;

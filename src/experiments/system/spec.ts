@@ -6,6 +6,7 @@ export const MAX_PORT = 65_535;
 /** The name of a service is also that of a file, and a value in a list of attributes. */
 export const SERVICE_NAME = /^\w[\w.-]{0,63}$/;
 export const STOP_TIMEOUT_MS = 10_000;
+const TAP_OFFSET = 10_000;
 
 export interface TapSpec {
   /** 0 for a free one. */
@@ -80,4 +81,9 @@ export function parseTap(text: string): TapSpec | undefined {
 /** The names of the services that the system starts, and that a fault can therefore hit. */
 export function startedServices({ services }: SystemSpec): Set<string> {
   return new Set(services.flatMap(({ name, command }) => (command === undefined ? [] : name)));
+}
+
+/** A port to suggest for the tap of a server. */
+export function tapPortFor(port: number): number {
+  return port + (port + TAP_OFFSET > MAX_PORT ? -TAP_OFFSET : TAP_OFFSET);
 }

@@ -11,6 +11,7 @@ import { Processes } from '../preloads/processes.ts';
 import { Receivers } from '../preloads/receivers.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import { Receiver } from '../recording/receiver/receiver.ts';
+import type { Sight, Unseen } from '../run.ts';
 import { findOwner, type Owner } from '../taps/socket-owner.ts';
 import type { Client } from '../taps/tap.ts';
 import { Wire } from '../taps/wire.ts';
@@ -18,15 +19,14 @@ import { baseEnvironment, type Program, type ProgramOptions, runStep, startProgr
 import { Service } from './service.ts';
 import type { Site } from './site.ts';
 import type { CommandSpec } from './spec.ts';
+import { watchConnections } from './unseen.ts';
 import { exporterVariables, exporterWarnings } from './variables.ts';
 
 const FOLLOW_MS = 50;
 
-/** How a system that is instrumented is watched: `none` leaves the preloads out, and `traced` finds every source line. */
-export type Sight = 'none' | 'usual' | 'traced';
-
 export class System implements FaultHost, AsyncDisposable {
   readonly site: Site;
+  readonly sight: Sight;
   readonly journal = new Journal();
   readonly services: readonly Service[];
   readonly #wire = new Wire(this.journal);
@@ -34,7 +34,6 @@ export class System implements FaultHost, AsyncDisposable {
   readonly #resources = new DisposableStack();
   /** The commands that are running, each with the name of its log. */
   readonly #programs = new Map<Program, string>();
-  readonly #sight: Sight;
   readonly #processes: Processes;
   readonly #receivers: Receivers;
   #preloads: Preloads | undefined;
@@ -47,10 +46,10 @@ export class System implements FaultHost, AsyncDisposable {
   constructor(site: Site, sight: Sight = 'usual') {
     const { recording, spec, logs } = site;
     this.site = site;
-    this.#sight = sight;
+    this.sight = sight;
     this.#processes = new Processes(logs.command, new Set(spec.services.map(({ name }) => name)));
     this.#receivers = new Receivers({
-      isOurs: (port) => port === this.#otlpPort || this.services.some(({ tapPort }) => tapPort === port),
+      isOurs: (port) => this.#isOurs(port),
       nameListener: async (port) => this.#nameOf(await findOwner({ local: port, remote: 0 })),
     });
     this.#receiver = new Receiver(
@@ -70,6 +69,10 @@ export class System implements FaultHost, AsyncDisposable {
 
   get children(): readonly Target[] {
     return this.#processes.children;
+  }
+
+  get childNames(): ReadonlySet<string> {
+    return this.#processes.childNames;
   }
 
   /** What makes a program send its telemetry here. */
@@ -96,7 +99,7 @@ export class System implements FaultHost, AsyncDisposable {
     const endpoint = await this.#receiver.listen(otlp.host, otlp.port);
     this.#otlpPort = Number(new URL(endpoint).port);
     this.site.onListening?.(endpoint);
-    if (spec.instrument && this.#sight !== 'none') await this.#startPreloads();
+    if (spec.instrument && this.sight !== 'none') await this.#startPreloads();
     const env = { ...process.env, ...spec.env };
     for (const warning of exporterWarnings(endpoint, env)) recording.report(warning);
     this.#variables = exporterVariables(endpoint, env);
@@ -135,6 +138,17 @@ export class System implements FaultHost, AsyncDisposable {
     await this.drain();
   }
 
+  /** @returns a function that ends this, and gives the connections that were not recorded */
+  watchConnections(): () => Unseen[] {
+    const serviceOf = (pid: number): string | undefined =>
+      this.services.find((service) => service.pids().includes(pid))?.name;
+    return watchConnections({
+      pids: () => [...this.services, ...this.#programs.keys()].flatMap((running) => running.pids()),
+      nameOf: (pid) => this.#processes.nameOf(pid) ?? serviceOf(pid),
+      isSeen: (localPort, remotePort) => this.#isOurs(remotePort) || this.#receivers.seenPorts.has(localPort),
+    });
+  }
+
   /** Waits for the spans and logs that are still on their way. @param isLast whether their senders are stopped next */
   settle(isLast: boolean): Promise<void> {
     return this.#receiver.settle(isLast);
@@ -168,11 +182,15 @@ export class System implements FaultHost, AsyncDisposable {
       paths: new PathNames(spec.command?.folder ?? process.cwd()),
       processes: this.#processes,
       receivers: this.#receivers,
-      isTraced: this.#sight === 'traced',
+      isTraced: this.sight === 'traced',
       onProblem: (problem) => recording.report(problem),
     });
     this.#preloads = this.#resources.use(preloads);
     await preloads.listen();
+  }
+
+  #isOurs(port: number): boolean {
+    return port === this.#otlpPort || this.services.some(({ tapPort }) => tapPort === port);
   }
 
   #environment(env: CommandSpec['env']): NodeJS.ProcessEnv {

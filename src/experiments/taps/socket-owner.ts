@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { LRUCache } from 'lru-cache';
 import { distinct, memoize } from '#common/collections';
 import { wordsOf } from '#formats/files/program-name';
+import { attempt } from '../machine/attempt.ts';
 import { WITH_ENVIRONMENT } from '../machine/marked-processes.ts';
 import { inSystem32, outputOf, sharedReading } from '../machine/programs.ts';
 import { listProcesses, type WindowsProcess } from '../machine/windows-processes.ts';
@@ -168,12 +169,4 @@ export function pidInNetstat(listing: string, { local, remote }: Ports): number 
         protocol === 'TCP' && from?.endsWith(`:${local}`) && to?.endsWith(`:${remote}`),
     );
   return Number(row?.at(-1)) || undefined;
-}
-
-function attempt<Result>(read: () => Result): Result | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }

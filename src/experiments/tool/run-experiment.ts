@@ -10,6 +10,7 @@ import { UserError } from '#common/user-error';
 import type { ExperimentAnswer, ExperimentArguments } from '../arguments.ts';
 import { KINDS } from '../faults/actions.ts';
 import { isPossible } from '../faults/check.ts';
+import { instrumented } from '../provoke.ts';
 import { checkSystem } from '../system/check-system.ts';
 import type { SystemSpec } from '../system/spec.ts';
 import { advanceInCall } from './call.ts';
@@ -75,7 +76,8 @@ async function replace(
   if (named === undefined) throw new UserError(unknownValue('"system"', args.system, names));
   if ('problem' in named) throw new UserError(named.problem);
   checkArguments(args, named.system, named.file);
-  const system = { ...named.system, faults: [...named.system.faults, ...(args.faults ?? [])] };
+  const base = args.search || args.faults ? instrumented(named.system) : named.system;
+  const system = { ...base, faults: [...named.system.faults, ...(args.faults ?? [])] };
   await checkSystem(system);
   const time = new Date().toISOString().slice(0, -1).replace(/[-:.]/g, '').replace('T', '-');
   const folder = `recording-${time}`;

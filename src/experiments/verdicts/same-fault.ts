@@ -85,10 +85,10 @@ function isSameMessage(
 function isEndedAlike({ fault, firings, roles }: EarlierFault, now: FaultRecord): boolean {
   const [awaited, message] = [firings.flatMap(({ until_message }) => until_message ?? []), now.until_message];
   if (message === undefined || lengthOf(now) + ROUNDING_MS >= (durationOf(fault) ?? Infinity)) return true;
-  const roleOf = ({ from }: Ends): string | undefined => roles.get(from) ?? nameOf(from);
   return (
-    awaited.some((old) => roleOf(old) === roleOf(message) && nameOf(old.to) === nameOf(message.to)) &&
-    hasHeadOf(awaited, message)
+    awaited.some(
+      (old) => roleOf(roles, old) === roleOf(roles, message) && nameOf(old.to) === nameOf(message.to),
+    ) && hasHeadOf(awaited, message)
   );
 }
 
@@ -97,9 +97,13 @@ function isEndedAlike({ fault, firings, roles }: EarlierFault, now: FaultRecord)
  * is then chance, and the fault hits the same role.
  */
 function isTwin({ roles, messages, matches }: EarlierFault, old: Ends, now: Ends): boolean {
-  const role = roles.get(old.from);
   const hasSent = messages.some((message) => hasSameEnds(message, now) && matches(message.text));
-  return role !== undefined && role === roles.get(now.from) && hasSent;
+  return roleOf(roles, old) === roleOf(roles, now) && hasSent;
+}
+
+/** A service's command, or the name of another process without its number: `agent` for `agent-2`. */
+function roleOf(roles: EarlierFault['roles'], { from }: Ends): string | undefined {
+  return roles.get(from) ?? nameOf(from)?.replace(/-\d{1,9}$/, '');
 }
 
 /** A test for the messages that have replaced the old one between two processes of a run, or why there are none. */

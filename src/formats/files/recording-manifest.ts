@@ -53,6 +53,8 @@ export type MessageRecord = z.infer<typeof messageRecord>;
 /** A fault that was to be injected into a run, with the keys that its user gave. Secrets in its texts are masked. */
 const faultRecord = z.object({
   ...faultSchema.shape,
+  /** Set for a hold of a search that also ends once nothing new has happened for this long. */
+  quiet_ms: z.number().optional(),
   fired: z.boolean(),
   fired_at: z.string().optional(),
   /** When its effect was over. For `kill`, when the service was ready again. */
@@ -65,8 +67,8 @@ const faultRecord = z.object({
   message: messageRecord.optional(),
   /** The message at which `until` ended it. Absent if that never came. */
   until_message: messageRecord.optional(),
-  /** If it did not fire: a test released it first, or a fault of another action had its message. */
-  missed: z.enum(['released', 'taken']).optional(),
+  /** If it did not fire: a test released it first, a fault of another action had its message, or a search's other hold lasted. */
+  missed: z.enum(['released', 'taken', 'overlapped']).optional(),
   /** If it did not fire: the service that had no process left that it could hit. */
   unreachable: z.string().optional(),
   /** If it did not fire: how many messages matched, and those most like `on`. */

@@ -2,6 +2,7 @@
 import { untilOf } from '#common/fault';
 import { answerOf, isVoid } from '#experiments/answers/search-answer';
 import { Event } from '#experiments/events/event';
+import { News } from '#experiments/events/news';
 import { durationOf } from '#experiments/faults/actions';
 import { seededRandom } from '#experiments/strategies/random';
 import { Search } from '#experiments/strategies/search';
@@ -18,22 +19,40 @@ function simulate(scenario, faults, world) {
   const matches = faults.map(() => 0);
   let now = 0;
   const at = (time, step) => queue.push({ time, step });
-  const add = (facts) => events[events.push(new Event(events.length + 1, facts, now)) - 1];
+  const news = new News();
+  /** The hold that lasts until things are quiet, and when something new last happened. */
+  let [active, newsMs] = [undefined, 0];
+
+  function add(facts) {
+    const event = new Event(events.length + 1, facts, now);
+    events.push(event);
+    if (news.add(event)) newsMs = now;
+    return event;
+  }
 
   function deliver(event, go) {
-    const fault = faults.find((one, i) => {
+    const [fault] = faults.filter((one, i) => {
       const subject = one.reply ? event.request : event;
       return subject?.text.includes(one.on) && ++matches[i] === (one.nth ?? 1);
     });
-    if (fault === undefined) return at(now + 1, go);
+    const isOverlapped = fault?.quiet_ms && active && faults.indexOf(active.fault) < faults.indexOf(fault);
+    if (fault === undefined || isOverlapped) return at(now + 1, go);
     const firing = { fault, event: event.number, hit: [event.from, event.to], startMs: now };
-    const release = (until) => {
+    const release = (until, hasGivenWay = false) => {
       if (firing.endMs !== undefined) return;
-      Object.assign(firing, { endMs: now, until });
+      Object.assign(firing, { endMs: now, until, hasGivenWay });
+      if (active?.fault === fault) active = undefined;
       at(now + 1, go);
     };
+    const endIfQuiet = () => (now >= newsMs + fault.quiet_ms ? release() : at(newsMs + fault.quiet_ms, endIfQuiet));
     firings.push(firing);
     if (fault.until) waiting.push({ ...untilOf(fault), seen: 0, after: event.number, release });
+    if (fault.quiet_ms) {
+      active?.release(undefined, true);
+      news.beginPeriod();
+      [active, newsMs] = [{ fault, release }, now];
+      endIfQuiet();
+    }
     return at(now + durationOf(fault), release);
   }
 
@@ -64,13 +83,13 @@ function simulate(scenario, faults, world) {
     step();
   }
   firings.sort((a, b) => faults.indexOf(a.fault) - faults.indexOf(b.fault));
-  return { events, firings, line: verdict?.(), ms: now };
+  return { events, firings, line: verdict?.(), ms: events.at(-1)?.timeMs ?? 0 };
 }
 
 /** The world has the store's `data` and the number of its `uses`, which a restart resets, and a `disk` that stays. */
 export function searchSimulated(scenario, { seed = 1, failsWith = undefined, maxRuns = 400 } = {}) {
-  const options = { actions: ['hold'], failsWith, seed, maxRuns, maxMs: 300_000, say() {}, onFound() {} };
-  const search = new Search({ ...options, services: new Set(['db']), isNamed: failsWith !== undefined });
+  const options = { actions: ['hold'], failsWith, seed, maxRuns, maxMs: 300_000, onFound() {} };
+  const search = new Search({ ...options, onShortage() {}, onSeen() {}, services: new Set(['db']), isNamed: failsWith !== undefined });
   const [steps, runs] = [search.steps(), []];
   const world = { random: seededRandom(1_000_003 * seed), disk: { runs: 0 }, data: new Map(), uses: 0 };
   for (let next = steps.next(); !next.done; next = steps.next(runs.at(-1))) {
@@ -84,7 +103,7 @@ export function searchSimulated(scenario, { seed = 1, failsWith = undefined, max
     const number = runs.length + 1;
     const rest = {
       crashed: [],
-      records: [],
+      records: [], children: new Set(), unseen: [],
       commandMs: ms,
       totalMs: ms + 100,
       folder: { path: `run-${number}` },

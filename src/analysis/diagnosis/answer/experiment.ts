@@ -58,6 +58,9 @@ function describeDuration(fault: FaultRecord, fired: readonly FaultRecord[]): st
   const [plannedMs, until] = [durationOf(fault), untilOf(fault)];
   if (least === undefined)
     return `${plannedMs ? `up to ${plannedMs} ms` : 'for a time'} (its end was not recorded)`;
+  const range = `${distinct([least, most]).join(' to ')} ms`;
+  if (fault.quiet_ms !== undefined && fired.every(({ until_message }) => until_message === undefined))
+    return `${range} (a search's hold, of at most ${plannedMs} ms)`;
   if (plannedMs === undefined || until) {
     const came = fired.filter(({ until_message }) => until_message !== undefined).length;
     const missed =
@@ -67,7 +70,7 @@ function describeDuration(fault: FaultRecord, fired: readonly FaultRecord[]): st
           ? ', which did not come'
           : `, which came in ${came} of ${fired.length} runs`;
     const ending = until ? `"${quoteLine(until.on, QUOTE_CHARS.on)}"${missed}` : 'the test released it';
-    return `${distinct([least, most]).join(' to ')} ms (until ${ending})`;
+    return `${range} (until ${ending})`;
   }
   if (least >= plannedMs - TIMER_SLACK_MS) return `${plannedMs} ms`;
   return `${distinct([least, Math.min(most, plannedMs)]).join(' to ')} ms (of ${plannedMs} ms; the run ended first)`;

@@ -6,7 +6,13 @@ import { checkOutputPath, writeOutput } from '#common/safety/output-file';
 import { mapStrings, sanitizeLine } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
 import { isVoid, renderAnswer } from '#experiments/answers/search-answer';
-import { chooseActions, DEFAULT_MAX_MS, type ProvokeSettings, prepareSearch } from '#experiments/provoke';
+import {
+  chooseActions,
+  DEFAULT_MAX_MS,
+  instrumented,
+  type ProvokeSettings,
+  prepareSearch,
+} from '#experiments/provoke';
 import type { CommandInput, Terminal } from '../define-command.ts';
 import { Session } from './session.ts';
 import { milliseconds, type RecordSettings, readSettings, systemWords, wholeNumber } from './settings.ts';
@@ -15,17 +21,15 @@ const MAX_NUMBER = 1_000_000_000;
 
 /** @returns 1 if it found a failure, 2 if it could not have found one, and otherwise 0 @throws UserError if the system cannot run, or always fails */
 export async function provoke(input: CommandInput, terminal: Terminal): Promise<number> {
-  const recording = await readSettings(input);
+  const recording = await readSettings(input, (system) =>
+    input.flag('no-instrument') ? { ...system, instrument: false } : instrumented(system),
+  );
   const settings = readSearch(input, recording);
   const report = input.text('report');
   const rules = { parameter: '--report', endings: ['.html', '.md'], baseFolder: process.cwd() };
   const reportPath = report === undefined ? undefined : await checkOutputPath(report, rules);
   const session = new Session(recording, true, terminal, (): string => search.progress);
-  const onFound = (failure: string): void => {
-    if (settings.failsWith === undefined)
-      session.say(`found "${failure}". Looking for others; Ctrl-C ends that.`);
-  };
-  const prepared = prepareSearch(session.site, { ...settings, onFound, advise: session.say });
+  const prepared = prepareSearch(session.site, { ...settings, tell: session.say, advise: session.say });
   const { experiment, search } = prepared;
   await session.run(() => experiment.advance());
   const answer = prepared.answer();

@@ -30,15 +30,18 @@ export interface RecordSettings {
   readonly repeat: number | undefined;
 }
 
-/** @throws UserError if an option cannot be used */
-export async function readSettings(input: CommandInput): Promise<RecordSettings> {
+/** @param complete adds the defaults of a command @throws UserError if an option cannot be used */
+export async function readSettings(
+  input: CommandInput,
+  complete: (system: SystemSpec) => SystemSpec = (system) => system,
+): Promise<RecordSettings> {
   // An empty address would mean all interfaces.
   for (const name of ['out', 'host', 'follow', 'system'])
     if (input.all(name).some((value) => value.trim() === ''))
       throw new UserError(`--${name} is empty; give a value or leave it out`);
   const now = new Date().toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
   const out = input.text('out') ?? `recording-${now}`;
-  const system = readSystem(input);
+  const system = complete(readSystem(input));
   await checkSystem(system);
   if (system.follow.some((path) => path.startsWith(resolve(out) + sep)))
     throw new UserError(

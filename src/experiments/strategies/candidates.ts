@@ -1,0 +1,71 @@
+/** The faults that can be tried at some points, the likeliest first. */
+
+import { maxBy } from '#common/collections';
+import type { Action } from '#common/fault';
+import { hitsProcess, KINDS } from '../faults/actions.ts';
+import type { PlannedFault } from '../faults/firing.ts';
+import { canMatch } from '../faults/matcher.ts';
+import type { Point } from './points.ts';
+
+export interface Candidate {
+  readonly point: Point;
+  readonly fault: PlannedFault;
+}
+
+/** One candidate, or two that are tried together. */
+export type Attempt = readonly Candidate[];
+
+export interface Planning {
+  /** Whether a fault can hit the process of this name. */
+  isTarget(name: string, action: Action): boolean;
+  /** From 0 to 1. */
+  random(): number;
+}
+
+/** @param ms the duration of a delay */
+export function candidatesOf(
+  points: readonly Point[],
+  actions: readonly Action[],
+  ms: number | undefined,
+  { isTarget, random }: Planning,
+): Candidate[] {
+  return points
+    .flatMap((point) =>
+      actions.flatMap((action) =>
+        KINDS[action].search.variantsAt(point.place).map((variant) => {
+          const aim = { action, ...(ms && { ms }), ...point.selector };
+          const counts = { ...aim, ...variant };
+          const nth = point
+            .matches()
+            .filter((event) => canMatch(counts, event, (name) => isTarget(name, action))).length;
+          // A reply that is lost matters most after a write, and one that is late after a read.
+          const ofReply = KINDS[action].isHarmful ? point.weight - 0.5 : point.replyWeight;
+          const score =
+            (variant.reply ? ofReply : point.weight) - Math.log2(point.rank + 1) / 2 + random() / 2;
+          return { point, fault: { ...aim, ...(nth > 1 && { nth }), ...variant }, score };
+        }),
+      ),
+    )
+    .sort((a, b) => b.score - a.score);
+}
+
+/**
+ * A second fault matters while the system still makes up for the first. So it is the next one that the first does not
+ * hold up, since another process sends its message, and if possible it hits the first one's sender.
+ */
+export function withPartners(firsts: readonly Candidate[], seconds: readonly Candidate[]): Attempt[] {
+  const inOrder = seconds
+    .filter(({ point }) => point.weight >= 0)
+    .sort((a, b) => a.point.event.number - b.point.event.number);
+  return firsts.flatMap((first) => {
+    const { number, from } = first.point.event;
+    const second = maxBy(
+      inOrder.filter(({ point }) => point.event.number > number),
+      ({ point: { event }, fault }) => {
+        const victim = hitsProcess(fault.action) ? (fault.target ?? event.from) : event.to;
+        return 2 * Number(event.from !== from) + Number(victim === from);
+      },
+    );
+    return second ? [[first, second]] : [];
+  });
+}

@@ -1,0 +1,116 @@
+/** Hands out the runs of some tracks in turn, and takes back the attempts that a run did not settle. */
+
+import { firstOfEach } from '#common/collections';
+import { sumBy } from '#common/counting';
+import type { Attempt } from './candidates.ts';
+
+export interface Stage {
+  /** The likeliest first. */
+  readonly attempts: readonly Attempt[];
+  readonly perRun: number;
+  /** Whether its faults come one after the other. Otherwise two of one kind would often cancel each other. */
+  readonly isSequential: boolean;
+  /** Whether an attempt that another fault may have masked gets a run of its own in the end. */
+  readonly isRetried: boolean;
+}
+
+export interface Track {
+  readonly stages: readonly Stage[];
+  /** It waits for this many runs of the others, unless they have none left. */
+  readonly fromRun: number;
+  /** The runs that it gets in each turn. */
+  readonly share: number;
+}
+
+/** The attempts of one run. */
+export interface Batch {
+  readonly attempts: readonly Attempt[];
+  /** @param missed did not fire @param masked fired, but so did another fault that had an effect */
+  settle(missed: readonly Attempt[], masked: readonly Attempt[]): void;
+}
+
+interface Queue extends Omit<Stage, 'attempts'> {
+  attempts: Attempt[];
+}
+
+/** The queues of one track. The last has the attempts that run alone. */
+interface Lane extends Omit<Track, 'stages'> {
+  readonly queues: readonly Queue[];
+  readonly alone: Queue;
+}
+
+export class Schedule {
+  readonly #lanes: readonly Lane[];
+  /** Those that have not fired in one run with others, and get a second. */
+  readonly #missed = new Set<Attempt>();
+  readonly #isTried: (attempt: Attempt) => boolean;
+  #turn: Lane[] = [];
+  #runs = 0;
+
+  /** @param isTried whether an attempt needs no run of its own any more */
+  constructor(tracks: readonly Track[], isTried: (attempt: Attempt) => boolean) {
+    this.#isTried = isTried;
+    this.#lanes = tracks.map(({ stages, ...track }) => {
+      const alone: Queue = { attempts: [], perRun: 1, isSequential: true, isRetried: false };
+      return {
+        ...track,
+        alone,
+        queues: [...stages.map((stage) => ({ ...stage, attempts: [...stage.attempts] })), alone],
+      };
+    });
+  }
+
+  /** The runs that are left if no attempt comes back, and how long their faults delay. */
+  get left(): { runs: number; delayMs: number } {
+    return this.#estimate(this.#lanes.flatMap(({ queues }) => queues));
+  }
+
+  /** The same for the tracks that begin at once, up to their first stage. */
+  get opening(): { runs: number; delayMs: number } {
+    return this.#estimate(
+      this.#lanes.flatMap(({ queues, fromRun }) => (fromRun === 0 ? queues.slice(0, 1) : [])),
+    );
+  }
+
+  next(): Batch | undefined {
+    for (const { alone } of this.#lanes)
+      alone.attempts = alone.attempts.filter((attempt) => !this.#isTried(attempt));
+    const open = this.#lanes.filter(({ queues }) => queues.some(({ attempts }) => attempts.length > 0));
+    this.#turn = this.#turn.filter((lane) => open.includes(lane));
+    if (this.#turn.length === 0) {
+      const due = open.filter(({ fromRun }) => fromRun <= this.#runs);
+      this.#turn = (due.length > 0 ? due : open).flatMap((lane) => Array<Lane>(lane.share).fill(lane));
+    }
+    const lane = this.#turn.shift();
+    const queue = lane?.queues.find(({ attempts }) => attempts.length > 0);
+    if (lane === undefined || queue === undefined) return undefined;
+    const eligible = queue.isSequential
+      ? queue.attempts
+      : firstOfEach(queue.attempts, ([first]) => first?.point.kind);
+    const attempts = eligible.slice(0, queue.perRun);
+    queue.attempts = queue.attempts.filter((attempt) => !attempts.includes(attempt));
+    this.#runs++;
+    return {
+      attempts,
+      settle: (missed, masked) => {
+        if (attempts.length === 1) return;
+        const again = missed.filter((attempt) => !this.#missed.has(attempt));
+        for (const attempt of again) this.#missed.add(attempt);
+        queue.attempts.unshift(...again);
+        const unsettled = attempts.filter(
+          (one) => masked.includes(one) || (missed.includes(one) && !again.includes(one)),
+        );
+        if (queue.isRetried) lane.alone.attempts.push(...unsettled);
+      },
+    };
+  }
+
+  #estimate(queues: readonly Queue[]): { runs: number; delayMs: number } {
+    return {
+      runs: sumBy(queues, ({ attempts, perRun }) => Math.ceil(attempts.length / perRun)),
+      delayMs: sumBy(queues, ({ attempts }) =>
+        sumBy(attempts.flat(), ({ fault }) => fault.quiet_ms ?? fault.ms ?? 0),
+      ),
+    };
+  }
+}

@@ -1,0 +1,76 @@
+/** Finds the connections of a run that pass neither a tap nor a preload, as those of C drivers, Go and Java do. */
+
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { programName } from '#formats/files/program-name';
+import { attempt } from '../machine/attempt.ts';
+import type { Unseen } from '../run.ts';
+
+const SAMPLE_MS = 25;
+const [ESTABLISHED, LISTENING] = ['01', '0A'];
+
+/** What is known of the processes and ports of a system. */
+export interface Sighted {
+  pids(): readonly number[];
+  /** Undefined for one that has only the name of its program. */
+  nameOf(pid: number): string | undefined;
+  /** Whether the connection is recorded, or leads to a port of the recorder. */
+  isSeen(localPort: number, remotePort: number): boolean;
+}
+
+interface Row {
+  readonly localPort: number;
+  readonly remotePort: number;
+  readonly state: string;
+  readonly inode: string;
+}
+
+/**
+ * Samples `/proc`, so it finds nothing on other systems, and may miss a short connection.
+ * @returns a function that ends this, and gives those that led to a port of this machine
+ */
+export function watchConnections(sighted: Sighted): () => Unseen[] {
+  const found = new Map<string, Unseen & { readonly localPort: number }>();
+  const sample = (): void => {
+    const rows = ['tcp', 'tcp6'].flatMap(readTable);
+    const listening = new Set(rows.flatMap(({ state, localPort }) => (state === LISTENING ? localPort : [])));
+    const open = rows.filter(
+      ({ state, localPort, remotePort, inode }) =>
+        state === ESTABLISHED &&
+        listening.has(remotePort) &&
+        !found.has(inode) &&
+        !sighted.isSeen(localPort, remotePort),
+    );
+    for (const pid of open.length > 0 ? sighted.pids() : []) {
+      const links = new Set(
+        attempt(() => readdirSync(`/proc/${pid}/fd`))?.map((fd) =>
+          attempt(() => readlinkSync(`/proc/${pid}/fd/${fd}`)),
+        ),
+      );
+      for (const { inode, localPort, remotePort } of open)
+        if (links.has(`socket:[${inode}]`))
+          found.set(inode, { from: sighted.nameOf(pid) ?? scriptOf(pid), port: remotePort, localPort });
+    }
+  };
+  const timer = process.platform === 'linux' ? setInterval(sample, SAMPLE_MS) : undefined;
+  return () => {
+    clearInterval(timer);
+    // A preload reports a connection just after it is made.
+    const unseen = found.values().filter(({ localPort, port }) => !sighted.isSeen(localPort, port));
+    return [...new Map(unseen.map(({ from, port }) => [`${from} ${port}`, { from, port }])).values()];
+  };
+}
+
+function readTable(name: string): Row[] {
+  const lines = attempt(() => readFileSync(`/proc/net/${name}`, 'latin1'))?.split('\n') ?? [];
+  return lines.slice(1, -1).map((line) => {
+    const [, local = '', remote = '', state = '', , , , , , inode = ''] = line.trim().split(/ +/);
+    const [localPort = 0, remotePort = 0] = [local, remote].map((address) =>
+      Number.parseInt(address.slice(-4), 16),
+    );
+    return { localPort, remotePort, state, inode };
+  });
+}
+
+function scriptOf(pid: number): string {
+  return programName(attempt(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'))?.split('\0') ?? []);
+}
