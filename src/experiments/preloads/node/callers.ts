@@ -1,0 +1,149 @@
+/** Finds out from the stack on whose behalf an operation is made. */
+
+import { createHook, executionAsyncResource } from 'node:async_hooks';
+import { fileURLToPath } from 'node:url';
+import type { Origin } from '../protocol.ts';
+import { isOpen } from './gate.ts';
+import { ownerOfCode } from './places.ts';
+import { onlyCoordinatesTests, runningTest } from './running-test.ts';
+import { sourceLine } from './source-lines.ts';
+import { PRELOAD_FILE } from './wrap.ts';
+
+type Owner = 'project' | 'library' | 'tool' | 'runtime' | 'housekeeping' | 'fs';
+
+interface Script {
+  readonly file: string;
+  readonly owner: Owner;
+}
+
+interface Frame {
+  readonly file: string;
+  readonly callSite: NodeJS.CallSite;
+}
+
+/** The innermost frames that say who is calling. */
+export interface Caller {
+  readonly project?: Frame | undefined;
+  readonly library?: Frame | undefined;
+}
+
+/** The parts of the runtime that use files and programs for themselves. */
+const HOUSEKEEPING =
+  /^node:internal\/(?:modules\/|source_map\/|test_runner\/|assert\/|errors\/|main\/(?:test_runner|watch_mode))/;
+/** These make one operation out of several. Streams and `glob` are known by their steps alone. */
+const COMPOSITE = /^node:(?:fs$|internal\/fs\/(?!streams|glob|sync_write_stream))/;
+const FRAMES = 24;
+const TRACED_FRAMES = 100;
+
+const RealError = Error;
+const scripts = new Map<string, Script>();
+/** With `trace`: the line of the project that each promise, timer or request goes back to. */
+let causes: WeakMap<object, Frame> | undefined;
+let isInTool = false;
+
+/**
+ * Undefined if it is the runtime or a test runner, which acts for itself.
+ * @param isStepHidden whether a call from inside `node:fs` is a step of one that was already reported
+ */
+export function findCaller(isStepHidden = true): Caller | undefined {
+  const callSites = captureStack(FRAMES);
+  if (callSites === undefined) return undefined;
+  let library: Frame | undefined;
+  for (const callSite of callSites) {
+    const { file, owner } = scriptOf(callSite);
+    if (owner === 'project') return { project: { file, callSite } };
+    if (owner === 'tool') return undefined;
+    if (library) continue;
+    if (owner === 'housekeeping' || (owner === 'fs' && isStepHidden && !callSite.isAsync())) return undefined;
+    if (owner === 'library') library = { file, callSite };
+  }
+  if (isInTool || onlyCoordinatesTests()) return undefined;
+  return { project: causes && findCause(causes), library };
+}
+
+/** Runs the callback of a tool's operation. What a library does in it is the tool's too, though no frame says so. */
+export function asTool<Result>(run: () => Result): Result {
+  const before = isInTool;
+  isInTool = true;
+  try {
+    return run();
+  } finally {
+    isInTool = before;
+  }
+}
+
+export function originOf({ project, library }: Caller): Origin {
+  const site = project
+    ? sourceLine(project)
+    : library && `${library.file}:${library.callSite.getLineNumber()}`;
+  const test = runningTest();
+  return { ...(site === undefined ? {} : { site }), ...(test && { test }) };
+}
+
+/** From now on the project's line is known across callbacks, at the price of a stack for each of them. */
+export function traceCallers(): void {
+  const known = new WeakMap<object, Frame>();
+  causes = known;
+  const hook = createHook({
+    init(_id, _type, _trigger, resource) {
+      if (!isOpen()) hook.disable();
+      const cause = findCause(known);
+      if (cause) known.set(resource, cause);
+      else known.delete(resource);
+    },
+  }).enable();
+}
+
+function findCause(known: WeakMap<object, Frame>): Frame | undefined {
+  for (const callSite of captureStack(TRACED_FRAMES) ?? []) {
+    const { file, owner } = scriptOf(callSite);
+    if (owner === 'project') return { file, callSite };
+  }
+  return known.get(executionAsyncResource());
+}
+
+/** Undefined while another stack is being formatted, which reads source maps. */
+function captureStack(frames: number): NodeJS.CallSite[] | undefined {
+  const { prepareStackTrace, stackTraceLimit } = RealError;
+  const holder: { stack?: unknown } = {};
+  // `Error` may be frozen.
+  if (!Reflect.set(RealError, 'prepareStackTrace', keepCallSites)) return [];
+  Reflect.set(RealError, 'stackTraceLimit', frames);
+  try {
+    RealError.captureStackTrace(holder, captureStack);
+    return Array.isArray(holder.stack) ? holder.stack : undefined;
+  } finally {
+    Reflect.set(RealError, 'prepareStackTrace', prepareStackTrace);
+    Reflect.set(RealError, 'stackTraceLimit', stackTraceLimit);
+  }
+}
+
+function keepCallSites(_error: Error, callSites: NodeJS.CallSite[]): NodeJS.CallSite[] {
+  return callSites;
+}
+
+function scriptOf(callSite: NodeJS.CallSite): Script {
+  const name = callSite.getFileName() ?? '';
+  let script = scripts.get(name);
+  if (script === undefined) {
+    const file = name.startsWith('file:///') ? pathOf(name) : name;
+    script = { file, owner: ownerOf(file) };
+    scripts.set(name, script);
+  }
+  return script;
+}
+
+function pathOf(url: string): string {
+  try {
+    return fileURLToPath(url);
+  } catch {
+    return url;
+  }
+}
+
+function ownerOf(file: string): Owner {
+  if (file === '' || file === PRELOAD_FILE) return 'runtime';
+  if (!file.startsWith('node:')) return ownerOfCode(file);
+  if (HOUSEKEEPING.test(file)) return 'housekeeping';
+  return COMPOSITE.test(file) ? 'fs' : 'runtime';
+}

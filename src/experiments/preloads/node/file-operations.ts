@@ -1,0 +1,62 @@
+/** What each function of `node:fs` does to which of its arguments. */
+
+import { constants } from 'node:fs';
+import { digest } from './outcomes.ts';
+import { field } from './wrap.ts';
+
+export interface Operation {
+  /** The positions of the arguments that are paths, descriptors or handles. */
+  readonly paths: readonly number[];
+  writes(args: readonly unknown[]): boolean;
+  outcome?(result: unknown, args: readonly unknown[]): string;
+}
+
+const READ: Operation = { paths: [0], writes: () => false };
+const WRITE: Operation = { paths: [0], writes: () => true };
+const TRANSFER: Operation = { ...WRITE, paths: [0, 1] };
+const CONTENT: Operation = { ...READ, outcome: (content) => digest(content as string) };
+const WRITING_FLAGS = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC;
+
+const all = (names: string, operation: Operation): Record<string, Operation> =>
+  Object.fromEntries(names.split(' ').map((name) => [name, operation]));
+
+export const OPERATIONS: Readonly<Record<string, Operation>> = {
+  ...all('access stat lstat fstat realpath opendir readv', READ),
+  ...all('readFile readlink', CONTENT),
+  ...all('writeFile appendFile write writev truncate ftruncate mkdir rm rmdir unlink', WRITE),
+  ...all('utimes lutimes futimes chmod lchmod fchmod chown lchown fchown', WRITE),
+  ...all('rename link copyFile cp', TRANSFER),
+  // The target of a symbolic link is its content.
+  symlink: { ...WRITE, paths: [1] },
+  exists: { ...READ, outcome: String },
+  read: { ...READ, outcome: digestOfRead },
+  readdir: {
+    ...READ,
+    outcome: (entries) =>
+      digest((entries as unknown[]).map((entry) => field(entry, 'name') ?? entry).join('\n')),
+  },
+  open: {
+    paths: [0],
+    writes: ([, flags]) =>
+      typeof flags === 'number'
+        ? (flags & WRITING_FLAGS) !== 0
+        : typeof flags === 'string' && /[wa+]/.test(flags),
+  },
+};
+
+/** The methods of a `FileHandle`, under the names of the functions that do the same to a descriptor. */
+export const HANDLE_METHODS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(
+    'read readv readFile write writev writeFile appendFile'.split(' ').map((name) => [name, name]),
+  ),
+  ...Object.fromEntries('stat truncate utimes chmod chown'.split(' ').map((name) => [name, `f${name}`])),
+};
+
+function digestOfRead(result: unknown, [, second, third]: readonly unknown[]): string {
+  const size = Number(field(result, 'bytesRead') ?? result);
+  const options = ArrayBuffer.isView(second) ? third : second;
+  const view = ArrayBuffer.isView(second) ? second : (field(result, 'buffer') ?? field(options, 'buffer'));
+  if (!ArrayBuffer.isView(view)) return 'ok';
+  const offset = typeof options === 'number' ? options : Number(field(options, 'offset') ?? 0);
+  return digest(new Uint8Array(view.buffer, view.byteOffset + offset, size));
+}

@@ -1,0 +1,133 @@
+/** Reports the operations of `node:fs`. */
+
+import fs from 'node:fs';
+import { asTool, type Caller, findCaller, originOf } from './callers.ts';
+import { type Call, type Form, watchCalls } from './calls.ts';
+import { keepOpen, noteOpen, openFileOf, watchClosing } from './descriptors.ts';
+import { HANDLE_METHODS, OPERATIONS } from './file-operations.ts';
+import { ask, nextNumber } from './gate.ts';
+import { systemError } from './outcomes.ts';
+import { absolute, isShared } from './places.ts';
+import { isWatching } from './unwatched.ts';
+import { after, apply, callThrough, field, isCallable, isObject, wrap } from './wrap.ts';
+
+const MAX_UNOPENED_STREAMS = 1000;
+
+const { closeSync } = fs;
+/** Who made the streams that will open their files in a later tick. Undefined stands for a tool. */
+const streamMakers = new Map<string, Caller | undefined>();
+let areHandlesWatched = false;
+
+export function watchFiles(): void {
+  for (const name of Object.keys(OPERATIONS)) {
+    watchCalls(fs, `${name}Sync`, 'sync', (args) => describe(name, args, 'sync'));
+    watchCalls(fs, name, 'callback', (args) => describe(name, args, 'callback'));
+  }
+  watchCalls(fs.realpathSync, 'native', 'sync', (args) => describe('realpath', args, 'sync'));
+  watchCalls(fs.realpath, 'native', 'callback', (args) => describe('realpath', args, 'callback'));
+  watchClosing();
+  for (const name of ['createReadStream', 'createWriteStream']) after(fs, name, noteStream);
+  for (const name of ['mkdtempSync', 'mkdtempDisposableSync', 'mkstempSync']) after(fs, name, noteTemporary);
+  for (const name of ['mkdtemp', 'mkstemp'])
+    wrap(fs, name, (real, self, args) => {
+      aroundCallback(args, (run, [, made]) => {
+        noteTemporary(made);
+        return run();
+      });
+      return callThrough(real, self, args);
+    });
+  watchPromises(fs.promises);
+}
+
+function watchPromises(promises: object): void {
+  for (const name of Object.keys(OPERATIONS))
+    watchCalls(promises, name, 'promise', (args) => describe(name, args, 'promise'));
+  for (const name of ['mkdtemp', 'mkdtempDisposable', 'mkstemp'])
+    wrap(promises, name, (real, self, args) =>
+      (apply(real, self, args) as Promise<unknown>).then((made) => {
+        noteTemporary(made);
+        return made;
+      }),
+    );
+}
+
+/** The class is not exported, so it is known only from its first instance. */
+function watchHandles(handle: object): void {
+  if (areHandlesWatched) return;
+  areHandlesWatched = true;
+  for (const [method, name] of Object.entries(HANDLE_METHODS))
+    watchCalls(Object.getPrototypeOf(handle), method, 'promise', (args, self) =>
+      describe(name, [self, ...args], 'promise'),
+    );
+}
+
+function describe(name: string, args: unknown[], form: Form): Call | undefined {
+  const operation = OPERATIONS[name];
+  if (operation === undefined) return undefined;
+  const file = openFileOf(args[0]);
+  const paths = file ? [file.path] : operation.paths.map((at) => absolute(args[at]));
+  if (!paths.every((path) => path !== undefined) || !paths.some(isShared)) return undefined;
+  const [path = '', dest] = paths;
+  // The promisified `exists` is a function of `node:fs` that calls the plain one.
+  let caller = findCaller(name !== 'exists');
+  if (name === 'open' && form === 'callback' && streamMakers.has(path)) {
+    caller = streamMakers.get(path);
+    streamMakers.delete(path);
+  }
+  if (caller === undefined) {
+    if (form === 'callback') aroundCallback(args, asTool);
+    return undefined;
+  }
+  const origin = originOf(file && !caller.project && file.opener.project ? file.opener : caller);
+  const opener = caller;
+  return {
+    report: {
+      type: 'file',
+      call: nextNumber(),
+      operation: name,
+      paths,
+      writes: operation.writes(args),
+      ...origin,
+    },
+    neverFails: name === 'exists',
+    succeeded(result) {
+      if (name === 'open') noteOpen(result, path, opener);
+      if (name === 'open' && isObject(result)) watchHandles(result);
+      // A `stat` that was told not to throw.
+      if (result === undefined && name.endsWith('stat')) return 'ENOENT';
+      return operation.outcome?.(result, args) ?? 'ok';
+    },
+    cut() {
+      if (name === 'exists') return false;
+      const quoted = paths.map((each) => `'${each}'`).join(' -> ');
+      throw systemError('EIO', name, `EIO: i/o error, ${name} ${quoted}`, dest ? { path, dest } : { path });
+    },
+    discard(result) {
+      if (name === 'open' && typeof result === 'number') closeSync(result);
+      else if (name === 'open' || name === 'opendir') void (result as fs.Dir).close().catch(() => {});
+    },
+    ...(file && { onHold: () => keepOpen(file) }),
+  };
+}
+
+/** Replaces the callback among the arguments with one that runs it through `around`. */
+function aroundCallback(args: unknown[], around: (run: () => unknown, given: unknown[]) => unknown): void {
+  const at = args.findLastIndex(isCallable);
+  const callback = args[at];
+  if (!isCallable(callback)) return;
+  args[at] = function (this: unknown, ...given: unknown[]) {
+    return around(() => apply(callback, this, given), given);
+  };
+}
+
+function noteStream(stream: unknown): void {
+  const path = absolute(field(stream, 'path'));
+  if (path === undefined || !isShared(path) || !isWatching()) return;
+  if (streamMakers.size >= MAX_UNOPENED_STREAMS) streamMakers.clear();
+  streamMakers.set(path, findCaller());
+}
+
+function noteTemporary(made: unknown): void {
+  const path = absolute(field(made, 'path') ?? made);
+  if (path !== undefined) ask({ type: 'temporary', path });
+}

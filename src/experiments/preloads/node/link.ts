@@ -1,0 +1,198 @@
+/** Reports the bytes of one client socket, and delivers them in order. */
+
+import { Buffer } from 'node:buffer';
+import type { Socket } from 'node:net';
+import timers from 'node:timers';
+import { ANSWERS, type Answer } from '../protocol.ts';
+import { type Caller, findCaller, originOf } from './callers.ts';
+import { ask, askOrWait, isOpen, nextNumber } from './gate.ts';
+import { type Done, MAX_QUEUED_BYTES, newOutbox, type Parcel } from './outbox.ts';
+import { systemError } from './outcomes.ts';
+import { apply, type Callable, field, isCallable, isObject, symbolOf, wrap } from './wrap.ts';
+
+interface Link {
+  readonly caller: Caller;
+  readonly path: string | undefined;
+  /** Another socket goes on with the connection. */
+  handOver(): void;
+}
+
+interface Arrival {
+  /** The arguments of `push`. */
+  readonly args: unknown[];
+  answer: Answer;
+}
+
+/** What takes the place of the methods of a socket. A socket that connects again gets new ones. */
+type Hooks = Record<(typeof HOOKED)[number] | 'onread', (real: Callable, args: unknown[]) => unknown>;
+
+const HOOKED = ['_writeGeneric', '_final', '_destroy', 'push'] as const;
+const { setImmediate } = timers;
+const links = new WeakMap<object, Link & { readonly hooks: Hooks }>();
+
+export function linkOf(socket: unknown): Link | undefined {
+  return isObject(socket) ? links.get(socket) : undefined;
+}
+
+export function watchLink(socket: Socket, caller: Caller, path: string | undefined): void {
+  if (!links.has(socket)) hook(socket);
+  const link = nextNumber();
+  const inbox: Arrival[] = [];
+  let state: 'new' | 'reported' | 'ignored' = 'new';
+  let isConnected = false;
+  let queuedBytes = 0;
+  /** The socket, or what keeps its connection after it was destroyed. */
+  let carrier = socket;
+  const outbox = newOutbox(
+    (bytes, done) =>
+      apply(Object.getPrototypeOf(socket)._writeGeneric, carrier, [false, bytes, 'buffer', done]),
+    (error) => fail('write', error),
+  );
+
+  function isReported(): boolean {
+    if (state === 'new' && !socket.connecting) state = announce() ? 'reported' : 'ignored';
+    return state === 'reported' && isOpen();
+  }
+
+  /** HTTP/2 takes its bytes below JavaScript. Such a link is not reported, so that it does not count as seen. */
+  function announce(): boolean {
+    const session = symbolOf(socket, 'kBoundSession');
+    if (session && field(socket, session)) return false;
+    const { remoteAddress: host, remotePort: port, localPort } = socket;
+    const address = path === undefined ? host && port && { host, port } : { path };
+    if (!address) return false;
+    const local = localPort === undefined ? {} : { localPort };
+    return ask({ type: 'connect', link, address, ...local, ...originOf(caller) }) !== ANSWERS.ignore;
+  }
+
+  function fail(syscall: string, cause?: Error): Error {
+    const error = cause ?? systemError('ECONNRESET', syscall, `${syscall} ECONNRESET`);
+    const canReset = isCallable(field(field(carrier, '_handle'), 'reset')) && !socket.writableEnded;
+    if (cause === undefined && canReset) Reflect.set(carrier, 'resetAndClosing', true);
+    if (carrier === socket) socket.destroy(error);
+    return error;
+  }
+
+  function deliver(push: Callable): void {
+    for (let [next] = inbox; next && next.answer !== ANSWERS.wait; [next] = inbox) {
+      inbox.shift();
+      if (next.answer === ANSWERS.cut) fail('read');
+      else apply(push, socket, next.args);
+      // As Node.js does, so that the end is emitted without a reader.
+      if (next.args[0] === null) socket.read(0);
+    }
+    if (inbox.length === 0) queuedBytes = 0;
+  }
+
+  const hooks: Hooks = {
+    _writeGeneric(real, args) {
+      const isOnWire = !socket.connecting && field(socket, '_handle');
+      if (!isOnWire || (!isReported() && outbox.isEmpty())) return apply(real, socket, args);
+      const parcel: Parcel = { bytes: bytesOf(args), answer: ANSWERS.go };
+      const origin = originOf(findCaller() ?? {});
+      parcel.answer = askOrWait(
+        { type: 'send', link, base64: parcel.bytes.toString('base64'), ...origin },
+        (late) => {
+          parcel.answer = late;
+          outbox.pump();
+        },
+      );
+      if (outbox.isEmpty() && parcel.answer === ANSWERS.go) return apply(real, socket, args);
+      const done = args[3] as Done;
+      if (outbox.isEmpty() && parcel.answer === ANSWERS.cut) return done(fail('write'));
+      // Node.js keeps a write here until the connection is made.
+      Object.assign(socket, { _pendingData: null, _pendingEncoding: '' });
+      return outbox.add(parcel, done);
+    },
+
+    _final(real, args) {
+      if (outbox.isEmpty()) return apply(real, socket, args);
+      // The end follows the bytes, and the program waits for it no more than for them.
+      outbox.whenEmpty(() => apply(real, carrier, [() => {}]));
+      return (args[0] as Done)();
+    },
+
+    push(real, args) {
+      const [chunk] = args;
+      const arrival: Arrival = { args, answer: ANSWERS.go };
+      if (Buffer.isBuffer(chunk) && isReported())
+        arrival.answer = askOrWait({ type: 'receive', link, base64: chunk.toString('base64') }, (late) => {
+          arrival.answer = late;
+          deliver(real);
+        });
+      if (inbox.length === 0 && arrival.answer === ANSWERS.go) return apply(real, socket, args);
+      inbox.push(arrival);
+      if (Buffer.isBuffer(chunk)) queuedBytes += chunk.length;
+      deliver(real);
+      return queuedBytes <= MAX_QUEUED_BYTES;
+    },
+
+    /** The program's buffer is filled again by the next read, so the whole thread waits. */
+    onread(real, args) {
+      const [size, view] = args as [number, Uint8Array];
+      const base64 = (): string => Buffer.from(view.buffer, view.byteOffset, size).toString('base64');
+      const isCut = isReported() && ask({ type: 'receive', link, base64: base64() }) === ANSWERS.cut;
+      return isCut ? void fail('read') : apply(real, socket, args);
+    },
+
+    _destroy(real, args) {
+      if (isConnected ? isReported() : state === 'reported') ask({ type: 'close', link });
+      state = 'ignored';
+      inbox.length = 0;
+      if (!outbox.isEmpty() && !field(socket, 'resetAndClosing')) {
+        const heir = detach(socket);
+        carrier = heir;
+        outbox.whenEmpty(() => apply(real, heir, [null, () => {}]));
+      }
+      return apply(real, socket, args);
+    },
+  };
+
+  function handOver(): void {
+    outbox.flush();
+    if (state === 'reported') ask({ type: 'close', link });
+    state = 'ignored';
+  }
+
+  links.set(socket, { caller, path, hooks, handOver });
+  // Its first bytes announce a link. One that stays silent is announced once it is clear that HTTP/2 did not take it.
+  socket.prependOnceListener('encrypted' in socket ? 'secureConnect' : 'connect', () => {
+    isConnected = true;
+    setImmediate(isReported).unref();
+  });
+}
+
+/** Only this socket is touched, so those of servers and of standard output cost nothing. */
+function hook(socket: Socket): void {
+  const hookAs = (key: PropertyKey, name: keyof Hooks): void =>
+    wrap(socket, key, (real, _self, args) => links.get(socket)?.hooks[name](real, args));
+  for (const name of HOOKED) hookAs(name, name);
+  const onread = symbolOf(socket, 'kBufferCb');
+  if (onread) hookAs(onread, 'onread');
+}
+
+/**
+ * Moves the connection of a socket that is being destroyed to a silent copy. So a request that is held still arrives
+ * after its sender has given up, as it does on a slow network.
+ */
+function detach(socket: Socket): Socket {
+  const heir: Socket = Object.create(socket, { emit: { value: () => false } });
+  for (const name of ['_handle', 'ssl'].filter((each) => each in socket)) {
+    Reflect.set(heir, name, field(socket, name));
+    Reflect.set(socket, name, null);
+  }
+  return heir;
+}
+
+/** A copy of what `_writeGeneric` was given. */
+function bytesOf([isList, data, encoding]: unknown[]): Buffer {
+  const parts = (isList ? data : [{ chunk: data, encoding }]) as {
+    chunk: string | Buffer;
+    encoding: BufferEncoding;
+  }[];
+  return Buffer.concat(
+    parts.map((part) =>
+      typeof part.chunk === 'string' ? Buffer.from(part.chunk, part.encoding) : part.chunk,
+    ),
+  );
+}

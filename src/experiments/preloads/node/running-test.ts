@@ -1,0 +1,45 @@
+/** Names the test file that this thread is running. */
+
+import { isMainThread } from 'node:worker_threads';
+import type { Origin } from '../protocol.ts';
+import { whenLoaded } from './builtins.ts';
+import { after, field, isObject } from './wrap.ts';
+
+const JEST = /\/node_modules\/(?:\.bin\/jest$|jest(?:-cli|-worker)?\/)/;
+const VITEST = /\/node_modules\/(?:\.bin\/vitest|vitest\/vitest\.mjs)$/;
+const JEST_STATE = Symbol.for('$$jest-matchers-object');
+
+const [, script = ''] = process.argv;
+const isVitestCommand = isMainThread && VITEST.test(script);
+let nodeTest: Origin['test'];
+let jestSandbox: WeakRef<object> | undefined;
+
+export function watchTests(): void {
+  // The children of a test inherit the variable, but do not load the module.
+  if (isMainThread && process.env.NODE_TEST_CONTEXT !== undefined && script.startsWith('/'))
+    whenLoaded('test', () => {
+      nodeTest = { runner: 'node', name: script };
+    });
+  if (JEST.test(script) || process.env.JEST_WORKER_ID !== undefined)
+    whenLoaded('vm', (vm) =>
+      after(vm, 'createContext', (context) => {
+        if (isObject(context)) jestSandbox = new WeakRef(context);
+      }),
+    );
+}
+
+export function runningTest(): Origin['test'] {
+  const ofVitest = field(vitestState(), 'filepath');
+  if (typeof ofVitest === 'string') return { runner: 'vitest', name: ofVitest };
+  const ofJest = field(field(field(jestSandbox?.deref(), JEST_STATE), 'state'), 'testPath');
+  return typeof ofJest === 'string' ? { runner: 'jest', name: ofJest } : nodeTest;
+}
+
+/** Whether this thread is a runner's and has no test, so that its libraries work for the runner. */
+export function onlyCoordinatesTests(): boolean {
+  return isVitestCommand || (JEST.test(script) && jestSandbox === undefined);
+}
+
+export function vitestState(): unknown {
+  return field(globalThis, '__vitest_worker__');
+}
