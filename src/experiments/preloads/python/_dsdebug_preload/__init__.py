@@ -1,0 +1,65 @@
+"""Reports what a Python program does to sockets, files, SQLite and child programs. See ../../protocol.ts.
+
+This runs before every program, so it imports only built-in modules, and not even `typing`.
+"""
+
+from __future__ import annotations
+
+import marshal
+import os
+import sys
+from _frozen_importlib_external import FileFinder, SourceFileLoader
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from types import CodeType
+
+
+class _Loader(SourceFileLoader):
+    """Keeps bytecode beside the gate, in a private folder that is removed with it."""
+
+    folder = ""
+
+    def get_code(self, fullname: str) -> CodeType | None:
+        cache = f"{self.folder}/{fullname}.{sys.hexversion:x}"
+        code: CodeType
+        try:
+            with open(cache, "rb") as stored:
+                code = marshal.loads(stored.read())
+        except (OSError, EOFError, ValueError):
+            code = compile(self.get_data(self.path), self.path, "exec")
+            try:
+                with open(f"{cache}.{os.getpid()}", "wb") as draft:
+                    marshal.dump(code, draft)
+                os.replace(draft.name, cache)
+            except OSError:
+                pass
+        return code
+
+
+def start(gate_path: str) -> None:
+    if not os.path.exists(gate_path):
+        return
+    _Loader.folder = os.path.dirname(gate_path)
+    sys.path_importer_cache[__path__[0]] = FileFinder(__path__[0], (_Loader, [".py"]))
+
+    from . import causes, files, gate, imports, loops, programs, sockets, sqlite, transports
+
+    if not gate.greet():
+        return
+    patches = {
+        "asyncio": [loops.patch, transports.patch, sockets.patch_asyncio, programs.patch_asyncio],
+        "fcntl": [files.patch_fcntl],
+        "os": [files.patch_os, programs.patch_os],
+        "pathlib": [files.patch_pathlib],
+        "shutil": [files.patch_shutil],
+        "socket": [sockets.patch_socket],
+        "sqlite3": [sqlite.patch],
+        "ssl": [sockets.patch_ssl],
+        "subprocess": [programs.patch_subprocess],
+        "tempfile": [files.patch_tempfile],
+    }
+    if gate.thread.is_traced:
+        patches["asyncio"].append(causes.patch_asyncio)
+        patches["concurrent.futures.thread"] = [causes.patch_executor]
+    imports.patch_on_import(patches)

@@ -1,0 +1,193 @@
+"""Reports the operations on paths."""
+
+from __future__ import annotations
+
+import builtins
+import io
+import sys
+from os import O_CREAT, O_TRUNC, close, fsdecode, getcwd
+from os.path import normpath
+
+from .calls import digest, io_error, ok, perform, quietly
+from .descriptors import file_report, on_descriptor, path_of, remember, watch_raw
+from .gate import ask, thread
+from .origin import find_site
+from .places import is_installed
+from .wrapping import argument, call_as_caller, replace
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from typing import Any
+
+    from .hints import Args, Around, Function, Options
+
+_READS = ("stat", "lstat", "readlink")
+_WRITES = ("mkdir", "rmdir", "remove", "unlink", "truncate", "utime", "chmod", "chown", "mkfifo")
+
+
+def _absolute(path: Any, folder: Any = None) -> str | None:
+    """None for what is no path. The real function then says what is wrong with it."""
+    if isinstance(path, int):
+        return None
+    try:
+        name = fsdecode(path)
+        if name.startswith("/"):
+            return normpath(name)
+        base = getcwd() if folder is None else path_of(folder)
+        return normpath(f"{base.rstrip('/')}/{name}") if base and name else None
+    except Exception:
+        return None
+
+
+def _watched(path: Any, folder: Any = None) -> str | None:
+    name = None if thread.is_quiet else _absolute(path, folder)
+    return None if name is None or is_installed(name) else name
+
+
+def _truth(result: object) -> str:
+    return "true" if result else "false"
+
+
+def _names(names: list[Any]) -> str:
+    return digest("\n".join(sorted(map(fsdecode, names))).encode(errors="replace"))
+
+
+def _on_path(operation: str, writes: bool, outcome: Callable[[Any], str] = ok, default: str | None = None) -> Around:
+    def around(real: Function, args: Args, options: Options) -> Any:
+        path = _watched(argument(args, options, 0, "path", default), options.get("dir_fd"))
+        if path is None:
+            return real(*args, **options)
+        report = file_report(operation, [path], writes)
+        return perform(report, lambda: quietly(real, args, options), outcome, lambda: io_error(path))
+
+    return around
+
+
+def _on_test(operation: str) -> Around:
+    """These functions answer False after any I/O error."""
+    report = _on_path(operation, False, _truth)
+
+    def around(real: Function, args: Args, options: Options) -> Any:
+        try:
+            return report(real, args, options)
+        except OSError as error:
+            if error.args != io_error().args:
+                raise
+            return False
+
+    return around
+
+
+def _on_pair(operation: str) -> Around:
+    def around(real: Function, args: Args, options: Options) -> Any:
+        target = _watched(argument(args, options, 1, "dst"), options.get("dst_dir_fd", options.get("dir_fd")))
+        if target is None:
+            return real(*args, **options)
+        # The source of a symbolic link is its content, and need not be a path.
+        source = operation != "symlink" and _absolute(argument(args, options, 0, "src"), options.get("src_dir_fd"))
+        report = file_report(operation, [source, target] if source else [target], True)
+        return perform(report, lambda: quietly(real, args, options), ok, lambda: io_error(target))
+
+    return around
+
+
+def _open_descriptor(real: Function, args: Args, options: Options) -> Any:
+    path = _watched(argument(args, options, 0, "path"), options.get("dir_fd"))
+    flags = argument(args, options, 1, "flags")
+    if path is None or not isinstance(flags, int):
+        return real(*args, **options)
+    report = file_report("open", [path], bool(flags & (O_CREAT | O_TRUNC)))
+    descriptor = perform(report, lambda: real(*args, **options), ok, lambda: io_error(path), close)
+    if "call" in report:
+        remember(descriptor, path)
+    return descriptor
+
+
+def _open_stream(real: Function, args: Args, options: Options) -> Any:
+    file, mode = argument(args, options, 0, "file"), argument(args, options, 1, "mode", "r")
+    # An opener may open something else, as that of `tempfile` does. Its `os.open` is reported.
+    path = _watched(file) if argument(args, options, 7, "opener") is None else None
+    if path is not None and isinstance(mode, str):
+        report = file_report("open", [path], "r" not in mode)
+        stream = perform(
+            report, lambda: call_as_caller(real, args, options), ok, lambda: io_error(path), lambda it: it.close()
+        )
+        if "call" not in report:
+            return stream
+    else:
+        stream = call_as_caller(real, args, options)
+        path = path_of(stream)
+    raw = getattr(getattr(stream, "buffer", stream), "raw", stream)
+    # A file without a buffer is left alone, unless its caller is known to close it.
+    if path is not None and remember(raw.fileno(), path) and (raw is not stream or _is_in_read_bytes()):
+        watch_raw(raw, path)
+    return stream
+
+
+def _is_in_read_bytes() -> bool:
+    frame: Any = sys._getframe(3) if sys._getframe(2).f_back else None
+    while frame and frame.f_globals.get("__name__", "").startswith("pathlib"):
+        if frame.f_code.co_name == "read_bytes":
+            return True
+        frame = frame.f_back
+    return False
+
+
+def patch_os(os: Any) -> None:
+    replace(io, "open", _open_stream)
+    builtins.open = io.open
+    replace(os, "open", _open_descriptor)
+    for name in _READS + _WRITES:
+        replace(os, name, _on_path(name, name in _WRITES))
+    for name in ("rename", "replace", "link", "symlink"):
+        replace(os, name, _on_pair(name))
+    replace(os, "access", _on_test("access"))
+    replace(os, "listdir", _on_path("listdir", False, _names, "."))
+    replace(os, "scandir", _on_path("scandir", False, ok, "."))
+    for name in ("write", "pwrite", "writev"):
+        replace(os, name, on_descriptor("write", True))
+    for name in ("read", "pread"):
+        replace(os, name, on_descriptor("read", False, digest))
+    replace(os, "ftruncate", on_descriptor("truncate", True))
+    generic = sys.modules["genericpath"]
+    for name in ("exists", "lexists", "isfile", "isdir", "islink"):
+        replace(os.path, name, _on_test(name))
+        # `pickle` looks for a function in the module that defines it.
+        if hasattr(generic, name):
+            setattr(generic, name, getattr(os.path, name))
+    replace(os.path, "realpath", quietly)
+
+
+def patch_pathlib(pathlib: Any) -> None:
+    # Since 3.14 these call `os.path`.
+    if sys.version_info < (3, 14):
+        for name, operation in (("exists", "exists"), ("is_file", "isfile"), ("is_dir", "isdir")):
+            replace(pathlib.Path, name, _on_path(operation, False, _truth))
+
+
+def patch_shutil(shutil: Any) -> None:
+    replace(shutil, "copyfile", _on_pair("copyfile"))
+    replace(shutil, "rmtree", _on_path("rmtree", True))
+
+
+def patch_fcntl(fcntl: Any) -> None:
+    def lock(name: str) -> Around:
+        take, release = on_descriptor(name, True), on_descriptor("unlock", True)
+        return lambda real, args, options: (release if args[1:2] == (fcntl.LOCK_UN,) else take)(real, args, options)
+
+    for name in ("flock", "lockf"):
+        replace(fcntl, name, lock(name))
+
+
+def patch_tempfile(tempfile: Any) -> None:
+    def make_folder(real: Function, args: Args, options: Options) -> Any:
+        folder = quietly(real, args, options)
+        path = _absolute(folder)
+        if path is not None and not find_site()[1]:
+            ask({"type": "temporary", "path": path})
+        return folder
+
+    replace(tempfile, "mkdtemp", make_folder)
+    # It tries out each candidate by writing a file.
+    replace(tempfile, "_get_default_tempdir", quietly)

@@ -1,0 +1,59 @@
+"""Patches a module of the standard library when the program imports it, so that none is loaded for our sake."""
+
+from __future__ import annotations
+
+import sys
+
+from .places import STANDARD_LIBRARY
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+    from typing import Any
+
+    from .hints import Patch
+
+
+def _apply(patches: Sequence[Patch], module: object) -> None:
+    for patch in patches:
+        try:
+            patch(module)
+        except Exception:
+            pass  # This Python is built otherwise. The module works, but is not watched.
+
+
+class _Finder:
+    def __init__(self, patches: Mapping[str, Sequence[Patch]]) -> None:
+        self._patches = patches
+
+    def find_spec(self, name: str, path: Any = None, target: Any = None) -> Any:
+        if name not in self._patches or self not in sys.meta_path:
+            return None
+        for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
+            spec = finder.find_spec(name, path, target) if hasattr(finder, "find_spec") else None
+            if spec is not None:
+                if spec.origin == "built-in" or (spec.origin or "").startswith(STANDARD_LIBRARY):
+                    spec.loader = _Loader(spec, self._patches[name])
+                return spec
+        return None
+
+
+class _Loader:
+    """Stands in for a module's loader until the module runs."""
+
+    def __init__(self, spec: Any, patches: Sequence[Patch]) -> None:
+        self._spec, self._loader, self._patches = spec, spec.loader, patches
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(object.__getattribute__(self, "_loader"), name)
+
+    def exec_module(self, module: Any) -> None:
+        self._spec.loader = module.__loader__ = self._loader
+        self._loader.exec_module(module)
+        _apply(self._patches, module)
+
+
+def patch_on_import(patches: Mapping[str, Sequence[Patch]]) -> None:
+    for name in patches.keys() & sys.modules.keys():
+        _apply(patches[name], sys.modules[name])
+    sys.meta_path.insert(0, _Finder(patches))

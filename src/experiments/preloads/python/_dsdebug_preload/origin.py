@@ -1,0 +1,74 @@
+"""Finds the line and the test that led to an operation."""
+
+from __future__ import annotations
+
+import os
+from _contextvars import ContextVar
+from sys import _getframe
+
+from .places import PRELOAD, STANDARD_LIBRARY, is_installed
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from types import FrameType
+
+    from .hints import Report
+
+#: The project's line that started the current task, or that handed the current work to a thread.
+cause: ContextVar[str | None] = ContextVar("cause", default=None)
+
+_PROJECT, _LIBRARY, _RUNTIME, _TOOL = range(4)
+#: The parts of the standard library that load modules or read their source.
+_LOADERS = ("importlib", "zipimport", "pkgutil", "linecache", "inspect", "sysconfig", "unittest/loader")
+_RUNNERS = ("_pytest", "pytest_cov", "xdist", "execnet", "coverage")
+#: Where pytest calls a test or a fixture. These may be a package's, as with `--pyargs`.
+_TEST_CALLERS = ("pytest_pyfunc_call", "call_fixture_func", "_teardown_yield_fixture", "runtest")
+
+_kinds: dict[str, int] = {}
+_environment = os.environb
+
+
+def _classify(file: str) -> int:
+    _, is_package, name = file.rpartition("-packages/")
+    if is_package:
+        return _TOOL if name.partition("/")[0] in _RUNNERS else _LIBRARY
+    if file.startswith((STANDARD_LIBRARY, "<frozen ")):
+        return _TOOL if file.removeprefix(STANDARD_LIBRARY).removeprefix("<frozen ").startswith(_LOADERS) else _RUNTIME
+    if file.startswith((PRELOAD, "<")):
+        return _RUNTIME
+    return _LIBRARY if is_installed(file) else _PROJECT
+
+
+def _line(frame: FrameType) -> str:
+    return f"{frame.f_code.co_filename}:{frame.f_lineno}"
+
+
+def find_site() -> tuple[str | None, bool]:
+    """The site, and whether the operation is the business of the module loader or the test runner."""
+    frame: FrameType | None = _getframe(1)
+    library = None
+    while frame is not None:
+        code = frame.f_code
+        kind = _kinds.get(code.co_filename)
+        if kind is None:
+            kind = _kinds[code.co_filename] = _classify(code.co_filename)
+        if kind == _PROJECT:
+            return _line(frame), False
+        if kind == _TOOL:
+            if code.co_name not in _TEST_CALLERS and cause.get() is None:
+                return library, True
+            break
+        if kind == _LIBRARY and library is None:
+            library = _line(frame)
+        frame = frame.f_back
+    return cause.get() or library, False
+
+
+def with_origin(report: Report, site: str | None) -> Report:
+    if site is not None:
+        report["site"] = site
+    # It ends with the phase: `test_a.py::test_b (call)`.
+    test = _environment.get(b"PYTEST_CURRENT_TEST")
+    if test:
+        report["test"] = {"runner": "pytest", "name": test.decode(errors="replace").rsplit(" (", 1)[0]}
+    return report

@@ -1,0 +1,156 @@
+"""Reports the statements of `sqlite3`.
+
+The methods are replaced in the built-in classes themselves. So every connection and cursor has the class that the
+program asked for, and those of its own factories are seen too.
+"""
+
+from __future__ import annotations
+
+import gc
+import sys
+from os import fsdecode
+from os.path import abspath
+
+from .calls import ok, perform
+from .gate import numbers, thread
+from .places import is_installed
+from .wrapping import call_as_caller, named_like, wrap
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from typing import Any
+
+    from .hints import Args, Around, Function, Options, Report
+
+_MAX_TEXT = 65_536
+_MAX_VALUES = 1_000
+
+#: The number and the file of each connection, by its `id`: a connection takes no attribute and no weak reference.
+_connections: dict[int, tuple[int, str]] = {}
+
+
+def _file_of(database: Any) -> str:
+    name = fsdecode(database)
+    if name.startswith("file:"):
+        from urllib.parse import unquote, urlsplit
+
+        address = urlsplit(name)
+        name = "" if {"mode=memory", "vfs=memdb"} & set(address.query.split("&")) else unquote(address.path)
+    return "" if name in ("", ":memory:") else abspath(name)
+
+
+def _follow_connections() -> None:
+    """Only the audit events tell of a connection that is made by calling its class."""
+
+    def hear(event: str, args: Args) -> None:
+        if event == "sqlite3.connect" or event == "sqlite3.connect/handle":
+            try:
+                if event == "sqlite3.connect":
+                    vars(thread)["database"] = args[0]
+                else:
+                    _connections.pop(id(args[0]), None)
+                    file = _file_of(vars(thread).pop("database"))
+                    if not is_installed(file):
+                        _connections[id(args[0])] = next(numbers), file
+            except Exception:
+                pass  # An error here would fail the connection.
+
+    sys.addaudithook(hear)
+
+
+def _word(value: Any) -> str:
+    """It runs no code of the program, as `str` might."""
+    kind = type(value)
+    if value is None:
+        return "NULL"
+    if kind is str:
+        return str(value[:_MAX_TEXT])
+    if kind in (float, bool) or (kind is int and value.bit_length() <= 64):
+        return str(value)
+    return f"({len(value)} bytes)" if kind in (bytes, bytearray) else f"({kind.__name__})"
+
+
+def _words(values: Any) -> list[str]:
+    if type(values) is dict:
+        values = list(values.values())
+    return [_word(value) for value in values[:_MAX_VALUES]] if type(values) in (list, tuple) else []
+
+
+def _report(connection: object, statement: str) -> Report | None:
+    if id(connection) not in _connections:
+        return None
+    number, file = _connections[id(connection)]
+    return {"type": "sql", "database": file, "connection": number, "statement": statement[:_MAX_TEXT]}
+
+
+def _replace_method(cls: type, name: str, around: Around) -> None:
+    [methods] = gc.get_referents(vars(cls))
+    if not hasattr(methods[name], "__wrapped__"):
+        methods[name] = named_like(methods[name], wrap(methods[name], around))
+
+
+def patch(sqlite3: Any) -> None:
+    cursors, connections = sqlite3.Cursor, sqlite3.Connection
+    roll_back = vars(connections)["rollback"]
+
+    def failure() -> Exception:
+        error = sqlite3.OperationalError("disk I/O error")
+        error.sqlite_errorcode, error.sqlite_errorname = 10, "SQLITE_IOERR"
+        return error  # type: ignore[no-any-return]
+
+    def changes(cursor: object) -> str:
+        if not issubclass(type(cursor), cursors):
+            return "ok"
+        # With RETURNING, the count is not known before the rows are fetched.
+        count = cursors.rowcount.__get__(cursor) if cursors.description.__get__(cursor) is None else -1
+        return "ok" if count < 0 else f"{count} changed"
+
+    def on_statement(outcome: Callable[[Any], str], has_values: bool = False) -> Around:
+        def around(real: Function, args: Args, options: Options) -> Any:
+            if len(args) < 2 or not isinstance(args[1], str) or vars(thread).get("statement") is args[1]:
+                return call_as_caller(real, args, options)
+            is_cursor = issubclass(type(args[0]), cursors)
+            report = _report(cursors.connection.__get__(args[0]) if is_cursor else args[0], args[1])
+            if report is None:
+                return call_as_caller(real, args, options)
+            if has_values and len(args) > 2:
+                report["parameters"] = _words(args[2])
+            if is_cursor:
+                return perform(report, lambda: call_as_caller(real, args, options), outcome, failure)
+            # Depending on the version of Python, a connection passes the statement on to a cursor's method.
+            vars(thread)["statement"] = args[1]
+            try:
+                return perform(report, lambda: call_as_caller(real, args, options), outcome, failure)
+            finally:
+                vars(thread).pop("statement", None)
+
+        return around
+
+    def end(statement: str, real: Function, args: Args, options: Options, fail: Callable[[], Exception]) -> Any:
+        try:
+            report = _report(args[0], statement) if connections.in_transaction.__get__(args[0]) else None
+        except Exception:
+            report = None
+        if report is None:
+            return real(*args, **options)
+        return perform(report, lambda: real(*args, **options), ok, fail)
+
+    def leave_block(real: Function, args: Args, options: Options) -> Any:
+        def fail() -> Exception:
+            # As a block does whose commit fails.
+            roll_back(args[0])
+            return failure()
+
+        return end("COMMIT" if args[1:2] == (None,) else "ROLLBACK", real, args, options, fail)
+
+    _follow_connections()
+    for cls in (cursors, connections):
+        _replace_method(cls, "execute", on_statement(changes, has_values=True))
+        _replace_method(cls, "executemany", on_statement(changes))
+        _replace_method(cls, "executescript", on_statement(ok))
+    _replace_method(connections, "commit", lambda real, args, options: end("COMMIT", real, args, options, failure))
+    _replace_method(connections, "rollback", lambda real, args, options: end("ROLLBACK", real, args, options, failure))
+    _replace_method(connections, "__exit__", leave_block)
+    # Python caches the look-up of methods, and has not seen these change.
+    (vars(sys).get("_clear_internal_caches") or vars(sys)["_clear_type_cache"])()
