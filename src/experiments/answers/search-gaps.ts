@@ -3,7 +3,6 @@
 import { ACTIONS, type Action } from '#common/fault';
 import { listFirst } from '#common/shorten';
 import { isDelay, KINDS } from '../faults/actions.ts';
-import type { Run } from '../run.ts';
 import type { Coverage, Search } from '../strategies/search.ts';
 import { type SystemSpec, tapPortFor } from '../system/spec.ts';
 
@@ -22,7 +21,7 @@ export function whyNothingFired(
     return end === 'complete'
       ? [`No fault fired, since the messages differ from run to run, such as "${points[0]?.selector.on}"`]
       : [];
-  if (plain.unseen.length > 0 && taps.length === 0) return describeUnseen(plain);
+  if (coverage.unseen.length > 0 && taps.length === 0) return describeUnseen(coverage);
   if (instrument && points.length === 0)
     return [
       plain.events.some(({ isLine }) => !isLine)
@@ -48,7 +47,7 @@ export function describeGaps(
   actions: readonly Action[],
 ): string[] {
   if (coverage === undefined) return [];
-  const { plain, tried, points, hasReordered, used } = coverage;
+  const { tried, points, hasReordered, used } = coverage;
   const unused = ACTIONS.filter((action) => KINDS[action].isHarmful && !actions.includes(action));
   // Without services, these would only explain why the usual actions had nothing to hit.
   const idle = describeIdle(
@@ -61,7 +60,7 @@ export function describeGaps(
     ({ fired, failure }) => fired.length > 0 && failure?.isWanted === false,
   )?.failure;
   const sentences = [
-    ...describeUnseen(plain),
+    ...describeUnseen(coverage),
     ...idle,
     untried !== undefined &&
       `Some points were not tried, since no fault fired there by itself, such as "${untried.selector.on}"`,
@@ -74,7 +73,7 @@ export function describeGaps(
   return sentences.filter((sentence) => sentence !== false);
 }
 
-function describeUnseen({ unseen }: Run): string[] {
+function describeUnseen({ unseen }: Readonly<Coverage>): string[] {
   const [first] = unseen;
   if (first === undefined) return [];
   const names = listFirst(unseen, UNSEEN_SHOWN, ({ from, port }) => `${from} to port ${port}`);

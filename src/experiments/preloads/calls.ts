@@ -34,7 +34,9 @@ export function ofFile({ operation, paths, writes }: ReportOf<'file'>, names: Pa
 /** `run git commit -m done`. What a program does is unknown, so all runs of one program are taken to conflict. */
 export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFacts {
   const [file = '', ...others] = argv;
-  const args = maskArguments(others.map((word) => (isAbsolute(word) ? names.nameOf(word) : word)));
+  // A fork under `node --test` repeats dozens of the runtime's options.
+  const skipped = basename(file) === 'node' ? Math.max(0, others.findIndex((word) => !word.startsWith('--'))) : 0;
+  const args = maskArguments(others.slice(skipped).map((word) => (isAbsolute(word) ? names.nameOf(word) : word)));
   const name = programName(argv);
   const to = asName(name === UNNAMED ? basename(file) : name);
   return {

@@ -41,7 +41,7 @@ export class Folders implements Sink {
     this.#path = path;
     this.#onProblem = onProblem;
     const own = isRepeated
-      ? [...Object.values(SUBFOLDERS), 'plain', 'tried', 'failure-*']
+      ? [...Object.values(SUBFOLDERS), 'plain', 'tried', 'watched', 'failure-*']
       : [RECORDING_MANIFEST, '*.log', '*.jsonl'];
     // A folder that the user made may later get other files.
     this.#ignored = createEmpty(path) ? ['*'] : [GIT_IGNORE, ...own].map((name) => `/${name}`);

@@ -7,7 +7,7 @@ import type { FaultRecord } from '#formats/files/recording-manifest';
 import { durationOf, KINDS } from '../faults/actions.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { repeatable } from '../faults/quiet.ts';
-import type { Plan, Run, Sight, Steps } from '../run.ts';
+import type { Plan, Run, Sight, Steps, Unseen } from '../run.ts';
 
 /** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
 const PATIENCE = { factor: 5, minMs: 15_000 };
@@ -104,7 +104,7 @@ export class History {
   }
 
   /** A run that looks for a failure. @throws SearchEnded */
-  *explore(faults: readonly PlannedFault[], more: Pick<Plan, 'sight' | 'findsUnseen'> = {}): Steps<Run> {
+  *explore(faults: readonly PlannedFault[], more: Pick<Plan, 'sight'> = {}): Steps<Run> {
     if (this.left.maxMs <= 0) throw new SearchEnded('budget');
     return yield* this.#run(faults, this.#needsRestart ? 'new' : 'any', more);
   }
@@ -118,6 +118,16 @@ export class History {
   *trial(faults: readonly PlannedFault[], start: Start, sight: Sight = 'usual'): Steps<Run> {
     if (start === 'warm') yield* this.#run([], 'new', { sight });
     return yield* this.#run(faults, start === 'warm' ? 'same' : 'new', { sight });
+  }
+
+  /** A last run that looks for connections which are not recorded. That slows it down, so its outcome counts for nothing. */
+  *findUnseen(): Steps<readonly Unseen[]> {
+    if (this.left.maxRuns <= 0) return [];
+    const services = this.#needsRestart ? 'new' : 'any';
+    const plan = { faults: [], group: 'watched', needsEvents: false, findsUnseen: true, timeoutMs: this.#timeoutOf([]) };
+    const { unseen } = yield { ...plan, services };
+    this.#runs++;
+    return unseen;
   }
 
   *#run(faults: readonly PlannedFault[], services: Plan['services'], more: Partial<Plan> = {}): Steps<Run> {

@@ -24,7 +24,7 @@ export interface PlainRuns {
 export function* runPlain(history: History, isInstrumented: boolean): Steps<PlainRuns> {
   const runs: Run[] = [];
   for (;;) {
-    runs.push(yield* history.explore([], { findsUnseen: true }));
+    runs.push(yield* history.explore([]));
     const vacuous = runs.at(-1)?.vacuous;
     if (vacuous !== undefined)
       throw new UserError(`the command ${VACUOUS[vacuous]}, so no fault could make it fail.`);

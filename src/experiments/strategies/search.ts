@@ -6,7 +6,7 @@ import { type Namer, namerFrom } from '../events/names.ts';
 import { KINDS } from '../faults/actions.ts';
 import { effectOf } from '../faults/effect.ts';
 import type { Firing } from '../faults/firing.ts';
-import type { Failure, Run, Steps, Strategy } from '../run.ts';
+import type { Failure, Run, Steps, Strategy, Unseen } from '../run.ts';
 import type { Attempt, Candidate } from './candidates.ts';
 import { Findings, type Found, keyOf } from './findings.ts';
 import { followUp } from './follow-up.ts';
@@ -49,6 +49,8 @@ export interface Coverage {
   readonly schedule: Schedule;
   /** Whether any message passed a delayed one. */
   hasReordered: boolean;
+  /** Looked for only if nothing was found. */
+  unseen: readonly Unseen[];
 }
 
 export class Search implements Strategy {
@@ -106,6 +108,7 @@ export class Search implements Strategy {
       if (!(error instanceof SearchEnded)) throw error;
       this.#end = error.reason;
     }
+    if (this.#coverage && this.findings.found.length === 0) this.#coverage.unseen = yield* this.history.findUnseen();
   }
 
   /** Makes the plain runs, and plans the others. */
@@ -136,7 +139,7 @@ export class Search implements Strategy {
       schedule,
       tried: new Set(),
       used: new Set(),
-      hasReordered: false,
+      hasReordered: false, unseen: [],
     };
     const [needed, left] = [this.#costOf(schedule.opening), this.history.left];
     if (needed.maxRuns > 0 && (needed.maxRuns > left.maxRuns || needed.maxMs > left.maxMs))

@@ -1,10 +1,10 @@
 /** Reduces the faults of a failed run to the fewest. */
 
 import { sumBy } from '#common/counting';
-import { repeatable } from '../faults/quiet.ts';
 import { conflict } from '../events/conflicts.ts';
 import { effectOf } from '../faults/effect.ts';
 import type { PlannedFault } from '../faults/firing.ts';
+import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Inquiry, reproduce } from './inquiry.ts';
 

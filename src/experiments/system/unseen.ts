@@ -50,10 +50,12 @@ export function watchConnections(sighted: Sighted): () => Unseen[] {
         if (links.has(`socket:[${inode}]`))
           found.set(inode, { from: sighted.nameOf(pid) ?? scriptOf(pid), port: remotePort, localPort });
     }
+    // A sample may take longer than the interval, and the run must go on between two.
+    timer?.refresh();
   };
-  const timer = process.platform === 'linux' ? setInterval(sample, SAMPLE_MS) : undefined;
+  const timer = process.platform === 'linux' ? setTimeout(sample, SAMPLE_MS) : undefined;
   return () => {
-    clearInterval(timer);
+    clearTimeout(timer);
     // A preload reports a connection just after it is made.
     const unseen = found.values().filter(({ localPort, port }) => !sighted.isSeen(localPort, port));
     return [...new Map(unseen.map(({ from, port }) => [`${from} ${port}`, { from, port }])).values()];
