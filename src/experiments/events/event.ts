@@ -4,6 +4,14 @@ import { maskSecrets } from '#common/safety/mask-secrets';
 import { nowMs } from '../clock.ts';
 import { type Decode, type Meaning, meaningOfLine, meaningOfWords } from './meaning.ts';
 
+/**
+ * How a request waits, if not for a prompt reply.
+ * - `blocking`: by design, as a watch or a pop from an empty queue does. Its time is no latency, and its client may leave.
+ * - `optional`: it may get no reply, as a quiet command or a goodbye. Either side may hang up.
+ * - `presumed`: its protocol is not known to have replies. One is expected only of a server that has given others.
+ */
+export type Wait = 'blocking' | 'optional' | 'presumed';
+
 /** What its source knows of an event. */
 export interface EventFacts {
   readonly from: string;
@@ -16,9 +24,11 @@ export interface EventFacts {
   readonly words: string;
   /** Set for a request that awaits a reply: what it asks for, such as `HSET` or `PUT /tasks/lint`. */
   readonly operation?: string | undefined;
+  readonly wait?: Wait | undefined;
   /** Set for a reply: the event that it answers. */
   readonly request?: Event | undefined;
-  readonly outcome?: 'failed' | 'rejected' | undefined;
+  /** `canceled` is for a tap's note that the asker stopped waiting, as it may. */
+  readonly outcome?: 'failed' | 'rejected' | 'canceled' | undefined;
   readonly decode?: Decode | undefined;
 }
 
@@ -35,6 +45,8 @@ export class Event {
   readonly request: Event | undefined;
   readonly outcome: EventFacts['outcome'];
   readonly timeMs: number;
+  /** A request may turn out to be `blocking` later, when it has become a stream. */
+  wait: Wait | undefined;
   /** When it was delivered or dropped. */
   leftMs: number | undefined;
   /** Set if a fault delayed or dropped it. */
@@ -51,6 +63,7 @@ export class Event {
     this.isFromServer = facts.isFromServer ?? false;
     this.words = facts.words;
     this.operation = facts.operation;
+    this.wait = facts.wait;
     this.request = facts.request;
     this.outcome = facts.outcome;
     this.timeMs = timeMs;
@@ -75,6 +88,11 @@ export class Event {
   /** Whether it is a message that answers no other: a request, or what a server pushes. */
   get isUnasked(): boolean {
     return this.to !== undefined && this.request === undefined;
+  }
+
+  /** Whether it is not complete until a reply has come. */
+  get awaitsReply(): boolean {
+    return this.operation !== undefined && this.wait !== 'optional';
   }
 
   /** `worker -> db #3`, or the writer of a line. */

@@ -46,7 +46,7 @@ export function effectOf(firing: Firing, events: readonly Event[]): Effect | und
   const replies = repliesIn(events);
   const isQueued = (other: Event): boolean => isSameDirection(event, other);
   const isDone = (other: Event): boolean =>
-    other.operation === undefined || isQueued(other) || (replies.get(other)?.timeMs ?? Infinity) <= endMs;
+    !other.awaitsReply || isQueued(other) || (replies.get(other)?.timeMs ?? Infinity) <= endMs;
   const passed = during.filter((other) => other.meaning.access !== 'none' && isDone(other));
   const waiter = isOfProcess ? hit[0] : (event.request ?? event).from;
   const isDelayed = (other: Event): boolean => isOfProcess || other.timeMs > endMs;

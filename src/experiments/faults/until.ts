@@ -26,7 +26,7 @@ export function watchUntil(
       } else if (event.request === awaited) onCompleted(awaited);
     },
     onDeparture(event) {
-      if (event === awaited && event.operation === undefined) onCompleted(event);
+      if (event === awaited && !event.awaitsReply) onCompleted(event);
     },
   };
 }

@@ -21,11 +21,11 @@ export interface Link {
   readonly journal: Journal;
   isIsolated(): boolean;
   /** Called when a message was delivered or cut. */
-  onDeparture(event: Event): void;
+  onDeparture(event: Event, message: Message): void;
 }
 
 /** Bytes, which may complete a message, or the way in which the sender ended. */
-type Item = { bytes: Buffer; event?: Event; hadTurn?: boolean } | 'end' | 'reset';
+type Item = { bytes: Buffer; event?: Event; message?: Message; hadTurn?: boolean } | 'end' | 'reset';
 
 export class Flow implements Gate {
   readonly #side: Side;
@@ -101,7 +101,7 @@ export class Flow implements Gate {
       this.#close(item);
       return true;
     }
-    const { bytes, event, hadTurn } = item;
+    const { bytes, event, message, hadTurn } = item;
     if (event && !hadTurn) {
       item.hadTurn = true;
       this.#link.journal.turn(event, this);
@@ -110,7 +110,7 @@ export class Flow implements Gate {
     }
     this.#queuedBytes -= bytes.length;
     if (event?.fate !== 'cut' && bytes.length > 0) this.#target.write(bytes);
-    if (event) this.#link.onDeparture(event);
+    if (event && message) this.#link.onDeparture(event, message);
     return true;
   }
 
@@ -168,7 +168,7 @@ export class Flow implements Gate {
     for (const [i, message] of messages.entries()) {
       const end = Math.max(at, startOf(messages[i + 1]));
       const event = this.#arrive(message);
-      this.#queue.push({ bytes: all.subarray(at, end), event });
+      this.#queue.push({ bytes: all.subarray(at, end), event, message });
       at = end;
     }
     this.#queuedBytes += all.length;
@@ -176,7 +176,7 @@ export class Flow implements Gate {
 
   #arrive(message: Message): Event {
     const { journal, number, requests } = this.#link;
-    const { words, operation, request, outcome, decode } = message;
+    const { words, operation, wait, request, outcome, decode } = message;
     const event = journal.arrive({
       from: this.#from,
       to: this.#to,
@@ -184,6 +184,7 @@ export class Flow implements Gate {
       isFromServer: this.#side === 'server',
       words,
       operation,
+      wait,
       request: request && requests.get(request),
       outcome,
       decode,

@@ -1,34 +1,97 @@
-/** The requests of a connection that have no answer yet. Those that never get one are told when it closes. */
+/** The requests of a connection that have no answer yet, and how those end that never get one. */
 
 import { nowMs } from '../clock.ts';
 import type { Event, EventFacts } from '../events/event.ts';
-import type { Side } from './protocols/dissector.ts';
+import type { Message, Side } from './protocols/dissector.ts';
 
-const MAX_REQUESTS = 100;
-/** A client that leaves sooner did not wait for an answer. */
+const MAX_REQUESTS = 512;
+/** A client that hangs up sooner did not wait for an answer. */
 const MIN_WAIT_MS = 100;
+/** A client that states no deadline, and cancels after this long without any answer, is taken to have given up. */
+const PATIENCE_MS = 1_000;
+/** A client's clock starts before the tap sees its request, so this part of a deadline counts as all of it. */
+const DEADLINE_SHARE = 0.8;
+
+interface Open {
+  readonly request: Event;
+  readonly deadlineMs: number | undefined;
+  /** When the first part of its answer came. */
+  begunMs?: number;
+}
 
 export class OpenRequests {
-  readonly #requests = new Set<Event>();
+  readonly #open = new Map<Message, Open>();
+  readonly #isAnswering: () => boolean;
 
-  note(event: Event): void {
-    if (event.request) this.#requests.delete(event.request);
-    else if (event.operation && this.#requests.size < MAX_REQUESTS) this.#requests.add(event);
+  /** @param isAnswering whether the server has ever answered, on any connection */
+  constructor(isAnswering: () => boolean) {
+    this.#isAnswering = isAnswering;
   }
 
-  /**
-   * A failed reply for each, in the name of the server.
-   * @param isAnswering whether the server has ever answered. Some protocols of lines have no answers.
-   */
-  close(closer: Side, isAnswering: boolean): EventFacts[] {
-    const isAwaited = ({ operation = '', timeMs, fate }: Event): boolean =>
-      fate !== 'cut' &&
-      (isAnswering || operation.includes('/')) &&
-      (closer === 'server' || nowMs() - timeMs >= MIN_WAIT_MS);
-    return [...this.#requests].filter(isAwaited).map((request) => {
-      const { from: client, to: server = '', connection } = request;
-      const words = `no answer: ${closer === 'server' ? server : client} closed the connection`;
-      return { from: server, to: client, connection, isFromServer: true, words, request, outcome: 'failed' };
+  /** Takes each message as it leaves the tap. @returns the end of the request that it cancels, if it does */
+  note(event: Event, message: Message): EventFacts | undefined {
+    const { request, cancels, continues, deadlineMs } = message;
+    if (event.fate === 'cut' && !request) return undefined;
+    const subject = request ?? cancels ?? continues;
+    const open = subject && this.#open.get(subject);
+    if (!open) {
+      if (event.awaitsReply && this.#open.size < MAX_REQUESTS)
+        this.#open.set(message, { request: event, deadlineMs });
+      return undefined;
+    }
+    // An exchange is a stream once it has a second part in either direction, or goes on long after its answer began.
+    const { begunMs } = open;
+    const isFurtherPart = continues !== undefined && (!event.isFromServer || begunMs !== undefined);
+    if (isFurtherPart || event.timeMs - (begunMs ?? Infinity) >= MIN_WAIT_MS) open.request.wait = 'blocking';
+    if (subject === continues) {
+      if (event.isFromServer) open.begunMs ??= event.timeMs;
+      return undefined;
+    }
+    this.#open.delete(subject);
+    if (request) return undefined;
+    const patienceMs = open.deadlineMs === undefined ? PATIENCE_MS : Infinity;
+    const hasGivenUp = isGivenUp(open, event.timeMs, open.request.fate === 'held' ? MIN_WAIT_MS : patienceMs);
+    return endOf(open, hasGivenUp, `${event.from} canceled the request`);
+  }
+
+  /** The ends of the requests that were open when the connection closed. */
+  close(closer: Side): EventFacts[] {
+    return [...this.#open.values()].flatMap((open) => {
+      const { request } = open;
+      if (request.wait === 'presumed' && !this.#isAnswering()) return [];
+      const hasFailed = closer === 'server' || isGivenUp(open, nowMs(), MIN_WAIT_MS);
+      if (!hasFailed && !isStream(open)) return [];
+      return endOf(
+        open,
+        hasFailed,
+        `${closer === 'server' ? request.to : request.from} closed the connection`,
+      );
     });
   }
+}
+
+function isStream({ request, begunMs }: Open): boolean {
+  return request.wait === 'blocking' || begunMs !== undefined;
+}
+
+/** Whether a client that leaves at some time has waited in vain. */
+function isGivenUp(open: Open, timeMs: number, patienceMs: number): boolean {
+  const waitedMs = timeMs - open.request.timeMs;
+  const isLate = waitedMs >= (open.deadlineMs ?? Infinity) * DEADLINE_SHARE;
+  return isLate || (!isStream(open) && waitedMs >= patienceMs);
+}
+
+/** The tap's note in place of a reply, in the name of the server. */
+function endOf(open: Open, hasFailed: boolean, cause: string): EventFacts {
+  const { request } = open;
+  if (isStream(open)) request.wait = 'blocking';
+  return {
+    from: request.to ?? '',
+    to: request.from,
+    connection: request.connection,
+    isFromServer: true,
+    words: `${hasFailed ? 'no answer' : 'no longer awaited'}: ${cause}`,
+    request,
+    outcome: hasFailed ? 'failed' : 'canceled',
+  };
 }

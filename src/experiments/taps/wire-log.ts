@@ -34,12 +34,16 @@ export class WireLog {
   }
 }
 
-/** `TIME db -> worker #3: OK (answered in 0.41 ms: SET) (held 250 ms)`. A duration is the one that the asker saw. */
+/**
+ * `TIME db -> worker #3: OK (answered in 0.41 ms: SET) (held 250 ms)`. A duration is the one that the asker saw. It
+ * follows `after` if the request waited by design.
+ */
 function lineOf({ route, words, outcome, request, timeMs, leftMs = timeMs, fate }: Event): string {
   let line = `${stamp(leftMs, 6)} ${route}: ${quoteLine(words, MAX_WORDS_CHARS)}`;
   if (request !== undefined) {
     const operation = quoteLine(request.operation ?? 'request', MAX_OPERATION_CHARS).replace(/[()]/g, '');
-    line += ` (${outcome ?? 'answered'} in ${Number((leftMs - request.timeMs).toFixed(2))} ms: ${operation})`;
+    const preposition = request.wait === 'blocking' ? 'after' : 'in';
+    line += ` (${outcome ?? 'answered'} ${preposition} ${Number((leftMs - request.timeMs).toFixed(2))} ms: ${operation})`;
   }
   if (fate !== undefined) line += fate === 'cut' ? ' (cut)' : ` (held ${Math.round(leftMs - timeMs)} ms)`;
   return `${line}\n`;

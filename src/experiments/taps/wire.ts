@@ -1,6 +1,7 @@
 /** All tapped connections of a system. */
 
 import { increment } from '#common/counting';
+import type { EventFacts } from '../events/event.ts';
 import type { Journal } from '../events/journal.ts';
 import { Flow, type Link } from './flow.ts';
 import { OpenRequests } from './open-requests.ts';
@@ -23,7 +24,11 @@ export class Wire {
 
   /** Forwards between two open sockets until both are closed. */
   join(names: Link['names'], sockets: Link['sockets']): void {
-    const [journal, open] = [this.#journal, new OpenRequests()];
+    const journal = this.#journal;
+    const open = new OpenRequests(() => this.#answering.has(names.server));
+    const report = (note: EventFacts): void => {
+      if (!this.#isEnding) journal.depart(journal.arrive(note));
+    };
     const link: Link = {
       number: ++this.#connections,
       names,
@@ -32,10 +37,11 @@ export class Wire {
       requests: new WeakMap(),
       journal,
       isIsolated: () => Boolean(this.#isolations.get(names.client) || this.#isolations.get(names.server)),
-      onDeparture: (event) => {
-        open.note(event);
+      onDeparture: (event, message) => {
+        const note = open.note(event, message);
         if (event.request) this.#answering.add(names.server);
         journal.depart(event);
+        if (note) report(note);
       },
     };
     this.#flows.set(link, [new Flow(link, 'client'), new Flow(link, 'server')]);
@@ -46,15 +52,8 @@ export class Wire {
       });
       sockets[side].on('close', () => {
         closer ??= side;
-        if (
-          !sockets.client.destroyed ||
-          !sockets.server.destroyed ||
-          !this.#flows.delete(link) ||
-          this.#isEnding
-        )
-          return;
-        for (const failure of open.close(closer, this.#answering.has(names.server)))
-          journal.depart(journal.arrive(failure));
+        if (sockets.client.destroyed && sockets.server.destroyed && this.#flows.delete(link))
+          for (const note of open.close(closer)) report(note);
       });
     }
   }

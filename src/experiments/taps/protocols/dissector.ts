@@ -1,5 +1,6 @@
 /** What a tap needs of a protocol: where its messages begin, their words, and what they do. */
 
+import type { Wait } from '../../events/event.ts';
 import type { Decode } from '../../events/meaning.ts';
 
 /** The end of a connection that sent some bytes. */
@@ -18,6 +19,14 @@ export interface Message {
   readonly start: number;
   /** Set for a request: what it asks for, without its arguments, such as `HSET`, `SELECT` or `PUT /tasks/lint`. */
   readonly operation?: string | undefined;
+  /** Set for a request that does not simply await a prompt reply. */
+  readonly wait?: Wait | undefined;
+  /** Set for a request that says how long its reply may take. A client that leaves after that time has given up. */
+  readonly deadlineMs?: number | undefined;
+  /** Set for a message with which a client withdraws a request that has no reply yet. */
+  readonly cancels?: Message | undefined;
+  /** Set for a further part of an exchange whose reply is still to come, from either side: its request. */
+  readonly continues?: Message | undefined;
   /** Set for a reply: the message that it answers. */
   readonly request?: Message | undefined;
   /** Set for a reply that reports a fault of the server, or that turns the request down. */

@@ -83,8 +83,8 @@ export class Input {
     complete?.();
   }
 
-  emit(words: string, { operation, request, outcome, isSecret, decode }: Partial<Message> = {}): Message {
-    const message = { words, start: this.start, operation, request, outcome, isSecret, decode };
+  emit(words: string, facts: Omit<Partial<Message>, 'words' | 'start'> = {}): Message {
+    const message = { words, start: this.start, ...facts };
     this.messages.push(message);
     this.isStartUsed = true;
     return message;

@@ -113,6 +113,7 @@ export function lines(firstLine: string): Protocol {
     const isAnswered = !isContent && !dialect.unanswered?.test(line) && !(dialect.isTagged && !operation);
     const message = input.emit(masked, {
       operation: isAnswered ? (operation ?? 'line') : undefined,
+      wait: isAnswered && dialect === OTHER ? 'presumed' : undefined,
       decode: operation && !dialect.isTagged ? commandMeaning : undefined,
     });
     if (isAnswered) unanswered.add({ message });

@@ -6,9 +6,9 @@ import { createEvent, type FormatContext, type LogFormat, type ReadResult } from
 const FORMAT = 'wire';
 const HEADER = /^([\w.:-]{1,200}) -> ([\w.:-]{1,200}) #(\d{1,12}):(?: |$)/;
 const FAULT = /^\((?:cut|held (\d{1,12}(?:\.\d{1,6})?) ms)\)$/;
-const REPLY = /^\((answered|failed|rejected) in (\d{1,12}(?:\.\d{1,6})?) ms: ?([^()]*)\)$/;
+const REPLY = /^\((answered|failed|rejected|canceled) (in|after) (\d{1,12}(?:\.\d{1,6})?) ms: ?([^()]*)\)$/;
 const HTTP_STATUS = /^HTTP\/\d(?:\.\d)? ([1-5]\d\d)\b/;
-/** Redis's commands that wait for data. */
+/** Redis's commands that wait for data. Earlier recordings do not mark them with `after`. */
 const BLOCKING = /^(?:B[LRZ](?:M?POP|MOVE)|XREAD)/i;
 const NO_ANSWER = 'no answer: ';
 const LEVELS: Readonly<Record<string, Level>> = { failed: 'error', rejected: 'warn' };
@@ -24,6 +24,8 @@ type WireFields = {
   outcome?: string;
   operation?: string;
   duration_ms?: number;
+  /** Set if the request waited by design, so that its duration is no latency. */
+  blocking?: true;
   status?: number;
 };
 
@@ -34,19 +36,14 @@ export function isWire({ format }: { readonly format?: string | undefined }): bo
   return format === FORMAT;
 }
 
-/** Whether an operation waits for data, so that its duration is the time in which there was no work. */
-export function isBlocking(operation: string): boolean {
-  return BLOCKING.test(operation);
-}
-
-/** Whether it is no message, but the tap's note that a request failed because its connection was closed. */
+/** Whether it is no message, but the tap's note that a request ended without an answer. */
 export function isNoAnswer({ words, outcome }: Pick<WireMessage, 'words' | 'outcome'>): boolean {
   return outcome === 'failed' && words.startsWith(NO_ANSWER);
 }
 
-/** Whether the asker closed the connection before an answer came. */
+/** Whether the asker closed the connection, or canceled its request, before an answer came. */
 export function isGivenUp({ words, to }: Pick<WireMessage, 'words' | 'to'>): boolean {
-  return words === `${NO_ANSWER}${to} closed the connection`;
+  return words.startsWith(`${NO_ANSWER}${to} `);
 }
 
 /** Undefined for any other record. */
@@ -65,9 +62,10 @@ function parseMessage(text: string): WireMessage | undefined {
     return found?.slice(1);
   };
   const fault = takeSuffix(FAULT);
-  const [written, durationMs, operation = ''] = takeSuffix(REPLY) ?? [];
+  const [written, preposition, durationMs, operation = ''] = takeSuffix(REPLY) ?? [];
+  const isUnmarked = preposition === 'in' && BLOCKING.test(operation);
   // Closing the connection is the usual way to stop waiting for work.
-  const outcome = written && isGivenUp({ words, to }) && isBlocking(operation) ? 'canceled' : written;
+  const outcome = isUnmarked && isGivenUp({ words, to }) ? 'canceled' : written;
   const status = outcome && HTTP_STATUS.exec(words)?.[1];
   return {
     from,
@@ -75,6 +73,7 @@ function parseMessage(text: string): WireMessage | undefined {
     connection: Number(connection),
     ...(fault && (fault[0] === undefined ? { fault: 'cut' } : { fault: 'held', held_ms: Number(fault[0]) })),
     ...(outcome && { outcome, operation, duration_ms: Number(durationMs) }),
+    ...((preposition === 'after' || isUnmarked) && { blocking: true }),
     ...(status && { status: Number(status) }),
     words,
   };

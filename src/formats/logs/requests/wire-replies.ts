@@ -1,5 +1,5 @@
 import type { LogEvent } from '../event.ts';
-import { isBlocking, wireMessageOf } from '../parsers/wire.ts';
+import { wireMessageOf } from '../parsers/wire.ts';
 import { parseTarget, type ServedRequest } from './served-request.ts';
 
 /** The port of a client that has no name is another for each connection. */
@@ -7,7 +7,15 @@ const CLIENT_PORT = /:\d{1,5}$/;
 
 /** The request that a message on the wire answers. Undefined if it is no reply. */
 export function readWireReply(event: LogEvent): ServedRequest | undefined {
-  const { from, to = '', outcome, operation = '', status, duration_ms } = wireMessageOf(event) ?? {};
+  const {
+    from,
+    to = '',
+    outcome,
+    operation = '',
+    status,
+    duration_ms,
+    blocking,
+  } = wireMessageOf(event) ?? {};
   if (outcome === undefined) return undefined;
   return {
     status,
@@ -15,7 +23,7 @@ export function readWireReply(event: LogEvent): ServedRequest | undefined {
     service: from,
     upstream: undefined,
     failure: undefined,
-    durationMs: isBlocking(operation) ? undefined : duration_ms,
+    durationMs: blocking ? undefined : duration_ms,
     caller: callerName(to),
     outcome: outcome === 'failed' || outcome === 'rejected' ? outcome : 'ok',
   };
