@@ -2,7 +2,7 @@
 
 import { nowMs } from '../clock.ts';
 import type { Event, EventFacts } from '../events/event.ts';
-import type { Message, Side } from './protocols/dissector.ts';
+import type { Message, Progress, Side } from './protocols/dissector.ts';
 
 const MAX_REQUESTS = 512;
 /** A client that hangs up sooner did not wait for an answer. */
@@ -15,8 +15,8 @@ const DEADLINE_SHARE = 0.8;
 interface Open {
   readonly request: Event;
   readonly deadlineMs: number | undefined;
-  /** When the first part of its answer came. */
-  begunMs?: number;
+  readonly isBlocking: boolean;
+  readonly progress: Progress;
 }
 
 export class OpenRequests {
@@ -30,21 +30,22 @@ export class OpenRequests {
 
   /** Takes each message as it leaves the tap. @returns the end of the request that it cancels, if it does */
   note(event: Event, message: Message): EventFacts | undefined {
-    const { request, cancels, continues, deadlineMs } = message;
+    const { request, cancels, continues, deadlineMs, wait, progress = { isSending: false } } = message;
     if (event.fate === 'cut' && !request) return undefined;
     const subject = request ?? cancels ?? continues;
     const open = subject && this.#open.get(subject);
     if (!open) {
       if (event.awaitsReply && this.#open.size < MAX_REQUESTS)
-        this.#open.set(message, { request: event, deadlineMs });
+        this.#open.set(message, { request: event, deadlineMs, isBlocking: wait === 'blocking', progress });
       return undefined;
     }
-    // An exchange is a stream once it has a second part in either direction, or goes on long after its answer began.
-    const { begunMs } = open;
-    const isFurtherPart = continues !== undefined && (!event.isFromServer || begunMs !== undefined);
-    if (isFurtherPart || event.timeMs - (begunMs ?? Infinity) >= MIN_WAIT_MS) open.request.wait = 'blocking';
+    // The time of an exchange is no latency if its answer has several parts, or either side's parts are far apart.
+    const { begunMs } = open.progress;
+    const sinceMs = event.isFromServer ? begunMs : continues && open.request.timeMs;
+    const isFurtherPart = continues !== undefined && event.isFromServer && begunMs !== undefined;
+    if (isFurtherPart || event.timeMs - (sinceMs ?? Infinity) >= MIN_WAIT_MS) open.request.wait = 'blocking';
     if (subject === continues) {
-      if (event.isFromServer) open.begunMs ??= event.timeMs;
+      if (event.isFromServer) open.progress.begunMs ??= event.timeMs;
       return undefined;
     }
     this.#open.delete(subject);
@@ -70,8 +71,9 @@ export class OpenRequests {
   }
 }
 
-function isStream({ request, begunMs }: Open): boolean {
-  return request.wait === 'blocking' || begunMs !== undefined;
+/** Whether its client may leave at any time. */
+function isStream({ isBlocking, progress }: Open): boolean {
+  return isBlocking || progress.isSending || progress.begunMs !== undefined;
 }
 
 /** Whether a client that leaves at some time has waited in vain. */

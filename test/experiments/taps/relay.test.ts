@@ -113,7 +113,7 @@ describe('a tap', () => {
     const client = open().on('error', () => {});
     client.resume().write(command('SET', 'a', '1') + command('SET', 'b', '2') + command('SET', 'c', '3'));
     await vi.waitUntil(() => got.text !== '' && (client.readableEnded || client.destroyed), 60_000);
-    expect([got.text, delivered.map(({ fate }) => fate)]).toEqual([
+    expect([got.text, delivered.filter(({ request }) => !request).map(({ fate }) => fate)]).toEqual([
       command('SET', 'a', '1'),
       [undefined, 'cut'],
     ]);

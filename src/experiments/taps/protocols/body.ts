@@ -1,9 +1,9 @@
 /** What HTTP/1.1, HTTP/2 and WebSocket share: bodies, their compression, and the meaning of heads. */
 
-import { brotliDecompressSync, constants, unzipSync, type ZlibOptions } from 'node:zlib';
+import { brotliDecompressSync, constants, unzipSync, type ZlibOptions, zstdDecompressSync } from 'node:zlib';
 import { REDACTED } from '#common/safety/secrets/redaction';
-import { isSecretName } from '#common/safety/secrets/secret-names';
 import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
+import { namesSecret } from './secrets.ts';
 import { sizeWords, wordsOf } from './words.ts';
 
 type Decompress = (bytes: Buffer, options: ZlibOptions) => Buffer;
@@ -11,10 +11,13 @@ type Decompress = (bytes: Buffer, options: ZlibOptions) => Buffer;
 const MAX_DECOMPRESSED_BYTES = 4 * MAX_MESSAGE_BYTES;
 const brotli: Decompress = (bytes, options) =>
   brotliDecompressSync(bytes, { ...options, finishFlush: constants.BROTLI_OPERATION_FLUSH });
+const zstd: Decompress = (bytes, { maxOutputLength }) =>
+  zstdDecompressSync(bytes, { maxOutputLength, finishFlush: constants.ZSTD_e_flush });
 const DECOMPRESSORS = new Map<string, Decompress>([
   ['gzip', unzipSync],
   ['deflate', unzipSync],
   ['br', brotli],
+  ['zstd', zstd],
 ]);
 
 /** The start of a body that arrives in parts. */
@@ -57,10 +60,41 @@ export function decompressStart(
 /** The words of a body, or its size if its encoding cannot be read. */
 export function bodyWords(bytes: Buffer, encoding = 'identity'): string {
   if (bytes.length === 0) return '';
-  if (encoding === 'identity') return withoutSecretParts(wordsOf(bytes));
+  if (encoding === 'identity') return plainWords(bytes);
   const decompress = DECOMPRESSORS.get(encoding);
   const plain = decompress && decompressStart(bytes, decompress)?.plain;
-  return plain?.length ? wordsOf(plain) : sizeWords(bytes.length);
+  return plain?.length ? plainWords(plain) : sizeWords(bytes.length);
+}
+
+function plainWords(bytes: Buffer): string {
+  const words = withoutSecretParts(wordsOf(bytes));
+  const end = endOfSecretKey(bytes, words);
+  return end !== undefined && end < words.length ? `${words.slice(0, end)} ${REDACTED}` : words;
+}
+
+/** Keys are looked for in more of the words than a log shows. */
+const KEY_CHARS = 2_000;
+
+/**
+ * Where the words of binary content, such as a Protocol Buffer or an entry of Raft, first name a secret. Its fields are
+ * not known, so any word after that may be the value. A word in a sentence is no key.
+ */
+export function endOfSecretKey(bytes: Buffer, words: string): number | undefined {
+  const start = bytes.toString('latin1', 0, 2 * KEY_CHARS);
+  if (!/[^\t\n\r -\xff]|^\n/.test(start)) return undefined;
+  for (const { 0: word, index } of words.slice(0, KEY_CHARS).matchAll(/[\w:/.-]{3,}/g)) {
+    if (!/[A-Za-z]{3}/.test(word) || !namesSecret(word)) continue;
+    const at = start.indexOf(word);
+    const [before, after] = [start.slice(Math.max(0, at - 2), at), start.slice(at + word.length)];
+    if (at < 0 || !(/^[a-z] $/i.test(before) || /^ [a-z]{2}/i.test(after))) return index + word.length;
+  }
+  return undefined;
+}
+
+/** The words of a further part of a body, or its size if it has bytes but no words. Blank lines are nothing. */
+export function partWords(bytes: Buffer, encoding: string | undefined): string {
+  const isBlank = (byte: number): boolean => byte === 0x20 || byte === 0x0a || byte === 0x0d;
+  return bodyWords(bytes, encoding) || (bytes.every(isBlank) ? '' : sizeWords(bytes.length));
 }
 
 /** The start of a field of a multipart form (RFC 7578). Its value runs to the next boundary. */
@@ -71,7 +105,7 @@ function withoutSecretParts(words: string): string {
   const [boundary = ''] = words.split(' ', 1);
   const mask = (part: string): string => {
     const found = FORM_PART.exec(part);
-    return found && isSecretName(found[1] ?? '')
+    return found && namesSecret(found[1])
       ? `${part.slice(0, found.index + found[0].length)} ${REDACTED} `
       : part;
   };
@@ -81,10 +115,6 @@ function withoutSecretParts(words: string): string {
 /** Whether a media type is one of responses that go on for long, whose head should not wait for the body. */
 export function isStreamType(type = ''): boolean {
   return /event-stream|ndjson|jsonl|json-seq|stream\+json|stream=|x-mixed-replace/.test(type);
-}
-
-export function httpOperation(method: string, target: string): string {
-  return `${method} ${target.split('?', 1)[0]}`;
 }
 
 export function httpOutcome(status: number): Message['outcome'] {

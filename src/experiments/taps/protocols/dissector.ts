@@ -9,6 +9,14 @@ export type Side = 'client' | 'server';
 /** A fault sees this much of a message. A longer one counts as complete once this much has arrived. */
 export const MAX_MESSAGE_BYTES = 64 * 1024;
 
+/** How far an exchange has got in bytes that complete no message. Its decoder keeps this up to date. */
+export interface Progress {
+  /** Whether the client is streaming its request, and has not ended it. */
+  isSending: boolean;
+  /** When the head of what may be a stream came, if it is a message only together with the first chunk. */
+  begunMs?: number;
+}
+
 export interface Message {
   /**
    * Its words as they were sent, joined by single spaces, without the protocol's framing. Credentials that only the
@@ -27,6 +35,8 @@ export interface Message {
   readonly cancels?: Message | undefined;
   /** Set for a further part of an exchange whose reply is still to come, from either side: its request. */
   readonly continues?: Message | undefined;
+  /** Set for a request that may be streamed, or whose answer may. */
+  readonly progress?: Progress | undefined;
   /** Set for a reply: the message that it answers. */
   readonly request?: Message | undefined;
   /** Set for a reply that reports a fault of the server, or that turns the request down. */

@@ -1,7 +1,8 @@
 /** What the requests of HTTP and gRPC read and write. */
 
+import { REDACTED } from '#common/safety/secrets/redaction';
 import { resourceOf } from '../../events/keys.ts';
-import { type Meaning, valuesIn, withoutDigits } from '../../events/meaning.ts';
+import { type Meaning, meaningOfWords, valuesIn, withoutDigits } from '../../events/meaning.ts';
 
 /** The safe methods of RFC 9110. */
 const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS', 'TRACE']);
@@ -44,13 +45,18 @@ export function httpResponseMeaning(text: string): Meaning {
   return { access: 'none', keys: [], head: `${version} ${status}`, kind: status, brief };
 }
 
+/** A part of a stream is named by its words, but not by a size or a mask that stands for them. */
+export function partMeaning(text: string): Meaning {
+  return meaningOfWords(/^\d+ bytes?$/.test(text) ? '' : text.split(REDACTED, 1).join().trimEnd());
+}
+
 /** A call is about the words of its payload. Without any, it is about its service. */
 export function grpcMeaning(text: string): Meaning {
   const [, path = ''] = text.split(' ', 2);
   const [, service = '', method = ''] = path.split('/');
   const head = `gRPC ${path}`;
   if (service.startsWith('grpc.')) return { access: 'none', keys: [], head, kind: path };
-  const values = valuesIn(text.slice(head.length)).filter((word) => word !== 'bytes');
+  const values = valuesIn(text.slice(head.length)).filter((word) => word !== 'bytes' && word !== 'REDACTED');
   const keys = values.length > 0 ? values : [`/${service}`];
   return { access: READING_CALL.test(method) ? 'read' : 'write', keys, head, kind: path };
 }

@@ -2,11 +2,15 @@
  * HTTP/1.1 (RFC 9112). Its framing is read here because http-parser-js and llhttp refuse methods that they do not
  * know, and would need as much code again for the starts of messages, the limit of their size and streamed bodies.
  */
-import { Body, bodyWords, httpOperation, httpOutcome, isStreamType } from './body.ts';
-import type { Message, Side } from './dissector.ts';
-import { httpRequestMeaning, httpResponseMeaning } from './http-meaning.ts';
+import { nowMs } from '../../clock.ts';
+import { Body, bodyWords, httpOutcome, partWords } from './body.ts';
+import type { Message, Progress, Side } from './dissector.ts';
+import { httpRequestMeaning, httpResponseMeaning, partMeaning } from './http-meaning.ts';
+import { asksForEvents, httpRequestFacts, type RequestFacts } from './http-request.ts';
 import { http2 } from './http2.ts';
 import { type Input, LINE_FEED, type Parser, type Protocol } from './input.ts';
+import { veiled } from './secrets.ts';
+import { StreamedBody } from './streamed-body.ts';
 import { Unanswered } from './unanswered.ts';
 import { readWebSocket } from './websocket.ts';
 import { joinWords, wordsOf } from './words.ts';
@@ -14,7 +18,7 @@ import { joinWords, wordsOf } from './words.ts';
 export const REQUEST_LINE = /^([A-Z][A-Z_-]*) ([^ ]+) HTTP\/1\.[01]$/;
 const STATUS_LINE = /^HTTP\/1\.[01] (\d{3})/;
 /** The header fields that matter to framing and wording. */
-const FIELD = /^(content-(?:length|type|encoding)|transfer-encoding|expect|upgrade):/;
+const FIELD = /^(content-(?:length|type|encoding)|transfer-encoding|accept|expect|upgrade):/;
 
 type Fields = Map<string, string>;
 
@@ -42,6 +46,9 @@ class Transfer {
   readonly fields: Fields = new Map();
   /** The request or status line, until it is emitted. */
   head = '';
+  isSecret = false;
+  /** For a request, its first message. */
+  request: Message | undefined;
   private readonly body = new Body();
   private readonly input: Input;
   private readonly emitHead: (words: string) => void;
@@ -59,32 +66,41 @@ class Transfer {
     this.input.begin(this.complete);
   }
 
-  *readBody(framing: number | 'chunked', isResponse: boolean): Parser {
-    const type = this.fields.get('content-type');
-    const canSplit = isResponse && !this.fields.has('content-encoding');
-    const isStream = isResponse && isStreamType(type);
-    if (framing === 'chunked') {
-      if (isStream) yield* this.split();
-      yield* this.readChunks(canSplit, isStream);
-    } else if (framing === Infinity && canSplit && isStream) {
-      yield* this.readLines(type?.includes('event-stream') === true);
+  /** @param progress of the exchange that it belongs to */
+  *readBody(framing: number | 'chunked', side: Side, progress: Progress | undefined): Parser {
+    if (framing === 'chunked' || framing === Infinity) {
+      const type = this.fields.get('content-type');
+      const parts = new StreamedBody(type, this.fields.get('content-encoding'));
+      if (progress && side === 'client') progress.isSending = true;
+      else if (progress && parts.mayBeStream && framing === 'chunked') progress.begunMs = nowMs();
+      if (framing === 'chunked') yield* this.readChunks(parts, side);
+      else if (parts.isStream && !this.fields.has('content-encoding'))
+        yield* this.readLines(type?.includes('event-stream') === true);
+      else this.body.add(yield* this.input.payload(framing));
+      if (progress && side === 'client') progress.isSending = false;
     } else if (framing > 0) this.body.add(yield* this.input.payload(framing));
     this.input.finish();
   }
 
-  /** A chunk of a response that ends a line ends a message: that is how events, watches and logs are streamed. */
-  private *readChunks(canSplit: boolean, isStream: boolean): Parser {
+  /** The head is one message with the first chunk, unless its type says that a stream of events follows. */
+  private *readChunks(parts: StreamedBody, side: Side): Parser {
     const { input } = this;
+    if (parts.isStream && side === 'server') yield* this.split();
     for (;;) {
       const digits = /^[\da-f]{1,13}/i.exec((yield* input.line()).toString('latin1'));
       if (!digits) throw new Error('A chunk has no size');
       const size = Number.parseInt(digits[0], 16);
       if (size === 0) return yield* readFields(input, new Map());
-      const bytes = yield* input.payload(size);
-      const endsLine = bytes.length === size && bytes.at(-1) === LINE_FEED;
+      const bytes = yield* input.payload(size - 1);
       this.body.add(bytes);
+      parts.add(bytes);
+      if (bytes.length < size - 1) parts.skip();
+      // Even in a message that is too long, the last byte tells whether a line ends.
+      const last = yield* input.bytes(1);
+      if (input.isInMessage) this.body.add(last);
+      parts.add(last);
       if ((yield* input.line()).length > 0) throw new Error('A chunk is longer than its size');
-      if (canSplit && (isStream || endsLine)) yield* this.split();
+      if (parts.endChunk()) yield* this.split();
     }
   }
 
@@ -101,9 +117,10 @@ class Transfer {
   }
 
   private readonly complete = (): void => {
-    const words = this.body.size > 0 ? bodyWords(this.body.take(), this.fields.get('content-encoding')) : '';
+    const [bytes, encoding] = [this.body.take(), this.fields.get('content-encoding')];
+    const words = veiled(this.isSecret, (this.head ? bodyWords : partWords)(bytes, encoding));
     if (this.head) this.emitHead(joinWords([this.head, words]));
-    else if (words) this.input.emit(words);
+    else if (words) this.input.emit(words, { continues: this.request, decode: partMeaning });
     this.head = '';
   };
 }
@@ -112,28 +129,32 @@ export function http1(): Protocol {
   const unanswered = new Unanswered<{ message: Message }>();
   /** Whether the server has answered a request that is still arriving. */
   let isAnsweredEarly = false;
-  let isRequestArriving = false;
+  /** The request that is arriving, until its first message. */
+  let arriving: RequestFacts | undefined;
   let upgraded: ((side: Side, input: Input) => Parser) | undefined;
 
   function* readRequest(input: Input): Parser {
-    let operation = '';
+    const progress: Progress = { isSending: false };
     const transfer = new Transfer(input, (words) => {
-      const message = input.emit(words, { operation, decode: httpRequestMeaning });
+      const message = input.emit(words, { ...arriving, progress, decode: httpRequestMeaning });
+      transfer.request = message;
       if (!isAnsweredEarly) unanswered.add({ message });
       isAnsweredEarly = false;
-      isRequestArriving = false;
+      arriving = undefined;
     });
     const line = yield* input.line();
     if (line.length === 0) return input.finish();
     transfer.head = wordsOf(line);
     const [, method, target] = REQUEST_LINE.exec(transfer.head) ?? [];
     if (!method || !target) throw new Error('Not a request line');
-    operation = httpOperation(method, target);
-    isRequestArriving = true;
+    arriving = httpRequestFacts(method, target);
+    transfer.isSecret = arriving.isSecret === true;
     yield* readFields(input, transfer.fields);
+    if (arriving && asksForEvents(method, transfer.fields.get('accept')))
+      arriving = { ...arriving, wait: 'blocking' };
     const framing = framingOf(transfer.fields, 0);
     if (framing !== 0 && transfer.fields.get('expect') === '100-continue') yield* transfer.split();
-    yield* transfer.readBody(framing, false);
+    yield* transfer.readBody(framing, 'client', progress);
   }
 
   function* readResponse(input: Input): Parser {
@@ -146,14 +167,19 @@ export function http1(): Protocol {
     status = Number(STATUS_LINE.exec(transfer.head)?.[1]);
     if (!status) throw new Error('Not a status line');
     if (status >= 200 || status === 101) {
-      isAnsweredEarly = unanswered.isEmpty && isRequestArriving;
+      isAnsweredEarly = unanswered.isEmpty && arriving !== undefined;
       request = unanswered.take()?.message;
+      transfer.isSecret = (request ?? arriving)?.isSecret === true;
     }
     yield* readFields(input, transfer.fields);
     if (status === 101 || (status >= 200 && status < 300 && request?.words.startsWith('CONNECT ')))
-      upgraded = upgradeTo(transfer.fields.get('upgrade'));
+      upgraded = upgradeTo(transfer.fields.get('upgrade'), transfer.isSecret);
     const isEmpty = status < 200 || status === 204 || status === 304 || request?.words.startsWith('HEAD ');
-    yield* transfer.readBody(isEmpty || upgraded ? 0 : framingOf(transfer.fields, Infinity), true);
+    yield* transfer.readBody(
+      isEmpty || upgraded ? 0 : framingOf(transfer.fields, Infinity),
+      'server',
+      request?.progress,
+    );
   }
 
   function* readAll(side: Side, input: Input, readOne: (input: Input) => Parser): Parser {
@@ -170,11 +196,11 @@ export function http1(): Protocol {
   };
 }
 
-function upgradeTo(name: string | undefined): (side: Side, input: Input) => Parser {
-  const protocol = name === 'h2c' ? http2() : undefined;
+function upgradeTo(name: string | undefined, isSecret: boolean): (side: Side, input: Input) => Parser {
+  const protocol = name === 'h2c' ? http2(isSecret) : undefined;
   return (side, input) => {
     if (protocol) return protocol[side](input);
-    if (name === 'websocket') return readWebSocket(input);
+    if (name === 'websocket') return readWebSocket(input, isSecret);
     throw new Error('The connection has become a tunnel');
   };
 }

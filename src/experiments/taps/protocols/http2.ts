@@ -1,12 +1,16 @@
 /** HTTP/2 without TLS (RFC 9113). hpack.js decodes the header blocks; a frame is only nine bytes and a payload. */
 import { createRequire } from 'node:module';
 import type * as Hpack from 'hpack.js';
+import { nowMs } from '../../clock.ts';
 import { meaningOfChore } from '../../events/meaning.ts';
-import { Body, bodyWords, httpOperation, httpOutcome, isStreamType } from './body.ts';
-import { MAX_MESSAGE_BYTES, type Message, type Side } from './dissector.ts';
-import { grpcStatus, readGrpc } from './grpc.ts';
-import { grpcMeaning, httpRequestMeaning, httpResponseMeaning } from './http-meaning.ts';
-import { Input, LINE_FEED, type Parser, type Protocol } from './input.ts';
+import { Body, bodyWords, httpOutcome, partWords } from './body.ts';
+import { MAX_MESSAGE_BYTES, type Message, type Progress, type Side } from './dissector.ts';
+import { grpcRequestFacts, grpcStatus, readGrpc } from './grpc.ts';
+import { grpcMeaning, httpRequestMeaning, httpResponseMeaning, partMeaning } from './http-meaning.ts';
+import { asksForEvents, httpRequestFacts, type RequestFacts } from './http-request.ts';
+import { Input, type Parser, type Protocol } from './input.ts';
+import { veiled } from './secrets.ts';
+import { StreamedBody } from './streamed-body.ts';
 import { joinWords, wordsOf } from './words.ts';
 
 export const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
@@ -28,6 +32,10 @@ interface Stream {
   server?: Half;
   /** Until it is answered. */
   request?: Message | undefined;
+  /** Whether its path names a secret, and whether a payload of the client has. */
+  isSecret: boolean;
+  isAnswerSecret?: boolean;
+  readonly progress: Progress;
 }
 
 /** What one side sends on a stream. */
@@ -35,14 +43,14 @@ class Half {
   isEnded = false;
   /** The request or status line, until it is emitted. */
   private head: string;
-  private readonly operation: string | undefined;
+  /** Set for the client. */
+  private readonly facts: RequestFacts | undefined;
   private readonly status: number;
   private readonly encoding: string | undefined;
-  private readonly isStream: boolean;
-  private readonly splitsAtLines: boolean;
+  /** Set if the body may be streamed. */
+  private readonly parts: StreamedBody | undefined;
   private readonly body = new Body();
   private isSkipping = false;
-  private endsLine = false;
   private readonly grpc: { input: Input; parser: Parser } | undefined;
   private readonly input: Input;
   private readonly stream: Stream;
@@ -54,58 +62,70 @@ class Half {
     const path = wordsOf(Buffer.from(fields.get(':path') ?? fields.get(':authority') ?? '', 'latin1'));
     this.status = Number(fields.get(':status'));
     this.encoding = fields.get('content-encoding');
-    this.isStream = !method && isStreamType(type);
-    this.splitsAtLines = !method && !this.encoding && !fields.has('content-length');
-    this.head = method ? `${method} ${path} HTTP/2` : `HTTP/2 ${this.status}`;
-    this.operation = method && httpOperation(method, path);
     if (/^application\/grpc(?:$|[+;])/.test(type) && (method || this.status === 200)) {
       const data = new Input();
-      this.grpc = {
-        input: data,
-        parser: readGrpc(data, fields.get('grpc-encoding'), (words) => this.emit(words)),
-      };
+      const parser = readGrpc(data, fields.get('grpc-encoding'), (words, namesSecret) =>
+        this.emit(words, namesSecret),
+      );
+      this.grpc = { input: data, parser };
       this.head = method ? `gRPC ${path}` : '';
-      this.operation = method && path;
-    } else if (this.isStream) this.flush();
+      if (method) this.facts = grpcRequestFacts(path, fields.get('grpc-timeout'));
+    } else {
+      this.head = method ? `${method} ${path} HTTP/2` : `HTTP/2 ${this.status}`;
+      if (!fields.has('content-length')) this.parts = new StreamedBody(type, this.encoding);
+      if (method) this.facts = httpRequestFacts(method, path);
+      if (method && asksForEvents(method, fields.get('accept')))
+        this.facts = { ...this.facts, wait: 'blocking' };
+    }
+    if (this.facts) {
+      stream.isSecret = this.facts.isSecret === true;
+      stream.progress.isSending = !fields.has('content-length');
+    } else if (this.parts?.isStream) this.flush();
+    else if (this.parts?.mayBeStream) stream.progress.begunMs = nowMs();
   }
 
   add(bytes: Buffer): void {
+    this.parts?.add(bytes);
     if (this.grpc) this.grpc.input.feed(this.grpc.parser, bytes, []);
     else if (!this.isSkipping) {
       this.body.add(bytes);
-      this.endsLine = bytes.at(-1) === LINE_FEED;
       this.isSkipping = this.body.size >= MAX_MESSAGE_BYTES;
       if (this.isSkipping) this.flush();
     }
   }
 
-  /** As with the chunks of HTTP/1.1, a frame that ends a line ends a message of a streamed response. */
+  /** A frame is to a streamed body what a chunk is in HTTP/1.1. */
   endFrame(): void {
-    if (this.splitsAtLines && (this.isStream || this.endsLine)) this.flush();
-    if (this.splitsAtLines && this.isStream) this.isSkipping = false;
+    if (!this.parts?.endChunk()) return;
+    this.flush();
+    this.isSkipping = false;
   }
 
   end(trailers?: Fields): void {
     this.isEnded = true;
+    if (this.facts) this.stream.progress.isSending = false;
     const code = trailers?.get('grpc-status');
     if (code !== undefined && this.grpc) {
-      const { words, outcome } = grpcStatus(code, trailers?.get('grpc-message'));
+      const isSecret = this.stream.isSecret || this.stream.isAnswerSecret === true;
+      const { words, outcome } = grpcStatus(code, trailers?.get('grpc-message'), isSecret);
       answer(this.input, this.stream, words, outcome);
     } else this.flush();
   }
 
   flush(): void {
-    this.emit(bodyWords(this.body.take(), this.encoding));
+    this.emit((this.head ? bodyWords : partWords)(this.body.take(), this.encoding));
   }
 
-  private emit(body: string): void {
-    const { head, input, operation, stream } = this;
-    const words = joinWords([head, body]);
+  /** @param namesSecret whether the body does, which then has its own values masked already */
+  private emit(body: string, namesSecret = false): void {
+    const { head, input, facts, stream } = this;
+    const words = joinWords([head, veiled(stream.isSecret || (!facts && stream.isAnswerSecret), body)]);
     this.head = '';
+    if (facts && namesSecret) stream.isAnswerSecret = true;
     const decode = this.grpc ? grpcMeaning : httpRequestMeaning;
-    if (head && operation) stream.request = input.emit(words, { operation, decode });
+    if (head && facts) stream.request = input.emit(words, { ...facts, progress: stream.progress, decode });
     else if (head) answer(input, stream, words, httpOutcome(this.status));
-    else if (words) input.emit(words);
+    else if (words) input.emit(words, { continues: stream.request, decode: partMeaning });
   }
 }
 
@@ -175,31 +195,40 @@ function* readData(input: Input, frame: Frame, half: Half | undefined): Parser {
   else half?.endFrame();
 }
 
-export function http2(): Protocol {
+/** @param isSecret whether the request that upgraded the connection names a secret */
+export function http2(isSecret = false): Protocol {
   const streams = new Map<number, Stream>();
+  /** Whether a secret was asked for on a stream that is forgotten. Its answer may still come. */
+  let hasLostSecret = isSecret;
+
+  function forget(id: number): void {
+    const stream = streams.get(id);
+    if (stream?.isSecret || stream?.isAnswerSecret) hasLostSecret = true;
+    streams.delete(id);
+  }
 
   function onHeaders(side: Side, input: Input, frame: Frame, fields: Fields): void {
     if (fields.get(':status')?.startsWith('1')) {
       input.emit(`HTTP/2 ${Number(fields.get(':status'))}`);
       return;
     }
-    const stream = streams.get(frame.id) ?? {};
+    const stream = streams.get(frame.id) ?? { isSecret: hasLostSecret, progress: { isSending: false } };
     if (fields.has(':method') || fields.has(':status')) {
       stream[side] ??= new Half(input, stream, fields);
       streams.set(frame.id, stream);
-      if (streams.size > MAX_STREAMS) streams.delete(streams.keys().next().value ?? 0);
+      if (streams.size > MAX_STREAMS) forget(streams.keys().next().value ?? 0);
     }
     if (frame.flags & FLAG.endStream) stream[side]?.end(fields);
   }
 
   function onReset(side: Side, input: Input, id: number, code: number): void {
     const stream = streams.get(id);
-    streams.delete(id);
     stream?.[side]?.flush();
+    forget(id);
     if (stream?.server?.isEnded !== false && code === 0 && !stream?.request) return;
     const words = `RST_STREAM ${ERRORS[code] ?? code}`;
     if (side === 'server' && stream?.request) answer(input, stream, words, 'failed');
-    else input.emit(words);
+    else input.emit(words, { cancels: stream?.request, decode: meaningOfChore });
   }
 
   function* read(side: Side, input: Input): Parser {

@@ -120,6 +120,18 @@ export class Input {
     return this.take(count);
   }
 
+  /** Consumes all up to the end of a mark. */
+  *skipThrough(mark: Buffer): Parser {
+    for (let tail = NO_BYTES; ;) {
+      yield* this.peek();
+      const bytes = Buffer.concat([tail, this.chunk.subarray(this.at)]);
+      const at = bytes.indexOf(mark);
+      this.advance(at < 0 ? Infinity : at + mark.length - tail.length);
+      if (at >= 0) return;
+      tail = bytes.subarray(-mark.length);
+    }
+  }
+
   /** Consumes a line, and returns it without its end, cut to the size of a message. */
   *line(endsWithConnection = false): Parser<Buffer> {
     if (this.isBehind()) yield* this.catchUp();

@@ -1,25 +1,27 @@
-/** Protocols of lines: NATS, memcached, SMTP, FTP, IMAP, POP, and any other that answers a line with a line. */
+/** Protocols of lines: SMTP, FTP, IMAP, POP, and any other that answers a line with a line. */
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { resourceOf } from '../../events/keys.ts';
 import { type Meaning, meaningOfChore, withoutDigits } from '../../events/meaning.ts';
 import type { Message } from './dissector.ts';
-import type { Input, Parser, Protocol } from './input.ts';
-import { commandWords } from './resp.ts';
+import type { Input, Protocol } from './input.ts';
+import { MEMCACHED_COMMAND, memcached } from './memcached.ts';
+import { NATS_GREETING, nats } from './nats.ts';
+import { type Line, readLines } from './read-lines.ts';
+import { maskCommand } from './resp-words.ts';
+import { namesSecret, veiled } from './secrets.ts';
 import { Unanswered } from './unanswered.ts';
-import { joinWords, wordsOf } from './words.ts';
+import { joinWords } from './words.ts';
 
 /** Where the protocols differ. The expressions are tested on the words of a line. */
 interface Dialect {
   /** The first line of a connection. */
   readonly first: RegExp;
-  /** A line of the client that gets no reply. */
-  readonly unanswered?: RegExp;
+  /** A line of the client that waits by design. */
+  readonly blocking?: RegExp;
   /** A line of the server that is no reply, or not the last line of one. */
   readonly aside?: RegExp;
   /** A line that the next line continues, in the same message. */
   readonly continued?: RegExp;
-  /** A line that is followed by data, and its length. */
-  readonly data?: RegExp;
   /** A login that may go on in further lines. */
   readonly longLogin?: RegExp;
   readonly failed?: RegExp;
@@ -35,22 +37,6 @@ const TAGGED_LOGIN = /^[^ ]+ (?:LOGIN|AUTHENTICATE) /i;
 /** The server's lines that do not end a login. */
 const LOGIN_GOES_ON = /^(?:334|\+(?: |$)|\* )/;
 
-const NATS: Dialect = {
-  first: /^(?:INFO|CONNECT) \{/,
-  unanswered: /^(?!PING$)/i,
-  aside: /^(?!PONG$)/i,
-  data: /^H?(?:PUB|MSG) (?:[^ ]+ ){1,4}(\d+)$/i,
-  failed: /^-ERR/,
-};
-const MEMCACHED: Dialect = {
-  first:
-    /^(?:gets?|gats?|set|add|replace|append|prepend|cas|delete|incr|decr|touch|stats|version|flush_all|m[gsdan])\b/,
-  unanswered: / noreply$/,
-  continued: /^(?:VALUE|STAT) [^ ]+ /,
-  data: /^(?:(?:set|add|replace|append|prepend|cas) [^ ]+ \d+ -?\d+|VALUE [^ ]+ \d+|ms [^ ]+|VA) (\d+)/,
-  failed: /^SERVER_ERROR/,
-  rejected: /^(?:CLIENT_)?ERROR/,
-};
 const SMTP_OR_FTP: Dialect = {
   first: /^220[ -]/,
   aside: /^(?![2-5]\d\d(?: |$))/,
@@ -62,6 +48,7 @@ const SMTP_OR_FTP: Dialect = {
 const IMAP: Dialect = {
   first: /^\* (?:OK|PREAUTH)/,
   aside: /^[*+]/,
+  blocking: /^[^ ]+ IDLE$/i,
   rejected: /^[^ ]+ (?:NO|BAD) /,
   longLogin: TAGGED_LOGIN,
   isTagged: true,
@@ -72,7 +59,11 @@ const POP: Dialect = {
   longLogin: /^AUTH /i,
   rejected: /^-ERR/,
 };
-const OTHER: Dialect = { first: /^/ };
+const OTHER: Dialect = { first: /^/, blocking: /^reserve(?:-with-timeout \d+)?$/ };
+/** A server may close the connection at once, and a client need not wait for it. */
+const GOODBYE = /^(?:quit|logout|exit|bye|shutdown)$/i;
+/** A reply that has no value in it. */
+const STATUS = /^[+-]?(?:OK|ERR|ERROR|STORED|DELETED|NOT_FOUND|END)$/i;
 
 const READING = /^(?:m?gets?|mg|read|list|fetch|find|sub|retr)$/i;
 const CHORE =
@@ -90,36 +81,59 @@ function commandMeaning(text: string): Meaning {
   };
 }
 
+/** A command of an unknown protocol, which may also be an inline command of RESP, up to its first secret. */
+function maskUnknown(line: string): { masked: string; isSecret: boolean } {
+  if (/^[{[]/.test(line)) return { masked: line, isSecret: false };
+  const words = line.split(' ');
+  const { shown, isLogin } = maskCommand(words);
+  const at = isLogin ? -1 : words.findIndex(namesSecret);
+  if (at < 0) return { masked: joinWords(shown), isSecret: false };
+  return {
+    masked: joinWords([...words.slice(0, at + 1), veiled(true, words[at + 1] ?? '')]),
+    isSecret: true,
+  };
+}
+
 export function lines(firstLine: string): Protocol {
-  const dialect =
-    [NATS, MEMCACHED, SMTP_OR_FTP, IMAP, POP].find(({ first }) => first.test(firstLine)) ?? OTHER;
+  if (NATS_GREETING.test(firstLine)) return nats();
+  if (MEMCACHED_COMMAND.test(firstLine)) return memcached();
+  const dialect = [SMTP_OR_FTP, IMAP, POP].find(({ first }) => first.test(firstLine)) ?? OTHER;
   const unanswered = new Unanswered<{ message: Message }>();
   let isLoggingIn = false;
   /** Between SMTP's reply 354 and a line with one period. */
   let isInMail = false;
+  /** Whether the latest reply was to a secret. It may go on in further lines. */
+  let isInSecret = false;
 
-  function onClient(input: Input, line: string, words: string): void {
+  function waitOf(line: string, operation = ''): Message['wait'] {
+    if (GOODBYE.test(operation)) return 'optional';
+    if (dialect.blocking?.test(line)) return 'blocking';
+    return dialect === OTHER ? 'presumed' : undefined;
+  }
+
+  function onClient(input: Input, [{ text: line } = { text: '' }]: readonly Line[]): void {
     const isContent = isInMail && line !== '.';
-    const isSecret = isLoggingIn;
+    const isCredential = isLoggingIn;
     const login = isContent ? undefined : (dialect.isTagged ? TAGGED_LOGIN : LOGIN).exec(line)?.[0];
     isInMail = isContent;
     isLoggingIn ||= login !== undefined && dialect.longLogin?.test(line) === true;
-    // These may also be inline commands of RESP.
-    let masked = dialect === OTHER || dialect === MEMCACHED ? commandWords(words.split(' ')) : words;
-    if (isSecret) masked = REDACTED;
+    let { masked, isSecret } = dialect === OTHER ? maskUnknown(line) : { masked: line, isSecret: false };
+    if (isCredential) masked = REDACTED;
     else if (login && login !== line) masked = `${login.trimEnd()} ${REDACTED}`;
     const verb = masked.split(' ', 2)[dialect.isTagged ? 1 : 0] ?? '';
     const operation = !isContent && /^[A-Za-z][\w.-]{0,39}$/.test(verb) ? verb : undefined;
-    const isAnswered = !isContent && !dialect.unanswered?.test(line) && !(dialect.isTagged && !operation);
+    const isAnswered = !isContent && !(dialect.isTagged && !operation);
     const message = input.emit(masked, {
       operation: isAnswered ? (operation ?? 'line') : undefined,
-      wait: isAnswered && dialect === OTHER ? 'presumed' : undefined,
+      wait: isAnswered ? waitOf(line, operation) : undefined,
+      isSecret: isSecret && !login,
       decode: operation && !dialect.isTagged ? commandMeaning : undefined,
     });
     if (isAnswered) unanswered.add({ message });
   }
 
-  function onServer(input: Input, line: string, words: string): void {
+  function onServer(input: Input, all: readonly Line[]): void {
+    const line = all.at(-1)?.text ?? '';
     // The lines of a fetched mail are no replies, unless they begin with the tag of the command.
     const isOtherTag =
       dialect.isTagged && unanswered.peek()?.message.words.split(' ', 1)[0] !== line.split(' ', 1)[0];
@@ -127,30 +141,13 @@ export function lines(firstLine: string): Protocol {
     if (unanswered.isEmpty && !LOGIN_GOES_ON.test(line)) isLoggingIn = false;
     isInMail ||= dialect === SMTP_OR_FTP && line.startsWith('354');
     const rejected = dialect.rejected?.test(line) ? 'rejected' : undefined;
-    const decode = dialect === NATS ? commandMeaning : undefined;
-    input.emit(words, { request, outcome: dialect.failed?.test(line) ? 'failed' : rejected, decode });
+    if (request) isInSecret = request.isSecret === true;
+    const words = veiled(isInSecret && !STATUS.test(line), joinWords(all.map(({ text }) => text)));
+    input.emit(words, { request, outcome: dialect.failed?.test(line) ? 'failed' : rejected });
   }
 
-  function* read(input: Input, onMessage: typeof onClient): Parser {
-    for (;;) {
-      const first = yield* input.next();
-      if (first < 0x09 || (first > 0x0d && first < 0x1b)) throw new Error('Not a line of text');
-      const parts: string[] = [];
-      let line = '';
-      input.begin(() => {
-        const words = joinWords(parts);
-        if (words) onMessage(input, line, words);
-      });
-      do {
-        line = wordsOf(yield* input.line(true));
-        if (input.isInMessage) parts.push(line);
-        const length = dialect.data?.exec(line)?.[1];
-        const data = length === undefined ? '' : wordsOf(yield* input.payload(Number(length) + 2));
-        if (data) parts.push(data);
-      } while (onMessage === onServer && dialect.continued?.test(line));
-      input.finish();
-    }
-  }
-
-  return { client: (input) => read(input, onClient), server: (input) => read(input, onServer) };
+  return {
+    client: (input) => readLines(input, {}, onClient),
+    server: (input) => readLines(input, { continued: dialect.continued }, onServer),
+  };
 }

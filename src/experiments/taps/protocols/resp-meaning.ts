@@ -3,7 +3,7 @@
 import { resourceOf } from '../../events/keys.ts';
 import { type Decode, type Meaning, withoutDigits } from '../../events/meaning.ts';
 
-const setOf = (...lists: string[]): Set<string> => new Set(lists.flatMap((list) => list.split(' ')));
+export const setOf = (...lists: string[]): Set<string> => new Set(lists.flatMap((list) => list.split(' ')));
 
 const READS = setOf(
   'GET MGET GETRANGE STRLEN LCS EXISTS TYPE TTL PTTL EXPIRETIME PEXPIRETIME DUMP OBJECT KEYS SCAN DBSIZE RANDOMKEY WATCH',
@@ -16,7 +16,7 @@ const READS = setOf(
 /** They concern the connection or the server, and no data. */
 const CHORES = setOf(
   'INFO PING ECHO HELLO CLIENT COMMAND AUTH QUIT SELECT RESET TIME ROLE CONFIG ACL SCRIPT MULTI DISCARD UNWATCH',
-  'CLUSTER SENTINEL READONLY READWRITE ASKING REPLCONF MIGRATE',
+  'CLUSTER SENTINEL READONLY READWRITE ASKING REPLCONF PSYNC SYNC MONITOR MIGRATE',
 );
 const ALL_KEYS = setOf(
   'DEL UNLINK MGET EXISTS TOUCH WATCH SINTER SUNION SDIFF SINTERSTORE SUNIONSTORE SDIFFSTORE PFCOUNT PFMERGE',
@@ -63,7 +63,7 @@ function meaningOf(items: readonly string[], text: string): Meaning {
   };
 }
 
-function keysOf([verb = '', ...args]: readonly string[]): string[] {
+export function keysOf([verb = '', ...args]: readonly string[]): string[] {
   const name = verb.toUpperCase();
   if (CHORES.has(name)) return [];
   if (ALL_KEYS.has(name)) return args;
@@ -86,4 +86,10 @@ export function pushMeaning(text: string): Meaning {
   const access = type.endsWith('subscribe') ? 'none' : 'write';
   const keys = words.slice(1).slice(-1);
   return { access, keys, head: words.join(' '), kind: withoutDigits(`${type} ${resourceOf(keys[0] ?? '')}`) };
+}
+
+/** A line of MONITOR only reports a command. It is named by that, and not by its time and address. */
+export function monitorMeaning(text: string): Meaning {
+  const words = text.slice(text.indexOf('] "') + 2).split(' ', 2);
+  return { access: 'none', keys: [], head: words.join(' '), kind: words[0] ?? '' };
 }

@@ -3,88 +3,41 @@
  * commands, keeps whole values and gives no offsets.
  */
 
-import { REDACTED } from '#common/safety/secrets/redaction';
-import { isSecretName } from '#common/safety/secrets/secret-names';
+import { LRUCache } from 'lru-cache';
 import type { Message } from './dissector.ts';
-import type { Input, Parser, Protocol } from './input.ts';
-import { pushMeaning, respDecoder } from './resp-meaning.ts';
+import { type Input, LINE_FEED, type Parser, type Protocol } from './input.ts';
+import { monitorMeaning, pushMeaning, respDecoder } from './resp-meaning.ts';
+import { type Phase, phaseAfter, readSnapshot } from './resp-replication.ts';
+import { waitOf } from './resp-waits.ts';
+import { maskCommand, monitorWords, pushWords, replyWords, type Secrecy, type Value } from './resp-words.ts';
 import { Unanswered } from './unanswered.ts';
 import { joinWords, wordsOf } from './words.ts';
 
-const SECRET_SETTING = /^(?:requirepass|masterauth|primaryauth|auth-pass|sentinel-pass|tls-[a-z-]*-pass)$/i;
-/** A reply is masked if one of this many first words of its command names a secret. */
-const MAX_KEYS_CHECKED = 20;
 const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/;
 const MONITOR_LINE = /^\d+\.\d+ \[/;
 /** A client asks what a server supports when it connects, and does without the rest. */
 const PROBE = /^(?:HELLO|CLIENT|COMMAND) (?:ERR unknown (?:sub)?command|ERR syntax|NOPROTO|NOAUTH|NOPERM)/i;
 /** A client then loads the script, asks another node, or uses the group that exists. */
 const RETRY = /^(?:NOSCRIPT|MOVED|ASK|BUSYGROUP) /;
+/** Another client has ended the wait of this one, on purpose. */
+const UNBLOCKED = 'UNBLOCKED client unblocked via CLIENT UNBLOCK';
+const INLINE_ARGUMENT = /"([^"]*)"?|'([^']*)'?|[^ ]+/g;
+/** The replies in a longer transaction are masked all or none. */
+const MAX_QUEUED = 1_000;
+/** The hashes of loaded scripts that name a secret. Any connection may call them. */
+const secretScripts = new LRUCache<string, true>({ max: 1_000 });
 
-interface Value {
-  readonly type: string;
-  /** The words of each of its strings and numbers. */
-  readonly items: string[];
-  hasError: boolean;
-}
-
-/** How many arguments of a command come before its credentials. Undefined if it has none. */
-function countPublic(name: string, items: readonly string[]): number | undefined {
-  const after = (pattern: RegExp): number | undefined =>
-    items.findIndex((item) => pattern.test(item)) + 1 || undefined;
-  if (name === 'AUTH') return 1;
-  if (name === 'HELLO' || name === 'MIGRATE') return after(/^auth2?$/i);
-  if (name === 'CONFIG' || name === 'SENTINEL') return after(SECRET_SETTING);
-  return name === 'ACL' && items[1]?.toUpperCase() === 'SETUSER' ? 3 : undefined;
-}
-
-/** The words of a command, up to its credentials. */
-export function commandWords(items: readonly string[]): string {
-  const count = countPublic(items[0]?.toUpperCase() ?? '', items) ?? items.length;
-  if (count < items.length) return joinWords([...items.slice(0, count), REDACTED]);
-  // All that is stored under a secret's name is secret: `SETEX api_key 60 VALUE`.
-  return joinWords(
-    items.length > 2 && namesSecret(items[1]) ? [...items.slice(0, 2), REDACTED] : withoutSecrets(items),
-  );
-}
-
-function namesSecret(item: string = ''): boolean {
-  return !item.includes(' ') && isSecretName(item);
-}
-
-/** The value of a field that is named like a secret is masked: `HSET user:1 password VALUE`. */
-function withoutSecrets(items: readonly string[]): string[] {
-  return items.map((item, index) => (namesSecret(items[index - 1]) ? REDACTED : item));
-}
-
-/** Masks a line of MONITOR, such as `1700000000.1 [0 127.0.0.1:5000] "AUTH" "secret"`. */
-function monitorWords(line: string): string {
-  const from = line.indexOf('] "') + 3;
-  const items = line.slice(from).split('" "');
-  const count = countPublic(items[0]?.toUpperCase() ?? '', items) ?? items.length;
-  return count < items.length
-    ? `${line.slice(0, from)}${items.slice(0, count).join('" "')}" ${REDACTED}`
-    : line;
-}
-
-function replyWords({ type, items, hasError }: Value, request: Message | undefined): string {
-  if (request?.operation === 'CONFIG' && !hasError)
-    return joinWords(
-      items.map((item, index) => (SECRET_SETTING.test(items[index - 1] ?? '') ? REDACTED : item)),
-    );
-  const isData = '$*%='.includes(type) && items[0] !== '(nil)';
-  if (isData && request?.words.split(' ', MAX_KEYS_CHECKED).some(namesSecret)) return REDACTED;
-  const words = joinWords(withoutSecrets(items)) || '(empty)';
-  // An error may quote the arguments.
-  const quote = hasError && request?.words.endsWith(REDACTED) ? words.search(/['`]/) : -1;
-  return quote < 0 ? words : words.slice(0, quote) + REDACTED;
+interface Command {
+  readonly message: Message;
+  readonly arguments: number;
+  readonly secrecy: Secrecy;
 }
 
 function outcomeOf(
   { items: [first = ''], hasError }: Value,
   request: Message | undefined,
 ): Message['outcome'] {
-  if (!hasError || PROBE.test(`${request?.operation} ${first}`)) return undefined;
+  if (!hasError || first === UNBLOCKED || PROBE.test(`${request?.operation} ${first}`)) return undefined;
   return RETRY.test(first) ? 'rejected' : 'failed';
 }
 
@@ -101,9 +54,15 @@ function lengthIn(line: Buffer): number {
 }
 
 function* readValue(input: Input, value: Value): Parser {
+  /** The elements of the outermost aggregate that have not begun. */
+  let elements: number | undefined;
   for (let missing = 1; missing > 0; missing--) {
     const line = yield* input.line();
     const type = String.fromCharCode(line[0] ?? 0);
+    if (missing === elements) {
+      elements--;
+      if (input.isInMessage) value.elements.push({ type, from: value.items.length });
+    }
     let item: string | undefined;
     if ('$=!'.includes(type)) {
       const length = lengthIn(line);
@@ -119,11 +78,12 @@ function* readValue(input: Input, value: Value): Parser {
     else throw new Error('Not a type of RESP');
     if (item !== undefined && input.isInMessage) value.items.push(item);
     value.hasError ||= type === '-' || type === '!';
+    elements ??= missing - 1;
   }
 }
 
 export function resp(): Protocol {
-  const unanswered = new Unanswered<{ message: Message; arguments: number }>();
+  const unanswered = new Unanswered<Command>();
   /** RESP 2 does not mark pushed messages. Sharded channels are counted apart from the others. */
   const subscribed = { plain: false, sharded: false };
   /** Each channel of a command is confirmed by itself, and only the first confirmation is the reply. */
@@ -133,58 +93,139 @@ export function resp(): Protocol {
   let replyMode = 'ON';
   /** Until a client sends an array, this may be another protocol of lines with the same commands. */
   let isInlineOnly = true;
+  /** Since `MULTI`, which of the queued commands name a secret. */
+  let transaction: { isSecret: boolean; elements: string } | undefined;
+  let hasSecrets = false;
+  /** The commands that block, or wait behind one that does. */
+  let blocked = 0;
+  let hasQuit = false;
+  /** Set once the client is a replica. */
+  let phase: Phase | undefined;
+  const replicatedDecoderOf = respDecoder();
 
-  function onCommand(input: Input, { items }: Value): void {
-    const operation = items[0]?.toUpperCase();
-    if (!operation) return;
-    const message = input.emit(commandWords(items), { operation, decode: decoderOf(operation, items) });
+  /** Follows `CLIENT REPLY`, which turns replies off. */
+  function getsReply(name: string, words: string): boolean {
     const isSkipped = replyMode === 'SKIP';
     if (isSkipped) replyMode = 'ON';
-    const mode =
-      operation === 'CLIENT' && /^\w+ reply (on|off|skip)$/i.exec(message.words)?.[1]?.toUpperCase();
+    const mode = name === 'CLIENT' && /^\w+ reply (on|off|skip)$/i.exec(words)?.[1]?.toUpperCase();
     if (mode && (mode === 'ON' || replyMode === 'ON')) replyMode = mode;
-    if (operation === 'RESET') replyMode = 'ON';
-    if (replyMode === 'ON' && (!isSkipped || mode)) unanswered.add({ message, arguments: items.length - 1 });
+    if (name === 'RESET') replyMode = 'ON';
+    if (phase || (name === 'REPLCONF' && /^\w+ (?:get)?ack /i.test(words))) return false;
+    return replyMode === 'ON' && (!isSkipped || Boolean(mode));
   }
 
-  /** The command that a value answers. Undefined if the server sent it by itself. */
-  function requestOf({ type, items }: Value): Message | undefined {
+  /** Follows transactions, since the reply to `EXEC` has those to the commands that were queued. */
+  function secrecyOf(name: string, command: Secrecy): Secrecy {
+    const queued = transaction;
+    if (name === 'MULTI') transaction ??= { isSecret: false, elements: '' };
+    else if (name === 'EXEC' || name === 'DISCARD' || name === 'RESET') transaction = undefined;
+    else if (queued) {
+      const isSecret = command.isSecret || command.isLogin === true || name === 'CONFIG';
+      queued.isSecret ||= isSecret;
+      if (queued.elements.length < MAX_QUEUED) queued.elements += Number(isSecret);
+    }
+    return (name === 'EXEC' && queued) || command;
+  }
+
+  function onCommand(input: Input, { items }: Value): void {
+    const name = items[0]?.toUpperCase();
+    if (!name) return;
+    const { shown, ...masked } = maskCommand(
+      items,
+      name.startsWith('EVALSHA') && secretScripts.has(items[1] ?? ''),
+    );
+    const [words, secrecy, decode] = [joinWords(shown), secrecyOf(name, masked), decoderOf(name, items)];
+    const { isSecret } = secrecy;
+    hasSecrets ||= isSecret;
+    if (!getsReply(name, words)) {
+      input.emit(words, { isSecret, decode });
+      return;
+    }
+    const usual = waitOf(name, items);
+    let { wait, deadlineMs } = transaction && usual.wait === 'blocking' ? {} : usual;
+    if (hasQuit) wait = 'optional';
+    else if (blocked > 0) [wait, deadlineMs] = [wait ?? 'blocking', undefined];
+    hasQuit ||= name === 'QUIT';
+    if (wait === 'blocking') blocked++;
+    const message = input.emit(words, { operation: name, wait, deadlineMs, isSecret, decode });
+    unanswered.add({ message, arguments: items.length - 1, secrecy });
+  }
+
+  function take(): Command | undefined {
+    const command = unanswered.take();
+    if (unanswered.isEmpty) blocked = 0;
+    else if (command?.message.wait === 'blocking') blocked--;
+    return command;
+  }
+
+  /** The command that a value answers, if it is remembered, or `push` if the server sent it by itself. */
+  function commandOf({ type, items }: Value): Command | 'push' | undefined {
     const kind = items[0] ?? '';
     const isPushed = type === '>' || (type === '*' && (subscribed.plain || subscribed.sharded));
     if ((type === '>' || type === '*') && SUBSCRIPTION.test(kind)) {
       const isNext = unanswered.peek()?.message.operation === kind.toUpperCase();
-      if (!isPushed && !isNext && owedConfirmations === 0) return unanswered.take()?.message;
+      if (!isPushed && !isNext && owedConfirmations === 0) return take();
       if (type === '*') subscribed[/^s(?:s|un)/.test(kind) ? 'sharded' : 'plain'] = items.at(-1) !== '0';
-      const entry = isNext && owedConfirmations === 0 ? unanswered.take() : undefined;
+      const entry = isNext && owedConfirmations === 0 ? take() : undefined;
       owedConfirmations = Math.max(0, (entry?.arguments ?? owedConfirmations) - 1);
-      return entry?.message;
+      return entry ?? 'push';
     }
-    return type === '>' || (isPushed && /^[ps]?message$/.test(kind)) ? undefined : unanswered.take()?.message;
+    return type === '>' || (isPushed && /^[ps]?message$/.test(kind)) ? 'push' : take();
   }
 
   function onValue(input: Input, value: Value): void {
-    const [first = ''] = value.items;
-    if (isMonitoring && value.type === '+' && MONITOR_LINE.test(first)) {
-      input.emit(monitorWords(first));
+    const { type, items } = value;
+    const [first = ''] = items;
+    if (phase && type === '*') {
+      input.emit(joinWords(maskCommand(items).shown), {
+        decode: replicatedDecoderOf(first.toUpperCase(), items),
+      });
       return;
     }
-    const request = requestOf(value);
-    if (request?.operation === 'MONITOR') isMonitoring = true;
-    if (request?.operation === 'RESET') isMonitoring = subscribed.plain = subscribed.sharded = false;
+    if (isMonitoring && type === '+' && MONITOR_LINE.test(first)) {
+      input.emit(monitorWords(first), { decode: monitorMeaning });
+      return;
+    }
+    const command = commandOf(value);
+    const { message: request, secrecy = { isSecret: hasSecrets } } = (command !== 'push' && command) || {};
+    const name = request?.operation ?? '';
+    if (name === 'MONITOR') isMonitoring = true;
+    if (name === 'RESET') isMonitoring = subscribed.plain = subscribed.sharded = false;
+    if (name === 'PSYNC' && type === '+') phase = phaseAfter(first);
+    if (name === 'SCRIPT' && secrecy.isSecret && first.length === 40) secretScripts.set(first, true);
+    const isPush = command === 'push' || (name.endsWith('SUBSCRIBE') && !value.hasError);
+    const words = isPush ? pushWords(value) : replyWords(value, name, secrecy);
     const decode = request ? undefined : pushMeaning;
-    input.emit(replyWords(value, request), { request, outcome: outcomeOf(value, request), decode });
+    input.emit(words || '(empty)', { request, outcome: outcomeOf(value, request), decode });
   }
 
   function* read(input: Input, isClient: boolean): Parser {
     for (;;) {
-      const type = String.fromCharCode(yield* input.next());
-      const value: Value = { type, items: [], hasError: false };
+      const byte = yield* input.next();
+      const type = String.fromCharCode(byte);
+      // Empty lines keep a connection alive while a snapshot is made or loaded.
+      if (byte === LINE_FEED) {
+        yield* input.bytes(1);
+        continue;
+      }
+      if (
+        !isClient &&
+        type === '$' &&
+        (phase === 'snapshot' || unanswered.peek()?.message.operation === 'SYNC')
+      ) {
+        const request = phase ? undefined : take()?.message;
+        phase = 'snapshot';
+        if (yield* readSnapshot(input, request)) phase = 'commands';
+        continue;
+      }
+      const value: Value = { type, items: [], elements: [], hasError: false };
       input.begin(() => (isClient ? onCommand : onValue)(input, value));
       if (isClient && type === '*') isInlineOnly = false;
       if (isClient ? type === '*' : !isInlineOnly || !/[A-Za-z\d{]/.test(type))
         yield* readValue(input, value);
-      else if (/[\t\n\r -~]/.test(type))
-        for (const word of wordsOf(yield* input.line()).split(' ')) value.items.push(word);
+      else if (/[\t\r -~]/.test(type))
+        for (const [word, doubleQuoted, quoted] of wordsOf(yield* input.line()).matchAll(INLINE_ARGUMENT))
+          value.items.push(doubleQuoted ?? quoted ?? word);
       else throw new Error('Not an inline command');
       input.finish();
     }

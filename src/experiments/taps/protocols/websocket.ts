@@ -7,7 +7,9 @@ import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../events/meaning.ts';
 import { Body, decompressStart } from './body.ts';
 import { isMqttConnect } from './chunks.ts';
+import { partMeaning } from './http-meaning.ts';
 import { type Input, NO_BYTES, type Parser } from './input.ts';
+import { veiled } from './secrets.ts';
 import { joinWords, sizeWords, wordsOf } from './words.ts';
 
 const CONTROL_FRAMES: Readonly<Record<number, string>> = { 8: 'Close', 9: 'Ping', 10: 'Pong' };
@@ -17,7 +19,8 @@ const WINDOW_BYTES = 32 * 1024;
 /** The sender removes this from the end of each compressed message. */
 const FLUSH_MARKER = Buffer.of(0, 0, 0xff, 0xff);
 
-export function* readWebSocket(input: Input): Parser {
+/** @param isSecret whether the path of the connection names a secret */
+export function* readWebSocket(input: Input, isSecret: boolean): Parser {
   const body = new Body();
   let isFragmented = false;
   let isCompressed = false;
@@ -41,7 +44,9 @@ export function* readWebSocket(input: Input): Parser {
     const words = wordsOf(bytes);
     // MQTT, NATS and STOMP also log in over WebSocket.
     const isLogin = isMqttConnect(bytes) || /^(?:CONNECT|STOMP) (?:\{|[a-z-]+:)/.test(words);
-    input.emit(isLogin ? `CONNECT ${REDACTED}` : words || sizeWords(size));
+    input.emit(isLogin ? `CONNECT ${REDACTED}` : veiled(isSecret, words) || sizeWords(size), {
+      decode: partMeaning,
+    });
   }
 
   for (;;) {

@@ -8,8 +8,8 @@ const HEADER = /^([\w.:-]{1,200}) -> ([\w.:-]{1,200}) #(\d{1,12}):(?: |$)/;
 const FAULT = /^\((?:cut|held (\d{1,12}(?:\.\d{1,6})?) ms)\)$/;
 const REPLY = /^\((answered|failed|rejected|canceled) (in|after) (\d{1,12}(?:\.\d{1,6})?) ms: ?([^()]*)\)$/;
 const HTTP_STATUS = /^HTTP\/\d(?:\.\d)? ([1-5]\d\d)\b/;
-/** Redis's commands that wait for data. Earlier recordings do not mark them with `after`. */
-const BLOCKING = /^(?:B[LRZ](?:M?POP|MOVE)|XREAD)/i;
+/** Redis's commands that always wait for data. Earlier recordings do not mark them with `after`. */
+const BLOCKING = /^B[LRZ](?:M?POP|MOVE)/i;
 const NO_ANSWER = 'no answer: ';
 const LEVELS: Readonly<Record<string, Level>> = { failed: 'error', rejected: 'warn' };
 

@@ -76,7 +76,9 @@ export class WireSpans {
     if (isAnswered) {
       const request = takeRequest(this.#waiting.get(key) ?? [], call);
       const isLost = request?.isCut === true && isNoAnswer(message);
-      this.#calls.push(isLost ? { ...call, isAnswered: false, isCut: true, error: CUT } : call);
+      // The time of a request that waits by design is not spent on work, so only its end is a span.
+      const timed = message.blocking ? { ...call, startUs: endUs - Math.round(held_ms * 1000) } : call;
+      this.#calls.push(isLost ? { ...timed, isAnswered: false, isCut: true, error: CUT } : timed);
     } else this.#waiting.getOrInsert(key, []).push(call);
     return true;
   }

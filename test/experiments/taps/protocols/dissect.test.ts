@@ -140,7 +140,7 @@ describe('a long message', () => {
     [
       'chunked HTTP',
       [client('GET / HTTP/1.1\r\n\r\n')],
-      server(CHUNKED, '\r\n', '2\r\nxx\r\n'.repeat(30_000), '0\r\n\r\n'),
+      server(CHUNKED, 'Content-Type: text/html\r\n\r\n', '2\r\nxx\r\n'.repeat(30_000), '0\r\n\r\n'),
       'HTTP/1.1 204 next\r\n\r\n',
       'OK xx',
     ],

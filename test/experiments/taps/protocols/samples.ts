@@ -122,8 +122,8 @@ export const SAMPLES: Record<string, { turns: Turn[]; lines: string[] }> = {
     lines: [
       '> PING {PING}',
       '> LRANGE l 0 9 {LRANGE}',
-      '> CLIENT REPLY SKIP {CLIENT}',
-      '> INCR a {INCR}',
+      '> CLIENT REPLY SKIP',
+      '> INCR a',
       '> GET a {GET}',
       '< PONG @PING',
       '< message a b @LRANGE',

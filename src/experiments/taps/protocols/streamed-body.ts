@@ -1,0 +1,83 @@
+/** Where the messages of an HTTP body end, if it comes in chunks or frames and has no stated length. */
+
+import { isStreamType } from './body.ts';
+import { LINE_FEED } from './input.ts';
+import { mentionsSecret } from './secrets.ts';
+
+/** A form is masked by its fields, so it must stay whole. */
+const FORM = /form-data|form-urlencoded/;
+/** Types whose chunks are only the pieces in which one document was written. */
+const DOCUMENT = /json|html|xml|css|javascript|pdf|zip|^(?:image|font)\//;
+/** A secret's value may follow this far behind its name. */
+const TAIL_BYTES = 120;
+const [QUOTE, BACKSLASH, SPACE] = [0x22, 0x5c, 0x20];
+
+/** A chunk ends a message, unless it ends inside a document, a JSON value, a character or perhaps a secret. */
+export class StreamedBody {
+  /** Whether its type is one of streams, whose head should not wait for the body. */
+  readonly isStream: boolean;
+  /** Whether its head alone may be the start of a stream. */
+  readonly mayBeStream: boolean;
+  private readonly isWhole: boolean;
+  /** Of the current message. Unset until its first byte that is no space. */
+  private isJson: boolean | undefined;
+  private depth = 0;
+  private isInString = false;
+  private isEscaped = false;
+  private tail = '';
+
+  constructor(type: string = '', encoding: string = 'identity') {
+    this.isStream = isStreamType(type);
+    this.isWhole = encoding !== 'identity' || FORM.test(type);
+    this.mayBeStream = this.isStream || !(this.isWhole || DOCUMENT.test(type));
+  }
+
+  /** Takes the next bytes of a chunk. */
+  add(bytes: Buffer): void {
+    if (this.isWhole || this.isStream) return;
+    this.tail = (this.tail + bytes.toString('latin1', Math.max(0, bytes.length - TAIL_BYTES))).slice(
+      -TAIL_BYTES,
+    );
+    for (let index = 0; index < bytes.length && this.isJson !== false; index++) this.scan(bytes[index] ?? 0);
+  }
+
+  /** Notes that some bytes were not seen, so that the end of a JSON value is unknown. */
+  skip(): void {
+    this.depth = Infinity;
+  }
+
+  /** Called at the end of each chunk. @returns whether the message ends there */
+  endChunk(): boolean {
+    if (this.isWhole || !(this.isStream || this.isAtEnd())) return false;
+    [this.isJson, this.depth, this.isInString, this.isEscaped, this.tail] = [undefined, 0, false, false, ''];
+    return true;
+  }
+
+  private isAtEnd(): boolean {
+    const { tail } = this;
+    if (tail.charCodeAt(tail.length - 1) === LINE_FEED) return true;
+    if (this.isJson) return this.depth <= 0;
+    if (!this.mayBeStream || tail === '') return false;
+    const isText = !/[^\t\n\r -~\x80-\xff]/.test(tail);
+    return (
+      !isText ||
+      !(/[\xc2-\xf4]$|[\xe0-\xf4][\x80-\xbf]$|[\xf0-\xf4][\x80-\xbf]{2}$/.test(tail) || mentionsSecret(tail))
+    );
+  }
+
+  private scan(byte: number): void {
+    if (byte < SPACE && byte !== 0x09 && byte !== LINE_FEED && byte !== 0x0d) this.isJson = false;
+    else if (byte <= SPACE) return;
+    else if (this.isEscaped) this.isEscaped = false;
+    else if (this.isInString) {
+      this.isEscaped = byte === BACKSLASH;
+      this.isInString = byte !== QUOTE;
+    } else {
+      // Brackets and braces differ in one bit.
+      const [opens, closes] = [(byte | 0x20) === 0x7b, (byte | 0x20) === 0x7d];
+      this.isJson ??= opens;
+      this.isInString = byte === QUOTE;
+      this.depth += Number(opens) - Number(closes);
+    }
+  }
+}
