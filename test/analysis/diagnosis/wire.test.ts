@@ -68,6 +68,17 @@ describe('messages on the wire in analyze_logs', () => {
     expect(page).toMatch(/GET from api to db took over \d+ ms in 40 of 40 cases .*median 800 ms/);
   });
 
+  it.each([
+    (s: number) => `gRPC OK (answered after ${s < 60 ? 1 : 800} ms: /kv.Store/Watch)`,
+    (s: number) =>
+      s < 60
+        ? 'gRPC OK (answered in 1 ms: /kv.Store/Watch)'
+        : 'no longer awaited: api canceled the request (canceled after 800 ms: /kv.Store/Watch)',
+  ])('takes the end of a stream neither for a slow nor for a failed reply', async (reply) => {
+    const { page } = await diagnoseFiles({ 'wire.log': calls('gRPC /kv.Store/Watch k1', reply) });
+    expect(page).toMatch(/^No failure found in 200 records: no errors or warnings\.\nRead /);
+  });
+
   it('reads the outcome behind a body that was cut', async () => {
     const { page } = await diagnoseFiles({
       'wire.log': calls('GET doc', (s) => `{"text":"abc… (${s < 60 ? 'answered' : 'failed'} in 1 ms: GET)`),

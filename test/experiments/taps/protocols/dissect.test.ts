@@ -5,11 +5,12 @@ import { dissect } from '#experiments/taps/protocols/dissect';
 import { MAX_MESSAGE_BYTES } from '#experiments/taps/protocols/dissector';
 import { client, server, split, type Turn, transcript } from './conversation.ts';
 import { CHUNKED, command, frame, PREFACE, pg, READY, SAMPLES, STARTUP, WEBSOCKET } from './samples.ts';
+import { STREAM_SAMPLES } from './stream-samples.ts';
 
 const SEED = 20_270_108;
 const chunkSizes = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 1 });
 
-describe.each(Object.entries(SAMPLES))('%s', (_, { turns, lines }) => {
+describe.each(Object.entries({ ...SAMPLES, ...STREAM_SAMPLES }))('%s', (_, { turns, lines }) => {
   it('is worded', () => {
     expect(transcript(turns)).toEqual(lines);
   });
