@@ -14,12 +14,9 @@ export function whyNothingFired(
   if (coverage === undefined) return [];
   const { plain, points, candidates } = coverage;
   const taps = services.flatMap(({ name, tap }) => (tap ? `${tap.port} for ${name}` : []));
-  if (plain.vacuous === 'skipped') return ['The command skipped all its tests'];
-  if (plain.vacuous === 'replayed')
-    return ['The command only replayed a cached result: turn off the cache of the test runner'];
   if (candidates.length > 0)
     return end === 'complete'
-      ? [`No fault fired, since the messages differ from run to run, such as "${points[0]?.on}"`]
+      ? [`No fault fired, since the messages differ from run to run, such as "${points[0]?.selector.on}"`]
       : [];
   if (taps.length === 0)
     return [
@@ -46,7 +43,7 @@ export function describeGaps({ coverage, history, end }: Search, actions: readon
   )?.failure;
   const sentences = [
     ...idle,
-    untried !== undefined && `No fault fired at some points, such as "${untried.on}"`,
+    untried !== undefined && `No fault fired at some points, such as "${untried.selector.on}"`,
     other !== undefined && `Runs failed in other ways, such as "${other.line}"`,
     !hasReordered &&
       used.values().some(isDelay) &&
