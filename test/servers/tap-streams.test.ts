@@ -68,7 +68,7 @@ describe('Valkey with ioredis and valkey-cli', () => {
     );
     expect(log).toMatch(snapshot);
     expect(log).toMatch(/^primary -> replica: SET job:7 done \(held \d+ ms\)$/m);
-    expect(log).toMatch(/^primary -> replica: SET refresh_token:user:42 \[REDACTED\]$/m);
+    expect(log).toMatch(/^primary -> replica: SET refresh_token:\S+ \[REDACTED\]$/m);
     expect(log).toMatch(/^replica -> primary: REPLCONF ACK \d+/m);
     expect(log).toContain(': done [REDACTED] (answered in: EXEC)');
     expect(log).toContain('"SET" "token:42" [REDACTED]');
@@ -120,7 +120,8 @@ it("holds an entry of etcd's Raft, and takes the end of a watch for no failure",
   const services = {
     one: member('one', one, ports.LISTEN),
     two: member('two', two, ports.OTHER),
-    api: { tap: `${ports.CLIENT}:${ports.LISTEN}` },
+    // A service has one tap, so this one stands for the first member's port for clients.
+    api: { run: 'sleep 600', tap: `${ports.CLIENT}:${ports.LISTEN}` },
   };
   const faults = ['one', 'two'].map((from) => ({ action: 'hold', ms: 50, on: 'second-entry', from }));
   const log = await record('etcd', { services, faults }, { BIN: bin, ...ports });

@@ -17,7 +17,7 @@ afterEach(() => void vi.restoreAllMocks());
 /** The suffixes of the replies in the log. */
 function endsOf(steps: readonly Step[]): string[] {
   let [now, log] = [0, ''];
-  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  for (const clock of [Date, performance]) vi.spyOn(clock, 'now').mockImplementation(() => now);
   const [dissector, open, events] = [
     dissect(),
     new OpenRequests(() => false),

@@ -47,11 +47,16 @@ export function decompressStart(
   decompress: Decompress,
 ): { plain: Buffer; isWhole: boolean } | undefined {
   const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: MAX_DECOMPRESSED_BYTES };
-  for (let length = bytes.length; length > 0; length >>= 2) {
+  let [tooShort, tooLong] = [0, bytes.length + 1];
+  for (let length = bytes.length; length > tooShort; length = tooShort + ((tooLong - tooShort + 2) >> 2)) {
     try {
-      return { plain: decompress(bytes.subarray(0, length), options), isWhole: length === bytes.length };
+      const [plain, isWhole] = [decompress(bytes.subarray(0, length), options), length === bytes.length];
+      if (isWhole || plain.length > 0) return { plain, isWhole };
+      // Zstandard gives nothing until a block is complete.
+      tooShort = length;
     } catch (error) {
       if (!(error instanceof RangeError)) break;
+      tooLong = length;
     }
   }
   return undefined;
@@ -72,6 +77,11 @@ function plainWords(bytes: Buffer): string {
   return end !== undefined && end < words.length ? `${words.slice(0, end)} ${REDACTED}` : words;
 }
 
+/** Whether bytes begin like no text: with control characters, or with the line feed that tags a Protocol Buffer's first field. */
+export function isBinary(bytes: Buffer): boolean {
+  return /[^\t\n\r -\xff]|^\n/.test(bytes.toString('latin1', 0, KEY_CHARS));
+}
+
 /** Keys are looked for in more of the words than a log shows. */
 const KEY_CHARS = 2_000;
 
@@ -80,8 +90,8 @@ const KEY_CHARS = 2_000;
  * not known, so any word after that may be the value. A word in a sentence is no key.
  */
 export function endOfSecretKey(bytes: Buffer, words: string): number | undefined {
+  if (!isBinary(bytes)) return undefined;
   const start = bytes.toString('latin1', 0, 2 * KEY_CHARS);
-  if (!/[^\t\n\r -\xff]|^\n/.test(start)) return undefined;
   for (const { 0: word, index } of words.slice(0, KEY_CHARS).matchAll(/[\w:/.-]{3,}/g)) {
     if (!/[A-Za-z]{3}/.test(word) || !namesSecret(word)) continue;
     const at = start.indexOf(word);

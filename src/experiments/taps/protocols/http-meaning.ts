@@ -2,7 +2,7 @@
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { resourceOf } from '../../events/keys.ts';
-import { type Meaning, meaningOfWords, valuesIn, withoutDigits } from '../../events/meaning.ts';
+import { isOpaque, type Meaning, meaningOfWords, valuesIn, withoutDigits } from '../../events/meaning.ts';
 
 /** The safe methods of RFC 9110. */
 const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS', 'TRACE']);
@@ -45,9 +45,14 @@ export function httpResponseMeaning(text: string): Meaning {
   return { access: 'none', keys: [], head: `${version} ${status}`, kind: status, brief };
 }
 
-/** A part of a stream is named by its words, but not by a size or a mask that stands for them. */
+/** A part of a stream is named by its words, but not by the mask that stands for them. */
 export function partMeaning(text: string): Meaning {
-  return meaningOfWords(/^\d+ bytes?$/.test(text) ? '' : text.split(REDACTED, 1).join().trimEnd());
+  return meaningOfWords(text.split(REDACTED, 1).join().trimEnd());
+}
+
+/** A binary part has stray letters among its words, like an opaque message, whose words begin with a size. */
+export function binaryPartMeaning(text: string): Meaning {
+  return partMeaning(isOpaque(text) ? text : `0 bytes ${text}`);
 }
 
 /** A call is about the words of its payload. Without any, it is about its service. */

@@ -3,9 +3,9 @@
  * know, and would need as much code again for the starts of messages, the limit of their size and streamed bodies.
  */
 import { nowMs } from '../../clock.ts';
-import { Body, bodyWords, httpOutcome, partWords } from './body.ts';
+import { Body, bodyWords, httpOutcome, isBinary, partWords } from './body.ts';
 import type { Message, Progress, Side } from './dissector.ts';
-import { httpRequestMeaning, httpResponseMeaning, partMeaning } from './http-meaning.ts';
+import { binaryPartMeaning, httpRequestMeaning, httpResponseMeaning, partMeaning } from './http-meaning.ts';
 import { asksForEvents, httpRequestFacts, type RequestFacts } from './http-request.ts';
 import { http2 } from './http2.ts';
 import { type Input, LINE_FEED, type Parser, type Protocol } from './input.ts';
@@ -120,7 +120,11 @@ class Transfer {
     const [bytes, encoding] = [this.body.take(), this.fields.get('content-encoding')];
     const words = veiled(this.isSecret, (this.head ? bodyWords : partWords)(bytes, encoding));
     if (this.head) this.emitHead(joinWords([this.head, words]));
-    else if (words) this.input.emit(words, { continues: this.request, decode: partMeaning });
+    else if (words)
+      this.input.emit(words, {
+        continues: this.request,
+        decode: isBinary(bytes) ? binaryPartMeaning : partMeaning,
+      });
     this.head = '';
   };
 }

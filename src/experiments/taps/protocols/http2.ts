@@ -3,10 +3,16 @@ import { createRequire } from 'node:module';
 import type * as Hpack from 'hpack.js';
 import { nowMs } from '../../clock.ts';
 import { meaningOfChore } from '../../events/meaning.ts';
-import { Body, bodyWords, httpOutcome, partWords } from './body.ts';
+import { Body, bodyWords, httpOutcome, isBinary, partWords } from './body.ts';
 import { MAX_MESSAGE_BYTES, type Message, type Progress, type Side } from './dissector.ts';
 import { grpcRequestFacts, grpcStatus, readGrpc } from './grpc.ts';
-import { grpcMeaning, httpRequestMeaning, httpResponseMeaning, partMeaning } from './http-meaning.ts';
+import {
+  binaryPartMeaning,
+  grpcMeaning,
+  httpRequestMeaning,
+  httpResponseMeaning,
+  partMeaning,
+} from './http-meaning.ts';
 import { asksForEvents, httpRequestFacts, type RequestFacts } from './http-request.ts';
 import { Input, type Parser, type Protocol } from './input.ts';
 import { veiled } from './secrets.ts';
@@ -51,6 +57,7 @@ class Half {
   private readonly parts: StreamedBody | undefined;
   private readonly body = new Body();
   private isSkipping = false;
+  private isText = false;
   private readonly grpc: { input: Input; parser: Parser } | undefined;
   private readonly input: Input;
   private readonly stream: Stream;
@@ -113,7 +120,9 @@ class Half {
   }
 
   flush(): void {
-    this.emit((this.head ? bodyWords : partWords)(this.body.take(), this.encoding));
+    const bytes = this.body.take();
+    this.isText = !isBinary(bytes);
+    this.emit((this.head ? bodyWords : partWords)(bytes, this.encoding));
   }
 
   /** @param namesSecret whether the body does, which then has its own values masked already */
@@ -125,7 +134,8 @@ class Half {
     const decode = this.grpc ? grpcMeaning : httpRequestMeaning;
     if (head && facts) stream.request = input.emit(words, { ...facts, progress: stream.progress, decode });
     else if (head) answer(input, stream, words, httpOutcome(this.status));
-    else if (words) input.emit(words, { continues: stream.request, decode: partMeaning });
+    else if (words)
+      input.emit(words, { continues: stream.request, decode: this.isText ? partMeaning : binaryPartMeaning });
   }
 }
 

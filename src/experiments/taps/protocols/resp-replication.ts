@@ -28,7 +28,7 @@ function snapshotMeaning(): Meaning {
  */
 export function* readSnapshot(input: Input, request: Message | undefined): Parser<boolean> {
   const line = (yield* input.line()).toString('latin1');
-  if (/^\$ENDOFF:[\w ]{1,200}$/.test(line)) {
+  if (/^\$ENDOFF:[\w -]{1,200}$/.test(line)) {
     input.emit(line.slice(1), {
       request,
       decode: () => ({ ...snapshotMeaning(), access: 'none', head: 'ENDOFF' }),

@@ -20,7 +20,7 @@ it.each<[string, Turn[], string, string[], string]>([
   ['a replicated heartbeat', [...REPLICA, server(command('PING'))], 'none', [], 'PING'],
   ['an acknowledgment', [...REPLICA, client(command('REPLCONF', 'ACK', '9'))], 'none', [], 'REPLCONF'],
   ['a chunk without words', [...STREAM, server('2\r\n\0\0\r\n')], 'write', [], ''],
-  ['a chunk with words', [...STREAM, server('6\r\n\0job:7\r\n')], 'write', ['job:7'], 'job:7'],
+  ['a chunk with words', [...STREAM, server('9\r\n%k\0job:7\0\r\n')], 'write', ['job:7'], 'job:7'],
   ['a read of memcached', [client('gat 60 a b\r\n')], 'read', ['a', 'b'], 'gat 60 a'],
   ['the end of a quiet batch', [client('mn\r\n')], 'none', [], 'mn'],
   [
