@@ -33,10 +33,6 @@ async function record(
   const args = [CLI, 'record', '--system', 'system.yaml', '--port', '0', '--out', 'out'];
   await promisify(execFile)(process.execPath, args, { cwd, env: all as NodeJS.ProcessEnv });
   const log = readFileSync(join(cwd, 'out/wire.log'), 'utf8');
-  if (process.env.KEEP)
-    (await import('node:fs')).cpSync(join(cwd, 'out'), `${process.env.KEEP}/${scenario}`, {
-      recursive: true,
-    });
   expect(
     log.split('\n').filter((line) => line.includes(SECRET) || /\(failed (?:in|after) /.test(line)),
   ).toEqual([]);

@@ -84,6 +84,8 @@ export function isBinary(bytes: Buffer): boolean {
 
 /** Keys are looked for in more of the words than a log shows. */
 const KEY_CHARS = 2_000;
+/** A key, from its first three letters that may be part of a word. */
+const KEY = /(?:[A-Za-z][a-z]{2}|[A-Z]{3})[\w:/.-]*/g;
 
 /**
  * Where the words of binary content, such as a Protocol Buffer or an entry of Raft, first name a secret. Its fields are
@@ -92,8 +94,8 @@ const KEY_CHARS = 2_000;
 export function endOfSecretKey(bytes: Buffer, words: string): number | undefined {
   if (!isBinary(bytes)) return undefined;
   const start = bytes.toString('latin1', 0, 2 * KEY_CHARS);
-  for (const { 0: word, index } of words.slice(0, KEY_CHARS).matchAll(/[\w:/.-]{3,}/g)) {
-    if (!/[A-Za-z]{3}/.test(word) || !namesSecret(word)) continue;
+  for (const { 0: word, index } of words.slice(0, KEY_CHARS).matchAll(KEY)) {
+    if (!namesSecret(word)) continue;
     const at = start.indexOf(word);
     const [before, after] = [start.slice(Math.max(0, at - 2), at), start.slice(at + word.length)];
     if (at < 0 || !(/^[a-z] $/i.test(before) || /^ [a-z]{2}/i.test(after))) return index + word.length;

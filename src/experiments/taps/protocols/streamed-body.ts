@@ -38,7 +38,7 @@ export class StreamedBody {
     this.tail = (this.tail + bytes.toString('latin1', Math.max(0, bytes.length - TAIL_BYTES))).slice(
       -TAIL_BYTES,
     );
-    for (let index = 0; index < bytes.length && this.isJson !== false; index++) this.scan(bytes[index] ?? 0);
+    if (this.isJson !== false) this.scan(bytes);
   }
 
   /** Notes that some bytes were not seen, so that the end of a JSON value is unknown. */
@@ -65,19 +65,28 @@ export class StreamedBody {
     );
   }
 
-  private scan(byte: number): void {
-    if (byte < SPACE && byte !== 0x09 && byte !== LINE_FEED && byte !== 0x0d) this.isJson = false;
-    else if (byte <= SPACE) return;
-    else if (this.isEscaped) this.isEscaped = false;
-    else if (this.isInString) {
-      this.isEscaped = byte === BACKSLASH;
-      this.isInString = byte !== QUOTE;
-    } else {
-      // Brackets and braces differ in one bit.
-      const [opens, closes] = [(byte | 0x20) === 0x7b, (byte | 0x20) === 0x7d];
-      this.isJson ??= opens;
-      this.isInString = byte === QUOTE;
-      this.depth += Number(opens) - Number(closes);
+  private scan(bytes: Buffer): void {
+    let { isJson, depth, isInString } = this;
+    let index = Number(this.isEscaped);
+    for (; index < bytes.length && isJson !== false; index++) {
+      const byte = bytes[index] ?? 0;
+      if (byte <= SPACE) {
+        if (byte !== SPACE && byte !== 0x09 && byte !== LINE_FEED && byte !== 0x0d) isJson = false;
+      } else if (isInString) {
+        if (byte === BACKSLASH) index++;
+        else isInString = byte !== QUOTE;
+      } else {
+        // Brackets and braces differ in one bit.
+        const brace = byte | 0x20;
+        isJson ??= brace === 0x7b;
+        if (brace === 0x7b) depth++;
+        else if (brace === 0x7d) depth--;
+        else isInString = byte === QUOTE;
+      }
     }
+    this.isJson = isJson;
+    this.depth = depth;
+    this.isInString = isInString;
+    this.isEscaped = index > bytes.length;
   }
 }
