@@ -9,6 +9,7 @@ import { sizeWords, wordsOf } from './words.ts';
 type Decompress = (bytes: Buffer, options: ZlibOptions) => Buffer;
 
 const MAX_DECOMPRESSED_BYTES = 4 * MAX_MESSAGE_BYTES;
+const SIGNATURE_BYTES = 128;
 const brotli: Decompress = (bytes, options) =>
   brotliDecompressSync(bytes, { ...options, finishFlush: constants.BROTLI_OPERATION_FLUSH });
 const zstd: Decompress = (bytes, { maxOutputLength }) =>
@@ -79,7 +80,7 @@ function plainWords(bytes: Buffer): string {
 
 /** Whether bytes begin like no text: with control characters, or with the line feed that tags a Protocol Buffer's first field. */
 export function isBinary(bytes: Buffer): boolean {
-  return /[^\t\n\r -\xff]|^\n/.test(bytes.toString('latin1', 0, KEY_CHARS));
+  return /[^\t\n\r -\xff]|^\n/.test(bytes.toString('latin1', 0, SIGNATURE_BYTES));
 }
 
 /** Keys are looked for in more of the words than a log shows. */

@@ -130,11 +130,12 @@ export function resp(): Protocol {
   function onCommand(input: Input, { items }: Value): void {
     const name = items[0]?.toUpperCase();
     if (!name) return;
-    const { shown, ...masked } = maskCommand(
-      items,
-      name.startsWith('EVALSHA') && secretScripts.has(items[1] ?? ''),
-    );
-    const [words, secrecy, decode] = [joinWords(shown), secrecyOf(name, masked), decoderOf(name, items)];
+    const masked = maskCommand(items, name.startsWith('EVALSHA') && secretScripts.has(items[1] ?? ''));
+    const [words, secrecy, decode] = [
+      joinWords(masked.shown),
+      secrecyOf(name, masked),
+      decoderOf(name, items),
+    ];
     const { isSecret } = secrecy;
     hasSecrets ||= isSecret;
     if (!getsReply(name, words)) {
