@@ -83,8 +83,8 @@ export class Input {
     complete?.();
   }
 
-  emit(words: string, { operation, request, outcome, isSecret, decode }: Partial<Message> = {}): Message {
-    const message = { words, start: this.start, operation, request, outcome, isSecret, decode };
+  emit(words: string, facts: Omit<Partial<Message>, 'words' | 'start'> = {}): Message {
+    const message = { words, start: this.start, ...facts };
     this.messages.push(message);
     this.isStartUsed = true;
     return message;
@@ -118,6 +118,18 @@ export class Input {
   *some(count: number): Parser<Buffer> {
     yield* this.peek();
     return this.take(count);
+  }
+
+  /** Consumes all up to the end of a mark. */
+  *skipThrough(mark: Buffer): Parser {
+    for (let tail = NO_BYTES; ;) {
+      yield* this.peek();
+      const bytes = Buffer.concat([tail, this.chunk.subarray(this.at)]);
+      const at = bytes.indexOf(mark);
+      this.advance(at < 0 ? Infinity : at + mark.length - tail.length);
+      if (at >= 0) return;
+      tail = bytes.subarray(-mark.length);
+    }
   }
 
   /** Consumes a line, and returns it without its end, cut to the size of a message. */
