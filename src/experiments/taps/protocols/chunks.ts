@@ -24,8 +24,8 @@ function chunkMeaning(text: string): Meaning {
   return text === size ? { ...meaningOfWords(''), head: size } : meaningOfWords(text.slice(size.length + 1));
 }
 
-export function chunks(): Dissector {
-  let isSizeOnly: boolean | undefined;
+export function chunks(hidesWords?: boolean): Dissector {
+  let isSizeOnly = hidesWords;
   let lastSide: Side | undefined;
   let clientBytes = 0;
   /** The client's words are masked until the server has answered this many times. */

@@ -3,6 +3,8 @@ import { http1, REQUEST_LINE } from './http1.ts';
 import { http2, PREFACE } from './http2.ts';
 import { LINE_FEED, type Protocol } from './input.ts';
 import { lines } from './lines.ts';
+import { isMongodbRequest, mongodb } from './mongodb/mongodb.ts';
+import { isMysqlGreeting, mysql } from './mysql/mysql.ts';
 import { isStartup, postgres } from './postgres.ts';
 import { resp } from './resp.ts';
 
@@ -15,6 +17,9 @@ const SIGNATURE_BYTES = 13;
 
 /** The protocol that the first bytes of a connection belong to, or `undecided` if that takes more of them. */
 export function detect(side: Side, bytes: Buffer): Protocol | 'unknown' | 'undecided' {
+  const isStore = side === 'client' ? isMongodbRequest(bytes) : isMysqlGreeting(bytes);
+  if (isStore === 'undecided') return isStore;
+  if (isStore) return side === 'client' ? mongodb() : mysql();
   if (side === 'client' && bytes[0] === 0 && !bytes[1]) {
     if (bytes.length < 8) return 'undecided';
     return isStartup(bytes) ? postgres() : 'unknown';

@@ -1,0 +1,89 @@
+/** The words of MongoDB's replies. */
+
+import { REDACTED } from '#common/safety/secrets/redaction';
+import type { Message } from '../dissector.ts';
+import { errorWords, veiled } from '../secrets.ts';
+import { joinWords, wordsOf } from '../words.ts';
+import type { Command } from './commands.ts';
+import { type Document, documentOf, listOf } from './documents.ts';
+import { cursors } from './sessions.ts';
+import { fieldWords, valueWords, without } from './values.ts';
+
+export interface Reply extends Pick<Message, 'words' | 'outcome'> {
+  /** Whether it has a batch with a document in it. */
+  readonly hasDocuments?: boolean;
+}
+
+const NOISE = new Set(
+  'ok $clusterTime operationTime opTime electionId $configTime $topologyTime $gleStats lastCommittedOpTime recoveryToken $replData $oplogQueryData cursor'.split(
+    ' ',
+  ),
+);
+const ROLE = ['isWritablePrimary', 'ismaster', 'secondary', 'setName', 'primary'];
+const CHANGE_NOISE = new Set(['_id', 'clusterTime', 'wallTime', 'lsid', 'txnNumber', 'collectionUUID']);
+/** QueryPlanKilled, CursorKilled and Interrupted: a client has canceled the operation. */
+const CANCELED: ReadonlySet<unknown> = new Set([175, 237, 11_601]);
+const COMMAND_NOT_FOUND = 59;
+
+/** @param isWhole false if only the start of the reply was read */
+export function readReply(body: Document, command: Command | undefined, isWhole: boolean): Reply {
+  // What a forgotten command asked for may be a secret.
+  const isSecret = command ? command.isSecret === true : true;
+  const { firstBatch, nextBatch, id } = documentOf(body.cursor);
+  const batch = firstBatch ?? nextBatch;
+  const errors = errorsOf(body, command?.name === 'bulkWrite' ? listOf(batch) : []);
+  if (errors.length > 0) {
+    const words = errors.map((error) => errorText(error, isSecret)).join(', ');
+    // Shells and drivers probe for commands that only some servers have.
+    const isRejected = errors.every(({ code }) => CANCELED.has(code) || code === COMMAND_NOT_FOUND);
+    const written = typeof body.n === 'number' ? `{n: ${body.n}}` : '';
+    return { words: joinWords([words, written]), outcome: isRejected ? 'rejected' : 'failed' };
+  }
+  if (command?.type === 'login') return { words: `ok ${REDACTED}` };
+  if (command?.type === 'hello') {
+    const role = Object.fromEntries(ROLE.filter((name) => name in body).map((name) => [name, body[name]]));
+    return { words: joinWords(['ok', fieldWords(role)]) };
+  }
+  const fields = resultWords(without(body, NOISE), isSecret);
+  if (!Array.isArray(batch)) return { words: fields || 'ok' };
+  if (id && command?.cursor) cursors.set(valueWords(id), command.cursor);
+  const documents = command?.cursor?.isWaiting ? batch.map(withoutChangeNoise) : batch;
+  const values = veiled(isSecret, documents.map((document) => valueWords(document)).join(', '));
+  const count = isWhole ? `(${batch.length} ${batch.length === 1 ? 'document' : 'documents'})` : '';
+  return { words: joinWords([fields, values, count]) || 'ok', hasDocuments: batch.length > 0 };
+}
+
+/** @param results those of the single writes of a `bulkWrite` */
+function errorsOf(body: Document, results: readonly unknown[]): Document[] {
+  const hasFailed = (result: Document): boolean => result.ok === 0 || result.ok === false || '$err' in result;
+  if (hasFailed(body)) return [body];
+  const concern = body.writeConcernError ? [body.writeConcernError] : [];
+  return [
+    ...results.map(documentOf).filter(hasFailed),
+    ...[...listOf(body.writeErrors), ...concern].map(documentOf),
+  ];
+}
+
+function errorText({ code, codeName, errmsg, $err }: Document, isSecret: boolean): string {
+  const text = (value: unknown): string => (typeof value === 'string' ? wordsOf(Buffer.from(value)) : '');
+  const number = typeof code === 'number' ? String(code) : '';
+  return joinWords(['ERROR', number, text(codeName), errorWords(isSecret, text(errmsg ?? $err))]);
+}
+
+/** The document of `findAndModify` goes first. Of a secret, only the counts stay. */
+function resultWords(fields: Document, isSecret: boolean): string {
+  const ordered = 'value' in fields ? { value: fields.value, ...fields } : fields;
+  if (!isSecret) return fieldWords(ordered);
+  const isCount = ([name, value]: [string, unknown]): boolean =>
+    /^n(?:[A-Z]|$)/.test(name) && typeof value === 'number';
+  const entries = Object.entries(ordered);
+  return joinWords([
+    fieldWords(Object.fromEntries(entries.filter(isCount))),
+    entries.every(isCount) ? '' : REDACTED,
+  ]);
+}
+
+function withoutChangeNoise(value: unknown): unknown {
+  const event = documentOf(value);
+  return 'operationType' in event && 'clusterTime' in event ? without(event, CHANGE_NOISE) : value;
+}

@@ -1,0 +1,30 @@
+/**
+ * Cursors and transactions. A driver continues them on any connection of its pool, so they are remembered for all
+ * connections together. Their ids are random, and do not collide between servers.
+ */
+
+import { LRUCache } from 'lru-cache';
+
+export interface Cursor {
+  readonly isSecret: boolean;
+  /** Whether it waits for data, as a change stream does. */
+  readonly isWaiting: boolean;
+}
+
+const MAX_REMEMBERED = 10_000;
+const MAX_COLLECTIONS = 50;
+const sized = { maxSize: MAX_REMEMBERED, sizeCalculation: (): number => 1 };
+
+/** By its id, and the latest of each session by that session's: a long reply is cut before the id of its cursor. */
+export const cursors: LRUCache<string, Cursor> = new LRUCache(sized);
+const transactions = new LRUCache<string, Set<string>>(sized);
+
+export function noteChanges(transaction: string, collections: readonly string[]): void {
+  const changed = transactions.get(transaction) ?? new Set();
+  for (const collection of collections) if (changed.size < MAX_COLLECTIONS) changed.add(collection);
+  transactions.set(transaction, changed);
+}
+
+export function changesOf(transaction: string): string[] {
+  return [...(transactions.get(transaction) ?? [])];
+}
