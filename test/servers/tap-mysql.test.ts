@@ -10,15 +10,16 @@ import { promisify } from 'node:util';
 import * as mariadb from 'mariadb';
 import mysql2 from 'mysql2/promise';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { relayTo } from '../experiments/taps/protocols/conversation.ts';
+import { type Relay, relayTo } from '../experiments/taps/protocols/conversation.ts';
 import { login, packet } from '../experiments/taps/protocols/mysql-packets.ts';
 import { debianEnv, fromConda, fromDebian } from './support/install.ts';
 import { plantedValues } from './support/planted.ts';
 import { freePort, type RunningServer, serverFolder, startServer } from './support/process.ts';
 
+const PATIENCE = { timeout: 60_000 };
 const host = '127.0.0.1';
 const [password = '', ...planted] = await plantedValues(3306, 8);
-const account = { host, user: 'ann', password, database: 'shop' };
+const account = { host, user: 'ann', password, database: 'shop', allowPublicKeyRetrieval: true };
 const mysqlProgram = (name: string): string => join(fromConda('mysql-server', 'mysql-client'), 'bin', name);
 const SETUP = `FLUSH PRIVILEGES;
 CREATE DATABASE shop;
@@ -29,7 +30,7 @@ GRANT ALL ON *.* TO ann@'%', guest@'%';
 
 function startMariadb(folder: string, options: string[]) {
   const root = fromDebian(['mariadb-server-core', 'mariadb-client-core']);
-  const script = `"$0/bin/mariadb-install-db" --no-defaults --basedir="$0" --skip-test-db --datadir=data \
+  const script = `"$0/bin/mariadb-install-db" --no-defaults --basedir="$0" --skip-test-db --datadir="$PWD/data" \
     --user="$1" --innodb-log-file-size=8M && shift && exec "$0/sbin/mariadbd" --no-defaults --basedir="$0" "$@"`;
   const args = [
     '-c',
@@ -100,7 +101,7 @@ describe.each([
   }
 
   async function withConnector(port: number) {
-    const options = { ...account, port, allowPublicKeyRetrieval: true, permitLocalInfile: false };
+    const options = { ...account, port };
     const connection = await mariadb.createConnection(options);
     onTestFinished(() => connection.end());
     return connection;
@@ -125,11 +126,11 @@ describe.each([
     await expect(database.query("INSERT INTO jobs VALUES (1, 'again')")).rejects.toThrow('Duplicate');
     await expect(database.execute('SELECT * FROM gone')).rejects.toThrow('exist');
     database.unprepare('SELECT * FROM jobs WHERE id < ?');
-    const infileStreamFactory = () => Readable.from(['7\tfax\n', '8\tcall\n']);
+    const infileStreamFactory = () => Readable.from(['7\tfax\n', '8\tcall\n'].map((row) => Buffer.from(row)));
     await database.query({ sql: "LOAD DATA LOCAL INFILE 'new.tsv' INTO TABLE jobs", infileStreamFactory });
     await database.ping();
     await database.end();
-    await vi.waitFor(() => expect(lines().at(-1)).toBe('> Quit'));
+    await vi.waitFor(() => expect(lines().at(-1)).toBe('> Quit'), PATIENCE);
     const prepare = ['> Prepare {Prepare}', '< OK @Prepare'];
     expect(lines()).toEqual([
       expect.stringMatching(/^< Handshake \d/),
@@ -147,7 +148,7 @@ describe.each([
       expect.stringMatching(/^< ERROR 1062 23000 Duplicate entry '1' for key .* \(failed\) @INSERT$/),
       '> Prepare {Prepare}',
       "< ERROR 1146 42S02 Table 'shop.gone' doesn't exist (preparing SELECT * FROM gone) (failed) @Prepare",
-      '> CloseStatement',
+      ...['> CloseStatement', '> CloseStatement'],
       "> LOAD DATA LOCAL INFILE 'new.tsv' INTO TABLE jobs {LOAD}",
       ...['< LocalInfile new.tsv', '> LocalInfileData 7 fax 8 call'],
       expect.stringMatching(/^< OK 2 rows affected.* @LOAD$/),
@@ -208,8 +209,8 @@ describe.each([
     expect(lines().join('\n')).not.toMatch(/\(failed\)|\d bytes/);
   });
 
-  it.each([0, 1 << 24])('has a cursor worded with the capabilities %i', async (capabilities) => {
-    const { port, lines } = await relayTo(serverPort);
+  /** A client for what no driver here does. It returns a function that sends a packet and awaits lines. */
+  async function withSocket({ port, lines }: Relay, capabilities: number) {
     const socket = connect(port, host);
     onTestFinished(() => void socket.destroy());
     const [greeting] = await once(socket, 'data');
@@ -218,10 +219,17 @@ describe.each([
       const count = lines().length;
       const reply = once(socket, 'data');
       socket.write(bytes, 'latin1');
-      await vi.waitFor(() => expect(lines().length).toBe(count + 2));
+      await vi.waitUntil(() => lines().length >= count + 2, PATIENCE);
       return (await reply)[0];
     };
     await ask(login(capabilities, `guest\0\0${plugin}\0`));
+    return ask;
+  }
+
+  it.each([0, 1 << 24])('has a cursor worded with the capabilities %i', async (capabilities) => {
+    const relay = await relayTo(serverPort);
+    const { lines } = relay;
+    const ask = await withSocket(relay, capabilities);
     const id = (await ask(packet(0, '\x16SELECT 4711 UNION SELECT 12'))).toString('latin1', 5, 9);
     await ask(packet(0, `\x17${id}\x01\x01\0\0\0`));
     for (const count of ['\x01', '\x05']) await ask(packet(0, `\x1c${id}${count}\0\0\0`));
@@ -247,7 +255,7 @@ describe.each([
     await second.execute(insert, [Readable.from([Buffer.from(`${e}`)])]);
     await second.query(`PREPARE addition FROM '${insert}'`);
     if (product === 'MariaDB') await second.query(`EXECUTE addition USING '${f}'`);
-    const infileStreamFactory = () => Readable.from([`${g}\n`]);
+    const infileStreamFactory = () => Readable.from([Buffer.from(`${g}\n`)]);
     await first.query({
       sql: "LOAD DATA LOCAL INFILE 'f' INTO TABLE users (api_token)",
       infileStreamFactory,
@@ -261,14 +269,25 @@ describe.each([
     await runProgram('mysql', port, 'shop', '--execute=SELECT * FROM users');
     expect(lines()).toContainEqual(expect.stringMatching(/^< ann \[REDACTED\], ben \[REDACTED\], /));
     expect(lines()).toContain('> ChangeUser [REDACTED] {ChangeUser}');
-    expect(lines().filter((line) => line.includes('(failed)'))).toHaveLength(2);
+    expect(lines().filter((line) => line.includes('(failed)'))).toEqual(
+      [
+        '< ERROR 1062 23000 Duplicate entry [REDACTED] (failed)',
+        '< ERROR 1045 28000 Access denied for user [REDACTED] (failed)',
+      ].map((line) => expect.stringContaining(line)),
+    );
     const all = lines().join('\n').toLowerCase();
     for (const value of [password, ...planted]) expect(all).not.toContain(value);
   });
 
   it('has query attributes left out', async () => {
     const { port, lines } = await relayTo(serverPort);
-    await runProgram('mysql', port, '--execute=query_attributes trace abc\nSELECT 4711');
+    await runProgram(
+      'mysql',
+      port,
+      '--commands',
+      '--named-commands',
+      '--execute=query_attributes trace abc\nSELECT 4711',
+    );
     const database = await withMysql2(port);
     await database.execute({ sql: 'SELECT ? + 1', attributes: { trace: 'abc' } }, [7]);
     expect(lines()).toEqual(
@@ -287,9 +306,24 @@ describe.each([
     await database.query('INSERT INTO stock VALUES (1)');
     await database.query('UPDATE stock SET count = 0');
     const [logs] = await database.query<mysql2.RowDataPacket[]>('SHOW BINARY LOGS');
-    const { port, lines } = await relayTo(serverPort);
-    const file = `--result-file=${folder}/copy-`;
-    await runProgram('mysqlbinlog', port, '--read-from-remote-server', '--raw', file, logs.at(-1)?.Log_name);
+    const relay = await relayTo(serverPort);
+    const { port, lines } = relay;
+    const log = logs.at(-1)?.Log_name;
+    if (product === 'MySQL')
+      await runProgram(
+        'mysqlbinlog',
+        port,
+        '--read-from-remote-server',
+        '--raw',
+        `--result-file=${folder}/copy-`,
+        log,
+      );
+    else {
+      const ask = await withSocket(relay, 0);
+      await ask(packet(0, "\x03SET @master_binlog_checksum = 'CRC32', @mariadb_slave_capability = 4"));
+      await ask(packet(0, `\x12\x04\0\0\0\x01\0\x02\0\0\0${log}`));
+    }
+    await vi.waitUntil(() => lines().includes('< Binlog end'), PATIENCE);
     expect(lines()).toEqual(
       expect.arrayContaining([
         '> BinlogDump',

@@ -23,6 +23,7 @@ const ROLE = ['isWritablePrimary', 'ismaster', 'secondary', 'setName', 'primary'
 const CHANGE_NOISE = new Set(['_id', 'clusterTime', 'wallTime', 'lsid', 'txnNumber', 'collectionUUID']);
 /** QueryPlanKilled, CursorKilled and Interrupted: a client has canceled the operation. */
 const CANCELED: ReadonlySet<unknown> = new Set([175, 237, 11_601]);
+const NAMESPACE_NOT_FOUND = 26;
 const COMMAND_NOT_FOUND = 59;
 
 /** @param isWhole false if only the start of the reply was read */
@@ -34,10 +35,10 @@ export function readReply(body: Document, command: Command | undefined, isWhole:
   const errors = errorsOf(body, command?.name === 'bulkWrite' ? listOf(batch) : []);
   if (errors.length > 0) {
     const words = errors.map((error) => errorText(error, isSecret)).join(', ');
-    // Shells and drivers probe for commands that only some servers have.
-    const isRejected = errors.every(({ code }) => CANCELED.has(code) || code === COMMAND_NOT_FOUND);
+    const isRejected = errors.every(({ code }) => CANCELED.has(code));
     const written = typeof body.n === 'number' ? `{n: ${body.n}}` : '';
-    return { words: joinWords([words, written]), outcome: isRejected ? 'rejected' : 'failed' };
+    const outcome = isRejected ? 'rejected' : 'failed';
+    return { words: joinWords([words, written]), outcome: isProbe(body, command) ? undefined : outcome };
   }
   if (command?.type === 'login') return { words: `ok ${REDACTED}` };
   if (command?.type === 'hello') {
@@ -51,6 +52,12 @@ export function readReply(body: Document, command: Command | undefined, isWhole:
   const values = veiled(isSecret, documents.map((document) => valueWords(document)).join(', '));
   const count = isWhole ? `(${batch.length} ${batch.length === 1 ? 'document' : 'documents'})` : '';
   return { words: joinWords([fields, values, count]) || 'ok', hasDocuments: batch.length > 0 };
+}
+
+/** Drivers expect these errors: of a command that only some servers have, and of dropping what is not there. */
+function isProbe({ code }: Document, command: Command | undefined): boolean {
+  if (code === NAMESPACE_NOT_FOUND) return command?.name === 'drop';
+  return code === COMMAND_NOT_FOUND && (command?.type === 'hello' || command?.name === 'atlasVersion');
 }
 
 /** @param results those of the single writes of a `bulkWrite` */

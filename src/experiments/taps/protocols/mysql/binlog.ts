@@ -4,9 +4,9 @@ import { crc32 } from 'node:zlib';
 import { type Decode, meaningOfChore } from '../../../events/meaning.ts';
 import { sqlDecoder } from '../../../events/sql-meaning.ts';
 import type { Message } from '../dissector.ts';
-import { readStatement } from '../sql.ts';
 import { wordsOf } from '../words.ts';
 import { Packet } from './packets.ts';
+import { takeStatement } from './statement.ts';
 
 /** As SHOW BINLOG EVENTS names them, without their versions. */
 const EVENTS: Readonly<Record<number, string>> = {
@@ -78,7 +78,7 @@ export class Binlog {
     const schemaBytes = body.integer(1);
     body.take(2);
     body.take(body.integer(2) + schemaBytes + 1);
-    const { words, operation, code } = readStatement(body.take(), 'mysql');
+    const { words, operation, code } = takeStatement(body);
     return {
       words: `Binlog Query ${words}`,
       decode: operation ? this.decoderOf(operation, code) : meaningOfChore,

@@ -6,11 +6,12 @@ import { sqlDecoder } from '../../../events/sql-meaning.ts';
 import { MAX_MESSAGE_BYTES, type Message } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
 import { veiled } from '../secrets.ts';
-import { readStatement, type Statement } from '../sql.ts';
+import type { Statement } from '../sql.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { type Packet, Packets } from './packets.ts';
 import { bulkWords, parameterWords, skipAttributes } from './parameters.ts';
 import { type Answer, CAPABILITY, type Prepared, type Request, type Session } from './session.ts';
+import { takeStatement } from './statement.ts';
 
 /** Each command's name and the form of its reply, if it has one. */
 const COMMANDS: Readonly<Record<number, readonly [name: string, answer?: Answer]>> = {
@@ -94,7 +95,7 @@ class Commands {
 
   private query(packet: Packet): void {
     if (this.session.has(CAPABILITY.queryAttributes)) skipAttributes(packet);
-    this.run(this.withEarlierSecret(readStatement(packet.take(), 'mysql')), '', {});
+    this.run(this.withEarlierSecret(takeStatement(packet)), '', {});
   }
 
   private withEarlierSecret(statement: Statement): Statement {
@@ -113,7 +114,7 @@ class Commands {
 
   /** Its words leave the statement out, so that a fault hits the execution whether or not a preparation precedes it. */
   private prepare(packet: Packet): void {
-    const statement = readStatement(packet.take(), 'mysql');
+    const statement = takeStatement(packet);
     // The server's own count replaces this one, but an execution may be sent before it has come.
     const parameterCount = statement.code.split('?').length - 1;
     this.latest = { statement, parameterCount, types: [], columns: [], sentAhead: new Set() };

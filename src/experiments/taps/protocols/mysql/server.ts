@@ -16,6 +16,8 @@ const STATUS = { moreResults: 0x08, cursorExists: 0x40 } as const;
 const PROGRESS = 0xff_ff;
 /** The error of a statement that KILL QUERY has canceled. */
 const INTERRUPTED = 1317;
+/** MySQL's shell learns from the error of this statement how strings may be quoted. */
+const PROBE = 'select $$';
 /** With this, caching_sha2_password says that the login needs no further step. */
 const FAST_LOGIN = 3;
 const MAX_COLUMNS = 0xff_ff;
@@ -84,7 +86,7 @@ class Reply {
       const { answer, message, prepared } = this.request;
       const { code, words } = errorOf(packet, message.isSecret);
       if (code === PROGRESS) continue;
-      this.outcome = code === INTERRUPTED ? 'rejected' : 'failed';
+      if (message.words !== PROBE) this.outcome = code === INTERRUPTED ? 'rejected' : 'failed';
       if (this.isEmitted) this.packets.input.emit(words, { decode: meaningOfChore });
       this.add(answer === 'prepared' ? `${words} (preparing ${prepared?.statement.words})` : words);
       return undefined;
