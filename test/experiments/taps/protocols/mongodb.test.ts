@@ -195,6 +195,21 @@ it('masks the later batches of a secret on other connections', () => {
   ]);
 });
 
+it('masks the batches of a cursor whose id it has not seen, if that may be a secret', () => {
+  transcript([
+    ask(1, { find: 'both', projection: { p: '$password' } }),
+    ask(2, { find: 'both' }),
+    ask(3, { find: 'plain' }),
+  ]);
+  const batchOf = (collection: string): string | undefined =>
+    transcript([ask(1, { getMore: 99n, collection }), answer(1, { cursor: { nextBatch: [{ p: 'x' }] } })])[1];
+  expect(['both', 'unseen', 'plain'].map((collection) => batchOf(collection)?.includes('"x"'))).toEqual([
+    false,
+    false,
+    true,
+  ]);
+});
+
 it('reads every start of a document', () => {
   const bytes = Buffer.from(serialize({ first: 1, nested: [VALUES], last: 'text' }));
   const starts = Array.from({ length: bytes.length }, (_, end) => readDocument(bytes.subarray(0, end)));

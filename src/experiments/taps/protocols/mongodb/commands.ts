@@ -6,7 +6,7 @@ import { type Decode, type Meaning, meaningOfChore } from '../../../events/meani
 import { namesSecret } from '../secrets.ts';
 import { joinWords } from '../words.ts';
 import { type Document, documentOf, listOf } from './documents.ts';
-import { type Cursor, changesOf, cursors, noteChanges } from './sessions.ts';
+import { type Cursor, changesOf, cursors, noteChanges, noteOpening } from './sessions.ts';
 import { fieldWords, holdsSecretName, nameWords, valueWords, without } from './values.ts';
 
 export interface Command {
@@ -69,8 +69,7 @@ export function readCommand(body: Document): Command {
   ]);
   const isWaiting = body.awaitData === true || '$changeStream' in documentOf(listOf(body.pipeline)[0]);
   const cursor = { isSecret, isWaiting };
-  if (session && (name === 'find' || name === 'aggregate' || name.startsWith('list')))
-    cursors.set(session, cursor);
+  if (name === 'find' || name === 'aggregate') noteOpening(`${session} ${collection}`, cursor);
   const transaction = body.autocommit === false && `${session} ${valueWords(body.txnNumber).slice(0, 20)}`;
   if (transaction && written.length > 0) noteChanges(transaction, written);
   const keys = transaction && ENDS.has(name) ? changesOf(transaction) : distinct(written, read);
@@ -92,7 +91,7 @@ function readGetMore(body: Document, session: string | undefined): Command {
   const collection = collectionOf(body.collection);
   // A cursor that is forgotten may have named a secret.
   const unknown = { isSecret: true, isWaiting: 'maxTimeMS' in body };
-  const cursor = cursors.get(valueWords(body.getMore)) ?? cursors.get(session ?? '') ?? unknown;
+  const cursor = cursors.get(valueWords(body.getMore)) ?? cursors.get(`${session} ${collection}`) ?? unknown;
   const words = joinWords(['getMore', collection]);
   // What a waiting cursor reads is told by the batches that the server sends.
   const decode = decoderOf(cursor.isWaiting ? 'none' : 'read', words, collection ? [collection] : []);

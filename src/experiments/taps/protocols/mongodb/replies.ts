@@ -21,8 +21,8 @@ const NOISE = new Set(
 );
 const ROLE = ['isWritablePrimary', 'ismaster', 'secondary', 'setName', 'primary'];
 const CHANGE_NOISE = new Set(['_id', 'clusterTime', 'wallTime', 'lsid', 'txnNumber', 'collectionUUID']);
-/** QueryPlanKilled, CursorKilled and Interrupted: a client has canceled the operation. */
-const CANCELED: ReadonlySet<unknown> = new Set([175, 237, 11_601]);
+/** QueryPlanKilled, CursorKilled, ClientDisconnect and Interrupted: a client has canceled the operation. */
+const CANCELED: ReadonlySet<unknown> = new Set([175, 237, 279, 11_601]);
 const NAMESPACE_NOT_FOUND = 26;
 const COMMAND_NOT_FOUND = 59;
 

@@ -15,9 +15,14 @@ const MAX_REMEMBERED = 10_000;
 const MAX_COLLECTIONS = 50;
 const sized = { maxSize: MAX_REMEMBERED, sizeCalculation: (): number => 1 };
 
-/** By its id, and the latest of each session by that session's: a long reply is cut before the id of its cursor. */
+/** By their ids, and by their sessions and collections, since a long reply is cut before the id of its cursor. */
 export const cursors: LRUCache<string, Cursor> = new LRUCache(sized);
 const transactions = new LRUCache<string, Set<string>>(sized);
+
+/** Cursors at the same place cannot be told apart without their ids, so all are secret once one is. */
+export function noteOpening(place: string, cursor: Cursor): void {
+  cursors.set(place, { ...cursor, isSecret: cursor.isSecret || cursors.get(place)?.isSecret === true });
+}
 
 export function noteChanges(transaction: string, collections: readonly string[]): void {
   const changed = transactions.get(transaction) ?? new Set();
