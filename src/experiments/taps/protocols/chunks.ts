@@ -17,8 +17,8 @@ function isEncrypted(bytes: Buffer): boolean {
   return isTlsHandshake || bytes.toString('latin1', 0, 4) === 'SSH-';
 }
 
-export function chunks(): Dissector {
-  let isSizeOnly: boolean | undefined;
+export function chunks(hidesWords?: boolean): Dissector {
+  let isSizeOnly = hidesWords;
   let lastSide: Side | undefined;
   let clientBytes = 0;
   /** The client's words are masked until the server has answered this many times. */
