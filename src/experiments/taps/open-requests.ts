@@ -17,7 +17,7 @@ export class OpenRequests {
   }
 
   /**
-   * A failed reply for each, in the name of the server.
+   * A failed reply for each, in the name of the end that was asked.
    * @param isAnswering whether the server has ever answered. Some protocols of lines have no answers.
    */
   close(closer: Side, isAnswering: boolean): EventFacts[] {
@@ -26,9 +26,11 @@ export class OpenRequests {
       (isAnswering || operation.includes('/')) &&
       (closer === 'server' || nowMs() - timeMs >= MIN_WAIT_MS);
     return [...this.#requests].filter(isAwaited).map((request) => {
-      const { from: client, to: server = '', connection } = request;
-      const words = `no answer: ${closer === 'server' ? server : client} closed the connection`;
-      return { from: server, to: client, connection, isFromServer: true, words, request, outcome: 'failed' };
+      const { from: to, to: from = '', connection } = request;
+      // A broker also asks its clients, for acknowledgments.
+      const isFromServer = !request.isFromServer;
+      const words = `no answer: ${(closer === 'server') === isFromServer ? from : to} closed the connection`;
+      return { from, to, connection, isFromServer, words, request, outcome: 'failed' };
     });
   }
 }

@@ -40,7 +40,7 @@ function lineOf({ route, words, outcome, request, timeMs, leftMs = timeMs, fate 
   if (request !== undefined) {
     const operation = quoteLine(request.operation ?? 'request', MAX_OPERATION_CHARS).replace(/[()]/g, '');
     line += ` (${outcome ?? 'answered'} in ${Number((leftMs - request.timeMs).toFixed(2))} ms: ${operation})`;
-  }
+  } else if (outcome !== undefined) line += ` (${outcome}, unpaired)`;
   if (fate !== undefined) line += fate === 'cut' ? ' (cut)' : ` (held ${Math.round(leftMs - timeMs)} ms)`;
   return `${line}\n`;
 }

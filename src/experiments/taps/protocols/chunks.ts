@@ -8,11 +8,6 @@ import { joinWords, sizeWords, wordsOf } from './words.ts';
 const BEFORE_CREDENTIALS = /(?<!EX)PLAIN|\b(?:AUTH2?|auth2?|SETUSER|setuser|requirepass|masterauth)\b/;
 const AMQP_HEADER_BYTES = 8;
 
-/** Whether bytes begin with MQTT's CONNECT: its type, a length of one to four bytes, and the name of the protocol. */
-export function isMqttConnect(bytes: Buffer): boolean {
-  return bytes[0] === 0x10 && /MQTT|MQIsdp/.test(bytes.toString('latin1', 4, 13));
-}
-
 function isEncrypted(bytes: Buffer): boolean {
   const isTlsHandshake = bytes[0] === 0x16 && (bytes[1] ?? 3) === 3;
   return isTlsHandshake || bytes.toString('latin1', 0, 4) === 'SSH-';
@@ -24,8 +19,8 @@ function chunkMeaning(text: string): Meaning {
   return text === size ? { ...meaningOfWords(''), head: size } : meaningOfWords(text.slice(size.length + 1));
 }
 
-export function chunks(): Dissector {
-  let isSizeOnly: boolean | undefined;
+export function chunks(hidesWords?: boolean): Dissector {
+  let isSizeOnly = hidesWords;
   let lastSide: Side | undefined;
   let clientBytes = 0;
   /** The client's words are masked until the server has answered this many times. */
@@ -39,15 +34,15 @@ export function chunks(): Dissector {
     const isFirst = clientBytes === 0;
     clientBytes += chunk.length;
     if (secretTurns > 0) return REDACTED;
-    const isAmqp = isFirst && chunk.toString('latin1', 0, 4) === 'AMQP';
-    if (isAmqp || (isFirst && isMqttConnect(chunk))) {
+    // AMQP 1.0 has no decoder.
+    if (isFirst && chunk.toString('latin1', 0, 4) === 'AMQP') {
       secretTurns = 1;
-      return joinWords([isAmqp ? 'AMQP' : 'MQTT CONNECT', chunk.length > AMQP_HEADER_BYTES ? REDACTED : '']);
+      return joinWords(['AMQP', chunk.length > AMQP_HEADER_BYTES ? REDACTED : '']);
     }
     const words = wordsOf(chunk);
     const match = BEFORE_CREDENTIALS.exec(words);
     if (!match) return words;
-    // Kafka names the mechanism in one request, and sends the password in the next.
+    // A client may name the mechanism in one request, and send the password in the next.
     secretTurns = match[0] === 'PLAIN' ? 2 : 1;
     return `${words.slice(0, match.index + match[0].length)} ${REDACTED}`;
   }

@@ -1,3 +1,6 @@
+import { AMQP_HEADER_BYTES, amqp, isAmqpHeader } from './brokers/amqp.ts';
+import { isKafkaRequest, kafka } from './brokers/kafka.ts';
+import { isMqttConnect, mqtt } from './brokers/mqtt.ts';
 import { MAX_MESSAGE_BYTES, type Side } from './dissector.ts';
 import { http1, REQUEST_LINE } from './http1.ts';
 import { http2, PREFACE } from './http2.ts';
@@ -17,9 +20,14 @@ const SIGNATURE_BYTES = 13;
 export function detect(side: Side, bytes: Buffer): Protocol | 'unknown' | 'undecided' {
   if (side === 'client' && bytes[0] === 0 && !bytes[1]) {
     if (bytes.length < 8) return 'undecided';
+    const isKafka = isKafkaRequest(bytes);
+    if (isKafka) return isKafka === 'undecided' ? isKafka : kafka();
     return isStartup(bytes) ? postgres() : 'unknown';
   }
   if (side === 'client' && bytes[0] === 0x10 && bytes.length < SIGNATURE_BYTES) return 'undecided';
+  if (side === 'client' && isMqttConnect(bytes)) return mqtt();
+  if (side === 'client' && isAmqpHeader(bytes))
+    return bytes.length < AMQP_HEADER_BYTES ? 'undecided' : amqp();
   // A server of HTTP/2 may send its SETTINGS frame before the client's preface has arrived.
   if (side === 'server' && bytes.subarray(0, 2).every((byte) => byte === 0)) {
     if (bytes.length < 9) return 'undecided';

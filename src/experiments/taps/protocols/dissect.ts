@@ -15,7 +15,7 @@ function parse(protocol: Protocol): Dissector {
     try {
       inputs[side].feed(parsers[side], chunk, messages);
     } catch {
-      fallback = chunks();
+      fallback = chunks(protocol.hidesUnparsed);
       const { start } = inputs[side];
       for (const message of read(side, chunk?.subarray(start))) messages.push({ ...message, start });
     }

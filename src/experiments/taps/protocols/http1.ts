@@ -3,6 +3,7 @@
  * know, and would need as much code again for the starts of messages, the limit of their size and streamed bodies.
  */
 import { Body, bodyWords, httpOperation, httpOutcome, isStreamType } from './body.ts';
+import { MqttTunnel } from './brokers/mqtt-tunnel.ts';
 import type { Message, Side } from './dissector.ts';
 import { httpRequestMeaning, httpResponseMeaning } from './http-meaning.ts';
 import { http2 } from './http2.ts';
@@ -172,9 +173,10 @@ export function http1(): Protocol {
 
 function upgradeTo(name: string | undefined): (side: Side, input: Input) => Parser {
   const protocol = name === 'h2c' ? http2() : undefined;
+  const tunnel = new MqttTunnel();
   return (side, input) => {
     if (protocol) return protocol[side](input);
-    if (name === 'websocket') return readWebSocket(input);
+    if (name === 'websocket') return readWebSocket(input, side, tunnel);
     throw new Error('The connection has become a tunnel');
   };
 }

@@ -7,6 +7,8 @@ export type Parser<Result = void> = Generator<void, Result>;
 export interface Protocol {
   client(input: Input): Parser;
   server(input: Input): Parser;
+  /** Set if only the size is shown of what follows a failure of its parsers. */
+  readonly hidesUnparsed?: boolean;
 }
 
 export const NO_BYTES: Buffer = Buffer.alloc(0);

@@ -6,7 +6,8 @@ import { inflateRawSync } from 'node:zlib';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../events/meaning.ts';
 import { Body, decompressStart } from './body.ts';
-import { isMqttConnect } from './chunks.ts';
+import type { MqttTunnel } from './brokers/mqtt-tunnel.ts';
+import type { Side } from './dissector.ts';
 import { type Input, NO_BYTES, type Parser } from './input.ts';
 import { joinWords, sizeWords, wordsOf } from './words.ts';
 
@@ -17,11 +18,13 @@ const WINDOW_BYTES = 32 * 1024;
 /** The sender removes this from the end of each compressed message. */
 const FLUSH_MARKER = Buffer.of(0, 0, 0xff, 0xff);
 
-export function* readWebSocket(input: Input): Parser {
+export function* readWebSocket(input: Input, side: Side, tunnel: MqttTunnel): Parser {
   const body = new Body();
   let isFragmented = false;
   let isCompressed = false;
   let size = 0;
+  /** How many bytes of the current message were read. */
+  let kept = 0;
   /** The latest output, to which a compressed message may refer. */
   let window = NO_BYTES;
 
@@ -38,9 +41,10 @@ export function* readWebSocket(input: Input): Parser {
 
   function complete(): void {
     const bytes = isCompressed ? inflate(body.take()) : body.take();
+    if (tunnel.read(input, side, bytes)) return;
     const words = wordsOf(bytes);
-    // MQTT, NATS and STOMP also log in over WebSocket.
-    const isLogin = isMqttConnect(bytes) || /^(?:CONNECT|STOMP) (?:\{|[a-z-]+:)/.test(words);
+    // NATS and STOMP also log in over WebSocket.
+    const isLogin = /^(?:CONNECT|STOMP) (?:\{|[a-z-]+:)/.test(words);
     input.emit(isLogin ? `CONNECT ${REDACTED}` : words || sizeWords(size));
   }
 
@@ -52,7 +56,7 @@ export function* readWebSocket(input: Input): Parser {
       throw new Error('Unexpected opcode');
     if (!control && !isFragmented) {
       isCompressed = (first & 0x40) !== 0;
-      size = 0;
+      size = kept = 0;
       input.begin(complete);
     } else if (!control) input.resume();
     const second = (yield* input.bytes(2)).readUInt8(1);
@@ -69,11 +73,14 @@ export function* readWebSocket(input: Input): Parser {
       });
       continue;
     }
+    if (input.isInMessage) kept += bytes.length;
     if (input.isInMessage) body.add(bytes);
     else window = NO_BYTES;
     size += length;
     isFragmented = (first & 0x80) === 0;
-    if (!isFragmented) input.finish();
+    if (isFragmented) continue;
+    input.finish();
+    if (kept < size) tunnel.skip(side, isCompressed ? undefined : size - kept);
   }
 }
 

@@ -7,9 +7,11 @@ const FORMAT = 'wire';
 const HEADER = /^([\w.:-]{1,200}) -> ([\w.:-]{1,200}) #(\d{1,12}):(?: |$)/;
 const FAULT = /^\((?:cut|held (\d{1,12}(?:\.\d{1,6})?) ms)\)$/;
 const REPLY = /^\((answered|failed|rejected) in (\d{1,12}(?:\.\d{1,6})?) ms: ?([^()]*)\)$/;
+/** An error that answers no known request, as when a broker closes a channel. */
+const UNPAIRED = /^\((failed|rejected), unpaired\)$/;
 const HTTP_STATUS = /^HTTP\/\d(?:\.\d)? ([1-5]\d\d)\b/;
-/** Redis's commands that wait for data. */
-const BLOCKING = /^(?:B[LRZ](?:M?POP|MOVE)|XREAD)/i;
+/** The commands of Redis and Kafka that wait for data, or for the other members of a group. */
+const BLOCKING = /^(?:B[LRZ](?:M?POP|MOVE)|XREAD|(?:Share)?Fetch$|(?:Join|Sync)Group$)/;
 const NO_ANSWER = 'no answer: ';
 const LEVELS: Readonly<Record<string, Level>> = { failed: 'error', rejected: 'warn' };
 
@@ -68,6 +70,7 @@ function parseMessage(text: string): WireMessage | undefined {
   const [written, durationMs, operation = ''] = takeSuffix(REPLY) ?? [];
   // Closing the connection is the usual way to stop waiting for work.
   const outcome = written && isGivenUp({ words, to }) && isBlocking(operation) ? 'canceled' : written;
+  const [unpaired] = (written === undefined && takeSuffix(UNPAIRED)) || [];
   const status = outcome && HTTP_STATUS.exec(words)?.[1];
   return {
     from,
@@ -75,6 +78,7 @@ function parseMessage(text: string): WireMessage | undefined {
     connection: Number(connection),
     ...(fault && (fault[0] === undefined ? { fault: 'cut' } : { fault: 'held', held_ms: Number(fault[0]) })),
     ...(outcome && { outcome, operation, duration_ms: Number(durationMs) }),
+    ...(unpaired && { outcome: unpaired, operation: words.split(' ', 1)[0] ?? '' }),
     ...(status && { status: Number(status) }),
     words,
   };

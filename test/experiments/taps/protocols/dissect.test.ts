@@ -81,19 +81,9 @@ describe('chunks', () => {
     ],
     ['text without a line end', [client('hello'), server('yes')], ['< 3 bytes yes', '> 5 bytes hello']],
     [
-      "MQTT's words after its login",
+      'the words of AMQP 1.0 after its login',
       [
-        client('\x10\x14\0\x04MQTT\x04\xc2\0\x3c\0\x01c'),
-        client('\0\x02pw'),
-        server(' \x02\0\0'),
-        client('\0topic'),
-      ],
-      ['> 15 bytes MQTT CONNECT [REDACTED]', '> 4 bytes [REDACTED]', '< 4 bytes', '> 6 bytes topic'],
-    ],
-    [
-      "AMQP's words after its login",
-      [
-        client('AMQP\0\0\x09\x01'),
+        client('AMQP\x03\x01\0\0'),
         server('\x01PLAIN'),
         client('\0ann\0pw'),
         server('\x01'),

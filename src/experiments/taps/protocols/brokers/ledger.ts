@@ -1,0 +1,54 @@
+/** What a connection remembers by an id, such as the requests whose replies may come in any order. */
+
+const MAX_WEIGHT = 4 * 1024 * 1024;
+const WEIGHT_OF_ENTRY = 256;
+
+/** About how many bytes the ledgers of one connection may still take. */
+export class Allowance {
+  left: number = MAX_WEIGHT;
+}
+
+/** A map that takes no further entries while its allowance is used up. */
+export class Ledger<Key, Value> {
+  readonly #allowance: Allowance;
+  readonly #entries = new Map<Key, { value: Value; weight: number }>();
+
+  constructor(allowance: Allowance) {
+    this.#allowance = allowance;
+  }
+
+  get hasRoom(): boolean {
+    return this.#allowance.left > 0;
+  }
+
+  /** @param text what the value keeps in memory */
+  set(key: Key, value: Value, text: string): void {
+    this.take(key);
+    if (!this.hasRoom) return;
+    const weight = WEIGHT_OF_ENTRY + text.length;
+    this.#allowance.left -= weight;
+    this.#entries.set(key, { value, weight });
+  }
+
+  get(key: Key): Value | undefined {
+    return this.#entries.get(key)?.value;
+  }
+
+  take(key: Key): Value | undefined {
+    const entry = this.#entries.get(key);
+    this.#entries.delete(key);
+    this.#allowance.left += entry?.weight ?? 0;
+    return entry?.value;
+  }
+
+  /** Takes the oldest entries for as long as they pass a test, or else all. */
+  takeWhile(passes: (key: Key, value: Value, taken: number) => boolean = () => true): Value[] {
+    const values: Value[] = [];
+    for (const [key, { value }] of this.#entries) {
+      if (!passes(key, value, values.length)) break;
+      this.take(key);
+      values.push(value);
+    }
+    return values;
+  }
+}
