@@ -54,15 +54,15 @@ it('reads each version that kafka-python can write', () => {
   }
   expect([...versions].map(([lines, numbers]) => `${numbers}: ${lines}`)).toMatchInlineSnapshot(`
     [
-      "1,2,3,4,5,6,7: > Produce t0 [0] [1] t1 [0] [1] {Produce} < INVALID_REQUEST t0 t0 [0] offset=7 [1] offset=7 t1 [0] offset=7 [1] offset=7 (failed) @Produce",
-      "8: > Produce t0 [0] [1] t1 [0] [1] {Produce} < INVALID_REQUEST t0 t0 [0] offset=7 text [1] offset=7 text t1 [0] offset=7 text [1] offset=7 text (failed) @Produce",
+      "1,2,3,4,5,6,7: > Produce t0 [0] [1] t1 [0] [1] {Produce} < INVALID_REQUEST t0 [0] offset=7 [1] offset=7 t1 [0] offset=7 [1] offset=7 (failed) @Produce",
+      "8: > Produce t0 [0] [1] t1 [0] [1] {Produce} < INVALID_REQUEST t0 [0] offset=7 text [1] offset=7 text t1 [0] offset=7 text [1] offset=7 text (failed) @Produce",
       "0,1,2,3,4,5,6: > Fetch t0 [0] offset=7 [1] offset=7 t1 [0] offset=7 [1] offset=7 {Fetch} < INVALID_REQUEST t0 (failed) @Fetch",
       "7,8,9,10,11: > Fetch t0 [0] offset=7 [1] offset=7 t1 [0] offset=7 [1] offset=7 {Fetch} < INVALID_REQUEST (failed) @Fetch",
       "0: > ListOffsets t0 [0] [1] t1 [0] [1] {ListOffsets} < INVALID_REQUEST t0 (failed) @ListOffsets",
-      "1,2,3,4,5: > ListOffsets t0 [0] [1] t1 [0] [1] {ListOffsets} < INVALID_REQUEST t0 t0 [0] offset=7 [1] offset=7 t1 [0] offset=7 [1] offset=7 (failed) @ListOffsets",
+      "1,2,3,4,5: > ListOffsets t0 [0] [1] t1 [0] [1] {ListOffsets} < INVALID_REQUEST t0 [0] offset=7 [1] offset=7 t1 [0] offset=7 [1] offset=7 (failed) @ListOffsets",
       "0,1,2,3,4,5,6,7,8: > Metadata t0 t1 {Metadata} < INVALID_REQUEST t0 (failed) @Metadata",
       "0,1,2,3,4,5,6,7: > OffsetCommit text t0 [0] offset=7 [1] offset=7 t1 [0] offset=7 [1] offset=7 {OffsetCommit} < INVALID_REQUEST t0 (failed) @OffsetCommit",
-      "0,1,2,3,4,5: > OffsetFetch text t0 t1 {OffsetFetch} < INVALID_REQUEST t0 t0 [0] offset=7 [1] offset=7 t1 [0] offset=7 [1] offset=7 (failed) @OffsetFetch",
+      "0,1,2,3,4,5: > OffsetFetch text t0 t1 {OffsetFetch} < INVALID_REQUEST t0 [0] offset=7 [1] offset=7 t1 [0] offset=7 [1] offset=7 (failed) @OffsetFetch",
       "0: > FindCoordinator text {FindCoordinator} < INVALID_REQUEST (failed) @FindCoordinator",
       "1,2: > FindCoordinator text {FindCoordinator} < INVALID_REQUEST text (failed) @FindCoordinator",
       "0,1,2,3,4,5: > JoinGroup text {JoinGroup} < INVALID_REQUEST generation=1 (failed) @JoinGroup",
@@ -72,7 +72,7 @@ it('reads each version that kafka-python can write', () => {
       "0,1: > SaslHandshake text {SaslHandshake} < INVALID_REQUEST (failed) @SaslHandshake",
       "0,1,2,3,4: > ApiVersions {ApiVersions} < INVALID_REQUEST (failed) @ApiVersions",
       "0: > CreateTopics t0 t1 {CreateTopics} < INVALID_REQUEST t0 (failed) @CreateTopics",
-      "1,2,3: > CreateTopics t0 t1 {CreateTopics} < INVALID_REQUEST t0 t0 text t1 text (failed) @CreateTopics",
+      "1,2,3: > CreateTopics t0 t1 {CreateTopics} < INVALID_REQUEST t0 text t1 text (failed) @CreateTopics",
       "0,1,2,3: > DeleteTopics t0 t1 {DeleteTopics} < INVALID_REQUEST t0 (failed) @DeleteTopics",
       "0,1: > InitProducerId text {InitProducerId} < INVALID_REQUEST (failed) @InitProducerId",
       "0,1,2: > AddPartitionsToTxn text t0 t1 {AddPartitionsToTxn} < INVALID_REQUEST t0 (failed) @AddPartitionsToTxn",

@@ -63,7 +63,9 @@ export function isKafkaRequest(bytes: Buffer): boolean | 'undecided' {
 function outcomeOf(name: string, errors: readonly string[]): Message['outcome'] {
   const left = errors.filter((error) => !STEP.test(`${name} ${error}`));
   if (left.length === 0) return undefined;
-  return left.every((error) => RETRIES.has(error) || ABSENCE.test(`${name} ${error}`)) ? 'rejected' : 'failed';
+  return left.every((error) => RETRIES.has(error) || ABSENCE.test(`${name} ${error}`))
+    ? 'rejected'
+    : 'failed';
 }
 
 function* readFrames(input: Input, onFrame: (bytes: Buffer, size: number) => void): Parser {
@@ -133,8 +135,9 @@ export function kafka(): Protocol {
       if (name !== 'ApiVersions') fields.skipTags();
       fields.read(api.response);
     });
-    const errors = [...fields.errors].map((error) => joinWords(error));
     const rows = fields.rows.filter(({ words }) => words.length > 0);
+    const errors = [...fields.errors].flat();
+    if (errors.at(-1) === rows[0]?.topic) errors.pop();
     const nothing = name === 'Fetch' || name === 'OffsetFetch' ? '(empty)' : 'OK';
     const words = joinWords([...errors, rowWords(rows)]) || (isWhole ? nothing : sizeWords(size));
     input.emit(words, {
