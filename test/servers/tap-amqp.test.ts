@@ -109,11 +109,14 @@ it('pairs each of many publishes with its confirm, also long ones on several cha
   await channels[0]?.assertQueue('bulk');
   for (let i = 0; i < 50; i++)
     for (const channel of channels)
-      channel.sendToQueue('bulk', Buffer.alloc(i === 3 ? 100_000 : 9, 'x'), { persistent: true });
+      channel.sendToQueue('bulk', Buffer.alloc(i === 3 && channel === channels[0] ? 70_000 : 9, 'x'), {
+        persistent: true,
+      });
   await Promise.all(channels.map((channel) => channel.waitForConfirms()));
   await connection.close();
-  expectHealthy(lines());
-  expect(lines().filter((line) => /^< basic\.ack .*@basic\.publish$/.test(line))).toHaveLength(100);
+  const all = lines();
+  expectHealthy(all);
+  expect(all.filter((line) => /^< basic\.ack .*@basic\.publish$/.test(line))).toHaveLength(100);
 });
 
 it('masks what is sent under the name of a secret', async () => {

@@ -88,12 +88,15 @@ describe.each([
   it('has secrets masked, also behind an alias and after a long packet', async () => {
     const will = { topic: 'shop/token', payload: Buffer.from(payload) };
     const { client, lines } = await tapped({ will, autoAssignTopicAlias: true, autoUseTopicAlias: true });
+    const last = new Promise((resolve) =>
+      client.on('message', (_, bytes) => `${bytes}` === 'two' && resolve(0)),
+    );
     await client.subscribeAsync('shop/#');
     for (const text of [payload, payload.repeat(7000), payload])
       await client.publishAsync('shop/api_key/7', text, { qos: 1 });
     const properties = { userProperties: { password: property } };
     for (const text of ['one', 'two']) await client.publishAsync('shop/news', text, { qos: 1, properties });
-    await vi.waitFor(() => expect(lines().join('\n')).toContain('< PUBLISH shop/news two'), 20_000);
+    await last;
     const all = lines();
     expect(all.filter((line) => line.includes('PUBLISH shop/api_key/7 [REDACTED]'))).toHaveLength(6);
     expect(all.join('\n')).toContain('> PUBLISH shop/news two');
