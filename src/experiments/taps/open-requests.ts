@@ -60,13 +60,11 @@ export class OpenRequests {
     return [...this.#open.values()].flatMap((open) => {
       const { request } = open;
       if (request.wait === 'presumed' && !this.#isAnswering()) return [];
-      const hasFailed = closer === 'server' || isGivenUp(open, nowMs(), MIN_WAIT_MS);
+      // A broker also asks its clients, for acknowledgments.
+      const isByAsked = (closer === 'server') !== request.isFromServer;
+      const hasFailed = isByAsked || isGivenUp(open, nowMs(), MIN_WAIT_MS);
       if (!hasFailed && !isStream(open)) return [];
-      return endOf(
-        open,
-        hasFailed,
-        `${closer === 'server' ? request.to : request.from} closed the connection`,
-      );
+      return endOf(open, hasFailed, `${isByAsked ? request.to : request.from} closed the connection`);
     });
   }
 }
@@ -83,7 +81,7 @@ function isGivenUp(open: Open, timeMs: number, patienceMs: number): boolean {
   return isLate || (!isStream(open) && waitedMs >= patienceMs);
 }
 
-/** The tap's note in place of a reply, in the name of the server. */
+/** The tap's note in place of a reply, in the name of the end that was asked. */
 function endOf(open: Open, hasFailed: boolean, cause: string): EventFacts {
   const { request } = open;
   if (isStream(open)) request.wait = 'blocking';
@@ -91,7 +89,7 @@ function endOf(open: Open, hasFailed: boolean, cause: string): EventFacts {
     from: request.to ?? '',
     to: request.from,
     connection: request.connection,
-    isFromServer: true,
+    isFromServer: !request.isFromServer,
     words: `${hasFailed ? 'no answer' : 'no longer awaited'}: ${cause}`,
     request,
     outcome: hasFailed ? 'failed' : 'canceled',

@@ -4,6 +4,7 @@
  */
 import { nowMs } from '../../clock.ts';
 import { Body, bodyWords, httpOutcome, isBinary, partWords } from './body.ts';
+import { MqttTunnel } from './brokers/mqtt-tunnel.ts';
 import type { Message, Progress, Side } from './dissector.ts';
 import { binaryPartMeaning, httpRequestMeaning, httpResponseMeaning, partMeaning } from './http-meaning.ts';
 import { asksForEvents, httpRequestFacts, type RequestFacts } from './http-request.ts';
@@ -202,9 +203,10 @@ export function http1(): Protocol {
 
 function upgradeTo(name: string | undefined, isSecret: boolean): (side: Side, input: Input) => Parser {
   const protocol = name === 'h2c' ? http2(isSecret) : undefined;
+  const tunnel = new MqttTunnel();
   return (side, input) => {
     if (protocol) return protocol[side](input);
-    if (name === 'websocket') return readWebSocket(input, isSecret);
+    if (name === 'websocket') return readWebSocket(input, side, tunnel, isSecret);
     throw new Error('The connection has become a tunnel');
   };
 }

@@ -13,7 +13,12 @@ const judged = new LRUCache<string, boolean>({ max: 2_000 });
 
 /** Whether any part of a key, path, topic, column or field is named like a secret: `refresh_token:user:42`. */
 export function namesSecret(name: string = ''): boolean {
-  return name !== '' && name.length <= MAX_NAME_CHARS && name.split(/[\s:/.|#]/).some(isSecretPart);
+  return name !== '' && name.length <= MAX_NAME_CHARS && name.split(/[\s:/.|#{}]/).some(isSecretKey);
+}
+
+/** In a key, the name may be that of a collection, or have a number: `/secrets/db`, `token_42`. */
+function isSecretKey(part: string): boolean {
+  return isSecretPart(part) || isSecretPart(part.replace(/(?<=secret|password|key)s$|[_-]\d{1,20}$/i, ''));
 }
 
 /** Whether a parameter is the name of a secret, as in a table of settings. A sentence with such a word is none. */

@@ -1,10 +1,11 @@
 /** Reads the text of a statement, for every protocol that carries SQL. */
 
+import { isUtf8 } from 'node:buffer';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { mentionsSecret } from './secrets.ts';
 import { wordsOf } from './words.ts';
 
-/** In MySQL a backslash escapes, `#` begins a comment, and double quotes make a string. */
+/** In MySQL a backslash escapes, `#` begins a comment, `/*!` does not, and double quotes make a string. */
 export type Dialect = 'postgres' | 'mysql';
 
 export interface Statement {
@@ -20,7 +21,7 @@ export interface Statement {
 
 const OPENING: Record<Dialect, RegExp> = {
   postgres: /--|\/\*|(?<!\w)[eE]'|['"]|(?<![\w$])\$(?:[A-Za-z_]\w{0,63})?\$/g,
-  mysql: /--(?=\s)|#|\/\*|['"`]/g,
+  mysql: /--(?=\s)|#|\/\*(?!M?!)|['"`]/g,
 };
 /** `IDENTIFIED BY` sets a password without naming one. */
 const CREDENTIALS = /\bIDENTIFIED\b/i;
@@ -28,7 +29,7 @@ const CREDENTIALS = /\bIDENTIFIED\b/i;
 const DEFINITION = /(?:\b(?:PREPARE|DECLARE) ["`]?|@)(\w{1,64})/gi;
 /** With more names than this, every statement is taken to use one. */
 const MAX_NAMES = 10_000;
-const KEYWORD = /[a-z]{1,32}/i;
+const KEYWORD = /[a-z]{2,32}/i;
 
 interface Part {
   readonly type: 'code' | 'comment' | 'string';
@@ -49,7 +50,9 @@ export function statementReader(dialect: Dialect): (bytes: Buffer) => Statement 
   };
 }
 
-function readStatement(bytes: Buffer, dialect: Dialect, usesSecret: (code: string) => boolean): Statement {
+function readStatement(given: Buffer, dialect: Dialect, usesSecret: (code: string) => boolean): Statement {
+  // A driver may put raw bytes into its strings, and it is still text.
+  const bytes = isUtf8(given) ? given : Buffer.from(given.toString());
   const parts = split(bytes.toString(), dialect);
   const join = (texts: readonly string[]): string => wordsOf(Buffer.from(texts.join('')));
   const plain = parts.length === 1 ? wordsOf(bytes) : undefined;

@@ -10,6 +10,8 @@ const REPLY = /^\((answered|failed|rejected|canceled) (in|after) (\d{1,12}(?:\.\
 const HTTP_STATUS = /^HTTP\/\d(?:\.\d)? ([1-5]\d\d)\b/;
 /** Redis's commands that always wait for data. Earlier recordings do not mark them with `after`. */
 const BLOCKING = /^B[LRZ](?:M?POP|MOVE)/i;
+/** An error that answers no known request, as when a broker closes a channel. */
+const UNPAIRED = /^\((failed|rejected), unpaired\)$/;
 const NO_ANSWER = 'no answer: ';
 const LEVELS: Readonly<Record<string, Level>> = { failed: 'error', rejected: 'warn' };
 
@@ -66,6 +68,7 @@ function parseMessage(text: string): WireMessage | undefined {
   const isUnmarked = preposition === 'in' && BLOCKING.test(operation);
   // Closing the connection is the usual way to stop waiting for work.
   const outcome = isUnmarked && isGivenUp({ words, to }) ? 'canceled' : written;
+  const [unpaired] = (written === undefined && takeSuffix(UNPAIRED)) || [];
   const status = outcome && HTTP_STATUS.exec(words)?.[1];
   return {
     from,
@@ -74,6 +77,7 @@ function parseMessage(text: string): WireMessage | undefined {
     ...(fault && (fault[0] === undefined ? { fault: 'cut' } : { fault: 'held', held_ms: Number(fault[0]) })),
     ...(outcome && { outcome, operation, duration_ms: Number(durationMs) }),
     ...((preposition === 'after' || isUnmarked) && { blocking: true }),
+    ...(unpaired && { outcome: unpaired, operation: words.split(' ', 1)[0] ?? '' }),
     ...(status && { status: Number(status) }),
     words,
   };

@@ -4,9 +4,9 @@ import { crc32 } from 'node:zlib';
 import { type Decode, meaningOfChore } from '../../../events/meaning.ts';
 import { sqlDecoder } from '../../../events/sql-meaning.ts';
 import type { Message } from '../dissector.ts';
+import { statementReader } from '../sql.ts';
 import { wordsOf } from '../words.ts';
 import { Packet } from './packets.ts';
-import { takeStatement } from './statement.ts';
 
 /** As SHOW BINLOG EVENTS names them, without their versions. */
 const EVENTS: Readonly<Record<number, string>> = {
@@ -49,6 +49,7 @@ const MAX_TABLES = 1_000;
 export class Binlog {
   private readonly tables = new Map<number, string>();
   private readonly decoderOf = sqlDecoder();
+  private readonly statementOf = statementReader('mysql');
 
   read({ bytes, length }: Packet): Pick<Message, 'words' | 'decode'> {
     // Semisynchronous replication puts two more bytes before each event.
@@ -78,7 +79,7 @@ export class Binlog {
     const schemaBytes = body.integer(1);
     body.take(2);
     body.take(body.integer(2) + schemaBytes + 1);
-    const { words, operation, code } = takeStatement(body);
+    const { words, operation, code } = this.statementOf(body.take());
     return {
       words: `Binlog Query ${words}`,
       decode: operation ? this.decoderOf(operation, code) : meaningOfChore,

@@ -6,12 +6,11 @@ import { sqlDecoder } from '../../../events/sql-meaning.ts';
 import { MAX_MESSAGE_BYTES, type Message } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
 import { veiled } from '../secrets.ts';
-import type { Statement } from '../sql.ts';
+import { type Statement, statementReader } from '../sql.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { type Packet, Packets } from './packets.ts';
 import { bulkWords, parameterWords, skipAttributes } from './parameters.ts';
 import { type Answer, CAPABILITY, type Prepared, type Request, type Session } from './session.ts';
-import { takeStatement } from './statement.ts';
 
 /** Each command's name and the form of its reply, if it has one. */
 const COMMANDS: Readonly<Record<number, readonly [name: string, answer?: Answer]>> = {
@@ -43,8 +42,6 @@ const COMMANDS: Readonly<Record<number, readonly [name: string, answer?: Answer]
 };
 /** The id with which MariaDB's clients execute a statement before its preparation is answered. */
 const LATEST_STATEMENT = 0xff_ff_ff_ff;
-const MAX_SECRET_NAMES = 1_000;
-const NAMED_STATEMENT = /^(?:PREPARE|EXECUTE) `?([\w$]{1,64})`?/i;
 
 /** Words the commands of one connection. */
 class Commands {
@@ -52,8 +49,7 @@ class Commands {
   private readonly session: Session;
   private readonly decoderOf = sqlDecoder();
   private latest: Prepared | undefined;
-  /** The statements that SQL's own PREPARE has named, and that name a secret. */
-  private readonly secretNames = new Set<string>();
+  private readonly statementOf = statementReader('mysql');
 
   constructor(input: Input, session: Session) {
     this.input = input;
@@ -95,26 +91,12 @@ class Commands {
 
   private query(packet: Packet): void {
     if (this.session.has(CAPABILITY.queryAttributes)) skipAttributes(packet);
-    this.run(this.withEarlierSecret(takeStatement(packet)), '', {});
-  }
-
-  private withEarlierSecret(statement: Statement): Statement {
-    const [start, written] = NAMED_STATEMENT.exec(statement.code) ?? [];
-    if (start === undefined || written === undefined) return statement;
-    const name = written.toLowerCase();
-    if (statement.operation === 'PREPARE') {
-      if (!statement.isSecret) this.secretNames.delete(name);
-      else if (this.secretNames.size < MAX_SECRET_NAMES) this.secretNames.add(name);
-      return statement;
-    }
-    if (!this.secretNames.has(name) && this.secretNames.size < MAX_SECRET_NAMES) return statement;
-    const words = joinWords([start, veiled(true, statement.code.slice(start.length))]);
-    return { ...statement, words, isSecret: true };
+    this.run(this.statementOf(packet.take()), '', {});
   }
 
   /** Its words leave the statement out, so that a fault hits the execution whether or not a preparation precedes it. */
   private prepare(packet: Packet): void {
-    const statement = takeStatement(packet);
+    const statement = this.statementOf(packet.take());
     // The server's own count replaces this one, but an execution may be sent before it has come.
     const parameterCount = statement.code.split('?').length - 1;
     this.latest = { statement, parameterCount, types: [], columns: [], sentAhead: new Set() };
