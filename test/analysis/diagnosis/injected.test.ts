@@ -131,7 +131,10 @@ describe('an injected fault', () => {
   );
 
   it.each([
-    [{ action: 'pause' }, 'nothing from a service matched'],
+    [
+      { action: 'pause' },
+      'nothing from a service matched; to hit a service at a message of the command, give a "target"',
+    ],
     [{ action: 'hold', matches: 6, nth: 9 }, '"nth" is 9, and it had 6 matches'],
     [{ action: 'kill', matches: 1, target: 'db' }, 'its target was not running'],
   ])('%j did not fire because %s', async (fault, reason) => {
