@@ -1,20 +1,24 @@
 /** What HTTP/1.1, HTTP/2 and WebSocket share: bodies, their compression, and the meaning of heads. */
 
-import { brotliDecompressSync, constants, unzipSync, type ZlibOptions } from 'node:zlib';
+import { brotliDecompressSync, constants, unzipSync, type ZlibOptions, zstdDecompressSync } from 'node:zlib';
 import { REDACTED } from '#common/safety/secrets/redaction';
-import { isSecretName } from '#common/safety/secrets/secret-names';
 import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
+import { namesSecret } from './secrets.ts';
 import { sizeWords, wordsOf } from './words.ts';
 
 type Decompress = (bytes: Buffer, options: ZlibOptions) => Buffer;
 
 const MAX_DECOMPRESSED_BYTES = 4 * MAX_MESSAGE_BYTES;
+const SIGNATURE_BYTES = 128;
 const brotli: Decompress = (bytes, options) =>
   brotliDecompressSync(bytes, { ...options, finishFlush: constants.BROTLI_OPERATION_FLUSH });
+const zstd: Decompress = (bytes, { maxOutputLength }) =>
+  zstdDecompressSync(bytes, { maxOutputLength, finishFlush: constants.ZSTD_e_flush });
 const DECOMPRESSORS = new Map<string, Decompress>([
   ['gzip', unzipSync],
   ['deflate', unzipSync],
   ['br', brotli],
+  ['zstd', zstd],
 ]);
 
 /** The start of a body that arrives in parts. */
@@ -44,11 +48,16 @@ export function decompressStart(
   decompress: Decompress,
 ): { plain: Buffer; isWhole: boolean } | undefined {
   const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: MAX_DECOMPRESSED_BYTES };
-  for (let length = bytes.length; length > 0; length >>= 2) {
+  let [tooShort, tooLong] = [0, bytes.length + 1];
+  for (let length = bytes.length; length > tooShort; length = tooShort + ((tooLong - tooShort + 2) >> 2)) {
     try {
-      return { plain: decompress(bytes.subarray(0, length), options), isWhole: length === bytes.length };
+      const [plain, isWhole] = [decompress(bytes.subarray(0, length), options), length === bytes.length];
+      if (isWhole || plain.length > 0) return { plain, isWhole };
+      // Zstandard gives nothing until a block is complete.
+      tooShort = length;
     } catch (error) {
       if (!(error instanceof RangeError)) break;
+      tooLong = length;
     }
   }
   return undefined;
@@ -57,10 +66,48 @@ export function decompressStart(
 /** The words of a body, or its size if its encoding cannot be read. */
 export function bodyWords(bytes: Buffer, encoding = 'identity'): string {
   if (bytes.length === 0) return '';
-  if (encoding === 'identity') return withoutSecretParts(wordsOf(bytes));
+  if (encoding === 'identity') return plainWords(bytes);
   const decompress = DECOMPRESSORS.get(encoding);
   const plain = decompress && decompressStart(bytes, decompress)?.plain;
-  return plain?.length ? wordsOf(plain) : sizeWords(bytes.length);
+  return plain?.length ? plainWords(plain) : sizeWords(bytes.length);
+}
+
+function plainWords(bytes: Buffer): string {
+  const words = withoutSecretParts(wordsOf(bytes));
+  const end = endOfSecretKey(bytes, words);
+  return end !== undefined && end < words.length ? `${words.slice(0, end)} ${REDACTED}` : words;
+}
+
+/** Whether bytes begin like no text: with control characters, or with the line feed that tags a Protocol Buffer's first field. */
+export function isBinary(bytes: Buffer): boolean {
+  return /[^\t\n\r -\xff]|^\n/.test(bytes.toString('latin1', 0, SIGNATURE_BYTES));
+}
+
+/** Keys are looked for in more of the words than a log shows. */
+const KEY_CHARS = 2_000;
+/** A key, from its first three letters that may be part of a word. */
+const KEY = /(?:[A-Za-z][a-z]{2}|[A-Z]{3})[\w:/.-]*/g;
+
+/**
+ * Where the words of binary content, such as a Protocol Buffer or an entry of Raft, first name a secret. Its fields are
+ * not known, so any word after that may be the value. A word in a sentence is no key.
+ */
+export function endOfSecretKey(bytes: Buffer, words: string): number | undefined {
+  if (!isBinary(bytes)) return undefined;
+  const start = bytes.toString('latin1', 0, 2 * KEY_CHARS);
+  for (const { 0: word, index } of words.slice(0, KEY_CHARS).matchAll(KEY)) {
+    if (!namesSecret(word)) continue;
+    const at = start.indexOf(word);
+    const [before, after] = [start.slice(Math.max(0, at - 2), at), start.slice(at + word.length)];
+    if (at < 0 || !(/^[a-z] $/i.test(before) || /^ [a-z]{2}/i.test(after))) return index + word.length;
+  }
+  return undefined;
+}
+
+/** The words of a further part of a body, or its size if it has bytes but no words. Blank lines are nothing. */
+export function partWords(bytes: Buffer, encoding: string | undefined): string {
+  const isBlank = (byte: number): boolean => byte === 0x20 || byte === 0x0a || byte === 0x0d;
+  return bodyWords(bytes, encoding) || (bytes.every(isBlank) ? '' : sizeWords(bytes.length));
 }
 
 /** The start of a field of a multipart form (RFC 7578). Its value runs to the next boundary. */
@@ -71,7 +118,7 @@ function withoutSecretParts(words: string): string {
   const [boundary = ''] = words.split(' ', 1);
   const mask = (part: string): string => {
     const found = FORM_PART.exec(part);
-    return found && isSecretName(found[1] ?? '')
+    return found && namesSecret(found[1])
       ? `${part.slice(0, found.index + found[0].length)} ${REDACTED} `
       : part;
   };
@@ -81,10 +128,6 @@ function withoutSecretParts(words: string): string {
 /** Whether a media type is one of responses that go on for long, whose head should not wait for the body. */
 export function isStreamType(type = ''): boolean {
   return /event-stream|ndjson|jsonl|json-seq|stream\+json|stream=|x-mixed-replace/.test(type);
-}
-
-export function httpOperation(method: string, target: string): string {
-  return `${method} ${target.split('?', 1)[0]}`;
 }
 
 export function httpOutcome(status: number): Message['outcome'] {

@@ -5,11 +5,12 @@ import { dissect } from '#experiments/taps/protocols/dissect';
 import { MAX_MESSAGE_BYTES } from '#experiments/taps/protocols/dissector';
 import { client, server, split, type Turn, transcript } from './conversation.ts';
 import { CHUNKED, command, frame, PREFACE, pg, READY, SAMPLES, STARTUP, WEBSOCKET } from './samples.ts';
+import { STREAM_SAMPLES } from './stream-samples.ts';
 
 const SEED = 20_270_108;
 const chunkSizes = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 1 });
 
-describe.each(Object.entries(SAMPLES))('%s', (_, { turns, lines }) => {
+describe.each(Object.entries({ ...SAMPLES, ...STREAM_SAMPLES }))('%s', (_, { turns, lines }) => {
   it('is worded', () => {
     expect(transcript(turns)).toEqual(lines);
   });
@@ -81,19 +82,9 @@ describe('chunks', () => {
     ],
     ['text without a line end', [client('hello'), server('yes')], ['< 3 bytes yes', '> 5 bytes hello']],
     [
-      "MQTT's words after its login",
+      'the words of AMQP 1.0 after its login',
       [
-        client('\x10\x14\0\x04MQTT\x04\xc2\0\x3c\0\x01c'),
-        client('\0\x02pw'),
-        server(' \x02\0\0'),
-        client('\0topic'),
-      ],
-      ['> 15 bytes MQTT CONNECT [REDACTED]', '> 4 bytes [REDACTED]', '< 4 bytes', '> 6 bytes topic'],
-    ],
-    [
-      "AMQP's words after its login",
-      [
-        client('AMQP\0\0\x09\x01'),
+        client('AMQP\x03\x01\0\0'),
         server('\x01PLAIN'),
         client('\0ann\0pw'),
         server('\x01'),
@@ -140,7 +131,7 @@ describe('a long message', () => {
     [
       'chunked HTTP',
       [client('GET / HTTP/1.1\r\n\r\n')],
-      server(CHUNKED, '\r\n', '2\r\nxx\r\n'.repeat(30_000), '0\r\n\r\n'),
+      server(CHUNKED, 'Content-Type: text/html\r\n\r\n', '2\r\nxx\r\n'.repeat(30_000), '0\r\n\r\n'),
       'HTTP/1.1 204 next\r\n\r\n',
       'OK xx',
     ],

@@ -40,12 +40,12 @@ describe('a statement', () => {
     expect(last('postgres', text)).toMatchObject({ words: text, isSecret: false });
   });
 
-  it('may be any text', () => {
+  it('may be any text', async () => {
     const parts = fc.constantFrom("'", '"', '\\', '--', '\n', '/*', '*/', '$a$', 'E', ' password ', '`', '#');
     const property = fc.property(fc.constantFrom('postgres', 'mysql'), fc.array(parts), (dialect, texts) => {
       expect(last(dialect, texts.join('')).words.length).toBeLessThan(20 * (texts.length + 1));
     });
-    fc.assert(property, { seed: 1, numRuns: 500 });
+    await fc.assert(property, { seed: 1, numRuns: 500 });
   });
 });
 
@@ -54,6 +54,10 @@ it.each([
   ['/v1/kv/db/password', true],
   ['app.secret.rotated', true],
   ['user:7:jwt', true],
+  ['/secrets/db', true],
+  ['{token}:42', true],
+  ['token_42', true],
+  ['usage:tokens', false],
   ['tokenizer:7', false],
   ['stats:token_count', false],
 ])('each part of %s counts as a name: %s', (name, expected) => {
@@ -66,10 +70,10 @@ it('an error ends before the values that it quotes, if a secret may be among the
   expect(errorWords(false, 'Key (id)=(7) already exists.')).toBe('Key (id)=(7) already exists.');
 });
 
-it('a binary value of PostgreSQL may be any bytes', () => {
+it('a binary value of PostgreSQL may be any bytes', async () => {
   const types = fc.constantFrom(0, 16, 20, 700, 869, 1007, 1082, 1083, 1184, 1186, 1231, 1700, 2950, 3802);
   const property = fc.property(types, fc.uint8Array({ maxLength: 40 }), (type, bytes) => {
     expect(binaryValue(type, Buffer.from(bytes)).length).toBeLessThan(1_000);
   });
-  fc.assert(property, { seed: 1, numRuns: 5_000 });
+  await fc.assert(property, { seed: 1, numRuns: 5_000 });
 });
