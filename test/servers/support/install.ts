@@ -79,6 +79,36 @@ export function fromDebianRelease(
   });
 }
 
+/**
+ * Unpacks the upstream source of a Debian package, which has the tests that a package of npm lacks.
+ * @param prepare runs once after the download
+ */
+export function fromDebianSource(name: string, prepare: (folder: string) => void): string {
+  return once(`debian-source-${name}`, (folder) => {
+    const apt = join(folder, 'apt');
+    mkdirSync(join(apt, 'lists/partial'), { recursive: true });
+    const format = ['--no-release-info', '--format', '$(RELEASE) $(REPO_URI)'];
+    const [, release, mirror] =
+      /^([a-z]+)-updates (.+)$/m.exec(run('apt-get', ['indextargets', ...format], apt)) ?? [];
+    if (mirror === undefined) throw new Error('apt knows no mirror of Debian');
+    writeFileSync(join(apt, 'sources.list'), `deb-src ${mirror} ${release} main\n`);
+    const options = [
+      `Dir::State::Lists=${apt}/lists`,
+      `Dir::Cache=${apt}`,
+      `Dir::Etc::SourceList=${apt}/sources.list`,
+      'Dir::Etc::SourceParts=-',
+      'Debug::NoLocking=1',
+    ].flatMap((option) => ['-o', option]);
+    run('apt-get', ['-qq', ...options, 'update'], apt);
+    run('apt-get', ['-qq', ...options, 'source', '--download-only', name], apt);
+    const archive = readdirSync(apt).find((file) => file.includes('.orig.tar.'));
+    if (archive === undefined) throw new Error(`${name} has no upstream archive`);
+    run('tar', ['-xf', join(apt, archive), '--strip-components=1'], folder);
+    rmSync(apt, { recursive: true });
+    prepare(folder);
+  });
+}
+
 /** The variables with which a program from `fromDebian` finds its libraries. */
 export function debianEnv(root: string): Record<string, string> {
   const arch = `${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu`;

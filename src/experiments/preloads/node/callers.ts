@@ -53,6 +53,8 @@ export function findCaller(isStepHidden = true): Caller | undefined {
     const { file, owner } = scriptOf(callSite);
     if (owner === 'project') return { project: { file, callSite } };
     if (owner === 'tool') return undefined;
+    // It only passes calls on, so its caller says more.
+    if (owner === 'library' && library?.file.includes('/graceful-fs/')) library = { file, callSite };
     if (library) continue;
     if (owner === 'housekeeping' || (owner === 'fs' && isStepHidden && !callSite.isAsync())) return undefined;
     if (owner === 'library') library = { file, callSite };

@@ -129,5 +129,10 @@ function noteStream(stream: unknown): void {
 
 function noteTemporary(made: unknown): void {
   const path = absolute(field(made, 'path') ?? made);
-  if (path !== undefined) ask({ type: 'temporary', path });
+  if (path === undefined) return;
+  ask({ type: 'temporary', path });
+  // `mkstemp` also opens its file.
+  const handle = field(made, 'handle');
+  noteOpen(handle ?? field(made, 'fd'), path, {});
+  if (isObject(handle)) watchHandles(handle);
 }

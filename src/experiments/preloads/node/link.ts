@@ -56,8 +56,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
 
   /** HTTP/2 takes its bytes below JavaScript. Such a link is not reported, so that it does not count as seen. */
   function announce(): boolean {
-    const session = symbolOf(socket, 'kBoundSession');
-    if (session && field(socket, session)) return false;
+    if (symbolOf(socket, 'kBoundSession')) return false;
     const { remoteAddress: host, remotePort: port, localPort } = socket;
     const address = path === undefined ? host && port && { host, port } : { path };
     if (!address) return false;

@@ -33,7 +33,21 @@ export function watchPrograms(): void {
 
 function reportOf(argv: readonly unknown[]): ReportOf<'run'> | undefined {
   const caller = findCaller();
-  return caller && { type: 'run', call: nextNumber(), argv: argv.map(String), ...originOf(caller) };
+  return (
+    caller && {
+      type: 'run',
+      call: nextNumber(),
+      argv: withoutInherited(argv.map(String)),
+      ...originOf(caller),
+    }
+  );
+}
+
+/** `fork` passes on the options of this process, which under `node --test` fill several lines. */
+function withoutInherited(argv: readonly string[]): readonly string[] {
+  const { execPath, execArgv } = process;
+  const isForked = argv[0] === execPath && execArgv.every((option, at) => argv[at + 1] === option);
+  return isForked ? argv.toSpliced(1, execArgv.length) : argv;
 }
 
 /** The caller needs the id of the process at once, so a held start blocks the thread. A held end does not. */

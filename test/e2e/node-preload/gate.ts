@@ -1,0 +1,51 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { withPreloads } from '#experiments/preloads/environment';
+import type { Answer, Report } from '#experiments/preloads/protocol';
+import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
+
+export interface Ended {
+  readonly status: number | string;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export function runProgram(
+  [file = '', ...args]: readonly string[],
+  cwd: string,
+  env: NodeJS.ProcessEnv,
+): Promise<Ended> {
+  return new Promise((resolve) => {
+    execFile(file, args, { cwd, env, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+      resolve({ status: error ? (error.code ?? String(error.signal)) : 0, stdout, stderr }),
+    );
+  });
+}
+
+/** Runs a program with the preload, and gives its reports as it sent them. `wire.log` shows only a part of them. */
+export async function reportsOf(
+  argv: readonly string[],
+  cwd: string,
+  answer: (report: Report) => Answer = () => 'g',
+  env: NodeJS.ProcessEnv = process.env,
+): Promise<Ended & { reports: Report[] }> {
+  const reports: Report[] = [];
+  const path = join(temporaryFolder(), 'gate');
+  const server = createServer((socket) =>
+    createInterface(socket)
+      .on('error', () => {})
+      .on('line', (line) => {
+        reports.push(JSON.parse(line));
+        socket.write(answer(JSON.parse(line)));
+      }),
+  );
+  await once(server.listen(path), 'listening');
+  try {
+    return { ...(await runProgram(argv, cwd, withPreloads(env, path))), reports };
+  } finally {
+    server.close();
+  }
+}
