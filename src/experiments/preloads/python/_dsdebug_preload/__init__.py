@@ -14,6 +14,8 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from types import CodeType
 
+    from .hints import Patch
+
 
 class _Loader(SourceFileLoader):
     """Keeps bytecode beside the gate, in a private folder that is removed with it."""
@@ -47,7 +49,7 @@ def start(gate_path: str) -> None:
 
     if not gate.greet():
         return
-    patches = {
+    patches: dict[str, list[Patch]] = {
         "asyncio": [loops.patch, transports.patch, sockets.patch_asyncio, programs.patch_asyncio],
         "fcntl": [files.patch_fcntl],
         "os": [files.patch_os, programs.patch_os],

@@ -30,7 +30,7 @@ def digest(data: bytes | memoryview) -> str:
 
 
 def code_of(error: BaseException) -> str:
-    if isinstance(error, OSError) and error.errno in errorcode:
+    if isinstance(error, OSError) and isinstance(error.errno, int) and error.errno in errorcode:
         return errorcode[error.errno]
     return str(getattr(error, "sqlite_errorname", None) or type(error).__name__)
 

@@ -12,7 +12,7 @@ from .calls import digest, io_error, ok, perform, quietly
 from .descriptors import file_report, on_descriptor, path_of, remember, watch_raw
 from .gate import ask, thread
 from .origin import find_site
-from .places import is_installed
+from .places import PRELOAD, STANDARD_LIBRARY, is_installed
 from .wrapping import argument, call_as_caller, replace
 
 TYPE_CHECKING = False
@@ -109,9 +109,10 @@ def _open_stream(real: Function, args: Args, options: Options) -> Any:
     # An opener may open something else, as that of `tempfile` does. Its `os.open` is reported.
     path = _watched(file) if argument(args, options, 7, "opener") is None else None
     if path is not None and isinstance(mode, str):
-        report = file_report("open", [path], "r" not in mode)
+        paths = [path]
+        report = file_report("open", paths, "r" not in mode)
         stream = perform(
-            report, lambda: call_as_caller(real, args, options), ok, lambda: io_error(path), lambda it: it.close()
+            report, lambda: call_as_caller(real, args, options), ok, lambda: io_error(*paths), lambda it: it.close()
         )
         if "call" not in report:
             return stream
@@ -126,8 +127,8 @@ def _open_stream(real: Function, args: Args, options: Options) -> Any:
 
 
 def _is_in_read_bytes() -> bool:
-    frame: Any = sys._getframe(3) if sys._getframe(2).f_back else None
-    while frame and frame.f_globals.get("__name__", "").startswith("pathlib"):
+    frame: Any = sys._getframe(1)
+    while frame and frame.f_code.co_filename.startswith((PRELOAD, STANDARD_LIBRARY)):
         if frame.f_code.co_name == "read_bytes":
             return True
         frame = frame.f_back

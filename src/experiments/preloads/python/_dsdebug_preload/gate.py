@@ -92,6 +92,10 @@ class _Thread(_local):
     is_asking = False
     #: Within a call that is reported as a whole.
     is_quiet = False
+    #: Each is handed from one replaced function to the next that it calls.
+    database: object = None
+    statement: str | None = None
+    granted_call: Report | None = None
 
 
 thread = _Thread()
@@ -136,7 +140,7 @@ def _open_bell() -> bool:
 
 
 def ask(report: Report | None, waiter: int | None = None) -> bytes:
-    """Reports, and blocks until the answer has come. With `waiter`, that may be WAIT. Without a report, only connects."""
+    """Reports, and blocks for the answer. With `waiter`, that may be WAIT. Without a report, it only connects."""
     if thread.is_off or thread.is_asking:
         return GO
     # If a signal handler raises, the line is dropped, since its next byte would answer the wrong report.

@@ -30,7 +30,7 @@ class _Finder:
         if name not in self._patches or self not in sys.meta_path:
             return None
         for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
-            spec = finder.find_spec(name, path, target) if hasattr(finder, "find_spec") else None
+            spec: Any = finder.find_spec(name, path, target) if hasattr(finder, "find_spec") else None
             if spec is not None:
                 if spec.origin == "built-in" or (spec.origin or "").startswith(STANDARD_LIBRARY):
                     spec.loader = _Loader(spec, self._patches[name])

@@ -67,7 +67,7 @@ def patch_subprocess(subprocess: Any) -> None:
             return
         process, args = args[0], (*args[:env_at], _with_preload(args[env_at]), *args[env_at + 1 :])
         # asyncio has asked already, and reports the end too.
-        granted = vars(thread).pop("granted_call", None)
+        granted, thread.granted_call = thread.granted_call, None
         report = None if granted else _report(args[1], args[shell_at])
         call = report and as_call(report)
         if call and ask(call) == CUT:
@@ -82,11 +82,11 @@ def patch_subprocess(subprocess: Any) -> None:
         if call:
             ask({"type": "started", "call": call["call"], "pid": process.pid})
             if not granted:
-                vars(process)[_CALL] = call
+                setattr(process, _CALL, call)
 
     def wait(real: Function, args: Args, options: Options) -> Any:
         status = real(*args, **options)
-        call = None if status is None else vars(args[0]).pop(_CALL, None)
+        call = None if status is None else args[0].__dict__.pop(_CALL, None)
         if call and ask(done(call, _exit(status))) == CUT:
             raise io_error()
         return status
@@ -106,19 +106,19 @@ def patch_asyncio(asyncio: Any) -> None:
         if call and await answer_to(self, call) == CUT:
             raise io_error()
         # The process is started before this yields to the loop.
-        vars(thread)["granted_call"] = call
+        thread.granted_call = call
         try:
             return await real_start(self, protocol, args, shell, *others, **options)
         finally:
-            vars(thread).pop("granted_call", None)
+            thread.granted_call = None
 
     def make_transport(real: Function, args: Args, options: Options) -> None:
-        vars(args[0])[_CALL] = vars(thread).get("granted_call")
+        setattr(args[0], _CALL, thread.granted_call)
         real(*args, **options)
 
     def exited(real: Function, args: Args, options: Options) -> None:
         transport, status = args
-        call = vars(transport).pop(_CALL, None)
+        call = transport.__dict__.pop(_CALL, None)
 
         def resume(answer: bytes) -> None:
             transport._dsdebug_is_cut = answer == CUT

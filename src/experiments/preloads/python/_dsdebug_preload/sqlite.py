@@ -47,10 +47,10 @@ def _follow_connections() -> None:
         if event == "sqlite3.connect" or event == "sqlite3.connect/handle":
             try:
                 if event == "sqlite3.connect":
-                    vars(thread)["database"] = args[0]
+                    thread.database = args[0]
                 else:
                     _connections.pop(id(args[0]), None)
-                    file = _file_of(vars(thread).pop("database"))
+                    file = _file_of(thread.database)
                     if not is_installed(file):
                         _connections[id(args[0])] = next(numbers), file
             except Exception:
@@ -108,7 +108,7 @@ def patch(sqlite3: Any) -> None:
 
     def on_statement(outcome: Callable[[Any], str], has_values: bool = False) -> Around:
         def around(real: Function, args: Args, options: Options) -> Any:
-            if len(args) < 2 or not isinstance(args[1], str) or vars(thread).get("statement") is args[1]:
+            if len(args) < 2 or not isinstance(args[1], str) or thread.statement is args[1]:
                 return call_as_caller(real, args, options)
             is_cursor = issubclass(type(args[0]), cursors)
             report = _report(cursors.connection.__get__(args[0]) if is_cursor else args[0], args[1])
@@ -119,11 +119,11 @@ def patch(sqlite3: Any) -> None:
             if is_cursor:
                 return perform(report, lambda: call_as_caller(real, args, options), outcome, failure)
             # Depending on the version of Python, a connection passes the statement on to a cursor's method.
-            vars(thread)["statement"] = args[1]
+            thread.statement = args[1]
             try:
                 return perform(report, lambda: call_as_caller(real, args, options), outcome, failure)
             finally:
-                vars(thread).pop("statement", None)
+                thread.statement = None
 
         return around
 

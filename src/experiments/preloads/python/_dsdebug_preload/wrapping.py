@@ -14,7 +14,6 @@ if TYPE_CHECKING:
 
     from .hints import Args, Around, Function, Options
 
-_BuiltinFunction: type = type(len)
 _Function: Any = type(lambda: None)
 _RELAY = (lambda real, args, options: real(*args, **options)).__code__.replace(co_name="<preload>")
 _relays: dict[tuple[str, int], CodeType] = {}
@@ -78,7 +77,7 @@ def replace(owner: Any, name: str, around: Around) -> None:
     real = getattr(owner, name, None)
     if real is None:
         return
-    if type(real) is not _BuiltinFunction:
+    if type(real).__name__ != "builtin_function_or_method":
         setattr(owner, name, named_like(real, wrap(real, around)))
         return
     builtin: Any = _Builtin(real, wrap(real, around), owner.__name__)
