@@ -35,8 +35,16 @@ export function ofFile({ operation, paths, writes }: ReportOf<'file'>, names: Pa
 export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFacts {
   const [file = '', ...others] = argv;
   // A fork under `node --test` repeats dozens of the runtime's options.
-  const skipped = basename(file) === 'node' ? Math.max(0, others.findIndex((word) => !word.startsWith('--'))) : 0;
-  const args = maskArguments(others.slice(skipped).map((word) => (isAbsolute(word) ? names.nameOf(word) : word)));
+  const skipped =
+    basename(file) === 'node'
+      ? Math.max(
+          0,
+          others.findIndex((word) => !word.startsWith('--')),
+        )
+      : 0;
+  const args = maskArguments(
+    others.slice(skipped).map((word) => (isAbsolute(word) ? names.nameOf(word) : word)),
+  );
   const name = programName(argv);
   const to = asName(name === UNNAMED ? basename(file) : name);
   return {

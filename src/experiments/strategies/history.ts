@@ -124,7 +124,13 @@ export class History {
   *findUnseen(): Steps<readonly Unseen[]> {
     if (this.left.maxRuns <= 0) return [];
     const services = this.#needsRestart ? 'new' : 'any';
-    const plan = { faults: [], group: 'watched', needsEvents: false, findsUnseen: true, timeoutMs: this.#timeoutOf([]) };
+    const plan = {
+      faults: [],
+      group: 'watched',
+      needsEvents: false,
+      findsUnseen: true,
+      timeoutMs: this.#timeoutOf([]),
+    };
     const { unseen } = yield { ...plan, services };
     this.#runs++;
     return unseen;

@@ -108,7 +108,8 @@ export class Search implements Strategy {
       if (!(error instanceof SearchEnded)) throw error;
       this.#end = error.reason;
     }
-    if (this.#coverage && this.findings.found.length === 0) this.#coverage.unseen = yield* this.history.findUnseen();
+    if (this.#coverage && this.findings.found.length === 0)
+      this.#coverage.unseen = yield* this.history.findUnseen();
   }
 
   /** Makes the plain runs, and plans the others. */
@@ -139,7 +140,8 @@ export class Search implements Strategy {
       schedule,
       tried: new Set(),
       used: new Set(),
-      hasReordered: false, unseen: [],
+      hasReordered: false,
+      unseen: [],
     };
     const [needed, left] = [this.#costOf(schedule.opening), this.history.left];
     if (needed.maxRuns > 0 && (needed.maxRuns > left.maxRuns || needed.maxMs > left.maxMs))

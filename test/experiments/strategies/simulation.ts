@@ -44,7 +44,8 @@ function simulate(scenario, faults, world) {
       if (active?.fault === fault) active = undefined;
       at(now + 1, go);
     };
-    const endIfQuiet = () => (now >= newsMs + fault.quiet_ms ? release() : at(newsMs + fault.quiet_ms, endIfQuiet));
+    const endIfQuiet = () =>
+      now >= newsMs + fault.quiet_ms ? release() : at(newsMs + fault.quiet_ms, endIfQuiet);
     firings.push(firing);
     if (fault.until) waiting.push({ ...untilOf(fault), seen: 0, after: event.number, release });
     if (fault.quiet_ms) {
@@ -89,7 +90,13 @@ function simulate(scenario, faults, world) {
 /** The world has the store's `data` and the number of its `uses`, which a restart resets, and a `disk` that stays. */
 export function searchSimulated(scenario, { seed = 1, failsWith = undefined, maxRuns = 400 } = {}) {
   const options = { actions: ['hold'], failsWith, seed, maxRuns, maxMs: 300_000, onFound() {} };
-  const search = new Search({ ...options, onShortage() {}, onSeen() {}, services: new Set(['db']), isNamed: failsWith !== undefined });
+  const search = new Search({
+    ...options,
+    onShortage() {},
+    onSeen() {},
+    services: new Set(['db']),
+    isNamed: failsWith !== undefined,
+  });
   const [steps, runs] = [search.steps(), []];
   const world = { random: seededRandom(1_000_003 * seed), disk: { runs: 0 }, data: new Map(), uses: 0 };
   for (let next = steps.next(); !next.done; next = steps.next(runs.at(-1))) {
@@ -103,7 +110,9 @@ export function searchSimulated(scenario, { seed = 1, failsWith = undefined, max
     const number = runs.length + 1;
     const rest = {
       crashed: [],
-      records: [], children: new Set(), unseen: [],
+      records: [],
+      children: new Set(),
+      unseen: [],
       commandMs: ms,
       totalMs: ms + 100,
       folder: { path: `run-${number}` },

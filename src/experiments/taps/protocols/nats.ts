@@ -14,6 +14,7 @@ import { joinWords } from './words.ts';
 export const NATS_GREETING = /^(?:INFO|CONNECT) \{/;
 const DATA = /^(?:H?PUB|[HRL]?MSG) (?:[^ ]+ ){1,12}(\d+)$/i;
 const INBOX = /^_(?:INBOX|R_)/;
+const JETSTREAM = /^\$JS\.(?:API\.[A-Z_]{1,20}\.[A-Z_]{1,20}|[A-Z]{1,20}\.)/;
 const MAX_INBOXES = 1_000;
 const MAX_SUBJECT_CHARS = 256;
 
@@ -26,11 +27,14 @@ function meaningOf(text: string): Meaning {
   const subject = named.at(-1) ?? '';
   // An inbox has a random name.
   const inbox = INBOX.exec(subject)?.[0];
+  // JetStream's subjects begin with their purpose, as in `$JS.ACK.` and `$JS.FC.`, and go on with ids.
+  const purpose = JETSTREAM.exec(subject)?.[0];
+  const resource = subject.includes(':') ? withoutDigits(resourceOf(subject)) : purpose;
   return {
     access: /^SUB$/i.test(verb) ? 'read' : 'write',
     keys: [subject],
-    head: named.with(-1, inbox ?? subject).join(' '),
-    kind: subject.includes(':') ? `${verb} ${withoutDigits(resourceOf(subject))}` : verb,
+    head: named.with(-1, inbox ?? purpose ?? subject).join(' '),
+    kind: joinWords([verb, resource]),
   };
 }
 
