@@ -5,7 +5,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { errorMessage } from '#common/errors';
 import { Conversation, type Shared } from './conversation.ts';
 import type { PreloadedProcess } from './processes.ts';
@@ -54,18 +53,19 @@ export class Preloads implements Disposable {
     };
     this.#sockets.add(socket);
     socket.on('error', () => {}).on('close', () => this.#sockets.delete(socket));
-    createInterface(socket)
-      .on('error', () => {})
-      .on('line', (line) => {
-        try {
-          hear(JSON.parse(line));
-        } catch (error) {
-          // The last line of a process that was killed may be cut short.
-          if (!socket.readableEnded)
-            this.#host.onProblem(`a process is no longer watched: ${errorMessage(error)}`);
-          socket.destroy();
-        }
-      });
+    // The last line of a process that was killed may have no end, and is never read.
+    let rest = '';
+    socket.setEncoding('utf8').on('data', (text: string) => {
+      const lines = text.split('\n');
+      lines[0] = rest + lines[0];
+      rest = lines.pop() ?? '';
+      try {
+        for (const line of lines) hear(JSON.parse(line));
+      } catch (error) {
+        this.#host.onProblem(`a process is no longer watched: ${errorMessage(error)}`);
+        socket.destroy();
+      }
+    });
   }
 
   #bellOf({ pid, thread }: ReportOf<'hello' | 'bell'>): PromiseWithResolvers<Socket> {

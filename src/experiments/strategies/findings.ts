@@ -4,6 +4,7 @@ import { maxBy } from '#common/collections';
 import { increment } from '#common/counting';
 import { type Action, type Fault, formatFault } from '#common/fault';
 import type { Failures } from '#common/statistics/fisher';
+import { isDelay } from '../faults/actions.ts';
 import type { Failure, Run } from '../run.ts';
 import { isCertain, isProved } from '../verdicts/found.ts';
 import type { Confirmation } from './confirm.ts';
@@ -36,7 +37,7 @@ export interface Sighting extends Failures {
 
 export class Findings {
   readonly #history: History;
-  /** All by the kind of the failure and the action, since one text can have two causes. */
+  /** By `causeOf`. */
   readonly #found = new Map<string, Found>();
   readonly #intolerant = new Map<string, Intolerance & { readonly kind: string }>();
   readonly #confirmations = new Map<string, number>();
@@ -83,27 +84,27 @@ export class Findings {
     return [...kinds].flatMap((kind) => sightingIn(plain, kind) ?? []).sort((a, b) => b.failed - a.failed);
   }
 
-  /** Whether a failure that came with one of some actions needs no further runs. Without them, whether any does. */
-  isSettled(keys: Iterable<string> = this.#found.keys()): boolean {
-    return Iterator.from(keys).some((key) => {
+  /** Whether a failure that came with one of some causes needs no further runs. Without them, whether any does. */
+  isSettled(causes: Iterable<string> = this.#found.keys()): boolean {
+    return Iterator.from(causes).some((key) => {
       const found = this.#found.get(key);
       const isExhausted = (this.#confirmations.get(key) ?? 0) >= MAX_CONFIRMATIONS;
       return found !== undefined && this.#stands(found) && (isCertain(found.under) || isExhausted);
     });
   }
 
-  intoleranceOf(keys: readonly string[]): Intolerance | undefined {
-    return keys.flatMap((key) => this.#intolerant.get(key) ?? [])[0];
+  intoleranceOf(kind: string, actions: readonly Action[]): Intolerance | undefined {
+    return actions.flatMap((action) => this.#intolerant.get(`${action} ${kind}`) ?? [])[0];
   }
 
   addIntolerance({ kind, line }: Failure, action: Action, count: number): void {
-    this.#intolerant.set(keyOf(kind, action), { kind, action, failure: line, count });
+    this.#intolerant.set(`${action} ${kind}`, { kind, action, failure: line, count });
   }
 
   /** Keeps a result, unless an earlier one for the same failure repeats better. @returns it if it was kept */
   add(confirmed: Confirmation, kind: string, traced: Run | undefined): Found | undefined {
     const { faults, trials, under } = confirmed;
-    const key = keyOf(kind, faults[0]?.action ?? 'hold');
+    const key = causeOf(kind, faults[0]?.action ?? 'hold');
     increment(this.#confirmations, key);
     const earlier = this.#found.get(key);
     const rate = ({ failed, runs }: Failures): number => failed / runs;
@@ -126,8 +127,9 @@ export class Findings {
   }
 }
 
-export function keyOf(kind: string, action: Action): string {
-  return `${action} ${kind}`;
+/** One text can have two causes, such as a delay and a cut. A pause holds its process's messages, so all delays are one. */
+export function causeOf(kind: string, action: Action): string {
+  return `${isDelay(action) ? 'delay' : action} ${kind}`;
 }
 
 /** @param entries with the same faults */

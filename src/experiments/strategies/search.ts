@@ -8,7 +8,7 @@ import { effectOf } from '../faults/effect.ts';
 import type { Firing } from '../faults/firing.ts';
 import type { Failure, Run, Steps, Strategy, Unseen } from '../run.ts';
 import type { Attempt, Candidate } from './candidates.ts';
-import { Findings, type Found, keyOf } from './findings.ts';
+import { causeOf, Findings, type Found } from './findings.ts';
 import { followUp } from './follow-up.ts';
 import { type Budget, History, SearchEnded, type Start } from './history.ts';
 import { scaled } from './inquiry.ts';
@@ -185,10 +185,11 @@ export class Search implements Strategy {
 
   /** Follows a failure up if it is new. @returns whether it is of no interest, and may hide others */
   *#mayMask(run: Run, failure: Failure, coverage: Coverage): Steps<boolean> {
-    const keys = run.firings.map(({ fault }) => keyOf(failure.kind, fault.action));
-    const known = this.findings.intoleranceOf(keys);
+    const actions = run.firings.map(({ fault }) => fault.action);
+    const causes = actions.map((action) => causeOf(failure.kind, action));
+    const known = this.findings.intoleranceOf(failure.kind, actions);
     if (known) known.count++;
-    else if (keys.length > 0 && failure.isWanted && !this.findings.isSettled(keys)) {
+    else if (causes.length > 0 && failure.isWanted && !this.findings.isSettled(causes)) {
       if (this.#seen.size < this.#seen.add(failure.kind).size && !this.history.isFlaky(failure.kind))
         this.#options.onSeen(run);
       this.#isConfirming = true;
@@ -198,7 +199,7 @@ export class Search implements Strategy {
       if (!hasResult && mayNeedUse) yield* this.#pursue(run, failure, 'warm', coverage);
       this.#isConfirming = false;
     } else if (!this.history.isFlaky(failure.kind)) this.#masking++;
-    return this.findings.intoleranceOf(keys) !== undefined || this.#masking >= MASKING_FAILURES;
+    return this.findings.intoleranceOf(failure.kind, actions) !== undefined || this.#masking >= MASKING_FAILURES;
   }
 
   /** @returns whether it has led to a result */
