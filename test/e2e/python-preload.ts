@@ -3,6 +3,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import type { Report } from '#experiments/preloads/protocol';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { CLI, spawnCommand } from './built-program.ts';
 import { RECORD } from './recording.ts';
@@ -52,6 +53,15 @@ function siteOf(program: string, code: string): string {
   return `(at ${program}:${source.split('\n').findIndex((line) => line.includes(code)) + 1})`;
 }
 
+/** Runs Python under gate.py, and returns the reports. */
+export function reportsOf(python: string, args: readonly string[], files: Record<string, string>) {
+  const cwd = temporaryFolder(files);
+  const gate = join(import.meta.dirname, 'python-programs/gate.py');
+  const output = execFileSync(python, [gate, PRELOAD, ...args], { cwd, encoding: 'utf8' });
+  const reports: Report[] = JSON.parse(output);
+  return { cwd, reports };
+}
+
 export function testPreload(python: () => string): void {
   it('reports, holds and cuts the calls on files, SQLite and programs', () => {
     const { stdout, wire, lines } = recordIn(
@@ -71,7 +81,7 @@ export function testPreload(python: () => string): void {
     expect(JSON.parse(stdout)).toEqual({
       'cut before': [failure, false],
       'cut after': [failure, true],
-      'between open and write': '',
+      'saw the truncated file': true,
       'cut commit': ['OperationalError: disk I/O error', false],
       rows: 3,
       'cut program': [failure, false],
@@ -178,6 +188,29 @@ export function testPreload(python: () => string): void {
     expect(wire).toContain('open left-open');
     expect(readFileSync(join(cwd, 'left-open'), 'utf8')).toBe('written at exit');
     expect(readdirSync(PRELOAD, { recursive: true }).join()).not.toContain('.pyc');
+  });
+
+  it('sends nothing of a link that is ignored, and follows a line into tasks and pools under `trace`', () => {
+    const { cwd, reports } = reportsOf(python(), ['main.py'], {
+      'main.py': `import asyncio, os, socket
+async def main():
+    await asyncio.to_thread(os.mkdir, "in-pool")
+    await asyncio.create_task(asyncio.to_thread(os.mkdir, "in-task"))
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        with socket.create_connection(listener.getsockname()) as sock:
+            sock.sendall(b"private")
+        _, writer = await asyncio.open_connection(*listener.getsockname())
+        writer.write(b"private")
+        writer.close()
+asyncio.run(main())`,
+    });
+    expect(reports.filter(({ type }) => type !== 'hello' && type !== 'done')).toMatchObject([
+      { type: 'file', site: join(cwd, 'main.py:3') },
+      { type: 'file', site: join(cwd, 'main.py:4') },
+      { type: 'listen' },
+      { type: 'connect', site: join(cwd, 'main.py:6') },
+      { type: 'connect', site: join(cwd, 'main.py:8') },
+    ]);
   });
 
   it('prints nothing if the recorder has gone before the program starts', () => {

@@ -1,15 +1,15 @@
 // The preload for Python: its linter and type checker, the oldest and the latest Python, and real suites.
 import { spawnSync } from 'node:child_process';
-import { cpSync, writeFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { recordIn, testPreload } from '../e2e/python-preload.ts';
+import { recordIn, reportsOf, testPreload } from '../e2e/python-preload.ts';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { fromConda, fromDebianRelease } from './support/install.ts';
 
 const SOURCE = resolve(import.meta.dirname, '../../src/experiments/preloads/python');
 
-const oldest = () => join(fromConda('python=3.10', 'pytest'), 'bin/python');
+const oldest = () => join(fromConda('python=3.10'), 'bin/python');
 const latest = () => join(fromConda('python=3.15', 'pytest', 'joblib'), 'bin/python');
 
 it.each(['ruff check --no-cache', 'ruff format --check --no-cache', 'mypy --cache-dir /dev/null'])(
@@ -26,31 +26,9 @@ describe('Python 3.10', () => testPreload(oldest));
 describe('Python 3.15', () => testPreload(latest));
 
 it("names pytest's test, and leaves out pytest's own files", () => {
-  const cwd = temporaryFolder({
-    'test_a.py': `import os
-def test_b(tmp_path):
-    os.mkdir(tmp_path / "mine")`,
+  const { cwd, reports } = reportsOf(latest(), ['-m', 'pytest', '--basetemp=tmp'], {
+    'test_a.py': 'import os\ndef test_b(tmp_path):\n    os.mkdir(tmp_path / "mine")',
   });
-  // A gate that agrees to everything and keeps the reports, since wire.log does not name tests.
-  writeFileSync(
-    join(cwd, 'gate.py'),
-    `import os, socketserver, subprocess, sys, threading
-class Agree(socketserver.StreamRequestHandler):
-    def handle(self):
-        for line in self.rfile:
-            print(line.decode(), end="", flush=True)
-            self.wfile.write(b"g")
-server = socketserver.ThreadingUnixStreamServer("gate", Agree)
-threading.Thread(target=server.serve_forever, daemon=True).start()
-env = {**os.environ, "DSDEBUG_GATE": os.path.abspath("gate"), "PYTHONPATH": sys.argv[1]}
-subprocess.run([sys.executable, "-m", "pytest", "--basetemp=tmp"], env=env, stdout=subprocess.DEVNULL, check=True)`,
-  );
-  const preload = resolve(import.meta.dirname, '../../dist/preloads/python');
-  const { stdout } = spawnSync(latest(), ['gate.py', preload], { cwd, encoding: 'utf8' });
-  const reports = stdout
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line));
   expect(reports.filter(({ type }) => type === 'file')).toMatchObject([
     {
       operation: 'mkdir',

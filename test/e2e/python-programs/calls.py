@@ -51,10 +51,10 @@ def files() -> None:
     Path("state").write_text("old")
     writer = threading.Thread(target=lambda: Path("state").write_text("new"))
     writer.start()
-    while os.stat("state").st_size and writer.is_alive():
-        pass
-    results["between open and write"] = Path("state").read_text()
-    writer.join()
+    seen = set()
+    while writer.is_alive():
+        seen.add(Path("state").read_text())
+    results["saw the truncated file"] = "" in seen
 
 
 class Cursor(sqlite3.Cursor):

@@ -5,6 +5,7 @@ import sys
 print([name for name in ("asyncio", "json", "re", "socket", "sqlite3", "ssl", "typing") if name in sys.modules])
 print(sys.path, sys.modules["sitecustomize"].MARK)
 
+import asyncio
 import inspect
 import io
 import os
@@ -16,6 +17,7 @@ import sqlite3
 import subprocess
 import traceback
 import warnings
+from unittest import mock
 
 for function in (open, os.stat, os.rename, os.path.exists, shutil.rmtree, subprocess.Popen.wait):
     print(function.__name__, inspect.signature(function), len(function.__doc__), inspect.isbuiltin(function))
@@ -40,6 +42,11 @@ for action in (lambda: open("absent"), lambda: os.stat(), lambda: os.mkdir(None)
         print(repr(error), error.__context__, len(frames) if sys.version_info >= (3, 11) else "")
 db.close()
 
+loop, imitation = asyncio.new_event_loop(), mock.Mock(socket.socket, **{"send.return_value": 1})
+loop.run_until_complete(loop.sock_sendall(imitation, b"x"))
+loop.close()
+print(imitation.mock_calls)
+
 with warnings.catch_warnings(record=True) as caught:
     warnings.simplefilter("always")
     open("unclosed", "wb", buffering=1).write(b"flushed")
@@ -51,9 +58,12 @@ signal.setitimer(signal.ITIMER_REAL, 0.001, 0.001)
 print(all(os.path.exists("observer.py") for _ in range(50)))
 signal.setitimer(signal.ITIMER_REAL, 0)
 
-# As a daemon does. The new sockets take the numbers of the closed ones.
-os.closerange(3, 100)
+# As a daemon does. A socket of its own then takes the numbers of the closed ones.
+os.closerange(3, 250)
+print(os.open("observer.py", os.O_RDONLY))
 ends = socket.socketpair()
+for number in range(10, 250):
+    os.dup2(ends[0].fileno(), number)
 os.stat("observer.py")
 for end in ends:
     end.sendall(b"only this")

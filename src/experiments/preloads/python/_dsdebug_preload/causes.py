@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from .origin import cause, find_site
+from .gate import thread
+from .origin import find_site, task_site
 from .places import is_installed
 from .wrapping import replace
 
@@ -18,17 +19,16 @@ def _project_site() -> str | None:
     return None if site is None or is_installed(site) else site
 
 
-def _call_with(site: str | None, real: Function, args: Args, options: Options) -> Any:
-    token = cause.set(site)
-    try:
-        return real(*args, **options)
-    finally:
-        cause.reset(token)
-
-
 def patch_asyncio(asyncio: Any) -> None:
-    # A task copies the context in which it is made.
-    replace(asyncio.BaseEventLoop, "create_task", lambda *call: _call_with(_project_site(), *call))
+    def create_task(real: Function, args: Args, options: Options) -> Any:
+        # A task copies the context in which it is made.
+        token = task_site.set(_project_site())
+        try:
+            return real(*args, **options)
+        finally:
+            task_site.reset(token)
+
+    replace(asyncio.BaseEventLoop, "create_task", create_task)
 
 
 def patch_executor(module: Any) -> None:
@@ -37,7 +37,11 @@ def patch_executor(module: Any) -> None:
         args[0]._dsdebug_site = _project_site()
 
     def run(real: Function, args: Args, options: Options) -> Any:
-        return _call_with(getattr(args[0], "_dsdebug_site", None), real, args, options)
+        thread.work_site = getattr(args[0], "_dsdebug_site", None)
+        try:
+            return real(*args, **options)
+        finally:
+            thread.work_site = None
 
     replace(module._WorkItem, "__init__", submit)
     replace(module._WorkItem, "run", run)

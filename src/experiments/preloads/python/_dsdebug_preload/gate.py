@@ -10,6 +10,7 @@ from _json import encode_basestring_ascii
 from _socket import socket
 from _thread import _local
 from _weakref import ref
+from fcntl import F_DUPFD_CLOEXEC, fcntl
 from itertools import count
 from os import fstat, getpid, getppid
 
@@ -24,6 +25,8 @@ numbers = count(1)
 
 _PATH = os.environ["DSDEBUG_GATE"]
 _SERVICE = os.environ.get("DSDEBUG_SERVICE")
+#: Below the 256 that macOS allows by default.
+_FIRST_DESCRIPTOR = 200
 _NO_SIGPIPE = getattr(_socket, "MSG_NOSIGNAL", 0)
 #: Any other error comes from a signal handler of the program.
 _GONE = (errno.EPIPE, errno.ECONNRESET, errno.ENOTCONN, errno.EBADF)
@@ -39,12 +42,23 @@ def _json(value: object) -> str:
     return str(value).lower()
 
 
+def _new_socket() -> socket:
+    """A program may count on getting the lowest free descriptor, as when it reopens its output."""
+    low = socket(_socket.AF_UNIX)
+    try:
+        high = socket(_socket.AF_UNIX, _socket.SOCK_STREAM, 0, fcntl(low.fileno(), F_DUPFD_CLOEXEC, _FIRST_DESCRIPTOR))
+    except OSError:
+        return low
+    low.close()
+    return high
+
+
 class Line:
     """A blocking socket to the core."""
 
     def __init__(self) -> None:
         self._fstat, self._inode = fstat, -1
-        self.socket = socket(_socket.AF_UNIX)
+        self.socket = _new_socket()
         self._inode = fstat(self.socket.fileno()).st_ino
         _lines.add(ref(self, _lines.discard))
         self.socket.settimeout(None)
@@ -92,6 +106,8 @@ class _Thread(_local):
     is_asking = False
     #: Within a call that is reported as a whole.
     is_quiet = False
+    #: The project's line that handed the current work to this thread of a pool.
+    work_site: str | None = None
     #: Each is handed from one replaced function to the next that it calls.
     database: object = None
     statement: str | None = None

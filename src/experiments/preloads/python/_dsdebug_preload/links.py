@@ -63,7 +63,8 @@ def add(sock: socket) -> None:
 
 def find(sock: Any) -> Link | None:
     """The link of a socket, if it is connected and the core wants its bytes."""
-    link = _links.get(socket.fileno(sock)) if isinstance(sock, socket) else None
+    # A mock passes for a socket with `isinstance`.
+    link = _links.get(socket.fileno(sock)) if issubclass(type(sock), socket) else None
     if link is None or link.is_ignored or thread.is_off or thread.is_asking:
         return None
     try:

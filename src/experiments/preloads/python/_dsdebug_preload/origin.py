@@ -6,6 +6,7 @@ import os
 from _contextvars import ContextVar
 from sys import _getframe
 
+from .gate import thread
 from .places import PRELOAD, STANDARD_LIBRARY, is_installed
 
 TYPE_CHECKING = False
@@ -14,10 +15,10 @@ if TYPE_CHECKING:
 
     from .hints import Report
 
-#: The project's line that started the current task, or that handed the current work to a thread.
-cause: ContextVar[str | None] = ContextVar("cause", default=None)
+#: The project's line that started the current task.
+task_site: ContextVar[str | None] = ContextVar("task_site", default=None)
 
-_PROJECT, _LIBRARY, _RUNTIME, _TOOL = range(4)
+_PROJECT, _LIBRARY, _RUNTIME, _TOOL, _LOOP = range(5)
 #: The parts of the standard library that load modules or read their source.
 _LOADERS = ("importlib", "zipimport", "pkgutil", "linecache", "inspect", "sysconfig", "unittest/loader")
 _RUNNERS = ("_pytest", "pytest_cov", "xdist", "execnet", "coverage")
@@ -32,6 +33,8 @@ def _classify(file: str) -> int:
     _, is_package, name = file.rpartition("-packages/")
     if is_package:
         return _TOOL if name.partition("/")[0] in _RUNNERS else _LIBRARY
+    if file == f"{STANDARD_LIBRARY}asyncio/events.py":
+        return _LOOP
     if file.startswith((STANDARD_LIBRARY, "<frozen ")):
         return _TOOL if file.removeprefix(STANDARD_LIBRARY).removeprefix("<frozen ").startswith(_LOADERS) else _RUNTIME
     if file.startswith((PRELOAD, "<")):
@@ -55,13 +58,16 @@ def find_site() -> tuple[str | None, bool]:
         if kind == _PROJECT:
             return _line(frame), False
         if kind == _TOOL:
-            if code.co_name not in _TEST_CALLERS and cause.get() is None:
+            if code.co_name not in _TEST_CALLERS:
                 return library, True
+            break
+        # The line that runs an event loop says nothing about its tasks.
+        if kind == _LOOP and code.co_name == "_run":
             break
         if kind == _LIBRARY and library is None:
             library = _line(frame)
         frame = frame.f_back
-    return cause.get() or library, False
+    return thread.work_site or task_site.get() or library, False
 
 
 def with_origin(report: Report, site: str | None) -> Report:

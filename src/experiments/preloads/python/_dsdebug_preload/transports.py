@@ -203,9 +203,9 @@ def patch(asyncio: Any) -> None:
         return protocol if channel is None or isinstance(protocol, tls) else _Protocol(protocol, channel, is_tls)
 
     def new_channel(transport: Any) -> _Channel | None:
-        while isinstance(transport, secure):
+        while issubclass(type(transport), secure):
             transport = getattr(transport._ssl_protocol, "_transport", None)
-        link = links.find(transport._sock) if isinstance(transport, plain) else None
+        link = links.find(transport._sock) if issubclass(type(transport), plain) else None
         if link is None:
             return None
         link.has_transport = True

@@ -1,0 +1,27 @@
+"""Runs Python with the preload, and prints its reports as JSON: gate.py PRELOAD ARGUMENT...
+
+It shows what wire.log does not. It asks for `trace`, and ignores every link, as the core does one to another machine.
+"""
+
+import json
+import os
+import socketserver
+import subprocess
+import sys
+import threading
+
+reports = []
+
+
+class Gate(socketserver.StreamRequestHandler):
+    def handle(self) -> None:
+        for report in map(json.loads, self.rfile):
+            reports.append(report)
+            self.wfile.write({"hello": b"t", "connect": b"i", "bell": b""}.get(report["type"], b"g"))
+
+
+with socketserver.ThreadingUnixStreamServer("gate", Gate) as server:
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    env = {**os.environ, "DSDEBUG_GATE": os.path.abspath("gate"), "PYTHONPATH": sys.argv[1]}
+    subprocess.run([sys.executable, *sys.argv[2:]], env=env, stdout=subprocess.DEVNULL, check=True)
+print(json.dumps(reports))
