@@ -1,10 +1,9 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { withPreloads } from '#experiments/preloads/environment';
 import type { Report } from '#experiments/preloads/protocol';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
-import { reportsOf, runProgram } from './node-preload/gate.ts';
+import { reportsOf, runProgram, withPreload } from './node-preload/gate.ts';
 import { startRecording } from './recording.ts';
 
 const PROGRAMS = join(import.meta.dirname, 'node-preload');
@@ -200,7 +199,7 @@ describe.skipIf(process.platform === 'win32')('record --instrument on Node.js', 
     await vi.waitFor(() => expect(read(cwd, 'gate')).not.toBe(''), patience);
     const gate = read(cwd, 'gate');
     onTestFinished(() => rmSync(dirname(gate), { recursive: true, force: true }));
-    const ended = runProgram([process.execPath, 'orphan.mjs'], cwd, withPreloads(process.env, gate));
+    const ended = runProgram([process.execPath, 'orphan.mjs'], cwd, withPreload(process.env, gate));
     await vi.waitFor(() => expect(read(cwd, 'run/wire.log')).toContain('exists about-to-block'), patience);
     expect(['file-promise', 'file-sync'].filter((name) => existsSync(join(cwd, name)))).toEqual([]);
     child.kill('SIGKILL');
@@ -275,7 +274,7 @@ describe.skipIf(process.platform === 'win32')('the preload for Node.js', () => {
     expect(watched).toEqual(plain);
     expect(ofType(reports, 'file').map(({ operation }) => operation)).toContain('exists');
     for (const gate of ['', join(cwd, 'no-gate')])
-      expect(await runProgram(argv, cwd, withPreloads(env, gate))).toEqual(plain);
+      expect(await runProgram(argv, cwd, withPreload(env, gate))).toEqual(plain);
   });
 
   it('lets a hold end under mock timers', async () => {

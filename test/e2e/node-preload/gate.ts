@@ -3,11 +3,17 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { withPreloads } from '#experiments/preloads/environment';
-import type { Answer, Report } from '#experiments/preloads/protocol';
+import { type Answer, GATE_VARIABLE, type Report } from '#experiments/preloads/protocol';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 
-export interface Ended {
+const PRELOAD = join(import.meta.dirname, '../../../dist/preloads/node.cjs');
+
+export function withPreload(env: NodeJS.ProcessEnv, gate: string): NodeJS.ProcessEnv {
+  const NODE_OPTIONS = `--require ${JSON.stringify(PRELOAD)} ${env.NODE_OPTIONS ?? ''}`;
+  return { ...env, NODE_OPTIONS, [GATE_VARIABLE]: gate };
+}
+
+interface Ended {
   readonly status: number | string;
   readonly stdout: string;
   readonly stderr: string;
@@ -44,7 +50,7 @@ export async function reportsOf(
   );
   await once(server.listen(path), 'listening');
   try {
-    return { ...(await runProgram(argv, cwd, withPreloads(env, path))), reports };
+    return { ...(await runProgram(argv, cwd, withPreload(env, path))), reports };
   } finally {
     server.close();
   }

@@ -13,7 +13,7 @@ import { apply, type Callable, field, isCallable, isObject, symbolOf, wrap } fro
 interface Link {
   readonly caller: Caller;
   readonly path: string | undefined;
-  /** Another socket goes on with the connection. */
+  /** TLS or HTTP/2 goes on with the connection. */
   handOver(): void;
 }
 
@@ -54,9 +54,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     return state === 'reported' && isOpen();
   }
 
-  /** HTTP/2 takes its bytes below JavaScript. Such a link is not reported, so that it does not count as seen. */
   function announce(): boolean {
-    if (symbolOf(socket, 'kBoundSession')) return false;
     const { remoteAddress: host, remotePort: port, localPort } = socket;
     const address = path === undefined ? host && port && { host, port } : { path };
     if (!address) return false;

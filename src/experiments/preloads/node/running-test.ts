@@ -7,12 +7,15 @@ import { after, field, isObject } from './wrap.ts';
 
 const JEST = /\/node_modules\/(?:\.bin\/jest$|jest(?:-cli|-worker)?\/)/;
 const VITEST = /\/node_modules\/(?:\.bin\/vitest|vitest\/vitest\.mjs)$/;
+const VITEST_STATE = '__vitest_worker__';
 const JEST_STATE = Symbol.for('$$jest-matchers-object');
 
 const [, script = ''] = process.argv;
 const isVitestCommand = isMainThread && VITEST.test(script);
 let nodeTest: Origin['test'];
-let jestSandbox: WeakRef<object> | undefined;
+/** The context that was made last, and the last one in which a runner has put its state. */
+let newest: WeakRef<object> | undefined;
+let sandbox: WeakRef<object> | undefined;
 
 export function watchTests(): void {
   // The children of a test inherit the variable, but do not load the module.
@@ -20,10 +23,11 @@ export function watchTests(): void {
     whenLoaded('test', () => {
       nodeTest = { runner: 'node', name: script };
     });
-  if (JEST.test(script) || process.env.JEST_WORKER_ID !== undefined)
+  if (JEST.test(script) || process.env.JEST_WORKER_ID !== undefined || process.env.VITEST !== undefined)
     whenLoaded('vm', (vm) =>
       after(vm, 'createContext', (context) => {
-        if (isObject(context)) jestSandbox = new WeakRef(context);
+        findSandbox();
+        if (isObject(context)) newest = new WeakRef(context);
       }),
     );
 }
@@ -31,15 +35,21 @@ export function watchTests(): void {
 export function runningTest(): Origin['test'] {
   const ofVitest = field(vitestState(), 'filepath');
   if (typeof ofVitest === 'string') return { runner: 'vitest', name: ofVitest };
-  const ofJest = field(field(field(jestSandbox?.deref(), JEST_STATE), 'state'), 'testPath');
+  const ofJest = field(field(field(findSandbox(), JEST_STATE), 'state'), 'testPath');
   return typeof ofJest === 'string' ? { runner: 'jest', name: ofJest } : nodeTest;
 }
 
 /** Whether this thread is a runner's and has no test, so that its libraries work for the runner. */
 export function onlyCoordinatesTests(): boolean {
-  return isVitestCommand || (JEST.test(script) && jestSandbox === undefined);
+  return isVitestCommand || (JEST.test(script) && newest === undefined);
 }
 
 export function vitestState(): unknown {
-  return field(globalThis, '__vitest_worker__');
+  return field(globalThis, VITEST_STATE) ?? field(findSandbox(), VITEST_STATE);
+}
+
+function findSandbox(): object | undefined {
+  const context = newest?.deref();
+  if (field(context, JEST_STATE) ?? field(context, VITEST_STATE)) sandbox = newest;
+  return sandbox?.deref();
 }
