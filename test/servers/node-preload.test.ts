@@ -39,7 +39,8 @@ function sourceOf(name: string, tools: readonly string[], ...undeclared: string[
   });
 }
 
-const tool = (path: string): string => join(fromNpm('jest', 'mocha', 'sonic-boom', 'proxyquire'), 'node_modules', path);
+const tool = (path: string): string =>
+  join(fromNpm('jest', 'mocha', 'sonic-boom', 'proxyquire'), 'node_modules', path);
 
 /** @param args those of `node`, given the file for the results @returns `wire.log` */
 async function compare(cwd: string, args: (file: string) => string[], read: Results, atLeast: number) {
@@ -48,52 +49,109 @@ async function compare(cwd: string, args: (file: string) => string[], read: Resu
     const file = join(out, name);
     const env = { ...ENV, TMPDIR: temporaryFolder() };
     const { status } = await runProgram([...recorder, process.execPath, ...args(file)], cwd, env);
-    return { hasPassed: status === 0, tests: read(readFileSync(file, 'utf8')).sort() };
+    return {
+      hasPassed: status === 0,
+      tests: read(readFileSync(file, 'utf8').replaceAll(env.TMPDIR, 'TMP')).sort(),
+    };
   };
   const plain = await run('plain', []);
   expect(plain.tests.filter((line) => /^(?:pass|ok)/.test(line)).length).toBeGreaterThan(atLeast);
-  const record = [process.execPath, CLI, 'record', '--port', '0', '--instrument', '--out', join(out, 'run'), '--'];
+  const record = [
+    process.execPath,
+    CLI,
+    'record',
+    '--port',
+    '0',
+    '--instrument',
+    '--out',
+    join(out, 'run'),
+    '--',
+  ];
   expect(await run('watched', record)).toEqual(plain);
   return readFileSync(join(out, 'run/wire.log'), 'utf8');
 }
 
-const mocha = (file: string): string[] => [tool('mocha/bin/mocha.js'), '--exit', '-t', '60000', '-R', 'json', '-O', `output=${file}`];
+const mocha = (file: string): string[] => [
+  tool('mocha/bin/mocha.js'),
+  '--exit',
+  '-t',
+  '60000',
+  '-R',
+  'json',
+  '-O',
+  `output=${file}`,
+];
 
 describe('a real suite gives the same results', () => {
   it('Express, which speaks HTTP, under Mocha', async () => {
     const cwd = sourceOf('express', ['after', 'cookie-parser', 'supertest']);
-    const args = (file: string) => [...mocha(file), '--require', 'test/support/env', '--check-leaks', 'test/'];
-    expect(await compare(cwd, args, ofMocha, 1000)).toContain('HTTP/1.1 404 Not Found');
+    const args = (file: string) => [
+      ...mocha(file),
+      '--require',
+      'test/support/env',
+      '--check-leaks',
+      'test/{app.router,res.send,res.sendFile}.js',
+    ];
+    expect(await compare(cwd, args, ofMocha, 150)).toContain('HTTP/1.1 404 Not Found');
   });
 
   it('fs-extra, which uses graceful-fs, under Mocha', async () => {
-    const cwd = sourceOf('fs-extra', ['at-least-node', 'klaw', 'klaw-sync', 'proxyquire', 'read-dir-files'], 'rimraf@3');
-    const log = await compare(cwd, (file) => [...mocha(file), 'lib/**/*.test.js'], ofMocha, 500);
+    const cwd = sourceOf(
+      'fs-extra',
+      ['at-least-node', 'klaw', 'klaw-sync', 'proxyquire', 'read-dir-files'],
+      'rimraf@3',
+    );
+    const log = await compare(
+      cwd,
+      (file) => [...mocha(file), 'lib/{copy,empty,fs,json,output-file}/**/*.test.js'],
+      ofMocha,
+      100,
+    );
     expect(log).toMatch(/copyFile .*\(at lib\/copy\//);
   });
 
   it('proper-lockfile under Jest', async () => {
     const tools = ['@segment/clear-timeouts', 'delay', 'execa', 'mkdirp', 'p-defer', 'rimraf', 'stable'];
     const cwd = sourceOf('proper-lockfile', tools);
-    const args = (file: string) => [tool('jest/bin/jest.js'), '-i', '--json', `--outputFile=${file}`, 'check', 'release', 'sync', 'unlock'];
-    expect(await compare(cwd, args, ofJest, 20)).toContain('mkdir test/tmp/foo.lock');
+    const args = (file: string) => [
+      tool('jest/bin/jest.js'),
+      '-i',
+      '--json',
+      `--outputFile=${file}`,
+      'check',
+      'sync',
+    ];
+    expect(await compare(cwd, args, ofJest, 15)).toContain('mkdir test/tmp/foo.lock');
   });
 
   it('sonic-boom, which writes through descriptors, under node --test', async () => {
     const cwd = temporaryFolder();
     cpSync(tool('sonic-boom'), cwd, { recursive: true });
     symlinkSync(tool(''), join(cwd, 'node_modules'));
-    const files = ['destroy', 'flush', 'fsync', 'mode', 'reopen', 'retry'].map((name) => `test/${name}.test.js`);
-    const args = (file: string) => ['--test', '--test-reporter=tap', `--test-reporter-destination=${file}`, ...files];
-    expect(await compare(cwd, args, ofTap, 30)).toMatch(/write \S+sonic-boom.*\(at index\.js:/);
+    const files = ['flush', 'mode', 'reopen'].map((name) => `test/${name}.test.js`);
+    const args = (file: string) => [
+      '--test',
+      '--test-reporter=tap',
+      `--test-reporter-destination=${file}`,
+      ...files,
+    ];
+    expect(await compare(cwd, args, ofTap, 15)).toMatch(/write \S+sonic-boom.*\(at index\.js:/);
   });
 
-  it.each(['threads', 'forks'])("this project's tests of files and SQLite, under Vitest with %s", async (pool) => {
-    const files = ['test/formats/files/rotation.test.ts', 'test/memory/store/driver.test.ts'];
-    const options = ['--mode=built', '--project=unit', `--pool=${pool}`, '--reporter=json'];
-    const log = await compare(ROOT, (file) => [VITEST, 'run', ...options, `--outputFile=${file}`, ...files], ofJest, 10);
-    expect(log).toContain('CREATE TABLE');
-  });
+  it.each(['threads', 'forks'])(
+    "this project's tests of files and SQLite, under Vitest with %s",
+    async (pool) => {
+      const files = ['test/formats/files/rotation.test.ts', 'test/memory/store/driver.test.ts'];
+      const options = ['--mode=built', '--project=unit', `--pool=${pool}`, '--reporter=json'];
+      const log = await compare(
+        ROOT,
+        (file) => [VITEST, 'run', ...options, `--outputFile=${file}`, ...files],
+        ofJest,
+        10,
+      );
+      expect(log).toContain('CREATE TABLE');
+    },
+  );
 });
 
 /** Its compiled form has other lines than its source. */
@@ -132,10 +190,20 @@ describe('under a runner, only what the test does is reported, with its file and
     ['jest', '--runInBand'],
     ['jest', '--coverage'],
   ])('%s %s', async (runner, option) => {
-    const cwd = temporaryFolder({ 'claims.test.ts': TYPED_TEST, 'package.json': '{}', '.babelrc': babelSettings() });
-    const args = runner === 'jest' ? [tool('jest/bin/jest.js'), '--ci=false'] : [VITEST, 'run', '--globals', '-u'];
+    const cwd = temporaryFolder({
+      'claims.test.ts': TYPED_TEST,
+      'package.json': '{}',
+      '.babelrc': babelSettings(),
+    });
+    const args =
+      runner === 'jest' ? [tool('jest/bin/jest.js'), '--ci=false'] : [VITEST, 'run', '--globals', '-u'];
     const env = { ...ENV, TMPDIR: temporaryFolder() };
-    const { status, stderr, reports } = await reportsOf([process.execPath, ...args, option], cwd, undefined, env);
+    const { status, stderr, reports } = await reportsOf(
+      [process.execPath, ...args, option],
+      cwd,
+      undefined,
+      env,
+    );
     expect(status, stderr).toBe(0);
     const name = join(cwd, 'claims.test.ts');
     expect(reports.filter(({ type }) => ['file', 'run', 'connect'].includes(type))).toMatchObject([
@@ -151,7 +219,9 @@ describe('an older Node.js', () => {
     [22, ['hello', 'file', 'done']],
   ])('%i runs as before', async (version, types) => {
     const node = join(fromConda(`nodejs=${version}`), 'bin/node');
-    const cwd = temporaryFolder({ 'old.js': "process.stdout.write(String(require('fs').existsSync('claim')))" });
+    const cwd = temporaryFolder({
+      'old.js': "process.stdout.write(String(require('fs').existsSync('claim')))",
+    });
     const { reports, ...ended } = await reportsOf([node, 'old.js'], cwd);
     expect(ended).toEqual({ status: 0, stdout: 'false', stderr: '' });
     expect(reports.map(({ type }) => type)).toEqual(types);

@@ -11,7 +11,9 @@ const shapeOf = (owner) =>
     flags,
     typeof value === 'function' && [value.name, value.length, Reflect.ownKeys(value).map(String)],
   ]);
-const errorOf = (error) => [error.constructor.name, { ...error }, error.stack.split('\n').slice(0, 3)];
+// The last frame depends on whether any tick was pending at the start.
+const framesOf = ({ stack }) => stack.split('\n').filter((line) => !line.includes('task_queues'));
+const errorOf = (error) => [error.constructor.name, { ...error }, framesOf(error)];
 const failureOf = async (work) => {
   try {
     return await work();

@@ -4,7 +4,7 @@ import { ANSWERS, type Answer, type ReportOf } from '../protocol.ts';
 import { ask, askOrWait } from './gate.ts';
 import { codeOf } from './outcomes.ts';
 import { isWatching, unwatched } from './unwatched.ts';
-import { apply, type Callable, callThrough, isCallable, rethrow, wrap } from './wrap.ts';
+import { apply, type Callable, callThrough, isCallable, rethrow, withDeeperStacks, wrap } from './wrap.ts';
 
 export type Form = 'sync' | 'callback' | 'promise';
 
@@ -40,7 +40,9 @@ export function watchCalls(owner: unknown, name: string, form: Form, describe: D
     } catch {
       // The arguments are invalid, and the real function says how.
     }
-    return call ? FORMS[form](call, real, self, args) : callThrough(real, self, args);
+    return withDeeperStacks(() =>
+      call ? FORMS[form](call, real, self, args) : callThrough(real, self, args),
+    );
   });
 }
 

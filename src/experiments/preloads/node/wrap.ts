@@ -7,6 +7,10 @@ export const { apply } = Reflect;
 /** The bundle, as stack frames name it. */
 export const PRELOAD_FILE = __filename;
 
+const RealError = Error;
+const SPARE_FRAMES = 20;
+let spareFrames = 0;
+
 /** A proxy keeps the name, the arity and the properties of the function. A method that is missing stays so. */
 export function wrap(owner: unknown, name: PropertyKey, intercept: Interceptor): void {
   const real = field(owner, name);
@@ -37,11 +41,28 @@ export function callThrough(real: Callable, self: unknown, args: unknown[]): unk
   }
 }
 
+/** Keeps the frames of the preload from pushing the program's out of the stack of an error. */
+export function withDeeperStacks<Result>(run: () => Result): Result {
+  const limit = RealError.stackTraceLimit;
+  if (spareFrames > 0 || !(limit > 0) || !Reflect.set(RealError, 'stackTraceLimit', limit + SPARE_FRAMES))
+    return run();
+  spareFrames = SPARE_FRAMES;
+  try {
+    return run();
+  } finally {
+    spareFrames = 0;
+    RealError.stackTraceLimit = limit;
+  }
+}
+
 /** Throws an error without the frames of the preload in its stack. */
 export function rethrow(error: unknown): never {
   const stack = field(error, 'stack');
   if (isObject(error) && typeof stack === 'string' && stack.includes(PRELOAD_FILE)) {
-    const lines = stack.split('\n').filter((line) => !(line.includes(PRELOAD_FILE) && /^ +at /.test(line)));
+    let room = RealError.stackTraceLimit - spareFrames;
+    const lines = stack
+      .split('\n')
+      .filter((line) => !line.startsWith('    at ') || (!line.includes(PRELOAD_FILE) && room-- > 0));
     Reflect.set(error, 'stack', lines.join('\n'));
   }
   // Node.js prints the line that threw an uncaught error, unless it has these words.
