@@ -90,7 +90,8 @@ describe('a real suite gives the same results', () => {
       '--require',
       'test/support/env',
       '--check-leaks',
-      'test/{app.router,res.send,res.sendFile}.js',
+      'test/app.router.js',
+      'test/res.send*.js',
     ];
     expect(await compare(cwd, args, ofMocha, 150)).toContain('HTTP/1.1 404 Not Found');
   });
@@ -103,9 +104,13 @@ describe('a real suite gives the same results', () => {
     );
     const log = await compare(
       cwd,
-      (file) => [...mocha(file), 'lib/{copy,empty,fs,json,output-file}/**/*.test.js'],
+      (file) => [
+        ...mocha(file),
+        'lib/{empty,fs,json,output-file}/**/*.test.js',
+        'lib/copy/__tests__/copy.test.js',
+      ],
       ofMocha,
-      100,
+      50,
     );
     expect(log).toMatch(/copyFile .*\(at lib\/copy\//);
   });
