@@ -125,7 +125,8 @@ it('masks what is sent under the name of a secret', async () => {
   const channel = await connection.createConfirmChannel();
   await channel.assertQueue('user.api_key');
   await channel.assertQueue('mail');
-  channel.sendToQueue('user.api_key', Buffer.from(body), { headers: { copy: body } });
+  channel.sendToQueue('user.api_key', Buffer.from(body), { headers: { copy: body }, replyTo: 'answers' });
+  channel.sendToQueue('answers', Buffer.from(body));
   channel.sendToQueue('mail', Buffer.from('hello'), { headers: { password: header, in: { token: header } } });
   await channel.waitForConfirms();
   await channel.get('user.api_key');
@@ -136,6 +137,7 @@ it('masks what is sent under the name of a secret', async () => {
   expect(lines().filter((line) => /publish |get-ok|secret /.test(line))).toMatchInlineSnapshot(`
     [
       "> basic.publish user.api_key [REDACTED] {basic.publish}",
+      "> basic.publish answers [REDACTED] {basic.publish}",
       "> basic.publish mail hello password=[REDACTED] in={token=[REDACTED]} {basic.publish}",
       "< basic.get-ok [REDACTED] tag=1 messages=0 @basic.get",
       "< basic.get-ok hello in={token=[REDACTED]} password=[REDACTED] tag=2 messages=0 @basic.get",

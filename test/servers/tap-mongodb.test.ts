@@ -177,6 +177,7 @@ it('has no planted secret in its lines', async () => {
     '&compressors=zlib',
     `shop.settings.insert_one({"name": "api_key", "value": "${e}"})
 shop.settings.find_one_and_update({"name": "api_key"}, {"$set": {"value": "${f}"}})
+shop.settings.find_one()
 shop.refresh_token.insert_one({"value": "${f}"})
 shop.refresh_token.find_one()`,
   );

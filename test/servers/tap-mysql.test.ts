@@ -260,6 +260,14 @@ describe.each([
       sql: "LOAD DATA LOCAL INFILE 'f' INTO TABLE users (api_token)",
       infileStreamFactory,
     });
+    await first.query('CREATE TABLE settings (k text, v text)');
+    await first.execute('INSERT INTO settings VALUES (?, ?)', ['api_key', `${a}`]);
+    await second.batch('INSERT INTO settings VALUES (?, ?)', [
+      ['color', 'red'],
+      ['db_password', b],
+    ]);
+    await first.execute('SELECT v FROM settings WHERE k = ?', ['api_key']);
+    await first.query('SELECT * FROM settings');
     await first.query('CREATE VIEW holders AS SELECT * FROM users');
     for (const sql of ['SELECT * FROM holders', 'SELECT upper(api_token), api_token AS t FROM users'])
       for (const database of [first, second, second]) await (database as mariadb.Connection).execute(sql);

@@ -77,6 +77,7 @@ errors: [ { value: '«swordfish»', property: 'password' }, { value: 'ten', prop
 invalid field=password value=«swordfish» field=age value=ten
 Duplicate entry '«swordfish»' for key 'users.api_key'
 {"err":"Error 1062: Duplicate entry '«7-sword'fish»' for key 'users_reset_token_unique'"}
+DETAIL: Failing row contains («7, null, swordfish»). | STATEMENT: insert into users(id, password) values($1, $2)
 Incorrect string value: '«swordfish»' for column 'password' at row 1
 Violation of UNIQUE KEY constraint 'UQ_users_api_key'. Cannot insert duplicate key in object 'dbo.users'. The duplicate key value is («swordfish»).
 truncated in table 'shop.dbo.users', column 'password'. Truncated value: '«swordfish»'.
@@ -139,6 +140,7 @@ invalid token, expected ')' but got 'select'
 {"field":"password_length","value":"1024"}
 field=age value=ten field=password msg=required
 Duplicate entry 'alice' for key 'users.name' Duplicate entry '7' for key 'tokens.PRIMARY'
+DETAIL: Failing row contains (7, null, tea). | STATEMENT: insert into orders(id, item) values($1, $2)
 Duplicate entry 'order-7731' for key 'orders.idempotency_key'
 at com.shop.Vault.getCredentials(Vault.java:1234) at Shop.Vault.GetSecret(String name)
 main.GetSecret(0xc000a1b2c3d4e5f6, 0x1234)

@@ -10,13 +10,22 @@ const REFUSALS: readonly RegExp[] = [
   /\b(?:constraint|index) '(?=(?<name>[\w.$-]{1,200})'\.[^()\n]{0,200} duplicate key value is \((?<value>[^\n]{1,500}?)\)(?:[."\\\n]|$))/dg,
   /\bcolumn '(?=(?<name>[\w$-]{1,200})'\. Truncated value: '(?<value>[^\n]{1,500}?)'(?:[."\\\n]|$))/dg,
 ];
-const HINT = /' for [kc]|key value is|Truncated value/;
+/** PostgreSQL repeats the whole row, without the names of its columns. Those are in the statement that follows. */
+const FAILING_ROW = /Failing row contains \((?=(?<row>[^\n]{1,2000}?)\)\.(?<rest>.{0,2000}))/ds;
+const HINT = /' for [kc]|key value is|Truncated value|Failing row/;
 /** What the name of an index has after that of its last column. */
 const INDEX_SUFFIX = /_(?:[\da-f]{8}_)?(?:unique|uniq|uq|uk|key|idx|u?index|\d{1,3})$/i;
 
 /** Finds the values of secret columns in the errors of constraints. */
 export function findRefusedValues(text: string, isSecret: (name: string) => boolean): TextRange[] {
   if (!HINT.test(text)) return [];
+  const { groups, indices } = FAILING_ROW.exec(text) ?? {};
+  const [start = 0, end = 0] = indices?.groups?.row ?? [];
+  const row = groups?.rest?.split(/\W+/).some(isSecret) ? [{ start, end }] : [];
+  return [...row, ...findNamedValues(text, isSecret)];
+}
+
+function findNamedValues(text: string, isSecret: (name: string) => boolean): TextRange[] {
   return REFUSALS.flatMap((pattern) => [...text.matchAll(pattern)]).flatMap(({ groups, indices }) => {
     const { name = '', value = '' } = groups ?? {};
     const [start = 0, end = 0] = indices?.groups?.value ?? [];

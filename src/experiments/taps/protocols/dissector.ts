@@ -42,7 +42,7 @@ export interface Message {
   /** Set for a reply that reports a fault of the server, or that turns the request down. */
   readonly outcome?: 'failed' | 'rejected' | undefined;
   /** Set for a request that names a secret. Its values are masked, and so must be those of all that answers it. */
-  readonly isSecret?: boolean | undefined;
+  isSecret?: boolean | undefined;
   /** Tells what it reads or writes. Without it, its words are all that is known. */
   readonly decode?: Decode | undefined;
 }

@@ -2,11 +2,15 @@
 
 import { unescape as percentDecode } from 'node:querystring';
 import type { Message } from './dissector.ts';
-import { namesSecret } from './secrets.ts';
+import { isSecretParameter, mentionsSecret, namesSecret, veiled } from './secrets.ts';
 
 /** The parameters of watches and long polls, as in Kubernetes, Docker, etcd, Consul, CouchDB and Socket.IO. */
 const LONG_POLL =
   /[?&](?:(?:watch|follow|wait)=(?!(?:false|0)(?:&|$))|feed=(?:longpoll|continuous|eventsource)|transport=polling)/;
+
+/** With the colon after a member's name. */
+const JSON_STRING = /"((?:[^"\\]|\\.)*)"?( ?:)?/g;
+const FORM = /^[^\s={"]{1,200}=/;
 
 export type RequestFacts = Pick<Message, 'operation' | 'wait' | 'deadlineMs' | 'isSecret'>;
 
@@ -25,4 +29,39 @@ export function httpRequestFacts(method: string, target: string): RequestFacts {
     wait: isWaiting ? 'blocking' : undefined,
     isSecret: names.some((name) => namesSecret(name.includes('%') ? percentDecode(name) : name)),
   };
+}
+
+/** In `?key=api_key&value=X`, one value names a secret, and so the others are masked. */
+export function shownTarget(target: string): string {
+  const at = target.indexOf('?') + 1;
+  const pairs = at > 0 ? target.slice(at).split('&') : [];
+  const isName = (pair: string): boolean => namesSecret(percentDecode(pair.slice(pair.indexOf('=') + 1)));
+  if (!pairs.some((pair) => pair.includes('=') && isName(pair))) return target;
+  const shown = pairs.map((pair) =>
+    isName(pair) ? pair : pair.replace(/(?<==).+/, (value) => veiled(true, value)),
+  );
+  return target.slice(0, at) + shown.join('&');
+}
+
+/**
+ * How a request's body names a secret: by a `value`, as in `{"key":"api_key"}`, which hides the body and the reply, or by
+ * a `field`, which hides the reply. The value of that field is masked like any text.
+ */
+export function secretIn(body: string): 'value' | 'field' | undefined {
+  if (!mentionsSecret(body)) return undefined;
+  const [names, values]: [string[], string[]] = [[], []];
+  if (FORM.test(body))
+    for (const [name, value] of new URLSearchParams(body)) {
+      names.push(name);
+      values.push(value);
+    }
+  else
+    for (const [, text = '', colon] of body.matchAll(JSON_STRING)) {
+      // The query of GraphQL names the fields that it reads.
+      if (colon) names.push(text);
+      else if (names.at(-1) === 'query') names.push(...text.split(/\W+/));
+      else values.push(text);
+    }
+  if (values.some(isSecretParameter)) return 'value';
+  return names.some(isSecretParameter) ? 'field' : undefined;
 }

@@ -7,7 +7,7 @@ import { Body, bodyWords, httpOutcome, isBinary, partWords } from './body.ts';
 import { MqttTunnel } from './brokers/mqtt-tunnel.ts';
 import type { Message, Progress, Side } from './dissector.ts';
 import { binaryPartMeaning, httpRequestMeaning, httpResponseMeaning, partMeaning } from './http-meaning.ts';
-import { asksForEvents, httpRequestFacts, type RequestFacts } from './http-request.ts';
+import { asksForEvents, httpRequestFacts, type RequestFacts, secretIn, shownTarget } from './http-request.ts';
 import { http2 } from './http2.ts';
 import { type Input, LINE_FEED, type Parser, type Protocol } from './input.ts';
 import { veiled } from './secrets.ts';
@@ -48,6 +48,7 @@ class Transfer {
   /** The request or status line, until it is emitted. */
   head = '';
   isSecret = false;
+  isRequest = false;
   /** For a request, its first message. */
   request: Message | undefined;
   private readonly body = new Body();
@@ -119,13 +120,16 @@ class Transfer {
 
   private readonly complete = (): void => {
     const [bytes, encoding] = [this.body.take(), this.fields.get('content-encoding')];
-    const words = veiled(this.isSecret, (this.head ? bodyWords : partWords)(bytes, encoding));
+    const body = (this.head ? bodyWords : partWords)(bytes, encoding);
+    const named = this.isRequest ? secretIn(body) : undefined;
+    const words = veiled(this.isSecret || named === 'value', body);
     if (this.head) this.emitHead(joinWords([this.head, words]));
     else if (words)
       this.input.emit(words, {
         continues: this.request,
         decode: isBinary(bytes) ? binaryPartMeaning : partMeaning,
       });
+    if (named && this.request) this.request.isSecret = true;
     this.head = '';
   };
 }
@@ -153,7 +157,9 @@ export function http1(): Protocol {
     const [, method, target] = REQUEST_LINE.exec(transfer.head) ?? [];
     if (!method || !target) throw new Error('Not a request line');
     arriving = httpRequestFacts(method, target);
+    transfer.isRequest = true;
     transfer.isSecret = arriving.isSecret === true;
+    if (transfer.isSecret) transfer.head = transfer.head.replace(target, () => shownTarget(target));
     yield* readFields(input, transfer.fields);
     if (arriving && asksForEvents(method, transfer.fields.get('accept')))
       arriving = { ...arriving, wait: 'blocking' };

@@ -13,7 +13,7 @@ import {
   httpResponseMeaning,
   partMeaning,
 } from './http-meaning.ts';
-import { asksForEvents, httpRequestFacts, type RequestFacts } from './http-request.ts';
+import { asksForEvents, httpRequestFacts, type RequestFacts, secretIn, shownTarget } from './http-request.ts';
 import { Input, type Parser, type Protocol } from './input.ts';
 import { veiled } from './secrets.ts';
 import { StreamedBody } from './streamed-body.ts';
@@ -78,7 +78,7 @@ class Half {
       this.head = method ? `gRPC ${path}` : '';
       if (method) this.facts = grpcRequestFacts(path, fields.get('grpc-timeout'));
     } else {
-      this.head = method ? `${method} ${path} HTTP/2` : `HTTP/2 ${this.status}`;
+      this.head = method ? `${method} ${shownTarget(path)} HTTP/2` : `HTTP/2 ${this.status}`;
       if (!fields.has('content-length')) this.parts = new StreamedBody(type, this.encoding);
       if (method) this.facts = httpRequestFacts(method, path);
       if (method && asksForEvents(method, fields.get('accept')))
@@ -122,7 +122,9 @@ class Half {
   flush(): void {
     const bytes = this.body.take();
     this.isText = !isBinary(bytes);
-    this.emit((this.head ? bodyWords : partWords)(bytes, this.encoding));
+    const body = (this.head ? bodyWords : partWords)(bytes, this.encoding);
+    const named = this.facts && secretIn(body);
+    this.emit(veiled(named === 'value', body), named !== undefined);
   }
 
   /** @param namesSecret whether the body does, which then has its own values masked already */

@@ -1,21 +1,18 @@
 /** NATS, between a client and a server or two servers. Only `PING` has a reply: that to a request is a publication. */
 
-import { LRUCache } from 'lru-cache';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { resourceOf } from '../../events/keys.ts';
 import { type Meaning, meaningOfChore, withoutDigits } from '../../events/meaning.ts';
 import type { Message, Side } from './dissector.ts';
 import type { Input, Parser, Protocol } from './input.ts';
 import { type Line, readLines } from './read-lines.ts';
-import { mentionsSecret, namesSecret, veiled } from './secrets.ts';
+import { isReplyAddress, mentionsSecret, namesSecret, noteReplyAddress, veiled } from './secrets.ts';
 import { Unanswered } from './unanswered.ts';
 import { joinWords } from './words.ts';
 
 export const NATS_GREETING = /^(?:INFO|CONNECT) \{/;
 const DATA = /^(?:H?PUB|[HRL]?MSG) (?:[^ ]+ ){1,12}(\d+)$/i;
 const INBOX = /^_(?:INBOX|R_)/;
-const MAX_INBOXES = 1_000;
-const MAX_SUBJECT_CHARS = 256;
 
 function meaningOf(text: string): Meaning {
   const words = text.split(' ', 3);
@@ -36,20 +33,14 @@ function meaningOf(text: string): Meaning {
 
 export function nats(): Protocol {
   const pings = new Unanswered<{ message: Message }>();
-  /** The subjects to which the answers to secret requests go. */
-  let inboxes: LRUCache<string, true> | undefined;
 
   function isSecretPublication(text: string, data: string): boolean {
     const subjects = text.split(' ').filter((word, index) => index > 0 && !/^\d+$/.test(word));
     const isSecret =
-      subjects.some((subject) => inboxes?.has(subject) || (!INBOX.test(subject) && namesSecret(subject))) ||
+      subjects.some((subject) => isReplyAddress(subject) || (!INBOX.test(subject) && namesSecret(subject))) ||
       // JetStream's requests name the subject that they read in their payload.
       (text.includes(' $JS.API.STREAM.MSG.GET.') && mentionsSecret(data));
-    const replyTo = subjects.length > 1 ? subjects.at(-1) : undefined;
-    if (isSecret && replyTo && replyTo.length <= MAX_SUBJECT_CHARS) {
-      inboxes ??= new LRUCache({ max: MAX_INBOXES });
-      inboxes.set(replyTo, true);
-    }
+    if (isSecret && subjects.length > 1) noteReplyAddress(subjects.at(-1));
     return isSecret;
   }
 

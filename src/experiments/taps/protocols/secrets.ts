@@ -8,17 +8,31 @@ import { REDACTED } from '#common/safety/secrets/redaction';
 import { isSecretName } from '#common/safety/secrets/secret-names';
 
 const MAX_NAME_CHARS = 1_000;
+/** `tokens` alone is usually a count. */
+const KEY_ENDING =
+  /(?<=secret|password|key|(?:access|api|auth|refresh|reset|session).?token)s$|[_-](?:\d{1,20}|resets?)$/i;
 /** The same names come again and again, and the test is slow beside the rest of a message's way. */
 const judged = new LRUCache<string, boolean>({ max: 2_000 });
+/** Where the answers to secret requests go. They come on other connections than the request. */
+const replyAddresses = new LRUCache<string, true>({ max: 2_000 });
 
 /** Whether any part of a key, path, topic, column or field is named like a secret: `refresh_token:user:42`. */
 export function namesSecret(name: string = ''): boolean {
   return name !== '' && name.length <= MAX_NAME_CHARS && name.split(/[\s:/.|#{}]/).some(isSecretKey);
 }
 
-/** In a key, the name may be that of a collection, or have a number: `/secrets/db`, `token_42`. */
+/** In a key, the name may be that of a collection, or have a number: `/secrets/db`, `token_42`, `password_reset`. */
 function isSecretKey(part: string): boolean {
-  return isSecretPart(part) || isSecretPart(part.replace(/(?<=secret|password|key)s$|[_-]\d{1,20}$/i, ''));
+  return isSecretPart(part) || isSecretPart(part.replace(KEY_ENDING, ''));
+}
+
+/** Notes the topic, subject or queue to which a broker's secret request is answered. */
+export function noteReplyAddress(address: string | undefined): void {
+  if (address && address.length <= MAX_NAME_CHARS) replyAddresses.set(address, true);
+}
+
+export function isReplyAddress(address: string): boolean {
+  return replyAddresses.has(address);
 }
 
 /** Whether a parameter is the name of a secret, as in a table of settings. A sentence with such a word is none. */
@@ -28,7 +42,7 @@ export function isSecretParameter(value: string): boolean {
 
 /** Whether any identifier in a statement or a script is. */
 export function mentionsSecret(code: string): boolean {
-  return code.split(/[^\w-]+/).some(isSecretPart);
+  return code.split(/[^\w-]+/).some(isSecretKey);
 }
 
 function isSecretPart(part: string): boolean {
@@ -46,9 +60,10 @@ export function veiled(isSecret: boolean | undefined, values: string): string {
   return isSecret && values !== '' ? REDACTED : values;
 }
 
-/** The values of a row or a map, each masked if its column or field names a secret. */
+/** The values of a row, each masked if its column names a secret, or another value does, as in a table of settings. */
 export function veiledByName(names: readonly string[], values: readonly string[]): string[] {
-  return values.map((value, i) => veiled(namesSecret(names[i]), value));
+  const nameAt = values.findIndex((value, i) => !namesSecret(names[i]) && isSecretParameter(value));
+  return values.map((value, i) => veiled(nameAt < 0 ? namesSecret(names[i]) : i !== nameAt, value));
 }
 
 /**

@@ -48,3 +48,42 @@ it.each([
   expect(secret).not.toContain(SECRET);
   expect(secret).toContain('bob');
 });
+
+const post = (body: string) => `POST /kv HTTP/1.1\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
+const ANSWER = server(`HTTP/1.1 500 Error\r\nContent-Length: ${SECRET.length}\r\n\r\n${SECRET}`);
+const query = (text: string) => [...LOGIN, client(pg('Q', `${text}\0`))];
+
+it.each([
+  ['a member of the body', (name) => [client(post(`{"${name}":"x"}`)), ANSWER]],
+  ['a value in the body', (name) => [client(post(`{"key":"${name}","value":"${SECRET}"}`)), ANSWER]],
+  ['a value in a form', (name) => [client(post(`key=${name}&value=${SECRET}`)), ANSWER]],
+  ['a query of GraphQL', (name) => [client(post(`{"query":"{ user { p: ${name} } }"}`)), ANSWER]],
+  ['a value in the URL', (name) => [client(`GET /set?key=${name}&value=${SECRET} HTTP/1.1\r\n\r\n`), ANSWER]],
+  ['a channel', (name) => [client(command('publish', `${name}_reset`, SECRET))]],
+  ['a table', (name) => [...query(`SELECT v FROM ${name}s`), server(pg('D', values(SECRET)), pg('Z', 'I'))]],
+  ['a cell', (name) => [...query('TABLE kv'), server(pg('D', values(name, SECRET)), pg('Z', 'I'))]],
+  [
+    'the header of copied rows',
+    (name) => [
+      ...query('COPY users TO STDOUT'),
+      server(pg('d', `id,${name}`), pg('d', `1,${SECRET}`), pg('Z', 'I')),
+    ],
+  ],
+  [
+    'the header of rows that a client copies',
+    (name) => [
+      ...query('COPY users FROM STDIN'),
+      server(pg('G')),
+      client(pg('d', `id,${name}`), pg('d', `1,${SECRET}`)),
+    ],
+  ],
+])('masks what goes with a secret that is named by %s', (_, turns) => {
+  const [secret, plain] = ['password', 'color'].map((name) => transcript(turns(name)).join('\n'));
+  expect(plain).toContain(SECRET);
+  expect(secret).not.toContain(SECRET);
+});
+
+it('does not take a sentence in a body for the name of a secret', () => {
+  const turns = [client(post('{"prompt":"I forgot my password","max_tokens":5}')), ANSWER];
+  expect(transcript(turns).join('\n')).toContain(SECRET);
+});

@@ -3,7 +3,7 @@
 import { type Decode, meaningOfChore } from '../../../events/meaning.ts';
 import type { Message, Side } from '../dissector.ts';
 import type { Input } from '../input.ts';
-import { errorWords, namesSecret, veiled } from '../secrets.ts';
+import { errorWords, isReplyAddress, namesSecret, noteReplyAddress, veiled } from '../secrets.ts';
 import { joinWords } from '../words.ts';
 import { accessOf, answers, isSynchronous, type Method } from './amqp-methods.ts';
 import { brokerDecoder } from './broker-words.ts';
@@ -77,9 +77,16 @@ function outcomeOf({ name, numbers: { code = 0 } }: Method, side: Side): Message
 /** @param queues those that it is about, which most methods leave to the state of their channel */
 function describe(method: Method, queues: readonly string[], content: string): Description {
   const { name, texts, numbers, details } = method;
-  const { destination = '', exchange = '', 'routing-key': routingKey = '', text } = texts;
+  const {
+    destination = '',
+    exchange = '',
+    'routing-key': routingKey = '',
+    'reply-to': replyTo,
+    text,
+  } = texts;
   const keys = [...queues, destination, exchange, routingKey].filter(Boolean);
-  const isSecret = keys.some((key) => namesSecret(key));
+  const isSecret = keys.some((key) => namesSecret(key) || isReplyAddress(key));
+  if (isSecret) noteReplyAddress(replyTo);
   const isDelivery = numbers.redelivered !== undefined;
   const names = isDelivery ? queues : keys;
   const isRouted = isDelivery && (exchange !== '' || routingKey !== queues[0]);

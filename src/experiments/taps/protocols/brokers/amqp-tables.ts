@@ -63,6 +63,7 @@ function valueWords(cursor: Cursor, depth: number): string {
 }
 
 export interface Properties {
+  replyTo?: string;
   words: string;
   encoding?: string;
 }
@@ -80,6 +81,7 @@ export function readProperties(cursor: Cursor): Properties {
       }
       const size = NUMBER_BYTES[name];
       const value = size ? String(cursor.unsigned(size)) : oneLine(cursor.text(cursor.unsigned(1)));
+      if (name === 'reply-to') properties.replyTo = value;
       if (name === 'content-encoding') properties.encoding = value;
       if (SHOWN.has(name)) words.push(pairWords(name, value));
     }

@@ -66,7 +66,9 @@ function* readFrames(input: Input, side: Side, session: AmqpSession): Parser {
       }
       if (content.body.size < Math.min(content.size ?? Infinity, content.keptBytes)) return;
       contents.delete(channel);
-      session.onMethod(input, side, channel, content.method, contentWords(content));
+      const { method, properties: { replyTo = '' } = {} } = content;
+      const texts = { ...method.texts, 'reply-to': replyTo };
+      session.onMethod(input, side, channel, { ...method, texts }, contentWords(content));
     }
   }
 

@@ -51,6 +51,7 @@ export function outcomeOfReasons(codes: readonly number[]): 'failed' | 'rejected
 export interface Properties {
   readonly words: string[];
   alias?: number;
+  replyTo?: string;
   reason?: string;
 }
 
@@ -67,9 +68,10 @@ export function readProperties(packet: Cursor): Properties {
       if (id === PROPERTY.alias) properties.alias = cursor.unsigned(2);
       else if (id === PROPERTY.reason) properties.reason = readString(cursor);
       else if (id === PROPERTY.subscription) cursor.varint();
-      else if (id === PROPERTY.responseTopic)
-        properties.words.push(pairWords('reply-to', readString(cursor)));
-      else if (id === PROPERTY.user)
+      else if (id === PROPERTY.responseTopic) {
+        properties.replyTo = readString(cursor);
+        properties.words.push(pairWords('reply-to', properties.replyTo));
+      } else if (id === PROPERTY.user)
         properties.words.push(pairWords(readString(cursor), wordsOf(cursor.take(cursor.unsigned(2)))));
       else cursor.take(NUMBER_BYTES.get(id) ?? cursor.unsigned(2));
     }

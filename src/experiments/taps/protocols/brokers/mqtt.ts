@@ -4,7 +4,7 @@ import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../../events/meaning.ts';
 import type { Message, Side } from '../dissector.ts';
 import type { Input, Parser, Protocol } from '../input.ts';
-import { errorWords, namesSecret, veiled } from '../secrets.ts';
+import { errorWords, isReplyAddress, namesSecret, noteReplyAddress, veiled } from '../secrets.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { brokerDecoder } from './broker-words.ts';
 import { Cursor, readAsFarAsKept } from './cursor.ts';
@@ -120,11 +120,12 @@ export function mqtt(): Protocol {
     if (qos === 3) throw new Error('Not a quality of service');
     const named = readString(cursor);
     const id = qos > 0 ? cursor.unsigned(2) : undefined;
-    const { alias, words: properties } = propertiesIn(cursor);
+    const { alias, replyTo, words: properties } = propertiesIn(cursor);
     if (alias !== undefined && named) sender.aliases.set(alias, named.slice(0, MAX_REPEATED_CHARS), named);
     const topic = named || (sender.aliases.get(alias ?? 0) ?? '');
     // An alias that is not known may stand for any topic.
-    const isSecret = topic === '' || namesSecret(topic);
+    const isSecret = topic === '' || namesSecret(topic) || isReplyAddress(topic);
+    if (isSecret) noteReplyAddress(replyTo);
     const words = joinWords([
       type,
       topic || `alias=${alias ?? 0}`,

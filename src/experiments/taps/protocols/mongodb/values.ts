@@ -1,7 +1,7 @@
 /** Values of BSON, written much as MongoDB's shell writes them. */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
-import { namesSecret } from '../secrets.ts';
+import { isSecretParameter, namesSecret } from '../secrets.ts';
 import { sizeWords } from '../words.ts';
 import { bson, type Document, isDocument } from './documents.ts';
 
@@ -25,8 +25,13 @@ export function valueWords(value: unknown, isSecret: boolean = false, depth: num
   if (Array.isArray(value))
     return `[${value.map((item) => valueWords(item, isSecret, depth + 1)).join(', ')}]`;
   if (!isDocument(value)) return isSecret ? REDACTED : scalarWords(value);
+  // A setting has its name in one field, and its value in another.
+  const naming = namesOf(value).find(
+    (name) => typeof value[name] === 'string' && isSecretParameter(value[name]),
+  );
   const fields = namesOf(value).map((name) => {
-    const words = namesSecret(name) ? REDACTED : valueWords(value[name], isSecret, depth + 1);
+    const isHidden = isSecret || (naming !== undefined && name !== naming);
+    const words = namesSecret(name) ? REDACTED : valueWords(value[name], isHidden, depth + 1);
     return `${nameWords(name)}: ${words}`;
   });
   return `{${fields.join(', ')}}`;

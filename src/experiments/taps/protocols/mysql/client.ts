@@ -5,11 +5,11 @@ import { meaningOfChore } from '../../../events/meaning.ts';
 import { sqlDecoder } from '../../../events/sql-meaning.ts';
 import { MAX_MESSAGE_BYTES, type Message } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
-import { veiled } from '../secrets.ts';
+import { isSecretParameter, veiled } from '../secrets.ts';
 import { type Statement, statementReader } from '../sql.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { type Packet, Packets } from './packets.ts';
-import { bulkWords, parameterWords, skipAttributes } from './parameters.ts';
+import { readBulk, readParameters, skipAttributes } from './parameters.ts';
 import { type Answer, CAPABILITY, type Prepared, type Request, type Session } from './session.ts';
 
 /** Each command's name and the form of its reply, if it has one. */
@@ -111,9 +111,13 @@ class Commands {
       return;
     }
     const hasAttributes = this.session.has(CAPABILITY.queryAttributes);
-    const values =
-      name === 'Execute' ? parameterWords(packet, prepared, hasAttributes) : bulkWords(packet, prepared);
-    this.run(prepared.statement, values, { isBinary: true, prepared });
+    const rows =
+      name === 'Execute' ? [readParameters(packet, prepared, hasAttributes)] : readBulk(packet, prepared);
+    const isSecret = prepared.statement.isSecret || rows.some((row) => row.some(isSecretParameter));
+    this.run({ ...prepared.statement, isSecret }, rows.map((row) => row.join(' ')).join(', '), {
+      isBinary: true,
+      prepared,
+    });
   }
 
   private sendAhead(packet: Packet): void {

@@ -41,7 +41,7 @@ export function skipAttributes(packet: Packet): void {
 }
 
 /** Reads COM_STMT_EXECUTE from its flags on. */
-export function parameterWords(packet: Packet, prepared: Prepared, hasAttributes: boolean): string {
+export function readParameters(packet: Packet, prepared: Prepared, hasAttributes: boolean): string[] {
   const { parameterCount } = prepared;
   const flags = packet.integer(1);
   packet.take(4);
@@ -49,20 +49,20 @@ export function parameterWords(packet: Packet, prepared: Prepared, hasAttributes
   const values = readValues(packet, isCounted ? packet.count() : parameterCount, hasAttributes, prepared);
   prepared.types = prepared.types.slice(0, parameterCount);
   prepared.sentAhead.clear();
-  return values.slice(0, parameterCount).join(' ');
+  return values.slice(0, parameterCount);
 }
 
 /** Reads MariaDB's COM_STMT_BULK_EXECUTE from its flags on. */
-export function bulkWords(packet: Packet, prepared: Prepared): string {
+export function readBulk(packet: Packet, prepared: Prepared): string[][] {
   if (packet.integer(2) & BULK_HAS_TYPES) prepared.types = readTypes(packet, prepared.parameterCount, false);
-  const rows: string[] = [];
+  const rows: string[][] = [];
   while (!packet.isRead && prepared.types.length > 0) {
     const values: string[] = [];
     for (const type of prepared.types) {
       if (packet.isRead) break;
       values.push(INDICATORS[packet.integer(1)] || binaryValue(packet, type));
     }
-    rows.push(values.join(' '));
+    rows.push(values);
   }
-  return rows.join(', ');
+  return rows;
 }

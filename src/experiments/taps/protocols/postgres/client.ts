@@ -5,7 +5,7 @@ import { meaningOfChore } from '../../../events/meaning.ts';
 import { sqlDecoder } from '../../../events/sql-meaning.ts';
 import { MAX_MESSAGE_BYTES } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
-import { isSecretParameter, veiled } from '../secrets.ts';
+import { isSecretParameter, mentionsSecret, veiled } from '../secrets.ts';
 import { type Statement, statementReader } from '../sql.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { type Batch, Fields, type Portal, type Prepared, readContent, type Session } from './session.ts';
@@ -60,6 +60,12 @@ function* readStartup(input: Input, { unanswered }: Session): Parser {
   }
 }
 
+/** A header or a row that names a secret hides all that follows, and the reply. */
+function copied(batch: Batch | undefined, data: string): string {
+  if (batch && mentionsSecret(data)) batch.message.isSecret = true;
+  return veiled(batch?.message.isSecret ?? true, data);
+}
+
 /** Collects the steps of one batch. */
 class Request {
   readonly parts: string[] = [];
@@ -103,7 +109,7 @@ class Request {
     } else if (type === 'p') this.parts.push('PasswordMessage', REDACTED);
     else if (type === 'd' && isReplicating) this.parts.push('StandbyStatus');
     else if (type === 'd' || type === 'f')
-      this.parts.push(NAMES[type] ?? '', veiled(unanswered.peek()?.message.isSecret ?? true, wordsOf(bytes)));
+      this.parts.push(NAMES[type] ?? '', copied(unanswered.peek(), wordsOf(bytes)));
   }
 
   #bind(fields: Fields): void {

@@ -4,7 +4,7 @@ import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../../events/meaning.ts';
 import type { Message } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
-import { errorWords, namesSecret, veiled, veiledByName } from '../secrets.ts';
+import { errorWords, mentionsSecret, namesSecret, veiled, veiledByName } from '../secrets.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { type Batch, type Column, Fields, readContent, type Session } from './session.ts';
 
@@ -37,6 +37,7 @@ class Reply {
   readonly #session: Session;
   /** Of a simple query. */
   #columns: readonly Column[] = [];
+  #copiesSecret = false;
 
   constructor(batch: Batch | undefined, session: Session) {
     this.#batch = batch;
@@ -63,12 +64,18 @@ class Reply {
     if (type === 'Z' && bytes[0] === IDLE) this.#session.hasSecretTransaction = false;
     if (type === 'E' || type === 'N') return noticeWords(bytes, this.#batch?.message.isSecret);
     if (type === 'R') return `Authentication${AUTHENTICATIONS[fields.number(4)] ?? 'Request'}`;
-    if (type === 'd' && !this.#session.isReplicating) return veiled(this.#isSecret, wordsOf(bytes));
+    if (type === 'd' && !this.#session.isReplicating) return this.#copied(wordsOf(bytes));
     if (type === 'd') return bytes.toString('latin1', 0, 1) === 'w' ? walWords(bytes) : 'Keepalive';
     if (type !== 'A') return NAMES[type] ?? '';
     fields.number(4);
     const [channel, payload] = [wordsOf(fields.string()), wordsOf(fields.string())];
     return joinWords(['NotificationResponse', channel, veiled(namesSecret(channel), payload)]);
+  }
+
+  /** A header or a row that names a secret hides all that follows. */
+  #copied(row: string): string {
+    this.#copiesSecret ||= this.#isSecret || mentionsSecret(row);
+    return veiled(this.#copiesSecret, row);
   }
 
   #describe(type: string, fields: Fields): void {
