@@ -9,7 +9,7 @@ import { analyzeLogs } from '../../dist/index.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'dsdebug-screenshot-'));
 const executablePath = execFileSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).trim();
-const demo = execFileSync(process.execPath, ['sessions/agents-race/demo.mjs'], { encoding: 'utf8' });
+const demo = execFileSync(process.execPath, ['sessions/agents-share-files/demo.mjs'], { encoding: 'utf8' });
 // Times differ from run to run, so the README quotes the run that its picture shows.
 process.stdout.write(demo);
 const [, race] = /passing one in (.*)/.exec(demo);

@@ -1,5 +1,6 @@
 /** Words the operations on files, databases and programs, and says what they read and write. */
 
+import { hash, randomUUID } from 'node:crypto';
 import { basename, dirname, isAbsolute } from 'node:path';
 import { maskArguments } from '#common/safety/mask-secrets';
 import { programName, UNNAMED } from '#formats/files/program-name';
@@ -72,4 +73,13 @@ export function sqliteReader(names: PathNames): (report: ReportOf<'sql'>) => Cal
     const to = asName(database === '' ? 'memory' : basename(names.nameOf(database)));
     return { to, words: joinWords([words, values]), operation, decode: decoderOf(operation, code) };
   };
+}
+
+const SALT = randomUUID();
+
+/** A checksum would give a short content away. What takes its place only tells whether two reads got the same. */
+export function withoutChecksum(outcome: string): string {
+  return outcome.replace(/(?<= bytes )[\da-f]{6}$/, (checksum) =>
+    hash('sha256', SALT + checksum).slice(0, 6),
+  );
 }

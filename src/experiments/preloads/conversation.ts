@@ -5,7 +5,7 @@ import type { Journal } from '../events/journal.ts';
 import { meaningOfChore } from '../events/meaning.ts';
 import { dissect } from '../taps/protocols/dissect.ts';
 import type { Dissector, Message } from '../taps/protocols/dissector.ts';
-import { type CallFacts, ofFile, ofProgram, sqliteReader } from './calls.ts';
+import { type CallFacts, ofFile, ofProgram, sqliteReader, withoutChecksum } from './calls.ts';
 import { Lane } from './lane.ts';
 import { IN_PACKAGES, type PathNames } from './paths.ts';
 import type { PreloadedProcess, Processes } from './processes.ts';
@@ -169,7 +169,7 @@ export class Conversation {
       isFromServer: true,
       isLocal: true,
       request,
-      words: outcome,
+      words: withoutChecksum(outcome),
       decode: meaningOfChore,
     };
     return { lane: new Lane(journal), events: [journal.arrive(facts)] };

@@ -199,7 +199,9 @@ export class Search implements Strategy {
       if (!hasResult && mayNeedUse) yield* this.#pursue(run, failure, 'warm', coverage);
       this.#isConfirming = false;
     } else if (!this.history.isFlaky(failure.kind)) this.#masking++;
-    return this.findings.intoleranceOf(failure.kind, actions) !== undefined || this.#masking >= MASKING_FAILURES;
+    return (
+      this.findings.intoleranceOf(failure.kind, actions) !== undefined || this.#masking >= MASKING_FAILURES
+    );
   }
 
   /** @returns whether it has led to a result */

@@ -6,8 +6,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const cli = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
-const system = ['--system', fileURLToPath(new URL('system.yaml', import.meta.url)), '--port', '0'];
-const cwd = mkdtempSync(join(tmpdir(), 'dsdebug-demo-'));
+const cwd = import.meta.dirname;
+const out = mkdtempSync(join(tmpdir(), 'dsdebug-demo-'));
+const [report, fixedRuns] = [join(out, 'race.html'), join(out, 'fixed')];
+const test = ['--port', '0', '--', 'node', '--test'];
 
 /** Runs one step, and ends the demo unless it exits as expected. */
 function step(title, args, { fixed = false, status = 0 } = {}) {
@@ -21,16 +23,16 @@ function step(title, args, { fixed = false, status = 0 } = {}) {
 }
 
 const answer = step(
-  'The scenario passes. Which late message makes it fail?',
-  ['provoke', ...system, '--out', 'search', '--fails-with', 'was done 2 times', '--report', 'race.html'],
+  'The test passes. Which order of two steps makes it fail?',
+  ['provoke', '--out', join(out, 'search'), '--fails-with', 'was done 2 times', '--report', report, ...test],
   { status: 1 },
 );
 const faults = [...answer.matchAll(/--fault (['"])(\{.*?\})\1/g)].flatMap((match) => ['--fault', match[2]]);
 const [, broken] = /^Recorded in (.*)/m.exec(answer);
 step(
-  'The fix makes the claim conditional. The same fault again:',
-  ['record', ...system, '--out', 'fixed', '--repeat', '6', ...faults],
+  'The fix creates the claim only if there is none. The same fault again:',
+  ['record', '--instrument', '--out', fixedRuns, '--repeat', '6', ...faults, ...test],
   { fixed: true },
 );
-step('Is it gone?', ['analyze', 'fixed', '--before', broken, '--fail-on', 'medium']);
-console.log(`\nThe failing run is drawn beside a passing one in ${join(cwd, 'race.html')}`);
+step('Is it gone?', ['analyze', fixedRuns, '--before', broken, '--fail-on', 'medium']);
+console.log(`\nThe failing run is drawn beside a passing one in ${report}`);

@@ -1,0 +1,86 @@
+// `dsdebug provoke` in front of a command, without a system file or a tap.
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { spawnCommand } from '../e2e/built-program.ts';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
+
+const session = (name) =>
+  readFileSync(new URL(`../../sessions/agents-share-files/${name}`, import.meta.url), 'utf8');
+const AGENTS = { 'agent.mjs': session('agent.mjs'), 'agents.test.mjs': session('agents.test.mjs') };
+
+function provoke(files, options, ...command) {
+  const cwd = temporaryFolder(files);
+  return {
+    cwd,
+    ...spawnCommand(['provoke', '--port', '0', '--out', 'run', ...options, '--', ...command], { cwd }),
+  };
+}
+
+describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', () => {
+  it('names the two lines that race, once', () => {
+    const { status, stdout, stderr } = provoke(AGENTS, ['--json', '--max-runs', '30'], 'node', '--test');
+    expect([status, JSON.parse(stdout).failures]).toMatchObject([
+      1,
+      [{ faults: [{ action: 'hold', until: 'exists TMP/lint.claim' }], overtaken: true }],
+    ]);
+    expect(stderr).toMatch(
+      /failed with .*done 2 times.*found .*\(agent.mjs:9\) until agent-2's .*\(agent.mjs:8\)/s,
+    );
+  });
+
+  it('lists the tests to search if the budget is too small for a suite', () => {
+    const files = {
+      'agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),
+      'first.test.mjs': AGENTS['agents.test.mjs'],
+      'second.test.mjs': AGENTS['agents.test.mjs'].replaceAll('board.path])', 'board.path, "second"])'),
+    };
+    const { stdout } = provoke(
+      files,
+      ['--json', '--max-runs', '3'],
+      'node',
+      '--test',
+      '--test-concurrency=1',
+    );
+    expect(
+      JSON.parse(stdout)
+        .tests.map(({ command }) => command.split(' -- ')[1])
+        .sort(),
+    ).toEqual(['node --test first.test.mjs', 'node --test second.test.mjs']);
+  });
+
+  it('says if the command passes only without the preloads', () => {
+    const files = { 'check.mjs': 'process.exit(process.env.DSDEBUG_GATE ? 1 : 0)' };
+    const { status, stderr } = provoke(files, [], 'node', 'check.mjs');
+    expect([status, stderr]).toEqual([2, expect.stringMatching(/without the preloads/)]);
+  });
+
+  it('names a connection that it cannot see, with the tap to add', async () => {
+    await using server = createServer().listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const { port } = server.address();
+    const files = { 'check.sh': `exec 3<>/dev/tcp/127.0.0.1/${port}; sleep 1` };
+    const { status, stdout } = provoke(files, [], 'bash', 'check.sh');
+    expect([status, stdout]).toEqual([
+      2,
+      expect.stringMatching(`to port ${port}.*--tap server=\\d+:${port}`),
+    ]);
+  });
+
+  it('records of a file neither its content nor a checksum that is the same elsewhere', () => {
+    const files = {
+      'pin\u2028.txt': '4711',
+      'read.mjs': "(await import('node:fs')).readFileSync('pin\\u2028.txt')",
+    };
+    const marks = [1, 2].map(() => {
+      const cwd = temporaryFolder(files);
+      spawnCommand(['record', '--instrument', '--port', '0', '--out', 'run', '--', 'node', 'read.mjs'], {
+        cwd,
+      });
+      return / 4 bytes (\w{6}) /.exec(readFileSync(join(cwd, 'run/wire.log'), 'utf8'))[1];
+    });
+    expect(marks[0]).not.toBe(marks[1]);
+  });
+});
