@@ -94,8 +94,10 @@ describe.each([
     await client.subscribeAsync('shop/#');
     for (const text of [payload, payload.repeat(7000), payload])
       await client.publishAsync('shop/api_key/7', text, { qos: 1 });
-    await client.publishAsync('get/api_key', '', { qos: 1, properties: { responseTopic: 'answers/1' } });
-    await client.publishAsync('answers/1', payload, { qos: 1 });
+    if (protocolVersion === 5) {
+      await client.publishAsync('shop/get/api_key', '', { properties: { responseTopic: 'shop/answers' } });
+      await client.publishAsync('shop/answers', payload, { qos: 1 });
+    }
     const properties = { userProperties: { password: property } };
     for (const text of ['one', 'two']) await client.publishAsync('shop/news', text, { qos: 1, properties });
     await last;

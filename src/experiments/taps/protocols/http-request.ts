@@ -8,8 +8,8 @@ import { isSecretParameter, mentionsSecret, namesSecret, veiled } from './secret
 const LONG_POLL =
   /[?&](?:(?:watch|follow|wait)=(?!(?:false|0)(?:&|$))|feed=(?:longpoll|continuous|eventsource)|transport=polling)/;
 
-/** With the colon after a member's name. */
-const JSON_STRING = /"((?:[^"\\]|\\.)*)"?( ?:)?/g;
+/** A string, with what makes it a name: `name=` in a multipart form, or a colon in JSON. */
+const STRING = /(name=)?"((?:[^"\\]|\\.)*)"?( ?:)?/g;
 const FORM = /^[^\s={"]{1,200}=/;
 
 export type RequestFacts = Pick<Message, 'operation' | 'wait' | 'deadlineMs' | 'isSecret'>;
@@ -56,9 +56,9 @@ export function secretIn(body: string): 'value' | 'field' | undefined {
       values.push(value);
     }
   else
-    for (const [, text = '', colon] of body.matchAll(JSON_STRING)) {
+    for (const [, label, text = '', colon] of body.matchAll(STRING)) {
+      if (label || colon) names.push(text);
       // The query of GraphQL names the fields that it reads.
-      if (colon) names.push(text);
       else if (names.at(-1) === 'query') names.push(...text.split(/\W+/));
       else values.push(text);
     }
