@@ -2,6 +2,7 @@
 
 import { distinct, firstOfEach } from '#common/collections';
 import type { Fault } from '#common/fault';
+import { conflict } from '../events/conflicts.ts';
 import type { Event } from '../events/event.ts';
 import { KINDS, UNTIL_MS } from '../faults/actions.ts';
 import { type Effect, effectsOf } from '../faults/effect.ts';
@@ -11,6 +12,7 @@ import { type Inquiry, reproduce } from './inquiry.ts';
 
 /** Of the events that may have raced with the held one, the first ones and the last are tried. */
 const MAX_RIVALS = 16;
+const READ_BACK_MS = 50;
 
 /**
  * Bisects the rivals of the one hold of a failed run, for the earliest that it must wait for.
@@ -21,7 +23,8 @@ export function* findOrders(inquiry: Inquiry, failed: Run): Steps<(readonly Faul
     KINDS[firing.fault.action].keys.includes('until'),
   );
   if (effect === undefined || others.length > 0) return [];
-  const rivals = effect.rivals.slice(0, MAX_RIVALS).concat(effect.rivals.slice(-1));
+  const lasting = effect.rivals.filter((rival, i) => !isReadBack(rival, effect.rivals[i + 1]));
+  const rivals = lasting.slice(0, MAX_RIVALS).concat(lasting.slice(-1));
   const untils = firstOfEach(
     rivals.flatMap((rival) => untilFor(inquiry, failed, effect, rival) ?? []),
     (until) => JSON.stringify(until),
@@ -47,6 +50,12 @@ export function keepsOrder({ firings }: Run): boolean {
   return firings.every(({ fault, until }) => fault.until === undefined || until !== undefined);
 }
 
+/** A hold that ended at such a write would race with the read, so that its order would repeat only by luck. */
+function isReadBack({ meaning, from, timeMs }: Event, next: Event | undefined): boolean {
+  const isSoon = next?.from === from && next.timeMs - timeMs < READ_BACK_MS;
+  return isSoon && meaning.access === 'write' && next.meaning.access === 'read';
+}
+
 /** Undefined for a repeat, such as a poll. To count those would only measure time. */
 function untilFor({ nameOf }: Inquiry, { events }: Run, { event }: Effect, rival: Event): Fault['until'] {
   const { head } = rival.meaning;
@@ -54,9 +63,10 @@ function untilFor({ nameOf }: Inquiry, { events }: Run, { event }: Effect, rival
   // What only the failure sets off is in no plain run, and a head without digits has no id.
   const on = /^[^\d/[][^\d[]*$/.test(head) ? head : known;
   if (on === '') return undefined;
-  const earlier = events.filter(
-    ({ number, text }) => number > event.number && number < rival.number && text.includes(on),
-  );
-  if (earlier.some(({ from, text }) => from === rival.from && text === rival.text)) return undefined;
+  const between = events.filter(({ number }) => number > event.number && number < rival.number);
+  const earlier = between.filter(({ text }) => text.includes(on));
+  const own = between.filter(({ from, isUnasked }) => from === rival.from && isUnasked);
+  const lastChange = own.findLastIndex((other) => other.text !== rival.text && conflict(other, rival));
+  if (own.slice(lastChange + 1).some(({ text }) => text === rival.text)) return undefined;
   return earlier.length === 0 ? on : { on, nth: earlier.length + 1 };
 }
