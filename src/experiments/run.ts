@@ -7,11 +7,8 @@ import type { Firing, PlannedFault } from './faults/firing.ts';
 /** How a system that is instrumented is watched: `none` leaves the preloads out, and `traced` finds every source line. */
 export type Sight = 'none' | 'usual' | 'traced';
 
-/** A connection to a port of this machine that passed neither a tap nor a preload. */
-export interface Unseen {
-  readonly from: string;
-  readonly port: number;
-}
+/** A connection to a port of this machine that passed neither a tap nor a preload, or a program that has lost its preload's variable. */
+export type Unseen = { readonly from: string } & ({ readonly port: number } | { readonly variable: string });
 
 /** What a strategy asks for. */
 export interface Plan {

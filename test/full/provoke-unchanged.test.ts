@@ -69,6 +69,24 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
     ]);
   });
 
+  it('names a program whose script has replaced the variable of its preload', () => {
+    const files = { 'wait.mjs': 'setTimeout(() => {}, 1000)' };
+    const { status, stdout } = provoke(files, [], 'sh', '-c', 'NODE_OPTIONS=--no-warnings node wait.mjs');
+    expect([status, stdout]).toEqual([2, expect.stringContaining('their NODE_OPTIONS was replaced: wait.')]);
+  });
+
+  it('masks the passphrase of a database', () => {
+    const cwd = temporaryFolder({
+      'open.mjs': `const database = new (await import('node:sqlite')).DatabaseSync(':memory:');
+        for (const sql of ["PRAGMA key='sesame'", 'pragma main.rekey = "sesame"', "ATTACH '' AS b KEY 'sesame'"]) database.exec(sql);`,
+    });
+    spawnCommand(['record', '--instrument', '--port', '0', '--out', 'run', '--', 'node', 'open.mjs'], {
+      cwd,
+    });
+    const wire = readFileSync(join(cwd, 'run/wire.log'), 'utf8');
+    expect([wire.match(/REDACTED/g).length, wire.includes('sesame')]).toEqual([3, false]);
+  });
+
   it('records of a file neither its content nor a checksum that is the same elsewhere', () => {
     const files = {
       'pin\u2028.txt': '4711',

@@ -193,7 +193,12 @@ export function describeTests(tests: readonly NarrowerSearch[]): string[] {
   const rows = tests.map(
     ({ test, conflicts, command }) => `  ${test}, ${counted(conflicts, 'conflict')}: ${command}`,
   );
-  return rows.length > 0 ? ['Search the tests with the most conflicts one by one:', ...rows] : [];
+  return rows.length > 0
+    ? [
+        'Search the tests with the most conflicts one by one, adding the variables and options that your own command gives its runner:',
+        ...rows,
+      ]
+    : [];
 }
 
 function formatFaults(faults: readonly Fault[]): string {

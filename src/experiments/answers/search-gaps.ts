@@ -25,7 +25,7 @@ export function whyNothingFired(
   if (instrument && points.length === 0)
     return [
       plain.events.some(({ isLine }) => !isLine)
-        ? 'The command shared no socket, file or database: nothing that it read or wrote was touched by another process or operation'
+        ? 'Nothing that the preloads saw was touched by another process or operation. They do not see programs in other languages, whose servers need a tap'
         : 'The preloads saw no socket, file or database. They work in Node.js and Python; for other programs, give a "tap" to each server that they talk to, or pass --tap NAME=PORT:TO_PORT',
     ];
   if (taps.length === 0 && !instrument)
@@ -64,6 +64,9 @@ export function describeGaps(
     ...idle,
     untried !== undefined &&
       `Some points were not tried, since no fault fired there by itself, such as "${untried.selector.on}"`,
+    end !== 'complete' &&
+      tried.size < points.length &&
+      'A point counts only once its fault has fired where no other can have masked it',
     other !== undefined && `Runs failed in other ways, such as "${other.line}"`,
     !hasReordered &&
       used.values().some(isDelay) &&
@@ -74,6 +77,23 @@ export function describeGaps(
 }
 
 function describeUnseen({ unseen }: Readonly<Coverage>): string[] {
+  return [
+    ...describeLost(unseen.filter((one) => 'variable' in one)),
+    ...describeConnections(unseen.filter((one) => 'port' in one)),
+  ];
+}
+
+function describeLost(programs: readonly { from: string; variable: string }[]): string[] {
+  return Array.from(
+    Map.groupBy(programs, ({ variable }) => variable),
+    ([variable, some]) => {
+      const separator = variable === 'PYTHONPATH' ? ':' : ' ';
+      return `These programs were not seen, since their ${variable} was replaced: ${listFirst(some, UNSEEN_SHOWN, ({ from }) => from)}. Keep its value where a script sets it, as in ${variable}="$${variable}${separator}…"`;
+    },
+  );
+}
+
+function describeConnections(unseen: readonly { from: string; port: number }[]): string[] {
   const [first] = unseen;
   if (first === undefined) return [];
   const names = listFirst(unseen, UNSEEN_SHOWN, ({ from, port }) => `${from} to port ${port}`);

@@ -3,6 +3,7 @@
 import { hash, randomUUID } from 'node:crypto';
 import { basename, dirname, isAbsolute } from 'node:path';
 import { maskArguments } from '#common/safety/mask-secrets';
+import { REDACTED } from '#common/safety/secrets/redaction';
 import { programName, UNNAMED } from '#formats/files/program-name';
 import type { EventFacts } from '../events/event.ts';
 import { withoutDigits } from '../events/meaning.ts';
@@ -59,6 +60,9 @@ export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFact
   };
 }
 
+/** How SQLCipher and its relatives take a passphrase. */
+const ENCRYPTION_KEY = /^ ?(?:PRAGMA (?:\w{1,64}\.)?(?:hex|text)?(?:re)?key\b|ATTACH(?=.{0,1000} KEY\b))/i;
+
 /** Returns a function that follows the statements of one connection to SQLite. */
 export function sqliteReader(names: PathNames): (report: ReportOf<'sql'>) => CallFacts {
   const [read, decoderOf] = [statementReader('sqlite'), sqlDecoder()];
@@ -71,7 +75,9 @@ export function sqliteReader(names: PathNames): (report: ReportOf<'sql'>) => Cal
     } = read(Buffer.from(statement.slice(0, MAX_MESSAGE_BYTES)));
     const values = veiled(isSecret || parameters.some(isSecretParameter), clean(joinWords(parameters)));
     const to = asName(database === '' ? 'memory' : basename(names.nameOf(database)));
-    return { to, words: joinWords([words, values]), operation, decode: decoderOf(operation, code) };
+    const keyed = ENCRYPTION_KEY.exec(code);
+    const shown = keyed ? `${keyed[0]} ${REDACTED}` : joinWords([words, values]);
+    return { to, words: shown, operation, decode: decoderOf(operation, code) };
   };
 }
 

@@ -143,6 +143,7 @@ export class System implements FaultHost, AsyncDisposable {
     const serviceOf = (pid: number): string | undefined =>
       this.services.find((service) => service.pids().includes(pid))?.name;
     return watchConnections({
+      isInstrumented: this.#preloads !== undefined,
       pids: () => [...this.services, ...this.#programs.keys()].flatMap((running) => running.pids()),
       nameOf: (pid) => this.#processes.nameOf(pid) ?? serviceOf(pid),
       isSeen: (localPort, remotePort) => this.#isOurs(remotePort) || this.#receivers.seenPorts.has(localPort),

@@ -1,8 +1,10 @@
-/** Finds the connections of a run that pass neither a tap nor a preload, as those of C drivers, Go and Java do. */
+/** Finds the connections of a run that pass neither a tap nor a preload, as those of C drivers, Go and Java do, and the programs without their preload. */
 
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { basename } from 'node:path';
 import { programName } from '#formats/files/program-name';
 import { attempt } from '../machine/attempt.ts';
+import { lostVariable } from '../preloads/environment.ts';
 import type { Unseen } from '../run.ts';
 
 const SAMPLE_MS = 25;
@@ -10,6 +12,7 @@ const [ESTABLISHED, LISTENING] = ['01', '0A'];
 
 /** What is known of the processes and ports of a system. */
 export interface Sighted {
+  readonly isInstrumented: boolean;
   pids(): readonly number[];
   /** Undefined for one that has only the name of its program. */
   nameOf(pid: number): string | undefined;
@@ -29,8 +32,11 @@ interface Row {
  * @returns a function that ends this, and gives those that led to a port of this machine
  */
 export function watchConnections(sighted: Sighted): () => Unseen[] {
-  const found = new Map<string, Unseen & { readonly localPort: number }>();
+  const found = new Map<string, { from: string; port: number; localPort: number }>();
+  const lost = new Map<string, Unseen>();
   const sample = (): void => {
+    for (const program of sighted.isInstrumented ? sighted.pids().flatMap(withoutPreload) : [])
+      lost.set(program.from, program);
     const rows = ['tcp', 'tcp6'].flatMap(readTable);
     const listening = new Set(rows.flatMap(({ state, localPort }) => (state === LISTENING ? localPort : [])));
     const open = rows.filter(
@@ -58,7 +64,10 @@ export function watchConnections(sighted: Sighted): () => Unseen[] {
     clearTimeout(timer);
     // A preload reports a connection just after it is made.
     const unseen = found.values().filter(({ localPort, port }) => !sighted.isSeen(localPort, port));
-    return [...new Map(unseen.map(({ from, port }) => [`${from} ${port}`, { from, port }])).values()];
+    return [
+      ...lost.values(),
+      ...new Map(unseen.map(({ from, port }) => [`${from} ${port}`, { from, port }])).values(),
+    ];
   };
 }
 
@@ -71,6 +80,13 @@ function readTable(name: string): Row[] {
     );
     return { localPort, remotePort, state, inode };
   });
+}
+
+function withoutPreload(pid: number): Unseen | [] {
+  const program = basename(attempt(() => readlinkSync(`/proc/${pid}/exe`)) ?? '');
+  const environment = attempt(() => readFileSync(`/proc/${pid}/environ`, 'utf8'));
+  const variable = environment && lostVariable(program, environment);
+  return variable ? { from: scriptOf(pid), variable } : [];
 }
 
 function scriptOf(pid: number): string {
