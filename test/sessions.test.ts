@@ -68,7 +68,7 @@ describe.each(recorded)('the recorded session %s', (name) => {
   it('quotes log lines verbatim', () => {
     expect(misquotes(text, (file) => readLog(name, file))).toEqual([]);
     // Traces and a program that is run anew have no lines to quote, and a reproduction rests mainly on metrics or state.
-    const hasNoLines = ['traces', 'agents.mjs', 'export-test.mjs', 'scenario.mjs'].some((part) =>
+    const hasNoLines = ['traces', 'agents.mjs', 'export-test.mjs', 'agent.mjs'].some((part) =>
       existsSync(join(ROOT, 'sessions', name, part)),
     );
     const minQuotes = hasNoLines ? 0 : isReproduction ? 2 : 6;

@@ -39,8 +39,8 @@ function relax(node: JsonSchema): void {
   if (node.items) relax(node.items);
 }
 
-/** The JSON Schema of a zod object, without keywords that tell a model nothing. */
-export function toJsonSchema(schema: z.ZodObject): ObjectSchema {
+/** The JSON Schema of a zod object, without keywords that tell a model nothing, or with all that an error must name. */
+export function toJsonSchema(schema: z.ZodObject, purpose: 'listing' | 'errors' = 'listing'): ObjectSchema {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
     io: 'input',
     unrepresentable: 'any',
@@ -48,7 +48,7 @@ export function toJsonSchema(schema: z.ZodObject): ObjectSchema {
       if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
       if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
       // A model does not send an empty text, and the call would say so.
-      if (jsonSchema.minLength === 1) delete jsonSchema.minLength;
+      if (purpose === 'listing' && jsonSchema.minLength === 1) delete jsonSchema.minLength;
       delete jsonSchema.propertyNames;
     },
   });

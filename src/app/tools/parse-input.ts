@@ -14,7 +14,7 @@ export function parseInput<Input extends z.ZodObject>(
   tool: ToolSpec<Input>,
   given: unknown,
 ): z.output<Input> {
-  const schema = toJsonSchema(tool.input);
+  const schema = toJsonSchema(tool.input, 'errors');
   const parsed = tool.input.safeParse(coerce(given ?? {}, schema), { reportInput: true });
   if (parsed.success) return parsed.data;
   const faults = parsed.error.issues.slice(0, 6).map((issue) => describeIssue(issue, schema));
