@@ -1,3 +1,4 @@
+/// <reference lib="esnext.disposable" preserve="true" />
 /** The types of `startSystem`. They import little, which keeps the library's .d.ts files few. */
 
 import type { Fault } from '#common/fault';

@@ -81,10 +81,10 @@ export class History {
     return this.#given.filter(({ fired }) => !fired);
   }
 
-  /** How many of the last runs without a fault have failed in a row. */
+  /** How many runs without a fault have failed since any run passed. */
   get failingStreak(): number {
-    const { plain } = this;
-    return plain.length - 1 - plain.findLastIndex(({ failure }) => failure === undefined);
+    const since = this.#entries.slice(this.#entries.findLastIndex(({ failure }) => !failure) + 1);
+    return since.filter(({ fired }) => fired.length === 0).length;
   }
 
   /** How often a kind of failure has come without a fault. */
