@@ -75,6 +75,20 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
     expect([status, stdout]).toEqual([2, expect.stringContaining('their NODE_OPTIONS was replaced: wait.')]);
   });
 
+  it('gives no all-clear if only one of its programs had the preload, however small the budget', () => {
+    const files = {
+      ...AGENTS,
+      'agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),
+      'wait.mjs': 'setTimeout(() => {}, 500)',
+    };
+    const script = 'node agents.test.mjs && NODE_OPTIONS= node wait.mjs';
+    const { status, stdout } = provoke(files, ['--max-runs', '4'], 'sh', '-c', script);
+    expect([status, stdout]).toEqual([
+      2,
+      expect.stringMatching(/^No failure found in 4 runs.*was replaced: wait/),
+    ]);
+  });
+
   it('masks the passphrase of a database', () => {
     const cwd = temporaryFolder({
       'open.mjs': `const database = new (await import('node:sqlite')).DatabaseSync(':memory:');

@@ -66,18 +66,23 @@ export function isVoid({ coverage, history }: Search): boolean {
   return !coverage?.used.size || history.failingStreak >= FAILING_RUNS || history.idleFaults.length > 0;
 }
 
+/** Whether a program ran without its preload, so that finding nothing is no all-clear. */
+export function hasMissedProgram({ coverage }: Search): boolean {
+  return coverage?.unseen.some((one) => 'variable' in one) ?? false;
+}
+
 export function answerOf(search: Search, context: SearchContext): SearchAnswer {
   const { findings, coverage, history } = search;
   const { seconds } = context;
   const failures = findings.found
     .map((found) => findingOf(found, search, context))
     .sort((a, b) => Number(b.overtaken) - Number(a.overtaken));
-  const unconfirmed = findings.unconfirmed.map((sighting) => ({
-    failure: sighting.failure,
-    faults: [...sighting.faults],
-    failed: ratio(sighting),
-    folder: sighting.folder,
-    command: context.commandOf(sighting.faults, coverage?.onReuse !== undefined),
+  const unconfirmed = findings.unconfirmed.map((occurrence) => ({
+    failure: occurrence.failure,
+    faults: [...occurrence.faults],
+    failed: ratio(occurrence),
+    folder: occurrence.folder,
+    command: context.commandOf(occurrence.faults, coverage?.onReuse !== undefined),
   }));
   const effort = `${counted(history.runs, 'run')} (${seconds} s)`;
   const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other failure')}` : '';

@@ -29,7 +29,7 @@ export interface Intolerance {
 }
 
 /** A failure that came under some faults, or under none, with its rate and the folder of one such run. */
-export interface Sighting extends Failures {
+export interface Occurrence extends Failures {
   readonly failure: string;
   readonly faults: readonly Fault[];
   readonly folder: string;
@@ -61,7 +61,7 @@ export class Findings {
   }
 
   /** The wanted failures that came under a fault and have no explanation, each with its likeliest faults. */
-  get unconfirmed(): Sighting[] {
+  get unconfirmed(): Occurrence[] {
     const explained = new Set(
       [...this.found.map(({ failure }) => failure), ...this.#intolerant.values()].map(({ kind }) => kind),
     );
@@ -71,17 +71,17 @@ export class Findings {
     return [...kinds.difference(explained)].flatMap(
       (kind) =>
         maxBy(
-          sets.flatMap((entries) => sightingIn(entries, kind) ?? []),
+          sets.flatMap((entries) => occurrenceIn(entries, kind) ?? []),
           ({ failed, runs, faults }) => failed / runs + failed - faults.length,
         ) ?? [],
     );
   }
 
   /** The failures that came without a fault, the most frequent first. */
-  get flaky(): Sighting[] {
+  get flaky(): Occurrence[] {
     const { plain } = this.#history;
     const kinds = new Set(plain.flatMap(({ failure }) => failure?.kind ?? []));
-    return [...kinds].flatMap((kind) => sightingIn(plain, kind) ?? []).sort((a, b) => b.failed - a.failed);
+    return [...kinds].flatMap((kind) => occurrenceIn(plain, kind) ?? []).sort((a, b) => b.failed - a.failed);
   }
 
   /** Whether a failure that came with one of some causes needs no further runs. Without them, whether any does. */
@@ -133,7 +133,7 @@ export function causeOf(kind: string, action: Action): string {
 }
 
 /** @param entries with the same faults */
-function sightingIn(entries: readonly Entry[], kind: string): Sighting | undefined {
+function occurrenceIn(entries: readonly Entry[], kind: string): Occurrence | undefined {
   const failed = entries.filter(({ failure }) => failure?.kind === kind);
   const [{ failure, fired = [], folder } = {}] = failed;
   return (

@@ -154,6 +154,9 @@ export class Search implements Strategy {
   }
 
   *#try(batch: Batch, coverage: Coverage): Steps {
+    // The last run is kept for the check of what the preloads have missed.
+    const needsCheck = this.#options.isInstrumented && this.findings.found.length === 0;
+    if (needsCheck && this.history.left.maxRuns <= 1) throw new SearchEnded('budget');
     const candidates = firstOfEach(batch.attempts.flat(), ({ fault }) => JSON.stringify(fault));
     const faults = candidates.flatMap(({ fault }) => scaled([fault], this.#scales.get(fault.action) ?? 1));
     const run = yield* this.history.explore(faults);

@@ -11,7 +11,7 @@ const SAMPLE_MS = 25;
 const [ESTABLISHED, LISTENING] = ['01', '0A'];
 
 /** What is known of the processes and ports of a system. */
-export interface Sighted {
+export interface WatchedSystem {
   readonly isInstrumented: boolean;
   pids(): readonly number[];
   /** Undefined for one that has only the name of its program. */
@@ -31,11 +31,11 @@ interface Row {
  * Samples `/proc`, so it finds nothing on other systems, and may miss a short connection.
  * @returns a function that ends this, and gives those that led to a port of this machine
  */
-export function watchConnections(sighted: Sighted): () => Unseen[] {
+export function watchConnections(system: WatchedSystem): () => Unseen[] {
   const found = new Map<string, { from: string; port: number; localPort: number }>();
   const lost = new Map<string, Unseen>();
   const sample = (): void => {
-    for (const program of sighted.isInstrumented ? sighted.pids().flatMap(withoutPreload) : [])
+    for (const program of system.isInstrumented ? system.pids().flatMap(withoutPreload) : [])
       lost.set(program.from, program);
     const rows = ['tcp', 'tcp6'].flatMap(readTable);
     const listening = new Set(rows.flatMap(({ state, localPort }) => (state === LISTENING ? localPort : [])));
@@ -44,9 +44,9 @@ export function watchConnections(sighted: Sighted): () => Unseen[] {
         state === ESTABLISHED &&
         listening.has(remotePort) &&
         !found.has(inode) &&
-        !sighted.isSeen(localPort, remotePort),
+        !system.isSeen(localPort, remotePort),
     );
-    for (const pid of open.length > 0 ? sighted.pids() : []) {
+    for (const pid of open.length > 0 ? system.pids() : []) {
       const links = new Set(
         attempt(() => readdirSync(`/proc/${pid}/fd`))?.map((fd) =>
           attempt(() => readlinkSync(`/proc/${pid}/fd/${fd}`)),
@@ -54,7 +54,7 @@ export function watchConnections(sighted: Sighted): () => Unseen[] {
       );
       for (const { inode, localPort, remotePort } of open)
         if (links.has(`socket:[${inode}]`))
-          found.set(inode, { from: sighted.nameOf(pid) ?? scriptOf(pid), port: remotePort, localPort });
+          found.set(inode, { from: system.nameOf(pid) ?? scriptOf(pid), port: remotePort, localPort });
     }
     // A sample may take longer than the interval, and the run must go on between two.
     timer?.refresh();
@@ -63,7 +63,7 @@ export function watchConnections(sighted: Sighted): () => Unseen[] {
   return () => {
     clearTimeout(timer);
     // A preload reports a connection just after it is made.
-    const unseen = found.values().filter(({ localPort, port }) => !sighted.isSeen(localPort, port));
+    const unseen = found.values().filter(({ localPort, port }) => !system.isSeen(localPort, port));
     return [
       ...lost.values(),
       ...new Map(unseen.map(({ from, port }) => [`${from} ${port}`, { from, port }])).values(),

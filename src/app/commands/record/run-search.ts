@@ -5,7 +5,7 @@ import { unknownValue } from '#common/nearest-name';
 import { checkOutputPath, writeOutput } from '#common/safety/output-file';
 import { mapStrings, sanitizeLine } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
-import { isVoid, renderAnswer } from '#experiments/answers/search-answer';
+import { hasMissedProgram, isVoid, renderAnswer } from '#experiments/answers/search-answer';
 import {
   chooseActions,
   DEFAULT_MAX_MS,
@@ -45,7 +45,7 @@ export async function provoke(input: CommandInput, terminal: Terminal): Promise<
     );
     session.say(`wrote ${report}`);
   }
-  return answer.failures.length > 0 ? 1 : isVoid(search) ? 2 : 0;
+  return answer.failures.length > 0 ? 1 : isVoid(search) || hasMissedProgram(search) ? 2 : 0;
 }
 
 function readSearch(input: CommandInput, { system }: RecordSettings): Omit<ProvokeSettings, 'advise'> {

@@ -12,7 +12,7 @@ const WITHOUT_VALUES = setOf(
   'GETEX GETRANGE HGET HMGET HDEL HEXISTS XREAD XREADGROUP SCAN PSUBSCRIBE PUNSUBSCRIBE JSON.GET',
 );
 const REPLIES_WITH_NAMES = setOf('KEYS SCAN HKEYS RANDOMKEY TYPE PUBSUB');
-/** A key that a script spells out: `redis.call('GET', 'api_key')`. */
+/** A key that is a literal in a script: `redis.call('GET', 'api_key')`. */
 const KEY_IN_SCRIPT = /call\( ?['"]\w{1,30}['"] ?, ?['"]([^'"]{1,200})/g;
 /** The types of RESP for statuses and counts. */
 const STATUS_TYPES = '+:#';

@@ -11,6 +11,7 @@ const MAX_NAME_CHARS = 1_000;
 /** `tokens` alone is usually a count. */
 const KEY_ENDING =
   /(?<=secret|password|key|(?:access|api|auth|refresh|reset|session).?token)s$|[_-](?:\d{1,20}|resets?)$/i;
+const PIN = /(?<![a-z])pin(?:[_-]?code)?$/i;
 /** The same names come again and again, and the test is slow beside the rest of a message's way. */
 const judged = new LRUCache<string, boolean>({ max: 2_000 });
 /** Where the answers to secret requests go. They come on other connections than the request. */
@@ -49,7 +50,7 @@ function isSecretPart(part: string): boolean {
   if (part.length < 3) return false;
   let isSecret = judged.get(part);
   if (isSecret === undefined) {
-    isSecret = isSecretName(part);
+    isSecret = isSecretName(part) || PIN.test(part);
     if (part.length <= MAX_NAME_CHARS) judged.set(part, isSecret);
   }
   return isSecret;

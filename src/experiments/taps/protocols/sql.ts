@@ -66,7 +66,10 @@ function readStatement(given: Buffer, dialect: Dialect, usesSecret: (code: strin
     parts.some((part) => part.type === 'string' && mentionsSecret(part.text));
   const shown = ({ type, text }: Part): string => (type === 'string' && isSecret ? `'${REDACTED}'` : text);
   const words = plain ?? (isSecret ? join(parts.map(shown)) : wordsOf(bytes));
-  return { words, code, operation: KEYWORD.exec(code)?.[0].toUpperCase(), isSecret };
+  const operation = KEYWORD.exec(code)?.[0].toUpperCase();
+  // The value of a setting needs no quotation marks.
+  const valueAt = isSecret && operation === 'SET' ? words.search(/(?<= TO |= ?)[^\s'=]/i) : -1;
+  return { words: valueAt < 0 ? words : words.slice(0, valueAt) + REDACTED, code, operation, isSecret };
 }
 
 function split(text: string, dialect: Dialect): Part[] {

@@ -59,6 +59,16 @@ it.each([
   ['a value in a form', (name) => [client(post(`key=${name}&value=${SECRET}`)), ANSWER]],
   ['a query of GraphQL', (name) => [client(post(`{"query":"{ user { p: ${name} } }"}`)), ANSWER]],
   ['a value in the URL', (name) => [client(`GET /set?key=${name}&value=${SECRET} HTTP/1.1\r\n\r\n`), ANSWER]],
+  ['a setting', (name) => query(`SET app.${name} TO ${SECRET}`)],
+  ['an assigned setting', (name) => query(`set local ${name}=${SECRET}`)],
+  ['a PIN', (name) => query(`UPDATE users SET ${name.replace('password', 'card_pin')} = '${SECRET}'`)],
+  [
+    'the block that raises a notice',
+    (name) => [
+      ...query(`DO $$ ${name} $$`),
+      server(pg('N', `Mv ${SECRET}\0Rexec_stmt_raise\0\0`), pg('Z', 'I')),
+    ],
+  ],
   ['a channel', (name) => [client(command('publish', `${name}_reset`, SECRET))]],
   ['a table', (name) => [...query(`SELECT v FROM ${name}s`), server(pg('D', values(SECRET)), pg('Z', 'I'))]],
   ['a cell', (name) => [...query('TABLE kv'), server(pg('D', values(name, SECRET)), pg('Z', 'I'))]],

@@ -120,6 +120,8 @@ function noticeWords(bytes: Buffer, isSecret: boolean | undefined): string {
       .map((field) => [field[0], wordsOf(Buffer.from(field.slice(1)))]),
   );
   const detail = fields.get('D') ?? '';
+  // The text of RAISE is the program's own, and may have a value anywhere.
+  const isRaised = fields.get('R') === 'exec_stmt_raise';
   // A violated constraint shows the whole row, also the columns that the statement has not named.
   const shown = detail.startsWith('Failing row contains')
     ? `Failing row contains ${REDACTED}`
@@ -127,8 +129,7 @@ function noticeWords(bytes: Buffer, isSecret: boolean | undefined): string {
   return joinWords([
     fields.get('V') ?? fields.get('S'),
     fields.get('C'),
-    errorWords(isSecret, fields.get('M') ?? ''),
-    shown,
+    ...(isSecret && isRaised ? [REDACTED] : [errorWords(isSecret, fields.get('M') ?? ''), shown]),
   ]);
 }
 
