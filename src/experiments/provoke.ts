@@ -92,7 +92,7 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
           ? `Raise ${limit}, or narrow it.`
           : `If the command is a whole suite, run one test by its name; otherwise raise ${limit}.`;
       settings.advise(
-        `the ${counted(points.length, 'point')} need ${counted(maxRuns, 'run')} and about ${Math.ceil(maxMs / 1_000)} s, which is more than the budget. ${remedy}`,
+        `a first attempt at each of the ${counted(points.length, 'point')} needs ${counted(maxRuns, 'run')} and about ${Math.ceil(maxMs / 1_000)} s, which is more than the budget. ${remedy}`,
       );
       for (const line of tests) settings.tell?.(line);
     },

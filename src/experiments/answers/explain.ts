@@ -4,7 +4,7 @@ import { distinct, firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import type { SequenceStep } from '#reports/sequence-chart';
-import { sharesKey } from '../events/conflicts.ts';
+import { conflict, sharesKey } from '../events/conflicts.ts';
 import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
 import { durationOf, hitsProcess, isDelay, KINDS } from '../faults/actions.ts';
 import { type Effect, effectsOf } from '../faults/effect.ts';
@@ -19,7 +19,7 @@ const CUT_SHORT_SHARE = 0.9;
 export interface Explanation {
   /** Whether a message that shares a key with a delayed one passed it, or was needed for the failure. */
   readonly overtaken: boolean;
-  /** For each fault that waited for an event: `hold ada's writeFile a (agent.mjs:14) until ben's exists a (agent.mjs:12)`. */
+  /** For each fault: `hold ada's writeFile a (agent.mjs:14) until ben's exists a (agent.mjs:12)`. Empty unless an event passed each. */
   readonly orders: readonly string[];
   /** Times count from the first. */
   readonly steps: readonly SequenceStep[];
@@ -33,15 +33,16 @@ export function explain(run: Run): Explanation {
   const [effects, replies] = [effectsOf(run), repliesIn(run.events)];
   const subjects = effects.map(({ subject }) => subject);
   const around = distinct(effects.flatMap((effect) => eventsAround(effect, run.events, replies)));
+  const orders = effects.flatMap(orderOf);
   const steps = [
     ...around
       .filter((event) => !subjects.includes(event))
       .map((event) => stepOf(event, replies, subjects[0])),
-    ...effects.flatMap((effect) => marksOf(effect, replies)),
+    ...effects.flatMap((effect) => marksOf(effect, replies, effects.length > 1)),
   ];
   return {
     overtaken: effects.some((effect) => causesOf(effect).length > 0),
-    orders: effects.flatMap(orderOf),
+    orders: orders.length === effects.length ? orders : [],
     steps: fromZero(steps),
   };
 }
@@ -72,11 +73,24 @@ export function counterpart(failing: Run, { events }: Run): SequenceStep[] {
   ]);
 }
 
-function orderOf({ firing: { fault }, subject, awaited }: Effect): string[] {
-  const named = (event: Event): string => `${event.from}'s ${wordsOf(event)}${siteOf(event)}`;
-  return awaited
-    ? [`${fault.action} ${fault.reply ? 'the reply to ' : ''}${named(subject)} until ${named(awaited)}`]
-    : [];
+function orderOf({ firing: { fault }, subject, awaited, overtakers }: Effect): string[] {
+  const other = awaited ?? overtakers.find((event) => conflict(subject, event));
+  if (other === undefined || hitsProcess(fault.action)) return [];
+  const named = (event: Event): string => {
+    const lines = [event.site, event.via].flatMap((line) =>
+      line ? quoteLine(line, TEXT_CHARS.request) : [],
+    );
+    return `${event.from}'s ${wordsOf(event)}${lines.length > 0 ? ` (${lines.join(' via ')})` : ''}`;
+  };
+  const held = `${fault.action} ${fault.reply ? 'the reply to ' : ''}${named(subject)}`;
+  const passing =
+    named(other) +
+    (other.from === subject.from && other.thread !== subject.thread ? ' in another thread' : '');
+  return [
+    awaited
+      ? `${held} until ${passing}`
+      : `${held} for ${durationOf(fault)} ms, in which ${passing} passes it`,
+  ];
 }
 
 /** ` (agent.mjs:14)`, or nothing. */
@@ -162,7 +176,7 @@ function describeCauses(effect: Effect): string {
 }
 
 /** The steps of the fault itself: where it began, and how it ended. */
-function marksOf(effect: Effect, replies: Replies): Step[] {
+function marksOf(effect: Effect, replies: Replies, isOneOfSeveral: boolean): Step[] {
   const { firing, subject, endMs, awaited } = effect;
   const { fault, hit, startMs } = firing;
   const { action, reply } = fault;
@@ -188,15 +202,18 @@ function marksOf(effect: Effect, replies: Replies): Step[] {
     : `${wordsOf(subject)}${siteOf(subject)}  [${done}]`;
   const begun: Step = { ...at, answeredMs: undefined, timeMs: startMs, text, role: 'fault' };
   if (over === undefined) return [begun];
+  const which = isOneOfSeveral
+    ? ` ${reply ? 'to ' : ''}${quoteLine(subject.meaning.head, TEXT_CHARS.reply)}`
+    : '';
   return [
     begun,
     ending(
       receiver,
       reply
-        ? `the ${done} reply ${over}`
+        ? `the ${done} reply${which} ${over}`
         : subject.isLocal
           ? `${victim}'s ${subject.operation} goes on${answer}`
-          : `the ${done} message ${over}${answer}`,
+          : `the ${done} message${which} ${over}${answer}`,
     ),
   ];
 }

@@ -152,7 +152,10 @@ function describeMiss({ findings, coverage }: Search, effort: string, { failsWit
 }
 
 /** What came without a fault, and what was left undone. */
-function describeRest({ findings, coverage, history, end }: Search, { stoppedBy }: SearchContext): string[] {
+function describeRest(
+  { findings, coverage, history, end }: Search,
+  { stoppedBy, failsWith }: SearchContext,
+): string[] {
   const planned = coverage?.schedule.left.runs ?? 0;
   const left = planned > 0 ? `, with ${counted(planned, 'planned run')} left` : '';
   const stop = {
@@ -177,6 +180,9 @@ function describeRest({ findings, coverage, history, end }: Search, { stoppedBy 
           `Without any fault, ${ratio(seen)} runs failed like "${seen.failure}", such as ${seen.folder}`,
       ),
     stop && `The search ${findings.found.length > 0 ? 'for others ' : ''}${stop}`,
+    end === 'budget' && failsWith === undefined && findings.unconfirmed.length > 0
+      ? 'To go after a failure that is not confirmed, name it with --fails-with, and raise --max-time'
+      : undefined,
   ];
   return sentences.filter((sentence) => sentence !== undefined);
 }

@@ -31,8 +31,13 @@ export interface EventFacts {
   /** `canceled` is for a tap's note that the asker stopped waiting, as it may. */
   readonly outcome?: 'failed' | 'rejected' | 'canceled' | undefined;
   readonly decode?: Decode | undefined;
-  /** The line of source code that caused it, such as `agent.mjs:14`, and the test that was running. */
+  /** The line of source code that caused it, such as `agent.mjs:14`. */
   readonly site?: string | undefined;
+  /** The line of a library that made it on behalf of `site`. */
+  readonly via?: string | undefined;
+  /** Tells the threads of its sender apart. */
+  readonly thread?: number | undefined;
+  /** The test that was running. */
   readonly test?: { readonly runner: string; readonly name: string } | undefined;
   /** Set if a preload has reported it, and has not found a line of the project's code. */
   readonly isInLibrary?: boolean | undefined;
@@ -55,6 +60,8 @@ export class Event {
   readonly request: Event | undefined;
   readonly outcome: EventFacts['outcome'];
   readonly site: string | undefined;
+  readonly via: string | undefined;
+  readonly thread: number | undefined;
   readonly test: EventFacts['test'];
   readonly isInLibrary: boolean;
   readonly isLocal: boolean;
@@ -84,6 +91,8 @@ export class Event {
     this.request = facts.request;
     this.outcome = facts.outcome;
     this.site = facts.site;
+    this.via = facts.via;
+    this.thread = facts.thread;
     this.test = facts.test;
     this.isInLibrary = facts.isInLibrary ?? false;
     this.isLocal = facts.isLocal ?? false;

@@ -67,7 +67,7 @@ export class Conversation {
     switch (report.type) {
       case 'send':
       case 'receive':
-        return this.#pass(report);
+        return this.#pass(report, thread);
       case 'file':
         return this.#call(report, ofFile(report, paths), thread);
       case 'run':
@@ -97,10 +97,18 @@ export class Conversation {
 
   #factsOf({
     site,
+    via,
     test = this.#process.test,
-  }: Origin): Pick<EventFacts, 'from' | 'site' | 'test' | 'isInLibrary'> {
+  }: Origin): Pick<EventFacts, 'from' | 'site' | 'via' | 'test' | 'isInLibrary'> {
+    const { paths } = this.#shared;
     const isInLibrary = site === undefined || IN_PACKAGES.test(site);
-    return { from: this.#process.name, site: site && this.#shared.paths.siteOf(site), test, isInLibrary };
+    return {
+      from: this.#process.name,
+      site: site && paths.siteOf(site),
+      via: via && paths.siteOf(via),
+      test,
+      isInLibrary,
+    };
   }
 
   async #connect(report: ReportOf<'connect'>): Promise<Answer> {
@@ -125,12 +133,14 @@ export class Conversation {
     return ANSWERS.go;
   }
 
-  #pass(report: ReportOf<'send' | 'receive'>): Step | undefined {
+  #pass(report: ReportOf<'send' | 'receive'>, thread: number): Step | undefined {
     const link = this.#links.get(report.link);
     if (link === undefined) return undefined;
     const { connection, to, dissector, requests, lanes } = link;
     const isFromServer = report.type === 'receive';
-    const ends = isFromServer ? { from: to, to: this.#process.name } : { ...this.#factsOf(report), to };
+    const ends = isFromServer
+      ? { from: to, to: this.#process.name }
+      : { ...this.#factsOf(report), to, thread };
     const messages = dissector.read(isFromServer ? 'server' : 'client', Buffer.from(report.base64, 'base64'));
     const events = messages.map((message) => {
       const request = message.request && requests.get(message.request);
@@ -147,7 +157,7 @@ export class Conversation {
     const connection = isBlocking
       ? this.#threads.getOrInsertComputed(thread, () => journal.newConnection())
       : journal.newConnection();
-    const event = journal.arrive({ ...this.#factsOf(report), ...facts, connection, isLocal: true });
+    const event = journal.arrive({ ...this.#factsOf(report), ...facts, connection, thread, isLocal: true });
     this.#calls.set(report.call, {
       event,
       argv: report.type === 'run' ? report.argv : [],

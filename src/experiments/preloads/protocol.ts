@@ -29,6 +29,8 @@ export type Answer = (typeof ANSWERS)[keyof typeof ANSWERS];
 export interface Origin {
   /** The innermost line of the project's code that led to the operation, or else that of a library: `/app/agent.mjs:14`. */
   readonly site?: string;
+  /** If that is the project's, the innermost line of a library between it and the operation. */
+  readonly via?: string;
   /** The test that is running, as its runner's command line takes it: an absolute path, or a node id of pytest. */
   readonly test?: { readonly runner: 'node' | 'vitest' | 'jest' | 'mocha' | 'pytest'; readonly name: string };
 }

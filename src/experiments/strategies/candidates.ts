@@ -7,6 +7,9 @@ import type { PlannedFault } from '../faults/firing.ts';
 import { canMatch } from '../faults/matcher.ts';
 import type { Point } from './points.ts';
 
+/** More than any weight, since nothing can pass what comes before all else. */
+const SET_UP_PENALTY = 3;
+
 export interface Candidate {
   readonly point: Point;
   readonly fault: PlannedFault;
@@ -41,7 +44,10 @@ export function candidatesOf(
           // A reply that is lost matters most after a write, and one that is late after a read.
           const ofReply = KINDS[action].isHarmful ? point.weight - 0.5 : point.replyWeight;
           const score =
-            (variant.reply ? ofReply : point.weight) - Math.log2(point.rank + 1) / 2 + random() / 2;
+            (variant.reply ? ofReply : point.weight) -
+            Math.log2(point.rank + 1) / 2 -
+            (point.isSetUp ? SET_UP_PENALTY : 0) +
+            random() / 2;
           return { point, fault: { ...aim, ...(nth > 1 && { nth }), ...variant }, score };
         }),
       ),

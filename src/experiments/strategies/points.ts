@@ -1,6 +1,6 @@
 /** Finds the places at which faults are tried: the messages and lines that plain runs have. */
 
-import { memoize } from '#common/collections';
+import { memoize, tally } from '#common/collections';
 import { increment } from '#common/counting';
 import type { Selector } from '#common/fault';
 import { conflict, neighborsIn } from '../events/conflicts.ts';
@@ -15,6 +15,8 @@ import type { Run } from '../run.ts';
 const MAX_POINTS = 2_000;
 /** Later events of one kind have the same race, if there is one. */
 const MAX_OF_KIND = 8;
+const MIN_SERIES = 3;
+const LAST_OF_SET_UP = 2;
 const WEIGHT = { line: 1, chore: -2, staleReply: 1.5, otherReply: -1 };
 
 export interface Point {
@@ -28,6 +30,8 @@ export interface Point {
   /** Higher for what is likelier to matter: of the event, and of its reply. */
   readonly weight: number;
   readonly replyWeight: number;
+  /** Whether it comes before anything else runs, as far as the events show. */
+  readonly isSetUp: boolean;
   /** The next message of another actor that conflicts with it. */
   readonly rival: Event | undefined;
   /** The events up to its own that have the words of `on`. */
@@ -41,15 +45,28 @@ export interface Cast {
   readonly isNamed: boolean;
 }
 
-export function findPoints({ events, children }: Run, nameOf: Namer, { services, isNamed }: Cast): Point[] {
+/** @param other another plain run */
+export function findPoints(
+  { events, children }: Run,
+  other: Run,
+  nameOf: Namer,
+  { services, isNamed }: Cast,
+): Point[] {
   const replies = repliesIn(events);
   const messages = events.filter(({ isUnasked, isOutside }) => isUnasked && !isOutside);
   const neighborsOf = neighborsIn(messages);
   const having = memoize((on: string) => events.filter(({ text }) => text.includes(on)));
+  const needsSender = memoize((on: string) =>
+    hasOwnSeries(
+      having(on),
+      other.events.filter(({ text }) => text.includes(on)),
+    ),
+  );
+  const setUpEnd = services.size > 0 ? 0 : endOfSetUp(messages, replies);
   const ranks = new Map<string, number>();
   const pointAt = (event: Event): Point | [] => {
     const { from, to = '', isLine, isFromServer, meaning } = event;
-    const selector = selectorOf(event, nameOf(event));
+    const selector = selectorOf(event, nameOf(event), needsSender);
     const kind = `${event.test?.name} ${selector?.from} ${to} ${meaning.kind}`;
     const rank = ranks.get(kind) ?? 0;
     if (selector === undefined || (rank >= MAX_OF_KIND && selector.to === undefined)) return [];
@@ -83,6 +100,7 @@ export function findPoints({ events, children }: Run, nameOf: Namer, { services,
           : meaning.access === 'none'
             ? WEIGHT.chore
             : WEIGHT.otherReply,
+      isSetUp: event.number < setUpEnd,
       rival,
       matches: () => having(selector.on).filter(({ number }) => number <= event.number),
     };
@@ -104,9 +122,39 @@ function withoutPolls(messages: readonly Event[], replies: ReadonlyMap<Event, Ev
   });
 }
 
+/** The number of the first message that starts a program, comes from a second actor, or overlaps with the next. */
+function endOfSetUp(messages: readonly Event[], replies: ReadonlyMap<Event, Event>): number {
+  const [first] = messages;
+  const end = messages.findIndex(
+    (event, i) =>
+      event.operation === 'run' ||
+      event.from !== first?.from ||
+      event.thread !== first.thread ||
+      (replies.get(event)?.number ?? 0) > (messages[i + 1]?.number ?? Infinity),
+  );
+  // A thread that has just been started shows only later.
+  return messages[end - LAST_OF_SET_UP]?.number ?? 0;
+}
+
+/**
+ * Whether each sender has a series of these events of its own, as two readers of one stream have. Which of them comes
+ * first is chance then, so a count over all would hit either.
+ */
+function hasOwnSeries(these: readonly Event[], those: readonly Event[]): boolean {
+  const [ours, theirs] = [tally(these.map(({ from }) => from)), tally(those.map(({ from }) => from))];
+  return (
+    ours.size > 1 &&
+    ours.entries().every(([from, count]) => Math.min(count, theirs.get(from) ?? 0) >= MIN_SERIES)
+  );
+}
+
 /** A message without words of its own is the nth between its sender and its receiver. An address is no lasting name. */
-function selectorOf({ from, to, text }: Event, name: string): Point['selector'] | undefined {
-  if (name !== '') return { on: name };
+function selectorOf(
+  { from, to, text }: Event,
+  name: string,
+  needsSender: (on: string) => boolean,
+): Point['selector'] | undefined {
+  if (name !== '') return { on: name, ...(!from.includes(':') && needsSender(name) && { from }) };
   if (to === undefined || !isOpaque(text)) return undefined;
   return { on: 'byte', ...(!from.includes(':') && { from }), ...(!to.includes(':') && { to }) };
 }

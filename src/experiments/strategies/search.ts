@@ -118,7 +118,7 @@ export class Search implements Strategy {
     const { passed, onReuse } = yield* runPlain(this.history, isInstrumented);
     const [other, plain] = passed;
     this.#nameOf = namerFrom(other.events);
-    const points = findPoints(plain, this.#nameOf, this.#options);
+    const points = findPoints(plain, other, this.#nameOf, this.#options);
     const tracks = planTracks(points, {
       plain,
       actions,

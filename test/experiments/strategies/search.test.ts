@@ -84,6 +84,26 @@ describe('a race', () => {
     expect([under.failed, under.runs >= 7, without.runs]).toEqual([under.runs, true, under.runs]);
   });
 
+  it.each(seeds(5))(
+    'of one of two readers names that reader, whichever comes first, with seed %i',
+    (seed) => {
+      const scenario = ({ random }) => {
+        let isLate = false;
+        const reader = (isUrgent) =>
+          function* () {
+            for (let round = 0; round < 4; round++) {
+              yield 100 + 20 * random();
+              if ((yield 'INCR turn').ms > 200 && isUrgent && round === 1) isLate = true;
+            }
+          };
+        return { a: reader(true), b: reader(false), verdict: () => isLate && 'a was late' };
+      };
+      expect(searchSimulated(scenario, { seed, failsWith: 'a was late' }).failures).toMatchObject([
+        { faults: [{ on: 'INCR turn', from: 'a', nth: 2 }], failed: '4 of 4' },
+      ]);
+    },
+  );
+
   it('is not reported once it is fixed', () => {
     expect(searchSimulated(correct())).toMatchObject({
       verdict: expect.stringMatching(/^No failure found/),

@@ -33,7 +33,11 @@ function simulate(scenario, faults, world) {
   function deliver(event, go) {
     const [fault] = faults.filter((one, i) => {
       const subject = one.reply ? event.request : event;
-      return subject?.text.includes(one.on) && ++matches[i] === (one.nth ?? 1);
+      return (
+        subject?.text.includes(one.on) &&
+        (one.from ?? subject.from) === subject.from &&
+        ++matches[i] === (one.nth ?? 1)
+      );
     });
     const isOverlapped = fault?.quiet_ms && active && faults.indexOf(active.fault) < faults.indexOf(fault);
     if (fault === undefined || isOverlapped) return at(now + 1, go);

@@ -13,6 +13,7 @@ import {
   type ProvokeSettings,
   prepareSearch,
 } from '#experiments/provoke';
+import { findListener } from '#experiments/taps/loopback';
 import type { CommandInput, Terminal } from '../define-command.ts';
 import { Session } from './session.ts';
 import { milliseconds, type RecordSettings, readSettings, systemWords, wholeNumber } from './settings.ts';
@@ -21,10 +22,14 @@ const MAX_NUMBER = 1_000_000_000;
 
 /** @returns 1 if it found a failure, 2 if it could not have found one, and otherwise 0 @throws UserError if the system cannot run, or always fails */
 export async function provoke(input: CommandInput, terminal: Terminal): Promise<number> {
-  const recording = await readSettings(input, (system) =>
+  const given = await readSettings(input, (system) =>
     input.flag('no-instrument') ? { ...system, instrument: false } : instrumented(system),
   );
-  const settings = readSearch(input, recording);
+  // A search needs no telemetry, so a collector on the usual port must not stop it.
+  const isMoved = input.text('port') === undefined && (await findListener(given.otlp.port)) !== undefined;
+  const recording = isMoved ? { ...given, otlp: { ...given.otlp, port: 0 } } : given;
+  const read = readSearch(input, recording);
+  const settings = isMoved ? { ...read, options: [...read.options, '--port', '0'] } : read;
   const report = input.text('report');
   const rules = { parameter: '--report', endings: ['.html', '.md'], baseFolder: process.cwd() };
   const reportPath = report === undefined ? undefined : await checkOutputPath(report, rules);

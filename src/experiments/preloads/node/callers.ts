@@ -51,7 +51,7 @@ export function findCaller(isStepHidden = true): Caller | undefined {
   let library: Frame | undefined;
   for (const callSite of callSites) {
     const { file, owner } = scriptOf(callSite);
-    if (owner === 'project') return { project: { file, callSite } };
+    if (owner === 'project') return { project: { file, callSite }, library };
     if (owner === 'tool') return undefined;
     // It only passes calls on, so its caller says more.
     if (owner === 'library' && library?.file.includes('/graceful-fs/')) library = { file, callSite };
@@ -75,11 +75,10 @@ export function asTool<Result>(run: () => Result): Result {
 }
 
 export function originOf({ project, library }: Caller): Origin {
-  const site = project
-    ? sourceLine(project)
-    : library && `${library.file}:${library.callSite.getLineNumber()}`;
+  const inLibrary = library && `${library.file}:${library.callSite.getLineNumber()}`;
+  const site = project ? sourceLine(project) : inLibrary;
   const test = runningTest();
-  return { ...(site === undefined ? {} : { site }), ...(test && { test }) };
+  return { ...(site && { site }), ...(project && inLibrary && { via: inLibrary }), ...(test && { test }) };
 }
 
 /** From now on the project's line is known across callbacks, at the price of a stack for each of them. */

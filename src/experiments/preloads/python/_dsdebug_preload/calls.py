@@ -39,11 +39,11 @@ def as_call(report: Report) -> Report | None:
     """Adds the number and the origin. None for a call that is left out."""
     if thread.is_quiet or thread.is_off:
         return None
-    site, is_left_out = find_site()
+    lines, is_left_out = find_site()
     if is_left_out:
         return None
     report["call"] = next(numbers)
-    return with_origin(report, site)
+    return with_origin(report, lines)
 
 
 def done(call: Report, outcome: str) -> Report:

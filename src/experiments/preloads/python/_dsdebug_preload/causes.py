@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 def _project_site() -> str | None:
-    site, _ = find_site()
+    site: str | None = find_site()[0].get("site")
     return None if site is None or is_installed(site) else site
 
 

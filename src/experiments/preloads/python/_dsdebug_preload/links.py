@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 class Link:
     def __init__(self, sock: socket) -> None:
         self.identity = _identity(sock)
-        self.site = find_site()[0]
+        self.lines = find_site()[0]
         #: Zero until the core knows of it.
         self.number = 0
         self.is_ignored = False
@@ -85,7 +85,7 @@ def _announce(link: Link, peer: Any, local: Any) -> None:
     report: Report = {"type": "connect", "link": number, "address": address_of(peer)}
     if isinstance(local, tuple):
         report["localPort"] = local[1]
-    link.is_ignored = ask(with_origin(report, link.site)) == IGNORE
+    link.is_ignored = ask(with_origin(report, link.lines)) == IGNORE
     link.number = number
 
 

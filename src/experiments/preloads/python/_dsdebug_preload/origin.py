@@ -46,8 +46,15 @@ def _line(frame: FrameType) -> str:
     return f"{frame.f_code.co_filename}:{frame.f_lineno}"
 
 
-def find_site() -> tuple[str | None, bool]:
-    """The site, and whether the operation is the business of the module loader or the test runner."""
+def _origin(project: str | None, library: str | None) -> Report:
+    if project and library:
+        return {"site": project, "via": library}
+    site = project or library
+    return {"site": site} if site else {}
+
+
+def find_site() -> tuple[Report, bool]:
+    """The lines of a report, and whether the operation is the business of the module loader or the test runner."""
     frame: FrameType | None = _getframe(1)
     library = None
     while frame is not None:
@@ -56,10 +63,10 @@ def find_site() -> tuple[str | None, bool]:
         if kind is None:
             kind = _kinds[code.co_filename] = _classify(code.co_filename)
         if kind == _PROJECT:
-            return _line(frame), False
+            return _origin(_line(frame), library), False
         if kind == _TOOL:
             if code.co_name not in _TEST_CALLERS:
-                return library, True
+                return _origin(None, library), True
             break
         # The line that runs an event loop says nothing about its tasks.
         if kind == _LOOP and code.co_name == "_run":
@@ -67,12 +74,11 @@ def find_site() -> tuple[str | None, bool]:
         if kind == _LIBRARY and library is None:
             library = _line(frame)
         frame = frame.f_back
-    return thread.work_site or task_site.get() or library, False
+    return _origin(thread.work_site or task_site.get(), library), False
 
 
-def with_origin(report: Report, site: str | None) -> Report:
-    if site is not None:
-        report["site"] = site
+def with_origin(report: Report, lines: Report) -> Report:
+    report.update(lines)
     # It ends with the phase: `test_a.py::test_b (call)`.
     test = _environment.get(b"PYTEST_CURRENT_TEST")
     if test:
