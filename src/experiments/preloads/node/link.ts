@@ -3,7 +3,7 @@
 import { Buffer } from 'node:buffer';
 import type { Socket } from 'node:net';
 import timers from 'node:timers';
-import { ANSWERS, type Answer } from '../protocol.ts';
+import { ANSWERS, type Answer, type Origin } from '../protocol.ts';
 import { type Caller, findCaller, originOf } from './callers.ts';
 import { ask, askOrWait, isOpen, nextNumber } from './gate.ts';
 import { type Done, MAX_QUEUED_BYTES, newOutbox, type Parcel } from './outbox.ts';
@@ -13,12 +13,21 @@ import { apply, type Callable, field, isCallable, isObject, symbolOf, wrap } fro
 interface Link {
   readonly caller: Caller;
   readonly path: string | undefined;
-  /** TLS or HTTP/2 goes on with the connection. */
+  /** TLS goes on with the connection. */
   handOver(): void;
+  /** From now on `read` gets the bytes in place of the socket's stream. Undefined if the link is not reported. */
+  divert(read: (bytes: Buffer) => void): Channel | undefined;
+}
+
+/** The connection of a socket, for a user that bypasses its stream. */
+export interface Channel {
+  write(bytes: Buffer, origin: Origin | undefined, done: Done): void;
+  /** Returns a status of libuv. */
+  setReading(isReading: boolean): number;
 }
 
 interface Arrival {
-  /** The arguments of `push`. */
+  readonly push: Callable;
   readonly args: unknown[];
   answer: Answer;
 }
@@ -27,6 +36,7 @@ interface Arrival {
 type Hooks = Record<(typeof HOOKED)[number] | 'onread', (real: Callable, args: unknown[]) => unknown>;
 
 const HOOKED = ['_writeGeneric', '_final', '_destroy', 'push'] as const;
+const NO_BYTES = Buffer.alloc(0);
 const { setImmediate } = timers;
 const links = new WeakMap<object, Link & { readonly hooks: Hooks }>();
 
@@ -41,6 +51,8 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
   let state: 'new' | 'reported' | 'ignored' = 'new';
   let isConnected = false;
   let queuedBytes = 0;
+  let reader: ((bytes: Buffer) => void) | undefined;
+  let isReading = true;
   /** The socket, or what keeps its connection after it was destroyed. */
   let carrier = socket;
   const outbox = newOutbox(
@@ -70,11 +82,19 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     return error;
   }
 
-  function deliver(push: Callable): void {
-    for (let [next] = inbox; next && next.answer !== ANSWERS.wait; [next] = inbox) {
+  function give({ push, args }: Arrival): unknown {
+    const [chunk] = args;
+    if (reader === undefined || !Buffer.isBuffer(chunk)) return apply(push, socket, args);
+    reader(chunk);
+    // The stream asks for more only after a push.
+    return apply(push, socket, [NO_BYTES]);
+  }
+
+  function deliver(): void {
+    for (let [next] = inbox; next && isReading && next.answer !== ANSWERS.wait; [next] = inbox) {
       inbox.shift();
       if (next.answer === ANSWERS.cut) fail('read');
-      else apply(push, socket, next.args);
+      else give(next);
       // As Node.js does, so that the end is emitted without a reader.
       if (next.args[0] === null) socket.read(0);
     }
@@ -86,7 +106,8 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
       const isOnWire = !socket.connecting && field(socket, '_handle');
       if (!isOnWire || (!isReported() && outbox.isEmpty())) return apply(real, socket, args);
       const parcel: Parcel = { bytes: bytesOf(args), answer: ANSWERS.go };
-      const origin = originOf(findCaller() ?? {});
+      // Only a channel passes a fifth argument.
+      const origin = (args[4] as Origin | undefined) ?? originOf(findCaller() ?? {});
       parcel.answer = askOrWait(
         { type: 'send', link, base64: parcel.bytes.toString('base64'), ...origin },
         (late) => {
@@ -111,16 +132,16 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
 
     push(real, args) {
       const [chunk] = args;
-      const arrival: Arrival = { args, answer: ANSWERS.go };
+      const arrival: Arrival = { push: real, args, answer: ANSWERS.go };
       if (Buffer.isBuffer(chunk) && isReported())
         arrival.answer = askOrWait({ type: 'receive', link, base64: chunk.toString('base64') }, (late) => {
           arrival.answer = late;
-          deliver(real);
+          deliver();
         });
-      if (inbox.length === 0 && arrival.answer === ANSWERS.go) return apply(real, socket, args);
+      if (inbox.length === 0 && arrival.answer === ANSWERS.go) return give(arrival);
       inbox.push(arrival);
       if (Buffer.isBuffer(chunk)) queuedBytes += chunk.length;
-      deliver(real);
+      deliver();
       return queuedBytes <= MAX_QUEUED_BYTES;
     },
 
@@ -151,8 +172,26 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     state = 'ignored';
   }
 
-  links.set(socket, { caller, path, hooks, handOver });
-  // Its first bytes announce a link. One that stays silent is announced once it is clear that HTTP/2 did not take it.
+  function divert(read: (bytes: Buffer) => void): Channel | undefined {
+    // With `onread` the bytes would go to the program.
+    if (field(socket, symbolOf(socket, 'kBufferCb') ?? '')) handOver();
+    if (!isReported()) return undefined;
+    reader = read;
+    return {
+      write: (bytes, origin, done) =>
+        apply(Reflect.get(socket, '_writeGeneric'), socket, [false, bytes, 'buffer', done, origin ?? {}]),
+      setReading(isWanted) {
+        isReading = isWanted;
+        if (isWanted && inbox.length > 0) setImmediate(deliver);
+        const handle = field(socket, '_handle');
+        const change = field(handle, isWanted ? 'readStart' : 'readStop');
+        return isCallable(change) ? Number(apply(change, handle, [])) : 0;
+      },
+    };
+  }
+
+  links.set(socket, { caller, path, hooks, handOver, divert });
+  // Its first bytes announce a link. One that stays silent is announced once it is clear that TLS did not take it.
   socket.prependOnceListener('encrypted' in socket ? 'secureConnect' : 'connect', () => {
     isConnected = true;
     setImmediate(isReported).unref();

@@ -4,10 +4,11 @@ import { Server, Socket } from 'node:net';
 import { whenLoaded } from './builtins.ts';
 import { findCaller } from './callers.ts';
 import { ask } from './gate.ts';
+import { watchHttp2 } from './http2.ts';
 import { linkOf, watchLink } from './link.ts';
 import { absolute } from './places.ts';
 import { isWatching } from './unwatched.ts';
-import { after, field, isObject } from './wrap.ts';
+import { after, field } from './wrap.ts';
 
 export function watchSockets(): void {
   after(Socket.prototype, 'connect', (_result, socket, [first]) => {
@@ -27,13 +28,7 @@ export function watchSockets(): void {
     else if (typeof bound === 'object' && bound?.port)
       ask({ type: 'listen', address: { host: bound.address, port: bound.port } });
   });
-  // HTTP/2 takes its bytes below JavaScript. Its link is not reported, so that it does not count as seen.
-  whenLoaded('http2', (http2) =>
-    after(http2, 'connect', (session) => {
-      if (!isObject(session)) return;
-      for (const key of Object.getOwnPropertySymbols(session)) linkOf(field(session, key))?.handOver();
-    }),
-  );
+  whenLoaded('http2', watchHttp2);
   // TLS may take over a socket that is already open. What follows in the clear is a new link.
   whenLoaded('tls', (tls) =>
     after(field(field(tls, 'TLSSocket'), 'prototype'), '_init', (_result, secure, [plain]) => {

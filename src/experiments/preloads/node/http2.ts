@@ -1,0 +1,120 @@
+/**
+ * Brings the bytes of HTTP/2 sessions up to JavaScript. Their native part reads and writes the handle of the socket
+ * itself, so it is given another handle. The session keeps its real socket, with its addresses, events and lifetime.
+ */
+
+import { Buffer } from 'node:buffer';
+import type { ClientHttp2Stream } from 'node:http2';
+import { Duplex } from 'node:stream';
+import type { Origin } from '../protocol.ts';
+import { findCaller, originOf } from './callers.ts';
+import { type Channel, linkOf } from './link.ts';
+import { isWatching } from './unwatched.ts';
+import { after, apply, type Callable, callThrough, field, isObject, symbolOf, wrap } from './wrap.ts';
+
+/** The handle that Node.js puts over a plain `Duplex`. */
+interface JsStream {
+  readBuffer(bytes: Buffer): void;
+  finishWrite(request: object, status: number): void;
+}
+
+/** By the ids of the open streams of a session. */
+type Origins = Map<number | undefined, Origin>;
+
+const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
+const FRAME_HEADER_BYTES = 9;
+const { nextTick } = process;
+const origins = new WeakMap<object, Origins>();
+/** The native part of a session does not keep its handle from being collected. */
+const handles = new WeakMap<object, JsStream>();
+
+export function watchHttp2(http2: unknown): void {
+  let isHooked = false;
+  wrap(http2, 'connect', (connect, self, args) => {
+    if (!isHooked && isWatching()) {
+      isHooked = true;
+      hookSessions(connect);
+    }
+    return callThrough(connect, self, args);
+  });
+}
+
+/** Node.js exports none of these classes, so they are taken from a session that is connected to nothing. */
+function hookSessions(connect: Callable): void {
+  const createConnection = (): Duplex =>
+    new Duplex({ read() {}, write: (_bytes, _encoding, done) => done() });
+  const sample = connect('http://localhost', { createConnection }) as { destroy(): void };
+  const native = hidden(sample, 'kHandle');
+  const Handle = field(field(hidden(sample, 'socket'), '_handle'), 'constructor') as new () => JsStream;
+  sample.destroy();
+  if (!isObject(native) || !Handle) return;
+  after(Object.getPrototypeOf(sample), 'request', (stream, session) => {
+    if (isObject(session)) noteOrigin(stream as ClientHttp2Stream, originsOf(session));
+  });
+  // It is called once the socket is connected, so a link that the core ignores stays as it is.
+  wrap(Object.getPrototypeOf(native), 'consume', (consume, self, args) => {
+    const session = hidden(self, 'owner_symbol');
+    if (!isObject(self) || !isObject(session)) return apply(consume, self, args);
+    const channel = linkOf(hidden(session, 'socket'))?.divert((bytes) =>
+      handles.get(self)?.readBuffer(bytes),
+    );
+    if (channel) handles.set(self, attach(new Handle(), channel, originsOf(session)));
+    return apply(consume, self, channel ? [handles.get(self)] : args);
+  });
+}
+
+function attach(handle: JsStream, channel: Channel, known: Origins): JsStream {
+  return Object.assign(handle, {
+    isClosing: () => false,
+    onreadstart: () => channel.setReading(true),
+    onreadstop: () => channel.setReading(false),
+    /** It gets what comes after the session has ended. */
+    onread() {},
+    onwrite(request: object, chunks: Buffer[]): number {
+      const parts = byRequest(Buffer.concat(chunks), known);
+      // A session learns of a broken connection from its socket, and must not be called back from within its write.
+      const sendNext = (error?: Error | null): void => {
+        const { done, value } = parts.next();
+        if (done || error) nextTick(() => handle.finishWrite(request, 0));
+        else channel.write(value.bytes, value.origin, sendNext);
+      };
+      sendNext();
+      return 0;
+    },
+  });
+}
+
+/** One write has whole frames, of any number of requests. Each request is reported apart, with its own line. */
+function* byRequest(bytes: Buffer, known: Origins): Generator<{ bytes: Buffer; origin: Origin | undefined }> {
+  let start = 0;
+  let origin: Origin | undefined;
+  let at = bytes.toString('latin1', 0, PREFACE.length) === PREFACE ? PREFACE.length : 0;
+  for (; at + FRAME_HEADER_BYTES <= bytes.length; at += FRAME_HEADER_BYTES + bytes.readUIntBE(at, 3)) {
+    const next = known.get(bytes.readUInt32BE(at + 5)) ?? origin;
+    if (origin && next !== origin) {
+      yield { bytes: bytes.subarray(start, at), origin };
+      start = at;
+    }
+    origin = next;
+  }
+  yield { bytes: bytes.subarray(start), origin };
+}
+
+function noteOrigin(stream: ClientHttp2Stream, known: Origins): void {
+  const origin = originOf(findCaller() ?? {});
+  const note = (): void => void known.set(stream.id, origin);
+  if (stream.pending) stream.once('ready', note);
+  else note();
+  stream.once('close', () => known.delete(stream.id));
+}
+
+function originsOf(session: object): Origins {
+  const known: Origins = origins.get(session) ?? new Map();
+  origins.set(session, known);
+  return known;
+}
+
+function hidden(owner: unknown, description: string): unknown {
+  const key = isObject(owner) && symbolOf(owner, description);
+  return key ? field(owner, key) : undefined;
+}
