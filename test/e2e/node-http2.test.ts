@@ -103,7 +103,7 @@ describe.skipIf(process.platform === 'win32')('record --instrument on HTTP/2 cli
     const program = join(import.meta.dirname, '../experiments/recording/sdk-program.mjs');
     const { cwd, ended } = startRecording(['--instrument', '--', process.execPath, program, 'grpc']);
     expect(await ended).toEqual({ status: 0, stderr: expect.stringContaining('10 spans, 10 log records') });
-    expect(read(cwd, 'run/wire.log')).not.toContain('gRPC');
+    expect(readdirSync(join(cwd, 'run'))).not.toContain('wire.log');
   });
 
   it('reports no bytes of a link that the core ignores', async () => {

@@ -248,8 +248,11 @@ describe.skipIf(process.platform === 'win32')('the preload for Node.js', () => {
     const cwd = temporaryFolder(FILES);
     const { reports } = await reportsOf(ORIGINS, cwd, ({ type }) => (type === 'hello' ? 't' : 'g'));
     const sites = [ofType(reports, 'file')[0], ...ofType(reports, 'send')].map((report) => report?.site);
-    expect(sites).toEqual(
-      ['by-library', '/first', '/second'].map((text) => join(cwd, siteOf('origins.mjs', text))),
+    // The frames with which HTTP/2 keeps its connection have no line.
+    expect(sites.filter((site) => site !== undefined)).toEqual(
+      ['by-library', '/first', '/second', 'session.request'].map((text) =>
+        join(cwd, siteOf('origins.mjs', text)),
+      ),
     );
   });
 

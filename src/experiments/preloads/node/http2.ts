@@ -4,7 +4,6 @@
  */
 
 import { Buffer } from 'node:buffer';
-import type { ClientHttp2Stream } from 'node:http2';
 import { Duplex } from 'node:stream';
 import type { Origin } from '../protocol.ts';
 import { findCaller, originOf } from './callers.ts';
@@ -17,6 +16,8 @@ interface JsStream {
   readBuffer(bytes: Buffer): void;
   finishWrite(request: object, status: number): void;
 }
+
+type Request = Duplex & { readonly id?: number; readonly pending: boolean };
 
 /** By the ids of the open streams of a session. */
 type Origins = Map<number | undefined, Origin>;
@@ -49,7 +50,7 @@ function hookSessions(connect: Callable): void {
   sample.destroy();
   if (!isObject(native) || !Handle) return;
   after(Object.getPrototypeOf(sample), 'request', (stream, session) => {
-    if (isObject(session)) noteOrigin(stream as ClientHttp2Stream, originsOf(session));
+    if (isObject(session)) noteOrigin(stream as Request, originsOf(session));
   });
   // It is called once the socket is connected, so a link that the core ignores stays as it is.
   wrap(Object.getPrototypeOf(native), 'consume', (consume, self, args) => {
@@ -100,7 +101,7 @@ function* byRequest(bytes: Buffer, known: Origins): Generator<{ bytes: Buffer; o
   yield { bytes: bytes.subarray(start), origin };
 }
 
-function noteOrigin(stream: ClientHttp2Stream, known: Origins): void {
+function noteOrigin(stream: Request, known: Origins): void {
   const origin = originOf(findCaller() ?? {});
   const note = (): void => void known.set(stream.id, origin);
   if (stream.pending) stream.once('ready', note);
