@@ -7,8 +7,11 @@ import type { Firing, PlannedFault } from './faults/firing.ts';
 /** How a system that is instrumented is watched: `none` leaves the preloads out, and `traced` finds every source line. */
 export type Sight = 'none' | 'usual' | 'traced';
 
-/** A connection to a port of this machine that passed neither a tap nor a preload, or a program that has lost its preload's variable. */
-export type Unseen = { readonly from: string } & ({ readonly port: number } | { readonly variable: string });
+/** A connection to a port of this machine that passed neither a tap nor a preload, or a program that has lost its preload's variable, or whose permissions forbid the preload. */
+export type Unseen = { readonly from: string } & (
+  | { readonly port: number }
+  | { readonly variable: string; readonly isForbidden?: boolean }
+);
 
 /** What a strategy asks for. */
 export interface Plan {

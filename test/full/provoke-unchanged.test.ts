@@ -1,4 +1,5 @@
 // `dsdebug provoke` in front of a command, without a system file or a tap.
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -51,6 +52,44 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
     ).toEqual(['node --test first.test.mjs', 'node --test second.test.mjs']);
   });
 
+  it.for([
+    ['NODE_OPTIONS', '--expose-gc', 'node --test --test-concurrency=1', 'node --test first.test.mjs'],
+    ['PYTHONPATH', 'lib', 'pytest', 'python3 -m pytest test_two.py::test_first'],
+  ])(
+    'keeps the %s of a script in the command for one test',
+    ([variable, value, runner, expected], { skip }) => {
+      skip(runner === 'pytest' && spawnSync('pytest', ['--version']).status !== 0, 'It needs pytest.');
+      const agents = `gc();\n${AGENTS['agents.test.mjs']}`;
+      const files = {
+        'agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),
+        'first.test.mjs': agents,
+        'second.test.mjs': agents.replaceAll('board.path])', 'board.path, "second"])'),
+        'lib/work.py': `import subprocess, sys
+def work(name):
+    code = f"import os; os.path.exists('{name}'); open('{name}', 'w').close()"
+    for child in [subprocess.Popen([sys.executable, '-c', code]) for _ in 'ab']: child.wait()`,
+        'test_two.py': "from work import work\ndef test_first(): work('a')\ndef test_second(): work('b')",
+      };
+      const script = `${variable}=${value} ${runner}`;
+      const { cwd, stdout } = provoke(files, ['--json', '--max-runs', '3'], 'sh', '-c', script);
+      const [first] = JSON.parse(stdout)
+        .tests.map(({ command }) => command.split(' -- ')[1])
+        .sort();
+      expect(first.replaceAll("'", '')).toBe(`env ${variable}=${value} ${expected}`);
+      expect(spawnSync('sh', ['-c', first], { cwd }).status).toBe(0);
+    },
+  );
+
+  it.each([
+    [['wait.mjs'], true],
+    [['-e', 'setTimeout(() => {}, 1000)'], true],
+    [['--allow-net', 'wait.mjs'], false],
+  ])('names a program if --permission keeps its preload out: %j', (args, isNamed) => {
+    const files = { 'wait.mjs': 'setTimeout(() => {}, 1000)' };
+    const { status, stdout } = provoke(files, [], 'node', '--permission', ...args);
+    expect([status, stdout.includes('they ran under --permission')]).toEqual([2, isNamed]);
+  });
+
   it('says if the command passes only without the preloads', () => {
     const files = { 'check.mjs': 'process.exit(process.env.DSDEBUG_GATE ? 1 : 0)' };
     const { status, stderr } = provoke(files, [], 'node', 'check.mjs');
@@ -71,7 +110,13 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
 
   it('names a program whose script has replaced the variable of its preload', () => {
     const files = { 'wait.mjs': 'setTimeout(() => {}, 1000)' };
-    const { status, stdout } = provoke(files, [], 'sh', '-c', 'NODE_OPTIONS=--no-warnings node wait.mjs');
+    const { status, stdout } = provoke(
+      files,
+      [],
+      'sh',
+      '-c',
+      `NODE_OPTIONS=--no-warnings '${process.execPath}' wait.mjs`,
+    );
     expect([status, stdout]).toEqual([2, expect.stringContaining('their NODE_OPTIONS was replaced: wait.')]);
   });
 
@@ -81,7 +126,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
       'agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),
       'wait.mjs': 'setTimeout(() => {}, 500)',
     };
-    const script = 'node agents.test.mjs && NODE_OPTIONS= node wait.mjs';
+    const script = `node agents.test.mjs && NODE_OPTIONS= '${process.execPath}' wait.mjs`;
     const { status, stdout } = provoke(files, ['--max-runs', '4'], 'sh', '-c', script);
     expect([status, stdout]).toEqual([
       2,

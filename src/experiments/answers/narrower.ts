@@ -32,11 +32,11 @@ export function narrowerSearches(
   if (tests.size < 2) return [];
   return Array.from(tests, ([name, some]) => {
     const test = isAbsolute(name) ? relative('.', name) : name;
-    const runner = RUNNERS[some[0]?.event.test?.runner ?? ''] ?? [];
+    const { runner = '', assignment } = some[0]?.event.test ?? {};
     return {
       test,
       conflicts: some.filter(({ rival }) => rival).length,
-      command: searchOf([...runner, test]),
+      command: searchOf([...(assignment ? ['env', assignment] : []), ...(RUNNERS[runner] ?? []), test]),
     };
   })
     .filter(({ conflicts }) => conflicts > 0)

@@ -206,7 +206,7 @@ export function describeTests(tests: readonly NarrowerSearch[]): string[] {
   );
   return rows.length > 0
     ? [
-        'Search the tests with the most conflicts one by one, adding the variables and options that your own command gives its runner:',
+        'Search the tests with the most conflicts one by one, adding any further options and variables that your own command gives its runner:',
         ...rows,
       ]
     : [];

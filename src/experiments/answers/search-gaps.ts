@@ -77,8 +77,10 @@ export function describeGaps(
 }
 
 function describeUnseen({ unseen }: Readonly<Coverage>): string[] {
+  const programs = unseen.filter((one) => 'variable' in one);
   return [
-    ...describeLost(unseen.filter((one) => 'variable' in one)),
+    ...describeLost(programs.filter(({ isForbidden }) => !isForbidden)),
+    ...describeForbidden(programs.filter(({ isForbidden }) => isForbidden)),
     ...describeConnections(unseen.filter((one) => 'port' in one)),
   ];
 }
@@ -91,6 +93,14 @@ function describeLost(programs: readonly { from: string; variable: string }[]): 
       return `These programs were not seen, since their ${variable} was replaced: ${listFirst(some, UNSEEN_SHOWN, ({ from }) => from)}. Keep its value where a script sets it, as in ${variable}="$${variable}${separator}…"`;
     },
   );
+}
+
+function describeForbidden(programs: readonly { from: string }[]): string[] {
+  if (programs.length === 0) return [];
+  const names = listFirst(programs, UNSEEN_SHOWN, ({ from }) => from);
+  return [
+    `These programs were not seen, since they ran under --permission: ${names}. Add --allow-net, and put code that is given with -e or -p in a file`,
+  ];
 }
 
 function describeConnections(unseen: readonly { from: string; port: number }[]): string[] {

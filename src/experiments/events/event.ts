@@ -38,7 +38,14 @@ export interface EventFacts {
   /** Tells the threads of its sender apart. */
   readonly thread?: number | undefined;
   /** The test that was running. */
-  readonly test?: { readonly runner: string; readonly name: string } | undefined;
+  readonly test?:
+    | {
+        readonly runner: string;
+        readonly name: string;
+        /** The `NODE_OPTIONS=…` or `PYTHONPATH=…` that the command gave the runner. */
+        readonly assignment?: string | undefined;
+      }
+    | undefined;
   /** Set if a preload has reported it, and has not found a line of the project's code. */
   readonly isInLibrary?: boolean | undefined;
   /** Set for an operation on a file, a database file or a program, and for its outcome. */

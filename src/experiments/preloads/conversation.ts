@@ -100,13 +100,13 @@ export class Conversation {
     via,
     test = this.#process.test,
   }: Origin): Pick<EventFacts, 'from' | 'site' | 'via' | 'test' | 'isInLibrary'> {
-    const { paths } = this.#shared;
     const isInLibrary = site === undefined || IN_PACKAGES.test(site);
+    const { paths, processes } = this.#shared;
     return {
       from: this.#process.name,
       site: site && paths.siteOf(site),
       via: via && paths.siteOf(via),
-      test,
+      test: test && processes.describeTest(test, this.#process),
       isInLibrary,
     };
   }

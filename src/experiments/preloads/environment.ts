@@ -1,8 +1,10 @@
 /** The variables with which Node.js and Python load the preloads. A program's own stay in force. */
 
-import { delimiter } from 'node:path';
+import { basename, delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { builtFile } from '#common/package-files';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { refusesPreload } from './permission.ts';
 import { GATE_VARIABLE } from './protocol.ts';
 
 export const NO_PRELOADS = 'the preloads need Unix sockets that block, which Windows lacks. Use taps';
@@ -11,26 +13,51 @@ export function canPreload(): boolean {
   return process.platform !== 'win32';
 }
 
-function ourValues(): Record<'NODE_OPTIONS' | 'PYTHONPATH', string> {
+export const SEPARATORS = { NODE_OPTIONS: ' ', PYTHONPATH: delimiter } as const;
+export type Variable = keyof typeof SEPARATORS;
+
+export function ourValues(): Record<Variable, string> {
   return {
     NODE_OPTIONS: `--require ${JSON.stringify(fileURLToPath(builtFile('preloads/node.cjs')))}`,
     PYTHONPATH: fileURLToPath(builtFile('preloads/python')),
   };
 }
 
-/** The variable that should load a program's preload and does not, as after `NODE_OPTIONS=… jest` in a script. */
+/** The variable that loads a program's preload. */
+export function variableOf(program: string): Variable | undefined {
+  if (program === 'node') return 'NODE_OPTIONS';
+  return /^(?:python(?:3[\d.]*)?|pytest)$/.test(program) ? 'PYTHONPATH' : undefined;
+}
+
+/** The variable that should load a program's preload and does not, as after `PYTHONPATH=. .venv/bin/pytest` in a script. */
 export function lostVariable(program: string, environment: string): string | undefined {
-  const variable = program === 'node' ? 'NODE_OPTIONS' : /^python3[\d.]*$/.test(program) && 'PYTHONPATH';
+  const variable = variableOf(program);
   return variable && !environment.includes(ourValues()[variable]) ? variable : undefined;
 }
 
-export function withPreloads(env: NodeJS.ProcessEnv, gate: string): NodeJS.ProcessEnv {
+/** `NAME=VALUE` without our part, and masked. Undefined if the program has only inherited it from this process. */
+export function assignmentOf(variable: Variable, value: string): string | undefined {
+  const [ours, separator] = [ourValues()[variable], SEPARATORS[variable]];
+  const own = value === ours ? '' : value.replaceAll(ours + separator, '').replaceAll(separator + ours, '');
+  return own === (process.env[variable] ?? '') ? undefined : `${variable}=${maskSecrets(own)}`;
+}
+
+export function withPreloads(
+  env: NodeJS.ProcessEnv,
+  gate: string,
+  argv: readonly string[],
+): NodeJS.ProcessEnv {
   const ours = ourValues();
   return {
     ...env,
     [GATE_VARIABLE]: gate,
     // Ours comes first, so that the program's own preloads see the functions that they would call.
-    NODE_OPTIONS: [ours.NODE_OPTIONS, env.NODE_OPTIONS].filter(Boolean).join(' '),
-    PYTHONPATH: [ours.PYTHONPATH, env.PYTHONPATH].filter(Boolean).join(delimiter),
+    NODE_OPTIONS: [
+      !(basename(argv[0] ?? '') === 'node' && refusesPreload(argv)) && ours.NODE_OPTIONS,
+      env.NODE_OPTIONS,
+    ]
+      .filter(Boolean)
+      .join(SEPARATORS.NODE_OPTIONS),
+    PYTHONPATH: [ours.PYTHONPATH, env.PYTHONPATH].filter(Boolean).join(SEPARATORS.PYTHONPATH),
   };
 }

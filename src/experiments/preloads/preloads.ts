@@ -7,6 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorMessage } from '#common/errors';
 import { Conversation, type Shared } from './conversation.ts';
+import { withPreloads } from './environment.ts';
+import { Launchers } from './launchers.ts';
 import type { PreloadedProcess } from './processes.ts';
 import { ANSWERS, type Answer, type Report, type ReportOf } from './protocol.ts';
 
@@ -20,6 +22,7 @@ export class Preloads implements Disposable {
   readonly #host: PreloadHost;
   /** Only this user can enter it. */
   readonly #folder = mkdtempSync(join(tmpdir(), 'dsdebug-'));
+  readonly #launchers = new Launchers(this.#folder);
   readonly #server = createServer((socket) => this.#accept(socket));
   readonly #sockets = new Set<Socket>();
   /** A thread may be told to wait before its bell has arrived. */
@@ -32,6 +35,11 @@ export class Preloads implements Disposable {
 
   get path(): string {
     return join(this.#folder, 'gate');
+  }
+
+  /** The variables with which a program and its children report here. */
+  environmentOf(argv: readonly string[], env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+    return this.#launchers.addTo(withPreloads(env, this.path, argv), argv[0] ?? '');
   }
 
   async listen(): Promise<void> {

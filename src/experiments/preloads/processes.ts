@@ -1,11 +1,13 @@
 /** The processes that have a preload, under names that are the same in every run. */
 
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';
+import type { EventFacts } from '../events/event.ts';
 import type { Target } from '../faults/action.ts';
+import { assignmentOf } from './environment.ts';
 import type { Origin, ReportOf } from './protocol.ts';
 
 /** They only start the test, and keep logs and caches of their own. */
-const PACKAGE_MANAGER =
+export const PACKAGE_MANAGER =
   /(?:^|\/)(?:np[mx](?:-cli\.js|-prefix\.js)?|yarn(?:\.c?js)?|pnp[mx](?:\.[cm]?js)?|corepack(?:\.js)?)$/;
 
 export class PreloadedProcess implements Target {
@@ -16,6 +18,8 @@ export class PreloadedProcess implements Target {
   readonly test: Origin['test'];
   /** The number of its threads that are connected. */
   threads = 0;
+  /** The value of the variable that loaded its preload. */
+  setting = '';
 
   constructor(name: string, pid: number, origin: Target['origin'], test: Origin['test']) {
     this.name = name;
@@ -50,6 +54,7 @@ export class Processes {
   /** The names that children got as they were started, which is an order that chance does not change. */
   readonly #started = new Map<number, { script: string; name: string; test: Origin['test'] }>();
   readonly #counts = new Map<string, number>();
+  readonly #tests = new Map<string, EventFacts['test']>();
   #hasCommand = false;
 
   /** @param command the name of the command's log @param reserved the names of the services */
@@ -72,11 +77,20 @@ export class Processes {
     for (const [pid, { origin }] of this.#byPid) if (origin !== 'service') this.#byPid.delete(pid);
     this.#started.clear();
     this.#counts.clear();
+    this.#tests.clear();
     this.#hasCommand = false;
   }
 
   nameOf(pid: number): string | undefined {
     return this.#byPid.get(pid)?.name;
+  }
+
+  /** The first process that names a test is its runner's, since it starts the others. */
+  describeTest(test: NonNullable<Origin['test']>, { setting }: PreloadedProcess): EventFacts['test'] {
+    return this.#tests.getOrInsertComputed(test.name, () => ({
+      ...test,
+      assignment: assignmentOf(test.runner === 'pytest' ? 'PYTHONPATH' : 'NODE_OPTIONS', setting),
+    }));
   }
 
   noteStart(pid: number, argv: readonly string[], test: Origin['test']): void {
@@ -86,7 +100,7 @@ export class Processes {
   }
 
   /** Undefined for one whose operations are of no interest. */
-  greet({ pid, parent, argv, service }: ReportOf<'hello'>): PreloadedProcess | undefined {
+  greet({ pid, parent, argv, service, setting = '' }: ReportOf<'hello'>): PreloadedProcess | undefined {
     const known = this.#byPid.get(pid);
     if (known?.isReachable()) return known;
     if (argv.slice(0, 2).some((word) => PACKAGE_MANAGER.test(word.slice(-100)))) return undefined;
@@ -102,6 +116,7 @@ export class Processes {
       known?.origin ?? origin,
       started?.test ?? this.#byPid.get(parent)?.test,
     );
+    greeted.setting = setting;
     this.#byPid.set(pid, greeted);
     return greeted;
   }

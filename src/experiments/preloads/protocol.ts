@@ -13,6 +13,8 @@
 export const GATE_VARIABLE = 'DSDEBUG_GATE';
 /** Set for the processes of a service. */
 export const SERVICE_VARIABLE = 'DSDEBUG_SERVICE';
+/** The folder of the launchers, and then the `PATH` on which their programs were found. */
+export const LAUNCHERS_VARIABLE = 'DSDEBUG_LAUNCHERS';
 
 export const ANSWERS = {
   go: 'g',
@@ -56,6 +58,8 @@ export type Report =
       readonly thread: number;
       readonly argv: readonly string[];
       readonly service?: string;
+      /** The value of the variable that loaded the preload: `NODE_OPTIONS` or `PYTHONPATH`. */
+      readonly setting?: string;
     }
   /** It gets no answer. */
   | { readonly type: 'bell'; readonly pid: number; readonly thread: number }

@@ -18,7 +18,7 @@ import { type NameClient, Tap } from '../taps/tap.ts';
 import type { Wire } from '../taps/wire.ts';
 import { Readiness } from './readiness.ts';
 import type { Site } from './site.ts';
-import { type ServiceSpec, STOP_TIMEOUT_MS } from './spec.ts';
+import { type CommandSpec, type ServiceSpec, STOP_TIMEOUT_MS } from './spec.ts';
 import { instanceVariable } from './variables.ts';
 
 /** The wait for the exit of a process that may belong to another user, and so cannot be ended. */
@@ -31,7 +31,7 @@ export interface ServiceHost {
   readonly wire: Wire;
   readonly nameClient: NameClient;
   /** All the variables of a process that has some of its own. */
-  environment(env: ServiceSpec['env']): NodeJS.ProcessEnv;
+  environment(command: CommandSpec): NodeJS.ProcessEnv;
 }
 
 export class Service implements ServiceTarget {
@@ -164,7 +164,10 @@ export class Service implements ServiceTarget {
 
   async #launch(command: string, port: number | undefined): Promise<void> {
     const { name, folder, stopTimeoutMs: graceMs = STOP_TIMEOUT_MS } = this.#spec;
-    const given = this.#host.environment({ ...this.#spec.env, [SERVICE_VARIABLE]: name });
+    const given = this.#host.environment({
+      run: command,
+      env: { ...this.#spec.env, [SERVICE_VARIABLE]: name },
+    });
     const env = { ...given, ...instanceVariable(name, given), ...(port && { PORT: String(port) }) };
     // Some development servers exit at the end of their input, so it stays open.
     const tree = await startTree(command, { env, folder, stdin: 'pipe', hasTerminal: true, graceMs });

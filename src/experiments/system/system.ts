@@ -4,7 +4,6 @@ import { programName, programWord, UNNAMED } from '#formats/files/program-name';
 import { Journal } from '../events/journal.ts';
 import type { Target } from '../faults/action.ts';
 import type { FaultHost } from '../faults/armed-fault.ts';
-import { withPreloads } from '../preloads/environment.ts';
 import { PathNames } from '../preloads/paths.ts';
 import { Preloads } from '../preloads/preloads.ts';
 import { Processes } from '../preloads/processes.ts';
@@ -61,7 +60,7 @@ export class System implements FaultHost, AsyncDisposable {
       site,
       journal: this.journal,
       wire: this.#wire,
-      environment: (env: CommandSpec['env']) => this.#environment(env),
+      environment: (command: CommandSpec) => this.#environment(command),
       nameClient: (client: Client) => this.#nameClient(client),
     };
     this.services = spec.services.map((service) => new Service(service, host));
@@ -121,7 +120,7 @@ export class System implements FaultHost, AsyncDisposable {
     if (options.role === 'command') this.#processes.beginRun();
     const program = await startProgram(this.site, command, {
       ...options,
-      env: this.#environment(command.env),
+      env: this.#environment(command),
     });
     this.#programs.set(program, options.log);
     return { ...program, stop: () => program.stop().finally(() => this.#programs.delete(program)) };
@@ -146,6 +145,7 @@ export class System implements FaultHost, AsyncDisposable {
       isInstrumented: this.#preloads !== undefined,
       pids: () => [...this.services, ...this.#programs.keys()].flatMap((running) => running.pids()),
       nameOf: (pid) => this.#processes.nameOf(pid) ?? serviceOf(pid),
+      hasPreload: (pid) => this.#processes.nameOf(pid) !== undefined,
       isSeen: (localPort, remotePort) => this.#isOurs(remotePort) || this.#receivers.seenPorts.has(localPort),
     });
   }
@@ -194,9 +194,9 @@ export class System implements FaultHost, AsyncDisposable {
     return port === this.#otlpPort || this.services.some(({ tapPort }) => tapPort === port);
   }
 
-  #environment(env: CommandSpec['env']): NodeJS.ProcessEnv {
+  #environment({ run, env }: CommandSpec): NodeJS.ProcessEnv {
     const all = { ...baseEnvironment(), ...this.#variables, ...env };
-    return this.#preloads ? withPreloads(all, this.#preloads.path) : all;
+    return this.#preloads?.environmentOf(typeof run === 'string' ? ['sh'] : run, all) ?? all;
   }
 
   /** One that is not found has its address. */

@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { programName } from '#formats/files/program-name';
 import { attempt } from '../machine/attempt.ts';
 import { lostVariable } from '../preloads/environment.ts';
+import { PERMISSION } from '../preloads/permission.ts';
 import type { Unseen } from '../run.ts';
 
 const SAMPLE_MS = 25;
@@ -16,6 +17,7 @@ export interface WatchedSystem {
   pids(): readonly number[];
   /** Undefined for one that has only the name of its program. */
   nameOf(pid: number): string | undefined;
+  hasPreload(pid: number): boolean;
   /** Whether the connection is recorded, or leads to a port of the recorder. */
   isSeen(localPort: number, remotePort: number): boolean;
 }
@@ -33,10 +35,12 @@ interface Row {
  */
 export function watchConnections(system: WatchedSystem): () => Unseen[] {
   const found = new Map<string, { from: string; port: number; localPort: number }>();
-  const lost = new Map<string, Unseen>();
+  const lost = new Map<number, Unseen>();
   const sample = (): void => {
-    for (const program of system.isInstrumented ? system.pids().flatMap(withoutPreload) : [])
-      lost.set(program.from, program);
+    for (const pid of system.isInstrumented ? system.pids() : []) {
+      const program = withoutPreload(pid);
+      if (program) lost.set(pid, program);
+    }
     const rows = ['tcp', 'tcp6'].flatMap(readTable);
     const listening = new Set(rows.flatMap(({ state, localPort }) => (state === LISTENING ? localPort : [])));
     const open = rows.filter(
@@ -64,8 +68,9 @@ export function watchConnections(system: WatchedSystem): () => Unseen[] {
     clearTimeout(timer);
     // A preload reports a connection just after it is made.
     const unseen = found.values().filter(({ localPort, port }) => !system.isSeen(localPort, port));
+    const programs = lost.entries().filter(([pid, one]) => !('isForbidden' in one && system.hasPreload(pid)));
     return [
-      ...lost.values(),
+      ...new Map(programs.map(([, program]) => [program.from, program])).values(),
       ...new Map(unseen.map(({ from, port }) => [`${from} ${port}`, { from, port }])).values(),
     ];
   };
@@ -82,13 +87,21 @@ function readTable(name: string): Row[] {
   });
 }
 
-function withoutPreload(pid: number): Unseen | [] {
+/** A program under `--permission` is only a suspect, since it may be allowed to reach us. */
+function withoutPreload(pid: number): Unseen | undefined {
   const program = basename(attempt(() => readlinkSync(`/proc/${pid}/exe`)) ?? '');
   const environment = attempt(() => readFileSync(`/proc/${pid}/environ`, 'utf8'));
+  const options = environment?.split('\0').find((pair) => pair.startsWith('NODE_OPTIONS='));
+  if (program === 'node' && (argvOf(pid).includes(PERMISSION) || options?.includes(PERMISSION)))
+    return { from: scriptOf(pid), variable: 'NODE_OPTIONS', isForbidden: true };
   const variable = environment && lostVariable(program, environment);
-  return variable ? { from: scriptOf(pid), variable } : [];
+  return variable ? { from: scriptOf(pid), variable } : undefined;
 }
 
 function scriptOf(pid: number): string {
-  return programName(attempt(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'))?.split('\0') ?? []);
+  return programName(argvOf(pid));
+}
+
+function argvOf(pid: number): string[] {
+  return attempt(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'))?.split('\0') ?? [];
 }

@@ -6,6 +6,7 @@ import { ANSWERS, GATE_VARIABLE, SERVICE_VARIABLE } from '../protocol.ts';
 import { traceCallers } from './callers.ts';
 import { watchFiles } from './files.ts';
 import { ask, closeGate, openGate } from './gate.ts';
+import { withLaunchers } from './launchers.ts';
 import { watchPrograms } from './programs.ts';
 import { watchTests } from './running-test.ts';
 import { watchSockets } from './sockets.ts';
@@ -20,10 +21,13 @@ function start(gate: string): void {
     parent: process.ppid,
     thread: threadId,
     argv: process.argv,
+    setting: process.env.NODE_OPTIONS ?? '',
     ...(service === undefined ? {} : { service }),
   });
   if (answer === ANSWERS.ignore) {
     closeGate();
+    // A package manager, whose scripts are shell lines.
+    if (process.env.PATH) process.env.PATH = withLaunchers(process.env.PATH);
     return;
   }
   if (answer === ANSWERS.trace) traceCallers();

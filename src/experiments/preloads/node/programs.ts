@@ -1,11 +1,13 @@
 /** Reports the programs that are started with `node:child_process`. */
 
 import { getSystemErrorName } from 'node:util';
+import { refusesPreload } from '../permission.ts';
 import { ANSWERS, type Answer, GATE_VARIABLE, type ReportOf } from '../protocol.ts';
 import { whenLoaded } from './builtins.ts';
 import { findCaller, originOf } from './callers.ts';
 import { type Call, watchCalls } from './calls.ts';
 import { ask, askOrWait, nextNumber } from './gate.ts';
+import { isShell, withLaunchers } from './launchers.ts';
 import { codeOf, errnoOf, systemError } from './outcomes.ts';
 import { isWatching } from './unwatched.ts';
 import {
@@ -20,7 +22,6 @@ import {
 } from './wrap.ts';
 
 const NO_PROGRAM = `${PRELOAD_FILE}.missing`;
-const OPTIONS = 'NODE_OPTIONS=';
 
 export function watchPrograms(): void {
   whenLoaded('child_process', (exports) => {
@@ -63,9 +64,12 @@ const spawn: Interceptor = (real, child, args) => {
     !isObject(handle)
   )
     return callThrough(real, child, args);
-  if (Array.isArray(pairs) && pairs.some((pair) => String(pair).startsWith(`${GATE_VARIABLE}=`))) {
-    const at = pairs.findIndex((pair) => String(pair).startsWith(OPTIONS));
-    if (at >= 0) pairs[at] = OPTIONS + withPreload(String(pairs[at]).slice(OPTIONS.length));
+  if (Array.isArray(pairs)) {
+    const indexOf = (name: string): number => pairs.findIndex((pair) => String(pair).startsWith(`${name}=`));
+    const changes = changesFor(isShell(file), Array.isArray(words) ? words : [], (name) =>
+      pairs[indexOf(name)]?.slice(name.length + 1),
+    );
+    for (const [name, value] of changes) pairs[indexOf(name)] = `${name}=${value}`;
   }
   const report = reportOf([file, ...(Array.isArray(words) ? words.slice(1) : [])]);
   if (report === undefined) return callThrough(real, child, args);
@@ -102,19 +106,19 @@ function describeSync(name: string, args: unknown[]): Call | undefined {
   if (typeof file !== 'string') return undefined;
   const words: unknown[] = Array.isArray(second) ? second : [];
   const at = args.findLastIndex((arg) => isObject(arg) && !Array.isArray(arg));
-  const [env, shell] = [field(args[at], 'env'), field(args[at], 'shell')];
-  const nodeOptions = field(env, 'NODE_OPTIONS');
-  if (
-    field(env, GATE_VARIABLE) &&
-    typeof nodeOptions === 'string' &&
-    withPreload(nodeOptions) !== nodeOptions
-  )
-    args[at] = {
-      ...(args[at] as object),
-      env: { ...(env as object), NODE_OPTIONS: withPreload(nodeOptions) },
-    };
+  const options = args[at] as object | undefined;
+  const [env, shell] = [field(options, 'env') ?? process.env, field(options, 'shell')];
+  const hasShell = Boolean(shell) || name === 'execSync';
+  const changes = changesFor(hasShell || isShell(file), words, (variable) => field(env, variable));
+  if (changes.length > 0) {
+    const all: Record<string, unknown> = {};
+    // Node.js also passes on the variables of a prototype.
+    for (const variable in env as object) all[variable] = field(env, variable);
+    const place = at >= 0 ? at : Array.isArray(second) ? 2 : 1;
+    args[place] = { ...options, env: { ...all, ...Object.fromEntries(changes) } };
+  }
   const report = reportOf(
-    shell || name === 'execSync'
+    hasShell
       ? [typeof shell === 'string' ? shell : '/bin/sh', '-c', [file, ...words].join(' ')]
       : [file, ...words],
   );
@@ -137,7 +141,27 @@ function endOf(result: unknown, error: unknown): string {
   return error ? codeOf(error) : String(field(result, 'signal') ?? `exit ${field(result, 'status')}`);
 }
 
-/** For a child that inherits the environment, but gets options of its own. */
+/** The variables to replace for a child that inherits the environment, but gets options of its own or is a shell. */
+function changesFor(
+  hasShell: boolean,
+  words: readonly unknown[],
+  read: (variable: string) => unknown,
+): [string, string][] {
+  const change = (variable: string, edit: (value: string) => string): [string, string][] => {
+    const value = read(variable);
+    return typeof value === 'string' && edit(value) !== value ? [[variable, edit(value)]] : [];
+  };
+  if (!read(GATE_VARIABLE)) return [];
+  return [
+    ...change('NODE_OPTIONS', refusesPreload(words) ? withoutPreload : withPreload),
+    ...(hasShell ? change('PATH', withLaunchers) : []),
+  ];
+}
+
+function withoutPreload(nodeOptions: string): string {
+  return nodeOptions.replaceAll(`--require ${JSON.stringify(PRELOAD_FILE)}`, '');
+}
+
 function withPreload(nodeOptions: string): string {
   const quoted = JSON.stringify(PRELOAD_FILE);
   return nodeOptions.includes(quoted) ? nodeOptions : `--require ${quoted} ${nodeOptions}`;

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from os import fsdecode, waitstatus_to_exitcode
+from os import environ, fsdecode, waitstatus_to_exitcode
 
 from .calls import as_call, code_of, done, io_error, perform, quietly
 from .gate import CUT, WAIT, ask, thread
@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
 #: The attribute of a process or its transport that has the call, until its end is reported.
 _CALL = "_dsdebug_call"
+_SHELLS = ("sh", "bash", "dash", "zsh", "make")
+_LAUNCHERS, *_ENTRIES = environ.get("DSDEBUG_LAUNCHERS", "").split(":")
 
 
 def _report(command: Any, has_shell: object) -> Report | None:
@@ -47,6 +49,20 @@ def _with_preload(env: Any) -> Any:
     return {**env, "PYTHONPATH": f"{folder}:{path}" if path else folder}
 
 
+def _with_launchers(env: Any, report: Report | None) -> Any:
+    """A shell gets the launchers of ../../launchers.ts, unless their programs may be missing from its path."""
+    program = report["argv"][0] if report else ""
+    given = environ if env is None else env
+    if not program.endswith(".sh") and program.rpartition("/")[2] not in _SHELLS:
+        return env
+    if (given is not environ and type(given) is not dict) or "DSDEBUG_GATE" not in given:
+        return env
+    entries = str(given.get("PATH", "")).split(":")
+    if not _LAUNCHERS or entries[0] == _LAUNCHERS or not set(_ENTRIES) <= set(entries):
+        return env
+    return {**given, "PATH": ":".join([_LAUNCHERS, *entries])}
+
+
 def patch_os(os: Any) -> None:
     def system(real: Function, args: Args, options: Options) -> Any:
         report = _report(argument(args, options, 0, "command"), True)
@@ -65,11 +81,12 @@ def patch_subprocess(subprocess: Any) -> None:
         if len(args) <= max(env_at, shell_at):
             real(*args, **options)
             return
-        process, args = args[0], (*args[:env_at], _with_preload(args[env_at]), *args[env_at + 1 :])
+        report = _report(args[1], args[shell_at])
+        env = _with_launchers(_with_preload(args[env_at]), report)
+        process, args = args[0], (*args[:env_at], env, *args[env_at + 1 :])
         # asyncio has asked already, and reports the end too.
         granted, thread.granted_call = thread.granted_call, None
-        report = None if granted else _report(args[1], args[shell_at])
-        call = report and as_call(report)
+        call = as_call(report) if report and not granted else None
         if call and ask(call) == CUT:
             raise io_error()
         call = call or granted
