@@ -58,7 +58,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
   ])(
     'keeps the %s of a script in the command for one test',
     ([variable, value, runner, expected], { skip }) => {
-      skip(runner === 'pytest' && spawnSync('pytest', ['--version']).status !== 0, 'It needs pytest.');
+      skip(runner === 'pytest' && spawnSync(runner, ['--version']).status !== 0, 'It needs pytest.');
       const agents = `gc();\n${AGENTS['agents.test.mjs']}`;
       const files = {
         'agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),

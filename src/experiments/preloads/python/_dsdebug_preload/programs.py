@@ -49,9 +49,9 @@ def _with_preload(env: Any) -> Any:
     return {**env, "PYTHONPATH": f"{folder}:{path}" if path else folder}
 
 
-def _with_launchers(env: Any, report: Report | None) -> Any:
+def _with_launchers(env: Any, argv: Any) -> Any:
     """A shell gets the launchers of ../../launchers.ts, unless their programs may be missing from its path."""
-    program = report["argv"][0] if report else ""
+    program = argv[0] if argv else ""
     given = environ if env is None else env
     if not program.endswith(".sh") and program.rpartition("/")[2] not in _SHELLS:
         return env
@@ -82,7 +82,7 @@ def patch_subprocess(subprocess: Any) -> None:
             real(*args, **options)
             return
         report = _report(args[1], args[shell_at])
-        env = _with_launchers(_with_preload(args[env_at]), report)
+        env = _with_launchers(_with_preload(args[env_at]), report and report["argv"])
         process, args = args[0], (*args[:env_at], env, *args[env_at + 1 :])
         # asyncio has asked already, and reports the end too.
         granted, thread.granted_call = thread.granted_call, None
