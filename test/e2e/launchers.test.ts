@@ -44,11 +44,28 @@ describe.skipIf(process.platform === 'win32')('a shell line that replaces the va
     ['npm', 'test'],
     ['npm', 'run', 'outer'],
     withChildren('exec(line)'),
+    withChildren(
+      "fork('work.cjs', { execArgv: ['--expose-gc'], env: { ...process.env, NODE_OPTIONS: undefined } })",
+    ),
     withChildren('execSync(line)'),
     withChildren("spawnSync('sh', ['-c', line])"),
     withChildren("execFileSync('sh', ['-c', line], { env: Object.create(process.env) })"),
   ])('keeps that of Node.js: %s %s %s', (...command) => {
     expect(record(...command).wire).toContain('mkdir made');
+  });
+
+  it.runIf(hasPython)('puts that of Python before a folder with a sitecustomize, which still runs', () => {
+    const cwd = temporaryFolder({ ...FILES, 'lib/sitecustomize.py': "print('customized')" });
+    const { wire, stdout } = recordIn(cwd, [
+      '--',
+      'sh',
+      '-c',
+      'PYTHONPATH="lib:$PYTHONPATH" python3 work.py',
+    ]);
+    expect([wire, stdout]).toEqual([
+      expect.stringContaining('mkdir made'),
+      expect.stringContaining('customized'),
+    ]);
   });
 
   it('keeps it in a system file', () => {

@@ -54,7 +54,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
 
   it.for([
     ['NODE_OPTIONS', '--expose-gc', 'node --test --test-concurrency=1', 'node --test first.test.mjs'],
-    ['PYTHONPATH', 'lib', 'pytest', 'python3 -m pytest test_two.py::test_first'],
+    ['PYTHONPATH', 'lib', 'pytest', '/python[3.\\d]* -m pytest test_two.py::test_first'],
   ])(
     'keeps the %s of a script in the command for one test',
     ([variable, value, runner, expected], { skip }) => {
@@ -75,10 +75,28 @@ def work(name):
       const [first] = JSON.parse(stdout)
         .tests.map(({ command }) => command.split(' -- ')[1])
         .sort();
-      expect(first.replaceAll("'", '')).toBe(`env ${variable}=${value} ${expected}`);
+      expect(first.replaceAll("'", '')).toMatch(new RegExp(`^env ${variable}=${value} \\S*${expected}$`));
       expect(spawnSync('sh', ['-c', first], { cwd }).status).toBe(0);
     },
   );
+
+  it("keeps a runner's folder in the command for one test", () => {
+    const files = {
+      'app/agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),
+      'app/first.test.mjs': AGENTS['agents.test.mjs'],
+      'app/second.test.mjs': AGENTS['agents.test.mjs'].replaceAll('board.path])', 'board.path, "second"])'),
+    };
+    const { stdout } = provoke(
+      files,
+      ['--json', '--max-runs', '3'],
+      'sh',
+      '-c',
+      'cd app && node --test --test-concurrency=1',
+    );
+    expect(JSON.parse(stdout).tests.find(({ test }) => test === 'app/first.test.mjs').command).toContain(
+      "-- sh -c 'cd app && node --test first.test.mjs'",
+    );
+  });
 
   it.each([
     [['wait.mjs'], true],

@@ -1,6 +1,8 @@
 /** For a suite that is too large to search, the tests that are most worth a search of their own. */
 
-import { isAbsolute, relative } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
+import { pathOperand, shellQuote } from '#common/safety/command-line';
 import type { Point } from '../strategies/points.ts';
 
 const SHOWN = 5;
@@ -31,15 +33,37 @@ export function narrowerSearches(
   );
   if (tests.size < 2) return [];
   return Array.from(tests, ([name, some]) => {
-    const test = isAbsolute(name) ? relative('.', name) : name;
-    const { runner = '', assignment } = some[0]?.event.test ?? {};
+    const { runner = '', assignment, folder = '.', interpreter } = some[0]?.event.test ?? {};
+    const [test, home] = [fromRunner(name, folder), relative('.', folder)];
+    const [program = '', ...options] = RUNNERS[runner] ?? [];
+    const python = runner === 'pytest' && interpreter ? fromFolder(interpreter, folder) : undefined;
+    const words = [...(assignment ? ['env', assignment] : []), python ?? program, ...options, test];
     return {
-      test,
+      test: home === '' ? test : `${home}/${test}`,
       conflicts: some.filter(({ rival }) => rival).length,
-      command: searchOf([...(assignment ? ['env', assignment] : []), ...(RUNNERS[runner] ?? []), test]),
+      command: searchOf(
+        home === ''
+          ? words
+          : ['sh', '-c', `cd ${shellQuote(pathOperand(home))} && ${words.map(shellQuote).join(' ')}`],
+      ),
     };
   })
     .filter(({ conflicts }) => conflicts > 0)
     .sort((a, b) => b.conflicts - a.conflicts)
     .slice(0, SHOWN);
+}
+
+/** pytest names a test from its root, which is the working folder or one above it. */
+function fromRunner(name: string, folder: string): string {
+  const [file = ''] = name.split('::', 1);
+  for (let root = resolve(folder); root !== dirname(root); root = dirname(root))
+    if (existsSync(resolve(root, file)))
+      return relative(folder, resolve(root, file)) + name.slice(file.length);
+  return name;
+}
+
+/** `./.venv/bin/python` for one of the project. */
+function fromFolder(program: string, folder: string): string {
+  const path = relative(folder, program);
+  return path.startsWith('..') ? program : `./${path}`;
 }

@@ -90,7 +90,7 @@ function describeLost(programs: readonly { from: string; variable: string }[]): 
     Map.groupBy(programs, ({ variable }) => variable),
     ([variable, some]) => {
       const separator = variable === 'PYTHONPATH' ? ':' : ' ';
-      return `These programs were not seen, since their ${variable} was replaced: ${listFirst(some, UNSEEN_SHOWN, ({ from }) => from)}. Keep its value where a script sets it, as in ${variable}="$${variable}${separator}…"`;
+      return `These programs were not seen, since their ${variable} was replaced: ${listFirst(some, UNSEEN_SHOWN, ({ from }) => from)}. Keep its value at the front where a script sets it, as in ${variable}="$${variable}${separator}…"`;
     },
   );
 }

@@ -44,6 +44,9 @@ export interface EventFacts {
         readonly name: string;
         /** The `NODE_OPTIONS=…` or `PYTHONPATH=…` that the command gave the runner. */
         readonly assignment?: string | undefined;
+        /** The runner's working folder, and its Python. */
+        readonly folder?: string | undefined;
+        readonly interpreter?: string | undefined;
       }
     | undefined;
   /** Set if a preload has reported it, and has not found a line of the project's code. */

@@ -29,10 +29,12 @@ export function variableOf(program: string): Variable | undefined {
   return /^(?:python(?:3[\d.]*)?|pytest)$/.test(program) ? 'PYTHONPATH' : undefined;
 }
 
-/** The variable that should load a program's preload and does not, as after `PYTHONPATH=. .venv/bin/pytest` in a script. */
+/** The variable that should load a program's preload and may not, as after `PYTHONPATH=. .venv/bin/pytest` in a script. */
 export function lostVariable(program: string, environment: string): string | undefined {
   const variable = variableOf(program);
-  return variable && !environment.includes(ourValues()[variable]) ? variable : undefined;
+  // A folder before ours may have a `sitecustomize` that hides it.
+  const start = variable === 'PYTHONPATH' ? `${variable}=` : '';
+  return variable && !environment.includes(start + ourValues()[variable]) ? variable : undefined;
 }
 
 /** `NAME=VALUE` without our part, and masked. Undefined if the program has only inherited it from this process. */

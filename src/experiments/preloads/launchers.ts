@@ -18,6 +18,9 @@ const UNLESS_REFUSED = `case " $* " in *" ${PERMISSION} "*)
   esac
 esac`;
 
+/** A folder before ours may have a `sitecustomize` that hides it. */
+const FIRST = '"$_ours"|"$_ours":*';
+
 export class Launchers {
   readonly #parent: string;
   /** By the `PATH` whose programs they start. */
@@ -76,7 +79,7 @@ done
 _path=\${_path#:}
 PATH=\${_path%:}
 case $${variable} in
-  *"$_ours"*) ;;
+  ${variable === 'PYTHONPATH' ? FIRST : '*"$_ours"*'}) ;;
   *) [ -z "$${GATE_VARIABLE}" ] || export ${variable}="$_ours\${${variable}:+${SEPARATORS[variable]}$${variable}}" ;;
 esac
 ${variable === 'NODE_OPTIONS' ? UNLESS_REFUSED : ''}

@@ -18,8 +18,8 @@ export class PreloadedProcess implements Target {
   readonly test: Origin['test'];
   /** The number of its threads that are connected. */
   threads = 0;
-  /** The value of the variable that loaded its preload. */
-  setting = '';
+  /** How it was started. */
+  start: Pick<ReportOf<'hello'>, 'setting' | 'folder' | 'interpreter'> = {};
 
   constructor(name: string, pid: number, origin: Target['origin'], test: Origin['test']) {
     this.name = name;
@@ -86,9 +86,14 @@ export class Processes {
   }
 
   /** The first process that names a test is its runner's, since it starts the others. */
-  describeTest(test: NonNullable<Origin['test']>, { setting }: PreloadedProcess): EventFacts['test'] {
+  describeTest(
+    test: NonNullable<Origin['test']>,
+    { start: { setting = '', folder, interpreter } }: PreloadedProcess,
+  ): EventFacts['test'] {
     return this.#tests.getOrInsertComputed(test.name, () => ({
       ...test,
+      folder,
+      interpreter,
       assignment: assignmentOf(test.runner === 'pytest' ? 'PYTHONPATH' : 'NODE_OPTIONS', setting),
     }));
   }
@@ -100,7 +105,7 @@ export class Processes {
   }
 
   /** Undefined for one whose operations are of no interest. */
-  greet({ pid, parent, argv, service, setting = '' }: ReportOf<'hello'>): PreloadedProcess | undefined {
+  greet({ pid, parent, argv, service, ...start }: ReportOf<'hello'>): PreloadedProcess | undefined {
     const known = this.#byPid.get(pid);
     if (known?.isReachable()) return known;
     if (argv.slice(0, 2).some((word) => PACKAGE_MANAGER.test(word.slice(-100)))) return undefined;
@@ -116,7 +121,7 @@ export class Processes {
       known?.origin ?? origin,
       started?.test ?? this.#byPid.get(parent)?.test,
     );
-    greeted.setting = setting;
+    greeted.start = start;
     this.#byPid.set(pid, greeted);
     return greeted;
   }

@@ -60,6 +60,9 @@ export type Report =
       readonly service?: string;
       /** The value of the variable that loaded the preload: `NODE_OPTIONS` or `PYTHONPATH`. */
       readonly setting?: string;
+      /** Its working folder, and for Python its interpreter. */
+      readonly folder?: string;
+      readonly interpreter?: string;
     }
   /** It gets no answer. */
   | { readonly type: 'bell'; readonly pid: number; readonly thread: number }

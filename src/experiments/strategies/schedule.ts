@@ -1,14 +1,14 @@
 /** Hands out the runs of some tracks in turn, and takes back the attempts that a run did not settle. */
 
-import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
+import { conflict } from '../events/conflicts.ts';
 import type { Attempt } from './candidates.ts';
 
 export interface Stage {
   /** The likeliest first. */
   readonly attempts: readonly Attempt[];
   readonly perRun: number;
-  /** Whether its faults come one after the other. Otherwise two of one kind would often cancel each other. */
+  /** Whether its faults come one after the other. Otherwise some would often cancel each other. */
   readonly isSequential: boolean;
   /** Whether an attempt that another fault may have masked gets a run of its own in the end. */
   readonly isRetried: boolean;
@@ -84,10 +84,7 @@ export class Schedule {
     const lane = this.#turn.shift();
     const queue = lane?.queues.find(({ attempts }) => attempts.length > 0);
     if (lane === undefined || queue === undefined) return undefined;
-    const eligible = queue.isSequential
-      ? queue.attempts
-      : firstOfEach(queue.attempts, ([first]) => first?.point.kind);
-    const attempts = eligible.slice(0, queue.perRun);
+    const attempts = queue.isSequential ? queue.attempts.slice(0, queue.perRun) : compatible(queue);
     queue.attempts = queue.attempts.filter((attempt) => !attempts.includes(attempt));
     this.#runs++;
     return {
@@ -113,4 +110,25 @@ export class Schedule {
       ),
     };
   }
+}
+
+/** The first attempts that do not cancel each other, as delays of both sides of a race would. */
+function compatible({ attempts, perRun }: Queue): Attempt[] {
+  const chosen: Attempt[] = [];
+  const cancel = (these: Attempt, those: Attempt): boolean =>
+    these
+      .slice(0, 1)
+      .some(({ point: a }) =>
+        those
+          .slice(0, 1)
+          .some(
+            ({ point: b }) =>
+              a.kind === b.kind || (a.event.connection !== b.event.connection && conflict(a.event, b.event)),
+          ),
+      );
+  for (const attempt of attempts) {
+    if (chosen.length === perRun) break;
+    if (!chosen.some((other) => cancel(other, attempt))) chosen.push(attempt);
+  }
+  return chosen;
 }

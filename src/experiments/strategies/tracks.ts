@@ -63,9 +63,10 @@ function quietOf({ events }: Run): number {
   const news = new News();
   // The time that a program takes to start or to run is no pause.
   const times = events.flatMap((event) => (news.add(event) && !event.isLine ? event : []));
-  const gaps = times.map(({ timeMs, request }, i) => {
+  const gaps = times.map((event, i) => {
     const before = times[i - 1];
-    return request || !before || before.operation === 'run' ? 0 : timeMs - before.timeMs;
+    // Of a request that repeats, only the answer is new.
+    return !before || before.operation === 'run' ? 0 : (event.request ?? event).timeMs - before.timeMs;
   });
   const longest = gaps.reduce((most, gap) => Math.max(most, gap), 0);
   return Math.round(Math.min(QUIET.maxMs, Math.max(QUIET.minMs, QUIET.factor * longest)));

@@ -68,7 +68,7 @@ export function watchConnections(system: WatchedSystem): () => Unseen[] {
     clearTimeout(timer);
     // A preload reports a connection just after it is made.
     const unseen = found.values().filter(({ localPort, port }) => !system.isSeen(localPort, port));
-    const programs = lost.entries().filter(([pid, one]) => !('isForbidden' in one && system.hasPreload(pid)));
+    const programs = lost.entries().filter(([pid]) => !system.hasPreload(pid));
     return [
       ...new Map(programs.map(([, program]) => [program.from, program])).values(),
       ...new Map(unseen.map(({ from, port }) => [`${from} ${port}`, { from, port }])).values(),

@@ -104,6 +104,22 @@ describe('a race', () => {
     },
   );
 
+  it.each([200, 400, 900])('between two tasks of one process is found if they are %i ms apart', (gapMs) => {
+    const scenario = ({ data }) => {
+      let wins = 0;
+      data.clear();
+      const task = (delay) =>
+        function* () {
+          yield delay;
+          if ((yield 'GET claim').value) return;
+          yield 'SET claim 1';
+          wins++;
+        };
+      return { 'app#1': task(0), 'app#2': task(gapMs), verdict: () => wins > 1 && 'twice' };
+    };
+    expect(searchSimulated(scenario, { failsWith: 'twice' }).failures).toMatchObject([{ failed: '4 of 4' }]);
+  });
+
   it('is not reported once it is fixed', () => {
     expect(searchSimulated(correct())).toMatchObject({
       verdict: expect.stringMatching(/^No failure found/),

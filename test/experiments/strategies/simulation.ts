@@ -10,7 +10,7 @@ import { NO_SYSTEM } from '#experiments/system/spec';
 import { respDecoder } from '#experiments/taps/protocols/resp-meaning';
 
 /**
- * `scenario(world)` gives the processes of one run by their names, and `verdict()` if the run can fail. A process yields a
+ * `scenario(world)` gives the processes of one run by their names (`app#2` is a task of `app`), and `verdict()` if the run can fail. A process yields a
  * number to sleep, or a command such as `GET stock`, and gets `{ value, ms }`.
  */
 function simulate(scenario, faults, world) {
@@ -81,7 +81,8 @@ function simulate(scenario, faults, world) {
     });
   }
 
-  for (const [i, [name, process]] of Object.entries(processes).entries()) resume(name, i + 1, process());
+  for (const [i, [name, process]] of Object.entries(processes).entries())
+    resume(name.split('#')[0], i + 1, process());
   while (queue.length > 0) {
     const [{ time, step }] = queue.sort((a, b) => a.time - b.time).splice(0, 1);
     now = time;

@@ -21,6 +21,7 @@ function start(gate: string): void {
     parent: process.ppid,
     thread: threadId,
     argv: process.argv,
+    folder: process.cwd(),
     setting: process.env.NODE_OPTIONS ?? '',
     ...(service === undefined ? {} : { service }),
   });

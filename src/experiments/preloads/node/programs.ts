@@ -69,7 +69,8 @@ const spawn: Interceptor = (real, child, args) => {
     const changes = changesFor(isShell(file), Array.isArray(words) ? words : [], (name) =>
       pairs[indexOf(name)]?.slice(name.length + 1),
     );
-    for (const [name, value] of changes) pairs[indexOf(name)] = `${name}=${value}`;
+    for (const [name, value] of changes)
+      pairs[indexOf(name) < 0 ? pairs.length : indexOf(name)] = `${name}=${value}`;
   }
   const report = reportOf([file, ...(Array.isArray(words) ? words.slice(1) : [])]);
   if (report === undefined) return callThrough(real, child, args);
@@ -141,14 +142,14 @@ function endOf(result: unknown, error: unknown): string {
   return error ? codeOf(error) : String(field(result, 'signal') ?? `exit ${field(result, 'status')}`);
 }
 
-/** The variables to replace for a child that inherits the environment, but gets options of its own or is a shell. */
+/** The variables to replace for a child that inherits the environment, but gets other options or none, or is a shell. */
 function changesFor(
   hasShell: boolean,
   words: readonly unknown[],
   read: (variable: string) => unknown,
 ): [string, string][] {
   const change = (variable: string, edit: (value: string) => string): [string, string][] => {
-    const value = read(variable);
+    const value = read(variable) ?? (variable === 'PATH' ? undefined : '');
     return typeof value === 'string' && edit(value) !== value ? [[variable, edit(value)]] : [];
   };
   if (!read(GATE_VARIABLE)) return [];

@@ -25,6 +25,7 @@ numbers = count(1)
 
 _PATH = os.environ["DSDEBUG_GATE"]
 _SERVICE = os.environ.get("DSDEBUG_SERVICE")
+_FOLDER = os.getcwd()
 _SETTING = os.environ.get("PYTHONPATH", "")
 #: Below the 256 that macOS allows by default.
 _FIRST_DESCRIPTOR = 200
@@ -138,7 +139,7 @@ def _connect() -> Line | None:
     thread.number, thread.bell = next(numbers), None
     hello: Report = {"type": "hello", "pid": getpid(), "parent": getppid(), "thread": thread.number}
     hello["argv"] = ["python", *sys.orig_argv[1:]]
-    hello["setting"] = _SETTING
+    hello.update(setting=_SETTING, folder=_FOLDER, interpreter=sys.executable)
     if _SERVICE:
         hello["service"] = _SERVICE
     answer = _exchange(line, hello)

@@ -44,7 +44,7 @@ def _with_preload(env: Any) -> Any:
     if type(env) is not dict or "DSDEBUG_GATE" not in env:
         return env
     path, folder = env.get("PYTHONPATH", ""), PRELOAD.rstrip("/")
-    if not isinstance(path, str) or folder in path.split(":"):
+    if not isinstance(path, str) or folder == path.partition(":")[0]:
         return env
     return {**env, "PYTHONPATH": f"{folder}:{path}" if path else folder}
 
