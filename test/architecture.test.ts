@@ -53,7 +53,7 @@ const LAYERS = {
     ['answers', 'experiment.ts'],
     ['strategies', 'runs'],
     ['verdicts', 'system'],
-    ['run.ts', 'arguments.ts', 'processes', 'preloads'],
+    ['run.ts', 'lanes.ts', 'arguments.ts', 'processes', 'preloads'],
     ['faults', 'recording'],
     ['taps'],
     ['events', 'machine'],

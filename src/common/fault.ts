@@ -2,12 +2,14 @@
 
 import * as z from 'zod';
 
-export const ACTIONS = ['hold', 'cut', 'pause', 'isolate', 'kill'] as const;
+export const ACTIONS = ['hold', 'cut', 'pause', 'isolate', 'kill', 'partition'] as const;
 export type Action = (typeof ACTIONS)[number];
 const MAX_MS = 3_600_000;
 
 /** YAML reads `404` as a number. */
 const text = z.preprocess((value) => (typeof value === 'number' ? String(value) : value), z.string().min(1));
+
+const services = z.union([text, z.array(text).min(1)], { error: 'expected a name, or a list of names' });
 
 /** Chooses an event: the nth that has some words, and perhaps a sender and a receiver. */
 const selectorSchema = z.strictObject({
@@ -27,7 +29,10 @@ export const faultSchema = z.strictObject({
     .union([text, selectorSchema], { error: 'expected a text, or a mapping of on, nth, from and to' })
     .describe('The message that ends a hold')
     .optional(),
-  target: text.describe('Service to hit').optional(),
+  target: services.describe('Service to hit, or NAME.leader or NAME.follower').optional(),
+  others: services.describe("Partition's other side").optional(),
+  direction: z.enum(['in', 'out']).describe('Partition only this way').optional(),
+  reset: z.boolean().describe('Partition closes connections').optional(),
 });
 
 export type Fault = z.infer<typeof faultSchema>;
@@ -50,6 +55,7 @@ function formatMapping(mapping: object): string {
 }
 
 function formatValue(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
   if (typeof value === 'object' && value !== null) return formatMapping(value);
   // The shells of Windows do not agree on how to pass a double quote on.
   return process.platform === 'win32' && typeof value === 'string' && !/\p{Cc}/u.test(value)

@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { increment } from '#common/counting';
 import { UserError } from '#common/user-error';
+import { Lanes } from './lanes.ts';
 import type { ProcessOutcomes, RecordingFolder } from './recording/folder.ts';
 import { SUBFOLDERS } from './recording/folders.ts';
-import type { Plan, Run, Sight, Steps, Strategy } from './run.ts';
+import type { Plan, Run, Steps, Strategy } from './run.ts';
 import { type Attempt, attempt } from './runs/attempt.ts';
 import { setUp } from './system/program.ts';
-import type { Site } from './system/site.ts';
+import { closeSite, lanesOf, type Site } from './system/site.ts';
 import { System } from './system/system.ts';
 import { FailureReader } from './verdicts/failure.ts';
 
@@ -35,7 +36,9 @@ export class Experiment {
   readonly #folders = new Map<number, RecordingFolder>();
   readonly #filed = new Map<string, number>();
   /** Undefined before the first step. */
-  #next: IteratorResult<Plan, void> | undefined;
+  #next: IteratorResult<readonly Plan[], void> | undefined;
+  readonly #ended = new WeakMap<Plan, Run>();
+  /** The one that runs share, unless each has its own. */
   #system: System | undefined;
   #servicesOutcome: ProcessOutcomes = {};
   #longestMs = 0;
@@ -66,12 +69,17 @@ export class Experiment {
     try {
       if (this.#next === undefined) await setUp(this.site);
       this.#next ??= this.#steps.next();
+      const startedBefore = this.#folders.size;
+      const mayWait = ({ services }: Plan): boolean =>
+        this.#folders.size > startedBefore &&
+        services !== 'same' &&
+        performance.now() + this.#longestMs >= deadlineMs;
       while (!this.#next.done && !signal.aborted && !isSuspended) {
-        const run = await this.#perform(this.#next.value);
-        if (run === undefined) break;
-        this.#next = this.#steps.next(run);
-        const mayWait = !this.#next.done && this.#next.value.services !== 'same';
-        isSuspended = mayWait && performance.now() + this.#longestMs >= deadlineMs;
+        const plans = this.#next.value;
+        await this.#performAll(plans, mayWait);
+        const runs = plans.flatMap((plan) => this.#ended.get(plan) ?? []);
+        if (runs.length < plans.length) isSuspended = !signal.aborted;
+        else this.#next = this.#steps.next(runs);
       }
       return !isSuspended;
     } finally {
@@ -83,7 +91,7 @@ export class Experiment {
 
   /** Finishes the recording. Only one that was suspended and will not go on needs this call. */
   close(): void {
-    this.site.recording.finish({ ...(this.#folders.size > 0 && { run: 0 }), ...this.#servicesOutcome });
+    closeSite(this.site, { ...(this.#folders.size > 0 && { run: 0 }), ...this.#servicesOutcome });
   }
 
   /** Moves the recordings of some runs into a subfolder, which is laid out and numbered as by `record --repeat`. */
@@ -100,34 +108,56 @@ export class Experiment {
     }
   }
 
+  /** Makes those of some runs that have not ended yet, up to the first that may wait. */
+  async #performAll(plans: readonly Plan[], mayWait: (plan: Plan) => boolean): Promise<void> {
+    const lanes = new Lanes(lanesOf(this.site));
+    for (const plan of plans.filter((one) => !this.#ended.has(one))) {
+      if (!(await lanes.hasRoom()) || this.site.interruption.signal.aborted || mayWait(plan)) break;
+      lanes.add(
+        this.#perform(plan).then((run) => {
+          if (run === undefined) return;
+          this.#ended.set(plan, run);
+          plan.onEnded?.(run);
+        }),
+      );
+    }
+    await lanes.finish();
+  }
+
   /** @returns undefined if a signal cut the run short, whose folder then stays `unfinished` */
   async #perform(plan: Plan): Promise<Run | undefined> {
     const { spec, recording, interruption } = this.site;
     const startMs = performance.now();
     const { sight = 'usual' } = plan;
-    if (plan.services === 'new' || this.#system?.sight !== sight) await this.#stopSystem();
+    if (this.#system && (plan.services === 'new' || this.#system.sight !== sight)) await this.#stopSystem();
     const hasNewServices = this.#system === undefined;
     // What services log while they start belongs to a run only if each run has its own.
-    if (!spec.fresh) await this.#runningSystem(sight);
+    if (!spec.fresh && hasNewServices) {
+      this.#system = new System(this.site, sight);
+      await this.#system.start();
+    }
     if (interruption.signal.aborted) return undefined;
     recording.flush();
-    const [number, folder] = [this.#folders.size + 1, recording.folders.startRun()];
+    const branch = lanesOf(this.site) > 1 ? recording.branch() : undefined;
+    const [number, folder] = [this.#folders.size + 1, branch?.folders.base ?? recording.folders.startRun()];
+    const system = this.#system ?? new System({ ...this.site, recording: branch ?? recording }, sight);
     this.#folders.set(number, folder);
     let done: Attempt | undefined;
     let ofSystem: ProcessOutcomes;
     let seen: Pick<Run, 'children' | 'unseen'>;
     try {
-      const system = await this.#runningSystem(sight);
+      if (spec.fresh) await system.start();
       const endWatch = plan.findsUnseen ? system.watchConnections() : () => [];
       done = await this.#attempt(system, plan, number === 1).finally(endWatch);
       seen = { children: system.childNames, unseen: endWatch() };
     } finally {
-      if (spec.fresh) await this.#stopSystem();
-      ofSystem = this.#system?.outcome ?? this.#servicesOutcome;
+      if (spec.fresh) await system[Symbol.asyncDispose]();
+      ofSystem = system.outcome;
+      if (spec.fresh) this.#servicesOutcome = ofSystem;
       folder.finish({ run: number, recording: this.#id, ...ofSystem, ...done?.outcome });
     }
     if (!done.isFinished) return undefined;
-    const { outcome, output, events, firings } = done;
+    const { outcome, output, events, firings, bypasses } = done;
     const totalMs = performance.now() - startMs;
     this.#longestMs = Math.max(this.#longestMs, totalMs);
     const run: Run = {
@@ -138,6 +168,8 @@ export class Experiment {
       events,
       ...this.#failures.judge(output, outcome),
       ...seen,
+      bypasses,
+      endedMs: this.activeMs,
       hasNewServices,
       crashed: (ofSystem.services ?? []).flatMap(({ name, exit_status, stopped }) =>
         exit_status && !stopped ? name : [],
@@ -166,19 +198,12 @@ export class Experiment {
     });
   }
 
-  async #runningSystem(sight: Sight): Promise<System> {
-    if (this.#system !== undefined) return this.#system;
-    this.#system = new System(this.site, sight);
-    await this.#system.start();
-    return this.#system;
-  }
-
   async #stopSystem(): Promise<void> {
     const { spec, recording } = this.site;
     const system = this.#system;
     if (system === undefined) return;
     recording.flush();
-    if (spec.services.length > 0 && !spec.fresh) recording.folders.endRuns();
+    if (spec.services.length > 0) recording.folders.endRuns();
     await system[Symbol.asyncDispose]();
     [this.#system, this.#servicesOutcome] = [undefined, system.outcome];
   }

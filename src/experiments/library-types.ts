@@ -29,6 +29,9 @@ export interface ServiceDescription {
   ready?: number | string;
   /** A port, or `"PORT:TO_PORT"`. With 0 a free one is chosen, which `address` tells. */
   tap?: number | string;
+  /** The names of the ports of a cluster's service. Each has a tap, and its commands can use templates. */
+  ports?: readonly string[];
+  replicas?: number;
   env?: Variables;
   cwd?: string;
   stop_timeout?: number;
@@ -51,7 +54,7 @@ export interface RunningSystem extends AsyncDisposable {
   readonly folder: string;
   /** The lines of `wire.log` so far. */
   readonly messages: string[];
-  /** Where the tap of a service listens. */
+  /** Where the tap of a service listens. In a cluster, `etcd1.peer` names a port, and `etcd1` its first. */
   address(service: string): { host: string; port: number };
   /** Matches count from now on. Without `ms` or `until`, the fault lasts until it is released. */
   inject(fault: Fault): InjectedFault;

@@ -7,15 +7,17 @@ import { UserError } from '#common/user-error';
 import { explain } from './answers/explain.ts';
 import { narrowerSearches } from './answers/narrower.ts';
 import { answerOf, describeTests, type SearchAnswer } from './answers/search-answer.ts';
+import { PARTITIONS_NEED_TEXT } from './answers/search-gaps.ts';
 import { Experiment } from './experiment.ts';
 import { KINDS } from './faults/actions.ts';
 import { isPossible } from './faults/check.ts';
 import { canPreload } from './preloads/environment.ts';
 import type { Budget } from './strategies/history.ts';
+import type { Cluster } from './strategies/points.ts';
 import { REPEATS } from './strategies/repeat.ts';
 import { Search } from './strategies/search.ts';
-import type { Site } from './system/site.ts';
-import { type SystemSpec, startedServices } from './system/spec.ts';
+import { lanesOf, type Site } from './system/site.ts';
+import { groupsOf, hasTaps, isCluster, type SystemSpec, startedServices } from './system/spec.ts';
 
 export const DEFAULT_MAX_MS = 300_000;
 
@@ -43,25 +45,49 @@ export interface PreparedSearch {
 export function instrumented(system: SystemSpec): SystemSpec {
   return {
     ...system,
-    instrument: system.instrument ?? (canPreload() && system.services.every(({ tap }) => !tap)),
+    instrument: system.instrument ?? (canPreload() && !hasTaps(system)),
   };
 }
 
+/** Undefined if a search can try them. */
+function whyNoPartitions(system: SystemSpec, failsWith: string | undefined): string | undefined {
+  if (!isCluster(system) || system.services.length < 2)
+    return 'a search tries partitions only in a cluster: give its services "ports" and "replicas"';
+  return failsWith === undefined ? PARTITIONS_NEED_TEXT : undefined;
+}
+
 /** @param given those that were asked for, if any @throws UserError if the system cannot be searched with them */
-export function chooseActions(system: SystemSpec, given: readonly Action[] | undefined): readonly Action[] {
+export function chooseActions(
+  system: SystemSpec,
+  given: readonly Action[] | undefined,
+  failsWith: string | undefined,
+): readonly Action[] {
   if (system.command === undefined)
     throw new UserError('a search needs a test that passes: "command" in the system file, or -- COMMAND...');
   const wanted = given ?? system.actions ?? ACTIONS.filter((action) => !KINDS[action].isHarmful);
-  const actions = wanted.filter(isPossible);
+  const [isPartition, unfit] = [
+    (action: Action): boolean => KINDS[action].hits === 'links',
+    whyNoPartitions(system, failsWith),
+  ];
+  if (unfit !== undefined && (given?.some(isPartition) || wanted.every(isPartition)))
+    throw new UserError(`${unfit}.`);
+  const actions = wanted.filter((action) => isPossible(action) && !(unfit && isPartition(action)));
   const [obstacle] = wanted.flatMap((action) => KINDS[action].obstacle?.() ?? []);
   // A system file may be shared with other machines, so it only loses the action.
   if (obstacle !== undefined && (given !== undefined || actions.length === 0))
     throw new UserError(`${obstacle}.`);
   // It would fire, and hold nothing.
-  const hasTap = system.services.some(({ tap }) => tap);
+  const hasTap = hasTaps(system);
   return actions.filter(
     (action) => hasTap || !system.instrument || !(KINDS[action].hits === 'service' && KINDS[action].needsTap),
   );
+}
+
+function clusterOf(spec: SystemSpec): Cluster {
+  const groups = groupsOf(spec);
+  const replicas = new Set([...groups.values()].flat());
+  for (const { name } of spec.services) if (!replicas.has(name)) groups.set(name, [name]);
+  return { groups, replicas };
 }
 
 export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSearch {
@@ -78,11 +104,15 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
     ]
       .map(shellQuote)
       .join(' ');
+  if (whyNoPartitions(spec, failsWith) === PARTITIONS_NEED_TEXT)
+    settings.advise(`${PARTITIONS_NEED_TEXT}. This search tries none.`);
   const search: Search = new Search({
     ...settings,
     services: startedServices(spec),
     isNamed: failsWith !== undefined,
     isInstrumented: spec.instrument === true,
+    lanes: lanesOf(site),
+    cluster: isCluster(spec) ? clusterOf(spec) : undefined,
     onShortage({ maxRuns, maxMs }) {
       const { points = [] } = search.coverage ?? {};
       const tests = describeTests(narrowerSearches(points, searchOf));

@@ -7,7 +7,7 @@ import type { ProcessOutcomes } from './recording/folder.ts';
 import { attempt } from './runs/attempt.ts';
 import { Injection } from './runs/injection.ts';
 import { setUp } from './system/program.ts';
-import type { Site } from './system/site.ts';
+import { closeSite, type Site } from './system/site.ts';
 import { System } from './system/system.ts';
 
 export interface Spectator {
@@ -32,7 +32,7 @@ export async function recordOnce(site: Site, { show, onWaiting }: Spectator): Pr
     return outcome;
   } finally {
     await system[Symbol.asyncDispose]();
-    site.recording.finish({ ...system.outcome, ...outcome });
+    closeSite(site, { ...system.outcome, ...outcome });
   }
 }
 

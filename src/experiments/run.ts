@@ -31,6 +31,8 @@ export interface Plan {
   readonly findsUnseen?: boolean;
   /** Whether no run follows. */
   readonly isLast?: boolean;
+  /** Gets the run as soon as it has ended, even if others that were asked for with it never do. */
+  onEnded?(run: Run): void;
 }
 
 export interface Failure {
@@ -65,6 +67,8 @@ export interface Run {
   readonly children: ReadonlySet<string>;
   /** Empty unless its plan asked for them. */
   readonly unseen: readonly Unseen[];
+  /** In a cluster, sentences about the links that no partition cuts. */
+  readonly bypasses: readonly string[];
   /** Whether its services were started for it. */
   readonly hasNewServices: boolean;
   /** The services that had ended with an error by themselves. */
@@ -72,12 +76,20 @@ export interface Run {
   /** The time of the command, and the time with the start of the services and all waits. */
   readonly commandMs: number;
   readonly totalMs: number;
+  /** When it ended, in the time that the experiment has run. */
+  readonly endedMs: number;
   /** Its recording. The path changes if the folder is moved. */
   readonly folder: { readonly path: string };
 }
 
-/** Asks for one run after another, and gets each as the value of its `yield`. */
-export type Steps<Result = void> = Generator<Plan, Result, Run>;
+/** Asks for some runs at a time, and gets them in the same order as the value of its `yield`. In a cluster they go side by side. */
+export type Steps<Result = void> = Generator<readonly Plan[], Result, readonly Run[]>;
+
+export function* perform(plan: Plan): Steps<Run> {
+  const [run] = yield [plan];
+  if (run === undefined) throw new Error('a plan got no run');
+  return run;
+}
 
 /** From earlier runs to the next faults, without I/O. So it can be tried on a simulated system. */
 export interface Strategy {

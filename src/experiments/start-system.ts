@@ -20,7 +20,8 @@ import { Injection } from './runs/injection.ts';
 import { checkSystem } from './system/check-system.ts';
 import { runStep, setUp } from './system/program.ts';
 import { readSystemFile, readSystemObject } from './system/read-system.ts';
-import { openSite } from './system/site.ts';
+import { closeSite, openSite } from './system/site.ts';
+import { groupsOf } from './system/spec.ts';
 import { System } from './system/system.ts';
 import { LOOPBACK } from './taps/loopback.ts';
 import { WIRE_LOG } from './taps/wire-log.ts';
@@ -50,7 +51,7 @@ export async function startSystem(given: unknown, { out }: StartOptions): Promis
     await system.reset();
   } catch (error) {
     await system[Symbol.asyncDispose]();
-    site.recording.finish(system.outcome);
+    closeSite(site, system.outcome);
     throw error;
   }
   site.recording.begin();
@@ -83,10 +84,12 @@ class TestedSystem implements RunningSystem {
   }
 
   address(name: string): { host: string; port: number } {
-    const tapped = this.#system.services.filter(({ tapPort }) => tapPort !== undefined);
-    const port = tapped.find((service) => service.name === name)?.tapPort;
+    const taps = this.#system.services.flatMap((service) =>
+      service.taps.map((tap) => ({ service: service.name, ...tap })),
+    );
+    const port = taps.find((tap) => tap.name === name || tap.service === name)?.port;
     if (port !== undefined) return { host: LOOPBACK[0], port };
-    const names = tapped.map((service) => service.name).join(', ');
+    const names = taps.map((tap) => tap.name).join(', ');
     throw new UserError(`no service named "${name}" has a tap${names && `; these have one: ${names}`}.`);
   }
 
@@ -98,7 +101,8 @@ class TestedSystem implements RunningSystem {
       'the fault',
       `A fault has ${keysOf(faultSchema)}.`,
     );
-    checkFault(fault, this.#system.site.spec, this.#compile);
+    const { spec } = this.#system.site;
+    checkFault(fault, spec, groupsOf(spec), this.#compile);
     const armed = this.#injection.arm(fault);
     // The system may be shared by several tests, or never be stopped.
     this.#afterTest(() => {
@@ -139,6 +143,7 @@ class TestedSystem implements RunningSystem {
     const { site } = system;
     const { check, timeoutMs } = site.spec;
     process.off('exit', this.#failIfUnfired);
+    system.watchBypasses()();
     const outcome = await this.#injection.end();
     this.#ending.abort();
     try {
@@ -152,7 +157,7 @@ class TestedSystem implements RunningSystem {
       if (site.recording.hasTelemetry) await system.settle(true);
       await system.drain();
       await system[Symbol.asyncDispose]();
-      site.recording.finish({ ...system.outcome, ...outcome });
+      closeSite(site, { ...system.outcome, ...outcome });
     }
   }
 

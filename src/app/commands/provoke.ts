@@ -11,7 +11,7 @@ export const command: CommandSpec = {
     actions: {
       type: 'string',
       value: 'LIST',
-      help: 'What to try, of hold, pause, isolate, cut and kill. The last two can harm data (default: hold,pause,isolate)',
+      help: 'What to try, of hold, pause, isolate, partition, cut and kill. The last two can harm data (default: the others; partition needs a cluster and --fails-with)',
     },
     'no-instrument': { type: 'boolean', help: 'Use no preloads, although the system has no tap' },
     'fails-with': {

@@ -1,8 +1,10 @@
 /** Says what became of the faults of some runs. */
 
+import { tally } from '#common/collections';
 import { formatFault, untilOf } from '#common/fault';
 import { counted } from '#common/plural';
 import { shellQuote } from '#common/safety/command-line';
+import { describePartition } from '#formats/files/describe-partition';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import { durationOf, hitsProcess } from '../faults/actions.ts';
 import { settingsOf } from '../verdicts/better-aim.ts';
@@ -32,13 +34,34 @@ function describe(records: readonly FaultRecord[]): string[] {
     const waited =
       record.until === undefined ? [] : records.filter(({ until_message }) => until_message === undefined);
     const limit = `"${untilOf(record)?.on}" did not complete${among(waited.length)} while it lasted, for up to ${durationOf(record)} ms.`;
-    return [`${name} fired${among(records.length)}, at ${at}`, ...(waited.length > 0 ? [`  ${limit}`] : [])];
+    return [
+      `${name} fired${among(records.length)}, at ${at}`,
+      ...describeVictims(records),
+      ...(waited.length > 0 ? [`  ${limit}`] : []),
+    ];
   }
   return [
     `${name} did not fire${among(missed.length)}: ${whyUnfired(record)}.${nearest.length > 0 ? ' The nearest:' : ''}`,
     ...nearest.map((line) => `  ${line}`),
     ...describeSuccessor(record, records),
   ];
+}
+
+/** Whom a partition or a fault with a role has hit, which may differ from run to run. */
+function describeVictims(records: readonly FaultRecord[]): string[] {
+  const sentences = records.flatMap((record) => {
+    const { hit = [], apart, leaders } = record;
+    const roles = leaders
+      ?.map(({ group, name, why }) => `; ${name} was taken to lead ${group}, ${why}`)
+      .join('');
+    return apart || roles
+      ? `It ${apart ? describePartition(record) : `hit ${hit.join()}`}${roles ?? ''}`
+      : [];
+  });
+  return Array.from(
+    tally(sentences),
+    ([sentence, count]) => `  ${sentence}${records.length > 1 ? ` (${counted(count, 'run')})` : ''}.`,
+  );
 }
 
 /** Only if no run had the message, and each had another about the same key or resource. */
@@ -57,6 +80,7 @@ export function whyUnfired(record: FaultRecord): string {
     return `service ${unreachable} had ended, or is a daemon whose process cannot be found; run it in the foreground`;
   if (record.missed === 'released') return 'it was released before its message came';
   if (record.missed === 'overlapped') return 'another hold of the search lasted when its message came';
+  if (record.missed === 'one side') return 'its roles left no service on one of its sides';
   if (record.missed === 'taken') return 'another fault had acted on its message';
   if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
   if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;

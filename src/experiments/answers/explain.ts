@@ -9,10 +9,11 @@ import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
 import { durationOf, hitsProcess, isDelay, KINDS } from '../faults/actions.ts';
 import { type Effect, effectsOf } from '../faults/effect.ts';
 import type { Run } from '../run.ts';
+import { describeCut, stepsOfPartition, stepsWithoutPartition } from './explain-partition.ts';
+import { fromZero, type Replies, replyOf, type Step, siteOf, stepOf, TEXT_CHARS, wordsOf } from './steps.ts';
 
 /** How many events are shown. */
 const SHOWN = { during: 6, after: 3 };
-const TEXT_CHARS = { request: 100, reply: 60 };
 /** A delay that lasted less than this share of its time was ended by the end of the command. */
 const CUT_SHORT_SHARE = 0.9;
 
@@ -25,12 +26,17 @@ export interface Explanation {
   readonly steps: readonly SequenceStep[];
 }
 
-/** A step that has its time of day. A reply that is quoted in it came at `answeredMs`. */
-type Step = SequenceStep & { readonly answeredMs?: number | undefined };
-type Replies = ReadonlyMap<Event, Event>;
-
 export function explain(run: Run): Explanation {
   const [effects, replies] = [effectsOf(run), repliesIn(run.events)];
+  const [first, held] = effects;
+  if (first?.firing.apart) {
+    const hold = held ? `; hold that message for ${held.firing.fault.ms} ms` : '';
+    return {
+      overtaken: false,
+      orders: [describeCut(first) + hold],
+      steps: fromZero(stepsOfPartition(run, first, held)),
+    };
+  }
   const subjects = effects.map(({ subject }) => subject);
   const around = distinct(effects.flatMap((effect) => eventsAround(effect, run.events, replies)));
   const orders = effects.flatMap(orderOf);
@@ -48,9 +54,11 @@ export function explain(run: Run): Explanation {
 }
 
 /** The same stretch of a run without faults. Empty if that run lacks the place of the first fault. */
-export function counterpart(failing: Run, { events }: Run): SequenceStep[] {
+export function counterpart(failing: Run, passing: Run): SequenceStep[] {
+  const { events } = passing;
   const [first] = effectsOf(failing).sort((a, b) => a.event.number - b.event.number);
   if (first === undefined) return [];
+  if (first.firing.apart) return fromZero(stepsWithoutPartition(passing, first));
   const isMatch = ({ text, request }: Event): boolean => !request && text.includes(first.firing.fault.on);
   const matches = events.filter(isMatch);
   const subject = matches[failing.events.filter(isMatch).indexOf(first.subject)] ?? matches.at(-1);
@@ -61,6 +69,7 @@ export function counterpart(failing: Run, { events }: Run): SequenceStep[] {
     (event) =>
       event.number > subject.number &&
       event.isUnasked &&
+      !event.isBetweenReplicas &&
       (sharesKey(subject, event) || kinds.has(event.meaning.kind)),
   );
   const shown = [
@@ -91,11 +100,6 @@ function orderOf({ firing: { fault }, subject, awaited, overtakers }: Effect): s
       ? `${held} until ${passing}`
       : `${held} for ${durationOf(fault)} ms, in which ${passing} passes it`,
   ];
-}
-
-/** ` (agent.mjs:14)`, or nothing. */
-function siteOf({ site }: Event): string {
-  return site === undefined ? '' : ` (${quoteLine(site, TEXT_CHARS.request)})`;
 }
 
 /** The overtakers. If the failure needed an event, also that and the rivals about its keys. */
@@ -142,27 +146,6 @@ function leadingTo(subject: Event, events: readonly Event[], topics: readonly Ev
 /** A poll is shown once for each answer. */
 function withoutRepeats(events: readonly Event[], replies: Replies): Event[] {
   return firstOfEach(events, (event) => `${event.from} ${event.text} ${replies.get(event)?.text}`);
-}
-
-function stepOf(event: Event, replies: Replies, subject?: Event): Step {
-  const { timeMs, from, to, connection, isLine } = event;
-  const reply = replies.get(event);
-  const text = isLine
-    ? `printed "${wordsOf(event)}"`
-    : wordsOf(event, subject) + replyOf(reply) + siteOf(event);
-  return { timeMs, from, to, connection, text, answeredMs: reply?.leftMs };
-}
-
-/** If its words are cut, a key that it shares with another event follows the cut. */
-function wordsOf({ text, meaning }: Event, other?: Event): string {
-  const words = quoteLine(meaning.brief ?? text, TEXT_CHARS.request);
-  const hidden = meaning.keys.find((key) => other?.meaning.keys.includes(key) && !words.includes(key));
-  return words.endsWith('…') && hidden ? `${words} ${quoteLine(hidden, TEXT_CHARS.reply)}` : words;
-}
-
-/** ` = 200 {"owner":null}`, or nothing. */
-function replyOf(reply: Event | undefined): string {
-  return reply ? ` = ${quoteLine(reply.meaning.brief ?? reply.text, TEXT_CHARS.reply)}` : '';
 }
 
 /** `; 2 messages overtook it`. Those that wait behind a held one on its connection cannot. */
@@ -216,14 +199,4 @@ function marksOf(effect: Effect, replies: Replies, isOneOfSeveral: boolean): Ste
           : `the ${done} message${which} ${over}${answer}`,
     ),
   ];
-}
-
-/** Sorts the steps, and counts their times from the first. A reply that came after the next step gets its own time. */
-function fromZero(steps: Step[]): SequenceStep[] {
-  const [first] = steps.sort((a, b) => a.timeMs - b.timeMs);
-  const since = (timeMs: number): number => Math.round(timeMs - (first?.timeMs ?? 0));
-  return steps.map(({ answeredMs = 0, timeMs, text, ...step }, i) => {
-    const isLate = since(answeredMs) > since(steps[i + 1]?.timeMs ?? Infinity);
-    return { ...step, timeMs: since(timeMs), text: isLate ? `${text} (at +${since(answeredMs)} ms)` : text };
-  });
 }

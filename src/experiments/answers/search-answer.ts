@@ -5,8 +5,9 @@ import { type Action, type Fault, formatFault } from '#common/fault';
 import { counted } from '#common/plural';
 import type { Failures } from '#common/statistics/fisher';
 import { formatStep } from '#reports/sequence-chart';
-import { isDelay } from '../faults/actions.ts';
+import { isDelay, KINDS } from '../faults/actions.ts';
 import type { Found, Intolerance } from '../strategies/findings.ts';
+import type { Entry, History } from '../strategies/history.ts';
 import type { Search } from '../strategies/search.ts';
 import type { SystemSpec } from '../system/spec.ts';
 import { whyUnfired } from './describe-faults.ts';
@@ -66,9 +67,9 @@ export function isVoid({ coverage, history }: Search): boolean {
   return !coverage?.used.size || history.failingStreak >= FAILING_RUNS || history.idleFaults.length > 0;
 }
 
-/** Whether a program ran without its preload, so that finding nothing is no all-clear. */
-export function hasMissedProgram({ coverage }: Search): boolean {
-  return coverage?.unseen.some((one) => 'variable' in one) ?? false;
+/** Whether a program ran without its preload, or a link went around the taps, so that finding nothing is no all-clear. */
+export function hasBlindSpot({ coverage, history }: Search): boolean {
+  return history.bypasses.size > 0 || (coverage?.unseen.some((one) => 'variable' in one) ?? false);
 }
 
 export function answerOf(search: Search, context: SearchContext): SearchAnswer {
@@ -126,7 +127,7 @@ function findingOf(found: Found, { history }: Search, { spec, out, commandOf }: 
     !example.hasNewServices &&
       'It was proved on services that had served one plain run, and not on new ones, so repeat it without --fresh.',
     !overtaken &&
-      faults.every(({ action }) => isDelay(action)) &&
+      faults.every(({ action }) => isDelay(action) && KINDS[action].hits !== 'links') &&
       'No message about the same key overtook it: the delay itself causes the failure, or an order of messages that share no key or pass no tap.',
   ];
   return {
@@ -142,13 +143,22 @@ function findingOf(found: Found, { history }: Search, { spec, out, commandOf }: 
   };
 }
 
-function describeMiss({ findings, coverage }: Search, effort: string, { failsWith }: SearchContext): string {
+function describeMiss(
+  { findings, coverage, history }: Search,
+  effort: string,
+  { failsWith }: SearchContext,
+): string {
   const { tried, points = [], used = [] } = coverage ?? {};
   const unnamed = findings.intolerant.length > 0 ? 'No failure but those of nearly any delay' : 'No failure';
   const what = failsWith === undefined ? `${unnamed} found` : 'That failure was not found';
   const unproved = findings.flaky.length > 0 ? 'No fault found that makes it fail' : undefined;
   const seen = findings.unconfirmed.length > 0 ? 'A failure was seen, but nothing was confirmed' : what;
-  return `${unproved ?? seen} in ${effort}, with ${[...used].join(', ')} at ${tried?.size} of ${counted(points.length, 'point')}`;
+  const count = partitionedRuns(history).length;
+  const actions = Array.from(used, (action) =>
+    KINDS[action].hits === 'links' ? counted(count, 'partition') : action,
+  );
+  const doubt = history.bypasses.size > 0 ? 'No all-clear, since not every link could be cut. ' : '';
+  return `${doubt}${unproved ?? seen} in ${effort}, with ${actions.join(', ')} at ${tried?.size} of ${counted(points.length, 'point')}`;
 }
 
 /** What came without a fault, and what was left undone. */
@@ -156,7 +166,7 @@ function describeRest(
   { findings, coverage, history, end }: Search,
   { stoppedBy, failsWith }: SearchContext,
 ): string[] {
-  const planned = coverage?.schedule.left.runs ?? 0;
+  const planned = (coverage?.schedule.left.runs ?? 0) + (coverage?.partitions.length ?? 0);
   const left = planned > 0 ? `, with ${counted(planned, 'planned run')} left` : '';
   const stop = {
     complete: undefined,
@@ -170,6 +180,7 @@ function describeRest(
     coverage !== undefined && history.failingStreak >= FAILING_RUNS
       ? `The command passed at first, and has now failed ${history.failingStreak} times in a row without a fault. It may leave files or data behind: remove them with "reset" in a system file`
       : undefined,
+    ...describeUnavailable(history),
     ...history.idleFaults.map(
       (fault) => `The given ${fault.action} on "${fault.on}" fired in no run: ${whyUnfired(fault)}`,
     ),
@@ -185,6 +196,22 @@ function describeRest(
       : undefined,
   ];
   return sentences.filter((sentence) => sentence !== undefined);
+}
+
+function partitionedRuns({ entries }: History): Entry[] {
+  return entries.filter(({ fired }) => fired.some(({ action }) => KINDS[action].hits === 'links'));
+}
+
+/** A safe cluster refuses or times out under a partition, so such failures are only counted. */
+function describeUnavailable(history: History): string[] {
+  const runs = partitionedRuns(history);
+  const others = runs.flatMap(({ failure }) => (failure?.isWanted === false ? failure : []));
+  return others
+    .slice(0, 1)
+    .map(
+      ({ line }) =>
+        `${others.length} of the ${counted(runs.length, 'run')} with a partition failed in other ways, which counts as unavailability, such as "${line}"`,
+    );
 }
 
 /** `failed 4 of 4; without it 0 of 4` */

@@ -4,13 +4,15 @@ import { ACTIONS, type Action } from '#common/fault';
 import { listFirst } from '#common/shorten';
 import { isDelay, KINDS } from '../faults/actions.ts';
 import type { Coverage, Search } from '../strategies/search.ts';
-import { type SystemSpec, tapPortFor } from '../system/spec.ts';
+import { isCluster, type SystemSpec, tapPortFor } from '../system/spec.ts';
 
 const UNSEEN_SHOWN = 4;
+export const PARTITIONS_NEED_TEXT =
+  'partitions need --fails-with TEXT, the words with which the scenario reports the bug, since a safe cluster fails under them too, by timing out';
 
 /** What to change so that a fault can fire. Empty if the search only ended too soon. */
 export function whyNothingFired(
-  { coverage, end }: Search,
+  { coverage, end, history }: Search,
   { services, instrument }: SystemSpec,
   actions: readonly Action[],
 ): string[] {
@@ -21,6 +23,11 @@ export function whyNothingFired(
     return end === 'complete'
       ? [`No fault fired, since the messages differ from run to run, such as "${points[0]?.selector.on}"`]
       : [];
+  if (services.some(({ replica }) => replica) && points.length === 0)
+    return [
+      ...history.bypasses,
+      'No request of the command passed a tap: give it addresses such as {{etcd1.client}}, without .listen',
+    ];
   if (coverage.unseen.length > 0 && taps.length === 0) return describeUnseen(coverage);
   if (instrument && points.length === 0)
     return [
@@ -43,10 +50,11 @@ export function whyNothingFired(
 
 export function describeGaps(
   { coverage, history, end }: Search,
-  { instrument }: SystemSpec,
+  spec: SystemSpec,
   actions: readonly Action[],
 ): string[] {
   if (coverage === undefined) return [];
+  const { instrument } = spec;
   const { tried, points, hasReordered, used } = coverage;
   const unused = ACTIONS.filter((action) => KINDS[action].isHarmful && !actions.includes(action));
   // Without services, these would only explain why the usual actions had nothing to hit.
@@ -57,10 +65,17 @@ export function describeGaps(
   const untried =
     end === 'complete' && idle.length === 0 ? points.find((point) => !tried.has(point)) : undefined;
   const other = history.entries.find(
-    ({ fired, failure }) => fired.length > 0 && failure?.isWanted === false,
+    ({ fired, failure }) =>
+      fired.length > 0 &&
+      fired.every(({ action }) => KINDS[action].hits !== 'links') &&
+      failure?.isWanted === false,
   )?.failure;
   const sentences = [
     ...describeUnseen(coverage),
+    ...history.bypasses,
+    isCluster(spec) &&
+      !actions.includes('partition') &&
+      'No partition was tried, which takes --fails-with and "partition" among the actions',
     ...idle,
     untried !== undefined &&
       `Some points were not tried, since no fault fired there by itself, such as "${untried.selector.on}"`,
@@ -69,6 +84,7 @@ export function describeGaps(
       'A point counts only once its fault has fired where no other can have masked it',
     other !== undefined && `Runs failed in other ways, such as "${other.line}"`,
     !hasReordered &&
+      !isCluster(spec) &&
       used.values().some(isDelay) &&
       'Nothing overtook any delayed message: a test that awaits each step gives a delay nothing to reorder, so start the suspected operations together',
     `This does not rule out a race ${instrument ? 'in memory alone, in a program or driver that the preloads do not see' : 'within one process, on a connection without a tap'}, in a step that the command does not take, or one that needs ${['longer delays', ...unused].join(' or ')}`,

@@ -4,7 +4,7 @@ import { MIB } from '#common/quantity';
 import type { Event } from './event.ts';
 import type { Watcher } from './journal.ts';
 
-/** Lines and messages are counted apart, so that a chatty service does not crowd out the messages. */
+/** Lines, messages and what replicas tell each other are counted apart, so that a chatty service crowds nothing else out. */
 const MAX_EVENTS = 20_000;
 const MAX_CHARS = 16 * MIB;
 
@@ -12,10 +12,10 @@ export class EventList implements Watcher {
   readonly events: Event[] = [];
   /** Whether some messages were left out. */
   hasMoreMessages = false;
-  readonly #room = { lines: newRoom(), messages: newRoom() };
+  readonly #room = { lines: newRoom(), messages: newRoom(), replicas: newRoom() };
 
   onArrival(event: Event): void {
-    const room = event.isLine ? this.#room.lines : this.#room.messages;
+    const room = this.#room[event.isLine ? 'lines' : event.isBetweenReplicas ? 'replicas' : 'messages'];
     room.events--;
     room.chars -= event.words.length;
     if (room.events >= 0 && room.chars >= 0) this.events.push(event);

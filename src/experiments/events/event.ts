@@ -21,6 +21,8 @@ export interface EventFacts {
   readonly connection?: number | undefined;
   /** Whether its sender is the end that accepted the connection. */
   readonly isFromServer?: boolean | undefined;
+  /** Whether both ends are replicas of a cluster. */
+  readonly isBetweenReplicas?: boolean | undefined;
   /** Not masked yet. */
   readonly words: string;
   /** Set for a request that awaits a reply: what it asks for, such as `HSET` or `PUT /tasks/lint`. */
@@ -65,6 +67,7 @@ export class Event {
   readonly to: string | undefined;
   readonly connection: number | undefined;
   readonly isFromServer: boolean;
+  readonly isBetweenReplicas: boolean;
   readonly words: string;
   readonly operation: string | undefined;
   readonly request: Event | undefined;
@@ -85,6 +88,8 @@ export class Event {
   fate: 'held' | 'cut' | undefined;
   /** That of the first fault that fired at it as a message. */
   action: Action | undefined;
+  /** For a line in which a replica tells of leaders or of its own role, the part that does. */
+  ofRoles: string | undefined;
   readonly #decode: Decode;
   #text: string | undefined;
   #meaning: Meaning | undefined;
@@ -95,6 +100,7 @@ export class Event {
     this.to = facts.to;
     this.connection = facts.connection;
     this.isFromServer = facts.isFromServer ?? false;
+    this.isBetweenReplicas = facts.isBetweenReplicas ?? false;
     this.words = facts.words;
     this.operation = facts.operation;
     this.wait = facts.wait;

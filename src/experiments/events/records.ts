@@ -30,10 +30,12 @@ export function messageRecordOf({ from, to, text, meaning }: Event): MessageReco
   };
 }
 
-/** Each different message that is no reply, as far as there is room. */
+/** Each different message that is no reply, as far as there is room. Those between replicas come last. */
 export function listMessages(list: EventList): Pick<RecordingManifest, 'messages' | 'more_messages'> {
   const different = firstOfEach(
-    list.events.filter(({ isUnasked }) => isUnasked),
+    list.events
+      .filter(({ isUnasked }) => isUnasked)
+      .sort((a, b) => Number(a.isBetweenReplicas) - Number(b.isBetweenReplicas)),
     ({ from, to, words }) => `${from} ${to} ${words.slice(0, RECORDED_CHARS)}`,
   );
   const messages: MessageRecord[] = [];

@@ -16,8 +16,8 @@ export interface Target {
 
 /** What a fault can also do to a service. */
 export interface ServiceTarget extends Target {
-  /** Holds its tapped traffic. @returns a function that ends this */
-  disconnect(): () => void;
+  /** Holds its tapped traffic, until the result is disposed of. */
+  disconnect(): Disposable;
   /** Ends its processes at once, and resolves when they are gone. */
   crash(): Promise<void>;
   /** Starts it after a crash, and resolves when it is ready or has failed. */
@@ -37,13 +37,17 @@ export interface Place {
   readonly isNamed: boolean;
   /** Its receiver, if that is such a service. */
   readonly receivingService: string | undefined;
+  /** For one of the first writes to a cluster: `etcd.leader`. */
+  readonly leader: string | undefined;
 }
 
 export type Variant = Pick<Fault, 'reply' | 'target'>;
 
+export const OPTIONAL_KEYS = ['ms', 'until', 'target', 'others', 'direction', 'reset'] as const;
+
 interface Settings {
   /** The keys that it takes, beside those that choose its event. One with `ms` lasts for a time. */
-  readonly keys: readonly ('ms' | 'until' | 'target')[];
+  readonly keys: readonly (typeof OPTIONAL_KEYS)[number][];
   /** Whether it can harm data, and so runs only on request. The others do what a slow network or machine may. */
   readonly isHarmful: boolean;
   /** Whether it works only through a tap. Otherwise it needs a process to send signals to. */
@@ -68,6 +72,7 @@ export type ActionKind = Settings &
     | { readonly hits: 'message'; apply(gate: Gate, over: Promise<void>): Promise<void> }
     | { readonly hits: 'process'; apply(target: Target, over: Promise<void>): Promise<void> }
     | { readonly hits: 'service'; apply(target: ServiceTarget, over: Promise<void>): Promise<void> }
+    | { readonly hits: 'links'; apply(begin: () => Disposable, over: Promise<void>): Promise<void> }
   );
 
 /** A message, and its reply if it has one. */
@@ -75,7 +80,7 @@ export function messageAndReply({ isMessage, hasReply }: Place): Variant[] {
   return isMessage ? [{}, ...(hasReply ? [{ reply: true }] : [])] : [];
 }
 
-/** The sender or writer, if it is a service. The command's own processes are never hit. */
-export function sendingService({ isFromService }: Place): Variant[] {
-  return isFromService ? [{}] : [];
+/** The sender or writer, if it is a service, and else the leader of a cluster. The command's own processes are never hit. */
+export function sendingService({ isFromService, leader }: Place): Variant[] {
+  return isFromService ? [{}] : leader === undefined ? [] : [{ target: leader }];
 }

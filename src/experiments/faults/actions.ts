@@ -2,14 +2,15 @@
 
 import type * as z from 'zod';
 import { type Action, type Fault, faultSchema } from '#common/fault';
-import type { ActionKind } from './action.ts';
+import { type ActionKind, OPTIONAL_KEYS } from './action.ts';
 import { cut } from './cut.ts';
 import { hold } from './hold.ts';
 import { isolate } from './isolate.ts';
 import { kill } from './kill.ts';
+import { partition } from './partition.ts';
 import { pause } from './pause.ts';
 
-export const KINDS: Readonly<Record<Action, ActionKind>> = { hold, cut, pause, isolate, kill };
+export const KINDS: Readonly<Record<Action, ActionKind>> = { hold, cut, pause, isolate, kill, partition };
 
 /** How long a fault waits for its `until` by default. It is below the time-out of common test runners. */
 export const UNTIL_MS = 2_000;
@@ -34,13 +35,23 @@ function refuse(context: z.RefinementCtx, key: string, message: string): void {
 /** A fault that a test injects. It needs no duration, since the test can release it. */
 export const releasableFaultSchema = faultSchema.superRefine((fault, context) => {
   const { action } = fault;
-  const problems = {
+  const problems: Record<string, string> = {
     ms: `${action} has no duration`,
     until: `${action} cannot wait for a message`,
     target: `${action} acts on a message; choose it with "from" and "to"`,
   };
-  for (const key of ['ms', 'until', 'target'] as const)
-    if (fault[key] !== undefined && !KINDS[action].keys.includes(key)) refuse(context, key, problems[key]);
+  const { keys, hits } = KINDS[action];
+  for (const key of OPTIONAL_KEYS)
+    if (fault[key] !== undefined && !keys.includes(key))
+      refuse(context, key, problems[key] ?? 'is only for a partition');
+  if (hits === 'links' && fault.target === undefined)
+    refuse(
+      context,
+      'target',
+      'is missing: a partition needs the service that is cut off, such as db2 or db.leader',
+    );
+  if (hits !== 'links' && keys.includes('target') && Array.isArray(fault.target))
+    refuse(context, 'target', `must be one name for ${action}`);
 });
 
 /** A fault that ends by itself. */

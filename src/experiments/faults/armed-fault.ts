@@ -8,11 +8,14 @@ import { nowMs } from '../clock.ts';
 import type { Event } from '../events/event.ts';
 import type { Gate, Journal } from '../events/journal.ts';
 import { messageRecordOf, quoteEvent } from '../events/records.ts';
+import type { Partition } from '../taps/partitions.ts';
 import type { ServiceTarget, Target } from './action.ts';
 import { durationOf, KINDS } from './actions.ts';
 import type { Firing, PlannedFault } from './firing.ts';
+import type { Leader, Leaders } from './leaders.ts';
 import { type Compile, canMatch, type Matcher } from './matcher.ts';
 import { nearestTo } from './nearest.ts';
+import { resolveSides } from './targets.ts';
 import { watchUntil } from './until.ts';
 
 /** The system that a fault acts on. */
@@ -21,14 +24,18 @@ export interface FaultHost {
   readonly services: readonly ServiceTarget[];
   /** Those of the command that have a preload. */
   readonly children: readonly Target[];
+  /** Undefined unless it is a cluster. */
+  readonly leaders: Leaders | undefined;
+  partition(partition: Partition): Disposable;
 }
 
 /** For a hold that must not overlap with others. Undefined if it may not begin. */
 export type TakeTurn = (end: (hasGivenWay: boolean) => void) => Disposable | undefined;
 
-interface Effect {
+type Victims = Pick<Firing, 'hit' | 'apart' | 'leaders'>;
+
+interface Effect extends Victims {
   readonly event: Event;
-  readonly hit: readonly string[];
   readonly startMs: number;
   endMs?: number;
   until?: Event;
@@ -65,8 +72,15 @@ export class ArmedFault {
 
   get firing(): Firing | undefined {
     if (this.#effect === undefined) return undefined;
-    const { event, hit, startMs, endMs, until, hasGivenWay = false } = this.#effect;
-    return { hasGivenWay, fault: this.fault, event: event.number, hit, startMs, endMs, until: until?.number };
+    const { event, endMs, until, hasGivenWay = false } = this.#effect;
+    return {
+      ...this.#effect,
+      hasGivenWay,
+      fault: this.fault,
+      event: event.number,
+      endMs,
+      until: until?.number,
+    };
   }
 
   /** Like `end`, at the word of a test. */
@@ -93,7 +107,7 @@ export class ArmedFault {
         ...(this.#missed && { missed: this.#missed }),
         ...(events && { matches: this.#matches, nearest: nearestTo(given.on, events) }),
       };
-    const { event, hit, startMs, endMs, until } = this.#effect;
+    const { event, hit, apart, leaders, startMs, endMs, until } = this.#effect;
     return {
       ...given,
       fired: true,
@@ -101,6 +115,8 @@ export class ArmedFault {
       ...(endMs !== undefined && { ended_at: iso(Math.floor(endMs)) }),
       at: quoteEvent(event),
       hit: [...hit],
+      ...(apart && { apart }),
+      ...(leaders && { leaders }),
       message: messageRecordOf(this.#request ?? event),
       ...(until && { until_message: messageRecordOf(until) }),
     };
@@ -116,48 +132,73 @@ export class ArmedFault {
   }
 
   #isMatch(event: Event): boolean {
-    const isTarget = (name: string): boolean => this.#targetOf(name) !== undefined;
+    const isTarget = (name: string): boolean =>
+      this.fault.target !== undefined || this.#targetOf(name) !== undefined;
     return canMatch(this.fault, event, isTarget) && this.#matchers.on(event.text);
   }
 
-  #serviceOf(sender: string): ServiceTarget | undefined {
-    const { action, target = sender } = this.fault;
-    const { needsTap } = KINDS[action];
+  #serviceOf(target: string): ServiceTarget | undefined {
+    const { needsTap } = KINDS[this.fault.action];
     return this.#host.services.find(
       ({ name, origin }) => name === target && (origin === 'service' || needsTap),
     );
   }
 
-  #targetOf(sender: string): Target | undefined {
-    const { action, target = sender } = this.fault;
-    const children = KINDS[action].hits === 'process' ? this.#host.children : [];
-    return this.#serviceOf(sender) ?? children.find(({ name }) => name === target);
+  #targetOf(target: string): Target | undefined {
+    const children = KINDS[this.fault.action].hits === 'process' ? this.#host.children : [];
+    return this.#serviceOf(target) ?? children.find(({ name }) => name === target);
   }
 
   #fire(event: Event, gate: Gate | undefined, sender: string): void {
-    const { action } = this.fault;
+    const { action, direction, reset } = this.fault;
     const [kind, over] = [KINDS[action], this.#over.promise];
+    const { target: inside, others, leaders } = this.#sidesAt(event);
+    const [name = sender] = inside;
     const hit = <Hit extends Target>(
       target: Hit | undefined,
       apply: (target: Hit) => Promise<void>,
     ): void => {
       if (target && (kind.needsTap || target.isReachable()))
-        this.#begin(event, [target.name], () => apply(target));
+        this.#begin(event, { hit: [target.name], leaders }, () => apply(target));
       else this.#unreachable = target?.name;
     };
     this.#watching[Symbol.dispose]();
-    if (kind.hits === 'service') hit(this.#serviceOf(sender), (service) => kind.apply(service, over));
-    else if (kind.hits === 'process') hit(this.#targetOf(sender), (target) => kind.apply(target, over));
+    if (kind.hits === 'links') {
+      const outside =
+        others ?? this.#host.services.flatMap((one) => (inside.includes(one.name) ? [] : one.name));
+      const partition = { inside, outside, hasUnknown: others === undefined, direction, reset };
+      if (inside.length === 0 || outside.length === 0) this.#missed = 'one side';
+      else
+        this.#begin(event, { hit: inside, apart: outside, leaders }, () =>
+          kind.apply(() => this.#host.partition(partition), over),
+        );
+    } else if (kind.hits === 'service') hit(this.#serviceOf(name), (service) => kind.apply(service, over));
+    else if (kind.hits === 'process') hit(this.#targetOf(name), (target) => kind.apply(target, over));
     else {
       // A message cannot be both held and cut.
       event.action ??= action;
       if (event.action !== action) this.#missed = 'taken';
-      else if (gate) this.#begin(event, [event.from, event.to ?? ''], () => kind.apply(gate, over));
+      else if (gate) this.#begin(event, { hit: [event.from, event.to ?? ''] }, () => kind.apply(gate, over));
     }
   }
 
-  #begin(event: Event, hit: readonly string[], apply: () => Promise<void>): void {
-    const effect: Effect = { event, hit, startMs: nowMs() };
+  /** A follower that does not get the message is preferred, so that the request can still succeed. */
+  #sidesAt(event: Event): ReturnType<typeof resolveSides> & Pick<Firing, 'leaders'> {
+    const { leaders } = this.#host;
+    const found = new Map<string, Leader & { group: string }>();
+    const sides = resolveSides(this.fault, {
+      groups: leaders?.groups ?? new Map(),
+      leaderOf: (group) =>
+        leaders
+          ? found.getOrInsertComputed(group, () => ({ group, ...leaders.leaderOf(group, event) })).name
+          : group,
+      spared: (event.request ?? event).to,
+    });
+    return { ...sides, leaders: found.size > 0 ? [...found.values()] : undefined };
+  }
+
+  #begin(event: Event, victims: Victims, apply: () => Promise<void>): void {
+    const effect: Effect = { event, ...victims, startMs: nowMs() };
     const turn = this.#takeTurn?.((hasGivenWay) => {
       effect.hasGivenWay ??= hasGivenWay;
       this.#over.resolve();

@@ -1,9 +1,11 @@
 /** Whether a fault can fire in a system. */
 
+import { distinct } from '#common/collections';
 import { type Action, type Fault, untilOf } from '#common/fault';
 import { UserError } from '#common/user-error';
 import { KINDS } from './actions.ts';
 import type { Compile } from './matcher.ts';
+import { type Groups, hasRole, namesIn, ROLES, resolveSides } from './targets.ts';
 
 /** Whether this machine can do an action. */
 export function isPossible(action: Action): boolean {
@@ -16,8 +18,13 @@ interface CheckedSystem {
 }
 
 /** @throws UserError if a fault could never fire among these services */
-export function checkFault(fault: Fault, { services, instrument }: CheckedSystem, compile: Compile): void {
-  const { action, on, target } = fault;
+export function checkFault(
+  fault: Fault,
+  { services, instrument }: CheckedSystem,
+  groups: Groups,
+  compile: Compile,
+): void {
+  const { action, on, target, others } = fault;
   const kind = KINDS[action];
   const refuse = (problem: string): UserError => new UserError(`the ${action} on "${on}": ${problem}`);
   const obstacle = kind.obstacle?.();
@@ -26,17 +33,40 @@ export function checkFault(fault: Fault, { services, instrument }: CheckedSystem
   compile(untilOf(fault)?.on ?? on, 'until');
   const needsTap = kind.needsTap || fault.reply || fault.to !== undefined;
   // Preloads see messages too, but cannot keep all of them from a service.
-  const isSeen = instrument === true && !(kind.hits === 'service' && kind.needsTap);
-  if (needsTap && !isSeen && services.every(({ tap }) => tap === undefined))
+  const isSeen = instrument === true && (kind.hits === 'message' || !kind.needsTap);
+  if (needsTap && !isSeen && groups.size === 0 && services.every(({ tap }) => tap === undefined))
     throw refuse(
       'it needs messages, but no service has a "tap". Add one, pass --tap NAME=PORT, or for Node.js and Python pass --instrument.',
     );
-  if (kind.hits === 'message' || (kind.hits === 'process' && instrument)) return;
-  const names = services
+  // In a cluster, a name that matches nothing would only show after its slow start.
+  for (const [key, name] of Object.entries({ from: fault.from, to: fault.to }))
+    if (name !== undefined && groups.get(name)?.includes(name) === false)
+      throw refuse(`"${key}" must be one replica: ${groups.get(name)?.join(', ')}.`);
+  if (kind.hits === 'message' || (kind.hits === 'process' && instrument && !hasRole(fault))) return;
+  const started = services
     .filter(({ command }) => command !== undefined || kind.needsTap)
     .map(({ name }) => name);
-  if (names.length === 0 || (target !== undefined && !names.includes(target)))
-    throw refuse(
-      `"target" must be a service that is started here${names.length > 0 ? `: ${names.join(', ')}` : ', and there is none'}.`,
-    );
+  const ofGroups = [...groups].flatMap(([group, replicas]) => [
+    ...(kind.hits === 'links' ? [group] : []),
+    ...ROLES.slice(0, replicas.length).map((role) => `${group}.${role}`),
+  ]);
+  const names = distinct(started, ofGroups);
+  for (const [key, given] of Object.entries({ target, others }))
+    if (names.length === 0 || namesIn(given).some((name) => !names.includes(name)))
+      throw refuse(
+        `"${key}" must be a service that is started here${names.length > 0 ? `: ${names.join(', ')}` : ', and there is none'}.`,
+      );
+  if (kind.hits !== 'links') return;
+  // Whoever leads, a side must be left.
+  const hasTwoSides = Array.from({
+    length: Math.max(1, ...groups.values().map(({ length }) => length)),
+  }).some((_, i) => {
+    const sides = resolveSides(fault, {
+      groups,
+      spared: undefined,
+      leaderOf: (group) => groups.get(group)?.[i] ?? groups.get(group)?.[0] ?? group,
+    });
+    return (sides.others?.length ?? started.length - sides.target.length) > 0;
+  });
+  if (!hasTwoSides) throw refuse('no service is left on the other side.');
 }

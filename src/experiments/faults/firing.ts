@@ -1,4 +1,5 @@
 import type { Fault } from '#common/fault';
+import type { FaultRecord } from '#formats/files/recording-manifest';
 
 /** With `quiet_ms`, a hold also ends once nothing new has happened for that long. Only a search sets it. */
 export type PlannedFault = Fault & { readonly quiet_ms?: number | undefined };
@@ -8,8 +9,11 @@ export interface Firing {
   readonly fault: PlannedFault;
   /** The message or line at which it fired. With `reply`, that is the reply. */
   readonly event: number;
-  /** The service that it hit, or the sender and the receiver of the message. */
+  /** The services that it hit, or the sender and the receiver of the message. */
   readonly hit: readonly string[];
+  /** The other side of a partition, and who was taken to lead if it names roles. */
+  readonly apart?: FaultRecord['apart'];
+  readonly leaders?: FaultRecord['leaders'];
   readonly startMs: number;
   /** Undefined while it lasts. */
   readonly endMs: number | undefined;

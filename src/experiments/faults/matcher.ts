@@ -4,6 +4,7 @@ import { type Fault, type Selector, untilOf } from '#common/fault';
 import { isRegex, loadRegexSearch } from '#formats/logs/text-search';
 import type { Event } from '../events/event.ts';
 import { hitsProcess } from './actions.ts';
+import { namesIn } from './targets.ts';
 
 export type Matcher = (text: string) => boolean;
 /** @throws UserError if it is a bad regular expression */
@@ -42,5 +43,5 @@ export function canMatch(
 ): boolean {
   const isOfProcess = hitsProcess(fault.action);
   if (event.isLine && (!isOfProcess || fault.reply)) return false;
-  return (!isOfProcess || isTarget(fault.target ?? event.from)) && isBetween(fault, event);
+  return (!isOfProcess || namesIn(fault.target ?? event.from).every(isTarget)) && isBetween(fault, event);
 }

@@ -1,5 +1,14 @@
-import { closeSync, ftruncateSync, mkdirSync, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import {
+  closeSync,
+  ftruncateSync,
+  mkdirSync,
+  openSync,
+  renameSync,
+  truncateSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { errorCode, errorReason } from '#common/errors';
 import { maskArguments, maskSecrets } from '#common/safety/mask-secrets';
 import { RECORDING_MANIFEST, type RecordingManifest } from '#formats/files/recording-manifest';
@@ -34,6 +43,18 @@ export class RecordingFolder {
 
   get path(): string {
     return this.#path;
+  }
+
+  get absolutePath(): string {
+    return resolve(this.#path);
+  }
+
+  /** Empties a file that it has written. */
+  clear(name: string): void {
+    const file = this.#files.get(name);
+    if (file === undefined) return;
+    this.#attempt(name, () => truncateSync(this.#pathOf(name)));
+    file.bytes = 0;
   }
 
   get isEmpty(): boolean {

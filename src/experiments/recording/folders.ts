@@ -1,11 +1,12 @@
 /** The folder given as `--out`: one recording, or one for each run of a repeated command. */
 
-import { mkdirSync, readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { partitionPoint } from '#common/binary-search';
 import { errorCode, errorReason } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { GIT_IGNORE, RECORDING_MANIFEST } from '#formats/files/recording-manifest';
+import { attempt } from '../machine/attempt.ts';
 import { RecordingFolder } from './folder.ts';
 
 /** The subfolders of a repeated command. `services` has what they log before the first run and after the last. */
@@ -15,6 +16,9 @@ export const SUBFOLDERS = {
   unfinished: 'unfinished',
   services: 'services',
 } as const;
+
+/** The subfolder of a run that `{{run}}` stands for. */
+export const RUN_FILES = 'files';
 
 /** Takes the lines of logs. */
 export interface Sink {
@@ -28,6 +32,7 @@ export class Folders implements Sink {
   /** The one recording, or with repeats that of the time outside the runs. */
   readonly base: RecordingFolder;
   readonly #runs: RecordingFolder[] = [];
+  readonly #trunk: Folders;
   readonly #path: string;
   readonly #ignored: readonly string[];
   readonly #onProblem: (problem: string) => void;
@@ -36,13 +41,27 @@ export class Folders implements Sink {
   /** When the last run ended. */
   #endMs = Infinity;
 
-  /** Creates the folder if it is missing. @throws UserError if it cannot be used or is not empty */
-  constructor(path: string, isRepeated: boolean, onProblem: (problem: string) => void) {
+  /**
+   * Creates the folder if it is missing. @throws UserError if it cannot be used or is not empty
+   * @param trunk if given, these are the folders of one of its runs, which has others beside it
+   */
+  constructor(path: string, isRepeated: boolean, onProblem: (problem: string) => void, trunk?: Folders) {
     this.#path = path;
     this.#onProblem = onProblem;
+    this.#trunk = trunk ?? this;
+    if (trunk) {
+      this.#ignored = [];
+      this.base = new RecordingFolder(
+        join(path, SUBFOLDERS.unfinished, `run-${trunk.#runs.length + 1}`),
+        onProblem,
+      );
+      this.#current = this.base;
+      trunk.#runs.push(this.base);
+      return;
+    }
     const own = isRepeated
       ? [...Object.values(SUBFOLDERS), 'plain', 'tried', 'watched', 'failure-*']
-      : [RECORDING_MANIFEST, '*.log', '*.jsonl'];
+      : [RECORDING_MANIFEST, '*.log', '*.jsonl', RUN_FILES];
     // A folder that the user made may later get other files.
     this.#ignored = createEmpty(path) ? ['*'] : [GIT_IGNORE, ...own].map((name) => `/${name}`);
     this.base = new RecordingFolder(isRepeated ? join(path, SUBFOLDERS.services) : path, onProblem);
@@ -64,17 +83,18 @@ export class Folders implements Sink {
 
   /** Hides all from git, and writes the first manifest of the current folder. */
   begin(command: readonly string[]): void {
-    if (!this.#isHidden) {
+    const trunk = this.#trunk;
+    if (!trunk.#isHidden) {
       const root = new RecordingFolder(this.#path, this.#onProblem);
-      root.append(GIT_IGNORE, `${this.#ignored.join('\n')}\n`);
+      root.append(GIT_IGNORE, `${trunk.#ignored.join('\n')}\n`);
       root.finish({});
-      this.#isHidden = true;
+      trunk.#isHidden = true;
     }
     this.current.begin(command);
   }
 
   appendLog(name: string, lines: string | Buffer): void {
-    for (let at = lines.indexOf('\n'); at >= 0; at = lines.indexOf('\n', at + 1)) this.lines++;
+    for (let at = lines.indexOf('\n'); at >= 0; at = lines.indexOf('\n', at + 1)) this.#trunk.lines++;
     this.current.append(`${name}.log`, lines);
   }
 
@@ -84,6 +104,11 @@ export class Folders implements Sink {
     this.#current = new RecordingFolder(join(this.#path, SUBFOLDERS.unfinished), this.#onProblem);
     this.#runs.push(this.current);
     return this.current;
+  }
+
+  /** Removes what runs side by side have left of their common folder, if they all were finished. */
+  tidy(): void {
+    attempt(() => rmdirSync(join(this.#path, SUBFOLDERS.unfinished)));
   }
 
   /** What arrives from now on belongs to no run, until the next one starts. */

@@ -28,21 +28,28 @@ export class Recording {
   readonly path: string;
   readonly folders: Folders;
   readonly wireLog: WireLog;
-  readonly exports: ExportCounts = noExports();
+  readonly exports: ExportCounts;
   readonly say: (message: string) => void;
   readonly #command: readonly string[];
-  readonly #problems = new Set<string>();
+  readonly #reserved: readonly string[];
+  readonly #problems: Set<string>;
   readonly #taken: Set<string>;
   readonly #followed: FollowedFile[];
 
   /** @throws UserError if the folder or a followed file cannot be used */
-  constructor({ out, isRepeated, command, follow, reserved, say }: RecordingSettings) {
+  constructor({ out, isRepeated, command, follow, reserved, say }: RecordingSettings, trunk?: Recording) {
     this.path = out;
     this.say = say;
     this.#command = command;
     this.#taken = new Set(reserved.map((name) => name.toLowerCase()));
-    this.folders = new Folders(out, isRepeated, (problem) => this.report(problem));
-    this.wireLog = new WireLog((lines) => this.folders.current.append(`${WIRE_LOG}.log`, lines));
+    this.#reserved = reserved;
+    this.#problems = trunk ? trunk.#problems : new Set();
+    this.exports = trunk?.exports ?? noExports();
+    this.folders = new Folders(out, isRepeated, (problem) => this.report(problem), trunk?.folders);
+    this.wireLog = new WireLog(
+      (lines) => this.folders.current.append(`${WIRE_LOG}.log`, lines),
+      trunk?.wireLog,
+    );
     this.#followed = follow.map((path) => new FollowedFile(path, this.claim(parse(path).name), this.folders));
   }
 
@@ -82,6 +89,26 @@ export class Recording {
       }
   }
 
+  /** Forgets what the services and their taps have logged in the current folder, since that start does not count. */
+  discardLogs(): void {
+    for (const name of this.#reserved) this.folders.current.clear(`${name}.log`);
+  }
+
+  /** A recording of one run, for runs that go side by side. It shares the counts and the problems of this one. */
+  branch(): Recording {
+    return new Recording(
+      {
+        out: this.path,
+        isRepeated: true,
+        command: this.#command,
+        follow: [],
+        reserved: this.#reserved,
+        say: this.say,
+      },
+      this,
+    );
+  }
+
   /** Says each problem once. */
   report(problem: string): void {
     if (this.#problems.has(problem) || this.#problems.size >= MAX_PROBLEMS_SHOWN) return;
@@ -93,5 +120,6 @@ export class Recording {
   finish(outcome: ProcessOutcomes): void {
     for (const file of this.#followed) file.close();
     this.folders.base.finish({ ...outcome, ...this.outcome });
+    this.folders.tidy();
   }
 }

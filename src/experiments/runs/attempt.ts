@@ -32,6 +32,7 @@ export interface Attempt {
   readonly output: readonly string[];
   readonly events: readonly Event[];
   readonly firings: readonly Firing[];
+  readonly bypasses: readonly string[];
   /** Whether the command and the check ended before any signal came. */
   readonly isFinished: boolean;
 }
@@ -47,7 +48,7 @@ export async function attempt(
   const compile = await loadCompiler(faults);
   await system.reset();
   if (interruption.signal.aborted)
-    return { outcome: {}, output: [], events: [], firings: [], isFinished: false };
+    return { outcome: {}, output: [], events: [], firings: [], bypasses: [], isFinished: false };
   const output: string[] = [];
   const leftovers = new Set<Program>();
   let isReplayed = false;
@@ -70,7 +71,11 @@ export async function attempt(
 
   const startedAt = new Date().toISOString();
   for (const fault of faults) injection.arm(fault);
-  const ofCommand = await run('command', command);
+  let bypasses: string[] = [];
+  const endWatch = system.watchBypasses();
+  const ofCommand = await run('command', command).finally(() => {
+    bypasses = endWatch();
+  });
   let endedAt = new Date().toISOString();
   const ofFaults = await injection.end();
   const check = ofCommand.timed_out || interruption.signal.aborted ? undefined : spec.check;
@@ -93,7 +98,7 @@ export async function attempt(
     ...ofFaults,
     ...(hadLeftovers && { stopping_at: stoppingAt }),
   };
-  return { outcome, output, events: injection.events, firings: injection.firings, isFinished };
+  return { outcome, output, events: injection.events, firings: injection.firings, bypasses, isFinished };
 }
 
 /** Ends what some commands have left running, and forgets them. @returns whether there was anything */

@@ -3,7 +3,7 @@
 import type { Fault } from '#common/fault';
 import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
-import { type Comparison, isCertain, isHopeless, isProved } from '../verdicts/found.ts';
+import { type Comparison, isCertain, isHopeless, isProved, LEAST_PAIRS } from '../verdicts/found.ts';
 import { type Inquiry, reproduce, scaled, shows } from './inquiry.ts';
 import { findOrders, keepsOrder } from './order.ts';
 
@@ -52,7 +52,7 @@ function* shorten(inquiry: Inquiry, faults: readonly Fault[]): Steps<readonly Fa
 }
 
 /** Makes pairs of runs that start alike, in random order. @param isMiss whether a run under the faults ends the attempt */
-function* compare(
+export function* compare(
   { history, kind, start, random }: Inquiry,
   faults: readonly Fault[],
   isMiss: (run: Run) => boolean = () => false,
@@ -62,15 +62,19 @@ function* compare(
     under: { failed: trials.filter((run) => shows(run, kind)).length, runs: trials.length },
     without: { failed: controls.filter((run) => shows(run, kind)).length, runs: controls.length },
   });
+  const newPair = (): (readonly Fault[])[] => (random() < 0.5 ? [[], faults] : [faults, []]);
+  const waiting: (readonly Fault[])[] = [];
   for (;;) {
-    for (const isControl of random() < 0.5 ? [true, false] : [false, true]) {
-      const run = yield* history.trial(isControl ? [] : faults, start);
-      (isControl ? controls : trials).push(run);
-      const isPair = trials.length === controls.length;
-      if (!isControl && isMiss(run)) return undefined;
-      if (isPair && isProved(comparison(), history.isFlaky(kind)))
-        return { faults, ...comparison(), trials, controls };
-      if (isHopeless(comparison(), history.isFlaky(kind))) return undefined;
-    }
+    const pairs = history.lanes === 1 ? 1 : trials.length === 0 ? LEAST_PAIRS : Math.ceil(history.lanes / 2);
+    if (waiting.length === 0) waiting.push(...Array.from({ length: pairs }, newPair).flat());
+    const runs =
+      history.lanes === 1
+        ? [yield* history.trial(waiting.shift() ?? [], start)]
+        : yield* history.together(waiting.splice(0));
+    for (const run of runs) (run.faults.length === 0 ? controls : trials).push(run);
+    if (runs.some((run) => run.faults.length > 0 && isMiss(run))) return undefined;
+    if (waiting.length === 0 && isProved(comparison(), history.isFlaky(kind)))
+      return { faults, ...comparison(), trials, controls };
+    if (isHopeless(comparison(), history.isFlaky(kind))) return undefined;
   }
 }

@@ -7,7 +7,7 @@ import type { FaultRecord } from '#formats/files/recording-manifest';
 import { durationOf, KINDS } from '../faults/actions.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { repeatable } from '../faults/quiet.ts';
-import type { Plan, Run, Sight, Steps, Unseen } from '../run.ts';
+import { type Plan, perform, type Run, type Sight, type Steps, type Unseen } from '../run.ts';
 
 /** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
 const PATIENCE = { factor: 5, minMs: 15_000 };
@@ -39,6 +39,10 @@ export class SearchEnded extends Error {
 }
 
 export class History {
+  /** How many runs can go side by side. */
+  readonly lanes: number;
+  /** What the runs have said about links that no partition cuts. */
+  readonly bypasses = new Set<string>();
   readonly #budget: Budget;
   #entries: Entry[] = [];
   /** For each fault of the system, its record from the last run, or from one in which it fired. */
@@ -50,7 +54,8 @@ export class History {
   #needsRestart = false;
   #isAlwaysFresh = false;
 
-  constructor(budget: Budget) {
+  constructor(budget: Budget, lanes: number) {
+    this.lanes = lanes;
     this.#budget = budget;
   }
 
@@ -120,6 +125,18 @@ export class History {
     return yield* this.#run(faults, start === 'warm' ? 'same' : 'new', { sight });
   }
 
+  /** Runs on new services, each under its own faults. Their time counts once if they go side by side. @throws SearchEnded */
+  *together(sets: readonly (readonly PlannedFault[])[]): Steps<readonly Run[]> {
+    if (this.left.maxRuns < sets.length) throw new SearchEnded('budget');
+    if (sets.length === 0) return [];
+    const runs = yield sets.map((faults) => this.#planOf(faults, 'new'));
+    this.#elapsedMs +=
+      Math.max(...runs.map(({ endedMs }) => endedMs)) -
+      Math.min(...runs.map(({ endedMs, totalMs }) => endedMs - totalMs));
+    for (const run of runs) this.#note(run);
+    return runs;
+  }
+
   /** A last run that looks for connections which are not recorded. That slows it down, so its outcome counts for nothing. */
   *findUnseen(): Steps<readonly Unseen[]> {
     if (this.left.maxRuns <= 0) return [];
@@ -131,28 +148,31 @@ export class History {
       findsUnseen: true,
       timeoutMs: this.#timeoutOf([]),
     };
-    const { unseen } = yield { ...plan, services };
+    const { unseen } = yield* perform({ ...plan, services });
     this.#runs++;
     return unseen;
   }
 
   *#run(faults: readonly PlannedFault[], services: Plan['services'], more: Partial<Plan> = {}): Steps<Run> {
     if (this.left.maxRuns <= 0) throw new SearchEnded('budget');
+    const run = yield* perform({ ...more, ...this.#planOf(faults, services) });
+    this.#elapsedMs += run.totalMs;
+    this.#note(run);
+    return run;
+  }
+
+  #planOf(faults: readonly PlannedFault[], services: Plan['services']): Plan {
     const group = faults.length === 0 ? 'plain' : 'tried';
-    const run = yield {
-      ...more,
-      faults,
-      services,
-      group,
-      needsEvents: true,
-      timeoutMs: this.#timeoutOf(faults),
-    };
-    const { failure, folder, hasNewServices, commandMs } = run;
+    return { faults, services, group, needsEvents: true, timeoutMs: this.#timeoutOf(faults) };
+  }
+
+  #note(run: Run): void {
+    const { faults, failure, folder, hasNewServices, commandMs } = run;
     const fired = run.firings.map(repeatable);
     this.#runs++;
     for (const [i, record] of run.records.slice(faults.length).entries())
       if (!this.#given[i]?.fired) this.#given[i] = record;
-    this.#elapsedMs += run.totalMs;
+    for (const sentence of run.bypasses) this.bypasses.add(sentence);
     this.#entries.push({ fired, failure, folder, hasNewServices });
     // A failure may leave a service stuck, or its data broken.
     this.#needsRestart =
@@ -165,7 +185,6 @@ export class History {
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
     }
     if (this.failingStreak >= BROKEN_RUNS) throw new SearchEnded('broken');
-    return run;
   }
 
   #timeoutOf(faults: readonly PlannedFault[]): number {

@@ -24,7 +24,8 @@ export interface PlainRuns {
 export function* runPlain(history: History, isInstrumented: boolean): Steps<PlainRuns> {
   const runs: Run[] = [];
   for (;;) {
-    runs.push(yield* history.explore([]));
+    const isPair = runs.length === 0 && history.lanes > 1 && history.left.maxRuns > 1;
+    runs.push(...(isPair ? yield* history.together([[], []]) : [yield* history.explore([])]));
     const vacuous = runs.at(-1)?.vacuous;
     if (vacuous !== undefined)
       throw new UserError(`the command ${VACUOUS[vacuous]}, so no fault could make it fail.`);

@@ -9,12 +9,15 @@ import { isOpaque } from '../events/meaning.ts';
 import type { Namer } from '../events/names.ts';
 import { News } from '../events/news.ts';
 import type { Place } from '../faults/action.ts';
+import type { Groups } from '../faults/targets.ts';
 import type { Run } from '../run.ts';
 
 /** Of messages, and of lines. */
 const MAX_POINTS = 2_000;
 /** Later events of one kind have the same race, if there is one. */
 const MAX_OF_KIND = 8;
+/** Of each kind, at which the leader of a cluster is hit. */
+const FIRST_WRITES = 2;
 const MIN_SERIES = 3;
 const LAST_OF_SET_UP = 2;
 const WEIGHT = { line: 1, chore: -2, staleReply: 1.5, otherReply: -1 };
@@ -43,6 +46,14 @@ export interface Cast {
   readonly services: ReadonlySet<string>;
   /** Whether one failure is looked for. */
   readonly isNamed: boolean;
+  readonly cluster?: Cluster | undefined;
+}
+
+export interface Cluster {
+  /** All services, by their names in the system file. One without replicas is a group of one. */
+  readonly groups: Groups;
+  /** Those that have `ports`. */
+  readonly replicas: ReadonlySet<string>;
 }
 
 /** @param other another plain run */
@@ -50,24 +61,31 @@ export function findPoints(
   { events, children }: Run,
   other: Run,
   nameOf: Namer,
-  { services, isNamed }: Cast,
+  { services, isNamed, cluster }: Cast,
 ): Point[] {
   const replies = repliesIn(events);
-  const messages = events.filter(({ isUnasked, isOutside }) => isUnasked && !isOutside);
+  const messages = events.filter(
+    ({ isUnasked, isOutside, isBetweenReplicas }) => isUnasked && !isOutside && !isBetweenReplicas,
+  );
   const neighborsOf = neighborsIn(messages);
   const having = memoize((on: string) => events.filter(({ text }) => text.includes(on)));
-  const needsSender = memoize((on: string) =>
-    hasOwnSeries(
-      having(on),
-      other.events.filter(({ text }) => text.includes(on)),
-    ),
+  const needsSender = memoize(
+    (on: string) =>
+      // Replicas pass on what they get, in the same words.
+      cluster !== undefined ||
+      hasOwnSeries(
+        having(on),
+        other.events.filter(({ text }) => text.includes(on)),
+      ),
   );
   const setUpEnd = services.size > 0 ? 0 : endOfSetUp(messages, replies);
   const ranks = new Map<string, number>();
   const pointAt = (event: Event): Point | [] => {
     const { from, to = '', isLine, isFromServer, meaning } = event;
     const selector = selectorOf(event, nameOf(event), needsSender);
-    const kind = `${event.test?.name} ${selector?.from} ${to} ${meaning.kind}`;
+    const [group] =
+      cluster?.groups.entries().find(([, replicas]) => replicas.length > 1 && replicas.includes(to)) ?? [];
+    const kind = `${event.test?.name} ${selector?.from} ${group ?? to} ${meaning.kind}`;
     const rank = ranks.get(kind) ?? 0;
     if (selector === undefined || (rank >= MAX_OF_KIND && selector.to === undefined)) return [];
     const neighbors = isLine ? [] : neighborsOf(event);
@@ -90,6 +108,10 @@ export function findPoints(
         isOpenedByService: services.has(isFromServer ? to : from),
         isNamed,
         receivingService: services.has(to) ? to : undefined,
+        leader:
+          group !== undefined && rank < FIRST_WRITES && meaning.access === 'write'
+            ? `${group}.leader`
+            : undefined,
       },
       kind,
       rank,
@@ -105,7 +127,9 @@ export function findPoints(
       matches: () => having(selector.on).filter(({ number }) => number <= event.number),
     };
   };
-  const lines = events.filter(({ isLine, from }) => isLine && services.has(from));
+  const lines = events.filter(
+    ({ isLine, from }) => isLine && services.has(from) && !cluster?.replicas.has(from),
+  );
   return [withoutPolls(messages, replies), lines].flatMap((some) =>
     some.flatMap(pointAt).slice(0, MAX_POINTS),
   );

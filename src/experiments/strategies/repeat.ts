@@ -5,6 +5,8 @@ import type { Run, Steps, Strategy } from '../run.ts';
 
 /** Enough runs for a verification. */
 export const REPEATS = 6;
+/** The events of this many runs are in memory. */
+const AT_ONCE = 12;
 
 /** The width of the numbers in the names of the runs' folders. */
 export function digitsFor(runs: number): number {
@@ -36,17 +38,18 @@ export class Repeat implements Strategy {
   }
 
   *steps(): Steps {
-    while (this.runs.length < this.wanted) {
-      const isLast = this.runs.length + 1 === this.wanted;
-      const { events: _events, ...run } = yield {
+    const onEnded = ({ events: _events, ...run }: Run): void => {
+      this.runs.push(run);
+      this.#onRun(run);
+    };
+    for (let left = this.wanted; left > 0; left -= AT_ONCE)
+      yield Array.from({ length: Math.min(left, AT_ONCE) }, (_, i) => ({
         faults: [],
         services: 'any',
         group: '',
         needsEvents: false,
-        isLast,
-      };
-      this.runs.push(run);
-      this.#onRun(run);
-    }
+        isLast: i + 1 === left,
+        onEnded,
+      }));
   }
 }

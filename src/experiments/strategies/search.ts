@@ -2,20 +2,24 @@
 
 import { firstOfEach } from '#common/collections';
 import type { Action } from '#common/fault';
+import { counted } from '#common/plural';
 import { type Namer, namerFrom } from '../events/names.ts';
 import { KINDS } from '../faults/actions.ts';
 import { effectOf } from '../faults/effect.ts';
 import type { Firing } from '../faults/firing.ts';
+import { hasRole } from '../faults/targets.ts';
 import type { Failure, Run, Steps, Strategy, Unseen } from '../run.ts';
 import type { Attempt, Candidate } from './candidates.ts';
 import { causeOf, Findings, type Found } from './findings.ts';
 import { followUp } from './follow-up.ts';
 import { type Budget, History, SearchEnded, type Start } from './history.ts';
-import { scaled } from './inquiry.ts';
+import { type Inquiry, scaled, shows } from './inquiry.ts';
+import { planPartitions } from './partition-plan.ts';
 import { runPlain } from './plain-runs.ts';
 import { type Cast, findPoints, type Point } from './points.ts';
 import { seededRandom } from './random.ts';
 import { type Batch, Schedule } from './schedule.ts';
+import { provePartition } from './smallest-partition.ts';
 import { planTracks } from './tracks.ts';
 
 /** So many failures in a row that are of no interest may hide others, so the delays are halved, down to `MIN_MS`. */
@@ -26,6 +30,8 @@ export interface SearchOptions extends Budget, Cast {
   readonly actions: readonly Action[];
   readonly seed: number;
   readonly isInstrumented: boolean;
+  /** How many runs can go side by side. */
+  readonly lanes?: number;
   /** Called when the first attempts at all points would take more than the budget. */
   onShortage(needed: Budget): void;
   /** Called when a failure is first seen, and when it is proved. */
@@ -47,6 +53,8 @@ export interface Coverage {
   /** The actions that have fired. */
   readonly used: Set<Action>;
   readonly schedule: Schedule;
+  /** Those that are still to be tried. They come before the schedule. */
+  readonly partitions: Attempt[];
   /** Whether any message passed a delayed one. */
   hasReordered: boolean;
   /** Looked for only if nothing was found. */
@@ -72,7 +80,7 @@ export class Search implements Strategy {
   constructor(options: SearchOptions) {
     this.#options = options;
     this.#random = seededRandom(options.seed);
-    this.history = new History(options);
+    this.history = new History(options, options.lanes ?? 1);
     this.findings = new Findings(this.history);
   }
 
@@ -90,7 +98,9 @@ export class Search implements Strategy {
   get progress(): string {
     const run = `Run ${this.history.runs + 1}`;
     if (this.#coverage === undefined) return `${run}: without faults, to learn the messages`;
-    const { tried, points, schedule } = this.#coverage;
+    const { tried, points, schedule, partitions } = this.#coverage;
+    if (partitions.length > 0 && !this.#isConfirming)
+      return `${run}: ${counted(partitions.length, 'partition')} left to try`;
     const leftMs = Math.max(0, Math.min(this.#costOf(schedule.left).maxMs, this.history.left.maxMs));
     const state = this.#isConfirming ? 'confirming a failure, then' : `${this.findings.found.length} found,`;
     return `${run}: ${tried.size} of ${points.length} points tried, ${state} about ${Math.ceil(leftMs / 1_000)} s left`;
@@ -101,6 +111,7 @@ export class Search implements Strategy {
     try {
       const coverage = yield* this.#survey();
       const isOver = (): boolean => this.#options.isNamed && this.findings.isSettled();
+      while (coverage.partitions.length > 0 && !isOver()) yield* this.#tryPartitions(coverage);
       for (let batch = coverage.schedule.next(); batch && !isOver(); batch = coverage.schedule.next())
         yield* this.#try(batch, coverage);
       this.#end = 'complete';
@@ -108,49 +119,92 @@ export class Search implements Strategy {
       if (!(error instanceof SearchEnded)) throw error;
       this.#end = error.reason;
     }
-    if (this.#coverage && this.findings.found.length === 0)
+    // Every run of a cluster looks for its links.
+    if (this.#coverage && this.findings.found.length === 0 && !this.#options.cluster)
       this.#coverage.unseen = yield* this.history.findUnseen();
   }
 
   /** Makes the plain runs, and plans the others. */
   *#survey(): Steps<Coverage> {
-    const { actions, services, isNamed, isInstrumented } = this.#options;
+    const { actions, services, isNamed, isInstrumented, cluster } = this.#options;
+    const isPartition = (action: Action): boolean => KINDS[action].hits === 'links';
     const { passed, onReuse } = yield* runPlain(this.history, isInstrumented);
     const [other, plain] = passed;
     this.#nameOf = namerFrom(other.events);
     const points = findPoints(plain, other, this.#nameOf, this.#options);
     const tracks = planTracks(points, {
       plain,
-      actions,
+      actions: actions.filter((action) => !isPartition(action)),
       nameOf: this.#nameOf,
       isKnownToFail: isNamed || this.findings.flaky.length > 0,
       isTarget: (name, action) =>
-        services.has(name) || (KINDS[action].hits === 'process' && plain.children.has(name)),
+        services.has(name) ||
+        hasRole({ target: name }) ||
+        (KINDS[action].hits === 'process' && plain.children.has(name)),
       random: this.#random,
     });
     const isTried = (attempt: Attempt): boolean =>
       attempt.every((candidate) => this.#unmasked.get(candidate.point)?.has(variantOf(candidate)));
     const schedule = new Schedule(tracks, isTried);
-    const candidates = tracks.flatMap(({ stages: [first] }) => first?.attempts.flat() ?? []);
+    const partitions = cluster && actions.some(isPartition) ? planPartitions(points, cluster, plain) : [];
+    const candidates = [
+      ...partitions.flatMap((attempt) => attempt.slice(0, 1)),
+      ...tracks.flatMap(({ stages: [first] }) => first?.attempts.flat() ?? []),
+    ];
     this.#coverage = {
       plain,
       onReuse,
       points,
       candidates,
       schedule,
+      partitions,
       tried: new Set(),
       used: new Set(),
       hasReordered: false,
       unseen: [],
     };
     const [needed, left] = [this.#costOf(schedule.opening), this.history.left];
-    if (needed.maxRuns > 0 && (needed.maxRuns > left.maxRuns || needed.maxMs > left.maxMs))
+    if (
+      partitions.length === 0 &&
+      needed.maxRuns > 0 &&
+      (needed.maxRuns > left.maxRuns || needed.maxMs > left.maxMs)
+    )
       this.#options.onShortage(needed);
     return this.#coverage;
   }
 
   #costOf({ runs, delayMs }: Schedule['left']): Budget {
     return { maxRuns: runs, maxMs: runs * this.history.plainMs + delayMs };
+  }
+
+  /** Tries some side by side, and follows up those that have the failure. */
+  *#tryPartitions({ partitions, used, tried }: Coverage): Steps {
+    const { history, findings } = this;
+    const { cluster, onSeen, onFound } = this.#options;
+    if (history.left.maxMs <= 0 || history.left.maxRuns <= 0) throw new SearchEnded('budget');
+    const attempts = partitions.splice(0, Math.min(history.lanes, history.left.maxRuns));
+    const runs = yield* history.together(attempts.map((attempt) => attempt.map(({ fault }) => fault)));
+    for (const [i, { firings }] of runs.entries())
+      for (const { fault, point } of attempts[i] ?? [])
+        if (firings.some((firing) => firing.fault === fault)) {
+          used.add(fault.action);
+          tried.add(point);
+        }
+    this.#isConfirming = true;
+    for (const run of runs) {
+      const { failure } = run;
+      if (!cluster || !failure?.isWanted || !shows(run, failure.kind) || findings.isSettled()) continue;
+      if (this.#seen.size < this.#seen.add(failure.kind).size) onSeen(run);
+      const confirmed = yield* provePartition(this.#inquiryInto(failure, 'new'), run, cluster);
+      const found = confirmed && findings.add(confirmed, failure.kind, undefined);
+      if (found) onFound(found);
+      if (history.left.maxMs <= 0) break;
+    }
+    this.#isConfirming = false;
+  }
+
+  #inquiryInto({ kind }: Failure, start: Start): Inquiry {
+    return { history: this.history, kind, start, nameOf: this.#nameOf, random: this.#random };
   }
 
   *#try(batch: Batch, coverage: Coverage): Steps {
@@ -209,8 +263,7 @@ export class Search implements Strategy {
 
   /** @returns whether it has led to a result */
   *#pursue(run: Run, failure: Failure, start: Start, { candidates }: Coverage): Steps<boolean> {
-    const { history, findings } = this;
-    const inquiry = { history, kind: failure.kind, start, nameOf: this.#nameOf, random: this.#random };
+    const [{ findings }, inquiry] = [this, this.#inquiryInto(failure, start)];
     const timed = candidates.filter(({ fault }) => fault.quiet_ms === undefined);
     const result = yield* followUp(inquiry, run, this.#options.isNamed ? undefined : timed);
     if (result === undefined) return false;

@@ -4,7 +4,8 @@ import { loadCompiler, matcherOf } from '../faults/matcher.ts';
 import { checkShellLine } from '../machine/shell.ts';
 import { canPreload, NO_PRELOADS } from '../preloads/environment.ts';
 import { WIRE_LOG } from '../taps/wire-log.ts';
-import { type CommandSpec, STEPS, type SystemSpec } from './spec.ts';
+import { type CommandSpec, groupsOf, hasTaps, isCluster, STEPS, type SystemSpec } from './spec.ts';
+import { Templates } from './templates.ts';
 
 /**
  * @param canAskPorts whether the test can learn a port that was chosen for a tap
@@ -18,7 +19,7 @@ export async function checkSystem(system: SystemSpec, canAskPorts: boolean = fal
   };
   for (const step of ['command', ...STEPS] as const)
     if (system[step]) checkCommand(`"${step}"`, system[step]);
-  const names = new Set(system.instrument || services.some(({ tap }) => tap) ? [WIRE_LOG] : []);
+  const names = new Set(system.instrument || hasTaps(system) ? [WIRE_LOG] : []);
   const tapPorts = services.flatMap(({ tap }) => tap?.port || []);
   for (const { name, command, folder, env, ready, tap } of services) {
     const refuse = (problem: string): UserError => new UserError(`service ${name}: ${problem}`);
@@ -43,6 +44,28 @@ export async function checkSystem(system: SystemSpec, canAskPorts: boolean = fal
     if (tap.toPort !== undefined && tapPorts.includes(tap.toPort))
       throw refuse(`its "tap" leads to port ${tap.toPort}, which is a tap itself.`);
   }
+  if (isCluster(system)) checkCluster(system);
   const compile = await loadCompiler(faults);
-  for (const fault of faults) checkFault(fault, system, compile);
+  for (const fault of faults) checkFault(fault, system, groupsOf(system), compile);
+}
+
+/** Fills each template in once, with values that mean nothing. */
+function checkCluster(system: SystemSpec): void {
+  const folders = { folder: '', shared: '' };
+  const running = new Templates(system, { folders: { ...folders, run: '' }, portsOf: () => undefined });
+  const groups = groupsOf(system);
+  for (const service of system.services) {
+    const { name, command = '', env, replica } = service;
+    if (groups.has(name) && replica?.group !== name)
+      throw new UserError(`service ${name}: a service with "replicas" has that name too. Choose another.`);
+    const place = { what: `service ${replica?.group ?? name}`, service };
+    running.command(command, place);
+    running.variables(env, place);
+  }
+  for (const step of ['command', ...STEPS] as const) {
+    const [{ run = '', env } = {}, place] = [system[step], { what: `"${step}"` }];
+    // The file's variables are for all steps, so `setup` gets only those that it can know.
+    if (step !== 'setup') running.variables(env, place);
+    (step === 'setup' ? new Templates(system, { folders }) : running).command(run, place);
+  }
 }

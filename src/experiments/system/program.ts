@@ -3,11 +3,13 @@
 import { quoteLine } from '#common/safety/quote-line';
 import { UserError } from '#common/user-error';
 import { describeEnding, type Ending, type RecordingManifest } from '#formats/files/recording-manifest';
+import { attempt } from '../machine/attempt.ts';
 import { startTree } from '../processes/process-tree.ts';
 import { type RecordedProcess, recordOutput, type Show } from '../processes/recorded-process.ts';
 import { OutputLog } from '../recording/output-log.ts';
 import { type Site, wordsOfCommand } from './site.ts';
 import type { CommandSpec } from './spec.ts';
+import { Templates } from './templates.ts';
 import { uncachedVariables } from './test-caches.ts';
 
 /** The exit status that `timeout` gives. */
@@ -102,10 +104,23 @@ export async function runStep(
   );
 }
 
+/** In a cluster it runs in the shared folder, without the variables that name a port or a run. */
+function inShared(setup: CommandSpec, { spec, shared }: Site): CommandSpec {
+  if (shared === undefined) return setup;
+  const [templates, place] = [
+    new Templates(spec, { folders: { folder: spec.home, shared: shared.path } }),
+    { what: '"setup"' },
+  ];
+  const known = Object.entries(setup.env ?? {}).map(([name, value]) =>
+    attempt(() => templates.variables({ [name]: value }, place)),
+  );
+  return { run: templates.command(setup.run, place), folder: shared.path, env: Object.assign({}, ...known) };
+}
+
 /** Runs the system's `setup`, if it has one. @throws UserError if that fails */
 export async function setUp(site: Site): Promise<void> {
-  const { setup } = site.spec;
-  if (setup === undefined) return;
+  if (site.spec.setup === undefined) return;
+  const setup = inShared(site.spec.setup, site);
   await runStep(site, 'setup', (onLine) =>
     startProgram(site, setup, { role: 'setup', log: site.logs.setup, onLine }),
   );

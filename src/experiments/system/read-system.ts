@@ -36,24 +36,27 @@ function specOf(file: z.output<typeof systemSchema>, home: string): SystemSpec {
   const commandOf = (run: CommandSpec['run'] | undefined): CommandSpec | undefined =>
     run === undefined ? undefined : { run, folder, env: file.env };
   return {
-    services: Object.entries(file.services ?? {}).map(
-      ([name, { run, ready, tap, env, cwd, stop_timeout }]) => ({
-        name,
-        command: run,
-        folder: cwd === undefined ? folder : resolve(home, cwd),
-        env: { ...file.env, ...env },
-        ready: typeof ready === 'string' && /^\d{1,5}$/.test(ready) ? Number(ready) : ready,
-        tap,
-        stopTimeoutMs: stop_timeout && 1_000 * stop_timeout,
-      }),
+    services: Object.entries(file.services ?? {}).flatMap(
+      ([name, { run, ready, tap, env, cwd, stop_timeout, ports, replicas }]) =>
+        Array.from({ length: replicas ?? 1 }, (_, i) => ({
+          name: replicas === undefined ? name : `${name}${i + 1}`,
+          replica: ports && { group: name, index: i + 1, ports },
+          command: run,
+          folder: cwd === undefined ? folder : resolve(home, cwd),
+          env: { ...file.env, ...env },
+          ready: typeof ready === 'string' && /^\d{1,5}$/.test(ready) ? Number(ready) : ready,
+          tap,
+          stopTimeoutMs: stop_timeout && 1_000 * stop_timeout,
+        })),
     ),
+    home,
     command: commandOf(file.command),
     setup: commandOf(file.setup),
     reset: commandOf(file.reset),
     check: commandOf(file.check),
     env: file.env,
     instrument: file.instrument,
-    fresh: file.fresh ?? false,
+    fresh: file.fresh === true || Object.values(file.services ?? {}).some(({ ports }) => ports),
     faults: file.faults ?? [],
     follow: [file.follow ?? []].flat().map((name) => resolve(home, name)),
     timeoutMs: file.timeout && 1_000 * file.timeout,

@@ -5,8 +5,9 @@ import { quoteLine } from '#common/safety/quote-line';
 import { UserError } from '#common/user-error';
 import { describeEnding, type Ending } from '#formats/files/recording-manifest';
 import { type Matcher, matcherOf } from '../faults/matcher.ts';
+import type { Interruption } from '../processes/interruption.ts';
 import { findListener } from '../taps/loopback.ts';
-import type { Site } from './site.ts';
+import type { PortPair } from './layout.ts';
 import type { ServiceSpec } from './spec.ts';
 
 /** A service without a sign of readiness is taken for ready once its output pauses, or at the latest after `maxMs`. */
@@ -23,20 +24,21 @@ export interface Starting {
   ending(): Ending | undefined;
   /** Whether it has ended and is known to have left no process. */
   isGone(): boolean;
+  readonly timeoutMs: number;
 }
 
 export class Readiness {
   readonly #spec: ServiceSpec;
-  readonly #site: Site;
+  readonly #interruption: Interruption;
   readonly #process: Starting;
   /** Kept only until the service is ready. */
   #output: string | undefined = '';
   #lastLine = '';
   #lastOutputMs = 0;
 
-  constructor(spec: ServiceSpec, site: Site, process: Starting) {
+  constructor(spec: ServiceSpec, interruption: Interruption, process: Starting) {
     this.#spec = spec;
-    this.#site = site;
+    this.#interruption = interruption;
     this.#process = process;
   }
 
@@ -53,7 +55,7 @@ export class Readiness {
 
   /** Waits for the sign that `ready` names. @throws UserError if the service fails or the time passes first */
   async waitForSign(): Promise<void> {
-    const { ready, tap } = this.#spec;
+    const { ready, tap, replica } = this.#spec;
     if (typeof ready === 'string') {
       const test = await matcherOf(ready, 'ready');
       await this.#waitFor(`print "${ready}"`, this.#searcher(test));
@@ -62,7 +64,7 @@ export class Readiness {
     // The tap's own port only opens once the service is ready.
     if (typeof ready === 'number' && ready !== tap?.port)
       await this.#waitFor(`open port ${ready}`, () => findListener(ready));
-    else if (ready === undefined && tap === undefined) await this.#waitForPause();
+    else if (ready === undefined && !tap && !replica) await this.#waitForPause();
   }
 
   /** @returns the address at which the port behind its tap is open; undefined after an interruption */
@@ -76,6 +78,11 @@ export class Readiness {
         );
       return host;
     });
+  }
+
+  /** Waits until a replica listens behind one of its taps. */
+  async waitForListener({ name, listen }: PortPair): Promise<void> {
+    await this.#waitFor(`listen on {{${name}.listen}}`, () => findListener(listen));
   }
 
   /** Searches the output again only when it has grown. */
@@ -93,7 +100,7 @@ export class Readiness {
     const startMs = performance.now();
     const dueMs = (): number =>
       Math.min(Math.max(startMs, this.#lastOutputMs) + PAUSE.ms, startMs + PAUSE.maxMs);
-    while (!this.#site.interruption.signal.aborted && !this.#process.ending() && performance.now() < dueMs())
+    while (!this.#interruption.signal.aborted && !this.#process.ending() && performance.now() < dueMs())
       await sleep(POLL_MS);
     if (this.#process.ending()?.exit_status)
       throw new UserError(`service ${this.#spec.name} failed before it was ready.`);
@@ -101,10 +108,10 @@ export class Readiness {
 
   /** Undefined after an interruption. */
   async #waitFor<Sign>(what: string, look: () => Sign | Promise<Sign>): Promise<Sign | undefined> {
-    const { interruption, spec } = this.#site;
-    const untilMs = performance.now() + spec.readyTimeoutMs;
+    const [{ signal }, { timeoutMs }] = [this.#interruption, this.#process];
+    const untilMs = performance.now() + timeoutMs;
     let goneMs = Infinity;
-    for (; !interruption.signal.aborted; await sleep(POLL_MS)) {
+    for (; !signal.aborted; await sleep(POLL_MS)) {
       const ending = this.#process.ending();
       const sign = await look();
       if (sign) return sign;
@@ -115,7 +122,7 @@ export class Readiness {
         );
       if (performance.now() > untilMs)
         throw new UserError(
-          `service ${this.#spec.name} did not ${what} within ${spec.readyTimeoutMs / 1_000} s${this.lastWords}. Check --ready, or raise --ready-timeout.`,
+          `service ${this.#spec.name} did not ${what} within ${timeoutMs / 1_000} s${this.lastWords}. Check --ready, or raise --ready-timeout.`,
         );
     }
     return undefined;

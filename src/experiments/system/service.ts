@@ -16,13 +16,17 @@ import { findListener, freePort } from '../taps/loopback.ts';
 import type { Owner } from '../taps/socket-owner.ts';
 import { type NameClient, Tap } from '../taps/tap.ts';
 import type { Wire } from '../taps/wire.ts';
+import type { Layout, PortPair } from './layout.ts';
 import { Readiness } from './readiness.ts';
 import type { Site } from './site.ts';
 import { type CommandSpec, type ServiceSpec, STOP_TIMEOUT_MS } from './spec.ts';
+import { HOST } from './templates.ts';
 import { instanceVariable } from './variables.ts';
 
 /** The wait for the exit of a process that may belong to another user, and so cannot be ended. */
 const EXIT_MS = 1_000;
+/** Enough to free shared memory. A leader would wait for seconds to hand over to peers that are stopping too. */
+const REPLICA_STOP_MS = 300;
 
 /** What the services of a system share. */
 export interface ServiceHost {
@@ -30,6 +34,10 @@ export interface ServiceHost {
   readonly journal: Journal;
   readonly wire: Wire;
   readonly nameClient: NameClient;
+  /** Undefined unless it is a cluster. */
+  readonly layout: Layout | undefined;
+  /** How long it may take to get ready. */
+  readonly readyTimeoutMs: number;
   /** All the variables of a process that has some of its own. */
   environment(command: CommandSpec): NodeJS.ProcessEnv;
 }
@@ -40,7 +48,9 @@ export class Service implements ServiceTarget {
   readonly #spec: ServiceSpec;
   readonly #host: ServiceHost;
   readonly #log: OutputLog;
-  readonly #tap: Tap | undefined;
+  /** By their names: `db`, or for a replica `etcd1.peer`. */
+  readonly #taps = new Map<string, Tap>();
+  readonly #ports: readonly PortPair[];
   #record: ServiceRecord | undefined;
   #readiness: Readiness | undefined;
   #process: RecordedProcess | undefined;
@@ -54,7 +64,10 @@ export class Service implements ServiceTarget {
     this.origin = spec.command === undefined ? 'server' : 'service';
     this.#spec = spec;
     this.#host = host;
-    this.#tap = tap && new Tap(name, tap.port, host.wire, host.nameClient);
+    this.#ports = host.layout?.ports.filter(({ service }) => service === name) ?? [];
+    const newTap = (port: number): Tap => new Tap(name, port, host.wire, host.nameClient);
+    if (tap) this.#taps.set(name, newTap(tap.port));
+    for (const pair of this.#ports) this.#taps.set(`${name}.${pair.name}`, newTap(pair.tap));
     this.#log = new OutputLog(host.site.recording.folders, name, wordsOf(command), (line) => {
       this.#readiness?.addLine(line);
       host.journal.print(name, line);
@@ -66,9 +79,13 @@ export class Service implements ServiceTarget {
     return this.#record;
   }
 
-  /** Undefined without a tap. */
-  get tapPort(): number | undefined {
-    return this.#tap?.port;
+  get taps(): { name: string; port: number }[] {
+    return Array.from(this.#taps, ([name, { port }]) => ({ name, port }));
+  }
+
+  /** The replicas of one service start together. */
+  get group(): string {
+    return this.#spec.replica?.group ?? this.name;
   }
 
   /** A daemon counts if it still has the mark of the command that started it. */
@@ -100,36 +117,47 @@ export class Service implements ServiceTarget {
       );
   }
 
-  /** Starts it, waits until it is ready, and opens its tap. @throws UserError if it does not get ready */
-  async start(): Promise<void> {
-    const { command, tap } = this.#spec;
+  /** @returns a function that waits until it is ready, and opens its tap. Both throw UserError if they fail. */
+  async launch(): Promise<() => Promise<void>> {
+    const { name, command, tap, ready } = this.#spec;
     const port = tap && (tap.toPort ?? (await freePort()));
     const ending = (): Ending | undefined =>
       this.#record?.ended_at === undefined ? undefined : this.#record;
     const isGone = (): boolean => ending() !== undefined && this.#process?.isRunning() === false;
-    const readiness = new Readiness(this.#spec, this.#host.site, { ending, isGone });
+    const readiness = new Readiness(this.#spec, this.#host.site.interruption, {
+      ending,
+      isGone,
+      timeoutMs: this.#host.readyTimeoutMs,
+    });
     this.#readiness = readiness;
+    // A replica may need its peers to get ready, so its taps are open from the start.
+    for (const pair of this.#ports)
+      await this.#taps.get(`${name}.${pair.name}`)?.open({ host: HOST, port: pair.listen });
     if (command !== undefined) await this.#launch(command, tap?.toPort === undefined ? port : undefined);
-    await readiness.waitForSign();
-    if (port === undefined) return;
-    const host = await readiness.waitForPort(port);
-    if (host !== undefined) await this.#tap?.open({ host, port });
+    return async () => {
+      const [first] = this.#ports;
+      await readiness.waitForSign();
+      if (first && ready === undefined) await readiness.waitForListener(first);
+      if (port === undefined) return;
+      const host = await readiness.waitForPort(port);
+      if (host !== undefined) await this.#taps.get(name)?.open({ host, port });
+    };
   }
 
   /** Lets the connections to its tap arrive. */
   async drain(): Promise<void> {
-    await this.#tap?.drain();
+    await Promise.all(this.#taps.values().map((tap) => tap.drain()));
   }
 
   /** Ends it and all that it started. */
   async stop(): Promise<void> {
     this.#isStopping = true;
-    this.#tap?.refuse();
+    this.#refuse();
     const stop = await this.#process?.stop();
     await Promise.race([this.#recorded, sleep(EXIT_MS, undefined, { ref: false })]);
-    if (stop === 'killed') this.#noteKill();
+    if (stop === 'killed' && !this.#isDisposable) this.#noteKill();
     this.#process = undefined;
-    this.#tap?.close();
+    for (const tap of this.#taps.values()) tap.close();
   }
 
   kill(): void {
@@ -144,8 +172,8 @@ export class Service implements ServiceTarget {
     };
   }
 
-  disconnect(): () => void {
-    return this.#host.wire.isolate(this.name);
+  disconnect(): Disposable {
+    return this.#host.wire.partition({ inside: [this.name], outside: undefined });
   }
 
   async crash(): Promise<void> {
@@ -156,36 +184,57 @@ export class Service implements ServiceTarget {
 
   async recover(): Promise<void> {
     try {
-      await this.start();
+      await (await this.launch())();
     } catch (error) {
       this.#host.site.recording.say(`after the kill, ${errorMessage(error)}`);
     }
   }
 
   async #launch(command: string, port: number | undefined): Promise<void> {
-    const { name, folder, stopTimeoutMs: graceMs = STOP_TIMEOUT_MS } = this.#spec;
-    const given = this.#host.environment({
-      run: command,
-      env: { ...this.#spec.env, [SERVICE_VARIABLE]: name },
-    });
+    const {
+      name,
+      replica,
+      stopTimeoutMs: graceMs = this.#isDisposable ? REPLICA_STOP_MS : STOP_TIMEOUT_MS,
+    } = this.#spec;
+    const { layout } = this.#host;
+    const place = { what: `service ${name}`, service: this.#spec };
+    const folder = replica ? layout?.folderOf(name) : this.#spec.folder;
+    const variables = layout?.templates.variables(this.#spec.env, place) ?? this.#spec.env;
+    const given = this.#host.environment({ run: command, env: { ...variables, [SERVICE_VARIABLE]: name } });
     const env = { ...given, ...instanceVariable(name, given), ...(port && { PORT: String(port) }) };
     // Some development servers exit at the end of their input, so it stays open.
-    const tree = await startTree(command, { env, folder, stdin: 'pipe', hasTerminal: true, graceMs });
+    const tree = await startTree(layout?.templates.command(command, place) ?? command, {
+      env,
+      folder,
+      stdin: 'pipe',
+      hasTerminal: true,
+      graceMs,
+    });
     this.#isStopping = false;
-    this.#record = { name, command: maskSecrets(command) };
+    this.#record = { name, command: maskSecrets(command), ...(replica && { group: replica.group }) };
+    const record = this.#record;
     this.#process = recordOutput(tree, this.#log);
-    this.#recorded = this.#process.exited.then((ending) => this.#onExit(command, ending));
+    this.#recorded = this.#process.exited.then((ending) => this.#onExit(record, ending));
     this.#host.site.recording.begin();
   }
 
-  #onExit(command: string, ending: Ending): void {
+  /** Whether its data is thrown away, so that it need not shut down in order. */
+  get #isDisposable(): boolean {
+    return this.#spec.replica !== undefined && this.#spec.stopTimeoutMs === undefined;
+  }
+
+  #refuse(): void {
+    for (const tap of this.#taps.values()) tap.refuse();
+  }
+
+  #onExit(record: ServiceRecord, ending: Ending): void {
     const { name } = this;
-    const ended = { name, command: maskSecrets(command), ended_at: new Date().toISOString(), ...ending };
+    const ended = { ...record, ended_at: new Date().toISOString(), ...ending };
     this.#record = this.#isStopping ? { ...ended, stopped: true } : ended;
     if (this.#isStopping) return;
     const hasFailed = ending.exit_status !== 0;
     // One that exits with 0 may have left a daemon.
-    if (hasFailed) this.#tap?.refuse();
+    if (hasFailed) this.#refuse();
     const isDaemon = !hasFailed && this.isReachable();
     const event = `service ${name} ${isDaemon ? 'goes on as a daemon' : describeEnding(ending)}`;
     if (!isDaemon) this.#host.site.recording.say(event + this.#readiness?.lastWords);

@@ -1,10 +1,15 @@
 /** What stays the same while the services of an experiment are started and stopped. */
 
+import { availableParallelism } from 'node:os';
 import { programName, wordsOf } from '#formats/files/program-name';
 import { Interruption } from '../processes/interruption.ts';
+import type { ProcessOutcomes } from '../recording/folder.ts';
 import { Recording } from '../recording/recording.ts';
 import { WIRE_LOG } from '../taps/wire-log.ts';
-import type { CommandSpec, SystemSpec } from './spec.ts';
+import { Scratch } from './scratch.ts';
+import { type CommandSpec, hasTaps, isCluster, type SystemSpec } from './spec.ts';
+
+const MAX_LANES = 8;
 
 export interface SiteSettings {
   readonly out: string;
@@ -24,6 +29,10 @@ export interface Site extends Pick<SiteSettings, 'otlp' | 'onListening'> {
   readonly spec: SystemSpec;
   readonly recording: Recording;
   readonly interruption: Interruption;
+  /** In a cluster, the folder that all runs share. */
+  readonly shared: Scratch | undefined;
+  /** How long the slowest start of the services has taken. */
+  readonly starts: { longestMs?: number };
   /** The names of the logs. The check writes into that of the command, since its failure is the run's. */
   readonly logs: Readonly<Record<'command' | 'setup' | 'reset', string>>;
 }
@@ -35,17 +44,30 @@ export function openSite(spec: SystemSpec, settings: SiteSettings): Site {
     ...settings,
     command: [command?.run ?? []].flat(),
     follow,
-    reserved: [
-      ...services.map(({ name }) => name),
-      ...(spec.instrument || services.some(({ tap }) => tap) ? [WIRE_LOG] : []),
-    ],
+    reserved: [...services.map(({ name }) => name), ...(spec.instrument || hasTaps(spec) ? [WIRE_LOG] : [])],
   });
   const logs = {
     command: recording.claim(settings.caller ?? programName(wordsOfCommand(command))),
     setup: recording.claim('setup'),
     reset: recording.claim('reset'),
   };
-  return { ...settings, spec, recording, interruption: new Interruption(), logs };
+  const shared = isCluster(spec) ? new Scratch() : undefined;
+  return { ...settings, spec, recording, interruption: new Interruption(), shared, starts: {}, logs };
+}
+
+/** How many runs can go side by side. That takes a cluster in which no port and no followed file is fixed. */
+export function lanesOf({ spec, otlp }: Site): number {
+  const isFixed = spec.services.some(({ tap, ready }) => tap !== undefined || typeof ready === 'number');
+  // Runs would undo each other's data with a `reset`.
+  const isShared = isFixed || spec.follow.length > 0 || spec.reset !== undefined || Boolean(otlp?.port);
+  // A cluster mostly waits, so a core can have two. All their messages pass one thread, which sets the limit.
+  return isCluster(spec) && !isShared ? Math.min(MAX_LANES, 2 * availableParallelism()) : 1;
+}
+
+/** @param outcome of the one run, or with repeats of the time outside the runs */
+export function closeSite({ recording, shared }: Site, outcome: ProcessOutcomes): void {
+  recording.finish(outcome);
+  shared?.[Symbol.dispose]();
 }
 
 export function wordsOfCommand(command: CommandSpec | undefined): readonly string[] {

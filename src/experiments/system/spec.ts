@@ -28,6 +28,10 @@ export interface ServiceSpec extends Setting {
   /** A port on this machine that accepts connections once it is ready, or a text or `/regex/` that it then prints. */
   readonly ready: number | string | undefined;
   readonly tap: TapSpec | undefined;
+  /** Set if it has `ports`. `group` is its name in the system file, and `index` counts from 1. */
+  readonly replica?:
+    | { readonly group: string; readonly index: number; readonly ports: readonly string[] }
+    | undefined;
   /** How long it may take to shut down before it is killed. */
   readonly stopTimeoutMs?: number | undefined;
 }
@@ -44,6 +48,8 @@ export interface SystemSpec extends Partial<Record<(typeof STEPS)[number], Comma
   /** In the order in which they start. */
   readonly services: readonly ServiceSpec[];
   readonly command: CommandSpec | undefined;
+  /** The folder of its file. */
+  readonly home?: string | undefined;
   /** The variables of the file, which also a command or a service from the command line gets. */
   readonly env?: Setting['env'];
   /** Whether the services are restarted for each run. */
@@ -81,6 +87,20 @@ export function parseTap(text: string): TapSpec | undefined {
 /** The names of the services that the system starts, and that a fault can therefore hit. */
 export function startedServices({ services }: SystemSpec): Set<string> {
   return new Set(services.flatMap(({ name, command }) => (command === undefined ? [] : name)));
+}
+
+export function hasTaps({ services }: Pick<SystemSpec, 'services'>): boolean {
+  return services.some(({ tap, replica }) => tap ?? replica);
+}
+
+export function isCluster({ services }: SystemSpec): boolean {
+  return services.some(({ replica }) => replica);
+}
+
+export function groupsOf({ services }: Pick<SystemSpec, 'services'>): Map<string, string[]> {
+  const groups = new Map<string, string[]>();
+  for (const { name, replica } of services) if (replica) groups.getOrInsert(replica.group, []).push(name);
+  return groups;
 }
 
 /** A port to suggest for the tap of a server. */

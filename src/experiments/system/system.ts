@@ -1,9 +1,11 @@
 /** The running services, with their taps and the receiver of their telemetry. Two systems share nothing. */
 
+import { UserError } from '#common/user-error';
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';
 import { Journal } from '../events/journal.ts';
 import type { Target } from '../faults/action.ts';
 import type { FaultHost } from '../faults/armed-fault.ts';
+import { Leaders } from '../faults/leaders.ts';
 import { PathNames } from '../preloads/paths.ts';
 import { Preloads } from '../preloads/preloads.ts';
 import { Processes } from '../preloads/processes.ts';
@@ -11,30 +13,38 @@ import { Receivers } from '../preloads/receivers.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import { Receiver } from '../recording/receiver/receiver.ts';
 import type { Sight, Unseen } from '../run.ts';
+import type { Partition } from '../taps/partitions.ts';
 import { findOwner, type Owner } from '../taps/socket-owner.ts';
 import type { Client } from '../taps/tap.ts';
 import { Wire } from '../taps/wire.ts';
+import { watchBypasses } from './bypasses.ts';
+import { Layout } from './layout.ts';
 import { baseEnvironment, type Program, type ProgramOptions, runStep, startProgram } from './program.ts';
 import { Service } from './service.ts';
 import type { Site } from './site.ts';
-import type { CommandSpec } from './spec.ts';
+import { type CommandSpec, groupsOf, isCluster } from './spec.ts';
 import { watchConnections } from './unseen.ts';
 import { exporterVariables, exporterWarnings } from './variables.ts';
 
 const FOLLOW_MS = 50;
+const PATIENCE = { factor: 4, minMs: 15_000 };
 
 export class System implements FaultHost, AsyncDisposable {
   readonly site: Site;
   readonly sight: Sight;
   readonly journal = new Journal();
-  readonly services: readonly Service[];
-  readonly #wire = new Wire(this.journal);
+  services: readonly Service[] = [];
+  leaders: Leaders | undefined;
+  readonly #wire: Wire;
   readonly #receiver: Receiver;
   readonly #resources = new DisposableStack();
   /** The commands that are running, each with the name of its log. */
   readonly #programs = new Map<Program, string>();
   readonly #processes: Processes;
   readonly #receivers: Receivers;
+  #layout: Layout | undefined;
+  /** Ends what belongs to one start of a cluster. */
+  #ofStart = new DisposableStack();
   #preloads: Preloads | undefined;
   #otlpPort: number | undefined;
   #variables: Record<string, string> = {};
@@ -46,6 +56,7 @@ export class System implements FaultHost, AsyncDisposable {
     const { recording, spec, logs } = site;
     this.site = site;
     this.sight = sight;
+    this.#wire = new Wire(this.journal, new Set([...groupsOf(spec).values()].flat()));
     this.#processes = new Processes(logs.command, new Set(spec.services.map(({ name }) => name)));
     this.#receivers = new Receivers({
       isOurs: (port) => this.#isOurs(port),
@@ -56,14 +67,6 @@ export class System implements FaultHost, AsyncDisposable {
       (problem) => recording.report(problem),
       recording.exports,
     );
-    const host = {
-      site,
-      journal: this.journal,
-      wire: this.#wire,
-      environment: (command: CommandSpec) => this.#environment(command),
-      nameClient: (client: Client) => this.#nameClient(client),
-    };
-    this.services = spec.services.map((service) => new Service(service, host));
   }
 
   get children(): readonly Target[] {
@@ -91,10 +94,14 @@ export class System implements FaultHost, AsyncDisposable {
     };
   }
 
-  /** Starts each service once the one before it is ready. @throws UserError if a port is taken, or one does not get ready */
+  /** Starts each service once the one before it is ready. A cluster gets a second try. @throws UserError if a port is taken, or one does not get ready */
   async start(): Promise<void> {
     const { recording, interruption, otlp = { host: '127.0.0.1', port: 0 }, spec } = this.site;
-    for (const service of this.services) await service.checkPorts();
+    const { longestMs } = this.site.starts;
+    // A cluster that has formed before does not get the whole time for its first try.
+    const patienceMs =
+      1_000 * Math.ceil(Math.max(PATIENCE.minMs, PATIENCE.factor * (longestMs ?? Infinity)) / 1_000);
+    await this.#arrange(Math.min(spec.readyTimeoutMs, isCluster(spec) ? patienceMs : Infinity));
     const endpoint = await this.#receiver.listen(otlp.host, otlp.port);
     this.#otlpPort = Number(new URL(endpoint).port);
     this.site.onListening?.(endpoint);
@@ -111,17 +118,30 @@ export class System implements FaultHost, AsyncDisposable {
         if (isForced) for (const service of this.services) service.kill();
       }),
     );
-    for (const service of this.services) if (!interruption.signal.aborted) await service.start();
+    try {
+      await this.#startServices();
+    } catch (error) {
+      if (!(error instanceof UserError) || !isCluster(spec) || interruption.signal.aborted) throw error;
+      recording.say(`${error.message} Starting the cluster once more.`);
+      await this.#stopServices();
+      recording.discardLogs();
+      await this.#arrange(spec.readyTimeoutMs);
+      await this.#startServices();
+    }
     recording.flush();
+  }
+
+  partition(partition: Partition): Disposable {
+    return this.#wire.partition(partition);
   }
 
   /** Starts a command beside the services. @throws UserError if it cannot be started */
   async launch(command: CommandSpec, options: ProgramOptions): Promise<Program> {
     if (options.role === 'command') this.#processes.beginRun();
-    const program = await startProgram(this.site, command, {
-      ...options,
-      env: this.#environment(command),
-    });
+    const [templates, place] = [this.#layout?.templates, { what: `"${options.role}"` }];
+    const run = templates?.command(command.run, place) ?? command.run;
+    const env = this.#environment({ run, env: templates?.variables(command.env, place) ?? command.env });
+    const program = await startProgram(this.site, { ...command, run }, { ...options, env });
     this.#programs.set(program, options.log);
     return { ...program, stop: () => program.stop().finally(() => this.#programs.delete(program)) };
   }
@@ -150,6 +170,24 @@ export class System implements FaultHost, AsyncDisposable {
     });
   }
 
+  /** @returns a function that ends this, tells the user of the links that go around the taps of a cluster, and gives those sentences */
+  watchBypasses(): () => string[] {
+    if (this.#layout === undefined) return () => [];
+    const end = watchBypasses({
+      ports: this.#layout.ports,
+      members: () => [
+        ...this.services,
+        ...Array.from(this.#programs, ([{ pids }, name]) => ({ name, pids })),
+      ],
+      isTap: (port) => this.#isOurs(port),
+    });
+    return () => {
+      const sentences = end();
+      for (const sentence of sentences) this.site.recording.report(`${sentence}.`);
+      return sentences;
+    };
+  }
+
   /** Waits for the spans and logs that are still on their way. @param isLast whether their senders are stopped next */
   settle(isLast: boolean): Promise<void> {
     return this.#receiver.settle(isLast);
@@ -170,10 +208,52 @@ export class System implements FaultHost, AsyncDisposable {
   async #stop(): Promise<void> {
     if (this.services.some(({ record }) => record)) this.#stoppingAt = new Date().toISOString();
     this.#wire.end();
-    for (const service of this.services.toReversed()) await service.stop();
-    this.site.recording.flush();
+    await this.#stopServices();
     this.#resources.dispose();
     await this.#receiver.close();
+  }
+
+  /** Gives the services their ports and folders. @throws UserError if a port is taken */
+  async #arrange(readyTimeoutMs: number): Promise<void> {
+    const { site, journal } = this;
+    if (isCluster(site.spec)) {
+      this.#ofStart = new DisposableStack();
+      this.#layout = this.#ofStart.use(await Layout.choose(site));
+      this.leaders = new Leaders(groupsOf(site.spec));
+      this.#ofStart.use(journal.watch(this.leaders));
+    }
+    const host = {
+      site,
+      journal,
+      readyTimeoutMs,
+      wire: this.#wire,
+      layout: this.#layout,
+      environment: (command: CommandSpec) => this.#environment(command),
+      nameClient: (client: Client) => this.#nameClient(client),
+    };
+    this.services = site.spec.services.map((service) => new Service(service, host));
+    for (const service of this.services) await service.checkPorts();
+  }
+
+  get #groups(): Service[][] {
+    return [...Map.groupBy(this.services, ({ group }) => group).values()];
+  }
+
+  async #startServices(): Promise<void> {
+    const { interruption, starts } = this.site;
+    const startMs = performance.now();
+    for (const group of this.#groups) {
+      const waits: (() => Promise<void>)[] = [];
+      for (const service of group) if (!interruption.signal.aborted) waits.push(await service.launch());
+      await Promise.all(waits.map((wait) => wait()));
+    }
+    starts.longestMs = Math.max(starts.longestMs ?? 0, performance.now() - startMs);
+  }
+
+  async #stopServices(): Promise<void> {
+    for (const group of this.#groups.toReversed()) await Promise.all(group.map((service) => service.stop()));
+    this.site.recording.flush();
+    this.#ofStart.dispose();
   }
 
   async #startPreloads(): Promise<void> {
@@ -191,7 +271,7 @@ export class System implements FaultHost, AsyncDisposable {
   }
 
   #isOurs(port: number): boolean {
-    return port === this.#otlpPort || this.services.some(({ tapPort }) => tapPort === port);
+    return port === this.#otlpPort || this.services.some(({ taps }) => taps.some((tap) => tap.port === port));
   }
 
   #environment({ run, env }: CommandSpec): NodeJS.ProcessEnv {

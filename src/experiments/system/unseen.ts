@@ -1,15 +1,15 @@
 /** Finds the connections of a run that pass neither a tap nor a preload, as those of C drivers, Go and Java do, and the programs without their preload. */
 
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 import { programName } from '#formats/files/program-name';
 import { attempt } from '../machine/attempt.ts';
+import { ESTABLISHED, LISTENING, listSockets, socketsOf } from '../machine/sockets.ts';
 import { lostVariable } from '../preloads/environment.ts';
 import { PERMISSION } from '../preloads/permission.ts';
 import type { Unseen } from '../run.ts';
 
 const SAMPLE_MS = 25;
-const [ESTABLISHED, LISTENING] = ['01', '0A'];
 
 /** What is known of the processes and ports of a system. */
 export interface WatchedSystem {
@@ -20,13 +20,6 @@ export interface WatchedSystem {
   hasPreload(pid: number): boolean;
   /** Whether the connection is recorded, or leads to a port of the recorder. */
   isSeen(localPort: number, remotePort: number): boolean;
-}
-
-interface Row {
-  readonly localPort: number;
-  readonly remotePort: number;
-  readonly state: string;
-  readonly inode: string;
 }
 
 /**
@@ -41,7 +34,7 @@ export function watchConnections(system: WatchedSystem): () => Unseen[] {
       const program = withoutPreload(pid);
       if (program) lost.set(pid, program);
     }
-    const rows = ['tcp', 'tcp6'].flatMap(readTable);
+    const rows = listSockets('tcp');
     const listening = new Set(rows.flatMap(({ state, localPort }) => (state === LISTENING ? localPort : [])));
     const open = rows.filter(
       ({ state, localPort, remotePort, inode }) =>
@@ -51,13 +44,9 @@ export function watchConnections(system: WatchedSystem): () => Unseen[] {
         !system.isSeen(localPort, remotePort),
     );
     for (const pid of open.length > 0 ? system.pids() : []) {
-      const links = new Set(
-        attempt(() => readdirSync(`/proc/${pid}/fd`))?.map((fd) =>
-          attempt(() => readlinkSync(`/proc/${pid}/fd/${fd}`)),
-        ),
-      );
+      const inodes = new Set(socketsOf(pid));
       for (const { inode, localPort, remotePort } of open)
-        if (links.has(`socket:[${inode}]`))
+        if (inodes.has(inode))
           found.set(inode, { from: system.nameOf(pid) ?? scriptOf(pid), port: remotePort, localPort });
     }
     // A sample may take longer than the interval, and the run must go on between two.
@@ -74,17 +63,6 @@ export function watchConnections(system: WatchedSystem): () => Unseen[] {
       ...new Map(unseen.map(({ from, port }) => [`${from} ${port}`, { from, port }])).values(),
     ];
   };
-}
-
-function readTable(name: string): Row[] {
-  const lines = attempt(() => readFileSync(`/proc/net/${name}`, 'latin1'))?.split('\n') ?? [];
-  return lines.slice(1, -1).map((line) => {
-    const [, local = '', remote = '', state = '', , , , , , inode = ''] = line.trim().split(/ +/);
-    const [localPort = 0, remotePort = 0] = [local, remote].map((address) =>
-      Number.parseInt(address.slice(-4), 16),
-    );
-    return { localPort, remotePort, state, inode };
-  });
 }
 
 /** A program under `--permission` is only a suspect, since it may be allowed to reach us. */

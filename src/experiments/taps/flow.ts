@@ -19,7 +19,9 @@ export interface Link {
   readonly dissector: Dissector;
   readonly requests: WeakMap<Message, Event>;
   readonly journal: Journal;
-  isIsolated(): boolean;
+  readonly isBetweenReplicas: boolean;
+  /** What a partition does to bytes that go this way, if anything. */
+  blockOf(from: string, to: string): 'hold' | 'reset' | undefined;
   /** Called when a message was delivered or cut. */
   onDeparture(event: Event, message: Message): void;
 }
@@ -93,7 +95,8 @@ export class Flow implements Gate {
 
   /** @returns whether the item has left the queue */
   #deliver(item: Item): boolean {
-    if (this.#holds > 0 || this.#link.isIsolated()) {
+    const block = this.#link.blockOf(this.#from, this.#to);
+    if (this.#holds > 0 || block === 'hold') {
       if (typeof item === 'object' && item.event) item.event.fate = 'held';
       return false;
     }
@@ -102,14 +105,15 @@ export class Flow implements Gate {
       return true;
     }
     const { bytes, event, message, hadTurn } = item;
-    if (event && !hadTurn) {
+    if (block === 'reset') this.cut();
+    else if (event && !hadTurn) {
       item.hadTurn = true;
       this.#link.journal.turn(event, this);
-      if (this.#target.destroyed) event.fate = 'cut';
-      else if (this.#holds > 0) return this.#deliver(item);
+      if (!this.#target.destroyed && this.#holds > 0) return this.#deliver(item);
     }
+    if (event && this.#target.destroyed) event.fate = 'cut';
     this.#queuedBytes -= bytes.length;
-    if (event?.fate !== 'cut' && bytes.length > 0) this.#target.write(bytes);
+    if (!this.#target.destroyed && bytes.length > 0) this.#target.write(bytes);
     if (event && message) this.#link.onDeparture(event, message);
     return true;
   }
@@ -175,13 +179,14 @@ export class Flow implements Gate {
   }
 
   #arrive(message: Message): Event {
-    const { journal, number, requests } = this.#link;
+    const { journal, number, requests, isBetweenReplicas } = this.#link;
     const { words, operation, wait, request, outcome, decode } = message;
     const event = journal.arrive({
       from: this.#from,
       to: this.#to,
       connection: number,
       isFromServer: this.#side === 'server',
+      isBetweenReplicas,
       words,
       operation,
       wait,

@@ -1,7 +1,9 @@
 /** Ports on this machine. */
 
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
+import { errorCode } from '#common/errors';
 
 /** `localhost` may stand for either. */
 export const LOOPBACK = ['127.0.0.1', '::1'] as const;
@@ -18,8 +20,33 @@ export async function findListener(port: number): Promise<string | undefined> {
   return undefined;
 }
 
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, LOOPBACK[0]);
+export interface ReservedPort extends Disposable {
+  readonly port: number;
+}
+
+/** Systems give outgoing connections ports from 32,768 on, so one of those may be gone before a server has bound it. */
+const RESERVABLE = { first: 12_000, count: 20_000 };
+const reserved = new Set<number>();
+
+/** A free port that this process gives to nobody else, until it is disposed of. */
+export async function reservePort(): Promise<ReservedPort> {
+  for (;;) {
+    const port = RESERVABLE.first + randomInt(RESERVABLE.count);
+    if (reserved.size === reserved.add(port).size) continue;
+    try {
+      await freePort(port);
+      return { port, [Symbol.dispose]: () => void reserved.delete(port) };
+    } catch (error) {
+      reserved.delete(port);
+      // Windows keeps some ranges for itself.
+      if (!['EADDRINUSE', 'EACCES'].includes(errorCode(error) ?? '')) throw error;
+    }
+  }
+}
+
+/** @param wanted 0 for any */
+export async function freePort(wanted = 0): Promise<number> {
+  const server = createServer().listen(wanted, LOOPBACK[0]);
   await once(server, 'listening');
   const address = server.address();
   await once(server.close(), 'close');

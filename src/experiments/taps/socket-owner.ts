@@ -1,12 +1,13 @@
 /** Finds the process at the other end of a connection on this machine. */
 
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { LRUCache } from 'lru-cache';
 import { distinct, memoize } from '#common/collections';
 import { wordsOf } from '#formats/files/program-name';
-import { attempt } from '../machine/attempt.ts';
 import { WITH_ENVIRONMENT } from '../machine/marked-processes.ts';
 import { inSystem32, outputOf, sharedReading } from '../machine/programs.ts';
+import { parseSockets, socketsOf } from '../machine/sockets.ts';
 import { listProcesses, type WindowsProcess } from '../machine/windows-processes.ts';
 
 export interface Owner {
@@ -38,7 +39,7 @@ export async function findOwner(
   platform: NodeJS.Platform = process.platform,
 ): Promise<Owner | undefined> {
   try {
-    if (platform === 'linux') return fromProc(ports);
+    if (platform === 'linux') return await fromProc(ports);
     return await (platform === 'win32' ? fromNetstat(ports) : fromLsof(ports));
   } catch {
     return undefined;
@@ -48,26 +49,20 @@ export async function findOwner(
 /** Those that opened the last connections are likely to open the next. */
 let recentPids: string[] = [];
 /** Reading `/proc` takes milliseconds, so connections that come in a burst share what was read for the first. */
-const known = { inodes: new Map<string, string>(), pids: new Map<string, string>(), untilMs: 0 };
+const known = { pids: new Map<string, string>(), untilMs: 0 };
 
-function fromProc({ local, remote }: Ports): Owner | undefined {
+async function fromProc({ local, remote }: Ports): Promise<Owner | undefined> {
   if (performance.now() > known.untilMs)
-    Object.assign(known, { inodes: new Map(), pids: new Map(), untilMs: performance.now() + KNOWN_MS });
-  const key = `${local} ${remote}`;
-  for (const table of ['tcp', 'tcp6']) if (!known.inodes.has(key)) readInodes(table, remote);
-  const inode = known.inodes.get(key);
-  // A port may be used again.
-  known.inodes.delete(key);
+    Object.assign(known, { pids: new Map(), untilMs: performance.now() + KNOWN_MS });
+  const inode = (await inodeOf('tcp', local, remote)) ?? (await inodeOf('tcp6', local, remote));
   // The socket of a process that has closed it has no inode.
   if (inode === undefined || inode === '0') return undefined;
-  const link = `socket:[${inode}]`;
   const hasSocket = (pid: string): boolean => {
-    for (const fd of attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? [])
-      known.pids.set(attempt(() => readlinkSync(`/proc/${pid}/fd/${fd}`)) ?? '', pid);
-    return known.pids.has(link);
+    for (const open of socketsOf(pid)) known.pids.set(open, pid);
+    return known.pids.has(inode);
   };
   const pid =
-    known.pids.get(link) ??
+    known.pids.get(inode) ??
     recentPids.find(hasSocket) ??
     readdirSync('/proc').filter(Number).findLast(hasSocket);
   if (pid === undefined) return undefined;
@@ -84,13 +79,16 @@ function fromProc({ local, remote }: Ports): Owner | undefined {
   };
 }
 
-/** Learns the inodes of all connections to a port. */
-function readInodes(table: string, remote: number): void {
-  const end = `:${remote.toString(16).toUpperCase().padStart(4, '0')}`;
-  for (const row of attempt(() => readFileSync(`/proc/net/${table}`, 'latin1'))?.split('\n') ?? []) {
-    const [, from = '', to, , , , , , , inode = '0'] = row.includes(end) ? row.trim().split(/ +/) : [];
-    if (to?.endsWith(end)) known.inodes.set(`${Number.parseInt(from.slice(-4), 16)} ${remote}`, inode);
-  }
+/** The inodes of all connections, by their two ports. The kernel may take long to list them, and other messages must go on. */
+const readTable = memoize((table: string) =>
+  sharedReading(async () => {
+    const rows = parseSockets(await readFile(`/proc/net/${table}`, 'latin1').catch(() => ''));
+    return new Map(rows.map(({ localPort, remotePort, inode }) => [`${localPort} ${remotePort}`, inode]));
+  }),
+);
+
+async function inodeOf(table: string, local: number, remote: number): Promise<string | undefined> {
+  return (await readTable(table)()).get(`${local} ${remote}`);
 }
 
 /** By the port that they lead to. Each process has a line with `p` and its id, one with `g` and its group, and one with `n` for each connection. */

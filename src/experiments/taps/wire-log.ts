@@ -13,15 +13,18 @@ const BATCH = { ms: 10, messages: 256 };
 export class WireLog {
   messages = 0;
   readonly #append: (lines: string) => void;
+  readonly #counter: WireLog;
   #batch: Event[] = [];
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(append: (lines: string) => void) {
+  /** @param trunk counts its messages too */
+  constructor(append: (lines: string) => void, trunk?: WireLog) {
+    this.#counter = trunk ?? this;
     this.#append = append;
   }
 
   add(event: Event): void {
-    this.messages++;
+    this.#counter.messages++;
     if (this.#batch.push(event) >= BATCH.messages) this.flush();
     else this.#timer ??= setTimeout(() => this.flush(), BATCH.ms);
   }

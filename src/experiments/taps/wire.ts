@@ -1,10 +1,10 @@
 /** All tapped connections of a system. */
 
-import { increment } from '#common/counting';
 import type { EventFacts } from '../events/event.ts';
 import type { Journal } from '../events/journal.ts';
 import { Flow, type Link } from './flow.ts';
 import { OpenRequests } from './open-requests.ts';
+import { blockOf, type Partition } from './partitions.ts';
 import { dissect } from './protocols/dissect.ts';
 import type { Side } from './protocols/dissector.ts';
 
@@ -14,11 +14,12 @@ export class Wire {
   readonly #answering = new Set<string>();
   readonly #journal: Journal;
   readonly #flows = new Map<Link, Flow[]>();
-  /** For each process, the number of faults that isolate it. */
-  readonly #isolations = new Map<string, number>();
+  readonly #partitions = new Set<Partition>();
+  readonly #replicas: ReadonlySet<string>;
 
-  constructor(journal: Journal) {
+  constructor(journal: Journal, replicas: ReadonlySet<string> = new Set()) {
     this.#journal = journal;
+    this.#replicas = replicas;
   }
 
   /** Forwards between two open sockets until both are closed. */
@@ -35,7 +36,8 @@ export class Wire {
       dissector: dissect(),
       requests: new WeakMap(),
       journal,
-      isIsolated: () => Boolean(this.#isolations.get(names.client) || this.#isolations.get(names.server)),
+      isBetweenReplicas: this.#replicas.has(names.client) && this.#replicas.has(names.server),
+      blockOf: (from, to) => blockOf(this.#partitions, from, to),
       onDeparture: (event, message) => {
         const note = open.note(event, message);
         if (event.request) this.#answering.add(names.server);
@@ -55,6 +57,7 @@ export class Wire {
           for (const note of open.close(closer)) report(note);
       });
     }
+    this.#resetIfCutOff(link);
   }
 
   /** Notes that the processes are being stopped. A request that stays unanswered from now on says nothing. */
@@ -62,12 +65,22 @@ export class Wire {
     this.#isEnding = true;
   }
 
-  /** Holds all tapped traffic of a process, also that of new connections. @returns a function that ends this */
-  isolate(name: string): () => void {
-    increment(this.#isolations, name);
-    return () => {
-      increment(this.#isolations, name, -1);
-      for (const flows of this.#flows.values()) for (const flow of flows) flow.pump();
+  /** Stops the traffic between two sides, also that of new connections, until the result is disposed of. */
+  partition(partition: Partition): Disposable {
+    this.#partitions.add(partition);
+    for (const link of this.#flows.keys()) this.#resetIfCutOff(link);
+    return {
+      [Symbol.dispose]: () => {
+        this.#partitions.delete(partition);
+        for (const flows of this.#flows.values()) for (const flow of flows) flow.pump();
+      },
     };
+  }
+
+  /** If only one direction is stopped, a connection lasts until something is sent that way. */
+  #resetIfCutOff(link: Link): void {
+    const { client, server } = link.names;
+    if (link.blockOf(client, server) === 'reset' && link.blockOf(server, client) === 'reset')
+      this.#flows.get(link)?.[0]?.cut();
   }
 }

@@ -36,7 +36,7 @@ export function prepare(
   root: string,
   folder: string,
 ): Prepared {
-  const actions = args.search ? chooseActions(system, args.actions) : [];
+  const actions = args.search ? chooseActions(system, args.actions, args.fails_with) : [];
   const warnings = new Set<string>();
   const say = (message: string): void => void (warnings.size < MAX_WARNINGS && warnings.add(message));
   const advice: string[] = [];

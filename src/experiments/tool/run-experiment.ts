@@ -115,8 +115,13 @@ function listSystems(systems: readonly NamedSystem[]): ExperimentAnswer {
         : {
             name: named.name,
             file: named.file,
-            services: named.system.services.map(({ name, tap }) => (tap ? `${name} (tapped)` : name)),
-            actions: allowedActions(named.system).filter(isPossible),
+            services: named.system.services.map(({ name, tap, replica }) =>
+              (tap ?? replica) ? `${name} (tapped)` : name,
+            ),
+            actions: allowedActions(named.system).filter(
+              (action) =>
+                isPossible(action) && (KINDS[action].hits !== 'links' || named.system.services.length > 1),
+            ),
           },
     ),
   };

@@ -6,7 +6,8 @@ import { type Failures, failsMoreOften, fisherTest } from '#common/statistics/fi
  * The pairs of runs that prove it. Three would pass Fisher's test, but say little about its rate. A command that mostly
  * fails by itself needs many.
  */
-const PAIRS = { least: 4, most: 30 };
+export const LEAST_PAIRS = 4;
+const MOST_PAIRS = 30;
 /** A failure that also comes by itself is put to the test many times in a search, so 5% would be met by chance. */
 const FLAKY_LEVEL = 0.001;
 /** The share of its runs from which a failure counts as on demand. */
@@ -24,7 +25,7 @@ export function isCertain({ failed, runs }: Failures): boolean {
 
 /** @param isFlaky whether any run without a fault has had the failure, before these or after them */
 export function isProved({ under, without }: Comparison, isFlaky: boolean): boolean {
-  if (Math.min(under.runs, without.runs) < PAIRS.least) return false;
+  if (Math.min(under.runs, without.runs) < LEAST_PAIRS) return false;
   return isFlaky ? fisherTest(under, without) <= FLAKY_LEVEL : failsMoreOften(under, without);
 }
 
@@ -32,7 +33,7 @@ export function isProved({ under, without }: Comparison, isFlaky: boolean): bool
 export function isHopeless({ under, without }: Comparison, isFlaky: boolean): boolean {
   const misses = under.runs - under.failed;
   return (
-    misses > Math.max(1, under.failed / (isFlaky ? 4 : 1)) || Math.min(under.runs, without.runs) >= PAIRS.most
+    misses > Math.max(1, under.failed / (isFlaky ? 4 : 1)) || Math.min(under.runs, without.runs) >= MOST_PAIRS
   );
 }
 

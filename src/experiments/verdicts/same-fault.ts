@@ -5,6 +5,7 @@ import { untilOf } from '#common/fault';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
 import { RECORDED_CHARS } from '../events/records.ts';
 import { durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
+import { hasRole } from '../faults/targets.ts';
 import { hasHeadOf, isNewcomer } from './same-message.ts';
 import { successorTest } from './successor.ts';
 import type { FaultedRun } from './trial.ts';
@@ -42,6 +43,9 @@ const ADDRESS = /^(?:[\d.]{7,15}|[\da-f[]{0,5}:[\da-f:.\]]{1,45}):\d{1,5}$/i;
 /** Undefined if it repeats the earlier fault. @param run the one in which it fired */
 export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRun): Difference | undefined {
   if (!isAimedAlike(old.fault, now)) return 'aim';
+  // Another replica may lead in each run, and get the writes.
+  const isOfRole =
+    hasRole(now) && isDeepStrictEqual([now.target, now.others], [old.fault.target, old.fault.others]);
   const firings = old.firings.filter((firing) => {
     const sender =
       now.message && firing.message && now.on === old.fault.on && isTwin(old, firing.message, now.message)
@@ -50,8 +54,10 @@ export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRu
     const hit = now.hit?.map((name) => (name === now.message?.from ? sender : name));
     return (
       nameOf(firing.message?.from) === nameOf(sender) &&
-      nameOf(firing.message?.to) === nameOf(now.message?.to) &&
-      (!hitsProcess(now.action) || isDeepStrictEqual(firing.hit, hit))
+      (nameOf(firing.message?.to) === nameOf(now.message?.to) || isOfRole) &&
+      (!hitsProcess(now.action) ||
+        isOfRole ||
+        isDeepStrictEqual([firing.hit, firing.apart], [hit, now.apart]))
     );
   });
   if (firings.length === 0) return now.on === old.fault.on ? 'ends' : 'aim';
@@ -128,8 +134,22 @@ export function changeOf(
 
 /** The first match between two processes is the same however it is narrowed to them, and a later one is not. */
 function isAimedAlike(old: FaultRecord, now: FaultRecord): boolean {
-  const aimOf = ({ action, nth = 1, reply = false, from, to, target }: FaultRecord): unknown[] =>
-    nth === 1 ? [action, reply] : [action, reply, nth, from, to, target];
+  const aimOf = ({
+    action,
+    nth = 1,
+    reply = false,
+    from,
+    to,
+    target,
+    direction,
+    reset = false,
+  }: FaultRecord): unknown[] => [
+    action,
+    reply,
+    direction,
+    reset,
+    ...(nth === 1 ? [] : [nth, from, to, target]),
+  ];
   return isDeepStrictEqual(aimOf(old), aimOf(now));
 }
 

@@ -26,8 +26,10 @@ export interface Ending {
 export interface ServiceRecord extends Ending {
   /** Its output is in `NAME.log`. */
   name: string;
-  /** With secrets masked. */
+  /** With secrets masked. Its templates are not filled in. */
   command: string;
+  /** For a replica: the name of its service in the system file. */
+  group?: string;
   /** Absent if it was running when the recording ended. */
   ended_at?: string;
   /** Set if the recorder ended it. */
@@ -61,14 +63,18 @@ const faultRecord = z.object({
   ended_at: z.string().optional(),
   /** What it fired at: `worker -> db #3: HSET job:7`, or `worker: a line of output`. */
   at: z.string().optional(),
-  /** The service that it paused, isolated or killed, or both ends of the connection that it held or cut. */
+  /** The services that it paused, isolated, killed or cut off, or both ends of the connection that it held or cut. */
   hit: z.array(z.string()).optional(),
+  /** For a partition: the services on the other side. */
+  apart: z.array(z.string()).optional(),
+  /** If it names roles: who was taken to lead each of their groups, and why. */
+  leaders: z.array(z.object({ group: z.string(), name: z.string(), why: z.string() })).optional(),
   /** The message or line that matched `on`; with `reply`, the request. Earlier builds wrote only `at`. */
   message: messageRecord.optional(),
   /** The message at which `until` ended it. Absent if that never came. */
   until_message: messageRecord.optional(),
-  /** If it did not fire: a test released it first, a fault of another action had its message, or a search's other hold lasted. */
-  missed: z.enum(['released', 'taken', 'overlapped']).optional(),
+  /** If it did not fire: a test released it first, a fault of another action had its message, a search's other hold lasted, or a partition's roles left one side empty. */
+  missed: z.enum(['released', 'taken', 'overlapped', 'one side']).optional(),
   /** If it did not fire: the service that had no process left that it could hit. */
   unreachable: z.string().optional(),
   /** If it did not fire: how many messages matched, and those most like `on`. */

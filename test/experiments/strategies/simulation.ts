@@ -104,8 +104,8 @@ export function searchSimulated(scenario, { seed = 1, failsWith = undefined, max
   });
   const [steps, runs] = [search.steps(), []];
   const world = { random: seededRandom(1_000_003 * seed), disk: { runs: 0 }, data: new Map(), uses: 0 };
-  for (let next = steps.next(); !next.done; next = steps.next(runs.at(-1))) {
-    const { faults, services } = next.value;
+  for (let next = steps.next(); !next.done; next = steps.next(runs.slice(-1))) {
+    const [{ faults, services }] = next.value;
     if (services === 'new') Object.assign(world, { data: new Map(), uses: 0 });
     const uses = world.uses++;
     world.disk.runs++;
@@ -118,6 +118,7 @@ export function searchSimulated(scenario, { seed = 1, failsWith = undefined, max
       records: [],
       children: new Set(),
       unseen: [],
+      bypasses: [],
       commandMs: ms,
       totalMs: ms + 100,
       folder: { path: `run-${number}` },

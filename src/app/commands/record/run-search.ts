@@ -5,7 +5,7 @@ import { unknownValue } from '#common/nearest-name';
 import { checkOutputPath, writeOutput } from '#common/safety/output-file';
 import { mapStrings, sanitizeLine } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
-import { hasMissedProgram, isVoid, renderAnswer } from '#experiments/answers/search-answer';
+import { hasBlindSpot, isVoid, renderAnswer } from '#experiments/answers/search-answer';
 import {
   chooseActions,
   DEFAULT_MAX_MS,
@@ -26,7 +26,10 @@ export async function provoke(input: CommandInput, terminal: Terminal): Promise<
     input.flag('no-instrument') ? { ...system, instrument: false } : instrumented(system),
   );
   // A search needs no telemetry, so a collector on the usual port must not stop it.
-  const isMoved = input.text('port') === undefined && (await findListener(given.otlp.port)) !== undefined;
+  const isMoved =
+    input.text('port') === undefined &&
+    given.otlp.port > 0 &&
+    (await findListener(given.otlp.port)) !== undefined;
   const recording = isMoved ? { ...given, otlp: { ...given.otlp, port: 0 } } : given;
   const read = readSearch(input, recording);
   const settings = isMoved ? { ...read, options: [...read.options, '--port', '0'] } : read;
@@ -50,7 +53,7 @@ export async function provoke(input: CommandInput, terminal: Terminal): Promise<
     );
     session.say(`wrote ${report}`);
   }
-  return answer.failures.length > 0 ? 1 : isVoid(search) || hasMissedProgram(search) ? 2 : 0;
+  return answer.failures.length > 0 ? 1 : isVoid(search) || hasBlindSpot(search) ? 2 : 0;
 }
 
 function readSearch(input: CommandInput, { system }: RecordSettings): Omit<ProvokeSettings, 'advise'> {
@@ -58,7 +61,7 @@ function readSearch(input: CommandInput, { system }: RecordSettings): Omit<Provo
   if (failsWith === '') throw new UserError('--fails-with is empty; give a text or leave it out');
   return {
     failsWith,
-    actions: chooseActions(system, readActions(input)),
+    actions: chooseActions(system, readActions(input), failsWith),
     seed: wholeNumber('--seed', input.text('seed') ?? '1', 0, MAX_NUMBER),
     maxRuns: wholeNumber('--max-runs', input.text('max-runs') ?? String(MAX_NUMBER), 1, MAX_NUMBER),
     maxMs: milliseconds(input, 'max-time') ?? DEFAULT_MAX_MS,

@@ -2,6 +2,7 @@
 
 import { setFlagsFromString } from 'node:v8';
 import { openSite, type Site } from '#experiments/system/site';
+import { hasTaps } from '#experiments/system/spec';
 import type { Terminal } from '../define-command.ts';
 import type { RecordSettings } from './settings.ts';
 import { StatusLine } from './status-line.ts';
@@ -21,7 +22,7 @@ export class Session {
     terminal: Terminal,
     progress: () => string,
   ) {
-    if (system.services.some(({ tap }) => tap)) collectEarly();
+    if (hasTaps(system)) collectEarly();
     this.status = new StatusLine(terminal.progress, progress);
     this.say = (message) => {
       this.status.clear();

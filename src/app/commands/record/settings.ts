@@ -10,6 +10,7 @@ import { timedFaultSchema } from '#experiments/faults/actions';
 import { checkSystem } from '#experiments/system/check-system';
 import { readSystemFile } from '#experiments/system/read-system';
 import {
+  isCluster,
   MAX_PORT,
   NO_SYSTEM,
   parseTap,
@@ -54,7 +55,7 @@ export async function readSettings(
     out,
     otlp: {
       host: input.text('host') ?? '127.0.0.1',
-      port: wholeNumber('--port', input.text('port') ?? '4318', 0, MAX_PORT),
+      port: wholeNumber('--port', input.text('port') ?? (isCluster(system) ? '0' : '4318'), 0, MAX_PORT),
     },
     system,
     repeat: repeat === undefined ? undefined : wholeNumber('--repeat', repeat, 1, MAX_RUNS),
@@ -91,6 +92,11 @@ function readServices(input: CommandInput, { services: ofFile, env }: SystemSpec
   const known = new Map(ofFile.map((service) => [service.name, service]));
   // A server that is only tapped is there before any service starts.
   const running = [...taps.keys()].filter((name) => !known.has(name) && !commands.has(name));
+  for (const { name, replica } of ofFile)
+    if (replica && [name, replica.group].some((one) => taps.has(one) || commands.has(one) || signs.has(one)))
+      throw new UserError(
+        `service ${replica.group} has "ports", so options cannot change it. Edit the system file.`,
+      );
   const names = distinct(running, [...known.keys()], [...commands.keys()]);
   for (const name of signs.keys())
     if (!names.includes(name))

@@ -1,0 +1,128 @@
+/** Tells what happened during a partition: what the command wrote and read, and what the replicas logged of their roles. */
+
+import { firstOfEach } from '#common/collections';
+import { counted } from '#common/plural';
+import { quoteLine } from '#common/safety/quote-line';
+import { describePartition } from '#formats/files/describe-partition';
+import { type Event, repliesIn } from '../events/event.ts';
+import { withoutDigits } from '../events/meaning.ts';
+import type { Effect } from '../faults/effect.ts';
+import { isBetween } from '../faults/matcher.ts';
+import type { Run } from '../run.ts';
+import { type Replies, type Step, stepOf, wordsOf } from './steps.ts';
+
+/** Of the requests during it, the first and the last are shown. */
+const SHOWN = { before: 1, first: 4, last: 6, after: 4, roles: 8 };
+const LINE_CHARS = 120;
+
+/** `cut etcd2 off from etcd1 and etcd3 for 750 ms, at scenario's PUT /jobs/2` */
+export function describeCut({ firing, subject }: Effect): string {
+  const { fault, hit, apart, leaders = [] } = firing;
+  const roles = leaders.map(({ group, name, why }) => `; ${name} was taken to lead ${group}, ${why}`);
+  return `${describePartition({ ...fault, hit, apart })} for ${fault.ms} ms, at ${subject.from}'s ${wordsOf(subject)}${roles.join('')}`;
+}
+
+/** @param held the effect of the hold that delays the same write, if there is one */
+export function stepsOfPartition(
+  { events }: Run,
+  { firing, subject, endMs }: Effect,
+  held: Effect | undefined,
+): Step[] {
+  const { fault, hit, apart, startMs } = firing;
+  const replies = repliesIn(events);
+  const requests = requestsLike(subject, events);
+  const later = requests.filter(({ number }) => number > subject.number);
+  const isCutShort = endMs - startMs < 0.9 * (fault.ms ?? 0);
+  const [from = ''] = hit;
+  const roles = firstOfEach(
+    events.filter(({ ofRoles, number }) => ofRoles !== undefined && number > subject.number),
+    (line) => `${line.from} ${withoutDigits(line.ofRoles ?? '')}`,
+  );
+  return [
+    ...stepsOf(requests.filter(({ number }) => number < subject.number).slice(-SHOWN.before), replies),
+    { timeMs: subject.timeMs, from, text: describePartition({ ...fault, hit, apart }), role: 'fault' },
+    ...stepsOf([subject], replies).map(
+      (step): Step => ({
+        ...step,
+        text: step.text + (held ? `  [held ${held.firing.fault.ms} ms]` : ''),
+        role: 'place',
+      }),
+    ),
+    ...abridged(
+      later.filter(({ timeMs }) => timeMs <= endMs),
+      replies,
+      SHOWN.first,
+      SHOWN.last,
+    ),
+    ...roles
+      .slice(0, SHOWN.roles)
+      .map((line) => ({
+        timeMs: line.timeMs,
+        from: line.from,
+        text: `logged "${quoteLine(line.ofRoles ?? '', LINE_CHARS)}"`,
+      })),
+    {
+      timeMs: endMs,
+      from,
+      text: isCutShort ? 'the command ends during the partition' : 'the partition heals',
+      role: 'end',
+    },
+    ...abridged(
+      later.filter(({ timeMs }) => timeMs > endMs),
+      replies,
+      0,
+      SHOWN.after,
+    ),
+  ];
+}
+
+/** The same requests in a run without faults. */
+export function stepsWithoutPartition({ events }: Run, { firing: { fault } }: Effect): Step[] {
+  const subject = events.filter(
+    (event) => event.isUnasked && isBetween(fault, event) && event.text.includes(fault.on),
+  )[(fault.nth ?? 1) - 1];
+  if (subject === undefined) return [];
+  const [replies, requests] = [repliesIn(events), requestsLike(subject, events)];
+  return [
+    ...stepsOf(requests.filter(({ number }) => number < subject.number).slice(-SHOWN.before), replies),
+    { ...stepOf(subject, replies), role: 'place' },
+    ...abridged(
+      requests.filter(({ number }) => number > subject.number),
+      replies,
+      SHOWN.first,
+      SHOWN.last,
+    ),
+  ];
+}
+
+/** What the sender of an event has written and read, and what was pushed to it. */
+function requestsLike({ from: client }: Event, events: readonly Event[]): Event[] {
+  return events.filter(
+    ({ isUnasked, from, to, meaning }) =>
+      isUnasked && (from === client || to === client) && meaning.access !== 'none',
+  );
+}
+
+function stepsOf(requests: readonly Event[], replies: Replies): Step[] {
+  return requests.map((request) => {
+    const step = stepOf(request, replies);
+    return request.awaitsReply && !replies.has(request)
+      ? { ...step, text: `${step.text}  [no answer]` }
+      : step;
+  });
+}
+
+function abridged(requests: readonly Event[], replies: Replies, first: number, last: number): Step[] {
+  const skipped = requests.slice(first, -last);
+  const [next] = skipped;
+  if (next === undefined || skipped.length < 2) return stepsOf(requests, replies);
+  return [
+    ...stepsOf(requests.slice(0, first), replies),
+    {
+      timeMs: next.timeMs,
+      from: next.isFromServer ? (next.to ?? '') : next.from,
+      text: `has ${counted(skipped.length, 'more message')}`,
+    },
+    ...stepsOf(requests.slice(-last), replies),
+  ];
+}

@@ -1,0 +1,150 @@
+/** Follows who leads each group of replicas, from their logs, and else from their traffic. */
+
+import type { Signal } from '#catalog/patterns/names';
+import { catalogMatcher } from '#catalog/signals/catalog-matcher';
+import { distinct, maxBy, soleItem, tally } from '#common/collections';
+import { highestFirst } from '#common/counting';
+import type { Event } from '../events/event.ts';
+import type { Watcher } from '../events/journal.ts';
+import { withoutDigits } from '../events/meaning.ts';
+import type { Groups } from './targets.ts';
+
+const RESIGNATIONS: readonly Signal[] = ['role-replica', 'leader-stepped-down', 'election-started'];
+const OF_ROLES: readonly Signal[] = [
+  ...RESIGNATIONS,
+  'role-primary',
+  'leader-elected',
+  'leader-lost',
+  'leader-replaced',
+  'leadership-transferred',
+  'failover-started',
+];
+const READ_CHARS = 2_000;
+const KEPT_MESSAGES = 2_000;
+/** A write is passed on within this time, and the messages of this last time are counted. */
+const [PASSING_MS, COUNTED_MS] = [150, 1_000];
+/** A leader sends this many times as much as the next, and some more. */
+const CLEARLY = { factor: 1.4, more: 2 };
+
+export interface Leader {
+  readonly name: string;
+  /** The evidence, as a clause: `as it logged`. */
+  readonly why: string;
+}
+
+export class Leaders implements Watcher {
+  readonly groups: Groups;
+  readonly #replicas: ReadonlySet<string>;
+  readonly #matcher = catalogMatcher();
+  /** For each replica, the line in which it last said that it leads, and the number of the last that says it does not. */
+  readonly #claims = new Map<string, Event>();
+  readonly #resigned = new Map<string, number>();
+  /** The lines that tell of an election, but not who won it. */
+  readonly #elections: Event[] = [];
+  #messages: Event[] = [];
+
+  constructor(groups: Groups) {
+    this.groups = groups;
+    this.#replicas = new Set([...groups.values()].flat());
+  }
+
+  onArrival(event: Event): void {
+    if (event.isLine) {
+      if (this.#replicas.has(event.from)) this.#read(event);
+    } else if (this.#messages.push(event) > 2 * KEPT_MESSAGES)
+      this.#messages = this.#messages.slice(-KEPT_MESSAGES);
+  }
+
+  /** @param trigger the event at which it is asked */
+  leaderOf(group: string, trigger: Event): Leader {
+    const members = this.groups.get(group) ?? [];
+    const writes = this.#messages
+      .filter(
+        ({ isUnasked, isFromServer, isBetweenReplicas, to = '', number }) =>
+          isUnasked &&
+          !isFromServer &&
+          !isBetweenReplicas &&
+          members.includes(to) &&
+          number <= trigger.number,
+      )
+      .filter(({ meaning }) => meaning.access === 'write');
+    const last = writes.findLast((write) => write !== trigger);
+    const clues: [() => string | undefined, string][] = [
+      [() => this.#claimant(members), 'as it logged'],
+      [() => this.#lastStanding(members), 'since all others logged that they follow'],
+      [() => last && this.#spreader(members, last), 'since it passed the last write on to its peers'],
+      [() => this.#busiest(members, trigger.timeMs), 'since it sent its peers the most messages'],
+      [() => writes.at(-1)?.to, 'since it got the last write'],
+    ];
+    for (const [find, why] of clues) {
+      const name = find();
+      if (name !== undefined) return { name, why };
+    }
+    return { name: members[0] ?? group, why: 'only since it is the first: nothing shows who leads' };
+  }
+
+  #read(line: Event): void {
+    const raw = line.text.slice(0, READ_CHARS);
+    const matches = this.#matcher.match({ raw, message: raw, rest: undefined });
+    const has = (signals: readonly Signal[]): boolean =>
+      matches.some(({ signal }) => signals.includes(signal));
+    const told = matches.find(({ signal }) => OF_ROLES.includes(signal));
+    if (told) line.ofRoles = clauseAt(raw, told.start);
+    if (has(['role-primary'])) this.#claims.set(line.from, line);
+    else if (has(RESIGNATIONS)) this.#resigned.set(line.from, line.number);
+    else if (matches.some(({ signal, attrs }) => signal === 'leader-elected' && attrs.peer === undefined))
+      this.#elections.push(line);
+  }
+
+  /** The latest claim counts. So does the news of an election that only one replica logs, as the leader of a stream does. */
+  #claimant(members: readonly string[]): string | undefined {
+    const elections = this.#elections.filter(({ from }) => members.includes(from)).slice(-members.length);
+    const news = elections.at(-1);
+    const tellers = elections.filter(
+      ({ words }) => withoutDigits(words) === withoutDigits(news?.words ?? ''),
+    );
+    const isClaim = distinct(tellers.map(({ from }) => from)).length === 1;
+    const claims = members.flatMap((name) => this.#claims.get(name) ?? []);
+    const standing = [...claims, ...(news && isClaim ? [news] : [])].filter(
+      ({ from, number }) => number > (this.#resigned.get(from) ?? 0),
+    );
+    return maxBy(standing, ({ number }) => number)?.from;
+  }
+
+  #lastStanding(members: readonly string[]): string | undefined {
+    return members.length > 1 ? soleItem(members.filter((name) => !this.#resigned.has(name))) : undefined;
+  }
+
+  #spreader(members: readonly string[], { timeMs, meaning: { keys } }: Event): string | undefined {
+    const copies = this.#between(members, timeMs, timeMs + PASSING_MS).filter(({ words }) =>
+      keys.some((key) => words.includes(key)),
+    );
+    const reach = (name: string): number =>
+      distinct(copies.flatMap(({ from, to }) => (from === name ? [to] : []))).length;
+    return soleItem(members.filter((name) => reach(name) > 1));
+  }
+
+  #busiest(members: readonly string[], nowMs: number): string | undefined {
+    const sent = tally(this.#between(members, nowMs - COUNTED_MS, nowMs).map(({ from }) => from));
+    const [[name, most] = [undefined, 0], [, next] = ['', 0]] = highestFirst(sent);
+    return members.length > 2 && most >= CLEARLY.factor * next + CLEARLY.more ? name : undefined;
+  }
+
+  #between(members: readonly string[], startMs: number, endMs: number): Event[] {
+    return this.#messages.filter(
+      ({ from, to = '', timeMs }) =>
+        timeMs >= startMs && timeMs <= endMs && members.includes(from) && members.includes(to),
+    );
+  }
+}
+
+/** The message of a line without its header or its other fields: what follows the last quote or bracket before a place. */
+function clauseAt(line: string, at: number): string {
+  const start = Math.max(
+    ...['"', '] ', ' # ', ' * ', ' - '].map((mark) =>
+      line.slice(0, at).includes(mark) ? line.slice(0, at).lastIndexOf(mark) + mark.length : 0,
+    ),
+  );
+  const end = line[start - 1] === '"' ? line.indexOf('"', at) : -1;
+  return line.slice(start, end < 0 ? undefined : end);
+}

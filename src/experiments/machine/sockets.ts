@@ -1,0 +1,41 @@
+/** The sockets of this machine, as Linux lists them in `/proc`. Other systems have none there. */
+
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { attempt } from './attempt.ts';
+
+export const [ESTABLISHED, LISTENING] = ['01', '0A'];
+
+export interface SocketRow {
+  readonly localPort: number;
+  readonly remotePort: number;
+  readonly state: string;
+  /** `0` once its process has closed it. */
+  readonly inode: string;
+}
+
+export function parseSockets(table: string): SocketRow[] {
+  return table
+    .split('\n')
+    .slice(1, -1)
+    .map((line) => {
+      const [, local = '', remote = '', state = '', , , , , , inode = ''] = line.trim().split(/ +/, 10);
+      const [localPort = 0, remotePort = 0] = [local, remote].map((address) =>
+        Number.parseInt(address.slice(-4), 16),
+      );
+      return { localPort, remotePort, state, inode };
+    });
+}
+
+/** Those of IPv4 and IPv6. */
+export function listSockets(protocol: 'tcp' | 'udp'): SocketRow[] {
+  return [protocol, `${protocol}6`].flatMap((name) =>
+    parseSockets(attempt(() => readFileSync(`/proc/net/${name}`, 'latin1')) ?? ''),
+  );
+}
+
+/** The inodes of the sockets that a process has open. */
+export function socketsOf(pid: number | string): string[] {
+  return (attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? []).flatMap(
+    (fd) => /^socket:\[(\d+)\]$/.exec(attempt(() => readlinkSync(`/proc/${pid}/fd/${fd}`)) ?? '')?.[1] ?? [],
+  );
+}

@@ -1,0 +1,82 @@
+/** Makes a partition that caused a failure as small as it can be, and proves it. */
+
+import { firstOfEach } from '#common/collections';
+import type { Fault } from '#common/fault';
+import type { Run, Steps } from '../run.ts';
+import { type Confirmation, compare } from './confirm.ts';
+import { type Inquiry, shows } from './inquiry.ts';
+import type { Cluster } from './points.ts';
+
+const STEP_MS = 250;
+/** The shares of its time that are tried side by side. */
+const SHARES = [1 / 2, 1 / 4, 1 / 8];
+/** A partition that the end of the command ended gets this many times as long, for a slower run. */
+const MARGIN = 1.5;
+
+/** @param failed its first fault is the partition, and a second holds the write at which that begins */
+export function* provePartition(
+  inquiry: Inquiry,
+  failed: Run,
+  cluster: Cluster,
+): Steps<Confirmation | undefined> {
+  const { history, kind } = inquiry;
+  const [{ startMs = 0, endMs = startMs } = {}] = failed.firings;
+  const [partition, ...holds] = failed.faults;
+  if (partition === undefined) return undefined;
+  const lastedMs = endMs - startMs;
+  /** All its faults, with times that are a share of what they lasted. */
+  const timed = (share: number, others: Fault['others'] = partition.others): Fault[] => [
+    {
+      ...partition,
+      ms: Math.min(partition.ms ?? Infinity, rounded(share * lastedMs)),
+      ...(others && { others }),
+    },
+    ...holds.map((hold) => ({ ...hold, ms: rounded(Math.min(1, share) * (hold.ms ?? 0)) })),
+  ];
+  const sides = narrowerSides(partition, cluster);
+  let [shortest, others]: [number, Fault['others']] = [1, undefined];
+  for (let untried = sides, isOpen = true; isOpen; untried = []) {
+    const from = shortest;
+    const shares = SHARES.map((share) => from * share).filter((share) => share * lastedMs > STEP_MS / 2);
+    const runs = yield* history.together([
+      ...untried.map((side) => timed(MARGIN, side)),
+      ...shares.map((share) => timed(share)),
+    ]);
+    const shown = runs.map((run) => shows(run, kind));
+    others ??= untried.find((_, i) => shown[i]);
+    const count = [...shown.slice(untried.length), false].indexOf(false);
+    shortest = shares[count - 1] ?? from;
+    isOpen = count === SHARES.length;
+  }
+  // A duration at its edge repeats badly.
+  const share = shortest === 1 ? MARGIN : 2 * shortest;
+  let best: Confirmation | undefined;
+  for (const faults of firstOfEach([timed(share, others), timed(share), failed.faults], (some) =>
+    JSON.stringify(some),
+  )) {
+    const confirmed = yield* compare(inquiry, faults);
+    if (confirmed && confirmed.under.failed === confirmed.under.runs) return confirmed;
+    best = confirmed ?? best;
+    if (history.left.maxMs <= 0 && best) break;
+  }
+  return best;
+}
+
+function rounded(ms: number): number {
+  return STEP_MS * Math.max(1, Math.ceil(ms / STEP_MS));
+}
+
+/** What the target may be cut off from, instead of all others: one peer, or one service. The smallest comes first. */
+function narrowerSides({ target, others }: Fault, { groups }: Cluster): string[] {
+  if (others !== undefined || typeof target !== 'string' || [...groups.values()].flat().length < 3) return [];
+  const [group = '', replicas = []] = [...groups].find(([name]) => target.startsWith(`${name}.`)) ?? [];
+  const peer = `${group}.${target.endsWith('.leader') ? 'follower' : 'leader'}`;
+  const wholes = [...groups].filter(
+    ([name, members]) => name !== target && members.some((member) => member !== target),
+  );
+  const services = groups.size > 1 ? wholes.filter(([name]) => name !== group || replicas.length > 2) : [];
+  return [
+    ...(replicas.length > 1 ? [peer] : []),
+    ...services.sort((a, b) => a[1].length - b[1].length).map(([name]) => name),
+  ].slice(0, SHARES.length);
+}

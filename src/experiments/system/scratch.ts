@@ -1,0 +1,31 @@
+/** The temporary folders of a cluster. */
+
+import { randomUUID } from 'node:crypto';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** A server that refuses to run as root, such as PostgreSQL, is started as another user, who must be able to write. */
+const IS_ROOT = process.getuid?.() === 0;
+
+export class Scratch implements Disposable {
+  readonly #root = mkdtempSync(join(tmpdir(), 'dsdebug-'));
+  /** Others can enter the root if we are root, but cannot list it to learn this name. */
+  readonly path: string = join(this.#root, randomUUID().slice(0, 8));
+
+  constructor() {
+    if (IS_ROOT) chmodSync(this.#root, 0o711);
+    this.folder('');
+  }
+
+  /** Creates a folder in it, if that is missing. */
+  folder(name: string): string {
+    const path = join(this.path, name);
+    if (mkdirSync(path, { recursive: true }) !== undefined && IS_ROOT) chmodSync(path, 0o777);
+    return path;
+  }
+
+  [Symbol.dispose](): void {
+    rmSync(this.#root, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
