@@ -7,6 +7,9 @@ import { sumBy } from '#common/counting';
 /** A further job begins once the cores were idle for this share of this time. Starting is the busiest part of a run. */
 const ROOM = { idleShare: 0.35, ms: 250 };
 
+/** So many run even on a busy machine. */
+const SURE_LANES = 2;
+
 export class Lanes {
   readonly #most: number;
   readonly #running = new Set<Promise<void>>();
@@ -20,7 +23,7 @@ export class Lanes {
   async hasRoom(): Promise<boolean> {
     while (this.#running.size > 0 && this.#errors.length === 0) {
       if (this.#running.size >= this.#most) await Promise.race(this.#running);
-      else if ((await idleShare()) >= ROOM.idleShare) break;
+      else if ((await idleShare()) >= ROOM.idleShare || this.#running.size < SURE_LANES) break;
     }
     return this.#errors.length === 0;
   }

@@ -54,13 +54,11 @@ export function stepsOfPartition(
       SHOWN.first,
       SHOWN.last,
     ),
-    ...roles
-      .slice(0, SHOWN.roles)
-      .map((line) => ({
-        timeMs: line.timeMs,
-        from: line.from,
-        text: `logged "${quoteLine(line.ofRoles ?? '', LINE_CHARS)}"`,
-      })),
+    ...roles.slice(0, SHOWN.roles).map((line) => ({
+      timeMs: line.timeMs,
+      from: line.from,
+      text: `logged "${quoteLine(line.ofRoles ?? '', LINE_CHARS)}"`,
+    })),
     {
       timeMs: endMs,
       from,

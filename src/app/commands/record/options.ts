@@ -7,7 +7,7 @@ export const SYSTEM_OPTIONS: CommandSpec['options'] = {
   port: {
     type: 'string',
     value: 'N',
-    help: 'Port for OTLP over HTTP and gRPC; 0 picks a free one (default: 4318)',
+    help: 'Port for OTLP over HTTP and gRPC; 0 picks a free one (default: 4318, or for a cluster 0)',
   },
   host: { type: 'string', value: 'ADDRESS', help: 'Address to listen on for OTLP (default: 127.0.0.1)' },
   system: {
@@ -39,7 +39,7 @@ export const SYSTEM_OPTIONS: CommandSpec['options'] = {
   fault: {
     type: 'string',
     value: 'FAULT',
-    help: `Inject a hold, cut, pause, isolate or kill, such as '{action: hold, ms: 250, on: "PUT /tasks"}'; repeatable`,
+    help: `Inject a hold, cut, pause, isolate, kill or partition, such as '{action: hold, ms: 250, on: "PUT /tasks"}'; repeatable`,
   },
   follow: { type: 'string', value: 'FILE', help: 'Save what is appended to this log file; repeatable' },
   instrument: {
