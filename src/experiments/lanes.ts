@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { sumBy } from '#common/counting';
 
 /** A further job begins once the cores were idle for this share of this time. Starting is the busiest part of a run. */
-const ROOM = { idleShare: 0.35, ms: 250 };
+const ROOM = { idleShare: 0.35, loopShare: 0.5, ms: 250 };
 
 /** So many run even on a busy machine. */
 const SURE_LANES = 2;
@@ -44,7 +44,9 @@ export class Lanes {
 
 async function idleShare(): Promise<number> {
   const idleMs = (): number => sumBy(cpus(), ({ times }) => times.idle) / cpus().length;
-  const [before, startMs] = [idleMs(), performance.now()];
+  const [before, startMs, loop] = [idleMs(), performance.now(), performance.eventLoopUtilization()];
   await sleep(ROOM.ms);
-  return (idleMs() - before) / (performance.now() - startMs);
+  // All taps share this thread, and a late heartbeat would be a fault of our own making.
+  const isBusy = performance.eventLoopUtilization(loop).utilization > ROOM.loopShare;
+  return isBusy ? 0 : (idleMs() - before) / (performance.now() - startMs);
 }

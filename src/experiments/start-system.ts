@@ -143,7 +143,7 @@ class TestedSystem implements RunningSystem {
     const { site } = system;
     const { check, timeoutMs } = site.spec;
     process.off('exit', this.#failIfUnfired);
-    system.watchBypasses()();
+    await system.watchBypasses()();
     const outcome = await this.#injection.end();
     this.#ending.abort();
     try {

@@ -33,13 +33,27 @@ export function isMarked(pid: string, mark: string): boolean {
   return hasMarker(pid, mark) || readProcess(pid, 'environ').includes(`${MARK}=${mark}`);
 }
 
-/** The live processes that are in a group or carry a mark. Undefined without `/proc` and `ps`. */
-export function findDescendants(group: number, mark: string): number[] | undefined {
+/** Most processes are older than this one, and need not be read again. An id is taken to keep its process for this long. */
+const OLDER_MS = 2_000;
+const older = { pids: new Set<string>(), untilMs: 0 };
+
+/**
+ * The live processes that are in a group or carry a mark. Undefined without `/proc` and `ps`.
+ * @param among if given, only these need to be looked at
+ */
+export function findDescendants(
+  group: number,
+  mark: string,
+  among?: readonly number[],
+): number[] | undefined {
   const sinceTicks = readStat('self')?.startTicks;
   if (sinceTicks === undefined) return findWithPs(group, mark);
-  return readdirSync('/proc')
+  if (performance.now() > older.untilMs)
+    Object.assign(older, { pids: new Set(), untilMs: performance.now() + OLDER_MS });
+  return (among?.map(String) ?? readdirSync('/proc'))
     .filter((name) => {
-      const stat = /^\d+$/.test(name) ? readStat(name) : undefined;
+      const stat = /^\d+$/.test(name) && !older.pids.has(name) ? readStat(name) : undefined;
+      if (stat && stat.startTicks < sinceTicks) older.pids.add(name);
       if (stat === undefined || stat.isZombie || stat.startTicks < sinceTicks) return false;
       return stat.group === group || isMarked(name, mark);
     })

@@ -1,7 +1,10 @@
 /** The sockets of this machine, as Linux lists them in `/proc`. Other systems have none there. */
 
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { memoize } from '#common/collections';
 import { attempt } from './attempt.ts';
+import { sharedReading } from './programs.ts';
 
 export const [ESTABLISHED, LISTENING] = ['01', '0A'];
 
@@ -13,7 +16,7 @@ export interface SocketRow {
   readonly inode: string;
 }
 
-export function parseSockets(table: string): SocketRow[] {
+function parseSockets(table: string): SocketRow[] {
   return table
     .split('\n')
     .slice(1, -1)
@@ -26,9 +29,23 @@ export function parseSockets(table: string): SocketRow[] {
     });
 }
 
+/** The kernel may take long to list them, and messages must go on meanwhile. Callers in a burst share a reading. */
+const readerOf = memoize((name: string) =>
+  sharedReading(async () => parseSockets(await readFile(`/proc/net/${name}`, 'latin1').catch(() => ''))),
+);
+
+export function readSockets(table: 'tcp' | 'tcp6' | 'udp' | 'udp6'): Promise<SocketRow[]> {
+  return readerOf(table)();
+}
+
 /** Those of IPv4 and IPv6. */
-export function listSockets(protocol: 'tcp' | 'udp'): SocketRow[] {
-  return [protocol, `${protocol}6`].flatMap((name) =>
+export async function listSockets(protocol: 'tcp' | 'udp'): Promise<SocketRow[]> {
+  return (await Promise.all([readSockets(protocol), readSockets(`${protocol}6`)])).flat();
+}
+
+/** The same for TCP, before anything else can happen. */
+export function listSocketsNow(): SocketRow[] {
+  return ['tcp', 'tcp6'].flatMap((name) =>
     parseSockets(attempt(() => readFileSync(`/proc/net/${name}`, 'latin1')) ?? ''),
   );
 }

@@ -30,7 +30,8 @@ export function controlGroup(child: ChildProcess, pid: number, mark: string, gra
   });
   // Without a shell there is no watcher, and the recording works all the same.
   watcher.on('error', () => {});
-  const running = (): number[] => findDescendants(pid, mark) ?? [-pid].filter((id) => send(id, 0));
+  const running = (among?: readonly number[]): number[] =>
+    findDescendants(pid, mark, among) ?? [-pid].filter((id) => send(id, 0));
   return {
     exited: new Promise((resolve) => child.once('exit', (code, signal) => resolve(endingOf(code, signal)))),
     signal: (signal) => void send(-pid, signal),
@@ -42,7 +43,7 @@ export function controlGroup(child: ChildProcess, pid: number, mark: string, gra
     has: (owner) =>
       owner.leaders.includes(pid) ||
       (owner.environment?.includes(`${MARK}=${mark}`) ?? isMarked(String(owner.pid), mark)),
-    pids: running,
+    pids: () => running(),
     isRunning: () => (child.exitCode ?? child.signalCode) === null || running().length > 0,
     async stop() {
       let left = running();
@@ -56,7 +57,8 @@ export function controlGroup(child: ChildProcess, pid: number, mark: string, gra
         }
         while (left.length > 0 && performance.now() < untilMs) {
           await sleep(POLL_MS);
-          left = running();
+          left = running(left);
+          if (left.length === 0 || performance.now() >= untilMs) left = running();
         }
       }
       watcher.kill('SIGKILL');

@@ -1,5 +1,6 @@
 /** Runs the command once on a running system: the reset, the command under its faults, and the check. */
 
+import { once } from '#common/once';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import type { Event } from '../events/event.ts';
 import type { Firing, PlannedFault } from '../faults/firing.ts';
@@ -69,15 +70,14 @@ export async function attempt(
     return program.ended;
   };
 
+  const endWatch = once(system.watchBypasses());
+  resources.defer(() => endWatch().then(() => {}));
   const startedAt = new Date().toISOString();
   for (const fault of faults) injection.arm(fault);
-  let bypasses: string[] = [];
-  const endWatch = system.watchBypasses();
-  const ofCommand = await run('command', command).finally(() => {
-    bypasses = endWatch();
-  });
+  const ofCommand = await run('command', command);
   let endedAt = new Date().toISOString();
   const ofFaults = await injection.end();
+  const bypasses = await endWatch();
   const check = ofCommand.timed_out || interruption.signal.aborted ? undefined : spec.check;
   const ofCheck = check && (await run('check', check));
   if (ofCheck) endedAt = new Date().toISOString();

@@ -2,6 +2,7 @@
 
 import { firstOfEach } from '#common/collections';
 import type { Fault } from '#common/fault';
+import { withoutDigits } from '../events/meaning.ts';
 import { canMatch } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
 import type { Attempt } from './candidates.ts';
@@ -80,11 +81,21 @@ function triggersAmong(points: readonly Point[], services: ReadonlySet<string>):
   // A write may be sent to each replica, or be tried again.
   const different = firstOfEach(writes.length > 0 ? writes : requests, ({ event }) => event.text);
   const kinds = [...Map.groupBy(different, ({ event }) => event.meaning.kind).values()];
-  const repeated = kinds.filter(({ length }) => length > 1);
+  // Over HTTP, one kind may have several operations, such as a put and a read that is posted.
+  const repeated = kinds.flatMap((kind) => {
+    const operations = repeating(
+      Map.groupBy(kind, ({ event }) => withoutDigits(event.meaning.head)).values(),
+    );
+    return operations.length > 0 ? operations : repeating([kind]);
+  });
   const [main = different] = repeated;
   return [
     ...new Set([...repeated.map(([, second]) => second), main[1], main[0], main.at(-1), ...different]),
   ].filter((point) => point !== undefined);
+}
+
+function repeating(groups: Iterable<Point[]>): Point[][] {
+  return [...groups].filter(({ length }) => length > 1);
 }
 
 function attemptOf(point: Point, { waitMs, ms, ...shape }: Shape, longMs: number): Attempt {

@@ -19,7 +19,7 @@ import { runPlain } from './plain-runs.ts';
 import { type Cast, findPoints, type Point } from './points.ts';
 import { seededRandom } from './random.ts';
 import { type Batch, Schedule } from './schedule.ts';
-import { provePartition } from './smallest-partition.ts';
+import { lengthOf, provePartition } from './smallest-partition.ts';
 import { planTracks } from './tracks.ts';
 
 /** So many failures in a row that are of no interest may hide others, so the delays are halved, down to `MIN_MS`. */
@@ -177,7 +177,7 @@ export class Search implements Strategy {
     return { maxRuns: runs, maxMs: runs * this.history.plainMs + delayMs };
   }
 
-  /** Tries some side by side, and follows up those that have the failure. */
+  /** Tries some side by side, and follows up those that have the failure, the quickest first. */
   *#tryPartitions({ partitions, used, tried }: Coverage): Steps {
     const { history, findings } = this;
     const { cluster, onSeen, onFound } = this.#options;
@@ -191,7 +191,7 @@ export class Search implements Strategy {
           tried.add(point);
         }
     this.#isConfirming = true;
-    for (const run of runs) {
+    for (const run of runs.toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
       const { failure } = run;
       if (!cluster || !failure?.isWanted || !shows(run, failure.kind) || findings.isSettled()) continue;
       if (this.#seen.size < this.#seen.add(failure.kind).size) onSeen(run);

@@ -10,8 +10,8 @@ import type { Cluster } from './points.ts';
 const STEP_MS = 250;
 /** The shares of its time that are tried side by side. */
 const SHARES = [1 / 2, 1 / 4, 1 / 8];
-/** A partition that the end of the command ended gets this many times as long, for a slower run. */
-const MARGIN = 1.5;
+/** A duration at its edge repeats badly, so the answer has this many times the shortest that failed. */
+const MARGIN = 2;
 
 /** @param failed its first fault is the partition, and a second holds the write at which that begins */
 export function* provePartition(
@@ -20,10 +20,9 @@ export function* provePartition(
   cluster: Cluster,
 ): Steps<Confirmation | undefined> {
   const { history, kind } = inquiry;
-  const [{ startMs = 0, endMs = startMs } = {}] = failed.firings;
   const [partition, ...holds] = failed.faults;
   if (partition === undefined) return undefined;
-  const lastedMs = endMs - startMs;
+  const lastedMs = lengthOf(failed);
   /** All its faults, with times that are a share of what they lasted. */
   const timed = (share: number, others: Fault['others'] = partition.others): Fault[] => [
     {
@@ -48,8 +47,7 @@ export function* provePartition(
     shortest = shares[count - 1] ?? from;
     isOpen = count === SHARES.length;
   }
-  // A duration at its edge repeats badly.
-  const share = shortest === 1 ? MARGIN : 2 * shortest;
+  const share = MARGIN * shortest;
   let best: Confirmation | undefined;
   for (const faults of firstOfEach([timed(share, others), timed(share), failed.faults], (some) =>
     JSON.stringify(some),
@@ -60,6 +58,11 @@ export function* provePartition(
     if (history.left.maxMs <= 0 && best) break;
   }
   return best;
+}
+
+/** How long the partition of a run has lasted. */
+export function lengthOf({ firings: [partition] }: Run): number {
+  return partition ? (partition.endMs ?? partition.startMs) - partition.startMs : 0;
 }
 
 function rounded(ms: number): number {

@@ -4,56 +4,62 @@ import { listFirst } from '#common/shorten';
 import { ESTABLISHED, LISTENING, listSockets, socketsOf } from '../machine/sockets.ts';
 import type { PortPair } from './layout.ts';
 
-const SAMPLE_MS = 500;
+const SAMPLE_MS = 1_000;
 const SHOWN = 12;
+
+interface Member {
+  readonly name: string;
+  /** Undefined for the command. */
+  readonly group?: string;
+  /** It is slow, and holds up all taps. */
+  pids(): readonly number[];
+}
 
 export interface WatchedCluster {
   readonly ports: readonly PortPair[];
   /** The services, and the command while it runs. */
-  members(): readonly { readonly name: string; readonly group?: string; pids(): readonly number[] }[];
-  isTap(port: number): boolean;
+  members(): readonly Member[];
 }
 
 /**
  * Samples the open sockets, so it may miss a short connection.
  * @returns a function that ends this, and gives sentences without a full stop
  */
-export function watchBypasses(cluster: WatchedCluster): () => string[] {
+export function watchBypasses(cluster: WatchedCluster): () => Promise<string[]> {
   if (process.platform !== 'linux')
-    return () => ['Only Linux can tell whether each link passes a tap, so look for all of them in wire.log'];
-  const examined = new Set<string>();
+    return async () => [
+      'Only Linux can tell whether each link passes a tap, so look for all of them in wire.log',
+    ];
+  const listMembers = () => cluster.members().map((member) => ({ member, pids: member.pids() }));
+  let members = listMembers();
+  const ownersNow = (): Map<string, Member> =>
+    new Map(members.flatMap(({ member, pids }) => pids.flatMap(socketsOf).map((inode) => [inode, member])));
+  const examined = new Set(['0']);
   /** The links, by what to do about them. */
   const found = new Map<string, Set<string>>();
   const note = (advice: string, link: string): void => void found.getOrInsert(advice, new Set()).add(link);
-  const sample = (): void => {
-    const tcp = listSockets('tcp');
-    const listeners = new Map(
-      tcp.flatMap(({ state, localPort, inode }) => (state === LISTENING ? [[localPort, inode]] : [])),
-    );
+  const sample = async (): Promise<void> => {
     for (const inode of socketsOf(process.pid)) examined.add(inode);
-    const links = tcp.filter(
-      ({ state, remotePort, inode }) =>
-        state === ESTABLISHED &&
-        listeners.has(remotePort) &&
-        !cluster.isTap(remotePort) &&
-        !examined.has(inode),
-    );
-    const datagrams = listSockets('udp').filter(
-      ({ remotePort, inode }) => remotePort === 0 && !examined.has(inode),
-    );
-    if (links.length + datagrams.length === 0) return;
-    const owners = new Map(
-      cluster.members().flatMap((member) =>
-        member
-          .pids()
-          .flatMap(socketsOf)
-          .map((inode) => [inode, member] as const),
+    const [tcp, udp] = await Promise.all([listSockets('tcp'), listSockets('udp')]);
+    for (const inode of socketsOf(process.pid)) examined.add(inode);
+    let owners = ownersNow();
+    const listeners = new Map(
+      tcp.flatMap(({ state, localPort, inode }) =>
+        state === LISTENING ? [[localPort, owners.get(inode)]] : [],
       ),
     );
-    for (const { inode } of [...links, ...datagrams]) examined.add(inode);
+    const links = tcp.filter(
+      ({ state, remotePort, inode }) =>
+        state === ESTABLISHED && listeners.get(remotePort)?.group && !examined.has(inode),
+    );
+    if (links.some(({ inode }) => !owners.has(inode))) {
+      members = listMembers();
+      owners = ownersNow();
+    }
     for (const { inode, remotePort } of links) {
-      const [from, to] = [owners.get(inode), owners.get(listeners.get(remotePort) ?? '')];
-      if (from === undefined || to?.group === undefined || from.name === to.name) continue;
+      examined.add(inode);
+      const [from, to] = [owners.get(inode), listeners.get(remotePort)];
+      if (from === undefined || to === undefined || from.name === to.name) continue;
       const port = cluster.ports.find(({ listen }) => listen === remotePort)?.name;
       note(
         port === undefined
@@ -62,15 +68,15 @@ export function watchBypasses(cluster: WatchedCluster): () => string[] {
         `${from.name} to ${port === undefined ? `port ${remotePort} of ${to.name}` : `${to.name}.${port}`}`,
       );
     }
-    for (const { inode } of datagrams) {
+    for (const { inode, remotePort } of udp) {
       const owner = owners.get(inode);
-      if (owner?.group !== undefined) note('', owner.name);
+      if (remotePort === 0 && owner?.group !== undefined) note('', owner.name);
     }
   };
   const timer = setInterval(sample, SAMPLE_MS);
-  return () => {
+  return async () => {
     clearInterval(timer);
-    sample();
+    await sample();
     return Array.from(found, ([advice, links]) => {
       const names = listFirst([...links].sort(), SHOWN, String);
       return advice === ''

@@ -171,18 +171,17 @@ export class System implements FaultHost, AsyncDisposable {
   }
 
   /** @returns a function that ends this, tells the user of the links that go around the taps of a cluster, and gives those sentences */
-  watchBypasses(): () => string[] {
-    if (this.#layout === undefined) return () => [];
+  watchBypasses(): () => Promise<string[]> {
+    if (this.#layout === undefined) return async () => [];
     const end = watchBypasses({
       ports: this.#layout.ports,
       members: () => [
         ...this.services,
         ...Array.from(this.#programs, ([{ pids }, name]) => ({ name, pids })),
       ],
-      isTap: (port) => this.#isOurs(port),
     });
-    return () => {
-      const sentences = end();
+    return async () => {
+      const sentences = await end();
       for (const sentence of sentences) this.site.recording.report(`${sentence}.`);
       return sentences;
     };

@@ -4,7 +4,7 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 import { programName } from '#formats/files/program-name';
 import { attempt } from '../machine/attempt.ts';
-import { ESTABLISHED, LISTENING, listSockets, socketsOf } from '../machine/sockets.ts';
+import { ESTABLISHED, LISTENING, listSocketsNow, socketsOf } from '../machine/sockets.ts';
 import { lostVariable } from '../preloads/environment.ts';
 import { PERMISSION } from '../preloads/permission.ts';
 import type { Unseen } from '../run.ts';
@@ -34,7 +34,7 @@ export function watchConnections(system: WatchedSystem): () => Unseen[] {
       const program = withoutPreload(pid);
       if (program) lost.set(pid, program);
     }
-    const rows = listSockets('tcp');
+    const rows = listSocketsNow();
     const listening = new Set(rows.flatMap(({ state, localPort }) => (state === LISTENING ? localPort : [])));
     const open = rows.filter(
       ({ state, localPort, remotePort, inode }) =>

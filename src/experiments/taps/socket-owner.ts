@@ -1,13 +1,12 @@
 /** Finds the process at the other end of a connection on this machine. */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { LRUCache } from 'lru-cache';
 import { distinct, memoize } from '#common/collections';
 import { wordsOf } from '#formats/files/program-name';
 import { WITH_ENVIRONMENT } from '../machine/marked-processes.ts';
 import { inSystem32, outputOf, sharedReading } from '../machine/programs.ts';
-import { parseSockets, socketsOf } from '../machine/sockets.ts';
+import { readSockets, socketsOf } from '../machine/sockets.ts';
 import { listProcesses, type WindowsProcess } from '../machine/windows-processes.ts';
 
 export interface Owner {
@@ -79,16 +78,9 @@ async function fromProc({ local, remote }: Ports): Promise<Owner | undefined> {
   };
 }
 
-/** The inodes of all connections, by their two ports. The kernel may take long to list them, and other messages must go on. */
-const readTable = memoize((table: string) =>
-  sharedReading(async () => {
-    const rows = parseSockets(await readFile(`/proc/net/${table}`, 'latin1').catch(() => ''));
-    return new Map(rows.map(({ localPort, remotePort, inode }) => [`${localPort} ${remotePort}`, inode]));
-  }),
-);
-
-async function inodeOf(table: string, local: number, remote: number): Promise<string | undefined> {
-  return (await readTable(table)()).get(`${local} ${remote}`);
+async function inodeOf(table: 'tcp' | 'tcp6', local: number, remote: number): Promise<string | undefined> {
+  const rows = await readSockets(table);
+  return rows.findLast(({ localPort, remotePort }) => localPort === local && remotePort === remote)?.inode;
 }
 
 /** By the port that they lead to. Each process has a line with `p` and its id, one with `g` and its group, and one with `n` for each connection. */
