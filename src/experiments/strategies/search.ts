@@ -19,7 +19,7 @@ import { runPlain } from './plain-runs.ts';
 import { type Cast, findPoints, type Point } from './points.ts';
 import { seededRandom } from './random.ts';
 import { type Batch, Schedule } from './schedule.ts';
-import { lengthOf, provePartition } from './smallest-partition.ts';
+import { provePartition, quickestFirst } from './smallest-partition.ts';
 import { planTracks } from './tracks.ts';
 
 /** So many failures in a row that are of no interest may hide others, so the delays are halved, down to `MIN_MS`. */
@@ -191,7 +191,7 @@ export class Search implements Strategy {
           tried.add(point);
         }
     this.#isConfirming = true;
-    for (const run of runs.toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
+    for (const run of quickestFirst(runs)) {
       const { failure } = run;
       if (!cluster || !failure?.isWanted || !shows(run, failure.kind) || findings.isSettled()) continue;
       if (this.#seen.size < this.#seen.add(failure.kind).size) onSeen(run);

@@ -60,8 +60,15 @@ export function* provePartition(
   return best;
 }
 
+/** Those whose partition lasted far longer than that of another failed run come last. Otherwise the simpler stays first. */
+export function quickestFirst(runs: readonly Run[]): Run[] {
+  const shortestMs = Math.min(...runs.filter(({ failure }) => failure?.isWanted).map(lengthOf));
+  const isSlow = (run: Run): number => Number(lengthOf(run) > MARGIN * shortestMs);
+  return runs.toSorted((a, b) => isSlow(a) - isSlow(b));
+}
+
 /** How long the partition of a run has lasted. */
-export function lengthOf({ firings: [partition] }: Run): number {
+function lengthOf({ firings: [partition] }: Run): number {
   return partition ? (partition.endMs ?? partition.startMs) - partition.startMs : 0;
 }
 
