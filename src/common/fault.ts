@@ -13,7 +13,7 @@ const services = z.union([text, z.array(text).min(1)], { error: 'expected a name
 
 /** Chooses an event: the nth that has some words, and perhaps a sender and a receiver. */
 const selectorSchema = z.strictObject({
-  on: text.describe('Text or /regex/ in a message'),
+  on: text.describe('Text or /regex/ to match'),
   nth: z.int().min(1).describe('Which match').optional(),
   from: text.describe('Sender').optional(),
   to: text.describe('Receiver').optional(),
@@ -21,18 +21,18 @@ const selectorSchema = z.strictObject({
 export type Selector = z.infer<typeof selectorSchema>;
 
 export const faultSchema = z.strictObject({
-  action: z.enum(ACTIONS).describe('What to do'),
+  action: z.enum(ACTIONS).describe('Effect'),
   ...selectorSchema.shape,
-  reply: z.boolean().describe('Act on its reply').optional(),
+  reply: z.boolean().describe('Hit its reply').optional(),
   ms: z.number().min(1).max(MAX_MS).describe('Duration').optional(),
   until: z
     .union([text, selectorSchema], { error: 'expected a text, or a mapping of on, nth, from and to' })
-    .describe('The message that ends a hold')
+    .describe('What ends a hold')
     .optional(),
-  target: services.describe('Service to hit, or NAME.leader or NAME.follower').optional(),
-  others: services.describe("Partition's other side").optional(),
-  direction: z.enum(['in', 'out']).describe('Partition only this way').optional(),
-  reset: z.boolean().describe('Partition closes connections').optional(),
+  target: services.describe('Service, db.leader or db.follower').optional(),
+  others: services.describe('Cut off from these').optional(),
+  direction: z.enum(['in', 'out']).describe('Cut one way').optional(),
+  reset: z.boolean().describe('Close connections').optional(),
 });
 
 export type Fault = z.infer<typeof faultSchema>;

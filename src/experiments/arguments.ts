@@ -20,11 +20,11 @@ export const MAX_SECONDS = 86_400;
 
 export const runExperimentInput = z.strictObject({
   system: z.string().min(1).describe('Its name; omit to list them').optional(),
-  faults: z.array(timedFaultSchema).describe('Injected in each run').optional(),
+  faults: z.array(timedFaultSchema).describe('For each run').optional(),
   repeat: z.int().min(1).max(MAX_RUNS).describe('Runs; default 6').optional(),
-  search: z.boolean().describe('Find the faults that make it fail').optional(),
+  search: z.boolean().describe('Find faults that fail it').optional(),
   actions: z.array(z.enum(ACTIONS)).min(1).describe('What a search tries').optional(),
-  fails_with: z.string().min(1).describe('Search only for a failure with this text').optional(),
+  fails_with: z.string().min(1).describe('Text of the wanted failure').optional(),
   seed: z.int().min(0).describe('Order of the search').optional(),
   max_time_s: z.number().positive().max(MAX_SECONDS).describe('Of the search; default 300').optional(),
   resume: z.string().min(1).describe('From a partial answer').optional(),

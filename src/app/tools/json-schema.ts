@@ -47,8 +47,9 @@ export function toJsonSchema(schema: z.ZodObject, purpose: 'listing' | 'errors' 
     override: ({ jsonSchema }) => {
       if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
       if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
-      // A model does not send an empty text, and the call would say so.
+      // A model does not send an empty text or list, and the call would say so.
       if (purpose === 'listing' && jsonSchema.minLength === 1) delete jsonSchema.minLength;
+      if (purpose === 'listing' && jsonSchema.minItems === 1) delete jsonSchema.minItems;
       delete jsonSchema.propertyNames;
     },
   });

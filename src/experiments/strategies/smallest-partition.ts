@@ -12,6 +12,8 @@ const STEP_MS = 250;
 const SHARES = [1 / 2, 1 / 4, 1 / 8];
 /** A duration at its edge repeats badly, so the answer has this many times the shortest that failed. */
 const MARGIN = 2;
+/** And at least this much more, for which a busy machine may stall. */
+const STALL_MS = 1_000;
 
 /** @param failed its first fault is the partition, and a second holds the write at which that begins */
 export function* provePartition(
@@ -22,7 +24,7 @@ export function* provePartition(
   const { history, kind } = inquiry;
   const [partition, ...holds] = failed.faults;
   if (partition === undefined) return undefined;
-  const lastedMs = lengthOf(failed);
+  const lastedMs = Math.max(1, lengthOf(failed));
   /** All its faults, with times that are a share of what they lasted. */
   const timed = (share: number, others: Fault['others'] = partition.others): Fault[] => [
     {
@@ -47,7 +49,7 @@ export function* provePartition(
     shortest = shares[count - 1] ?? from;
     isOpen = count === SHARES.length;
   }
-  const share = MARGIN * shortest;
+  const share = Math.max(MARGIN * shortest, shortest + STALL_MS / lastedMs);
   let best: Confirmation | undefined;
   for (const faults of firstOfEach([timed(share, others), timed(share), failed.faults], (some) =>
     JSON.stringify(some),

@@ -97,7 +97,7 @@ export class Flow implements Gate {
   #deliver(item: Item): boolean {
     const block = this.#link.blockOf(this.#from, this.#to);
     if (this.#holds > 0 || block === 'hold') {
-      if (typeof item === 'object' && item.event) item.event.fate = 'held';
+      this.#markHeld();
       return false;
     }
     if (typeof item === 'string') {
@@ -116,6 +116,16 @@ export class Flow implements Gate {
     if (!this.#target.destroyed && bytes.length > 0) this.#target.write(bytes);
     if (event && message) this.#link.onDeparture(event, message);
     return true;
+  }
+
+  /** What waits behind a held message is held too. Those that came earlier are marked already. */
+  #markHeld(): void {
+    for (let i = this.#queue.length - 1; i >= 0; i--) {
+      const item = this.#queue[i];
+      if (typeof item !== 'object' || item.event === undefined) continue;
+      if (item.event.fate !== undefined || item.event.leftMs !== undefined) return;
+      item.event.fate = 'held';
+    }
   }
 
   /** An end leaves the other direction open. A reset follows the bytes that are still to be written. */

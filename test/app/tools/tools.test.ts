@@ -69,6 +69,8 @@ describe('the listed schemas', () => {
       'check_history.initial_value',
       'memory_update.content',
       'run_experiment.faults[].until',
+      'run_experiment.faults[].target',
+      'run_experiment.faults[].others',
     ]);
   });
 

@@ -104,7 +104,7 @@ describe('a tap', () => {
     expect(got.text).toBe(sent[0]);
     release?.();
     await vi.waitUntil(() => got.text === sent.join(''), 60_000);
-    expect(delivered.map(({ fate }) => fate)).toEqual([undefined, 'held', undefined]);
+    expect(delivered.map(({ fate }) => fate)).toEqual([undefined, 'held', 'held']);
   });
 
   it('delivers what came before a message that is cut, and nothing after it', async () => {
@@ -129,12 +129,12 @@ describe('a tap', () => {
 
   it('holds the new connections of an isolated process too', async () => {
     const { wire, open, server, got } = await collecting();
-    const reconnect = wire.isolate('app');
+    const isolation = wire.partition({ inside: ['app'], outside: undefined });
     open().write(command('PING'));
     await once(server, 'connection');
     await new Promise((done) => setTimeout(done, 100));
     expect(got.text).toBe('');
-    reconnect();
+    isolation[Symbol.dispose]();
     await vi.waitUntil(() => got.text === command('PING'), 60_000);
   });
 });
