@@ -16,6 +16,7 @@ import { isSpanLine } from './spans/readers/span-layout.ts';
 import { WireSpans } from './spans/readers/wire-spans.ts';
 import { normalizeId, type TraceRecord, UNKNOWN_SERVICE } from './spans/span.ts';
 import { type LoadedTable, nodeOf } from './table/load-table.ts';
+import { replicaTrafficOf } from './table/replica-traffic.ts';
 import { TableAccess } from './table/table-access.ts';
 
 /** Further records with trace ids are only counted. */
@@ -54,6 +55,7 @@ export async function readLoggedTraces(
   const clocks = options.parser === undefined ? new JsonClocks() : undefined;
   const exports = new Set(spans.spanFiles.map(({ file }) => file.path));
   const untraced: string[] = [];
+  const { foldOf } = replicaTrafficOf(loaded);
   let byRequest = 0;
   for (const { log, firstRow, endRow } of files) {
     if (texts.files.has(log.name) || firstRow === endRow) continue;
@@ -63,7 +65,7 @@ export async function readLoggedTraces(
       // A line of invalid JSON is joined to the record before it.
       if (event.raw.startsWith('{"'))
         invalid += event.rest?.filter((line) => line.startsWith('{"')).length ?? 0;
-      if (found.wire.add(event, log)) used++;
+      if (found.wire.add(event, log, foldOf.get(row))) used++;
       // Beside spans, lines without a time are fragments of their export.
       else if (!isSpanLine(event) && (event.timeMs !== undefined || !exports.has(log.path))) {
         const writer = writerOf(loaded, row, event);
@@ -138,11 +140,15 @@ function recordOf(
 }
 
 function addWireSpans(wire: WireSpans, { store, formats, warnings }: LoadedSpans): void {
-  const { spans, traced } = wire.addTo(store);
+  const { spans, traced, folded } = wire.addTo(store);
   if (spans > 0) formats.set('wire', spans);
   if (traced > 0)
     warnings.push(
       `${counted(traced, 'call')} on the wire left out, since the services export their own spans`,
+    );
+  if (folded > 0)
+    warnings.push(
+      `${counted(folded, 'call')} between replicas left out: they repeat, or crossed an injected partition. The sequence diagram and query_logs count them`,
     );
   if (wire.dropped > 0) warnings.push(`the last ${counted(wire.dropped, 'message')} on the wire left out`);
 }

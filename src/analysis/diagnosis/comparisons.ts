@@ -8,6 +8,7 @@ import { mergeRows, type Rows, rowsWithin } from '#common/time-order';
 import { roleOf } from '#telemetry/requests/attributes';
 import type { Trace } from '#telemetry/requests/request';
 import { baseName } from '#telemetry/system/names';
+import { withoutFolded } from '#telemetry/table/replica-traffic';
 import { comparePeriods, compareRequests } from '../differences/compare.ts';
 import type { ItemField, ItemKind, Side } from '../differences/evidence/evidence.ts';
 import { withoutIncidentals } from '../differences/evidence/fields.ts';
@@ -60,7 +61,12 @@ export async function observeDifferences(compared: Compared): Promise<Difference
 /** @param root the run that file names are relative to */
 export function sideOf({ access, loaded }: Run, rows: Rows, root: Run): Side {
   const prefix = relative(root.loaded.inputs.root, loaded.inputs.root).replaceAll(sep, posix.sep);
-  return { access, rows, prefix, nodes: loaded.nodes.byStream.map((name) => name ?? '') };
+  return {
+    access,
+    rows: withoutFolded(loaded, rows),
+    prefix,
+    nodes: loaded.nodes.byStream.map((name) => name ?? ''),
+  };
 }
 
 function at({ file, line }: Place): FactBase {

@@ -2,6 +2,7 @@
 
 import { relative, resolve, sep } from 'node:path';
 import { distinct, memoize } from '#common/collections';
+import { counted } from '#common/plural';
 import { listAndCount } from '#common/shorten';
 import { UserError } from '#common/user-error';
 import { commonFolder } from '#formats/files/collect-paths';
@@ -19,6 +20,7 @@ import {
   type SideFiles,
 } from '#telemetry/table/nodes/run-paths';
 import { MAX_RECORD_CHARS } from '#telemetry/table/quote-record';
+import { describeFold, replicaTrafficOf, withoutFolded } from '#telemetry/table/replica-traffic';
 import { TableAccess } from '#telemetry/table/table-access';
 import { addSeries, type Telemetry, type Traced, withSpans } from '#telemetry/telemetry';
 import type { TableContext } from '#telemetry/with-table';
@@ -68,6 +70,7 @@ export async function findDifferences(
   );
   const gaps = tables.flatMap((loaded) => loaded.gaps);
   const warnings = tables.flatMap((loaded) => loaded.inputWarnings);
+  warnings.push(...tables.flatMap(describeFolded));
   const inputs: Telemetry[] = [];
   for (const [side, input] of traced.entries())
     inputs.push(await addSeries(input, context, { runOf: (file) => runOf(side, file) }));
@@ -103,6 +106,21 @@ export async function findDifferences(
 const NAMES_SHOWN = 3;
 /** The output of a test runner has neither times nor a format, and is compared all the same. */
 const IGNORED_TOPICS: readonly WarningTopic[] = ['assumed-zone', 'no-times', 'plain-lines'];
+
+/** What a side has of messages between replicas, which are not compared one by one. */
+function describeFolded(loaded: LoadedTable, side: number): string[] {
+  const { folds, foldOf } = replicaTrafficOf(loaded);
+  const told = folds.slice(0, NAMES_SHOWN).map((fold) => {
+    const row = fold.messages[0]?.row ?? 0;
+    return `${loaded.table.fileOf(row).log.name}:${loaded.table.line[row]} (${describeFold(fold)})`;
+  });
+  const where = side === 0 ? 'paths' : 'baseline_paths';
+  return told.length > 0
+    ? [
+        `Folded in "${where}", and not compared: ${counted(foldOf.size, 'message')}, most like ${told.join('; ')}.`,
+      ]
+    : [];
+}
 
 function checkChoice({ baseline_paths, where, unit }: DifferenceArguments): void {
   if ((baseline_paths === undefined) === (where === undefined))
@@ -141,7 +159,10 @@ function sideOf(
   folderOf: (file: string) => string,
 ): Side {
   const { table, inputs } = loaded;
-  const rows = Int32Array.from({ length: table.rows }, (_, row) => row);
+  const rows = withoutFolded(
+    loaded,
+    Int32Array.from({ length: table.rows }, (_, row) => row),
+  );
   const nodes = table.streams.map(({ file: { log }, given }, i) => {
     const node = loaded.nodes.byStream[i] ?? '';
     return given === undefined ? nodeInRun(node, log.name, folderOf(log.name)) : node;

@@ -39,6 +39,8 @@ export const queryLogsOutput = z.object({
     /** Absent when `fields` were asked for. */
     text: optionalString,
     fields: freeForm.optional(),
+    /** The messages between replicas that this one stands for. */
+    folded: optionalString,
     ...secondary({
       /** How many further lines the record has (a stack trace); `around` shows them. */
       more_lines: optionalNumber,

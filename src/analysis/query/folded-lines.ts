@@ -33,6 +33,8 @@ export interface FoldOptions {
   /** The fields to show in place of the text. */
   fields: readonly string[] | undefined;
   search: TextSearch | undefined;
+  /** By row, the messages between replicas that it stands for. */
+  notes?: ReadonlyMap<number, string> | undefined;
 }
 
 /**
@@ -150,13 +152,14 @@ class Folder {
 function toRow(
   access: FieldAccess,
   { row, count, lastMs }: Fold,
-  { fields, search }: FoldOptions,
+  { fields, search, notes }: FoldOptions,
 ): FoldedRow {
   const record = access.record(row);
   const { file, event, node } = record;
   const text = fields ? selectFields(record, fields).map(formatPair).join(' ') : compactText(event);
   const folded: FoldedRow = { ...recordRow(file, event, node, text), ...hiddenMatches(event, text, search) };
   if (fields) delete folded.more_lines;
+  if (notes?.has(row)) folded.folded = notes.get(row);
   if (count > 1) folded.repeats = { count, last: formatTime(lastMs) };
   return folded;
 }
@@ -178,6 +181,7 @@ export function formatLines(
       const { count, last } = row.repeats;
       notes.push(last === undefined || last === row.time ? `x${count}` : `x${count}, last ${clock(last)}`);
     }
+    if (row.folded !== undefined) notes.push(row.folded);
     if (row.more_lines !== undefined) notes.push(`+${counted(row.more_lines, 'line')}`);
     const parts = [
       withFile ? `${row.file}:${row.line}` : `${row.line}:`,

@@ -36,8 +36,11 @@ function filledTimes({ time, rows, files }: Table): Float64Array {
 
 /** @param rows in the order of the answer */
 export function recordsPage(access: FieldAccess, rows: readonly number[], options: FoldOptions): Page {
-  const { offset, limit, fields, search } = options;
-  const records = rows.slice(offset, offset + limit).map((row) => toRecord(access, row, fields, search));
+  const { offset, limit, fields, search, notes } = options;
+  const records = rows.slice(offset, offset + limit).map((row) => ({
+    ...toRecord(access, row, fields, search),
+    ...(notes?.has(row) && { folded: notes.get(row) }),
+  }));
   return {
     items: records.length,
     what: 'more matching records',

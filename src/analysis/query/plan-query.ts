@@ -19,6 +19,7 @@ import { FieldSummary } from './field-summary.ts';
 import { listFiles } from './file-list.ts';
 import { type Filters, type NamedTest, parseFilters, passes, rowTests } from './filters.ts';
 import { fitPage, type Page } from './fit-answer.ts';
+import { foldTraffic } from './fold-traffic.ts';
 import { addSummary, groupsPage, linesPage, NO_PAGE, recordsPage, sortByTime } from './pages.ts';
 import { describeInput, type QuerySource, rangeInTable } from './query-source.ts';
 import { type Grouping, MAX_GROUPS, parseGrouping, RecordGroups } from './record-groups.ts';
@@ -240,10 +241,20 @@ async function pageOf(
   sortByTime(access.loaded.table, rows);
   const { search } = filters;
   const onMasked = search && { ...search, test: (line: string): boolean => search.test(access.mask(line)) };
-  const options = { offset, limit: args.limit, fields, search: onMasked };
+  // Who asks for certain messages, or for their values, gets each.
+  const isSpecific = (search ?? filters.template ?? fields) !== undefined || filters.where.size > 0;
+  const { listed, notes } = isSpecific
+    ? { listed: rows, notes: undefined }
+    : foldTraffic(access.loaded, rows);
+  if (listed.length < rows.length)
+    answer.omissions?.push({
+      what: 'messages between replicas, folded into the first of each kind ("text" or "where" lists each)',
+      count: rows.length - listed.length,
+    });
+  const options = { offset, limit: args.limit, fields, search: onMasked, notes };
   const page = query.asLines
-    ? await linesPage(access, rows, options, answer)
-    : recordsPage(access, rows, options);
+    ? await linesPage(access, listed, options, answer)
+    : recordsPage(access, listed, options);
   if (page.items === 0) answer.hint = 'The cursor is past the last matching record; omit it to start over.';
   return page;
 }

@@ -11,6 +11,8 @@ import type { Failures } from '#common/statistics/fisher';
 import { fileContent, type Located, openContent, readPart } from './content.ts';
 
 export const RECORDING_MANIFEST = 'dsdebug-recording.json';
+/** The subfolder with what the command wrote into `{{run}}`. */
+export const RUN_FILES = 'files';
 export const GIT_IGNORE = '.gitignore';
 /** Above the longest command line. */
 const MAX_MANIFEST_BYTES = 16 * 2 ** 20;
@@ -127,6 +129,8 @@ export interface RecordingManifest extends Ending {
 /** The command or a service of a recording. */
 export interface ProcessState extends Ending {
   readonly name: string;
+  /** For a replica: the name of its service in the system file. */
+  readonly group?: string | undefined;
   /** The path of its output. */
   readonly log: string;
   /** Undefined if it was still running. */
@@ -323,6 +327,7 @@ function processOf(folder: string, name: string, record: JsonObject): ProcessSta
   const [status, signal] = [asNumber(record.exit_status), asString(record.signal)];
   return {
     name,
+    ...(typeof record.group === 'string' && { group: record.group }),
     log: join(folder, `${name}.log`),
     endMs: timeOf(record.ended_at),
     wasStopped: record.stopped === true,

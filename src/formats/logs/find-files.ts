@@ -8,7 +8,13 @@ import type { Capture } from '../files/capture-manifest.ts';
 import { type Collected, collectPaths, commonFolder } from '../files/collect-paths.ts';
 import { readNodePaths } from '../files/node-paths.ts';
 import { InputOpener, streamName, type TextFile } from '../files/open-inputs.ts';
-import { isRecordingMetadata, type RecordingState, readRecordings } from '../files/recording-manifest.ts';
+import {
+  isRecordingMetadata,
+  RECORDING_MANIFEST,
+  type RecordingState,
+  RUN_FILES,
+  readRecordings,
+} from '../files/recording-manifest.ts';
 import { compareRotations, type Rotation, readRotation } from '../files/rotation.ts';
 import { isState } from '../objects/sections.ts';
 import { findCopies } from './copies.ts';
@@ -245,10 +251,17 @@ function listSkipped(
 }
 
 function dropMetadata(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
+  const runFolders = texts.flatMap(({ path }) =>
+    basename(path) === RECORDING_MANIFEST ? join(dirname(path), RUN_FILES, sep) : [],
+  );
   return texts.filter(({ path, origin, named }) => {
     // Also if it is named, as by a shell that expands `run/*`.
     if (isRecordingMetadata(path)) {
       problems.addQuietly('metadata of a recording or its folder', path);
+      return false;
+    }
+    if (!named && runFolders.some((folder) => path.startsWith(folder))) {
+      problems.addQuietly('written by a recorded command, skipped unless passed explicitly', path);
       return false;
     }
     if (named || !isCaptureMetadata(path)) return true;

@@ -2,15 +2,18 @@
 
 import { distinct, maxBy } from '#common/collections';
 import { untilOf } from '#common/fault';
-import { iso } from '#common/iso';
+import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { whyUnfired } from '#experiments/answers/describe-faults';
 import { durationOf, hitsProcess, isDelay, KINDS } from '#experiments/faults/actions';
+import { describePartition } from '#formats/files/describe-partition';
 import type { FaultRecord } from '#formats/files/recording-manifest';
+import type { Judged } from '../problems/judge.ts';
 import { COMPLAINT } from '../run/error-score.ts';
 import { repeatsOf } from '../run/recordings.ts';
 import type { Run } from '../run/run.ts';
 import type { PageRow } from './page-rows.ts';
+import { describeLeadersAround } from './partitions.ts';
 
 const QUOTE_CHARS = { on: 80, at: 160, nearest: 100 };
 const NEAREST_SHOWN = 3;
@@ -26,8 +29,21 @@ interface Planned {
 
 function plannedFaults(run: Run): Planned[] {
   const runs = run.loaded.inputs.recordings.filter(({ isRepeat, commandRun }) => !isRepeat || commandRun);
-  const keyOf = ({ action, on, nth, from, to, reply, ms, until, target }: FaultRecord): string =>
-    JSON.stringify([action, on, nth, from, to, reply, ms, until, target]);
+  const keyOf = ({
+    action,
+    on,
+    nth,
+    from,
+    to,
+    reply,
+    ms,
+    until,
+    target,
+    others,
+    direction,
+    reset,
+  }: FaultRecord): string =>
+    JSON.stringify([action, on, nth, from, to, reply, ms, until, target, others, direction, reset]);
   // A run may have the same fault twice.
   const all = runs.flatMap(({ faults = [] }) => faults.map((fault, i) => ({ fault, key: i + keyOf(fault) })));
   return [...Map.groupBy(all, ({ key }) => key).values()].flatMap((same) => {
@@ -73,29 +89,42 @@ function describeDuration(fault: FaultRecord, fired: readonly FaultRecord[]): st
     return `${range} (until ${ending})`;
   }
   if (least >= plannedMs - TIMER_SLACK_MS) return `${plannedMs} ms`;
-  return `${distinct([least, Math.min(most, plannedMs)]).join(' to ')} ms (of ${plannedMs} ms; the run ended first)`;
+  return `${distinct([least, Math.min(most, plannedMs)]).join(' to ')} ms (of ${plannedMs} ms; ${most >= plannedMs - TIMER_SLACK_MS ? 'some runs' : 'the run'} ended first)`;
 }
 
-/** `10:00:00.300 held 500 ms at test -> api #4: PUT /tasks/lint/owner`, for each fault that fired. */
-export function describeInjected(run: Run): string[] {
-  return plannedFaults(run).flatMap(({ fault, records, fired }) => {
+/** `10:00:00.300 held 500 ms at test -> api #4: PUT /tasks/lint/owner`, for each fault that fired. The leaders around a partition follow. */
+export function describeInjected(judged: Judged): string[] {
+  const { run } = judged;
+  const faults = plannedFaults(run).flatMap(({ fault, records, fired }) => {
     if (fired.length === 0) return [];
     const { action, hit = [], at = fault.on, reply } = fault;
     const whom = hitsProcess(action) ? distinct(fired.flatMap((record) => record.hit ?? hit)) : [];
     const what = [
-      KINDS[action].words.done,
-      quoteLine(whom.join(' or ')),
+      ...(fault.apart
+        ? [describeSides(fired), 'for']
+        : [KINDS[action].words.done, quoteLine(whom.join(' or '))]),
       isDelay(action) && describeDuration(fault, fired),
     ].filter(Boolean);
     const text = `${what.join(' ')} at ${reply && !fault.at ? 'the reply to ' : ''}${quoteLine(at, QUOTE_CHARS.at)}`;
     if (records.length > 1) return `${text}; fired in ${fired.length} of ${records.length} runs`;
     const timeMs = Date.parse(fault.fired_at ?? '');
-    return Number.isNaN(timeMs) ? text : `${run.clock.at(timeMs)}${iso(timeMs).slice(19, 23)} ${text}`;
+    const endMs = fault.apart && Date.parse(fault.ended_at ?? '');
+    const end = endMs ? `-${run.clock.exactly(endMs)}` : '';
+    return Number.isNaN(timeMs) ? text : `${run.clock.exactly(timeMs)}${end} ${text}`;
   });
+  return [...faults, ...describeLeadersAround(judged)];
 }
 
-export function injectedRows(run: Run): PageRow[] {
-  return describeInjected(run).map((text, order) => ({
+/** A role may stand for another replica in each run. */
+function describeSides(fired: readonly FaultRecord[]): string {
+  const sides = [...Map.groupBy(fired, (record) => quoteLine(describePartition(record)))];
+  return sides
+    .map(([text, { length }]) => (sides.length > 1 ? `${text} (${counted(length, 'run')})` : text))
+    .join(', or ');
+}
+
+export function injectedRows(judged: Judged): PageRow[] {
+  return describeInjected(judged).map((text, order) => ({
     section: 'injected',
     order,
     isEssential: true,

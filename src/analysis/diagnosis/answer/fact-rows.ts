@@ -17,6 +17,7 @@ import { cite } from './row-writer.ts';
 import type { Topic } from './sentences/describe-fact.ts';
 import { describeFact, sectionOf, TOPICS } from './sentences/describe-fact.ts';
 import { nameAll } from './sentences/wording.ts';
+import { trafficRows } from './traffic-rows.ts';
 
 /** How many rows of a section get room before the records have their turn. */
 const FIRST = { facts: 2, notes: 2 };
@@ -74,7 +75,7 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
   return {
     first: [
       ...verificationRows(diagnosis),
-      ...injectedRows(diagnosis.run),
+      ...injectedRows(diagnosis),
       ...memories.slice(0, 1),
       ...suspects,
       ...facts.filter(({ isEssential }) => isEssential),
@@ -83,6 +84,7 @@ export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: Pag
       ...memories.slice(1),
       ...notes.slice(0, FIRST.notes),
       ...facts.filter(({ isEssential }) => !isEssential).sort((a, b) => a.order - b.order),
+      ...trafficRows(diagnosis.run),
       ...notes.slice(FIRST.notes),
     ],
   };

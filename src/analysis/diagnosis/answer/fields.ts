@@ -64,7 +64,7 @@ export function buildFields(diagnosis: Diagnosis, identity: Identity, maxBytes: 
   const facts = [...factsByTopic(diagnosis)].flatMap(([topic, topicFacts]) =>
     topic === 'objects' ? [] : topicFacts.map((fact) => ({ topic, fact })),
   );
-  const injected = describeInjected(run).map((text) => ({ topic: 'injected', text }));
+  const injected = describeInjected(diagnosis).map((text) => ({ topic: 'injected', text }));
   const lists = {
     suspects: diagnosis.suspects.map(({ component, reasons, suffering, place }) => ({
       component,

@@ -18,6 +18,7 @@ export const SECTIONS = [
   'last',
   'other',
   'background',
+  'traffic',
   'notes',
 ] as const;
 

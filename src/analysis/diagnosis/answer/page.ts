@@ -137,6 +137,7 @@ const TITLES: Record<Section, string> = {
   last: 'Last lines of logs that end early',
   other: 'Other changes',
   background: 'Background',
+  traffic: 'Folded messages',
   notes: 'Notes',
 };
 

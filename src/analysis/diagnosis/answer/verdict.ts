@@ -28,6 +28,7 @@ import { describeCalm } from './calm-verdict.ts';
 import { describeReduction, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { describeRepeats, describeUnfired, failingRow } from './experiment.ts';
+import { describePartitions } from './partitions.ts';
 import type { RowWriter } from './row-writer.ts';
 import { count } from './row-writer.ts';
 import { explainAliases } from './sentences/aliases.ts';
@@ -68,6 +69,7 @@ function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
     ? describeFix(verification)
     : [
         ...describeFailures(diagnosis, writer),
+        ...describePartitions(run),
         ...(incident
           ? [...passed, ...describeIncident(diagnosis, incident, writer), ...doubts]
           : [...doubts, ...describeCalm(diagnosis, isDoubtful, writer), ...passed]),

@@ -5,6 +5,7 @@ import { periodOf } from '#common/time-order';
 import { isWire } from '#formats/logs/parsers/wire';
 import { furtherLines, MAX_RECORD_CHARS } from '#telemetry/table/quote-record';
 import { compactText } from '#telemetry/table/record-body';
+import { withoutFolded } from '#telemetry/table/replica-traffic';
 import { byStart, type Change, firstRow } from '../changes/change.ts';
 import { foldBanners } from '../changes/folds.ts';
 import { injectionsOf } from '../run/injections.ts';
@@ -65,7 +66,7 @@ export function wholeInputViews(
 }
 
 function distinctLines({ run }: Diagnosis, writer: RowWriter): Line[] {
-  const equal = Map.groupBy(run.rows, (row) => {
+  const equal = Map.groupBy(withoutFolded(run.loaded, run.rows), (row) => {
     const event = quotedEvent(run, row);
     const lines = [compactText(event, MAX_RECORD_CHARS), ...furtherLines(event)];
     return [event.level, run.table.formOf(row).cause, ...lines].join('\n');

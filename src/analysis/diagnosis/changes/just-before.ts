@@ -3,6 +3,7 @@
 import { firstOfEach } from '#common/collections';
 import { countBefore, type Rows, rowsWithin } from '#common/time-order';
 import { baseName } from '#telemetry/system/names';
+import { replicaTrafficOf } from '#telemetry/table/replica-traffic';
 import { COMPLAINT } from '../run/error-score.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { repeatsOf, stagesOf } from '../run/recordings.ts';
@@ -48,6 +49,7 @@ export function findPrecursors(
       rowsWithin(table, rows.subarray(0, 1), window).length > 0 &&
       hasHistory(rows[0] ?? 0),
   );
+  const { foldOf } = replicaTrafficOf(run.loaded);
   const rare = changes.flatMap((change): Precursor | [] => {
     const rows = rowsWithin(table, change.log.rows, window);
     const [first] = rows;
@@ -56,6 +58,8 @@ export function findPrecursors(
       isPreparing(first) ||
       // It is the end of an earlier run.
       (isTeardown(first) && repeatsOf(run).length > 1) ||
+      // Others like it are only missing from its kind because they were folded.
+      (foldOf.size > 0 && run.rowsByForm[table.form[first] ?? 0]?.some((row) => foldOf.has(row))) ||
       isComplaint(change) ||
       ROUTINE.has(change.behavior) ||
       !hasHistory(first)

@@ -4,7 +4,7 @@ import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { MIN_FACTOR } from '#common/statistics/change-test';
 import type { Trace } from '#telemetry/requests/request';
-import { serviceOfNode } from '#telemetry/table/requests/request-column';
+import { type RequestColumn, serviceOfNode } from '#telemetry/table/requests/request-column';
 import type { Difference } from '../../requests/difference.ts';
 import { linePeerRows } from '../../requests/peers/line-peers.ts';
 import { silenceRow } from '../../requests/peers/silence-rows.ts';
@@ -16,6 +16,7 @@ import { findSpanProblems } from '../../requests/problems/span-problems.ts';
 import { surveyRequests } from '../../requests/survey.ts';
 import type { Deviation, FactBase, Observations, Phase } from '../run/observations.ts';
 import type { Question } from '../run/question.ts';
+import { areAcceptedElsewhere } from '../run/replica-rejections.ts';
 import { readRequestLines } from '../run/request-lines.ts';
 import type { Run } from '../run/run.ts';
 import type { Spans } from '../run/spans.ts';
@@ -28,7 +29,7 @@ export type RequestFact = FactBase &
     | {
         readonly type: 'requests';
         readonly problem: RequestProblem;
-        /** Whether most of them belong to a start-up, a teardown or a planned restart. */
+        /** Whether most of them belong to a start-up, a teardown or a planned restart, or are a follower's rejections. */
         readonly isExpected: boolean;
       }
     /** A difference that is no bad request, such as a missing call. */
@@ -152,7 +153,7 @@ async function observeSpans(
 
 function observeLines(
   { run, question, traced, hasTime, phaseOf }: RequestContext,
-  lines: RequestLines,
+  lines: RequestLines & RequestColumn,
   known: readonly RequestProblem[],
 ): Found {
   const found = findLineProblems(lines, known, hasTime).map((counted) => {
@@ -163,7 +164,9 @@ function observeLines(
         ? undefined
         : question.baselineRequests?.shareOf(failureMode, service, called, routes);
     const checked = evenly(rows, PHASES_CHECKED);
-    const isExpected = 2 * checked.filter((row) => phaseOf(row) !== undefined).length > checked.length;
+    const isExpected =
+      2 * checked.filter((row) => phaseOf(row) !== undefined).length > checked.length ||
+      (failureMode === 'rejected' && areAcceptedElsewhere(run, lines, rows));
     return { problem: { ...counted, baseline }, isExpected };
   });
   const told = [...known, ...found.map(({ problem }) => problem)];

@@ -18,6 +18,11 @@ export class Clock {
     return iso(timeMs).slice(0, 10) === this.day ? clock(timeMs) : this.#dated(timeMs);
   }
 
+  /** `14:02:10.250` */
+  exactly(timeMs: number): string {
+    return this.at(timeMs) + iso(timeMs).slice(19, 23);
+  }
+
   #dated(timeMs: number): string {
     const day = iso(timeMs).slice(0, 10);
     return `${day.slice(0, 4) === this.day?.slice(0, 4) ? day.slice(5) : day} ${clock(timeMs)}`;

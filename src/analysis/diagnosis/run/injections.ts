@@ -6,8 +6,10 @@ import { contains, overlap, type Period } from '#common/interval';
 import { durationOf, hitsProcess, KINDS } from '#experiments/faults/actions';
 import { type FaultRecord, isKillNote } from '#formats/files/recording-manifest';
 import { isGivenUp, isNoAnswer, isWire, wireMessageOf } from '#formats/logs/parsers/wire';
+import { replicaTrafficOf } from '#telemetry/table/replica-traffic';
 import { ALWAYS_SERIOUS } from './error-score.ts';
 import { isAboutPeer } from './form-signals.ts';
+import { stagesOf } from './recordings.ts';
 import type { Run } from './run.ts';
 
 /** A fault that fired, for as long as it had an effect. */
@@ -34,6 +36,8 @@ interface Injections {
 
 /** A program reports a fault, and carries on after it, within this time. */
 const NOTICE_MS = 1_000;
+/** After a partition, a peer counts as lost until the next attempt to reach it. */
+const RECONNECT_MS = 5_000;
 
 export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): Injections => {
   const { table, loaded } = run;
@@ -49,8 +53,9 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
       return fault.fired && startMs <= endMs ? { fault, startMs, endMs } : [];
     }),
   );
-  const hits = ({ fault: { hit = [] } }: Injection, node: string | undefined): boolean =>
-    hit.some((name) => node !== undefined && (name === node || loaded.nodes.named(name).includes(node)));
+  const isAmong = (names: readonly string[], node: string | undefined): boolean =>
+    names.some((name) => node !== undefined && (name === node || loaded.nodes.named(name).includes(node)));
+  const hits = ({ fault: { hit = [] } }: Injection, node: string | undefined): boolean => isAmong(hit, node);
   const kills = periods.filter(({ fault }) => fault.action === 'kill');
   const writerOf = (row: number): string | undefined => loaded.nodes.byStream[table.stream[row] ?? -1];
   const isLoss = (signals: readonly Signal[]): boolean =>
@@ -59,6 +64,8 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
     const message = wireMessageOf(run.access.reader.event(row));
     if (message === undefined || !isNoAnswer(message)) return false;
     const { action, at = '' } = injection.fault;
+    // The command reaches both sides of a partition, so its unanswered requests are failures of the system.
+    if (injection.fault.apart) return replicaTrafficOf(loaded).foldOf.has(row);
     const isHit = hitsProcess(action)
       ? hits(injection, message.from) || hits(injection, message.to)
       : at.split(' ', 4)[3] === `#${message.connection}:`;
@@ -69,13 +76,22 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
     periods,
     isReport(row) {
       const timeMs = table.timeOf(row);
-      const during = periods.filter(({ startMs, endMs }) => timeMs >= startMs && timeMs <= endMs + NOTICE_MS);
+      const during = periods.filter(
+        ({ fault, startMs, endMs }) =>
+          timeMs >= startMs && timeMs <= endMs + (fault.apart ? RECONNECT_MS : NOTICE_MS),
+      );
       if (during.length === 0) return false;
+      // A partition lasts until the command ends, but the stop that follows breaks connections by itself.
+      if (during.every(({ fault }) => fault.apart) && stagesOf(run).isTeardown(row)) return false;
       if (isKillNote(table.formOf(row))) return true;
       if (isWire(table.formOf(row))) return during.some((injection) => leftUnanswered(injection, row));
       // Anybody may miss a process, but only its two ends notice what happens to a connection.
-      const isConcerned = (injection: Injection): boolean =>
-        hitsProcess(injection.fault.action) || hits(injection, writerOf(row));
+      const isConcerned = (injection: Injection): boolean => {
+        const { action, apart } = injection.fault;
+        return (
+          hits(injection, writerOf(row)) || (apart ? isAmong(apart, writerOf(row)) : hitsProcess(action))
+        );
+      };
       return isLoss(run.signals.of(row)) && during.some(isConcerned);
     },
     isRestarting: (row) =>

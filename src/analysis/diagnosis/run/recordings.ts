@@ -31,6 +31,12 @@ export function repeatsOf({ loaded }: Run): RecordingState[] {
     .sort((a, b) => (a.command?.endMs ?? 0) - (b.command?.endMs ?? 0));
 }
 
+/** The run that stands for all runs of a repeated command: the first that failed, or else the first. */
+export function chosenRepeat(run: Run): RecordingState | undefined {
+  const repeats = repeatsOf(run);
+  return repeats.find(({ failure }) => failure !== undefined) ?? repeats[0];
+}
+
 export function teardownsOf({ recordings }: Inputs): Period[] {
   return recordings.flatMap(({ teardown }) => teardown ?? []);
 }

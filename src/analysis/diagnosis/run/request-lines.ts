@@ -9,7 +9,8 @@ import type { Attribute, AttributeRole } from '#telemetry/requests/attributes';
 import { AttributeTable, roleOf } from '#telemetry/requests/attributes';
 import type { Operation, Request, Trace } from '#telemetry/requests/request';
 import { FieldColumn } from '#telemetry/table/field-column';
-import type { RequestKind } from '#telemetry/table/requests/request-column';
+import { replicaTrafficOf } from '#telemetry/table/replica-traffic';
+import type { RequestColumn, RequestKind } from '#telemetry/table/requests/request-column';
 import { readRequestColumn, serviceOfNode } from '#telemetry/table/requests/request-column';
 import { OperationTable } from '../../requests/operations.ts';
 import { withoutTwins } from '../../requests/problems/logged-twice.ts';
@@ -30,7 +31,7 @@ const NOT_ATTRIBUTES =
 export async function readRequestLines(
   run: Run,
   traced: ReadonlySet<string> = new Set(),
-): Promise<RequestLines & { isComplete: boolean }> {
+): Promise<RequestLines & RequestColumn> {
   const { table, access, rows, loaded, placeOf } = run;
   const column = await readRequestColumn(access);
   const kindOf = (row: number): RequestKind => {
@@ -50,9 +51,11 @@ export async function readRequestLines(
     indexOf.getOrInsert(operation, indexOf.size);
     return indexOf.get(operation) ?? -1;
   });
+  const { foldOf } = replicaTrafficOf(loaded);
+  const counted = foldOf.size > 0 ? rows.filter((row) => !foldOf.get(row)?.isPartitioned) : rows;
   const lists =
     indexOf.size > 0
-      ? splitRows(timedRows(table, rows), column.kindIds, Int32Array.from([-1, ...indexes]), indexOf.size)
+      ? splitRows(timedRows(table, counted), column.kindIds, Int32Array.from([-1, ...indexes]), indexOf.size)
       : [];
   const byOperation = new Map<Operation, Rows>();
   for (const [operation, index] of indexOf)
@@ -62,14 +65,14 @@ export async function readRequestLines(
     return (row) => values.valueOf(row)?.toString();
   });
   const { periods, delays } = injectionsOf(run);
-  // How long a request waited for an injected fault says nothing about the system.
+  // How long a request waited for an injected fault says nothing about the system. A fold tells its own slowest answer.
   const ownDurationOf = (row: number): number => {
     const [durationMs, endMs] = [column.durationOf(row), table.timeOf(row)];
-    return delays({ startMs: endMs - durationMs, endMs }) ? Number.NaN : durationMs;
+    return foldOf.has(row) || delays({ startMs: endMs - durationMs, endMs }) ? Number.NaN : durationMs;
   };
   return {
     ...column,
-    durationOf: periods.length > 0 ? ownDurationOf : column.durationOf,
+    durationOf: periods.length + foldOf.size > 0 ? ownDurationOf : column.durationOf,
     table,
     map: loaded.inputs.map,
     byOperation,

@@ -1,11 +1,12 @@
 /** The table as the stages of a diagnosis read it: its rows by kind and by node, each in time order. */
 
-import { distinct } from '#common/collections';
+import { distinct, memoize } from '#common/collections';
 import type { Period } from '#common/interval';
 import type { RunContext } from '#common/run-context';
 import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from '#common/time-order';
 import type { LogEvent } from '#formats/logs/event';
 import type { LoadedTable } from '#telemetry/table/load-table';
+import { replicaTrafficOf, withoutFolded } from '#telemetry/table/replica-traffic';
 import type { Table } from '#telemetry/table/table';
 import { TableAccess } from '#telemetry/table/table-access';
 import { isXmlReport, withoutMarkup } from '#telemetry/table/xml-reports';
@@ -56,6 +57,7 @@ export interface Run {
   readonly rowsByVariant: readonly Rows[];
   /** How many records have a deciding value that was not read, because the time ran out. */
   readonly unjudged: number;
+  /** Without the folded messages between replicas. */
   readonly kinds: readonly KindLog[];
   readonly nodes: readonly NodeLog[];
   readonly signals: FormSignals;
@@ -98,6 +100,19 @@ export async function openRun(telemetry: Telemetry, context: RunContext): Promis
     rows: nodeRows,
     period: periodOf(table, nodeRows),
   }));
+  const { foldOf } = replicaTrafficOf(loaded);
+  const unfolded = memoize((log: KindLog): KindLog => {
+    if (foldOf.size === 0) return log;
+    const within = (all: Rows): Rows => withoutFolded(loaded, all);
+    const variants = log.variants.map((variant) => ({ ...variant, rows: within(variant.rows) }));
+    return {
+      ...log,
+      rows: within(log.rows),
+      variants: variants.filter((variant) => variant.rows.length > 0),
+    };
+  });
+  const kindOf = (row: number): KindLog =>
+    foldOf.size === 0 || foldOf.has(row) ? kinds.groupOf(row) : unfolded(kinds.groupOf(row));
   const timed = timedRows(table, rows).length;
   return {
     telemetry,
@@ -111,19 +126,19 @@ export async function openRun(telemetry: Telemetry, context: RunContext): Promis
     variant: split.column,
     rowsByVariant,
     unjudged: split.unjudged,
-    kinds: kinds.groups,
+    kinds: kinds.groups.map(unfolded).filter((log) => log.rows.length > 0),
     // A test report is no node.
     nodes: nodes.groups.filter(
       ({ name, rows: nodeRows }) =>
         name !== undefined || nodeRows.some((row) => !isXmlReport(table, table.fileOf(row))),
     ),
     signals: new FormSignals(access, split, rowsByVariant),
-    omitted: await readOmitted({ table, context, aside, kindOf: kinds.groupOf, nodeOf: nodes.groupOf }),
+    omitted: await readOmitted({ table, context, aside, kindOf, nodeOf: nodes.groupOf }),
     period: periodOf(table, rows),
     isTimed: 2 * timed >= rows.length,
     clock: new Clock(periodOf(table, rows.subarray(0, Math.ceil(timed / 2)))),
     isWhole: loaded.unread.length === 0,
-    kindOf: kinds.groupOf,
+    kindOf,
     hasBadValue: (row) =>
       split.variants[split.column[row] ?? -1]?.outcomes.some(({ weight }) => weight > 0) === true,
     nodeOf: nodes.groupOf,

@@ -5,8 +5,9 @@ import { memoize } from '#common/collections';
 import { periodOf, type Rows } from '#common/time-order';
 import { isWire } from '#formats/logs/parsers/wire';
 import { isXmlReport } from '#telemetry/table/xml-reports';
+import { isAboutPeer } from './form-signals.ts';
 import { injectionsOf } from './injections.ts';
-import { repeatsOf } from './recordings.ts';
+import { chosenRepeat, repeatsOf, stagesOf } from './recordings.ts';
 import type { KindLog, NodeLog, Run } from './run.ts';
 
 /**
@@ -18,7 +19,7 @@ import type { KindLog, NodeLog, Run } from './run.ts';
 export function statementsOf(run: Run): Run {
   const { table } = run;
   const repeats = repeatsOf(run);
-  const chosen = repeats.find(({ failure }) => failure !== undefined) ?? repeats[0];
+  const chosen = chosenRepeat(run);
   const others = new Set(
     run.loaded.inputs.recordings.flatMap((recording) => (recording.isRepeat ? recording.folder : [])),
   );
@@ -30,9 +31,20 @@ export function statementsOf(run: Run): Run {
     ({ file }) => others.has(dirname(file.log.path)) || isXmlReport(table, file),
   );
   if (others.size + periods.length === 0 && !isMessage.includes(true) && !isOther.includes(true)) return run;
+  // Replicas are stopped together, so each reports the loss of the others.
+  const { isTeardown } = stagesOf(run);
+  const hasReplicas = run.loaded.inputs.recordings.some(({ services }) =>
+    services?.some(({ group }) => group),
+  );
+  const isParting = (row: number): boolean =>
+    hasReplicas && isTeardown(row) && run.signals.of(row).some(isAboutPeer);
   const within = (rows: Rows): Rows =>
     rows.filter(
-      (row) => !isMessage[table.form[row] ?? 0] && !isOther[table.stream[row] ?? 0] && !isReport(row),
+      (row) =>
+        !isMessage[table.form[row] ?? 0] &&
+        !isOther[table.stream[row] ?? 0] &&
+        !isReport(row) &&
+        !isParting(row),
     );
   const kindIn = memoize((log: KindLog): KindLog => {
     const variants = log.variants.map((variant) => ({ ...variant, rows: within(variant.rows) }));

@@ -1,7 +1,9 @@
+import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import { callerName } from '#formats/logs/requests/wire-replies';
 import type { WireSpans } from '#telemetry/spans/readers/wire-spans';
 import { callerOf, durationUs } from '#telemetry/spans/tree';
+import { describeFold } from '#telemetry/table/replica-traffic';
 import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
 import { isUnanswered, type ServiceGraph } from '../service-graph.ts';
 import { chooseSpans, criticalSections, label } from './layout.ts';
@@ -87,16 +89,20 @@ export function drawSequence(described: DescribedTrace, graph: ServiceGraph, max
   return writeSequence(steps.length > 0 ? steps : [alone], hidden > 0 ? counted(hidden, 'span') : undefined);
 }
 
-/** The first messages on the wire, in the order of their delivery. */
+/** The first messages on the wire, in the order of their delivery. A fold is drawn once. */
 export function drawMessages({ first, count }: WireSpans, maxBytes: number): string {
   const shown = first.toSorted((a, b) => a.timeMs - b.timeMs).slice(0, maxLines(maxBytes));
-  const arrows = shown.map(({ from, to, words, outcome, fault, held_ms }) => ({
+  const arrows = shown.map(({ from, to, words, outcome, fault, held_ms, fold }) => ({
     from: callerName(from),
     to: callerName(to),
     arrow: (outcome ? '--' : '-') + (outcome === 'failed' || fault === 'cut' ? 'x' : '>>'),
-    text: escapeMermaid(words || '(empty)') + (fault ? ` (${fault}${held_ms ? ` ${held_ms} ms` : ''})` : ''),
+    text:
+      escapeMermaid(words || '(empty)') +
+      (fault ? ` (${fault}${held_ms ? ` ${held_ms} ms` : ''})` : '') +
+      (fold ? ` [${describeFold(fold)}]` : ''),
   }));
-  return writeSequence(arrows, count > shown.length ? counted(count - shown.length, 'message') : undefined);
+  const hidden = count - sumBy(shown, ({ fold }) => fold?.messages.length ?? 1);
+  return writeSequence(arrows, hidden > 0 ? counted(hidden, 'message') : undefined);
 }
 
 /** A line of a sequence diagram. `text` must be free of Mermaid's syntax. */

@@ -7,6 +7,7 @@ import type { LogEvent, LogFile } from '#formats/logs/event';
 import { isNoAnswer, type WireMessage, wireMessageOf } from '#formats/logs/parsers/wire';
 import { parseTarget } from '#formats/logs/requests/served-request';
 import { callerName } from '#formats/logs/requests/wire-replies';
+import type { MessageFold } from '../../table/replica-traffic.ts';
 import { createSpan, type Span } from '../span.ts';
 import type { SpanStore } from '../span-store.ts';
 
@@ -35,12 +36,14 @@ interface Call {
   readonly isRequest: boolean;
   /** The words of a reply that failed. */
   readonly error: string | undefined;
+  readonly fold: MessageFold | undefined;
 }
 
 export class WireSpans {
-  /** All messages, and the first of them. */
+  /** All messages, and the first of them. One of these stands for its whole fold. */
   count = 0;
-  readonly first: (WireMessage & { timeMs: number })[] = [];
+  readonly first: (WireMessage & { timeMs: number; fold: MessageFold | undefined })[] = [];
+  readonly #drawn = new Set<MessageFold>();
   readonly #calls: Call[] = [];
   /** By file, connection and sender, the messages that nothing has answered. */
   readonly #waiting = new Map<string, Call[]>();
@@ -50,11 +53,13 @@ export class WireSpans {
   }
 
   /** Returns whether the record is a message on the wire. */
-  add(event: LogEvent, file: LogFile): boolean {
+  add(event: LogEvent, file: LogFile, fold?: MessageFold): boolean {
     const message = wireMessageOf(event);
     if (message === undefined || event.timeMs === undefined) return false;
     if (++this.count > MAX_MESSAGES) return true;
-    if (this.count <= MAX_DRAWN) this.first.push({ ...message, timeMs: event.timeMs });
+    if (this.first.length < MAX_DRAWN && !(fold && this.#drawn.has(fold)))
+      this.first.push({ ...message, timeMs: event.timeMs, fold });
+    if (fold) this.#drawn.add(fold);
     const { from, to, connection, words, outcome, operation, duration_ms, held_ms = 0, fault } = message;
     const isAnswered = outcome !== undefined;
     const [sender, receiver] = isAnswered ? [to, from] : [from, to];
@@ -71,6 +76,7 @@ export class WireSpans {
       isCut: fault === 'cut',
       isRequest: HTTP_REQUEST.test(words),
       error: outcome === 'failed' ? quoteLine(words, MAX_WORDS_CHARS) : undefined,
+      fold,
     };
     const key = `${file.name}\n${connection}\n${sender}`;
     if (isAnswered) {
@@ -84,11 +90,11 @@ export class WireSpans {
   }
 
   /**
-   * Adds the spans to a store, without the calls that its exported spans tell of.
-   * @returns the numbers of spans that were added, and of calls that were left out
+   * Adds the spans to a store, without the calls that its exported spans tell of, and without the folded ones.
+   * @returns the numbers of spans that were added, and of calls that were left out for each reason
    */
-  addTo(store: SpanStore): { spans: number; traced: number } {
-    if (this.count === 0) return { spans: 0, traced: 0 };
+  addTo(store: SpanStore): { spans: number; traced: number; folded: number } {
+    if (this.count === 0) return { spans: 0, traced: 0, folded: 0 };
     // An operation that is answered at other times expects a reply too.
     const keyOf = ({ to, operation }: Call): string => `${to}\n${operation.toUpperCase()}`;
     const answered = new Set(this.#calls.map(keyOf));
@@ -96,8 +102,13 @@ export class WireSpans {
     const all = this.#calls.concat(
       waiting.map((call) => (answered.has(keyOf(call)) ? { ...call, isRequest: true } : call)),
     );
-    const isTraced = tracedTest(store, all);
-    const calls = all.filter((call) => !isTraced(call));
+    // The failures of an operation need its other calls, or all would seem to fail.
+    const failing = new Set(all.filter(({ error, fold }) => error !== undefined && !fold).map(keyOf));
+    const unfolded = all.filter(
+      (call) => !call.fold || (!call.fold.isPartitioned && failing.has(keyOf(call))),
+    );
+    const isTraced = tracedTest(store, unfolded);
+    const calls = unfolded.filter((call) => !isTraced(call));
     calls.sort((a, b) => a.startUs - b.startUs || b.endUs - a.endUs);
     const before = store.added;
     const serving = new Map<string, { call: Call; traceId: string }[]>();
@@ -110,7 +121,11 @@ export class WireSpans {
       if (call.isAnswered) serving.getOrInsert(call.to, []).push({ call, traceId });
       for (const span of spansOf(call, traceId, parent && `${parent.call.id}2`)) store.add(span);
     }
-    return { spans: store.added - before, traced: all.length - calls.length };
+    return {
+      spans: store.added - before,
+      traced: unfolded.length - calls.length,
+      folded: all.length - unfolded.length,
+    };
   }
 }
 
