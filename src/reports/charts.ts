@@ -29,5 +29,7 @@ export interface TimelineChart {
   lanes: (Lane & { isCulprit: boolean })[];
   /** `opens` is the id of a detail. */
   spans: (Period & { label: string; tone: Tone; opens: string })[];
+  /** Injected partitions. `hit` and `apart` are the indexes of the lanes on the two sides. */
+  partitions?: (Period & { label: string; hit: number[]; apart: number[] })[];
   marks: { lane: number; timeMs: number; change: string; isProblem: boolean; label: string; opens: string }[];
 }

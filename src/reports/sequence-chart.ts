@@ -11,6 +11,8 @@ export interface SequenceStep {
   text: string;
   /** A fault acts at a `place`, begins with `fault`, and is over at `end`. A delayed or cut message is its own `fault`. */
   role?: 'place' | 'fault' | 'end';
+  /** For the `fault` of a partition, which lasts until the next `end`: the processes on its two sides. */
+  sides?: { hit: readonly string[]; apart: readonly string[] };
 }
 
 /** Runs that are drawn side by side. */

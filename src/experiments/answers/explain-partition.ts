@@ -40,7 +40,13 @@ export function stepsOfPartition(
   );
   return [
     ...stepsOf(requests.filter(({ number }) => number < subject.number).slice(-SHOWN.before), replies),
-    { timeMs: subject.timeMs, from, text: describePartition({ ...fault, hit, apart }), role: 'fault' },
+    {
+      timeMs: subject.timeMs,
+      from,
+      text: describePartition({ ...fault, hit, apart }),
+      role: 'fault',
+      sides: { hit, apart: apart ?? [] },
+    },
     ...stepsOf([subject], replies).map(
       (step): Step => ({
         ...step,

@@ -1,6 +1,6 @@
 /** Runs side by side as sequence diagrams. The scales count processes and steps. */
 
-import { arrow, dot, plot, ruleX, text } from '@observablehq/plot';
+import { arrow, dot, plot, rect, ruleX, text } from '@observablehq/plot';
 import { truncateText } from '#common/shorten';
 import type { SequenceChart, SequenceStep } from '../sequence-chart.ts';
 import { element } from './page.ts';
@@ -11,19 +11,27 @@ const MARGIN = { left: 64, right: 12 };
 const GAP = 24;
 /** On a narrower page the runs stand below each other. */
 const MIN_RUN_WIDTH = 480;
+/** So do runs with a partition, if each process would get less than this. */
+const MIN_COLUMN_WIDTH = 130;
 /** Lifelines keep this share of a column from the edges. */
 const INSET = 0.25;
 
 export function drawSequence(target: HTMLElement, { runs }: SequenceChart, width: number): void {
   const shared = Math.floor((width - GAP * (runs.length - 1)) / runs.length);
   const names = runs.flatMap(({ steps }) => steps.flatMap(({ from, to }) => [from, to ?? from]));
-  const processes = [...new Set(names)];
+  // The sides of a partition stand together, behind the processes that reach both.
+  const members = runs.flatMap(({ steps }) =>
+    steps.flatMap(({ sides }) => (sides ? [...sides.hit, ...sides.apart] : [])),
+  );
+  const processes = [...new Set([...names.filter((name) => !members.includes(name)), ...members])];
+  const isNarrow =
+    shared < Math.max(MIN_RUN_WIDTH, members.length > 0 ? processes.length * MIN_COLUMN_WIDTH : 0);
   const figures = runs.map(({ title, hasFailed, steps }) =>
     element(
       'div',
       {},
       element('h3', { style: `color:var(--${hasFailed ? 'red' : 'green'})` }, title),
-      drawRun(steps, processes, shared < MIN_RUN_WIDTH ? width : shared),
+      drawRun(steps, processes, isNarrow ? width : shared),
     ),
   );
   target.replaceChildren(element('div', { style: `display:flex;flex-wrap:wrap;gap:0 ${GAP}px` }, ...figures));
@@ -48,8 +56,17 @@ function drawRun(steps: readonly SequenceStep[], processes: readonly string[], w
     const end = rows.find(
       ({ role, y, from }) => role === 'end' && y > row.y && [row.from, row.to].includes(from),
     );
-    if (row.role !== 'fault' || end === undefined) return row.to === undefined ? [] : { ...row, y2: row.y };
+    if (row.role !== 'fault' || row.sides || end === undefined)
+      return row.to === undefined ? [] : { ...row, y2: row.y };
     return { ...row, x1: row.x1 + row.x2 - end.x1, x2: end.x1, y2: end.y };
+  });
+  const bands = rows.flatMap(({ sides, y, text: title }) => {
+    const y2 = rows.find((row) => row.role === 'end' && row.y > y)?.y ?? steps.length;
+    return [sides?.hit ?? [], sides?.apart ?? []].flatMap((side, i) => {
+      const columns = side.map((name) => processes.indexOf(name));
+      const [x1, x2] = [Math.min(...columns) - INSET, Math.max(...columns) + INSET];
+      return side.length > 0 ? { x1, x2, y1: y, y2, title, isHit: i === 0 } : [];
+    });
   });
   const halo = { stroke: 'var(--ground)', strokeWidth: 4 };
   return plot({
@@ -63,6 +80,15 @@ function drawRun(steps: readonly SequenceStep[], processes: readonly string[], w
     y: { axis: null, domain: [steps.length - 0.7, -1.3] },
     color: { type: 'identity' },
     marks: [
+      rect(bands, {
+        x1: 'x1',
+        x2: 'x2',
+        y1: 'y1',
+        y2: 'y2',
+        fill: ({ isHit }) => `color-mix(in srgb, var(--red) ${isHit ? 22 : 8}%, transparent)`,
+        title: 'title',
+        className: 'partitions',
+      }),
       ruleX(processes, {
         x: (_, i) => i,
         y1: -0.75,

@@ -23,6 +23,11 @@ const TONE_COLORS: Readonly<Record<Tone, string>> = {
 };
 const LINES_COLOR = 'color-mix(in srgb, var(--gray) 40%, var(--ground))';
 const PROBLEMS_COLOR = 'var(--orange)';
+const PARTITION_COLOR = 'var(--purple)';
+const SIDE_COLORS = {
+  hit: `color-mix(in srgb, ${PARTITION_COLOR} 28%, transparent)`,
+  apart: `color-mix(in srgb, ${PARTITION_COLOR} 10%, transparent)`,
+};
 const SYMBOLS: Readonly<Record<string, readonly [symbol: string, glyph: string]>> = {
   new: ['circle', '●'],
   surge: ['triangle', '▲'],
@@ -61,7 +66,19 @@ export function drawTimeline(target: HTMLElement, chart: TimelineChart, width: n
 function drawView(chart: TimelineChart, index: number, width: number): Element {
   const view = chart.views[index] ?? { startMs: 0, endMs: 1 };
   const spans = chart.spans.filter((span) => isInside(span, view));
-  const rows = [...new Set(spans.map(({ opens }) => opens))];
+  const partitions = (chart.partitions ?? []).filter((partition) => isInside(partition, view));
+  // Partitions have a row for each wording, below those of the findings.
+  const injected = partitions.map(({ startMs, endMs, label }) => ({
+    startMs,
+    endMs,
+    label,
+    fill: PARTITION_COLOR,
+  }));
+  const bars = [
+    ...spans.map((span) => ({ ...span, fill: TONE_COLORS[span.tone], href: `#${span.opens}` })),
+    ...injected,
+  ];
+  const rows = [...new Set(bars.map(rowOf))];
   const topOf = (lane: number): number => rows.length * SPAN_HEIGHT + 4 + lane * LANE.height;
   const names = chart.lanes.map((lane, at) => ({ ...lane, name: shortName(lane.node), top: topOf(at) }));
   const marginLeft = 16 + CHAR_WIDTH * Math.max(6, ...names.map(({ name }) => name.length + 1));
@@ -109,9 +126,10 @@ function drawView(chart: TimelineChart, index: number, width: number): Element {
           fill: 'var(--faint)',
         },
       ),
+      partitionMark(partitions, topOf),
       ...rateMarks(chart, index, view, topOf),
       stateMark(chart, view, topOf, msPerPixel),
-      ...spanMarks(spans, rows, view, msPerPixel),
+      ...spanMarks(bars, rows, view, msPerPixel),
       changeMark(chart, view, topOf, msPerPixel),
     ],
   });
@@ -171,8 +189,34 @@ function stateMark(
   });
 }
 
+/** The lanes of the nodes that were cut off are darker than those of the other side. */
+function partitionMark(
+  partitions: NonNullable<TimelineChart['partitions']>,
+  topOf: (lane: number) => number,
+): Markish {
+  const bands = partitions.flatMap(({ hit, apart, ...partition }) =>
+    [...hit, ...apart].map((lane) => ({ ...partition, top: topOf(lane), isHit: hit.includes(lane) })),
+  );
+  return rect(bands, {
+    x1: 'startMs',
+    x2: 'endMs',
+    y1: 'top',
+    y2: ({ top }) => top + LANE.height,
+    fill: ({ isHit }) => (isHit ? SIDE_COLORS.hit : SIDE_COLORS.apart),
+    title: ({ label, startMs, endMs }) => `${label}, from ${clock(startMs)} to ${clock(endMs)}`,
+    className: 'partitions',
+  });
+}
+
+/** A finding or a partition, above the lanes. */
+type Bar = Period & { label: string; fill: string; href?: string };
+
+function rowOf({ href, label }: Bar): string {
+  return href ?? label;
+}
+
 function spanMarks(
-  spans: TimelineChart['spans'],
+  spans: readonly Bar[],
   rows: readonly string[],
   view: Period,
   msPerPixel: number,
@@ -180,12 +224,10 @@ function spanMarks(
   const bars = spans.map((span) => ({
     ...span,
     endMs: Math.max(span.endMs, span.startMs + 4 * msPerPixel),
-    top: rows.indexOf(span.opens) * SPAN_HEIGHT,
-    fill: TONE_COLORS[span.tone],
-    href: `#${span.opens}`,
+    top: rows.indexOf(rowOf(span)) * SPAN_HEIGHT,
   }));
   const labels = bars
-    .filter((bar, at) => bars.findIndex(({ opens }) => opens === bar.opens) === at)
+    .filter((bar, at) => bars.findIndex(({ top }) => top === bar.top) === at)
     .map((bar) => {
       // A label starts in its span. If more of it fits in front of the span, it stands there.
       const startMs = Math.max(bar.startMs, view.startMs);
@@ -263,10 +305,13 @@ function changeMark(
   );
 }
 
-function describeColors({ lanes, marks }: TimelineChart): HTMLElement {
+function describeColors({ lanes, marks, partitions }: TimelineChart): HTMLElement {
   const used = new Set<string>(lanes.flatMap(({ states }) => states.map(({ state }) => state)));
   const colors = legend([
     ...Object.entries(STATE_COLORS).filter(([state]) => used.has(state)),
+    ...(partitions
+      ? Object.entries({ 'cut off (injected)': SIDE_COLORS.hit, 'its other side': SIDE_COLORS.apart })
+      : []),
     ['lines', LINES_COLOR],
     ['warnings and errors', PROBLEMS_COLOR],
   ]);

@@ -4,6 +4,7 @@ import { overlap, type Period } from '#common/interval';
 import { rowsWithin } from '#common/time-order';
 import { isProblem, type Level } from '#formats/logs/event';
 import type { Lane, Rates } from '#reports/charts';
+import { withoutFolded } from '#telemetry/table/replica-traffic';
 import type { Diagnosis } from '../answer/diagnosis.ts';
 import type { Downtime } from '../facts/cluster/downtimes.ts';
 import type { Lifetime } from '../facts/cluster/lifetimes.ts';
@@ -74,7 +75,7 @@ function silenceState({ type, period }: Downtime): State[] {
   return type === 'silence' ? [{ state: 'silent', ...period }] : [];
 }
 
-function ratesOf({ table, omitted }: Run, node: NodeLog, view: Period): Rates {
+function ratesOf({ table, omitted, loaded }: Run, node: NodeLog, view: Period): Rates {
   const length = Math.min(RATE_BINS, Math.ceil((view.endMs - view.startMs) / MIN_BIN_MS));
   const binMs = (view.endMs - view.startMs) / length;
   const rates = { lines: new Array<number>(length).fill(0), problems: new Array<number>(length).fill(0) };
@@ -83,7 +84,7 @@ function ratesOf({ table, omitted }: Run, node: NodeLog, view: Period): Rates {
     rates.lines[bin] = (rates.lines[bin] ?? 0) + count;
     if (isProblem(level)) rates.problems[bin] = (rates.problems[bin] ?? 0) + count;
   };
-  for (const row of rowsWithin(table, node.rows, view))
+  for (const row of withoutFolded(loaded, rowsWithin(table, node.rows, view)))
     add(binOf(table.timeOf(row)), table.formOf(row).level, 1);
   for (const batch of omitted.of(node)) {
     for (let bin = Math.max(0, binOf(batch.startMs)); bin <= binOf(batch.endMs); bin++) {

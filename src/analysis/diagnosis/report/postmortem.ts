@@ -6,6 +6,7 @@ import { sanitize, sanitizeLine, sanitizeRow } from '#common/safety/safe-output'
 import { truncateText } from '#common/shorten';
 import { type Block, type Line, type PageDocument, section, type Text } from '#reports/document';
 import { describeReading, gapsOf } from '../answer/coverage.ts';
+import { describeInjected } from '../answer/experiment.ts';
 import { factsByTopic } from '../answer/fact-rows.ts';
 import { count, RowWriter } from '../answer/row-writer.ts';
 import { describeFact } from '../answer/sentences/describe-fact.ts';
@@ -46,6 +47,7 @@ export function buildPostmortem(draft: ReportDraft): PageDocument {
           },
         },
       ]),
+      ...section('Injected', 2, [{ list: describeInjected(diagnosis).map((text) => sanitizeLine(text)) }]),
       ...section('Compared with the earlier run', 2, [comparison(draft)]),
       ...section('Suspects', 2, suspects(draft)),
       ...section('Timeline', 2, [...timelineCharts(draft), ...events(draft)]),

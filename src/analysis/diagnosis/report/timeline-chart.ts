@@ -4,6 +4,8 @@ import { lengthOf, type Period } from '#common/interval';
 import { counted } from '#common/plural';
 import { sanitize } from '#common/safety/safe-output';
 import { truncateText } from '#common/shorten';
+import { describePartition } from '#formats/files/describe-partition';
+import { partitionsOf } from '#formats/files/injected-partitions';
 import type { Lane, TimelineChart } from '#reports/charts';
 import type { Block } from '#reports/document';
 import { count } from '../answer/row-writer.ts';
@@ -36,7 +38,9 @@ export function timelineCharts(draft: ReportDraft): Block[] {
   const culprits = new Set(answer.findings.flatMap((finding) => (finding.confirmed ? finding.culprits : [])));
   const chartOf = (shown: readonly Lane[], spans: TimelineChart['spans']): Block => {
     const lanes = shown.map((lane) => ({ ...lane, isCulprit: culprits.has(lane.node) }));
-    const data: TimelineChart = { views, lanes, spans, marks: marksOf(shown, whole, draft) };
+    const partitions = partitionsIn(shown, whole, draft);
+    const marks = marksOf(shown, whole, draft);
+    const data: TimelineChart = { views, lanes, spans, marks, ...(partitions.length > 0 && { partitions }) };
     return { chart: 'timeline', label: 'Timeline with one lane for each node', data };
   };
   const spans = spansOf(whole, draft);
@@ -82,6 +86,22 @@ function spansOf(whole: Period, { answer }: ReportDraft): TimelineChart['spans']
       const label = `${id} ${roleOf(finding) === 'lead' ? '(lead) ' : ''}${title}`;
       return clip({ ...period, label, tone: severity, opens: id }, whole) ?? [];
     });
+}
+
+function partitionsIn(
+  lanes: readonly Lane[],
+  whole: Period,
+  { diagnosis }: ReportDraft,
+): NonNullable<TimelineChart['partitions']> {
+  const lanesOfSide = (names: readonly string[] = []): number[] =>
+    lanes.flatMap(({ node }, i) => (names.includes(node) ? i : []));
+  return diagnosis.run.loaded.inputs.recordings.flatMap(partitionsOf).flatMap(({ fault, startMs, endMs }) => {
+    const label = sanitize(`Injected: ${describePartition(fault)}`);
+    return (
+      clip({ startMs, endMs, label, hit: lanesOfSide(fault.hit), apart: lanesOfSide(fault.apart) }, whole) ??
+      []
+    );
+  });
 }
 
 /** Sorts lanes: culprits, suspects, affected nodes, nodes with a change, the rest. */
