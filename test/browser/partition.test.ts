@@ -11,9 +11,10 @@ describe('an injected partition', () => {
     const report_path = join(temporaryFolder(), 'report.html');
     await analyzeLogs({ paths: [temporaryFolder(clusterRecording({ partition: {} }))], report_path });
     const timeline = (await openPage(report_path)).locator('[data-chart="timeline"]');
-    const title = 'Injected: cut db1 off from db2 and db3, from 08:00:08.000 to 08:00:14.000';
+    const title =
+      'Injected: cut db1 off from db2 and db3; db1 was taken to lead, from 08:00:08.000 to 08:00:14.000';
     expect(await timeline.locator('.partitions rect').allTextContents()).toEqual([title, title, title]);
-    expect(await timeline.textContent()).toContain('db2: leader from 08:00:10.000');
+    expect(await timeline.textContent()).toContain('db2: leader from 08:00:10.000 to 08:00:28.752');
   });
 
   it('is a band over each side of a sequence diagram, which spares the command', async () => {

@@ -7,7 +7,7 @@ import { element } from './page.ts';
 
 const ROW_HEIGHT = 36;
 const CHAR_WIDTH = 6.1;
-const MARGIN = { left: 64, right: 12 };
+const MARGIN = { left: 72, right: 12 };
 const GAP = 24;
 /** On a narrower page the runs stand below each other. */
 const MIN_RUN_WIDTH = 480;

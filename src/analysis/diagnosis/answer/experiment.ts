@@ -88,7 +88,8 @@ function describeDuration(fault: FaultRecord, fired: readonly FaultRecord[]): st
     const ending = until ? `"${quoteLine(until.on, QUOTE_CHARS.on)}"${missed}` : 'the test released it';
     return `${range} (until ${ending})`;
   }
-  if (least >= plannedMs - TIMER_SLACK_MS) return `${plannedMs} ms`;
+  // A partition's row has its start and its end, which a busy machine may delay.
+  if (least >= plannedMs - TIMER_SLACK_MS) return fault.apart ? range : `${plannedMs} ms`;
   return `${distinct([least, Math.min(most, plannedMs)]).join(' to ')} ms (of ${plannedMs} ms; ${most >= plannedMs - TIMER_SLACK_MS ? 'some runs' : 'the run'} ended first)`;
 }
 

@@ -9,6 +9,7 @@ import type { Diagnosis } from '../answer/diagnosis.ts';
 import type { Downtime } from '../facts/cluster/downtimes.ts';
 import type { Lifetime } from '../facts/cluster/lifetimes.ts';
 import { countIn } from '../run/omitted.ts';
+import { chosenRepeat } from '../run/recordings.ts';
 import type { NodeLog, Run } from '../run/run.ts';
 
 type State = Lane['states'][number];
@@ -41,7 +42,9 @@ export function lanesOf({ run, cluster }: Diagnosis, views: readonly Period[], w
         .filter(({ leader }) => leader === node.name)
         .map(({ startMs, endMs }): State => {
           const lastMs =
-            nodeLifetimes.findLast(({ period }) => period.startMs <= startMs)?.period.endMs ?? startMs;
+            replicaEnd(run, node, startMs) ??
+            nodeLifetimes.findLast(({ period }) => period.startMs <= startMs)?.period.endMs ??
+            startMs;
           return { state: 'leader', startMs, endMs: Math.max(startMs, Math.min(endMs, lastMs)) };
         }),
     ];
@@ -51,6 +54,16 @@ export function lanesOf({ run, cluster }: Diagnosis, views: readonly Period[], w
       rates: views.map((view) => ratesOf(run, node, view)),
     };
   });
+}
+
+/** When the replica that ran at a time was killed or ended. The recorder saw that, however little it logged. */
+function replicaEnd(run: Run, { name = '' }: NodeLog, timeMs: number): number | undefined {
+  const recording = chosenRepeat(run) ?? run.loaded.inputs.recordings[0];
+  const replica = recording?.services?.find((service) => service.group && service.name === name);
+  const kills = (recording?.faults ?? []).flatMap(({ action, hit, fired_at = '' }) =>
+    action === 'kill' && hit?.includes(name) ? Date.parse(fired_at) : [],
+  );
+  return replica?.endMs && Math.min(replica.endMs, ...kills.filter((killMs) => killMs >= timeMs));
 }
 
 /** The part of a period that lies in another. Undefined if there is none. */

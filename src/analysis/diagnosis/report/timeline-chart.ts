@@ -96,7 +96,8 @@ function partitionsIn(
   const lanesOfSide = (names: readonly string[] = []): number[] =>
     lanes.flatMap(({ node }, i) => (names.includes(node) ? i : []));
   return diagnosis.run.loaded.inputs.recordings.flatMap(partitionsOf).flatMap(({ fault, startMs, endMs }) => {
-    const label = sanitize(`Injected: ${describePartition(fault)}`);
+    const leaders = (fault.leaders ?? []).map(({ name }) => `; ${name} was taken to lead`);
+    const label = sanitize(`Injected: ${describePartition(fault)}${leaders.join('')}`);
     return (
       clip({ startMs, endMs, label, hit: lanesOfSide(fault.hit), apart: lanesOfSide(fault.apart) }, whole) ??
       []
@@ -104,7 +105,7 @@ function partitionsIn(
   });
 }
 
-/** Sorts lanes: culprits, suspects, affected nodes, nodes with a change, the rest. */
+/** Sorts lanes: those that a partition cut off, culprits, suspects, affected nodes, nodes with a change, the rest. */
 function orderLanes(
   lanes: readonly Lane[],
   { answer, diagnosis }: ReportDraft,
@@ -112,6 +113,7 @@ function orderLanes(
   const { findings, changes = [] } = answer;
   const failures = findings.filter(isFailure);
   const tiers = [
+    diagnosis.run.loaded.inputs.recordings.flatMap(partitionsOf).flatMap(({ fault }) => fault.hit ?? []),
     failures.flatMap(({ confirmed, culprits }) => (confirmed ? culprits : [])),
     ...diagnosis.suspects.map(({ nodes }) => nodes),
     failures.flatMap(({ culprits, nodes }) => [...culprits, ...nodes]),
