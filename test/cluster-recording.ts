@@ -3,7 +3,7 @@ import { timeAt } from './analysis/diagnosis/diagnose-files.ts';
 const NODES = ['db1', 'db2', 'db3'];
 export type Line = [second: number, text: string];
 
-export const PARTITION = {
+const PARTITION = {
   action: 'partition',
   on: 'PUT /jobs/8',
   ms: 6000,
