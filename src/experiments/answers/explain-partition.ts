@@ -3,6 +3,7 @@
 import { firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
+import { keepStart } from '#common/shorten';
 import { describePartition } from '#formats/files/describe-partition';
 import { type Event, repliesIn } from '../events/event.ts';
 import { withoutDigits } from '../events/meaning.ts';
@@ -14,6 +15,7 @@ import { type Replies, type Step, stepOf, wordsOf } from './steps.ts';
 /** Of the requests during it, the first and the last are shown. */
 const SHOWN = { before: 1, first: 4, last: 6, after: 4, roles: 8 };
 const LINE_CHARS = 120;
+const REPLY_CHARS = { start: 20, end: 60 };
 
 /** `cut etcd2 off from etcd1 and etcd3 for 750 ms, at scenario's PUT /jobs/2` */
 export function describeCut({ firing, subject }: Effect): string {
@@ -89,7 +91,7 @@ export function stepsWithoutPartition({ events }: Run, { firing: { fault } }: Ef
   const [replies, requests] = [repliesIn(events), requestsLike(subject, events)];
   return [
     ...stepsOf(requests.filter(({ number }) => number < subject.number).slice(-SHOWN.before), replies),
-    { ...stepOf(subject, replies), role: 'place' },
+    ...stepsOf([subject], replies).map((step): Step => ({ ...step, role: 'place' })),
     ...abridged(
       requests.filter(({ number }) => number > subject.number),
       replies,
@@ -109,11 +111,19 @@ function requestsLike({ from: client }: Event, events: readonly Event[]): Event[
 
 function stepsOf(requests: readonly Event[], replies: Replies): Step[] {
   return requests.map((request) => {
-    const step = stepOf(request, replies);
+    const step = stepOf(request, replies, undefined, valueIn);
     return request.awaitsReply && !replies.has(request)
       ? { ...step, text: `${step.text}  [no answer]` }
       : step;
   });
+}
+
+/** The value that was read often follows a long header, so a long reply keeps its end. */
+function valueIn(reply: Event | undefined): string {
+  if (reply === undefined) return '';
+  const text = reply.meaning.brief ?? reply.text;
+  const isLong = text.length > REPLY_CHARS.start + REPLY_CHARS.end;
+  return ` = ${quoteLine(isLong ? `${keepStart(text, REPLY_CHARS.start)}…${text.slice(-REPLY_CHARS.end).toWellFormed()}` : text)}`;
 }
 
 function abridged(requests: readonly Event[], replies: Replies, first: number, last: number): Step[] {

@@ -10,12 +10,18 @@ export const TEXT_CHARS = { request: 100, reply: 60 };
 export type Step = SequenceStep & { readonly answeredMs?: number | undefined };
 export type Replies = ReadonlyMap<Event, Event>;
 
-export function stepOf(event: Event, replies: Replies, subject?: Event): Step {
+/** @param quoteReply words its reply */
+export function stepOf(
+  event: Event,
+  replies: Replies,
+  subject?: Event,
+  quoteReply: typeof replyOf = replyOf,
+): Step {
   const { timeMs, from, to, connection, isLine } = event;
   const reply = replies.get(event);
   const text = isLine
     ? `printed "${wordsOf(event)}"`
-    : wordsOf(event, subject) + replyOf(reply) + siteOf(event);
+    : wordsOf(event, subject) + quoteReply(reply) + siteOf(event);
   return { timeMs, from, to, connection, text, answeredMs: reply?.leftMs };
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { partitionPoint } from '#common/binary-search';
 import { errorCode, errorReason } from '#common/errors';
 import { UserError } from '#common/user-error';
-import { GIT_IGNORE, RECORDING_MANIFEST } from '#formats/files/recording-manifest';
+import { GIT_IGNORE, RECORDING_MANIFEST, RUN_FILES } from '#formats/files/recording-manifest';
 import { attempt } from '../machine/attempt.ts';
 import { RecordingFolder } from './folder.ts';
 
@@ -16,9 +16,6 @@ export const SUBFOLDERS = {
   unfinished: 'unfinished',
   services: 'services',
 } as const;
-
-/** The subfolder of a run that `{{run}}` stands for. */
-export const RUN_FILES = 'files';
 
 /** Takes the lines of logs. */
 export interface Sink {

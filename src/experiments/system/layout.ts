@@ -2,7 +2,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { RUN_FILES } from '../recording/folders.ts';
+import { RUN_FILES } from '#formats/files/recording-manifest';
 import { type ReservedPort, reservePort } from '../taps/loopback.ts';
 import { Scratch } from './scratch.ts';
 import type { Site } from './site.ts';

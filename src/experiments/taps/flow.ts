@@ -20,6 +20,8 @@ export interface Link {
   readonly requests: WeakMap<Message, Event>;
   readonly journal: Journal;
   readonly isBetweenReplicas: boolean;
+  /** Set if a partition has closed it. */
+  isReset?: boolean;
   /** What a partition does to bytes that go this way, if anything. */
   blockOf(from: string, to: string): 'hold' | 'reset' | undefined;
   /** Called when a message was delivered or cut. */
@@ -76,6 +78,12 @@ export class Flow implements Gate {
     this.#target.destroy();
   }
 
+  /** Closes both ends for a partition. */
+  reset(): void {
+    this.#link.isReset = true;
+    this.cut();
+  }
+
   /** Delivers what nothing holds back. */
   pump(): void {
     const [queue, target] = [this.#queue, this.#target];
@@ -105,7 +113,7 @@ export class Flow implements Gate {
       return true;
     }
     const { bytes, event, message, hadTurn } = item;
-    if (block === 'reset') this.cut();
+    if (block === 'reset') this.reset();
     else if (event && !hadTurn) {
       item.hadTurn = true;
       this.#link.journal.turn(event, this);

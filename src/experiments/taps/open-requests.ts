@@ -56,10 +56,11 @@ export class OpenRequests {
   }
 
   /** The ends of the requests that were open when the connection closed. */
-  close(closer: Side): EventFacts[] {
+  close(closer: Side | 'partition'): EventFacts[] {
     return [...this.#open.values()].flatMap((open) => {
       const { request } = open;
       if (request.wait === 'presumed' && !this.#isAnswering()) return [];
+      if (closer === 'partition') return endOf(open, true, 'an injected partition reset the connection');
       // A broker also asks its clients, for acknowledgments.
       const isByAsked = (closer === 'server') !== request.isFromServer;
       const hasFailed = isByAsked || isGivenUp(open, nowMs(), MIN_WAIT_MS);

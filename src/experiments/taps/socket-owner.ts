@@ -28,6 +28,8 @@ export interface Ports {
 /** On macOS, its folder is not in every `PATH`. */
 const LSOF = process.platform === 'darwin' ? '/usr/sbin/lsof' : 'lsof';
 const RECENT_OWNERS = 16;
+/** The kernel lists sockets in pieces, and skips some if others close meanwhile. */
+const READINGS = 3;
 const KNOWN_MS = 1_000;
 /** How long a process id is taken to mean the same process. */
 const DESCRIBED_MS = 3_000;
@@ -53,7 +55,9 @@ const known = { pids: new Map<string, string>(), untilMs: 0 };
 async function fromProc({ local, remote }: Ports): Promise<Owner | undefined> {
   if (performance.now() > known.untilMs)
     Object.assign(known, { pids: new Map(), untilMs: performance.now() + KNOWN_MS });
-  const inode = (await inodeOf('tcp', local, remote)) ?? (await inodeOf('tcp6', local, remote));
+  let inode: string | undefined;
+  for (let left = READINGS; left > 0 && inode === undefined; left--)
+    inode = (await inodeOf('tcp', local, remote)) ?? (await inodeOf('tcp6', local, remote));
   // The socket of a process that has closed it has no inode.
   if (inode === undefined || inode === '0') return undefined;
   const hasSocket = (pid: string): boolean => {

@@ -54,7 +54,7 @@ export class Wire {
       sockets[side].on('close', () => {
         closer ??= side;
         if (sockets.client.destroyed && sockets.server.destroyed && this.#flows.delete(link))
-          for (const note of open.close(closer)) report(note);
+          for (const note of open.close(link.isReset ? 'partition' : closer)) report(note);
       });
     }
     this.#resetIfCutOff(link);
@@ -81,6 +81,6 @@ export class Wire {
   #resetIfCutOff(link: Link): void {
     const { client, server } = link.names;
     if (link.blockOf(client, server) === 'reset' && link.blockOf(server, client) === 'reset')
-      this.#flows.get(link)?.[0]?.cut();
+      this.#flows.get(link)?.[0]?.reset();
   }
 }
