@@ -1,0 +1,10 @@
+services:
+  nats:
+    replicas: 3
+    ports: [client, route]
+    run: exec nats-server --name {{name}} --jetstream --store_dir .
+      --addr {{client.listen.host}} --port {{client.listen.port}} --client_advertise {{client}}
+      --cluster_name shop --cluster nats://{{route.listen}} --cluster_advertise {{route}}
+      --routes {{each nats}}nats://{{route}}{{end}}
+    ready: '/JetStream cluster (new )?metadata leader/'
+command: node scenario.mjs {{each nats}}{{client}}{{end}}
