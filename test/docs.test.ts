@@ -125,6 +125,16 @@ describe('the manual', () => {
     expect(CATALOG_PAGE).toContain(`only their effects: ${unnamed.sort().join(', ')}.`);
   });
 
+  it('has the recipes that patterns name', () => {
+    const named = PATTERNS.flatMap(
+      ({ category, slug }) => read(`patterns/${category}/${slug}.yaml`).match(/(?<=^ {2}recipe: ).*/m) ?? [],
+    );
+    expect(foldersOf('sessions/clusters')).toEqual(
+      expect.arrayContaining(named.map((name) => join('sessions/clusters', name))),
+    );
+    expect(named).toContain('divergence');
+  });
+
   it('lists the tools, in their order', () => {
     expect(firstCells(README, 'Tools')).toEqual(TOOLS.map((tool) => tool.name));
   });

@@ -65,9 +65,9 @@ provoke: |
   # without a response. Start m2 again with the same command: a leader is elected at once.
 fault:
   inject:
-    - action: pause
-      what: a majority of the members at the same message, with one fault and target for each, for longer than the election timeout
-  scenario: write through a remaining member during and after the pause
+    - action: partition
+      what: "a majority of the members from the rest at a write (target: a list of them), for longer than the election timeout"
+  scenario: write through a member of the minority during and after the partition
   assert: no write is acknowledged without a majority, and writes succeed again afterwards
 metrics:
   - healthy voting members versus the quorum size

@@ -70,10 +70,11 @@ provoke: |
   # NOREPLICAS.
 fault:
   inject:
-    - action: hold
-      what: the primary's heartbeat or lease renewal for longer than the failover takes
+    - action: partition
+      what: "the leader from its peers at a write (target: SERVICE.leader), for longer than the failover takes"
   scenario: keep writing to every node while the failover runs
-  assert: no two nodes acknowledge writes at the same time
+  assert: no two nodes acknowledge writes at the same time, and no acknowledged write is missing afterwards
+  recipe: valkey
 metrics:
   - nodes that claim the primary role; Kafka ActiveControllerCount summed over brokers
   - writes per second and node

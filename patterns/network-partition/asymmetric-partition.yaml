@@ -60,10 +60,11 @@ provoke: |
   # bad cell, not a row.
 fault:
   inject:
-    - action: hold
-      what: one direction of a lasting connection between two members (from, to) for longer than the failure detector waits
-  scenario: keep writing through the other members
-  assert: they keep one leader, and writes succeed
+    - action: partition
+      what: "one member in one direction (direction: in or out) or from one peer (others), for longer than the failure detector waits"
+  scenario: keep writing through each member in turn, and retry as the real client does
+  assert: the others keep one leader, and each acknowledged write is applied once
+  recipe: nats
 metrics: [peers that each node sees as up (a matrix), indirect versus direct probe failures, elections started per node, votes rejected because a leader is known, packet loss per direction]
 alerts:
   - two nodes disagree on whether a third is alive for more than twice the failure-detection time. Nodes agree on a plain failure by then, so this means a partial partition.

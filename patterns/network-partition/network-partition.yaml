@@ -74,10 +74,11 @@ provoke: |
   # logging; clients that reach only that node get errors; when it heals all links recover together.
 fault:
   inject:
-    - action: isolate
-      what: one member, whose links to its peers are all tapped, for longer than the failure detector waits
-  scenario: keep writing through the other members
-  assert: their writes succeed, and the member has them all afterwards
+    - action: partition
+      what: "one member from its peers at a write (target: SERVICE.leader or SERVICE.follower), for longer than the failure detector waits"
+  scenario: keep writing, and read from every member
+  assert: writes through the majority succeed, no read is stale, and the member has all writes afterwards
+  recipe: etcd
 metrics: [connected peers per node, failed heartbeats per peer pair, cluster size as each node sees it, TCP retransmissions, 'leader changes (etcd: etcd_server_leader_changes_seen_total), whether a leader is known (etcd_server_has_leader)']
 alerts:
   - a node sees fewer members than the cluster has for longer than one failure-detection time plus a restart. A rolling restart stays below that.

@@ -52,10 +52,11 @@ provoke: |
   # throws A's row away: A, started as a standby again, shows "only on B".
 fault:
   inject:
-    - action: hold
-      what: the link between the primary and its peers in each direction, until a second primary is chosen
-  scenario: write different values to both sides, and wait until the hold has ended
+    - action: partition
+      what: "the primary from its peers at a write (target: SERVICE.leader), until a second primary is chosen"
+  scenario: write different values to both sides, and wait until the partition has ended
   assert: all nodes end with one primary and equal data
+  recipe: valkey
 metrics: [members per view as each member sees it, replication state per member, members rejected or quarantined since the partition healed, rows or messages on one side only]
 alerts:
   - all links are up for five minutes and two members still show different views. Any automatic merge would have finished by then.

@@ -63,10 +63,11 @@ provoke: |
   a SHUTDOWN NOSAVE; b SHUTDOWN NOSAVE
 fault:
   inject:
-    - action: cut
-      what: the message that carries a write to one replica
-  scenario: write several keys, and wait until replication is idle
+    - action: partition
+      what: "one replica from its peers at a write, with reset: true so that messages are lost and not only late"
+  scenario: write through each replica, and wait until the partition has ended and replication is idle
   assert: all replicas have the same data
+  recipe: divergence
 metrics:
   - checksum per copy at the same position, compared on a schedule
   - revision or row count per member versus the others

@@ -1,7 +1,7 @@
 import type { PatternFault } from './pattern-schema.ts';
 
 /** A pattern's experiment as a short paragraph. */
-export function describeFault({ inject, scenario, assert }: PatternFault): string {
+export function describeFault({ inject, scenario, assert, recipe }: PatternFault): string {
   const faults = inject.map(({ action, what }) => `${action} ${what}`).join('; and ');
   const actions = [...new Set(inject.map(({ action }) => action))];
   const harmful = actions.find((action) => action === 'cut' || action === 'kill');
@@ -9,5 +9,6 @@ export function describeFault({ inject, scenario, assert }: PatternFault): strin
     harmful === undefined
       ? ''
       : ` Since ${harmful} can harm data, a search tries it only with the actions ${actions.join(',')}.`;
-  return `Inject: ${faults}. Scenario: ${scenario}. Assert: ${assert}.${caution}`;
+  const example = recipe === undefined ? '' : ` Example: sessions/clusters/${recipe} in the package.`;
+  return `Inject: ${faults}. Scenario: ${scenario}. Assert: ${assert}.${caution}${example}`;
 }

@@ -56,6 +56,11 @@ const fault = z.strictObject({
   ).describe('The faults of one run'),
   scenario: clause.describe('What the scenario does, and what it starts together'),
   assert: clause.describe('What must hold, and does not if the system has this failure'),
+  recipe: z
+    .string()
+    .regex(/^[a-z]+$/, 'must be the name of a folder in sessions/clusters')
+    .optional()
+    .describe('The folder in sessions/clusters that runs such an experiment'),
 });
 
 /** An experiment that provokes a failure in the user's own system. */

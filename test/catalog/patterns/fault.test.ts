@@ -25,6 +25,12 @@ describe('the fault of a pattern', () => {
     );
   });
 
+  it('names its recipe', () => {
+    expect(renderPattern(entry({ ...FAULT, recipe: 'etcd' }))).toContain(
+      'hold,kill. Example: sessions/clusters/etcd in the package.\n',
+    );
+  });
+
   it('is optional', () => {
     expect(renderPattern(entry())).not.toContain('Provoke it');
   });
@@ -33,6 +39,7 @@ describe('the fault of a pattern', () => {
     [{ inject: [] }, 'fault.inject'],
     [{ inject: [{ action: 'drop', what: 'the copy' }] }, 'fault.inject.0.action'],
     [{ scenario: 'Write one key.' }, 'fault.scenario'],
+    [{ recipe: '../etcd' }, 'fault.recipe'],
     [{ assert: undefined }, 'fault.assert'],
   ])('is refused with %j', (change, path) => {
     const { error } = patternFile.safeParse({ ...BASE, fault: { ...FAULT, ...change } });
