@@ -5,12 +5,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const servers = process.argv[2].split(',');
 const isSafe = process.env.SAFE === '1';
-let turn = 0;
 
 /** One request on a new connection. JetStream answers with one line of JSON. */
 async function ask(server, subject, body, id) {
   const [host, port] = server.split(':');
-  const inbox = `_INBOX.${turn}`;
+  const inbox = `_INBOX.${subject}`;
   const headers = id && `NATS/1.0\r\nNats-Msg-Id: ${id}\r\n\r\n`;
   const message = headers
     ? `HPUB ${subject} ${inbox} ${headers.length} ${headers.length + body.length}\r\n${headers}${body}`
@@ -28,10 +27,11 @@ async function ask(server, subject, body, id) {
   throw new Error('the connection was closed');
 }
 
-async function request(subject, body, id) {
+/** Tries the servers in turn, from the one with the number `first`. */
+async function request(first, subject, body, id) {
   for (let attempt = 0; attempt < 30; attempt++) {
     try {
-      return await ask(servers[turn++ % servers.length], subject, JSON.stringify(body), id);
+      return await ask(servers[(first + attempt) % servers.length], subject, JSON.stringify(body), id);
     } catch (error) {
       console.log(`no answer to ${subject}: ${error.message}`);
       await sleep(200);
@@ -40,13 +40,16 @@ async function request(subject, body, id) {
   throw new Error('the stream is unavailable');
 }
 
-await request('$JS.API.STREAM.CREATE.payments', { name: 'payments', subjects: ['pay.*'], num_replicas: 3 });
+// Creating it again changes nothing, and shows that each server has joined.
+const stream = { name: 'payments', subjects: ['pay.*'], num_replicas: 3 };
+for (const first of servers.keys()) await request(first, '$JS.API.STREAM.CREATE.payments', stream);
+
 for (let number = 1; number <= 5; number++) {
-  await request(`pay.${number}`, { cents: 100 * number }, isSafe ? `payment-${number}` : undefined);
+  await request(number, `pay.${number}`, { cents: 100 * number }, isSafe ? `payment-${number}` : undefined);
   await sleep(100);
 }
 
-const { state } = await request('$JS.API.STREAM.INFO.payments', { subjects_filter: 'pay.*' });
+const { state } = await request(0, '$JS.API.STREAM.INFO.payments', { subjects_filter: 'pay.*' });
 const repeated = Object.keys(state.subjects).filter((subject) => state.subjects[subject] > 1);
 console.log(`the stream has ${state.messages} messages`);
 if (repeated.length > 0) console.error(`a payment was stored more than once: ${repeated}`);
