@@ -1,7 +1,7 @@
 // Three replicas of one value. Replica 1 leads, and copies each write to the others.
 import { NODE } from './counter-system.ts';
 
-export const REPLICA = `import { createServer, get } from 'node:http';
+const REPLICA = `import { createServer, get } from 'node:http';
 const [index, port, peers] = process.argv.slice(2);
 let value = '0';
 const copy = (peer) => new Promise((done) => get(\`http://\${peer}/copy/\${value}\`, (reply) => done(reply.resume().statusCode)).on('error', done));
@@ -16,7 +16,7 @@ createServer(async (request, response) => {
   get(\`http://\${peers.split(',')[argument - 1]}/from/\${index}\`, { agent: false }, () => response.end('answered')).on('error', () => response.end('reset'));
 }).listen(port, '127.0.0.1', () => console.log(index === '1' ? 'became leader' : 'became follower'));`;
 
-export const SCENARIO = `const [leader, ...others] = process.argv[2].split(',');
+const SCENARIO = `const [leader, ...others] = process.argv[2].split(',');
 for (const value of ['1', '2', '3']) {
   await fetch(\`http://\${leader}/value/\${value}\`, { method: 'PUT', signal: AbortSignal.timeout(2500) });
   for (const replica of others)

@@ -123,7 +123,7 @@ function valueIn(reply: Event | undefined): string {
   if (reply === undefined) return '';
   const text = reply.meaning.brief ?? reply.text;
   const isLong = text.length > REPLY_CHARS.start + REPLY_CHARS.end;
-  return ` = ${quoteLine(isLong ? `${keepStart(text, REPLY_CHARS.start)}…${text.slice(-REPLY_CHARS.end).toWellFormed()}` : text)}`;
+  return ` = ${quoteLine(isLong ? `${keepStart(text, REPLY_CHARS.start)}${text.slice(-REPLY_CHARS.end).toWellFormed()}` : text)}`;
 }
 
 function abridged(requests: readonly Event[], replies: Replies, first: number, last: number): Step[] {
