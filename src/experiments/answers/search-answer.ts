@@ -69,7 +69,7 @@ export function isVoid({ coverage, history }: Search): boolean {
 
 /** Whether a program ran without its preload, or a link went around the taps, so that finding nothing is no all-clear. */
 export function hasBlindSpot({ coverage, history }: Search): boolean {
-  return history.bypasses.size > 0 || (coverage?.unseen.some((one) => 'variable' in one) ?? false);
+  return history.bypasses.length > 0 || (coverage?.unseen.some((one) => 'variable' in one) ?? false);
 }
 
 export function answerOf(search: Search, context: SearchContext): SearchAnswer {
@@ -157,7 +157,7 @@ function describeMiss(
   const actions = Array.from(used, (action) =>
     KINDS[action].hits === 'links' ? counted(count, 'partition') : action,
   );
-  const doubt = history.bypasses.size > 0 ? 'No all-clear, since not every link could be cut. ' : '';
+  const doubt = history.bypasses.length > 0 ? 'No all-clear, since not every link could be cut. ' : '';
   return `${doubt}${unproved ?? seen} in ${effort}, with ${actions.join(', ')} at ${tried?.size} of ${counted(points.length, 'point')}`;
 }
 
@@ -180,6 +180,7 @@ function describeRest(
     coverage !== undefined && history.failingStreak >= FAILING_RUNS
       ? `The command passed at first, and has now failed ${history.failingStreak} times in a row without a fault. It may leave files or data behind: remove them with "reset" in a system file`
       : undefined,
+    ...history.bypasses,
     ...describeUnavailable(history),
     ...history.idleFaults.map(
       (fault) => `The given ${fault.action} on "${fault.on}" fired in no run: ${whyUnfired(fault)}`,

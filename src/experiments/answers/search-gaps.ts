@@ -12,7 +12,7 @@ export const PARTITIONS_NEED_TEXT =
 
 /** What to change so that a fault can fire. Empty if the search only ended too soon. */
 export function whyNothingFired(
-  { coverage, end, history }: Search,
+  { coverage, end }: Search,
   { services, instrument }: SystemSpec,
   actions: readonly Action[],
 ): string[] {
@@ -25,7 +25,6 @@ export function whyNothingFired(
       : [];
   if (services.some(({ replica }) => replica) && points.length === 0)
     return [
-      ...history.bypasses,
       'No request of the command passed a tap: give it addresses such as {{etcd1.client}}, without .listen',
     ];
   if (coverage.unseen.length > 0 && taps.length === 0) return describeUnseen(coverage);
@@ -72,7 +71,6 @@ export function describeGaps(
   )?.failure;
   const sentences = [
     ...describeUnseen(coverage),
-    ...history.bypasses,
     isCluster(spec) &&
       !actions.includes('partition') &&
       'No partition was tried, which takes --fails-with and "partition" among the actions',

@@ -16,6 +16,8 @@ export interface Target {
 
 /** What a fault can also do to a service. */
 export interface ServiceTarget extends Target {
+  /** Whether it has done its work and left no process, as a migration does. */
+  hasFinished(): boolean;
   /** Holds its tapped traffic, until the result is disposed of. */
   disconnect(): Disposable;
   /** Ends its processes at once, and resolves when they are gone. */

@@ -165,7 +165,10 @@ export class ArmedFault {
     this.#watching[Symbol.dispose]();
     if (kind.hits === 'links') {
       const outside =
-        others ?? this.#host.services.flatMap((one) => (inside.includes(one.name) ? [] : one.name));
+        others ??
+        this.#host.services.flatMap((one) =>
+          inside.includes(one.name) || one.hasFinished() ? [] : one.name,
+        );
       const partition = { inside, outside, hasUnknown: others === undefined, direction, reset };
       if (inside.length === 0 || outside.length === 0) this.#missed = 'one side';
       else

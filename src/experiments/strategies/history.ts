@@ -41,12 +41,11 @@ export class SearchEnded extends Error {
 export class History {
   /** How many runs can go side by side. */
   readonly lanes: number;
-  /** What the runs have said about links that no partition cuts. */
-  readonly bypasses = new Set<string>();
   readonly #budget: Budget;
   #entries: Entry[] = [];
   /** For each fault of the system, its record from the last run, or from one in which it fired. */
   readonly #given: FaultRecord[] = [];
+  #bypasses: readonly string[] = [];
   #runs = 0;
   #elapsedMs = 0;
   #plainMs = 0;
@@ -61,6 +60,11 @@ export class History {
 
   get runs(): number {
     return this.#runs;
+  }
+
+  /** The most that a run has said about links that no partition cuts. */
+  get bypasses(): readonly string[] {
+    return this.#bypasses;
   }
 
   get entries(): readonly Entry[] {
@@ -172,7 +176,7 @@ export class History {
     this.#runs++;
     for (const [i, record] of run.records.slice(faults.length).entries())
       if (!this.#given[i]?.fired) this.#given[i] = record;
-    for (const sentence of run.bypasses) this.bypasses.add(sentence);
+    if (run.bypasses.join().length > this.#bypasses.join().length) this.#bypasses = run.bypasses;
     this.#entries.push({ fired, failure, folder, hasNewServices });
     // A failure may leave a service stuck, or its data broken.
     this.#needsRestart =

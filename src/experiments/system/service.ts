@@ -93,6 +93,10 @@ export class Service implements ServiceTarget {
     return !this.#isStopping && this.#process?.isRunning() === true;
   }
 
+  hasFinished(): boolean {
+    return this.#record?.exit_status === 0 && !this.#record.stopped && !this.isReachable();
+  }
+
   pids(): number[] {
     return this.#process?.pids() ?? [];
   }
@@ -237,7 +241,9 @@ export class Service implements ServiceTarget {
     if (hasFailed) this.#refuse();
     const isDaemon = !hasFailed && this.isReachable();
     const event = `service ${name} ${isDaemon ? 'goes on as a daemon' : describeEnding(ending)}`;
-    if (!isDaemon) this.#host.site.recording.say(event + this.#readiness?.lastWords);
+    // One that ends by design, as a migration does, would be announced in every run.
+    if (!isDaemon)
+      this.#host.site.recording[hasFailed ? 'say' : 'report'](event + this.#readiness?.lastWords);
     this.#log.note(`${hasFailed ? 'ERROR' : 'INFO'} dsdebug: ${event}`);
   }
 
