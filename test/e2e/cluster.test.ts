@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { startSystem } from '#index';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
+import { spawnCommand } from './built-program.ts';
 import { NODE } from './counter-system.ts';
 import { manifestIn, startRecording } from './recording.ts';
 import { clusterFiles, replicas } from './small-cluster.ts';
@@ -99,6 +100,35 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     const never = await record(clusterFiles(replicas({ run: 'echo no such option; exit 3' })));
     expect([never.status, never.stderr.match(/once more/g)?.length]).toEqual([2, 1]);
   });
+
+  it('has its peers called silent if their short connections go around the taps', async () => {
+    const files = clusterFiles(replicas({}, '{{http.listen}}'), { command: 'true' });
+    expect((await record(files)).stderr).toContain(
+      'No connection of db with another replica or service passed a tap',
+    );
+  });
+
+  it('is not called fixed if its links only avoid the partition, or it only refuses requests', async () => {
+    const fault = [
+      '--repeat',
+      '4',
+      '--fault',
+      '{action: partition, target: db2, ms: 60000, on: PUT /value/1}',
+    ];
+    const broken = await record(clusterFiles(), ...fault);
+    const verdictOn = async (db) => {
+      const { cwd } = await record(clusterFiles(db), ...fault);
+      return spawnCommand(['analyze', join(cwd, 'run'), '--before', join(broken.cwd, 'run')], {
+        cwd,
+      }).stdout.split('\n')[0];
+    };
+    expect(await verdictOn(replicas({}, '{{http.listen}}'))).toMatch(
+      /^Not exercised: links went around the taps/,
+    );
+    expect(await verdictOn(replicas({ env: { SAFE: 1 } }))).toMatch(
+      /^Not exercised: .*another text.*A safe cluster may refuse/,
+    );
+  }, 180_000);
 
   it('has its links around the taps named, and its UDP', async () => {
     const udp = `${NODE} -e "require('dgram').createSocket('udp4').bind(0, '127.0.0.1', () => console.log('bound'))" &`;

@@ -40,8 +40,10 @@ export function checkFault(
     );
   // In a cluster, a name that matches nothing would only show after its slow start.
   for (const [key, name] of Object.entries({ from: fault.from, to: fault.to }))
-    if (name !== undefined && groups.get(name)?.includes(name) === false)
-      throw refuse(`"${key}" must be one replica: ${groups.get(name)?.join(', ')}.`);
+    if (name !== undefined && !services.some((service) => service.name === name)) {
+      const group = name.replace(/\d{1,3}$|\.(?:leader|follower)$/, '');
+      if (groups.has(group)) throw refuse(`"${key}" must be one replica: ${groups.get(group)?.join(', ')}.`);
+    }
   if (kind.hits === 'message' || (kind.hits === 'process' && instrument && !hasRole(fault))) return;
   const started = services
     .filter(({ command }) => command !== undefined || kind.needsTap)

@@ -78,9 +78,12 @@ export class Leaders implements Watcher {
     ];
     for (const [find, why] of clues) {
       const name = find();
-      if (name !== undefined) return { name, why };
+      if (name !== undefined && !this.#follows(name, members)) return { name, why };
     }
-    return { name: members[0] ?? group, why: 'only since it is the first: nothing shows who leads' };
+    return {
+      name: members.find((name) => !this.#follows(name, members)) ?? group,
+      why: 'only since it is the first: nothing shows who leads',
+    };
   }
 
   #read(line: Event): void {
@@ -109,6 +112,13 @@ export class Leaders implements Watcher {
       ({ from, number }) => number > (this.#resigned.get(from) ?? 0),
     );
     return maxBy(standing, ({ number }) => number)?.from;
+  }
+
+  /** Whether its log rules it out. If all have stepped down, none does. */
+  #follows(name: string, members: readonly string[]): boolean {
+    const hasResigned = (one: string): boolean =>
+      (this.#resigned.get(one) ?? 0) > (this.#claims.get(one)?.number ?? 0);
+    return hasResigned(name) && name !== this.#claimant(members) && !members.every(hasResigned);
   }
 
   #lastStanding(members: readonly string[]): string | undefined {

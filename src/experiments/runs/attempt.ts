@@ -2,6 +2,7 @@
 
 import { once } from '#common/once';
 import { maskSecrets } from '#common/safety/mask-secrets';
+import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Event } from '../events/event.ts';
 import type { Firing, PlannedFault } from '../faults/firing.ts';
 import { loadCompiler } from '../faults/matcher.ts';
@@ -96,9 +97,14 @@ export async function attempt(
     ...(check && { check: maskSecrets([check.run].flat().join(' ')) }),
     ...(isReplayed && ending.exit_status === 0 ? { replayed: true } : {}),
     ...ofFaults,
+    ...(bypasses.length > 0 && ofFaults.faults && { faults: ofFaults.faults.map(withBypass) }),
     ...(hadLeftovers && { stopping_at: stoppingAt }),
   };
   return { outcome, output, events: injection.events, firings: injection.firings, bypasses, isFinished };
+}
+
+function withBypass(record: FaultRecord): FaultRecord {
+  return record.apart ? { ...record, bypassed: true } : record;
 }
 
 /** Ends what some commands have left running, and forgets them. @returns whether there was anything */

@@ -176,7 +176,9 @@ export class History {
     this.#runs++;
     for (const [i, record] of run.records.slice(faults.length).entries())
       if (!this.#given[i]?.fired) this.#given[i] = record;
-    if (run.bypasses.join().length > this.#bypasses.join().length) this.#bypasses = run.bypasses;
+    // Peers may only be silent because a fault has ended the run early.
+    if (fired.length === 0 && run.bypasses.join().length > this.#bypasses.join().length)
+      this.#bypasses = run.bypasses;
     this.#entries.push({ fired, failure, folder, hasNewServices });
     // A failure may leave a service stuck, or its data broken.
     this.#needsRestart =

@@ -1,6 +1,7 @@
 /** Finds the links of a cluster that go around its taps, and that no partition therefore cuts. */
 
 import { listFirst } from '#common/shorten';
+import type { Groups } from '../faults/targets.ts';
 import { ESTABLISHED, LISTENING, listSockets, socketsOf } from '../machine/sockets.ts';
 import type { PortPair } from './layout.ts';
 
@@ -19,6 +20,22 @@ export interface WatchedCluster {
   readonly ports: readonly PortPair[];
   /** The services, and the command while it runs. */
   members(): readonly Member[];
+}
+
+/** Short connections escape the samples. If all of a service's do, its taps at least stay silent. */
+export function describeSilent(
+  groups: Groups,
+  services: readonly string[],
+  partnersOf: (name: string) => string[],
+): string[] {
+  const hasPeer = (name: string): boolean =>
+    partnersOf(name).some((other) => other !== name && services.includes(other));
+  const silent = [...groups].flatMap(([group, replicas]) => (replicas.some(hasPeer) ? [] : group));
+  return services.length > 1 && silent.length > 0
+    ? [
+        `No connection of ${silent.join(' or ')} with another replica or service passed a tap, so a partition has nothing to cut there. Give peers addresses without .listen`,
+      ]
+    : [];
 }
 
 /**

@@ -17,7 +17,7 @@ import type { Partition } from '../taps/partitions.ts';
 import { findOwner, type Owner } from '../taps/socket-owner.ts';
 import type { Client } from '../taps/tap.ts';
 import { Wire } from '../taps/wire.ts';
-import { watchBypasses } from './bypasses.ts';
+import { describeSilent, watchBypasses } from './bypasses.ts';
 import { Layout } from './layout.ts';
 import { baseEnvironment, type Program, type ProgramOptions, runStep, startProgram } from './program.ts';
 import { Service } from './service.ts';
@@ -181,7 +181,12 @@ export class System implements FaultHost, AsyncDisposable {
       ],
     });
     return async () => {
-      const sentences = await end();
+      const named = await end();
+      const services = this.services.flatMap((service) => (service.hasFinished() ? [] : service.name));
+      const sentences =
+        named.length > 0
+          ? named
+          : describeSilent(groupsOf(this.site.spec), services, (name) => this.#wire.partnersOf(name));
       for (const sentence of sentences) this.site.recording.report(`${sentence}.`);
       return sentences;
     };

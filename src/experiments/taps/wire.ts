@@ -15,6 +15,8 @@ export class Wire {
   readonly #journal: Journal;
   readonly #flows = new Map<Link, Flow[]>();
   readonly #partitions = new Set<Partition>();
+  /** For each process, those with which it has had a connection. */
+  readonly #partners = new Map<string, Set<string>>();
   readonly #replicas: ReadonlySet<string>;
 
   constructor(journal: Journal, replicas: ReadonlySet<string> = new Set()) {
@@ -25,6 +27,10 @@ export class Wire {
   /** Forwards between two open sockets until both are closed. */
   join(names: Link['names'], sockets: Link['sockets']): void {
     const journal = this.#journal;
+    if (this.#replicas.size > 0) {
+      this.#partners.getOrInsert(names.client, new Set()).add(names.server);
+      this.#partners.getOrInsert(names.server, new Set()).add(names.client);
+    }
     const open = new OpenRequests(() => this.#answering.has(names.server));
     const report = (note: EventFacts): void => {
       if (!this.#isEnding) journal.depart(journal.arrive(note));
@@ -58,6 +64,11 @@ export class Wire {
       });
     }
     this.#resetIfCutOff(link);
+  }
+
+  /** In a cluster, the processes with which one has had a connection. */
+  partnersOf(name: string): string[] {
+    return [...(this.#partners.get(name) ?? [])];
   }
 
   /** Notes that the processes are being stopped. A request that stays unanswered from now on says nothing. */

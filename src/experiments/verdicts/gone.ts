@@ -11,6 +11,8 @@ import { leftOutOf, selectionOf } from './selection.ts';
 import { hasFailed, isEvidence, lackOfEvidence, type Trial } from './trial.ts';
 
 const SINGLE_RUN = 'One run against one may be chance; for a proof, record both versions with --repeat 5';
+const UNAVAILABLE =
+  'A safe cluster may refuse requests during a partition; for a proof, let the scenario go on after such errors';
 const HIDDEN_SKIPS =
   'The output neither names nor counts the tests, so the one that failed may have been skipped; for a proof, make the runner list them, as with go test -v';
 
@@ -60,6 +62,16 @@ export async function verifyByExperiment(
   // A disturbance that only the logs showed may be brought about again by a fault.
   const further = injected ? injected.furtherIn(valid) : trigger ? undefined : furtherFault(valid);
   const flaw = doubt ?? selectionOf(earlier, later) ?? otherProgram(failed, later) ?? further;
+  const [first] = again;
+  const isPartitioned = ({ faults }: Trial): boolean => faults.some(({ apart }) => apart);
+  if (first && again.every((trial) => isPartitioned(trial) && !known.has(wordingOf(trial))))
+    return {
+      ...answer(
+        'not exercised',
+        `${figures}, but with another text: ${first.text}, before ${failed[0]?.text}. ${UNAVAILABLE}`,
+      ),
+      worse: [],
+    };
   if (after.failed > 0) {
     const other = valid.find((trial) => hasFailed(trial) && !known.has(wordingOf(trial)));
     const text = other ? `. It fails with another text: ${other.text}, before ${failed[0]?.text}` : '';

@@ -49,6 +49,8 @@ export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[
       const whole = adviceOf({ ...timed, ms: durationOf(old.fault) });
       return `the ${describeAim(now)} was ended by ${quote(now.until_message?.text ?? '')} from ${now.until_message?.from}, and not by the message that it waited for before; ${whole}`;
     }
+    case 'bypassed':
+      return `links went around the taps, so the ${describeAim(now)} did not cut what it cut before; let the services announce their taps, as record advised`;
     case 'shorter':
       return `${missed} for as long; ${advice}`;
     case 'aim': {

@@ -31,6 +31,7 @@ export const DIFFERENCES = [
   'other message',
   'other until',
   'shorter',
+  'bypassed',
 ] as const;
 export type Difference = (typeof DIFFERENCES)[number];
 
@@ -68,6 +69,7 @@ export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRu
     if (!change(now.message)) return 'other message';
   } else if (now.message && !isSameMessage(old, firings, now.message, run)) return 'other message';
   if (!firings.some((firing) => lastsAsLong(firing, now))) return 'shorter';
+  if (now.bypassed && firings.some(({ bypassed }) => !bypassed)) return 'bypassed';
   return isEndedAlike(old, now) ? undefined : 'other until';
 }
 

@@ -69,6 +69,8 @@ const faultRecord = z.object({
   hit: z.array(z.string()).optional(),
   /** For a partition: the services on the other side. */
   apart: z.array(z.string()).optional(),
+  /** For a partition: whether a link between two services passed no tap, so that it may have cut less than it says. */
+  bypassed: z.literal(true).optional(),
   /** If it names roles: who was taken to lead each of their groups, and why. */
   leaders: z.array(z.object({ group: z.string(), name: z.string(), why: z.string() })).optional(),
   /** The message or line that matched `on`; with `reply`, the request. Earlier builds wrote only `at`. */
@@ -136,6 +138,8 @@ export interface ProcessState extends Ending {
   /** Undefined if it was still running. */
   readonly endMs: number | undefined;
   readonly wasStopped: boolean;
+  /** Set if the ending is that of the system's `check`, after a command that passed. */
+  readonly isCheck?: true;
 }
 
 /** One run of a recorded command. */
@@ -330,6 +334,7 @@ function processOf(folder: string, name: string, record: JsonObject): ProcessSta
     ...(typeof record.group === 'string' && { group: record.group }),
     log: join(folder, `${name}.log`),
     endMs: timeOf(record.ended_at),
+    ...(record.check_failed === true && { isCheck: true }),
     wasStopped: record.stopped === true,
     ...(status !== undefined && { exit_status: status }),
     ...(signal !== undefined && { signal }),

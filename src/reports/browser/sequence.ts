@@ -48,7 +48,7 @@ function drawRun(steps: readonly SequenceStep[], processes: readonly string[], w
       -INSET,
       Math.min(x1, x2, span - INSET - ((step.text.length + 2) * CHAR_WIDTH) / column),
     );
-    const label = truncateText(step.text, Math.floor(((span - INSET - x) * column) / CHAR_WIDTH) - 1);
+    const label = shortened(step.text, Math.floor(((span - INSET - x) * column) / CHAR_WIDTH) - 1);
     return { ...step, x, x1, x2, y, color, label };
   });
   // A held message leaves at its own step, and arrives at the end of the fault.
@@ -136,4 +136,11 @@ function drawRun(steps: readonly SequenceStep[], processes: readonly string[], w
       }),
     ],
   });
+}
+
+/** The value that a reply brings is often at its end. */
+function shortened(text: string, chars: number): string {
+  if (text.length <= chars || !text.includes(' = ')) return truncateText(text, chars);
+  const end = Math.floor(chars / 2);
+  return truncateText(text, chars - end) + text.slice(text.length - end).toWellFormed();
 }

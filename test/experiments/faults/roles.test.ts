@@ -40,6 +40,10 @@ describe('the leader', () => {
       [WRITE, 'db2>db1: copy color', 'db2>db3: copy color', ...beats('db3')],
       'db2, since it passed the last write on to its peers',
     ],
+    [
+      ['db1: became follower at term 1', ...beats('db3').slice(5)],
+      'db2, only since it is the first: nothing shows who leads',
+    ],
     [beats('db3'), 'db3, since it sent its peers the most messages'],
     [
       ['db2: became leader', 'db2: stepped down', ...beats('db3'), ...beats('db2')],

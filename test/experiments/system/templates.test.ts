@@ -76,6 +76,7 @@ describe('a wrong cluster', () => {
     [fault({ target: ['db', 'proxy'] }), 'no service is left'],
     [fault({ target: 'db.leader', others: 'db.leader' }), 'no service is left'],
     [fault({ target: 'db1', to: 'db' }), '"to" must be one replica'],
+    [fault({ target: 'db1', from: 'db9' }), '"from" must be one replica'],
     [fault({ action: 'pause', target: 'db' }), '"target" must be a service'],
     [fault({ action: 'pause', target: ['db1'] }), 'must be one name'],
     [fault({ action: 'hold', direction: 'in' }), 'is only for a partition'],

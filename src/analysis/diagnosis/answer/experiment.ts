@@ -7,7 +7,7 @@ import { quoteLine } from '#common/safety/quote-line';
 import { whyUnfired } from '#experiments/answers/describe-faults';
 import { durationOf, hitsProcess, isDelay, KINDS } from '#experiments/faults/actions';
 import { describePartition } from '#formats/files/describe-partition';
-import type { FaultRecord } from '#formats/files/recording-manifest';
+import type { FaultRecord, RecordingState } from '#formats/files/recording-manifest';
 import type { Judged } from '../problems/judge.ts';
 import { COMPLAINT } from '../run/error-score.ts';
 import { repeatsOf } from '../run/recordings.ts';
@@ -106,12 +106,13 @@ export function describeInjected(judged: Judged): string[] {
         : [KINDS[action].words.done, quoteLine(whom.join(' or '))]),
       isDelay(action) && describeDuration(fault, fired),
     ].filter(Boolean);
+    const leak = fired.some(({ bypassed }) => bypassed) ? '; links that passed no tap were not cut' : '';
     const text = `${what.join(' ')} at ${reply && !fault.at ? 'the reply to ' : ''}${quoteLine(at, QUOTE_CHARS.at)}`;
-    if (records.length > 1) return `${text}; fired in ${fired.length} of ${records.length} runs`;
+    if (records.length > 1) return `${text}${leak}; fired in ${fired.length} of ${records.length} runs`;
     const timeMs = Date.parse(fault.fired_at ?? '');
     const endMs = fault.apart && Date.parse(fault.ended_at ?? '');
     const end = endMs ? `-${run.clock.exactly(endMs)}` : '';
-    return Number.isNaN(timeMs) ? text : `${run.clock.exactly(timeMs)}${end} ${text}`;
+    return Number.isNaN(timeMs) ? text + leak : `${run.clock.exactly(timeMs)}${end} ${text}${leak}`;
   });
   return [...faults, ...describeLeadersAround(judged)];
 }
@@ -144,8 +145,10 @@ export function describeRepeats(run: Run): string | undefined {
 }
 
 /** The worst line of the first failed run's command, or else its last, of a kind that no passed run has. */
-export function failingRow(run: Run): number | undefined {
-  const repeats = repeatsOf(run);
+export function failingRow(
+  run: Run,
+  repeats: readonly RecordingState[] = repeatsOf(run),
+): number | undefined {
   const rowsOf = (path: string | undefined): number[] =>
     run.table.files.flatMap(({ log, firstRow, endRow }) =>
       log.path === path ? [...run.rows.filter((row) => row >= firstRow && row < endRow)] : [],

@@ -88,11 +88,21 @@ function describeFailures(diagnosis: Diagnosis, writer: RowWriter): string[] {
   const tests = describeFirstFailure(diagnosis);
   const [repeats, failures] = [describeRepeats(run), failedCommands(run)];
   const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other')} did not succeed` : '';
-  if (repeats === undefined)
-    return [...tests, ...failures.slice(0, 1).map((failure) => `The ${failure}${others}`)];
+  const lead = incident?.episode?.lead;
+  if (repeats === undefined) {
+    // A partition makes the services complain, which says less than the scenario does.
+    const partitioned = run.loaded.inputs.recordings.filter(({ faults }) =>
+      faults?.some(({ apart }) => apart),
+    );
+    const said = tests.length === 0 && failures.length === 1 ? failingRow(run, partitioned) : undefined;
+    const words =
+      said === undefined || (lead && run.kindOf(firstRow(lead)) === run.kindOf(said))
+        ? ''
+        : `, with "${writer.quote(said, QUOTE_CHARS.first)}"`;
+    return [...tests, ...failures.slice(0, 1).map((failure) => `The ${failure}${words}${others}`)];
+  }
   if (tests.length > 0) return [repeats, ...tests];
   const row = failingRow(run);
-  const lead = incident?.episode?.lead;
   const isQuoted = lead !== undefined && repeatedLogs(run).has(run.table.fileOf(firstRow(lead)).log.path);
   if (row === undefined || (isQuoted && isError(lead))) return [repeats];
   const { file, line } = run.placeOf(row);

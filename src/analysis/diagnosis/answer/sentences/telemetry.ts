@@ -102,10 +102,12 @@ export function describeServices(
 function describeCommands(commands: readonly ProcessState[], clock: Clock): string {
   const only = soleItem(commands);
   if (only?.endMs !== undefined)
-    return `the command (${quoteLine(only.name)}.log) ${describeEnding(only)} at ${clock.at(only.endMs)}`;
+    return `the ${only.isCheck ? 'check' : 'command'} (${quoteLine(only.name)}.log) ${describeEnding(only)} at ${clock.at(only.endMs)}`;
   const counts = Array.from(
     tally(commands.map(describeEnding)),
     ([how, runs]) => `${how} in ${counted(runs, 'run')}`,
   );
-  return counts.length > 0 ? `the command ${counts.join(', ')}` : '';
+  return counts.length > 0
+    ? `the command ${commands.some(({ isCheck }) => isCheck) ? 'or its check ' : ''}${counts.join(', ')}`
+    : '';
 }
