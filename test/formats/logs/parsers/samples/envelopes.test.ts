@@ -55,6 +55,12 @@ const SAMPLES: Sample[] = [
     message: 'Requested flags: forwardable',
   },
   {
+    name: 'two plain words after the nanoseconds of a recording',
+    text: '2024-01-15T10:30:45.000000123Z stale read: 1 after 2',
+    time: '2024-01-15T10:30:45.000Z',
+    message: 'stale read: 1 after 2',
+  },
+  {
     name: 'two words after a time without a zone',
     text: '2024-01-15T10:30:45 AS-REQ authtime: unset',
     time: '2024-01-15T10:30:45.000Z',
