@@ -14,8 +14,9 @@ const SECTIONS = [
   'Verification',
   'What to keep',
 ];
+/** The recipes in `clusters` are run by their own tests. */
 const recorded = readdirSync(join(ROOT, 'sessions'), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
+  .filter((entry) => entry.isDirectory() && entry.name !== 'clusters')
   .map((entry) => entry.name);
 
 function read(path: string): string {
