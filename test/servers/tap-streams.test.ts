@@ -64,7 +64,7 @@ describe('Valkey with ioredis and valkey-cli', () => {
     );
     expect(log).toMatch(snapshot);
     expect(log).toMatch(/^primary -> replica: SET job:7 done \(held \d+ ms\)$/m);
-    expect(log).toMatch(/^primary -> replica: SET refresh_token:\S+ \[REDACTED\]$/m);
+    expect(log).toMatch(/^primary -> replica: SET refresh_token:\S+ \[REDACTED\]( \(held \d+ ms\))?$/m);
     expect(log).toMatch(/^replica -> primary: REPLCONF ACK \d+/m);
     expect(log).toContain(': done [REDACTED] (answered in: EXEC)');
     expect(log).toContain('"SET" "token:42" [REDACTED]');

@@ -15,8 +15,8 @@ if TYPE_CHECKING:
 
 
 def _project_site() -> str | None:
-    site: str | None = find_site()[0].get("site")
-    return None if site is None or is_installed(site) else site
+    site = find_site()[0].get("site")
+    return site if isinstance(site, str) and not is_installed(site) else None
 
 
 def patch_asyncio(asyncio: Any) -> None:
