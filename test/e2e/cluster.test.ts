@@ -101,7 +101,14 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     expect([never.status, never.stderr.match(/once more/g)?.length]).toEqual([2, 1]);
   });
 
-  it('has its peers called silent if their short connections go around the taps', async () => {
+  it('has a short connection named that goes around a tap, although the other links pass theirs', async () => {
+    const call = `require('net').connect({{db3.http.listen.port}}, '127.0.0.1').end().resume()`;
+    const command = `${NODE} scenario.mjs {{each db}}{{http}}{{end}} && ${NODE} -e "${call}"`;
+    const { stderr } = await record(clusterFiles(replicas(), { command }));
+    expect(stderr).toMatch(/touches them: (short connections|\S+) to db3.http. Let db announce \{\{http\}\}/);
+  });
+
+  it('has its peers called silent if none of their links passes a tap', async () => {
     const files = clusterFiles(replicas({}, '{{http.listen}}'), { command: 'true' });
     expect((await record(files)).stderr).toContain(
       'No connection of db with another replica or service passed a tap',
@@ -113,7 +120,7 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
       '--repeat',
       '4',
       '--fault',
-      '{action: partition, target: db2, ms: 60000, on: PUT /value/1}',
+      '{action: partition, target: db.follower, ms: 60000, on: PUT /value/1}',
     ];
     const broken = await record(clusterFiles(), ...fault);
     const verdictOn = async (db) => {
@@ -128,6 +135,15 @@ describe.runIf(process.platform === 'linux')('a cluster', () => {
     expect(await verdictOn(replicas({ env: { SAFE: 1 } }))).toMatch(
       /^Not exercised: .*another text.*A safe cluster may refuse/,
     );
+    const unsure = replicas({ run: `${replicas().run} | sed -u s/became.*/up/`, ready: 'up' });
+    const { cwd } = await record(
+      clusterFiles(unsure, { command: `${NODE} scenario.mjs {{db1.http}}` }),
+      ...fault,
+    );
+    const { stdout } = spawnCommand(['analyze', join(cwd, 'run'), '--before', join(broken.cwd, 'run')], {
+      cwd,
+    });
+    expect(stdout).toMatch(/^Not exercised: .*may have missed the leader/);
   }, 180_000);
 
   it('has its links around the taps named, and its UDP', async () => {

@@ -21,7 +21,9 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke on a cluster', { t
     const { status, failures } = provoke(clusterFiles(), ...NAMED);
     const fault = { action: 'partition', target: 'db.leader', others: 'db.follower', on: 'PUT /value/2' };
     expect([status, failures]).toMatchObject([1, [{ faults: [fault], failed: '4 of 4', without: '0 of 4' }]]);
-    expect(failures[0].order).toMatch(/^cut db1 off from db2 for \d{4} ms, at scenario's PUT \/value\/2/);
+    expect(failures[0].order).toMatch(
+      /^cut db1 off from db2 for (up to )?\d{4} ms, at scenario's PUT \/value\/2/,
+    );
     expect(failures[0].sequence.join('\n')).toMatch(
       /cut db1 off.*PUT \/value\/2 = 200 2.*db2 #\d+: GET \/value = 200 1/s,
     );

@@ -4,7 +4,7 @@ import { tally } from '#common/collections';
 import { formatFault, untilOf } from '#common/fault';
 import { counted } from '#common/plural';
 import { shellQuote } from '#common/safety/command-line';
-import { describePartition } from '#formats/files/describe-partition';
+import { describeLeaders, describePartition } from '#formats/files/injected-partitions';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import { durationOf, hitsProcess } from '../faults/actions.ts';
 import { settingsOf } from '../verdicts/better-aim.ts';
@@ -51,12 +51,8 @@ function describe(records: readonly FaultRecord[]): string[] {
 function describeVictims(records: readonly FaultRecord[]): string[] {
   const sentences = records.flatMap((record) => {
     const { hit = [], apart, leaders } = record;
-    const roles = leaders
-      ?.map(({ group, name, why }) => `; ${name} was taken to lead ${group}, ${why}`)
-      .join('');
-    return apart || roles
-      ? `It ${apart ? describePartition(record) : `hit ${hit.join()}`}${roles ?? ''}`
-      : [];
+    const what = `It ${apart ? describePartition(record) : `hit ${hit.join()}`}`;
+    return apart || leaders ? [what, ...describeLeaders(record)].join('; ') : [];
   });
   return Array.from(
     tally(sentences),

@@ -4,10 +4,10 @@ import { firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { keepStart } from '#common/shorten';
-import { describePartition } from '#formats/files/describe-partition';
+import { describeLeaders, describePartition } from '#formats/files/injected-partitions';
 import { type Event, repliesIn } from '../events/event.ts';
 import { withoutDigits } from '../events/meaning.ts';
-import type { Effect } from '../faults/effect.ts';
+import { type Effect, isCutShort } from '../faults/effect.ts';
 import { isBetween } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
 import { type Replies, type Step, stepOf, wordsOf } from './steps.ts';
@@ -18,23 +18,20 @@ const LINE_CHARS = 120;
 const REPLY_CHARS = { start: 20, end: 60 };
 
 /** `cut etcd2 off from etcd1 and etcd3 for 750 ms, at scenario's PUT /jobs/2` */
-export function describeCut({ firing, subject }: Effect): string {
-  const { fault, hit, apart, leaders = [] } = firing;
-  const roles = leaders.map(({ group, name, why }) => `; ${name} was taken to lead ${group}, ${why}`);
-  return `${describePartition({ ...fault, hit, apart })} for ${fault.ms} ms, at ${subject.from}'s ${wordsOf(subject)}${roles.join('')}`;
+export function describeCut(effect: Effect): string {
+  const { firing, subject } = effect;
+  const { fault, hit, apart } = firing;
+  const cut = `${describePartition({ ...fault, hit, apart })} for ${isCutShort(effect) ? 'up to ' : ''}${fault.ms} ms`;
+  return [`${cut}, at ${subject.from}'s ${wordsOf(subject)}`, ...describeLeaders(firing)].join('; ');
 }
 
 /** @param held the effect of the hold that delays the same write, if there is one */
-export function stepsOfPartition(
-  { events }: Run,
-  { firing, subject, endMs }: Effect,
-  held: Effect | undefined,
-): Step[] {
-  const { fault, hit, apart, startMs } = firing;
+export function stepsOfPartition({ events }: Run, effect: Effect, held: Effect | undefined): Step[] {
+  const { firing, subject, endMs } = effect;
+  const { fault, hit, apart } = firing;
   const replies = repliesIn(events);
   const requests = requestsLike(subject, events);
   const later = requests.filter(({ number }) => number > subject.number);
-  const isCutShort = endMs - startMs < 0.9 * (fault.ms ?? 0);
   const [from = ''] = hit;
   const roles = firstOfEach(
     events.filter(({ ofRoles, number }) => ofRoles !== undefined && number > subject.number),
@@ -70,7 +67,7 @@ export function stepsOfPartition(
     {
       timeMs: endMs,
       from,
-      text: isCutShort ? 'the command ends during the partition' : 'the partition heals',
+      text: isCutShort(effect) ? 'the command ends during the partition' : 'the partition heals',
       role: 'end',
     },
     ...abridged(
@@ -135,7 +132,7 @@ function abridged(requests: readonly Event[], replies: Replies, first: number, l
     {
       timeMs: next.timeMs,
       from: next.isFromServer ? (next.to ?? '') : next.from,
-      text: `has ${counted(skipped.length, 'more message')}`,
+      text: `(${counted(skipped.length, 'message')} not shown)`,
     },
     ...stepsOf(requests.slice(-last), replies),
   ];

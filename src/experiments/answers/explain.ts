@@ -7,15 +7,13 @@ import type { SequenceStep } from '#reports/sequence-chart';
 import { conflict, sharesKey } from '../events/conflicts.ts';
 import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
 import { durationOf, hitsProcess, isDelay, KINDS } from '../faults/actions.ts';
-import { type Effect, effectsOf } from '../faults/effect.ts';
+import { type Effect, effectsOf, isCutShort } from '../faults/effect.ts';
 import type { Run } from '../run.ts';
 import { describeCut, stepsOfPartition, stepsWithoutPartition } from './explain-partition.ts';
 import { fromZero, type Replies, replyOf, type Step, siteOf, stepOf, TEXT_CHARS, wordsOf } from './steps.ts';
 
 /** How many events are shown. */
 const SHOWN = { during: 6, after: 3 };
-/** A delay that lasted less than this share of its time was ended by the end of the command. */
-const CUT_SHORT_SHARE = 0.9;
 
 export interface Explanation {
   /** Whether a message that shares a key with a delayed one passed it, or was needed for the failure. */
@@ -160,15 +158,14 @@ function describeCauses(effect: Effect): string {
 
 /** The steps of the fault itself: where it began, and how it ended. */
 function marksOf(effect: Effect, replies: Replies, isOneOfSeveral: boolean): Step[] {
-  const { firing, subject, endMs, awaited } = effect;
+  const { firing, subject, endMs } = effect;
   const { fault, hit, startMs } = firing;
   const { action, reply } = fault;
   const { done, over } = KINDS[action].words;
-  const isCutShort = !awaited && endMs - startMs < CUT_SHORT_SHARE * (durationOf(fault) ?? 0);
   const ending = (from: string, text: string): Step => ({
     timeMs: endMs,
     from,
-    text: (isCutShort ? `the command ends during the ${action}` : text) + describeCauses(effect),
+    text: (isCutShort(effect) ? `the command ends during the ${action}` : text) + describeCauses(effect),
     role: 'end',
   });
   const [victim = '', receiver = victim] = hit;

@@ -153,7 +153,7 @@ function describeMiss(
   const what = failsWith === undefined ? `${unnamed} found` : 'That failure was not found';
   const unproved = findings.flaky.length > 0 ? 'No fault found that makes it fail' : undefined;
   const seen = findings.unconfirmed.length > 0 ? 'A failure was seen, but nothing was confirmed' : what;
-  const count = partitionedRuns(history).length;
+  const count = new Set(partitionedRuns(history).map(({ fired }) => formatFaults(fired))).size;
   const actions = Array.from(used, (action) =>
     KINDS[action].hits === 'links' ? counted(count, 'partition') : action,
   );

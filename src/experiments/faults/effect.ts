@@ -3,11 +3,12 @@
 import { tally } from '#common/collections';
 import { conflict, sharesKey } from '../events/conflicts.ts';
 import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
-import { hitsProcess, isDelay } from './actions.ts';
+import { durationOf, hitsProcess, isDelay } from './actions.ts';
 import type { Firing } from './firing.ts';
 
 /** What a process does this soon after a delay is taken to have waited for it. */
 const MAX_FOLLOWERS = 3;
+const CUT_SHORT_SHARE = 0.9;
 
 export interface Effect {
   readonly firing: Firing;
@@ -69,6 +70,11 @@ export function effectOf(firing: Firing, events: readonly Event[]): Effect | und
 
 export function effectsOf(run: { firings: readonly Firing[]; events: readonly Event[] }): Effect[] {
   return run.firings.flatMap((firing) => effectOf(firing, run.events) ?? []);
+}
+
+/** Whether the end of the command ended a delay before its time. */
+export function isCutShort({ firing: { fault, startMs }, endMs, awaited }: Effect): boolean {
+  return !awaited && endMs - startMs < CUT_SHORT_SHARE * (durationOf(fault) ?? 0);
 }
 
 function isRepeatOf(a: Event, b: Event): boolean {

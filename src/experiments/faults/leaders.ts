@@ -26,6 +26,9 @@ const [PASSING_MS, COUNTED_MS] = [150, 1_000];
 /** A leader sends this many times as much as the next, and some more. */
 const CLEARLY = { factor: 1.4, more: 2 };
 
+/** The surest evidence. */
+export const LOGGED = 'as it logged';
+
 export interface Leader {
   readonly name: string;
   /** The evidence, as a clause: `as it logged`. */
@@ -70,7 +73,7 @@ export class Leaders implements Watcher {
       .filter(({ meaning }) => meaning.access === 'write');
     const last = writes.findLast((write) => write !== trigger);
     const clues: [() => string | undefined, string][] = [
-      [() => this.#claimant(members), 'as it logged'],
+      [() => this.#claimant(members), LOGGED],
       [() => this.#lastStanding(members), 'since all others logged that they follow'],
       [() => last && this.#spreader(members, last), 'since it passed the last write on to its peers'],
       [() => this.#busiest(members, trigger.timeMs), 'since it sent its peers the most messages'],

@@ -6,7 +6,8 @@ import { memoize } from '#common/collections';
 import { attempt } from './attempt.ts';
 import { sharedReading } from './programs.ts';
 
-export const [ESTABLISHED, LISTENING] = ['01', '0A'];
+/** The kernel lists a connection as `TIME_WAIT` for a minute after it was closed. */
+export const [ESTABLISHED, TIME_WAIT, LISTENING] = ['01', '06', '0A'];
 
 export interface SocketRow {
   readonly localPort: number;

@@ -5,6 +5,7 @@
 
 import { accessSync, constants, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
+import { shellQuote } from '#common/safety/command-line';
 import { attempt } from '../machine/attempt.ts';
 import { ourValues, SEPARATORS, type Variable, variableOf } from './environment.ts';
 import { EVAL_OPTIONS, PERMISSION } from './permission.ts';
@@ -71,7 +72,7 @@ function isProgram(file: string): boolean {
  */
 function launcher(folder: string, program: string, variable: Variable): string {
   return `#!/bin/sh
-_folder=${quote(folder)} _program=${quote(program)} _ours=${quote(ourValues()[variable])} _path=:$PATH:
+_folder=${shellQuote(folder)} _program=${shellQuote(program)} _ours=${shellQuote(ourValues()[variable])} _path=:$PATH:
 while :; do
   case $_path in *:"$_folder":*) ;; *) break ;; esac
   _path=\${_path%%:"$_folder":*}:\${_path#*:"$_folder":} _program=${basename(program)}
@@ -85,8 +86,4 @@ esac
 ${variable === 'NODE_OPTIONS' ? UNLESS_REFUSED : ''}
 exec "$_program" "$@"
 `;
-}
-
-function quote(word: string): string {
-  return `'${word.replaceAll("'", "'\\''")}'`;
 }

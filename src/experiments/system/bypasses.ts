@@ -2,7 +2,14 @@
 
 import { listFirst } from '#common/shorten';
 import type { Groups } from '../faults/targets.ts';
-import { ESTABLISHED, LISTENING, listSockets, socketsOf } from '../machine/sockets.ts';
+import {
+  ESTABLISHED,
+  LISTENING,
+  listSockets,
+  type SocketRow,
+  socketsOf,
+  TIME_WAIT,
+} from '../machine/sockets.ts';
 import type { PortPair } from './layout.ts';
 
 const SAMPLE_MS = 1_000;
@@ -18,11 +25,13 @@ interface Member {
 
 export interface WatchedCluster {
   readonly ports: readonly PortPair[];
+  /** Those from which the taps connect to the services. */
+  readonly localPorts: ReadonlySet<number>;
   /** The services, and the command while it runs. */
   members(): readonly Member[];
 }
 
-/** Short connections escape the samples. If all of a service's do, its taps at least stay silent. */
+/** Peers may also talk in ways that no sample shows, as over Unix sockets. Their taps are silent then. */
 export function describeSilent(
   groups: Groups,
   services: readonly string[],
@@ -39,7 +48,7 @@ export function describeSilent(
 }
 
 /**
- * Samples the open sockets, so it may miss a short connection.
+ * Samples the sockets. A short connection to a replica shows after it was closed, but no longer with its sender.
  * @returns a function that ends this, and gives sentences without a full stop
  */
 export function watchBypasses(cluster: WatchedCluster): () => Promise<string[]> {
@@ -55,7 +64,15 @@ export function watchBypasses(cluster: WatchedCluster): () => Promise<string[]> 
   /** The links, by what to do about them. */
   const found = new Map<string, Set<string>>();
   const note = (advice: string, link: string): void => void found.getOrInsert(advice, new Set()).add(link);
+  const announce = (group: string | undefined, port: string): string =>
+    `Let ${group} announce {{${port}}} to its peers and clients, and only listen on {{${port}.listen}}`;
+  const connectionOf = ({ localPort, remotePort }: SocketRow): string =>
+    [localPort, remotePort].sort().join();
+  /** Those from before the command, and those that a sample has seen open. */
+  const known = new Set<string>();
+  const earlier = listSockets('tcp').then((rows) => rows.map(connectionOf));
   const sample = async (): Promise<void> => {
+    for (const connection of await earlier) known.add(connection);
     for (const inode of socketsOf(process.pid)) examined.add(inode);
     const [tcp, udp] = await Promise.all([listSockets('tcp'), listSockets('udp')]);
     for (const inode of socketsOf(process.pid)) examined.add(inode);
@@ -79,11 +96,17 @@ export function watchBypasses(cluster: WatchedCluster): () => Promise<string[]> 
       if (from === undefined || to === undefined || from.name === to.name) continue;
       const port = cluster.ports.find(({ listen }) => listen === remotePort)?.name;
       note(
-        port === undefined
-          ? `Give that port a name in the "ports" of ${to.group}`
-          : `Let ${to.group} announce {{${port}}} to its peers and clients, and only listen on {{${port}.listen}}`,
+        port === undefined ? `Give that port a name in the "ports" of ${to.group}` : announce(to.group, port),
         `${from.name} to ${port === undefined ? `port ${remotePort} of ${to.name}` : `${to.name}.${port}`}`,
       );
+    }
+    for (const row of links) known.add(connectionOf(row));
+    for (const row of tcp.filter((one) => one.state === TIME_WAIT && !known.has(connectionOf(one)))) {
+      const ends = [row.localPort, row.remotePort];
+      const to = cluster.ports.find(({ listen }) => ends.includes(listen));
+      if (to === undefined || ends.some((port) => cluster.localPorts.has(port))) continue;
+      const { group } = members.find(({ member }) => member.name === to.service)?.member ?? {};
+      note(announce(group, to.name), `short connections to ${to.service}.${to.name}`);
     }
     for (const { inode, remotePort } of udp) {
       const owner = owners.get(inode);

@@ -81,8 +81,8 @@ export class Readiness {
   }
 
   /** Waits until a replica listens behind one of its taps. */
-  async waitForListener({ name, listen }: PortPair): Promise<void> {
-    await this.#waitFor(`listen on {{${name}.listen}}`, () => findListener(listen));
+  async waitForListener({ name, listen }: PortPair, localPorts: Set<number>): Promise<void> {
+    await this.#waitFor(`listen on {{${name}.listen}}`, () => findListener(listen, localPorts));
   }
 
   /** Searches the output again only when it has grown. */

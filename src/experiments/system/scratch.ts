@@ -5,7 +5,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** A server that refuses to run as root, such as PostgreSQL, is started as another user, who must be able to write. */
+/** A server that refuses to run as root, such as PostgreSQL, is started as another user, who must be able to write. As in `/tmp`, nobody can then replace another's files. */
 const IS_ROOT = process.getuid?.() === 0;
 
 const open = new Set<Scratch>();
@@ -30,7 +30,7 @@ export class Scratch implements Disposable {
   /** Creates a folder in it, if that is missing. */
   folder(name: string): string {
     const path = join(this.path, name);
-    if (mkdirSync(path, { recursive: true }) !== undefined && IS_ROOT) chmodSync(path, 0o777);
+    if (mkdirSync(path, { recursive: true }) !== undefined && IS_ROOT) chmodSync(path, 0o1777);
     return path;
   }
 

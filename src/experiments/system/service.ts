@@ -141,7 +141,7 @@ export class Service implements ServiceTarget {
     return async () => {
       const [first] = this.#ports;
       await readiness.waitForSign();
-      if (first && ready === undefined) await readiness.waitForListener(first);
+      if (first && ready === undefined) await readiness.waitForListener(first, this.#host.wire.localPorts);
       if (port === undefined) return;
       const host = await readiness.waitForPort(port);
       if (host !== undefined) await this.#taps.get(name)?.open({ host, port });

@@ -175,6 +175,7 @@ export class System implements FaultHost, AsyncDisposable {
     if (this.#layout === undefined) return async () => [];
     const end = watchBypasses({
       ports: this.#layout.ports,
+      localPorts: this.#wire.localPorts,
       members: () => [
         ...this.services,
         ...Array.from(this.#programs, ([{ pids }, name]) => ({ name, pids })),

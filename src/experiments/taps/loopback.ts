@@ -9,11 +9,12 @@ import { errorCode } from '#common/errors';
 export const LOOPBACK = ['127.0.0.1', '::1'] as const;
 const CONNECT_MS = 1_000;
 
-/** The loopback address at which a port accepts connections, if any. */
-export async function findListener(port: number): Promise<string | undefined> {
+/** The loopback address at which a port accepts connections, if any. @param localPorts gets the port of the probe */
+export async function findListener(port: number, localPorts?: Set<number>): Promise<string | undefined> {
   for (const host of LOOPBACK) {
     const socket = connect({ port, host, signal: AbortSignal.timeout(CONNECT_MS) });
     const isOpen = await once(socket, 'connect').then(Boolean, () => false);
+    if (isOpen) localPorts?.add(socket.localPort ?? 0);
     socket.destroy();
     if (isOpen) return host;
   }

@@ -86,6 +86,7 @@ export class Tap {
       // The other end learns of an error when the socket closes.
       socket.on('error', () => {}).on('close', () => this.#sockets.delete(socket));
     }
+    server.once('connect', () => this.#wire.localPorts.add(server.localPort ?? 0));
     this.#waiting++;
     const connected = once(server, 'connect').catch(() => {});
     const [name] = await Promise.all([this.#nameClient(client), connected]);

@@ -9,6 +9,8 @@ import { dissect } from './protocols/dissect.ts';
 import type { Side } from './protocols/dissector.ts';
 
 export class Wire {
+  /** The local ports of the connections that this process has made to the services. */
+  readonly localPorts = new Set<number>();
   #isEnding = false;
   /** The servers that have answered a request. */
   readonly #answering = new Set<string>();

@@ -4,6 +4,7 @@ import { distinct, maxBy } from '#common/collections';
 import { type Fault, formatFault } from '#common/fault';
 import { shellQuote } from '#common/safety/command-line';
 import { quoteLine } from '#common/safety/quote-line';
+import { describeLeaders } from '#formats/files/injected-partitions';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import { durationOf, hitsProcess } from '../faults/actions.ts';
 import { narrowed, redirected, settingsOf } from './better-aim.ts';
@@ -51,6 +52,8 @@ export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[
     }
     case 'bypassed':
       return `links went around the taps, so the ${describeAim(now)} did not cut what it cut before; let the services announce their taps, as record advised`;
+    case 'other leader':
+      return `the ${describeAim(now)} may have missed the leader: ${describeLeaders(now).join('; ')}. Before, ${describeLeaders(old.fault).join('; ')}. Let the leader log that it leads`;
     case 'shorter':
       return `${missed} for as long; ${advice}`;
     case 'aim': {

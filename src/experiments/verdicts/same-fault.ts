@@ -5,6 +5,7 @@ import { untilOf } from '#common/fault';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
 import { RECORDED_CHARS } from '../events/records.ts';
 import { durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
+import { LOGGED } from '../faults/leaders.ts';
 import { hasRole } from '../faults/targets.ts';
 import { hasHeadOf, isNewcomer } from './same-message.ts';
 import { successorTest } from './successor.ts';
@@ -32,6 +33,7 @@ export const DIFFERENCES = [
   'other until',
   'shorter',
   'bypassed',
+  'other leader',
 ] as const;
 export type Difference = (typeof DIFFERENCES)[number];
 
@@ -70,6 +72,9 @@ export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRu
   } else if (now.message && !isSameMessage(old, firings, now.message, run)) return 'other message';
   if (!firings.some((firing) => lastsAsLong(firing, now))) return 'shorter';
   if (now.bypassed && firings.some(({ bypassed }) => !bypassed)) return 'bypassed';
+  // If the leader is found in another way than before, the fault may have hit a follower in its place.
+  const clues = new Set([LOGGED, ...firings.flatMap(({ leaders = [] }) => leaders.map(({ why }) => why))]);
+  if (now.leaders?.some(({ why }) => !clues.has(why))) return 'other leader';
   return isEndedAlike(old, now) ? undefined : 'other until';
 }
 

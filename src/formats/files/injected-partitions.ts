@@ -1,7 +1,9 @@
-/** The partitions that fired in a recording. */
+/** The partitions that fired in a recording, and their words. */
 
 import type { Period } from '#common/interval';
 import type { FaultRecord, RecordingState } from './recording-manifest.ts';
+
+const LIST = new Intl.ListFormat('en');
 
 export interface InjectedPartition extends Period {
   readonly fault: FaultRecord;
@@ -27,4 +29,27 @@ export function partitionsOf({ faults = [] }: RecordingState): InjectedPartition
         (direction !== 'in' && leaves(from, to)) || (direction !== 'out' && leaves(to, from)),
     };
   });
+}
+
+/** `cut db1 off from db2 and db3`, or `cut the messages from db1 to db2`. */
+export function describePartition({
+  hit = [],
+  apart = [],
+  direction,
+  reset,
+}: Pick<FaultRecord, 'apart' | 'direction' | 'reset'> & {
+  readonly hit?: readonly string[] | undefined;
+}): string {
+  const [inside, outside] = [LIST.format(hit), LIST.format(apart)];
+  const [senders, receivers] = direction === 'in' ? [outside, inside] : [inside, outside];
+  const what =
+    direction === undefined
+      ? `cut ${inside} off from ${outside}`
+      : `cut the messages from ${senders} to ${receivers}`;
+  return reset ? `${what} by resetting connections` : what;
+}
+
+/** For each group whose roles a fault names: `db1 was taken to be the leader of db, as it logged`. */
+export function describeLeaders({ leaders = [] }: Pick<FaultRecord, 'leaders'>): string[] {
+  return leaders.map(({ group, name, why }) => `${name} was taken to be the leader of ${group}, ${why}`);
 }

@@ -6,7 +6,7 @@ import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { whyUnfired } from '#experiments/answers/describe-faults';
 import { durationOf, hitsProcess, isDelay, KINDS } from '#experiments/faults/actions';
-import { describePartition } from '#formats/files/describe-partition';
+import { describePartition } from '#formats/files/injected-partitions';
 import type { FaultRecord, RecordingState } from '#formats/files/recording-manifest';
 import type { Judged } from '../problems/judge.ts';
 import { COMPLAINT } from '../run/error-score.ts';

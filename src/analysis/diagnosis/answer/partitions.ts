@@ -3,8 +3,7 @@
 import { distinct } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 import { listAndCount } from '#common/shorten';
-import { describePartition } from '#formats/files/describe-partition';
-import { type InjectedPartition, partitionsOf } from '#formats/files/injected-partitions';
+import { describePartition, type InjectedPartition, partitionsOf } from '#formats/files/injected-partitions';
 import type { RecordingState } from '#formats/files/recording-manifest';
 import type { Tenure } from '../facts/cluster/tenures.ts';
 import type { Judged } from '../problems/judge.ts';

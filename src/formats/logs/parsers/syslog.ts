@@ -89,11 +89,10 @@ const ISO_HOST = /^(?:[A-Za-z][\w.:-]{0,255}(?<!:)|\d[\w.:-]{0,255}(?<=\d)) (?! 
 /** rsyslog's numeric zone, or a host name with more than letters. */
 const TYPICAL_ZONE_OR_HOST = /^[+-]| [A-Za-z]{0,63}[\d.-]/;
 /**
- * Signs of a program's own line: a time without a zone; two plain words after the nanoseconds of Docker or a recording,
- * which syslog never has (`stale read: `); or a capitalized and a plain word (`Requested flags: `).
+ * Signs of a program's own line: a time without a zone; a time in nanoseconds, which Docker and recordings write and
+ * syslog does not; or a capitalized and a plain word (`Requested flags: `).
  */
-const SENTENCE =
-  /^T[\d:.,]{5,20} |^T[\d:]{8}\.\d{9}Z [a-z]{1,30} [a-z]{1,30}$|^\S{1,40} [A-Z][a-z]{1,30} [A-Z]?[a-z]{1,30}$/;
+const SENTENCE = /^T[\d:.,]{5,20} |^T[\d:]{8}\.\d{9}Z |^\S{1,40} [A-Z][a-z]{1,30} [A-Z]?[a-z]{1,30}$/;
 /** Heroku's `app[web.1]:`. After another program's name, a plain word in brackets is a thread. */
 const HEROKU_TAG = /^([A-Za-z\d][^\s[]{0,100})\[([^\s\]]{0,58})\]:(?:\s|$)/;
 

@@ -60,6 +60,12 @@ const SAMPLES: Sample[] = [
     time: '2024-01-15T10:30:45.000Z',
     message: 'stale read: 1 after 2',
   },
+  ...['STALE READ: 1 after 2', 'order-7 lost: not in the set', 'write_2 re-read: nil'].map((message) => ({
+    name: `"${message}" after the nanoseconds of a recording`,
+    text: `2024-01-15T10:30:45.000000123Z ${message}`,
+    time: '2024-01-15T10:30:45.000Z',
+    message,
+  })),
   {
     name: 'two words after a time without a zone',
     text: '2024-01-15T10:30:45 AS-REQ authtime: unset',
