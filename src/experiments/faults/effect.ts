@@ -8,7 +8,8 @@ import type { Firing } from './firing.ts';
 
 /** What a process does this soon after a delay is taken to have waited for it. */
 const MAX_FOLLOWERS = 3;
-const CUT_SHORT_SHARE = 0.9;
+/** A timer may end this much early by the wall clock. */
+export const TIMER_SLACK_MS = 10;
 
 export interface Effect {
   readonly firing: Firing;
@@ -74,7 +75,7 @@ export function effectsOf(run: { firings: readonly Firing[]; events: readonly Ev
 
 /** Whether the end of the command ended a delay before its time. */
 export function isCutShort({ firing: { fault, startMs }, endMs, awaited }: Effect): boolean {
-  return !awaited && endMs - startMs < CUT_SHORT_SHARE * (durationOf(fault) ?? 0);
+  return !awaited && endMs - startMs < (durationOf(fault) ?? 0) - TIMER_SLACK_MS;
 }
 
 function isRepeatOf(a: Event, b: Event): boolean {

@@ -6,6 +6,7 @@ import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { whyUnfired } from '#experiments/answers/describe-faults';
 import { durationOf, hitsProcess, isDelay, KINDS } from '#experiments/faults/actions';
+import { TIMER_SLACK_MS } from '#experiments/faults/effect';
 import { describePartition } from '#formats/files/injected-partitions';
 import type { FaultRecord, RecordingState } from '#formats/files/recording-manifest';
 import type { Judged } from '../problems/judge.ts';
@@ -17,8 +18,6 @@ import { describeLeadersAround } from './partitions.ts';
 
 const QUOTE_CHARS = { on: 80, at: 160, nearest: 100 };
 const NEAREST_SHOWN = 3;
-/** A timer may end this much early by the wall clock. */
-const TIMER_SLACK_MS = 10;
 
 /** One fault, with its record from each run that had it. */
 interface Planned {
