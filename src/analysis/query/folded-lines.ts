@@ -9,8 +9,9 @@ import type { TextSearch } from '#formats/logs/text-search';
 import { Hash, HashMap } from '#telemetry/table/hashing';
 import { nodeOf } from '#telemetry/table/load-table';
 import { compactText, formatPair, recordBody } from '#telemetry/table/record-body';
-import type { Form } from '#telemetry/table/table';
+import { type Form, hasWordSlots } from '#telemetry/table/table';
 import type { Dependency } from '#telemetry/table/table-access';
+import { valuesOfWords, variableWordsOf } from '#telemetry/table/variable-words';
 import type { RecordRow } from './answer-schema.ts';
 import type { FieldAccess } from './field-access.ts';
 import { hiddenMatches, recordRow, selectFields } from './record-row.ts';
@@ -90,7 +91,8 @@ class Folder {
   #foldByValues(row: number): Fold | false {
     const { table } = this.#access.loaded;
     const form = table.formOf(row);
-    if (this.#isFull && !form.isOverflow && !this.#shapes.has(this.#shapeOf(form))) return false;
+    if (this.#isFull && !form.isOverflow && !this.#shapes.has(this.#shapeOf(form)) && !hasWordSlots(form))
+      return false;
     this.#shownOfForm.getOrInsertComputed(form, () => this.#shownValues(row));
     const shown = this.#shownOfForm.get(form);
     if (shown === undefined) return this.#foldByText(row);
@@ -140,6 +142,10 @@ class Folder {
     this.#shapes.add(this.#shapeOf(this.#access.loaded.table.formOf(row)));
     for (const text of [event.raw, recordBody(event)])
       for (const value of this.#access.valuesIn(text)) this.#values.add(value);
+    // The same word may be fixed in one form, and a slot in another.
+    this.#shapes.add(shapeOf(event.message));
+    for (const value of valuesOfWords(this.#access, recordBody(event)).values()) this.#values.add(value);
+    for (const { value } of variableWordsOf(this.#access, row)) this.#values.add(value);
     return fold;
   }
 

@@ -4,7 +4,7 @@ import type { FieldValue } from '#formats/logs/fields/record-values';
 import { parseTarget } from '#formats/logs/requests/served-request';
 import { Hash, HashMap } from './hashing.ts';
 import { secretPositions } from './secret-slots.ts';
-import type { Form } from './table.ts';
+import { type Form, hasVariableKeys } from './table.ts';
 import type { Dependency, TableAccess } from './table-access.ts';
 
 /** How the rows of one form get their value. */
@@ -99,7 +99,8 @@ export class FieldColumn {
     const position = form.isPlainJson ? form.slots.findIndex(({ member }) => member === name) : -1;
     if (position >= 0 && parsedRows === 0) return this.#memberPlan(form, position, row);
     const isInSlot = form.slots.some(({ member }) => name.startsWith(`${member}.`));
-    if (isInSlot || UNPLANNED.test(name) || (/\d/.test(name) && !form.isPlainJson)) return false;
+    if (isInSlot || hasVariableKeys(form) || UNPLANNED.test(name) || (/\d/.test(name) && !form.isPlainJson))
+      return false;
     if (this.#parse(row) === undefined && !isOfWriter(name)) {
       // The names in a line are among its fixed words. The fields of a request are there only if its numbers are valid.
       const isRequest = !form.isPlainJson && parseTarget(form.message) !== undefined;
@@ -123,7 +124,7 @@ export class FieldColumn {
     // The slot has neither the unit of `"12ms"` nor its quotes. Both are the same in all rows of the form.
     const written = this.#access.reader.firstLine(row);
     const { scanner } = this.#access.loaded;
-    this.#access.valuesIn(written);
+    this.#access.valuesIn(written, form);
     const unit = scanner.textOf(form.slots[position]?.index ?? 0).replace(/^[\d.]+/, '');
     const fromNumber = unit === '' ? Number : (value: number): string => `${value}${unit}`;
     return { id: form.id, positions: [position], isByStream: false, fromNumber };

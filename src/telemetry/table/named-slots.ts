@@ -42,7 +42,7 @@ const UNIT_BYTES = 14;
 const DURATION_BYTES = 64;
 
 /**
- * Numbers that are secrets are left out. Empty if the values of the row cannot be found in its text again.
+ * Words without a digit, and numbers that are secrets, are left out. Empty if the values of the row cannot be found in its text again.
  * @param isSigned whether a minus, which is part of the form, goes into the `text` and the `factor` of its number
  */
 export function namedSlots(access: TableAccess, row: number, isSigned: boolean = false): NamedSlot[] {
@@ -59,8 +59,8 @@ export function namedSlots(access: TableAccess, row: number, isSigned: boolean =
   // The number of a tapped connection only counts the connections before it.
   const connectionStart = isWire(event) ? scanner.bytes.indexOf(' #', bodyStart) + 2 : -1;
   let measuredUntil = 0;
-  return slots.flatMap(({ index, member, isNumber }, position): NamedSlot | [] => {
-    if (secrets.includes(position)) return [];
+  return slots.flatMap(({ index, member, isNumber, word }, position): NamedSlot | [] => {
+    if (word !== undefined || secrets.includes(position)) return [];
     const [start = 0, end = 0] = [scanner.starts[index], scanner.ends[index]];
     const written = scanner.bytes.toString('utf8', Math.max(0, start - NAME_BYTES), start);
     if (start === connectionStart) return [];

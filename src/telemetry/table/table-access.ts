@@ -9,6 +9,7 @@ import { type LoadedTable, nodeOf } from './load-table.ts';
 import { RecordReader } from './record-reader.ts';
 import { RowRecord } from './row-record.ts';
 import { MAX_SCANNED_BYTES, scannedText } from './scan/file-scan.ts';
+import { type Form, hasVariableKeys, hasWordSlots } from './table.ts';
 
 /** A value of a form that a result depends on. */
 export interface Dependency {
@@ -81,31 +82,35 @@ export class TableAccess {
   /** Scans the text of a row again, so that the scanner describes it. Returns its values. */
   scanAgain(row: number): Float64Array {
     const { reader, loaded } = this;
-    return this.valuesIn(
-      loaded.table.formOf(row).isScanned ? reader.firstLine(row) : scannedText(reader.event(row)),
-    );
+    const form = loaded.table.formOf(row);
+    return this.valuesIn(form.isScanned ? reader.firstLine(row) : scannedText(reader.event(row)), form);
   }
 
-  /** The values that a row would have for a line. They are valid until the next call. */
-  valuesIn(line: string): Float64Array {
+  /**
+   * The values that a row would have for a line. They are valid until the next call.
+   * @param form that of the line, which says which of its words are slots
+   */
+  valuesIn(line: string, form?: Form): Float64Array {
     const { scanner } = this.loaded;
     const bytes = Buffer.from(line.slice(0, MAX_SCANNED_BYTES));
     scanner.scan(bytes, 0, bytes.length, 0);
+    if (form && hasWordSlots(form)) scanner.scanWords(form.slots.flatMap(({ word }) => word?.position ?? []));
     return scanner.values.subarray(0, scanner.slots);
   }
 
   /**
    * Finds the values that something derived from a record depends on, by changing each in the row's line and parsing
    * that. The result holds for all rows of its form. Undefined if their values do not determine it, because their form is
-   * not scanned or it depends on their time.
+   * not scanned, it has variable keys, or the result depends on their time.
    */
   dependencies(row: number, derive: (record: RowRecord) => unknown): Dependency[] | undefined {
     const { loaded, reader } = this;
     const { table, scanner } = loaded;
-    const { isScanned, slots, format, level } = table.formOf(row);
-    if (!isScanned) return undefined;
+    const form = table.formOf(row);
+    const { isScanned, slots, format, level } = form;
+    if (!isScanned || hasVariableKeys(form)) return undefined;
     const line = reader.firstLine(row);
-    const values = this.valuesIn(line);
+    const values = this.valuesIn(line, form);
     // The scanner may have learned since that one of the slots is a message.
     if (!slots.every(({ index }, position) => values[index] === table.valueAt(row, position)))
       return undefined;
@@ -156,7 +161,7 @@ function otherTime(text: string): string {
 
 /** Every part of the word changes, since a result may have only one of them. The letters and digits of escapes stay. */
 function otherWord(text: string): string {
-  return text.replace(/\\u[\da-f]{4}|\\.|\d|(?<![a-z\d])[a-z](?![a-z]{0,8}\d)/gi, (match) => {
+  return text.replace(/\\u[\da-f]{4}|\\.|\d|(?<![a-z\d])[a-z\x80-\uffff](?![a-z]{0,8}\d)/gi, (match) => {
     if (match.startsWith('\\')) return match;
     return /\d/.test(match) ? otherDigit(match) : match === 'a' ? 'b' : 'a';
   });

@@ -23,6 +23,11 @@ export interface Slot {
   readonly member: string | undefined;
   /** Whether the rows hold its number. Otherwise they hold a 52-bit hash of its text, or an amount that `parseAmount` read. */
   readonly isNumber: boolean;
+  /**
+   * Set for a word without a digit: its position among such words, and whether it names a value. Other forms may have the
+   * same word fixed, so its values do not tell which records have it.
+   */
+  readonly word: { readonly position: number; readonly isKey: boolean } | undefined;
 }
 
 /** What all records have in common that differ only in their variable words. */
@@ -32,7 +37,7 @@ export interface Form {
   readonly format: string;
   /** An HTTP status of 400 or more. */
   readonly status: number | undefined;
-  /** The message of its first record, shortened and not masked. */
+  /** The message of its first record, shortened and not masked. It has `0` for each word that is a slot. */
   readonly message: string;
   /** For structured records without a message: each key, with its value if that may be one of few. */
   readonly members: ReadonlyMap<string, string | undefined> | undefined;
@@ -58,6 +63,16 @@ export interface Form {
   readonly isPlainJson: boolean;
   /** Whether it stands for all records beyond the limit on forms that have its level. */
   readonly isOverflow: boolean;
+}
+
+/** Whether the records of a form differ in a word without a digit. */
+export function hasWordSlots({ slots }: Form): boolean {
+  return slots.some(({ word }) => word !== undefined);
+}
+
+/** Whether the records of a form differ in the names of their fields. */
+export function hasVariableKeys({ slots }: Form): boolean {
+  return slots.some(({ word }) => word?.isKey);
 }
 
 /** What records say about who wrote them. */

@@ -5,6 +5,7 @@ import { Hash, HashMap } from './hashing.ts';
 import { compactText } from './record-body.ts';
 import type { Form } from './table.ts';
 import type { TableAccess } from './table-access.ts';
+import { commonWordOf, variableWordsOf } from './variable-words.ts';
 
 const MAX_VALUES = 4;
 /** One record of each cell is read. A kind with more cells is not counted. */
@@ -64,9 +65,23 @@ export function divisionsOf(access: TableAccess, rows: ArrayLike<number> & Itera
     wordsOf(access, row, new Set(positions.get(table.formOf(row))?.map((at) => table.valueAt(row, at)))),
   );
   const length = Math.max(0, ...lines.map((words) => words.length));
-  return Array.from({ length }, (_, at) => divisionAt(cells, lines, at) ?? [])
+  const divisions = Array.from({ length }, (_, at) => divisionAt(cells, lines, at) ?? [])
     .flat()
     .filter(({ name, values }) => rows.length >= (name ? 2 * values.length : values.length + 1));
+  return [...byCommonWord(access, rows), ...divisions];
+}
+
+/** Of a word that has many values, the one that stands out. */
+function byCommonWord(access: TableAccess, rows: ArrayLike<number> & Iterable<number>): Division[] {
+  const common = commonWordOf(access, rows);
+  const having = new Set(common?.rows);
+  const other = common && Array.from(rows).find((row) => !having.has(row));
+  if (common === undefined || other === undefined) return [];
+  const values = [
+    { word: common.word, count: having.size, row: common.rows[0] ?? 0 },
+    { word: 'other words', count: rows.length - having.size, row: other },
+  ];
+  return [{ name: undefined, values }];
 }
 
 function divisionAt(cells: readonly Cell[], lines: readonly Words[], at: number): Division | undefined {
@@ -95,10 +110,15 @@ function wordsOf(access: TableAccess, row: number, values: ReadonlySet<number>):
   const words = text.split(WORD_BREAK).filter(Boolean);
   // The value of a JSON member may vary without a digit in it, so only the message counts.
   const inMessage = event.message.split(WORD_BREAK).filter(Boolean).length;
+  const varying = variableWordsOf(access, row).flatMap(({ text, value }) => (values.has(value) ? [] : text));
   return words
     .slice(0, inMessage)
     .map((word) =>
-      !word.endsWith('…') && access.valuesIn(word).every((value) => values.has(value)) ? word : undefined,
+      !word.endsWith('…') &&
+      !varying.some((text) => word.includes(text)) &&
+      access.valuesIn(word).every((value) => values.has(value))
+        ? word
+        : undefined,
     );
 }
 

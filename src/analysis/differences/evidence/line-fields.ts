@@ -7,6 +7,7 @@ import { roleOf } from '#telemetry/requests/attributes';
 import { formKeys } from '#telemetry/table/form-keys';
 import { type NamedSlot, namedSlots } from '#telemetry/table/named-slots';
 import { compactText } from '#telemetry/table/record-body';
+import { hasWordSlots } from '#telemetry/table/table';
 import type { ItemField } from './evidence.ts';
 import { describeField, isIncidentalName } from './fields.ts';
 import { formOfItem, type LineStore, rowOf } from './line-store.ts';
@@ -169,7 +170,9 @@ function wordField(
   models: readonly Model[],
   formOf: (item: number) => number,
 ): ItemField | undefined {
-  if (models.length < 2) return undefined;
+  // A word that is a slot in one form may be fixed in another, which then does not have all its records.
+  const hasSlots = models.some(([, item]) => hasWordSlots(sideOf(item).table.formOf(rowOf(item))));
+  if (models.length < 2 || hasSlots) return undefined;
   const words = models.map(([, item]) => {
     const { access, table } = sideOf(item);
     const body = compactText(access.reader.event(rowOf(item)), MAX_BODY_CHARS);

@@ -2,7 +2,7 @@
 
 import { parseTarget } from '#formats/logs/requests/served-request';
 import type { RowRecord } from '#telemetry/table/row-record';
-import type { Form } from '#telemetry/table/table';
+import { type Form, hasVariableKeys } from '#telemetry/table/table';
 import type { TableAccess } from '#telemetry/table/table-access';
 import { typed } from '../values.ts';
 
@@ -58,7 +58,7 @@ export class NamedAttributes {
   /** Whether the scanner now has the row's slots. It may have learned since that one of them is a message. */
   #scan(row: number, line: string): boolean {
     const { table } = this.#access.loaded;
-    const values = this.#access.valuesIn(line);
+    const values = this.#access.valuesIn(line, table.formOf(row));
     return table
       .formOf(row)
       .slots.every(({ index }, position) => values[index] === table.valueAt(row, position));
@@ -120,7 +120,9 @@ export class NamedAttributes {
  * Whether other rows of a form may have a key that one lacks. The names in a line are among its fixed words, except those
  * with a digit and those within a slot. The fields of a request are there only if its numbers are valid.
  */
-function mayAppear(key: string, { slots, isPlainJson, message }: Form): boolean {
+function mayAppear(key: string, form: Form): boolean {
+  const { slots, isPlainJson, message } = form;
+  if (hasVariableKeys(form)) return true;
   const isInSlot = slots.some(({ member }) => member !== undefined && `${key}.`.startsWith(`${member}.`));
   return isInSlot || /\d/.test(key) || (!isPlainJson && parseTarget(message) !== undefined);
 }

@@ -1,13 +1,14 @@
-import { isDigit } from '#common/chars';
 import type { ServedRequest } from './served-request.ts';
 
 /** A node in the trie of routes. */
 interface Branch {
   route: string;
   below: Map<string, Branch>;
+  /** Set once a name below it was not read. It may be any later name, whose route would then lack that request. */
+  isClosed?: true;
 }
 
-const ANY = '*';
+export const ANY = '*';
 /** More distinct names than this at one path position are entities (articles, users), not routes. */
 const MAX_NAMES = 24;
 const MAX_BRANCHES = 256;
@@ -43,21 +44,18 @@ export class Routes {
     for (let from = 0, depth = 0; branch && from < target.length && depth < MAX_DEPTH; depth++) {
       const slash = target.indexOf('/', from);
       const to = slash < 0 ? target.length : slash;
-      if (to > from)
-        branch = this.#below(
-          branch,
-          isDigit(target.charCodeAt(from)) ? ANY : target.slice(from, to),
-          mayBeNew,
-        );
+      if (to > from) branch = this.#below(branch, target.slice(from, to), mayBeNew);
       from = to + 1;
     }
     return branch?.route;
   }
 
-  #below({ route, below }: Branch, part: string, mayBeNew: boolean): Branch | undefined {
+  #below(above: Branch, part: string, mayBeNew: boolean): Branch | undefined {
+    const { route, below } = above;
+    if (part.includes(ANY)) above.isClosed = true;
     const known = below.get(part);
     if (known !== undefined) return known;
-    const name = below.size < MAX_NAMES && NAME.test(part) ? part : ANY;
+    const name = below.size < MAX_NAMES && !above.isClosed && NAME.test(part) ? part : ANY;
     let branch = below.get(name);
     if (branch === undefined && mayBeNew && this.#branches++ < MAX_BRANCHES) {
       const joined = route === '' ? `${name}/` : route.endsWith('/') ? route + name : `${route}/${name}`;

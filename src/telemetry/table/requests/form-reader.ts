@@ -5,13 +5,15 @@ import { increment } from '#common/counting';
 import { holdsMethod } from '#formats/logs/parsers/json/content';
 import { findLayout } from '#formats/logs/requests/access-logs';
 import { createRequestReader } from '#formats/logs/requests/request-reader';
-import { withoutIds } from '#formats/logs/requests/routes';
+import { ANY, withoutIds } from '#formats/logs/requests/routes';
 import { parseTarget, type ServedRequest } from '#formats/logs/requests/served-request';
 import { createFieldReader } from '#formats/logs/requests/structured-logs';
 import { Hash, HashMap } from '../hashing.ts';
 import type { RowRecord } from '../row-record.ts';
-import type { Slot } from '../table.ts';
+import { replaceWords } from '../scan/line-words.ts';
+import { hasWordSlots, type Slot } from '../table.ts';
 import type { TableAccess } from '../table-access.ts';
+import { valuesOfWords, variableWordsOf } from '../variable-words.ts';
 
 /** What many requests have in common: all but their duration and the ids in their target. */
 export interface Exchange
@@ -46,6 +48,8 @@ interface Shared {
   readonly access: TableAccess;
   /** How many more records may be parsed for their target alone. */
   targets: number;
+  /** If words are slots, the values of those that a target has had in full. Only they can be part of a route. */
+  readonly words: Set<number> | undefined;
 }
 
 /** Where ids make most paths distinct, this many are parsed. */
@@ -57,7 +61,11 @@ const MAX_TARGETS = 5_000;
  */
 export function createFormOpener(access: TableAccess): (row: number) => FormReader | undefined {
   const { table } = access.loaded;
-  const shared: Shared = { access, targets: MAX_TARGETS };
+  const shared: Shared = {
+    access,
+    targets: MAX_TARGETS,
+    words: table.forms.some(hasWordSlots) ? new Set() : undefined,
+  };
   const counts = table.occurrences('form');
   const membersOf = memoize((slots: readonly Slot[]) =>
     slots.flatMap(({ member, isNumber }) => (member === undefined ? [] : `${member} ${isNumber}`)).join('\n'),
@@ -108,6 +116,8 @@ export class FormReader {
   readonly #shared: Shared;
   readonly #read: Read;
   readonly #plan: Plan | undefined;
+  /** The positions of the words that only the target depends on. */
+  readonly #pathWords: readonly number[];
   readonly #hash = new Hash();
 
   /** @param rows how many rows a plan would serve */
@@ -124,6 +134,8 @@ export class FormReader {
     this.#shared = shared;
     this.#read = read;
     this.#plan = plan;
+    this.#pathWords =
+      plan?.positions.filter((at) => plan.slots[at]?.word && !plan.untargeted.includes(at)) ?? [];
   }
 
   /** A reader with the same plan for another form with the same members. Undefined if the plan does not hold there. */
@@ -168,8 +180,31 @@ export class FormReader {
 
   #keyOf(row: number, seed: number, positions: readonly number[]): Hash {
     const hash = this.#hash.start(seed);
-    for (const position of positions) hash.addNumber(this.#shared.access.loaded.table.valueAt(row, position));
+    const { access, words } = this.#shared;
+    for (const position of positions) {
+      const value = access.loaded.table.valueAt(row, position);
+      hash.addNumber(this.#pathWords.includes(position) && !words?.has(value) ? 0 : value);
+    }
     return hash;
+  }
+
+  /** The target of a row, with `*` for the variable words that no earlier target has had. */
+  #targetOf(row: number, written: string): string {
+    const { access, words } = this.#shared;
+    if (words === undefined) return withoutIds(written);
+    const unknown =
+      this.#pathWords.length === 0
+        ? []
+        : variableWordsOf(access, row).filter(({ value }) => !words.has(value));
+    const target = withoutIds(
+      replaceWords(
+        written,
+        unknown.map(({ text }) => text),
+        ANY,
+      ),
+    );
+    for (const value of valuesOfWords(access, target).values()) words.add(value);
+    return target;
   }
 
   #parse(row: number, isTargetUnread: boolean): Exchange | undefined {
@@ -184,7 +219,7 @@ export class FormReader {
       caller,
       outcome,
       isTargetUnread,
-      target: isTargetUnread ? undefined : target && withoutIds(target),
+      target: isTargetUnread ? undefined : target && this.#targetOf(row, target),
     };
   }
 }

@@ -230,10 +230,11 @@ export class FileScan implements LineSource {
 
   /** Scans the text of a parsed record, for its form and its values. */
   #formOf(event: LogEvent, origin: FormOrigin): Form {
-    const { scanner, forms, times } = this.#shortcuts;
+    const { scanner, forms, times, words } = this.#shortcuts;
     const length = scratch.write(scannedText(event));
     scanner.scan(scratch, 0, length, 0);
     if (forms.learnTextMembers(event)) scanner.scan(scratch, 0, length, 0);
+    words.apply();
     const { timeMs } = event;
     return forms.formOf(event, origin, () =>
       timeMs === undefined ? undefined : times.find(timeMs, this.trial.time)[0],

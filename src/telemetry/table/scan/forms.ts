@@ -25,6 +25,7 @@ import {
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Slot, Table } from '../table.ts';
 import { isFailure, type LineScanner } from './line-scanner.ts';
+import { replaceWords } from './line-words.ts';
 
 /** A string member with more values than this does not tell kinds of records apart. */
 export const FEW_VALUES = 16;
@@ -86,7 +87,7 @@ export class Forms {
     const hash = this.#hash.start(this.#scanner.hash.low, this.#scanner.hash.high);
     hash.addText(`${level} ${format}`).addInt(status ?? 0);
     for (const value of members?.values() ?? []) hash.addText(value ?? '');
-    if (!isScanned) hash.addNumber(members ? 0 : shapeOf(event.message));
+    if (!isScanned) hash.addNumber(members ? 0 : shapeOf(this.#withoutWords(event.message)));
     const isWhole = origin === 'batched' && this.#hasScannedAll(event);
     const lineHash = isWhole ? this.#lineHash.start(hash.low, hash.high) : undefined;
     const alike = lineHash && this.#ofWholeLines.get(lineHash);
@@ -124,7 +125,7 @@ export class Forms {
       level,
       format,
       status,
-      message: revealsSecret(event) ? REDACTED : shortened(event.message),
+      message: revealsSecret(event) ? REDACTED : shortened(this.#withoutWords(event.message)),
       members,
       exception: failure.exception && shortened(failure.exception),
       cause: causeOf(failure),
@@ -174,6 +175,17 @@ export class Forms {
     return !lostMember && end >= ownLine(event).length && end < MAX_MESSAGE_CHARS;
   }
 
+  /** A part of the scanned line with `0` for each word that is a slot. */
+  #withoutWords(text: string): string {
+    const scanner = this.#scanner;
+    if (scanner.wordSlots.length === 0) return text;
+    return replaceWords(
+      text,
+      scanner.wordSlots.map((slot) => scanner.textOf(slot)),
+      '0',
+    );
+  }
+
   #membersOf(event: LogEvent): Map<string, string | undefined> {
     const members = new Map<string, string | undefined>();
     for (const { name, value } of eventAttributes(event)) {
@@ -184,21 +196,28 @@ export class Forms {
         !isData && text !== '' && text.length <= MAX_VALUE_CHARS && Number.isNaN(Number(text));
       if (isCandidate && !this.#memberValues.has(name)) this.#memberValues.set(name, new Set());
       if (isCandidate && this.hasFewValues(name)) this.#memberValues.get(name)?.add(text);
-      members.set(name, isCandidate && this.hasFewValues(name) ? text : undefined);
+      const isFixed = isCandidate && this.hasFewValues(name) && this.#withoutWords(text) === text;
+      members.set(this.#withoutWords(name), isFixed ? text : undefined);
     }
     return members;
   }
 
   #slotsWithout(time: SlotRange | undefined): Slot[] {
-    const { slots, members, isNumber } = this.#scanner;
+    const { slots, members, isNumber, wordSlots, words } = this.#scanner;
+    const wordAt = (slot: number): Slot['word'] => {
+      const position = words.chosen?.[wordSlots.indexOf(slot)];
+      return position === undefined ? undefined : { position, isKey: this.#scanner.isKey(position) };
+    };
     const hash = this.#hash.start(time?.first ?? -1, time?.last ?? -1);
     for (let slot = 0; slot < slots; slot++) hash.addInt(members[slot]?.id ?? 0).addInt(isNumber[slot] ?? 0);
+    for (const slot of wordSlots) hash.addInt(slot).addText(JSON.stringify(wordAt(slot)));
     const known = this.#slotLists.get(hash);
     if (known !== undefined) return known;
     const all = Array.from({ length: slots }, (_, index) => ({
       index,
       member: members[index]?.name,
       isNumber: isNumber[index] === 1,
+      word: wordAt(index),
     }));
     if (time !== undefined) all.splice(time.first, time.last - time.first + 1);
     return this.#slotLists.add(hash, all);

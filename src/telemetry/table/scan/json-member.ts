@@ -8,6 +8,7 @@ import { Hash, HashMap } from '../hashing.ts';
 
 /** Objects that have ids as their keys would add members without end. Further ones are nameless. */
 const MAX_MEMBERS = 20_000;
+const MAX_MEMBERS_OF_INNER_OBJECT = 1_000;
 
 export class JsonMember {
   readonly id: number;
@@ -27,16 +28,20 @@ export class JsonMember {
   hasProse = false;
   /** The member that followed it last. */
   next: JsonMember | undefined = undefined;
+  /** The number of its own members, and the one that stands for all of them that are nameless. */
+  size = 0;
+  unnamed: JsonMember | undefined = undefined;
 
   constructor(id: number, keyHash: number, key?: string, parent?: JsonMember) {
-    const name = parent?.name === undefined || key === undefined ? key : `${parent.name}.${key}`;
+    const isOutermost = parent?.parent === undefined;
+    const name = isOutermost ? key : key && parent.name && `${parent.name}.${key}`;
     const role = (roleOfKey(name ?? '') ?? roleOfKey(key ?? ''))?.role;
     this.id = id;
     this.keyHash = keyHash;
     this.name = name;
     this.parent = parent;
     this.isLevel = role === 'level';
-    this.isText = this.isLevel || isErrorName(name ?? '') || isTraceKey(key ?? '');
+    this.isText = this.isLevel || isErrorName(name ?? key ?? '') || isTraceKey(key ?? '');
     this.isStatus = isStatusName(key ?? '');
     this.isTime = role === 'time';
     this.isWriter = role === 'node' || role === 'service';
@@ -53,12 +58,19 @@ export class JsonMembers {
     return new Set(this.#known.values.flatMap(({ name, hasProse }) => (hasProse ? [name] : [])));
   }
 
+  /** The member that stands for those of an object whose keys are variable, or too many. */
+  unnamed(parent: JsonMember): JsonMember {
+    parent.unnamed ??= new JsonMember(~parent.id, Number.NaN, undefined, parent);
+    return parent.unnamed;
+  }
+
   /** The member of an object whose key is in `[start, end)`. */
   find(parent: JsonMember, keyHash: number, bytes: Buffer, start: number, end: number): JsonMember {
     const hash = this.#hash.start(keyHash, parent.id);
     const known = this.#known.get(hash);
     if (known !== undefined) return known;
-    if (this.#known.size >= MAX_MEMBERS) return new JsonMember(-1, keyHash, undefined, parent);
+    if (this.#known.size >= MAX_MEMBERS) return this.unnamed(parent);
+    if (parent !== this.root && parent.size++ >= MAX_MEMBERS_OF_INNER_OBJECT) return this.unnamed(parent);
     return this.#known.add(
       hash,
       new JsonMember(this.#known.size + 1, keyHash, bytes.toString('utf8', start, end), parent),

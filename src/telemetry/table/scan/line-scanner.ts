@@ -15,6 +15,7 @@ import { GOLDEN_RATIO, FNV_PRIME as PRIME } from '#common/hash';
 import { Hash } from '../hashing.ts';
 import { parseAmount } from './amounts.ts';
 import { type JsonMember, JsonMembers } from './json-member.ts';
+import { LineWords } from './line-words.ts';
 import {
   AMOUNT,
   DIGIT,
@@ -29,6 +30,7 @@ import {
   MAX_DIGITS,
   MAX_SLOTS,
   NUMBER,
+  WORD,
   ZERO,
 } from './scan-codes.ts';
 
@@ -62,7 +64,7 @@ const MAX_STATUS_WORDS = 10_000;
 
 /**
  * A word with a digit is variable, and so is the value of a JSON member other than the message, the level and the
- * error. After `scan`, the fields describe the line until the next call. The steps of `Hash` are written out in the
+ * error. Any other word is variable only in `scanWords`. After `scan`, the fields describe the line until the next call. The steps of `Hash` are written out in the
  * loops, where V8 would not inline the calls.
  */
 export class LineScanner {
@@ -84,6 +86,13 @@ export class LineScanner {
   start = 0;
   end = 0;
   readonly json = new JsonMembers();
+  /** Filled by `scanWords`. */
+  readonly words = new LineWords();
+  /** The slots that are words without a digit, one for each of `words.chosen`. */
+  readonly wordSlots: number[] = [];
+  /** Set during `scanWords`. */
+  #words: LineWords | undefined;
+  #seed = 0;
   readonly #key = new Hash();
   /** By the hash of a word, whether a status may follow it. */
   readonly #statusWords = new Map<number, boolean>();
@@ -93,10 +102,34 @@ export class LineScanner {
     this.bytes = bytes;
     this.start = start;
     this.end = end;
+    this.#seed = seed;
     this.slots = this.status = 0;
+    if (this.wordSlots.length > 0) this.wordSlots.length = 0;
     this.lostMember = false;
     this.hash.start(seed);
     for (let at = this.#text(start, false); at < end;) at = this.#text(this.#object(at), false);
+  }
+
+  /**
+   * Scans the same line again, and lists its words.
+   * @param chosen the positions of those that are slots. Without it, no word is part of the hash.
+   */
+  scanWords(chosen: readonly number[] | undefined): void {
+    this.#words = this.words.start(chosen);
+    this.scan(this.bytes, this.start, this.end, this.#seed);
+    this.#words = undefined;
+  }
+
+  /** The word at a position in `words`. */
+  wordAt(position: number): string {
+    return this.bytes.toString('utf8', this.words.starts[position], this.words.ends[position]);
+  }
+
+  /** Whether the word at a position in `words` may be the name of a value: `a=`, `a:` or `"a":`. */
+  isKey(position: number): boolean {
+    let at = this.words.ends[position] ?? 0;
+    while (at < this.end && (this.bytes[at] === QUOTE || this.bytes[at] === BACKSLASH)) at++;
+    return at < this.end && (this.bytes[at] === EQUALS || this.bytes[at] === COLON);
   }
 
   /** The text of a slot, as it is written. */
@@ -119,6 +152,7 @@ export class LineScanner {
   #text(from: number, isInString: boolean): number {
     const { bytes, end, hash } = this;
     const classes = CLASSES;
+    const words = this.#words;
     let { low, high } = hash;
     let lastWord = 0;
     let lastWordStart = from;
@@ -156,6 +190,7 @@ export class LineScanner {
       if ((seen & DIGIT) === 0 || (code === EQUALS && classes[bytes[start] ?? 0] === LETTER)) {
         lastWord = word;
         lastWordStart = start;
+        if (words !== undefined && this.#isLeftOut(words, start, at, word, check)) word = check = WORD;
       } else {
         word = this.#addSlot(start, at, word, check, undefined, lastWord !== 0);
         check = at - start === 3 ? this.#takeStatus(lastWord, lastWordStart, start) : 0;
@@ -169,9 +204,20 @@ export class LineScanner {
     return at;
   }
 
+  /** Lists a word, and makes it a slot if it is chosen. Returns whether it is left out of the hash. */
+  #isLeftOut(words: LineWords, start: number, end: number, word: number, check: number): boolean {
+    const use = words.add(start, end, word);
+    if (use === 'slot') {
+      this.wordSlots.push(this.slots);
+      this.#addSlot(start, end, word, check, undefined, false);
+    }
+    return use !== 'fixed';
+  }
+
   /** Scans the JSON object that starts at a position, and returns its end. */
   #object(from: number): number {
     const { bytes, end, hash } = this;
+    const words = this.#words;
     let parent: JsonMember | undefined = this.json.root;
     let previous = parent;
     let at = from + 1;
@@ -192,8 +238,13 @@ export class LineScanner {
       if (member?.keyHash !== key || member.parent !== parent)
         member = this.json.find(parent, key, bytes, keyStart, at);
       previous = previous.next = member;
-      hash.low = Math.imul(hash.low ^ member.id, PRIME);
-      hash.high = (Math.imul(hash.high, 31) + member.id) | 0;
+      let { id } = member;
+      if (words !== undefined && this.#isLeftOut(words, keyStart, at, key, checkOf(bytes, keyStart, at))) {
+        if (words.chosen !== undefined) member = this.json.unnamed(parent);
+        key = id = WORD;
+      }
+      hash.low = Math.imul(hash.low ^ key, PRIME);
+      hash.high = (Math.imul(hash.high, 31) + id) | 0;
       do code = bytes[++at] ?? 0;
       while ((code === COLON || code === SPACE) && at < end);
       if (at >= end) break;
@@ -360,6 +411,13 @@ export function isFailure(status: number): boolean {
 
 function idOf(word: number, check: number): number {
   return ((check ^ (check >>> 12)) & 0xfffff) * 0x1_0000_0000 + (word >>> 0);
+}
+
+/** The second hash of a word, which the loops over words compute as they go. */
+function checkOf(bytes: Buffer, start: number, end: number): number {
+  let check = 0;
+  for (let at = start; at < end; at++) check = ((check << 5) - check + (bytes[at] ?? 0)) | 0;
+  return check;
 }
 
 function isCode(bytes: Buffer, start: number, end: number): boolean {

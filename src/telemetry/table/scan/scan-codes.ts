@@ -16,6 +16,7 @@ export const EMPTY = 0x103;
 export const LIST = 0x104;
 export const AMOUNT = 0x105;
 export const DURATION = 0x106;
+export const WORD = 0x107;
 
 /** The variable words after this many are hashed into the last slot. */
 export const MAX_SLOTS = 48;

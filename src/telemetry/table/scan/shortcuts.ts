@@ -15,6 +15,7 @@ import { Forms, isPlainJson, requestStatus } from './forms.ts';
 import { JsonLayouts } from './json-layouts.ts';
 import { LineScanner } from './line-scanner.ts';
 import { LineTimes, type TimePlace } from './line-time.ts';
+import { WordSlots } from './word-slots.ts';
 
 /** How the lines with one hash are read. */
 interface Shortcut {
@@ -58,6 +59,7 @@ const MAX_CACHED = 500_000;
 export class Shortcuts {
   readonly scanner = new LineScanner();
   readonly forms: Forms;
+  readonly words = new WordSlots(this.scanner);
   readonly times = new LineTimes(this.scanner);
   /** What `read` found. */
   form: Form | undefined;
@@ -80,7 +82,7 @@ export class Shortcuts {
   read(bytes: Buffer, start: number, end: number, seed: number, source: LineSource): boolean {
     const { scanner } = this;
     scanner.scan(bytes, start, end, seed);
-    const shortcut = this.#byHash.get(scanner.hash) ?? this.#learn(seed, source);
+    const shortcut = this.#byHash.get(scanner.hash) ?? this.#find(seed, source);
     if (shortcut === false) return false;
     const variant = shortcut.keySlots.length === 0 ? shortcut.variant : this.#variantOf(shortcut, source);
     if (variant === undefined) return false;
@@ -125,6 +127,11 @@ export class Shortcuts {
     return false;
   }
 
+  #find(seed: number, source: LineSource): Shortcut | false {
+    const general = this.words.apply() ? this.#byHash.get(this.scanner.hash) : undefined;
+    return general ?? this.#learn(seed, source);
+  }
+
   #learn(seed: number, source: LineSource): Shortcut | false {
     const { scanner, forms } = this;
     if (forms.isFull || this.#byHash.size >= MAX_CACHED) return false;
@@ -133,6 +140,7 @@ export class Shortcuts {
     const record = scanner.lostMember || maySpanSecret(line) ? undefined : source.tryLine(line);
     if (record !== undefined && forms.learnTextMembers(record.event)) {
       scanner.scan(scanner.bytes, scanner.start, scanner.end, seed);
+      this.words.apply();
       const known = this.#byHash.get(scanner.hash);
       if (known !== undefined) return known;
     }
@@ -196,7 +204,7 @@ export class Shortcuts {
   #writerSlots(event: LogEvent, slots: readonly number[]): number[] {
     const { scanner } = this;
     const names = namesOf(event);
-    const varying = names.filter((name) => /\d/.test(name));
+    const varying = scanner.wordSlots.length > 0 ? names : names.filter((name) => /\d/.test(name));
     return slots.filter((slot) => {
       const member = scanner.members[slot];
       if (member?.isWriter === true) return true;

@@ -37,25 +37,28 @@ export function fieldsOf(run: Run, row: number, nameOf: (label: string) => Field
   const { table, loaded } = run;
   const secrets = secretPositions(run.access, row);
   const { bytes, starts, ends, values } = scanned(run, row);
-  return table.formOf(row).slots.flatMap(({ index, member, isNumber }, position): WorkField | [] => {
-    // The scanner may have learned since that one of the slots is a message.
-    if (index >= loaded.scanner.slots || values[index] !== table.valueAt(row, position)) return [];
-    const [start = 0, end = 0] = [starts[index], ends[index]];
-    const before = member ? '' : bytes.toString('latin1', Math.max(0, start - CONTEXT_CHARS), start);
-    const [, word = '', separator = ''] =
-      (before.endsWith('[') && SUBSCRIPT.exec(before)) || LABEL.exec(before) || [];
-    // The first word of `"msg":"a1 failed"` is not the id of a message.
-    const label = member ?? (before.endsWith('"') && means(nameOf(word), 'event') ? '' : word);
-    if (nameOf(label).isSecret || secrets.includes(position)) return [];
-    const sample = bytes.toString('utf8', start, Math.min(end, start + MAX_SAMPLE_CHARS));
-    const unit = UNIT.exec(bytes.toString('latin1', end, end + CONTEXT_CHARS))?.[0].trim() ?? '';
-    const isKeyed = member !== undefined || separator === '=';
-    const prefix = nameOf(prefixOf(sample));
-    // In `assigned to agent-2` the value says what it is, and the word before it does not.
-    const isSelfNamed = !isKeyed && prefix.meanings.size > 0 && !means(nameOf(label), 'unrelated');
-    const { noun, meanings } = isSelfNamed ? prefix : nameOf(label);
-    return { noun, meanings, position, label, sample, isNumber, isKeyed, unit };
-  });
+  return table
+    .formOf(row)
+    .slots.flatMap(({ index, member, isNumber, word: plain }, position): WorkField | [] => {
+      if (plain !== undefined) return [];
+      // The scanner may have learned since that one of the slots is a message.
+      if (index >= loaded.scanner.slots || values[index] !== table.valueAt(row, position)) return [];
+      const [start = 0, end = 0] = [starts[index], ends[index]];
+      const before = member ? '' : bytes.toString('latin1', Math.max(0, start - CONTEXT_CHARS), start);
+      const [, word = '', separator = ''] =
+        (before.endsWith('[') && SUBSCRIPT.exec(before)) || LABEL.exec(before) || [];
+      // The first word of `"msg":"a1 failed"` is not the id of a message.
+      const label = member ?? (before.endsWith('"') && means(nameOf(word), 'event') ? '' : word);
+      if (nameOf(label).isSecret || secrets.includes(position)) return [];
+      const sample = bytes.toString('utf8', start, Math.min(end, start + MAX_SAMPLE_CHARS));
+      const unit = UNIT.exec(bytes.toString('latin1', end, end + CONTEXT_CHARS))?.[0].trim() ?? '';
+      const isKeyed = member !== undefined || separator === '=';
+      const prefix = nameOf(prefixOf(sample));
+      // In `assigned to agent-2` the value says what it is, and the word before it does not.
+      const isSelfNamed = !isKeyed && prefix.meanings.size > 0 && !means(nameOf(label), 'unrelated');
+      const { noun, meanings } = isSelfNamed ? prefix : nameOf(label);
+      return { noun, meanings, position, label, sample, isNumber, isKeyed, unit };
+    });
 }
 
 /** The letters that an id begins with. Empty if it has none. */

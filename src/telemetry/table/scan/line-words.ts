@@ -1,0 +1,49 @@
+/** The words of a line that have no digit, and the keys of its JSON objects. They are fixed unless they are chosen as slots. */
+
+/** Later words are always fixed. */
+const MAX_WORDS = 128;
+const LETTER_OR_DIGIT = /[\p{L}\d]/u;
+
+export class LineWords {
+  count = 0;
+  /** For each word in the order of the line: where it is, and its hash. */
+  readonly starts = new Int32Array(MAX_WORDS);
+  readonly ends = new Int32Array(MAX_WORDS);
+  readonly hashes = new Int32Array(MAX_WORDS);
+  /** The positions of the words that are slots, in ascending order. Undefined while all words are left out of the hash. */
+  chosen: readonly number[] | undefined;
+  #next = 0;
+
+  start(chosen: readonly number[] | undefined): this {
+    this.chosen = chosen;
+    this.count = this.#next = 0;
+    return this;
+  }
+
+  /** Notes the next word, and returns what it is in this scan. */
+  add(start: number, end: number, hash: number): 'fixed' | 'slot' | 'ignored' {
+    if (this.count === MAX_WORDS) return 'fixed';
+    const position = this.count++;
+    this.starts[position] = start;
+    this.ends[position] = end;
+    this.hashes[position] = hash;
+    if (this.chosen === undefined) return 'ignored';
+    if (this.chosen[this.#next] !== position) return 'fixed';
+    this.#next++;
+    return 'slot';
+  }
+}
+
+/** A text with something else for some words, wherever no letter or digit adjoins them. */
+export function replaceWords(text: string, words: readonly string[], replacement: string): string {
+  let result = text;
+  for (const word of words) {
+    const [first = '', ...parts] = word === '' ? [result] : result.split(word);
+    result = first;
+    for (const part of parts) {
+      const isWhole = !LETTER_OR_DIGIT.test((result.at(-1) ?? '') + part.charAt(0));
+      result += (isWhole ? replacement : word) + part;
+    }
+  }
+  return result;
+}

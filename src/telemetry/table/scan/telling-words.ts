@@ -1,0 +1,52 @@
+/** Whether words change what a line reports. Such words are never slots, since a form's first record speaks for all. */
+
+import { loadCatalog } from '#catalog/patterns/load-catalog';
+import { matchingPhrases } from '#catalog/patterns/phrase-summary';
+import { catalogMatcher } from '#catalog/signals/catalog-matcher';
+import { isWordedAsFailure } from '#catalog/signals/failure-words';
+import { readOutcomes, WEIGHTS } from '#catalog/signals/outcomes';
+import { once } from '#common/once';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { mayMaskNumbers } from '#common/safety/secrets/number-cues';
+import { REDACTED } from '#common/safety/secrets/redaction';
+import { isErrorName } from '#formats/logs/fields/attributes';
+import { holdsLevel, isStatusName } from '#formats/logs/parsers/json/content';
+import { roleOfKey } from '#formats/logs/parsers/json/keys';
+import { isTraceKey } from '#formats/logs/stack-trace';
+
+const LETTERS = /[a-z]+/g;
+
+/** The words of the catalog's phrases and outcomes. */
+const vocabulary = once(() => {
+  const { signals, words } = loadCatalog();
+  const phrases = [...signals.values()].flatMap((entry) => [...matchingPhrases(entry), ...entry.messages]);
+  const { failures, setbacks, failed, refused } = words.outcomes;
+  const text = [phrases, words.failures, failures, setbacks, failed, refused].flat().join(' ');
+  return new Set(text.toLowerCase().match(LETTERS));
+});
+
+/**
+ * Whether a word decides how its line is parsed.
+ * @param isKey whether a value follows it
+ */
+export function isStructural(word: string, isKey: boolean): boolean {
+  if (!isKey) return holdsLevel(word);
+  return roleOfKey(word) !== undefined || isErrorName(word) || isTraceKey(word) || isStatusName(word);
+}
+
+/** False if no line reports anything else for having this word. Far faster than `reportOf`. */
+export function mayTell(word: string): boolean {
+  const parts = word.toLowerCase().match(LETTERS) ?? [];
+  return parts.some((part) => vocabulary().has(part)) || isWordedAsFailure(word) || mayMaskNumbers(word, []);
+}
+
+/** Equal for two lines that are worded alike, have the same signals and outcomes, and have as many secrets. */
+export function reportOf(line: string): string {
+  const signals = catalogMatcher()
+    .matchAnyDuration({ raw: line, message: line, rest: undefined })
+    .map(({ signal }) => signal);
+  const outcomes = readOutcomes(line).flatMap(({ weight }) => (weight > WEIGHTS.unclear ? weight : []));
+  // A very short password is not masked, but a longer one in a later record is.
+  const secrets = maskSecrets(line.replace(/\b\d{1,4}\b/g, '54321')).split(REDACTED).length;
+  return `${isWordedAsFailure(line)} ${signals} ${outcomes} ${secrets}`;
+}

@@ -1,0 +1,107 @@
+/**
+ * Makes words slots once they make too many forms: the names in paths, of users and of JSON keys. Lines that differ only
+ * in their words are a family. The words at a position that keeps giving a family new forms are slots from then on.
+ */
+
+import { maxBy } from '#common/collections';
+import { HashMap } from '../hashing.ts';
+import type { LineScanner } from './line-scanner.ts';
+import { MAX_SLOTS } from './scan-codes.ts';
+import { isStructural, mayTell, reportOf } from './telling-words.ts';
+
+interface Family {
+  /** The positions of its variable words, in ascending order. */
+  positions: readonly number[];
+  /** The hashes of the words of each form that it has made since they last changed. */
+  forms: Int32Array[];
+}
+
+/** A log with fewer forms keeps all its words. */
+const MIN_FORMS = 500;
+/** A family is examined after each such number of forms. */
+const STEP = 32;
+/** One position is variable if the forms that differ only there are this many, on average. */
+const FORMS_PER_WORDING = 8;
+/** A family with this many forms has several variable words. */
+const MAX_FORMS = 256;
+/** More than there are months, levels or methods. */
+const MIN_WORDS = 16;
+/** The caches stop growing at this size. */
+const MAX_CACHED = 500_000;
+
+export class WordSlots {
+  readonly #scanner: LineScanner;
+  /** The hashes of the lines that have a form. Their words stay as they are. */
+  readonly #known = new HashMap<true>();
+  readonly #families = new HashMap<Family>();
+
+  constructor(scanner: LineScanner) {
+    this.#scanner = scanner;
+  }
+
+  /** Scans the scanned line again with its variable words as slots, if it has any. Returns whether it did. */
+  apply(): boolean {
+    const scanner = this.#scanner;
+    if (this.#known.get(scanner.hash) !== undefined) return false;
+    let family: Family | undefined;
+    let isVariable = false;
+    if (this.#known.size >= MIN_FORMS) {
+      scanner.scanWords(undefined);
+      family = this.#families.get(scanner.hash) ?? this.#addFamily();
+      isVariable = this.#mayVary(family.positions);
+      scanner.scanWords(isVariable ? family.positions : []);
+    }
+    if (this.#known.size >= MAX_CACHED || this.#known.get(scanner.hash) !== undefined) return isVariable;
+    this.#known.add(scanner.hash, true);
+    // A word that must stay would not be helped by more slots.
+    if (family !== undefined && (isVariable || family.positions.length === 0)) this.#addForm(family);
+    return isVariable;
+  }
+
+  #addFamily(): Family {
+    const family = { positions: [], forms: [] };
+    return this.#families.size < MAX_CACHED ? this.#families.add(this.#scanner.hash, family) : family;
+  }
+
+  #addForm(family: Family): void {
+    const { hashes, count } = this.#scanner.words;
+    const words = hashes.slice(0, count);
+    for (const position of family.positions) words[position] = 0;
+    if (family.forms.push(words) % STEP !== 0) return;
+    const found = variablePositions(family.forms);
+    if (found.length > 0) family.positions = [...family.positions, ...found].sort((a, b) => a - b);
+    if (found.length > 0 || family.forms.length >= MAX_FORMS) family.forms = [];
+  }
+
+  /** Whether the scanned line would report the same with other words at some positions. */
+  #mayVary(positions: readonly number[]): boolean {
+    const scanner = this.#scanner;
+    if (positions.length === 0 || scanner.slots + positions.length >= MAX_SLOTS) return false;
+    let needsTrial = false;
+    for (const position of positions) {
+      const word = scanner.wordAt(position);
+      if (isStructural(word, scanner.isKey(position))) return false;
+      needsTrial ||= mayTell(word);
+    }
+    if (!needsTrial) return true;
+    const line = scanner.lineWith([], String);
+    scanner.scanWords(positions);
+    return reportOf(line) === reportOf(scanner.lineWith(scanner.wordSlots, () => 'x'));
+  }
+}
+
+/** The positions whose words make most of some forms. Empty if there are too few forms to tell. */
+function variablePositions(forms: readonly Int32Array[]): number[] {
+  const sizes = Array.from(
+    forms[0] ?? [],
+    (_, position) => new Set(forms.map((words) => words[position])).size,
+  );
+  const most = maxBy([...sizes.keys()], (position) => sizes[position] ?? 0) ?? 0;
+  if ((sizes[most] ?? 0) < MIN_WORDS) return [];
+  const wordings = new Set(forms.map((words) => words.with(most, 0).join())).size;
+  if (wordings * FORMS_PER_WORDING <= forms.length) return [most];
+  if (forms.length < MAX_FORMS) return [];
+  return [...sizes.keys()].filter(
+    (position) => position === most || 2 * (sizes[position] ?? 0) >= forms.length,
+  );
+}
