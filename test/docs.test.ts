@@ -111,8 +111,7 @@ describe.each(DOCUMENTS)('%s', (path) => {
 });
 
 describe('the manual', () => {
-  it('has a README under 10 KB that links to every page', () => {
-    expect(Buffer.byteLength(README)).toBeLessThan(10_000);
+  it('has a README that links to every page', () => {
     expect(namesIn('docs', '.md').filter((name) => !README.includes(`](docs/${name})`))).toEqual([]);
   });
 

@@ -1,4 +1,4 @@
-// Makes the pictures in the README: the demo's race, and the top of an incident report. Needs `chromium` on PATH.
+// Makes the pictures of the manual: the demo's race, and the top of an incident report. Needs `chromium` on PATH.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
