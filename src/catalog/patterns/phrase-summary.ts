@@ -8,6 +8,8 @@ import type { SignalEntry } from './signal-schema.ts';
 export interface PhraseSummary {
   /** The anchor of each phrase: by signal, first its `matchingPhrases`, then its `unless` phrases. */
   anchors: readonly string[];
+  /** The runs of ASCII letters in all phrases and messages, in lower case and with a space between them. */
+  words: string;
 }
 
 /** The distinct phrases of a signal, for all systems. */
@@ -18,6 +20,11 @@ export function matchingPhrases({ phrases }: SignalEntry): string[] {
 }
 
 export function summarizePhrases(signals: Iterable<SignalEntry>): PhraseSummary {
-  const phrases = [...signals].flatMap((entry) => [...matchingPhrases(entry), ...entry.unless]);
-  return { anchors: phrases.map((source) => phraseAnchor(parsePhrase(source))) };
+  const entries = [...signals];
+  const phrases = entries.flatMap((entry) => [...matchingPhrases(entry), ...entry.unless]);
+  const text = [...phrases, ...entries.flatMap(({ messages }) => messages)].join(' ').toLowerCase();
+  return {
+    anchors: phrases.map((source) => phraseAnchor(parsePhrase(source))),
+    words: [...new Set(text.match(/[a-z]+/g))].join(' '),
+  };
 }

@@ -37,6 +37,11 @@ export class Hash {
     return this;
   }
 
+  /** The hash as one number of 52 bits. */
+  get value(): number {
+    return (this.high & 0xfffff) * 0x1_0000_0000 + (this.low >>> 0);
+  }
+
   addText(text: string): this {
     for (let i = 0; i < text.length; i++) this.addInt(text.charCodeAt(i));
     return this.addInt(text.length);

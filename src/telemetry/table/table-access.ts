@@ -4,6 +4,7 @@ import { memoizeWeakly } from '#common/collections';
 import type { RunContext } from '#common/run-context';
 import { takeTurns } from '#common/take-turns';
 import type { LogEvent } from '#formats/logs/event';
+import { ownLine } from '#formats/logs/fields/record-values';
 import { LineMasker } from './line-masker.ts';
 import { type LoadedTable, nodeOf } from './load-table.ts';
 import { RecordReader } from './record-reader.ts';
@@ -139,6 +140,27 @@ export class TableAccess {
       found.push({ position, isCertain, ...(isNumber && { probed: { value, result: changedResult } }) });
     }
     return found;
+  }
+
+  /**
+   * Like `dependencies`, for a record with further lines and something that is derived from its text alone. Returns the
+   * positions of the values that it depends on, besides `Table.restOf`.
+   */
+  textDependencies(row: number, derive: (event: LogEvent) => unknown): number[] | undefined {
+    const { table, scanner } = this.loaded;
+    const form = table.formOf(row);
+    const event = this.reader.event(row);
+    const values = this.scanAgain(row);
+    const isInSlots = form.slots.every(
+      ({ index }, position) => values[index] === table.valueAt(row, position),
+    );
+    if (!isInSlots || form.isOverflow || scannedText(event) !== ownLine(event)) return undefined;
+    const { rest } = event.own ?? event;
+    const result = derive(event);
+    return form.slots.flatMap(({ index }, position) => {
+      const raw = scanner.lineWith([index], otherWord);
+      return derive({ ...event, own: { raw, rest, lacksFields: false } }) === result ? [] : position;
+    });
   }
 }
 

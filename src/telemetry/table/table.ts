@@ -145,13 +145,24 @@ export class Table {
     this.values = new Float64Array((capacity * BYTES_PER_ROW) / BYTES_PER_VALUE);
   }
 
-  /** @param scanned the values of all variable words of the record, of which its form's slots are kept */
-  add(timeMs: number, offset: number, line: number, form: Form, stream: number, scanned: Float64Array): void {
+  /**
+   * @param scanned the values of all variable words of the record, of which its form's slots are kept
+   * @param rest see `restOf`
+   */
+  add(
+    timeMs: number,
+    offset: number,
+    line: number,
+    form: Form,
+    stream: number,
+    scanned: Float64Array,
+    rest: number = 0,
+  ): void {
     const { slots } = form;
     const row = this.rows++;
     const first = this.#valueCount;
     if (row === this.time.length) this.#growRows();
-    if (first + slots.length > this.values.length) this.values = doubled(this.values, Float64Array);
+    if (first + slots.length >= this.values.length) this.values = doubled(this.values, Float64Array);
     this.time[row] = timeMs;
     this.offset[row] = offset;
     this.line[row] = line;
@@ -161,6 +172,7 @@ export class Table {
     const { values } = this;
     for (let i = 0; i < slots.length; i++) values[first + i] = scanned[slots[i]?.index ?? 0] ?? 0;
     this.#valueCount = first + slots.length;
+    if (form.hasRest) values[this.#valueCount++] = rest;
   }
 
   /** Drops the rows from `rows` on. */
@@ -213,6 +225,12 @@ export class Table {
   /** The value of a row for the slot at a position in its form's `slots`. */
   valueAt(row: number, position: number): number {
     return this.values[(this.valuesAt[row] ?? 0) + position] ?? Number.NaN;
+  }
+
+  /** Rows of one form that agree in this number have the same further lines. It is 0 if they have none. */
+  restOf(row: number): number {
+    const { hasRest, slots } = this.formOf(row);
+    return hasRest ? this.valueAt(row, slots.length) : 0;
   }
 
   /** Counts the rows by form or by stream. A form or a stream may have none. */

@@ -59,6 +59,8 @@ export interface FormatContext {
    * `parts` gets the places of its records.
    */
   batch?: { text: string; offset: number; parts: WeakMap<LogEvent, BatchPart> } | undefined;
+  /** Set while the file has had records, and none of them has had a header. */
+  isHeaderless?: boolean;
   /** The file or host that the latest section heading named. */
   heading?: string;
   /** Whether the file's first structured record names its node. Undefined until that record is read. */

@@ -19,6 +19,7 @@ import { holdsSpan } from '../../spans/readers/span-layout.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, TableFile, Writer } from '../table.ts';
 import type { FormOrigin } from './forms.ts';
+import { Passages } from './passages.ts';
 import { type PipelineOptions, RecordPipeline } from './record-pipeline.ts';
 import type { LineSource, Shortcuts } from './shortcuts.ts';
 import { TraceFinder } from './trace-finder.ts';
@@ -27,6 +28,13 @@ import { TraceFinder } from './trace-finder.ts';
 export const MAX_LINE_BYTES = 64 * MIB;
 /** A longer line may be a chunk of a split one, and only this much of it is scanned. */
 export const MAX_SCANNED_BYTES = 16_000;
+
+/** Whole lines of the file. */
+interface Chunk {
+  bytes: Buffer;
+  offset: number;
+  encoding: KnownEncoding;
+}
 
 const scratch = Buffer.alloc(MAX_SCANNED_BYTES);
 
@@ -38,6 +46,7 @@ export class FileScan implements LineSource {
   lines = 0;
   readonly #table: Table;
   readonly #shortcuts: Shortcuts;
+  readonly #passages: Passages;
   readonly #decoder = new LineDecoder(MAX_LINE_BYTES);
   readonly #streamsByName = new Map<string, number>();
   #trial: FormatContext | undefined;
@@ -56,6 +65,7 @@ export class FileScan implements LineSource {
     this.context = context;
     this.#table = table;
     this.#shortcuts = shortcuts;
+    this.#passages = new Passages(table, shortcuts);
     this.file = {
       log,
       text: log.content ?? fileContent(log.path),
@@ -99,50 +109,75 @@ export class FileScan implements LineSource {
   #addLines(bytes: Buffer, offset: number): void {
     const table = this.#table;
     const shortcuts = this.#shortcuts;
+    const passages = this.#passages;
     const { pipeline } = this.file;
     const encoding = encodingOf(bytes);
     this.#decoder.hasNul = bytes.includes(0);
     const isClean = encoding !== undefined && !this.#decoder.hasNul;
     const traces = new TraceFinder(bytes);
-    // The last line that took a shortcut: where it starts, the rows before it, and whether it is bare.
-    let [lastStart, rowsBefore, wasBare] = [-1, 0, false];
-    let start = offset === 0 ? utf8MarkBytes(bytes) : 0;
+    const chunk = { bytes, offset, encoding };
+    // The last line that took a shortcut, while no later one has gone to the parsers: where it starts, and whether it is
+    // bare. The lines since then are held back, because a known passage begins with them.
+    let [lastStart, wasBare, held] = [-1, false, 0];
+    let [start, end] = [offset === 0 ? utf8MarkBytes(bytes) : 0, 0];
+    const text = (): string => bytes.toString('utf8', start, end);
     while (start < bytes.length) {
       const feed = bytes.indexOf(NEWLINE, start);
       const stop = feed < 0 ? bytes.length : feed;
-      const end = textEnd(bytes, start, stop);
+      end = textEnd(bytes, start, stop);
       const line = ++this.lines;
       const seed = this.#seed;
-      const isShort =
+      const isScanned =
         seed !== undefined &&
         !(pipeline.joiner.isInterleaved() && traces.isNear(start)) &&
         // The next chunk may continue the last line of this one.
         stop + 1 < bytes.length &&
         end - start < MAX_SCANNED_BYTES &&
         (isClean || isCleanLine(bytes.subarray(start, end))) &&
-        !isPartialCriLine(bytes, start, end) &&
-        shortcuts.read(bytes, start, end, seed, this) &&
-        (lastStart >= 0
-          ? wasBare || !shortcuts.isBare
-          : // Ending the open record uses the scanner, so the line is read again.
-            pipeline.endsHere(shortcuts.isBare) && shortcuts.read(bytes, start, end, seed, this));
-      const { form, timeMs, stream, isBare } = shortcuts;
+        !isPartialCriLine(bytes, start, end);
+      const isRead = isScanned && shortcuts.read(bytes, start, end, seed, this);
+      const { isBare } = shortcuts;
+      let isShort =
+        isRead && shortcuts.form !== undefined && (lastStart < 0 || !isBare || (wasBare && held === 0));
+      if (isShort && (lastStart < 0 || held > 0)) {
+        if (held === 0 || !passages.repeat(bytes, offset, lastStart, text, pipeline.joiner.doubts)) {
+          if (held > 0) this.#parseBack(chunk, lastStart, line - held - 1, start);
+          isShort = seed === this.#seed && pipeline.endsHere(isBare, text);
+          if (isShort && !isBare) passages.learn();
+        }
+        [lastStart, held] = [-1, 0];
+        if (isShort || !isBare) passages.close();
+        // Ending the open record uses the scanner, so the line is read again.
+        isShort &&= shortcuts.read(bytes, start, end, seed ?? 0, this);
+      }
+      const { form, timeMs, stream } = shortcuts;
       if (isShort && form !== undefined) {
         lastStart = start;
-        rowsBefore = table.rows;
         wasBare = isBare;
         table.add(timeMs, offset + start, line, form, stream, shortcuts.scanner.values);
-        if (shortcuts.learned !== undefined) table.kept.add(rowsBefore, shortcuts.learned, true);
+        if (shortcuts.learned !== undefined) table.kept.add(table.rows - 1, shortcuts.learned, true);
       } else {
-        // This line may continue the one before it, which must then be parsed too.
-        if (lastStart >= 0) {
-          table.truncate(rowsBefore);
-          this.#parse(bytes, lastStart, start - 1, offset, line - 1, encoding);
+        if (lastStart >= 0 && held === 0 && !wasBare) passages.open();
+        if (!isScanned) passages.close();
+        if (passages.extend(isRead) && lastStart >= 0) held++;
+        else {
+          // This line may continue those before it, which must then be parsed too.
+          if (lastStart >= 0) this.#parseBack(chunk, lastStart, line - held - 1, start);
+          this.#parse(chunk, start, stop, line);
+          [lastStart, held] = [-1, 0];
         }
-        this.#parse(bytes, start, stop, offset, line, encoding);
-        lastStart = -1;
       }
       shortcuts.learned = undefined;
+      start = stop + 1;
+    }
+  }
+
+  /** Drops the last row, and parses the lines from its own up to `end`. */
+  #parseBack(chunk: Chunk, from: number, firstLine: number, end: number): void {
+    this.#table.truncate(this.#table.rows - 1);
+    for (let [start, line] = [from, firstLine]; start < end; line++) {
+      const stop = chunk.bytes.indexOf(NEWLINE, start);
+      this.#parse(chunk, start, stop, line);
       start = stop + 1;
     }
   }
@@ -158,13 +193,14 @@ export class FileScan implements LineSource {
     pipeline.end();
     this.file.endRow = this.#table.rows;
     const { warnings, topics } = warnOfTimes();
+    const formats = this.#countFormats();
     const report: FileReport = {
       lines: this.lines,
       bytes: endOffset,
       events: this.file.endRow - firstRow,
       endsMidLine: problem === undefined && this.#endsMidLine,
-      unparsed: joiner.unparsed,
-      formats: this.#countFormats(),
+      unparsed: formats.get('unknown') ?? 0,
+      formats,
       ...(this.context.skipped && { skipped: this.context.skipped }),
       ...((problem !== undefined || this.#decoder.has('truncated', 'utf16')) && { isIncomplete: true }),
       warnings: [
@@ -194,14 +230,7 @@ export class FileScan implements LineSource {
     return stream;
   }
 
-  #parse(
-    bytes: Buffer,
-    start: number,
-    stop: number,
-    offset: number,
-    line: number,
-    encoding: KnownEncoding,
-  ): void {
+  #parse({ bytes, offset, encoding }: Chunk, start: number, stop: number, line: number): void {
     const { context } = this;
     const text = this.#decoder.decode(bytes, start, stop, line, encoding);
     this.file.pipeline.push(text, line, offset + start, encoding !== undefined && !this.#decoder.hasNul);
@@ -210,6 +239,7 @@ export class FileScan implements LineSource {
     if (context.labels?.size !== this.#trial?.labels?.size && context.labels !== undefined)
       this.#trial = undefined;
     if (state === this.#state && context.heading === this.#heading) return;
+    this.#passages.close();
     [this.#state, this.#heading, this.#trial] = [state, context.heading, undefined];
     this.#seed = state === undefined ? undefined : new Hash().addText(`${state} ${context.heading}`).low;
   }
@@ -224,8 +254,11 @@ export class FileScan implements LineSource {
     parts.delete(event);
     const form = this.#formOf(event, part === undefined ? 'parsed' : 'batched');
     const { timeMs = Number.NaN, line } = event;
-    table.add(timeMs, offset, line, form, this.streamOf(event), this.#shortcuts.scanner.values);
+    const { rest } = event.own ?? event;
+    const restHash = rest && new Hash().addText(rest.join('\n')).value;
+    table.add(timeMs, offset, line, form, this.streamOf(event), this.#shortcuts.scanner.values, restHash);
     table.kept.add(table.rows - 1, event, form.id >= forms, part);
+    this.#passages.note(event);
   }
 
   /** Scans the text of a parsed record, for its form and its values. */

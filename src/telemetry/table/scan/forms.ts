@@ -205,7 +205,7 @@ export class Forms {
   #slotsWithout(time: SlotRange | undefined): Slot[] {
     const { slots, members, isNumber, wordSlots, words } = this.#scanner;
     const wordAt = (slot: number): Slot['word'] => {
-      const position = words.chosen?.[wordSlots.indexOf(slot)];
+      const position = words.chosen[wordSlots.indexOf(slot)];
       return position === undefined ? undefined : { position, isKey: this.#scanner.isKey(position) };
     };
     const hash = this.#hash.start(time?.first ?? -1, time?.last ?? -1);

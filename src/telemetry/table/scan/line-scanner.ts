@@ -69,6 +69,8 @@ const MAX_STATUS_WORDS = 10_000;
  */
 export class LineScanner {
   readonly hash = new Hash();
+  /** The hash of the line without its words and keys. It is that of `scan` only. */
+  readonly skeleton = new Hash();
   /** An HTTP status of 400 or more that the line labels as one, or 0. It is the one number that is part of the form. */
   status = 0;
   /** The number of slots. The arrays below have an entry for each. */
@@ -93,6 +95,8 @@ export class LineScanner {
   /** Set during `scanWords`. */
   #words: LineWords | undefined;
   #seed = 0;
+  /** Of the words and keys that are fixed. */
+  readonly #wording = new Hash();
   readonly #key = new Hash();
   /** By the hash of a word, whether a status may follow it. */
   readonly #statusWords = new Map<number, boolean>();
@@ -106,23 +110,22 @@ export class LineScanner {
     this.slots = this.status = 0;
     if (this.wordSlots.length > 0) this.wordSlots.length = 0;
     this.lostMember = false;
-    this.hash.start(seed);
+    const { hash } = this;
+    const wording = this.#wording.start(0);
+    hash.start(seed);
     for (let at = this.#text(start, false); at < end;) at = this.#text(this.#object(at), false);
+    this.skeleton.start(hash.low, hash.high);
+    hash.addInt(wording.low).addInt(wording.high);
   }
 
   /**
    * Scans the same line again, and lists its words.
-   * @param chosen the positions of those that are slots. Without it, no word is part of the hash.
+   * @param chosen the positions of those that are slots
    */
-  scanWords(chosen: readonly number[] | undefined): void {
+  scanWords(chosen: readonly number[]): void {
     this.#words = this.words.start(chosen);
     this.scan(this.bytes, this.start, this.end, this.#seed);
     this.#words = undefined;
-  }
-
-  /** The word at a position in `words`. */
-  wordAt(position: number): string {
-    return this.bytes.toString('utf8', this.words.starts[position], this.words.ends[position]);
   }
 
   /** Whether the word at a position in `words` may be the name of a value: `a=`, `a:` or `"a":`. */
@@ -154,6 +157,7 @@ export class LineScanner {
     const classes = CLASSES;
     const words = this.#words;
     let { low, high } = hash;
+    let { low: wordingLow, high: wordingHigh } = this.#wording;
     let lastWord = 0;
     let lastWordStart = from;
     let at = from;
@@ -190,34 +194,39 @@ export class LineScanner {
       if ((seen & DIGIT) === 0 || (code === EQUALS && classes[bytes[start] ?? 0] === LETTER)) {
         lastWord = word;
         lastWordStart = start;
-        if (words !== undefined && this.#isLeftOut(words, start, at, word, check)) word = check = WORD;
-      } else {
-        word = this.#addSlot(start, at, word, check, undefined, lastWord !== 0);
-        check = at - start === 3 ? this.#takeStatus(lastWord, lastWordStart, start) : 0;
-        // A version may stand between the word and the status, as in `HTTP/1.1" 503`, but no other number.
-        if (at - start !== 3 || bytes[start + 1] !== DOT) lastWord = 0;
+        if (words?.add(at, word)) word = check = this.#addWordSlot(start, at, word, check);
+        wordingLow = Math.imul(wordingLow ^ word, PRIME);
+        wordingHigh = Math.imul(
+          (((wordingHigh << 13) | (wordingHigh >>> 19)) + (check ^ wordingLow)) | 0,
+          GOLDEN_RATIO,
+        );
+        low = Math.imul(low ^ WORD, PRIME);
+        continue;
       }
+      word = this.#addSlot(start, at, word, check, undefined, lastWord !== 0);
+      check = at - start === 3 ? this.#takeStatus(lastWord, lastWordStart, start) : 0;
+      // A version may stand between the word and the status, as in `HTTP/1.1" 503`, but no other number.
+      if (at - start !== 3 || bytes[start + 1] !== DOT) lastWord = 0;
       low = Math.imul(low ^ word, PRIME);
       high = Math.imul((((high << 13) | (high >>> 19)) + (check ^ low)) | 0, GOLDEN_RATIO);
     }
     hash.start(low, high);
+    this.#wording.start(wordingLow, wordingHigh);
     return at;
   }
 
-  /** Lists a word, and makes it a slot if it is chosen. Returns whether it is left out of the hash. */
-  #isLeftOut(words: LineWords, start: number, end: number, word: number, check: number): boolean {
-    const use = words.add(start, end, word);
-    if (use === 'slot') {
-      this.wordSlots.push(this.slots);
-      this.#addSlot(start, end, word, check, undefined, false);
-    }
-    return use !== 'fixed';
+  /** Makes a word without a digit a slot, and returns what stands for it in the form. */
+  #addWordSlot(start: number, end: number, word: number, check: number): number {
+    this.wordSlots.push(this.slots);
+    this.#addSlot(start, end, word, check, undefined, false);
+    return WORD;
   }
 
   /** Scans the JSON object that starts at a position, and returns its end. */
   #object(from: number): number {
     const { bytes, end, hash } = this;
     const words = this.#words;
+    const wording = this.#wording;
     let parent: JsonMember | undefined = this.json.root;
     let previous = parent;
     let at = from + 1;
@@ -238,13 +247,13 @@ export class LineScanner {
       if (member?.keyHash !== key || member.parent !== parent)
         member = this.json.find(parent, key, bytes, keyStart, at);
       previous = previous.next = member;
-      let { id } = member;
-      if (words !== undefined && this.#isLeftOut(words, keyStart, at, key, checkOf(bytes, keyStart, at))) {
-        if (words.chosen !== undefined) member = this.json.unnamed(parent);
-        key = id = WORD;
+      if (words?.add(at, key)) {
+        key = this.#addWordSlot(keyStart, at, key, checkOf(bytes, keyStart, at));
+        member = this.json.unnamed(parent);
       }
-      hash.low = Math.imul(hash.low ^ key, PRIME);
-      hash.high = (Math.imul(hash.high, 31) + id) | 0;
+      wording.low = Math.imul(wording.low ^ key, PRIME);
+      wording.high = (Math.imul(wording.high, 31) + member.id) | 0;
+      hash.low = Math.imul(hash.low ^ QUOTE, PRIME);
       do code = bytes[++at] ?? 0;
       while ((code === COLON || code === SPACE) && at < end);
       if (at >= end) break;

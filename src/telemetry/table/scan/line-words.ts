@@ -6,31 +6,28 @@ const LETTER_OR_DIGIT = /[\p{L}\d]/u;
 
 export class LineWords {
   count = 0;
-  /** For each word in the order of the line: where it is, and its hash. */
-  readonly starts = new Int32Array(MAX_WORDS);
+  /** For each word in the order of the line: where it ends, and its hash. */
   readonly ends = new Int32Array(MAX_WORDS);
   readonly hashes = new Int32Array(MAX_WORDS);
-  /** The positions of the words that are slots, in ascending order. Undefined while all words are left out of the hash. */
-  chosen: readonly number[] | undefined;
+  /** The positions of the words that are slots, in ascending order. */
+  chosen: readonly number[] = [];
   #next = 0;
 
-  start(chosen: readonly number[] | undefined): this {
+  start(chosen: readonly number[]): this {
     this.chosen = chosen;
     this.count = this.#next = 0;
     return this;
   }
 
-  /** Notes the next word, and returns what it is in this scan. */
-  add(start: number, end: number, hash: number): 'fixed' | 'slot' | 'ignored' {
-    if (this.count === MAX_WORDS) return 'fixed';
+  /** Notes the next word, and returns whether it is a slot. */
+  add(end: number, hash: number): boolean {
+    if (this.count === MAX_WORDS) return false;
     const position = this.count++;
-    this.starts[position] = start;
     this.ends[position] = end;
     this.hashes[position] = hash;
-    if (this.chosen === undefined) return 'ignored';
-    if (this.chosen[this.#next] !== position) return 'fixed';
+    if (this.chosen[this.#next] !== position) return false;
     this.#next++;
-    return 'slot';
+    return true;
   }
 }
 

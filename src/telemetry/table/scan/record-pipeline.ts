@@ -118,8 +118,12 @@ export class RecordPipeline {
   }
 
   /** Emits the open record, unless the next line may belong to it. */
-  endsHere(isNextBare: boolean): boolean {
-    return this.#sharedStart === undefined && !this.#lines.needsNextLine && this.joiner.endsHere(isNextBare);
+  endsHere(isNextBare: boolean, nextLine: () => string): boolean {
+    return (
+      this.#sharedStart === undefined &&
+      !this.#lines.needsNextLine &&
+      this.joiner.endsHere(isNextBare, nextLine)
+    );
   }
 
   /** Whether lines are held back, so that the context does not yet reflect them. */

@@ -31,7 +31,8 @@ interface Shortcut {
 }
 
 interface Variant {
-  form: Form;
+  /** Undefined for a line that is only a part of a record. */
+  form: Form | undefined;
   /** Stands for the writer's names without the parts that are in slots. */
   writerPattern: number;
 }
@@ -61,9 +62,12 @@ export class Shortcuts {
   readonly forms: Forms;
   readonly words = new WordSlots(this.scanner);
   readonly times = new LineTimes(this.scanner);
-  /** What `read` found. */
+  /** The hash of the line that was read last, with all its words. */
+  readonly lineHash = new Hash();
+  /** What `read` found. A line that is only a part of a record has no form. */
   form: Form | undefined;
   timeMs = Number.NaN;
+  timePlace: TimePlace | undefined;
   stream = 0;
   isBare = false;
   /** The record of a line that `read` had to parse for its form. The caller clears it. */
@@ -78,10 +82,11 @@ export class Shortcuts {
     this.forms = new Forms(table, this.scanner);
   }
 
-  /** Reads a line that is a whole record. False if it may be part of one, or is in a form that has no shortcut. */
+  /** Reads a line that is a whole record, or has an envelope. False if it has no shortcut. */
   read(bytes: Buffer, start: number, end: number, seed: number, source: LineSource): boolean {
     const { scanner } = this;
     scanner.scan(bytes, start, end, seed);
+    this.lineHash.start(scanner.hash.low, scanner.hash.high);
     const shortcut = this.#byHash.get(scanner.hash) ?? this.#find(seed, source);
     if (shortcut === false) return false;
     const variant = shortcut.keySlots.length === 0 ? shortcut.variant : this.#variantOf(shortcut, source);
@@ -90,6 +95,7 @@ export class Shortcuts {
     const stream = source.streamsByHash.get(hash);
     if (stream === undefined) return this.#learnStream(hash, source);
     this.timeMs = shortcut.time ? this.times.read(shortcut.time, source.context.time) : Number.NaN;
+    this.timePlace = shortcut.time;
     this.form = variant.form;
     this.stream = stream;
     this.isBare = shortcut.isBare;
@@ -147,7 +153,7 @@ export class Shortcuts {
     return this.#byHash.add(scanner.hash, (record && this.#shortcutOf(record, source)) ?? false);
   }
 
-  #shortcutOf({ event, isBare }: LoneRecord, source: LineSource): Shortcut | undefined {
+  #shortcutOf({ event, isBare, isPart }: LoneRecord, source: LineSource): Shortcut | undefined {
     const { members, ends, slots: count, end } = this.scanner;
     // A JSON value that was cut takes in the end of the line, which says how a request ended.
     if (isWire(event) && members[count - 1] !== undefined && (ends[count - 1] ?? 0) >= end) return undefined;
@@ -157,6 +163,11 @@ export class Shortcuts {
         ? this.#layouts.placeOf(event.timeMs, source.trial.time, findTime)
         : findTime();
     if (time === undefined && event.timeMs !== undefined) return undefined;
+    if (isPart) {
+      const writerSlots = this.#writerSlots(event, [...Array(count).keys()]);
+      const variant = { form: undefined, writerPattern: this.#writerPattern(event, writerSlots) };
+      return { time, isBare, keySlots: NO_SLOTS, writerSlots, variant };
+    }
     const form = this.forms.formOf(event, 'scanned', () => time);
     this.learned = event;
     const slots = form.slots.map(({ index }) => index);

@@ -1,7 +1,7 @@
 /** Whether words change what a line reports. Such words are never slots, since a form's first record speaks for all. */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
-import { matchingPhrases } from '#catalog/patterns/phrase-summary';
+import { summarizePhrases } from '#catalog/patterns/phrase-summary';
 import { catalogMatcher } from '#catalog/signals/catalog-matcher';
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { readOutcomes, WEIGHTS } from '#catalog/signals/outcomes';
@@ -18,18 +18,18 @@ const LETTERS = /[a-z]+/g;
 
 /** The words of the catalog's phrases and outcomes. */
 const vocabulary = once(() => {
-  const { signals, words } = loadCatalog();
-  const phrases = [...signals.values()].flatMap((entry) => [...matchingPhrases(entry), ...entry.messages]);
+  const { signals, phraseSummary = summarizePhrases(signals.values()), words } = loadCatalog();
   const { failures, setbacks, failed, refused } = words.outcomes;
-  const text = [phrases, words.failures, failures, setbacks, failed, refused].flat().join(' ');
-  return new Set(text.toLowerCase().match(LETTERS));
+  const text = [phraseSummary.words, words.failures, failures, setbacks, failed, refused].flat().join(' ');
+  return new Set(text.match(LETTERS));
 });
 
 /**
- * Whether a word decides how its line is parsed.
+ * Whether a word names a failure, or decides how its line is parsed.
  * @param isKey whether a value follows it
  */
-export function isStructural(word: string, isKey: boolean): boolean {
+export function isFixed(word: string, isKey: boolean): boolean {
+  if (isWordedAsFailure(word)) return true;
   if (!isKey) return holdsLevel(word);
   return roleOfKey(word) !== undefined || isErrorName(word) || isTraceKey(word) || isStatusName(word);
 }
@@ -37,7 +37,7 @@ export function isStructural(word: string, isKey: boolean): boolean {
 /** False if no line reports anything else for having this word. Far faster than `reportOf`. */
 export function mayTell(word: string): boolean {
   const parts = word.toLowerCase().match(LETTERS) ?? [];
-  return parts.some((part) => vocabulary().has(part)) || isWordedAsFailure(word) || mayMaskNumbers(word, []);
+  return parts.some((part) => vocabulary().has(part)) || mayMaskNumbers(word, []);
 }
 
 /** Equal for two lines that are worded alike, have the same signals and outcomes, and have as many secrets. */

@@ -4,10 +4,10 @@
  */
 
 import { maxBy } from '#common/collections';
-import { HashMap } from '../hashing.ts';
+import { type Hash, HashMap } from '../hashing.ts';
 import type { LineScanner } from './line-scanner.ts';
 import { MAX_SLOTS } from './scan-codes.ts';
-import { isStructural, mayTell, reportOf } from './telling-words.ts';
+import { isFixed, mayTell, reportOf } from './telling-words.ts';
 
 interface Family {
   /** The positions of its variable words, in ascending order. */
@@ -28,12 +28,15 @@ const MAX_FORMS = 256;
 const MIN_WORDS = 16;
 /** The caches stop growing at this size. */
 const MAX_CACHED = 500_000;
+const CACHED_WORDS = 65_521;
 
 export class WordSlots {
   readonly #scanner: LineScanner;
   /** The hashes of the lines that have a form. Their words stay as they are. */
   readonly #known = new HashMap<true>();
   readonly #families = new HashMap<Family>();
+  /** The values of recent words that tell nothing. */
+  readonly #harmless = new Float64Array(CACHED_WORDS);
 
   constructor(scanner: LineScanner) {
     this.#scanner = scanner;
@@ -43,14 +46,9 @@ export class WordSlots {
   apply(): boolean {
     const scanner = this.#scanner;
     if (this.#known.get(scanner.hash) !== undefined) return false;
-    let family: Family | undefined;
-    let isVariable = false;
-    if (this.#known.size >= MIN_FORMS) {
-      scanner.scanWords(undefined);
-      family = this.#families.get(scanner.hash) ?? this.#addFamily();
-      isVariable = this.#mayVary(family.positions);
-      scanner.scanWords(isVariable ? family.positions : []);
-    }
+    const family = this.#known.size < MIN_FORMS ? undefined : this.#familyOf(scanner.skeleton);
+    const isVariable = family !== undefined && this.#vary(family.positions);
+    if (family !== undefined && !isVariable) scanner.scanWords([]);
     if (this.#known.size >= MAX_CACHED || this.#known.get(scanner.hash) !== undefined) return isVariable;
     this.#known.add(scanner.hash, true);
     // A word that must stay would not be helped by more slots.
@@ -58,9 +56,12 @@ export class WordSlots {
     return isVariable;
   }
 
-  #addFamily(): Family {
-    const family = { positions: [], forms: [] };
-    return this.#families.size < MAX_CACHED ? this.#families.add(this.#scanner.hash, family) : family;
+  #familyOf(skeleton: Hash): Family | undefined {
+    const families = this.#families;
+    const isFull = families.size >= MAX_CACHED;
+    return (
+      families.get(skeleton) ?? (isFull ? undefined : families.add(skeleton, { positions: [], forms: [] }))
+    );
   }
 
   #addForm(family: Family): void {
@@ -73,20 +74,28 @@ export class WordSlots {
     if (found.length > 0 || family.forms.length >= MAX_FORMS) family.forms = [];
   }
 
-  /** Whether the scanned line would report the same with other words at some positions. */
-  #mayVary(positions: readonly number[]): boolean {
+  /** Makes the words at some positions slots, and returns whether the line would report the same with others there. */
+  #vary(positions: readonly number[]): boolean {
     const scanner = this.#scanner;
     if (positions.length === 0 || scanner.slots + positions.length >= MAX_SLOTS) return false;
-    let needsTrial = false;
-    for (const position of positions) {
-      const word = scanner.wordAt(position);
-      if (isStructural(word, scanner.isKey(position))) return false;
-      needsTrial ||= mayTell(word);
-    }
-    if (!needsTrial) return true;
-    const line = scanner.lineWith([], String);
     scanner.scanWords(positions);
-    return reportOf(line) === reportOf(scanner.lineWith(scanner.wordSlots, () => 'x'));
+    const { wordSlots, values } = scanner;
+    let needsTrial = false;
+    for (let i = 0; i < wordSlots.length; i++) {
+      const isKey = scanner.isKey(positions[i] ?? 0);
+      const value = (values[wordSlots[i] ?? 0] ?? 0) + Number(isKey);
+      const cell = (value >>> 0) % CACHED_WORDS;
+      if (this.#harmless[cell] === value) continue;
+      const word = scanner.textOf(wordSlots[i] ?? 0);
+      if (isFixed(word, isKey)) return false;
+      if (mayTell(word)) needsTrial = true;
+      else this.#harmless[cell] = value;
+    }
+    if (wordSlots.length < positions.length) return false;
+    return (
+      !needsTrial ||
+      reportOf(scanner.lineWith([], String)) === reportOf(scanner.lineWith(wordSlots, () => 'x'))
+    );
   }
 }
 

@@ -54,8 +54,9 @@ export async function readSignalRows<Reading extends object>(
     const row = rows[0] ?? 0;
     if (rows.length < MIN_ROWS_FOR_PLAN || isSpent()) return undefined;
     parses += table.formOf(row).slots.length;
-    const found = access.dependencies(row, ({ event }) => JSON.stringify(readEvent(event)));
-    return found?.map(({ position }) => position);
+    const derive = (event: LogEvent): string => JSON.stringify(readEvent(event));
+    if (table.formOf(row).hasRest) return access.textDependencies(row, derive);
+    return access.dependencies(row, ({ event }) => derive(event))?.map(({ position }) => position);
   };
   const rows = forms.sort((a, b) => a.length - b.length).flatMap((formRows) => Array.from(formRows));
   let [form, positions, readings]: [number, number[] | undefined, Map<string, Reading>] = [
@@ -80,7 +81,7 @@ export async function readSignalRows<Reading extends object>(
       form = table.form[row] ?? 0;
       [positions, readings] = [plan(run.rowsByForm[form] ?? new Int32Array()), new Map()];
     }
-    hash.start(form, positions ? 0 : row + 1);
+    hash.start(form, positions ? 0 : row + 1).addNumber(table.restOf(row));
     for (const position of positions ?? []) hash.addNumber(table.valueAt(row, position));
     const reading = known.get(hash) ?? parse(row);
     if (reading === undefined) isComplete = false;

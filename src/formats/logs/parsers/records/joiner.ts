@@ -8,13 +8,12 @@ import { readTrace } from '../crash.ts';
 import { readHeading } from '../envelopes/origin.ts';
 import { PartialLines } from '../envelopes/partial-lines.ts';
 import { isContinuation } from '../envelopes/unwrap.ts';
-import { createEvent, type FormatContext, skip } from '../format.ts';
+import { type FormatContext, skip } from '../format.ts';
 import { readLine } from '../registry.ts';
 import type { TableHeader } from '../tables/columns.ts';
 import { recordOfRow } from '../tables/exports.ts';
 import { recordOfW3cRow } from '../tables/w3c.ts';
 import { stripEscapes } from '../text/escapes.ts';
-import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { namesException } from '../traces/grammar.ts';
 import { TraceJoiner } from '../traces/joiner.ts';
 import { isJsonBody, mayBeJsonBody, postgresDetail } from './attachments.ts';
@@ -32,21 +31,19 @@ import {
   continuesCrashReport,
   endsBeforeTrace,
   finishRecord,
-  hasContinuationRules,
   isSameStream,
+  mayTakeLine,
   numberLines,
   repeatsLastLine,
   takesLine,
 } from './open-record.ts';
 import { hasPrintedSpan } from './printed-span.ts';
-import { isUnfinished, startsRecord } from './record-starts.ts';
+import { headerlessRecord, isUnfinished, startsRecord } from './record-starts.ts';
 
 /** A record with this many lines takes only obvious continuation lines. */
 const MAX_REST = 200;
-/** The level of a line without a header may follow a program's name: `srun: error: ...`. */
-const LEVEL_WORDS = 2;
 /** A collector stamps the lines of one write within this time. */
-const SAME_WRITE_MS = 100;
+export const SAME_WRITE_MS = 100;
 /** A record's own stack trace follows within this time, even if envelopes have whole seconds. */
 const MAX_TRACE_DELAY_MS = 1_000;
 
@@ -55,10 +52,10 @@ export interface RecordJoiner {
   /** Takes the next line; false when the receiver wants no more. */
   push(text: string, line: number): boolean;
   /**
-   * Emits the open record. False if the next line may still belong to it.
+   * Emits the open record. False if the next line, for which `readAlone` has a record, may still belong to it.
    * @param isNextBare whether that line has no header of its own inside its envelope
    */
-  endsHere(isNextBare?: boolean): boolean;
+  endsHere(isNextBare: boolean, nextLine: () => string): boolean;
   /** Takes the records of a batch that were read from a line. */
   pushBatch(records: LogEvent[], line: number): void;
   /** Emits a complete record that was parsed elsewhere. */
@@ -192,6 +189,7 @@ export function createRecordJoiner(
       if (continues(current, found, laterMs)) return append(raw, line, found.own?.raw);
     }
     headersKnown = true;
+    context.isHeaderless = false;
     if (Array.isArray(found)) flush();
     else close(found);
     isBare = context.isBare === true;
@@ -315,19 +313,21 @@ export function createRecordJoiner(
     flush();
     if (trace !== undefined) return begin(Object.assign(trace, { timeMs }), raw, line);
     joiner.unparsed++;
-    const level = levelOfMessage(text.trimStart()) ?? levelInside(text, LEVEL_WORDS);
-    return begin(createEvent('unknown', text.trim(), { level, timeMs }), raw, line);
+    context.isHeaderless = !headersKnown;
+    return begin(headerlessRecord(text, timeMs), raw, line);
   }
 
   function isHolding(): boolean {
     return block !== undefined || partials.isOpen;
   }
 
-  function endsHere(isNextBare = false): boolean {
+  function endsHere(isNextBare: boolean, nextLine: () => string): boolean {
     if (isHolding()) return false;
     if (current === undefined) return true;
     if (writers.hasSeveralWriters && (expectsMore(current) || writers.expectsMore)) return false;
-    if (traces.isOpen || hasContinuationRules(current.format)) return false;
+    if (traces.isOpen || mayTakeLine(current, nextLine)) return false;
+    // Any line without a header joins a crash report.
+    if (context.isHeaderless === true && current.format === 'crash') return false;
     if (isNextBare && (current.rest !== undefined || !(isBare || mayBeJsonBody(current)))) return false;
     flush();
     return true;

@@ -1,16 +1,19 @@
 /** Parses a line that is a whole record wherever it stands, so that lines like it need not go through the joiner. */
 
-import { trimEnd } from '#common/chars';
+import { codeAt, isSpace, trimEnd } from '#common/chars';
 import type { LogEvent } from '../../event.ts';
 import { addDoubts, sumDoubts } from '../../misreading.ts';
+import { isRunnerLine } from '../ci.ts';
 import { readTrace } from '../crash.ts';
 import { readHeading } from '../envelopes/origin.ts';
+import { isContinuation } from '../envelopes/unwrap.ts';
 import type { FormatContext } from '../format.ts';
 import { readLine } from '../registry.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { mayStartTrace } from '../traces/joiner.ts';
 import { mayBeJsonBody, postgresDetail } from './attachments.ts';
 import { finishRecord, hasContinuationRules } from './open-record.ts';
+import { headerlessRecord } from './record-starts.ts';
 
 export interface LoneRecord {
   event: LogEvent;
@@ -19,6 +22,8 @@ export interface LoneRecord {
    * line, and may otherwise continue the record before it.
    */
   isBare: boolean;
+  /** Whether it is a line in an envelope that is never a record alone, such as a frame. Only its time and writer count. */
+  isPart: boolean;
 }
 
 /** The record of a line, unless it has none, has several, or may be part of a record of several lines. */
@@ -28,25 +33,41 @@ export function readAlone(raw: string, context: FormatContext): LoneRecord | und
   if (text === '' || ((text.endsWith('=') || text.endsWith('>')) && readHeading(text, { ...context })))
     return undefined;
   Object.assign(context, BEFORE_LINE);
-  const event = readLine(text, context);
-  if (event === undefined || Array.isArray(event) || context.continues) return undefined;
+  const found = readLine(text, context);
+  // The first header changes how the lines without one are read, so the joiner must see it.
+  const isHeaderless = context.isHeaderless === true;
+  const event = isHeaderless ? (found ? undefined : readHeaderless(text)) : found;
+  if (event === undefined || Array.isArray(event)) return undefined;
   // Any line but the first, which may be a whole log that lost its line feeds.
   event.line = 2;
   event.raw = raw;
   const own = event.own?.raw;
-  if (own === '' || readTrace(own ?? text) || hasContinuationRules(event.format)) return undefined;
-  if (mayStartTrace(event) || postgresDetail(event) !== undefined) return undefined;
+  if (context.continues || own === '' || readTrace(own ?? text) || mayStartTrace(event))
+    return own !== undefined && context.isTimedByEnvelope ? { event, isBare: true, isPart: true } : undefined;
+  if ((!isHeaderless && hasContinuationRules(event.format)) || postgresDetail(event) !== undefined)
+    return undefined;
   if (plain !== raw) event.own ??= { raw: plain, rest: undefined, lacksFields: false };
   if (context.heading !== undefined) event.origin ??= context.heading;
   const isBare = context.isBare === true || mayBeJsonBody(event);
   finishRecord(event, context);
-  return addDoubts(event, sumDoubts([])) ? undefined : { event, isBare };
+  return addDoubts(event, sumDoubts([])) ? undefined : { event, isBare, isPart: false };
+}
+
+/** Fences, the directives of W3C logs, and the brackets of JSON. */
+const MAY_BE_MARKUP = /^(?:```|#|[[{]$)/;
+
+/** The record of a line in a file without headers, unless it continues another or is no text. */
+function readHeaderless(text: string): LogEvent | undefined {
+  const isOwn =
+    !isSpace(codeAt(text, 0)) && !isContinuation(text) && !MAY_BE_MARKUP.test(text) && !isRunnerLine(text);
+  return isOwn ? headerlessRecord(text, undefined) : undefined;
 }
 
 const BEFORE_LINE: Partial<FormatContext> = {
   continues: false,
   isBare: false,
   isInReport: false,
+  isTimedByEnvelope: false,
   envelopeMs: undefined,
 };
 
@@ -58,5 +79,5 @@ export function parserState(context: FormatContext): string | undefined {
   const { columns, margin, isDocument, isReversed, lastLabels, isLabelled, namesService, selfTimed } =
     context;
   if ((columns ?? margin ?? isDocument ?? isReversed ?? lastLabels) !== undefined) return undefined;
-  return `${context.json} ${isLabelled} ${namesService} ${selfTimed === undefined ? '' : [...selfTimed].join()}`;
+  return `${context.isHeaderless === true} ${context.json} ${isLabelled} ${namesService} ${selfTimed === undefined ? '' : [...selfTimed].join()}`;
 }

@@ -1,4 +1,4 @@
-import { CLOSE_BRACE, codeAt, isSpace, OPEN_BRACE } from '#common/chars';
+import { CLOSE_BRACE, codeAt, isSpace, OPEN_BRACE, trimEnd } from '#common/chars';
 import type { LogEvent } from '../../event.ts';
 import { isFrame } from '../../stack-trace.ts';
 import { repeatsCrash } from '../crash.ts';
@@ -84,6 +84,12 @@ export function endsBeforeTrace(record: LogEvent, text: string): boolean {
  */
 export function takesLine(record: LogEvent, text: string): boolean {
   return formatNamed(record.format)?.takesLine?.(record, text) === true;
+}
+
+/** Whether a record may take a line that is a whole record anywhere else. */
+export function mayTakeLine(record: LogEvent, line: () => string): boolean {
+  if (formatNamed(record.format)?.takesLine === undefined) return false;
+  return record.own !== undefined || takesLine(record, trimEnd(stripEscapes(line())));
 }
 
 /**

@@ -5,6 +5,8 @@ import { isProblem, type LogEvent } from '../../event.ts';
 import { isCauseLine, isFrame } from '../../stack-trace.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import { isRunnerLine } from '../ci.ts';
+import { createEvent } from '../format.ts';
+import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { namesException } from '../traces/grammar.ts';
 import { pythonErrorOffset, startsPythonTrace } from '../traces/python.ts';
 
@@ -16,6 +18,14 @@ const ANNOUNCES = /(?::|\bis)$/;
 /** What a message says of an exception that was passed to the logger with it. */
 const MENTIONS_EXCEPTION =
   /(?:exception|error|fail|caught|thr[eo]w|retr[iy]|ignor|unable|cannot|n[o']t\b|trace\b|stack|problem|unexpected|invalid|interrupt|abort|cancel|reject|refus|disconnect|clos(?:ed|ing)|lost|timed? ?out)(?!\w{0,8}=)/i;
+
+/** The level of a line without a header may follow a program's name: `srun: error: ...`. */
+const LEVEL_WORDS = 2;
+
+export function headerlessRecord(text: string, timeMs: number | undefined): LogEvent {
+  const level = levelOfMessage(text.trimStart()) ?? levelInside(text, LEVEL_WORDS);
+  return createEvent('unknown', text.trim(), { level, timeMs });
+}
 
 /**
  * Whether a line that would continue a record is its equal instead.
