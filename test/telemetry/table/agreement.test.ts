@@ -3,47 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { toQuantity } from '#analysis/query/field-conditions';
 import { FORMATS } from '#formats/logs/parsers/registry';
 import { withVariants } from '../../formats/logs/parsers/variants.ts';
-import { parseEveryLine } from './parse-every-line.ts';
+import { expectAgreement } from './expect-agreement.ts';
 import { readTable } from './read-table.ts';
 
 const SAMPLES = FORMATS.flatMap(({ name, samples }) => samples.map(({ text }) => ({ name, text })));
 /** The first lines of a file always go to the parsers, which look for the header of a table there. */
 const HEAD_LINES = 40;
 
-const microseconds = (timeMs) => Math.round((timeMs ?? Number.NaN) * 100);
 const rounded = (value) =>
   toQuantity(value) && [toQuantity(value).value.toPrecision(14), toQuantity(value).unit];
-
-/** Compares the rows of a log, and their records as they are read again, with what the parsers make of it. */
-async function expectAgreement(text) {
-  const read = await readTable({ 'sample.log': text });
-  const { table, access, rows } = read;
-  const [{ log, pipeline }] = table.files;
-  // Only the table reverses a file whose newest record comes first.
-  if (pipeline.context.isReversed) return read;
-  const events = await parseEveryLine(log);
-  const inTable = rows.map((row) => {
-    const { level, format } = table.formOf(row);
-    const { node, resource, origin, program } = table.streamOf(row);
-    const { raw, message, rest, fields } = access.reader.event(row);
-    const header = {
-      line: table.line[row],
-      time: microseconds(table.fileOf(row).strays?.get(row)?.timeMs ?? table.timeOf(row)),
-      level,
-      format,
-    };
-    return { ...header, node, resource, origin, program, raw, message, rest, fields };
-  });
-  expect(inTable).toEqual(
-    events.map(
-      ({ line, timeMs, level, format, node, resource, origin, program, raw, message, rest, fields }) => ({
-        ...{ line, time: microseconds(timeMs), level, format },
-        ...{ node, resource, origin, program, raw, message, rest, fields },
-      }),
-    ),
-  );
-  return read;
-}
 
 const logOf = (text) => `${text}\n`.repeat(HEAD_LINES) + withVariants(text);
 

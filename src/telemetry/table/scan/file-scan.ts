@@ -14,6 +14,7 @@ import { judgeReading } from '#formats/logs/misreading';
 import { isPartialCriLine, oversizedWarnings } from '#formats/logs/parsers/envelopes/partial-lines';
 import { type FormatContext, skip } from '#formats/logs/parsers/format';
 import { type LoneRecord, parserState, readAlone } from '#formats/logs/parsers/records/lone-record';
+import { mayStartTrace } from '#formats/logs/parsers/traces/joiner';
 import { documentWarnings, type TimestampWarnings } from '#formats/logs/reading-warnings';
 import { holdsSpan } from '../../spans/readers/span-layout.ts';
 import { Hash, HashMap } from '../hashing.ts';
@@ -55,6 +56,7 @@ export class FileScan implements LineSource {
   #state: string | undefined;
   #heading: string | undefined;
   #endsMidLine = false;
+  #hasFurtherLines = false;
 
   constructor(
     log: LogFile,
@@ -82,6 +84,12 @@ export class FileScan implements LineSource {
   get trial(): FormatContext {
     this.#trial ??= this.file.pipeline.newContext();
     return this.#trial;
+  }
+
+  /** Whether the lines so far may give other records in reverse: some lack a header, or their times a year or a date. */
+  get dependsOnOrder(): boolean {
+    const { sawYearless, sawDateless } = this.context.time;
+    return this.#hasFurtherLines || sawYearless || sawDateless;
   }
 
   tryLine(line: string): LoneRecord | undefined {
@@ -255,6 +263,7 @@ export class FileScan implements LineSource {
     const form = this.#formOf(event, part === undefined ? 'parsed' : 'batched');
     const { timeMs = Number.NaN, line } = event;
     const { rest } = event.own ?? event;
+    this.#hasFurtherLines ||= mayJoinOthers(event);
     const restHash = rest && new Hash().addText(rest.join('\n')).value;
     table.add(timeMs, offset, line, form, this.streamOf(event), this.#shortcuts.scanner.values, restHash);
     table.kept.add(table.rows - 1, event, form.id >= forms, part);
@@ -287,6 +296,17 @@ export class FileScan implements LineSource {
     if (count > 0) increment(formats, format, count);
     return formats;
   }
+}
+
+/** Whether a record has several lines, or may lack a header of its own. */
+function mayJoinOthers(event: LogEvent): boolean {
+  const { rest, timeMs, own, level } = event;
+  return (
+    rest !== undefined ||
+    timeMs === undefined ||
+    (own !== undefined && level === undefined) ||
+    mayStartTrace(event)
+  );
 }
 
 function isCleanLine(line: Buffer): boolean {

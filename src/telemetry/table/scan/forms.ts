@@ -54,6 +54,8 @@ export class Forms {
   /** The forms of the records from batches that their line determines, by that line. */
   readonly #ofWholeLines = new HashMap<Form>();
   readonly #lineHash = new Hash();
+  readonly #worded = new HashMap<boolean>();
+  readonly #textHash = new Hash();
   /** The hashes of the lines whose members `learnTextMembers` has seen. */
   readonly #examined = new HashMap<true>();
   /** Thousands of forms share a few dozen lists of slots. */
@@ -129,7 +131,7 @@ export class Forms {
       members,
       exception: failure.exception && shortened(failure.exception),
       cause: causeOf(failure),
-      isWorded: !isWire(event) && fixedTextsOf(event).some(reportsFailure),
+      isWorded: !isWire(event) && fixedTextsOf(event).some((text) => this.#reportsFailure(text)),
       failureLines: failure.lines.length,
       otherFailureLines: linesBeyond(failure.lines, [failure.exception, failure.cause, failure.inner]).length,
       slots,
@@ -139,6 +141,12 @@ export class Forms {
       isPlainJson: isPlainJson(event),
       isOverflow: false,
     });
+  }
+
+  /** A message has a form for each layout, level and status that it is logged with, and is judged once. */
+  #reportsFailure(text: string): boolean {
+    const hash = this.#textHash.start(Number(/\b0\b/.test(text))).addNumber(shapeOf(text));
+    return this.#worded.get(hash) ?? this.#worded.add(hash, reportsFailure(text));
   }
 
   /** Whether a member has had few enough values so far to be part of the form of a record without a message. */

@@ -41,6 +41,8 @@ interface OpenFile {
   /** Set once its text is being unpacked or converted. */
   spooling?: Promise<void> | undefined;
   isSpooled?: true;
+  /** Set for a file whose newest record comes first, until it is known in which order its lines are joined. */
+  mayNeedReversing?: boolean;
   /** It stays open from chunk to chunk, but not between calls. */
   content?: OpenContent | undefined;
   problem?: string | undefined;
@@ -177,7 +179,8 @@ export class TableScan {
     const isLast = chunk === undefined || chunk.next >= chunk.size;
     if (isLast) this.#finish(open);
     if (offset === 0 && !scan.file.isNewestFirst && this.#runsBackwards(scan.file))
-      await this.#reverse(open, context);
+      scan.file.isNewestFirst = open.mayNeedReversing = true;
+    if (open.mayNeedReversing && scan.dependsOnOrder) await this.#reverse(open, context);
     else if (isLast) {
       this.#doneBytes += scan.file.log.bytes;
       this.#open = undefined;
@@ -278,7 +281,7 @@ export class TableScan {
   async #reverse(open: OpenFile, context: RunContext): Promise<void> {
     const { table } = this;
     const { file } = open.scan;
-    file.isNewestFirst = true;
+    open.mayNeedReversing = false;
     if (this.#readsTopDown(open)) {
       if (file.report !== undefined) this.#open = undefined;
       return;
