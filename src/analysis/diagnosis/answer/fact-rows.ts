@@ -1,6 +1,7 @@
 /** The rows of a page that state facts, in the order in which they get room. */
 
 import { distinct } from '#common/collections';
+import { sanitizeLine } from '#common/safety/safe-output';
 import type { Fact } from '../observed.ts';
 import type { Judged } from '../problems/judge.ts';
 import { partsOf } from '../problems/problem.ts';
@@ -42,13 +43,13 @@ function verificationRows({ verification }: Diagnosis): PageRow[] {
 }
 
 /** The rows before and after those that quote records. */
-export function factRows(diagnosis: Diagnosis): { first: PageRow[]; further: PageRow[] } {
+export function factRows(diagnosis: Diagnosis, verdict: string): { first: PageRow[]; further: PageRow[] } {
   const suspects = diagnosis.suspects.map(
     (suspect, order): PageRow => ({
       section: 'suspects',
       order,
       isEssential: order === 0,
-      text: () => describeSuspect(suspect, diagnosis),
+      text: () => describeSuspect(suspect, diagnosis.run, verdict),
     }),
   );
   const memories = (diagnosis.memories ?? []).map(
@@ -128,13 +129,20 @@ export function describeReason(run: Run, reason: Suspect['reasons'][number]): st
   return reason.why;
 }
 
-function describeSuspect({ component, reasons, suffering, place }: Suspect, { run }: Diagnosis): string {
+function describeSuspect(
+  { component, reasons, suffering, place }: Suspect,
+  run: Run,
+  verdict: string,
+): string {
   const affected = suffering.length > 0 ? [`affects ${nameAll(suffering)}`] : [];
   // The row begins with the name, so a clause that does so too goes on from there.
   const withoutName = (clause: string): string =>
     clause.startsWith(component)
       ? (/^:? (?!and |to |\W)(.+)/s.exec(clause.slice(component.length))?.[1] ?? clause)
       : clause;
-  const clauses = reasons.slice(0, MAX_REASONS).map((reason) => withoutName(describeReason(run, reason)));
+  const clauses = reasons.slice(0, MAX_REASONS).map((reason) => {
+    const clause = describeReason(run, reason);
+    return verdict.includes(sanitizeLine(clause)) ? 'see the first line' : withoutName(clause);
+  });
   return cite(`${component}: ${distinct(clauses, affected).join('; ')}`, place);
 }

@@ -38,7 +38,7 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
   const writer = new RowWriter(run, diagnosis.incident?.period?.startMs);
   const verdict = sanitizeLine(verdictOf(diagnosis, writer));
   const limit = maxBytes ?? MAX_PAGE_BYTES;
-  const [ofFacts, ofFindings] = [factRows(diagnosis), findingRows(diagnosis)];
+  const [ofFacts, ofFindings] = [factRows(diagnosis, verdict), findingRows(diagnosis)];
   const facts = {
     first: [...ofFacts.first, ...ofFindings.first],
     further: [...ofFindings.further, ...ofFacts.further],
