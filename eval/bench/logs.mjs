@@ -1,5 +1,5 @@
-// Compares the analysis of logs with a `JSON.parse` loop, ripgrep, lnav and DuckDB: npm run bench -- [MIB] [--otlp]
-// With --otlp it measures only the rows for OTLP.
+// Compares the analysis of logs with a `JSON.parse` loop, ripgrep, lnav and DuckDB: npm run bench -- [MIB] [--otlp | --shapes]
+// With --otlp it measures only the rows for OTLP, and with --shapes only the ordinary logs of many shapes.
 // Runs on Linux and macOS. Exits with 1 if an analysis skips lines or misses the planted fault.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { OTLP_FOLDERS } from './generate-otlp.mjs';
+import { SHAPES, writeShape } from './generate-shapes.mjs';
 import { CLI } from './mcp-client.mjs';
 import { canMeasureMemory } from './measure-command.mjs';
 import { withServer } from './measure-server.mjs';
@@ -24,6 +25,8 @@ import {
 import { medianCost, renderTable } from './table.mjs';
 
 const DEFAULT_MIB = 200;
+/** The logs of many shapes have this share of the size. */
+const SHAPE_SHARE = 0.1;
 const STARTUP_ROUNDS = 5;
 /** Long enough for a server to warm up. */
 const IDLE_MS = 4_000;
@@ -166,6 +169,24 @@ async function otlpRows(logs, work) {
   return rows;
 }
 
+/** Each shape against the plain log, which is the first. */
+async function shapeRows(mib, work) {
+  const rows = [];
+  for (const name of Object.keys(SHAPES)) {
+    const task = `${mib} MiB: ${name}`;
+    progress(`dsdebug: ${task}`);
+    const folder = writeShape(join(work, 'shapes'), name, mib * 2 ** 20);
+    const { answer, ...cost } = await withDsdebug(folder, `${folder}-home`, ({ call }) =>
+      call('analyze_logs', { paths: [folder], format: 'fields' }),
+    );
+    rmSync(folder, { recursive: true });
+    const isPartial = answer.verdict.startsWith('Partial');
+    const result = `${(cost.cpuS / (rows[0] ?? cost).cpuS).toFixed(1)} times the plain log${isPartial ? ', PARTIAL' : ''}`;
+    rows.push({ program: 'dsdebug', task, ...cost, result, isWrong: isPartial });
+  }
+  return rows;
+}
+
 /** The longest ping and the highest peak among the tool calls. */
 function worstRows(rows) {
   const calls = rows.filter(({ pingMs }) => pingMs !== undefined);
@@ -198,7 +219,8 @@ async function startupRows(logs, work) {
   ];
 }
 
-async function run(mib, isOnlyOtlp) {
+/** @param part `--otlp` or `--shapes` to measure only that */
+async function run(mib, part) {
   const logs = logsOf(mib);
   const [jsonFile, textFile] = [join(logs, 'app.jsonl'), join(logs, 'mixed.log')];
   const work = mkdtempSync(join(tmpdir(), 'dsdebug-bench-work-'));
@@ -206,7 +228,7 @@ async function run(mib, isOnlyOtlp) {
     progress('JSON.parse, ripgrep, lnav and DuckDB');
     const reference = parseLoopRow(jsonFile);
     const rows = [reference];
-    if (!isOnlyOtlp)
+    if (part === undefined)
       rows.push(
         ...ripgrepRows(jsonFile, 'JSON'),
         ...lnavRows(textFile, 'text', work),
@@ -216,9 +238,10 @@ async function run(mib, isOnlyOtlp) {
         ...duckDbLineRows([textFile], 'text'),
         ...(await dsdebugRows(logs, work)),
       );
-    rows.push(...(await otlpRows(logs, work)));
+    if (part !== '--shapes') rows.push(...(await otlpRows(logs, work)));
+    if (part !== '--otlp') rows.push(...(await shapeRows(mib * SHAPE_SHARE, work)));
     rows.push(...worstRows(rows));
-    if (!isOnlyOtlp) rows.push(...(await startupRows(logs, work)));
+    if (part === undefined) rows.push(...(await startupRows(logs, work)));
     const machine = `${availableParallelism()} cores (${cpus()[0]?.model}), ${process.platform}`;
     const notes = [
       `${mib} MiB per file; ${machine}, Node ${process.versions.node}.`,
@@ -236,12 +259,13 @@ async function run(mib, isOnlyOtlp) {
 }
 
 const args = process.argv.slice(2);
-const [size = String(DEFAULT_MIB), ...extra] = args.filter((arg) => arg !== '--otlp');
+const part = args.find((arg) => arg === '--otlp' || arg === '--shapes');
+const [size = String(DEFAULT_MIB), ...extra] = args.filter((arg) => arg !== part);
 if (process.platform === 'win32') {
   progress('The benchmark measures other programs through sh. Run it on Linux, macOS or WSL.');
   process.exitCode = 2;
 } else if (!/^[1-9]\d*$/.test(size) || extra.length > 0) {
   progress(`Expected one size in MiB, such as ${DEFAULT_MIB}, but got "${[size, ...extra].join(' ')}".`);
-  progress('Usage: npm run bench -- [MIB] [--otlp]');
+  progress('Usage: npm run bench -- [MIB] [--otlp | --shapes]');
   process.exitCode = 2;
-} else process.exitCode = await run(Number(size), args.includes('--otlp'));
+} else process.exitCode = await run(Number(size), part);
