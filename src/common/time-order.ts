@@ -8,38 +8,42 @@ import type { Period } from './interval.ts';
 export interface Times {
   readonly time: Float64Array;
   timeOf(row: number): number;
+  /** Of two rows with the same time, whether the first was written before the other. */
+  isWrittenBefore(row: number, other: number): boolean;
 }
 
 /** Row numbers in time order. A list may share its memory with others, so it must not be changed. */
 export type Rows = Int32Array;
 
 /** Sorts rows by time. The lists of a table consist of a few sorted stretches, which are merged in pairs. */
-export function inTimeOrder({ time }: Times, rows: Int32Array): Rows {
+export function inTimeOrder(table: Times, rows: Int32Array): Rows {
   let starts = [0];
-  for (let i = 1; i < rows.length; i++) if (isBefore(time, rows[i] ?? 0, rows[i - 1] ?? 0)) starts.push(i);
+  for (let i = 1; i < rows.length; i++) if (isBefore(table, rows[i] ?? 0, rows[i - 1] ?? 0)) starts.push(i);
   if (starts.length === 1) return rows;
   let [from, to] = [rows.slice(), new Int32Array(rows.length)];
   while (starts.length > 1) {
     for (let i = 0; i < starts.length; i += 2)
-      merge(time, from, to, starts[i] ?? 0, starts[i + 1] ?? rows.length, starts[i + 2] ?? rows.length);
+      merge(table, from, to, starts[i] ?? 0, starts[i + 1] ?? rows.length, starts[i + 2] ?? rows.length);
     [from, to, starts] = [to, from, starts.filter((_, i) => i % 2 === 0)];
   }
   return from;
 }
 
-function isBefore(time: Float64Array, row: number, other: number): boolean {
+function isBefore(table: Times, row: number, other: number): boolean {
+  const { time } = table;
   const timeMs = time[row] ?? Number.NaN;
   const otherMs = time[other] ?? Number.NaN;
   if (timeMs < otherMs || timeMs > otherMs) return timeMs < otherMs;
+  if (timeMs === otherMs) return table.isWrittenBefore(row, other);
   return Number.isNaN(timeMs) === Number.isNaN(otherMs) ? row < other : Number.isNaN(otherMs);
 }
 
 /** Merges the sorted stretches before and after `middle`. */
-function merge(time: Float64Array, from: Rows, to: Rows, start: number, middle: number, end: number): void {
+function merge(table: Times, from: Rows, to: Rows, start: number, middle: number, end: number): void {
   let left = start;
   let right = middle;
   for (let at = start; at < end; at++) {
-    const isRight = left === middle || (right < end && isBefore(time, from[right] ?? 0, from[left] ?? 0));
+    const isRight = left === middle || (right < end && isBefore(table, from[right] ?? 0, from[left] ?? 0));
     to[at] = from[isRight ? right++ : left++] ?? 0;
   }
 }

@@ -43,7 +43,10 @@ export const checkHistoryInput = z.strictObject({
     .enum(['absent', 'unknown'])
     .describe('What a read of nil means')
     .optional()
-    .register(flag, { value: 'MEANING', help: 'What a read of nil means; absent by default' }),
+    .register(flag, {
+      value: 'MEANING',
+      help: 'What a read of nil means; by default absent, or unknown in a multi-register',
+    }),
   partition: z
     .boolean()
     .default(true)

@@ -107,6 +107,11 @@ export interface TableFile {
   report: FileReport | undefined;
 }
 
+/** From a row of a file to that of the next newer record. The rows of a file that was reversed are in time order. */
+export function stepInTime({ isNewestFirst, pipeline }: TableFile): 1 | -1 {
+  return isNewestFirst && !pipeline.context.isReversed ? -1 : 1;
+}
+
 /** Columns start at the size that these typical densities suggest. Memory that is never written costs nothing. */
 const BYTES_PER_ROW = 60;
 const BYTES_PER_VALUE = 10;
@@ -208,6 +213,11 @@ export class Table {
 
   timeOf(row: number): number {
     return this.time[row] ?? Number.NaN;
+  }
+
+  isWrittenBefore(row: number, other: number): boolean {
+    const file = this.fileOf(row);
+    return stepInTime(file) < 0 && file === this.fileOf(other) ? row > other : row < other;
   }
 
   formOf(row: number): Form {

@@ -65,6 +65,11 @@ describe('lines that repeat', () => {
     });
   });
 
+  it('are read across the chunks of a long file, with blank lines', async () => {
+    const { table } = await readTable({ 'a.log': logOf(15_000, (i) => java(i).toSpliced(1, 0, '')) });
+    expect(table.rows).toBe(15_000);
+  });
+
   it('do not join a trace that a container wrote later', async () => {
     const record = (i: number) =>
       [`ERROR job ${i} failed`, ...TRACEBACK, `KeyError: ${i}`].map(
@@ -132,6 +137,23 @@ describe('a log whose newest record comes first', () => {
 
   it('skips the parsers if each line is a record', async () => {
     expect(await parsedShare(logOf(1_000, line))).toBeLessThan(0.1);
+  });
+
+  it.each([
+    ['without', []],
+    ['with', ['a.OddException: x', ...FRAMES]],
+  ])('has the older lines before its leading error, %s a trace', async (_, trace) => {
+    const record = (i: number) =>
+      i === 500 ? [`${at(i)} ERROR payment failed`, ...trace] : `${at(i)} INFO step ${i} done`;
+    const log = `${logOf(1_000, record).trim().split('\n').reverse().join('\n')}\n`;
+    const { text } = await ask('analyze_logs', { 'a.log': log });
+    expect(text).toContain('step 499 done');
+    expect(text).not.toContain('step 501 done');
+  });
+
+  it('keeps the order of the records of one second', async () => {
+    const log = logOf(1_000, (i) => `${at(1_000 - Math.floor(i / 2))} ERROR job ${1_000 - i} failed`);
+    expect((await ask('analyze_logs', { 'a.log': log })).text).toContain('job 1 failed  a.log:1000');
   });
 
   it('joins an upside-down trace that comes after a mebibyte of such lines', async () => {

@@ -84,6 +84,13 @@ describe('the page of a log with such words', () => {
     expect(await pageOf(logOf(COUNT, SHAPES.paths))).toMatch(/^No failure found in 4000 records/);
   });
 
+  it('does not count the other names of an error that it has not read', async () => {
+    const page = await pageOf(
+      logOf(COUNT, (i) => `${at(i)} ERROR auth - no session for ${word(i)} on the gateway`),
+    );
+    expect(page).toMatch(/\(others have \w+, \w+, \w+ and more\)/);
+  });
+
   it('names the one path that fails', async () => {
     const log = logOf(COUNT, (i) =>
       i > 3_000 && i % 5 === 0 ? access(i, '/shop/teapot/item', 500) : SHAPES.paths(i),

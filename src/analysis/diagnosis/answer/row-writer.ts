@@ -8,7 +8,7 @@ import { mergeRows, periodOf, type Rows } from '#common/time-order';
 import { isProblem } from '#formats/logs/event';
 import { parseStackTrace } from '#formats/logs/stack-trace';
 import { quotedLineOf, quoteRecord } from '#telemetry/table/quote-record';
-import type { Form } from '#telemetry/table/table';
+import { type Form, hasWordSlots } from '#telemetry/table/table';
 import { type Change, firstRow, isBackground } from '../changes/change.ts';
 import type { Fold } from '../changes/folds.ts';
 import type { Precursor } from '../changes/just-before.ts';
@@ -205,12 +205,16 @@ export class RowWriter {
     const told = split.split(/[\s,:]+/);
     const isCountAgain = split !== '' && byWord?.words.every((word) => /^\d+$/.test(word));
     if (byWord?.words.some((word) => !told.includes(word)) && !isCountAgain) return ` (${byWord.text})`;
-    const others = this.#otherWords(rows, quoted).filter((word) => !told.includes(word));
-    return others.length === 0 ? '' : ` (others have ${listAndCount(others, NAMES_SHOWN)})`;
+    const { words, isAll } = this.#otherWords(rows, quoted);
+    const others = words.filter((word) => !told.includes(word));
+    const list = isAll
+      ? listAndCount(others, NAMES_SHOWN)
+      : `${others.slice(0, NAMES_SHOWN).join(', ')} and more`;
+    return others.length === 0 ? '' : ` (others have ${list})`;
   }
 
   /** For each other wording of a kind, its first word without digits that the quoted record lacks. */
-  #otherWords(rows: Rows, row: number): string[] {
+  #otherWords(rows: Rows, row: number): { words: string[]; isAll: boolean } {
     const { table } = this.#run;
     const forms = new Set<Form>([table.formOf(row)]);
     for (let i = 0; i < rows.length && forms.size < MAX_WORDINGS; i++) forms.add(table.formOf(rows[i] ?? 0));
@@ -218,7 +222,10 @@ export class RowWriter {
       quoteLine(message).split(/[\s,;="'()[\]…]+/),
     );
     const isOther = (word: string): boolean => /^\D{2,40}$/.test(word) && !quoted.includes(word);
-    return distinct(others.flatMap((words) => words.find(isOther) ?? []));
+    return {
+      words: distinct(others.flatMap((words) => words.find(isOther) ?? [])),
+      isAll: forms.size < MAX_WORDINGS && !forms.values().some(hasWordSlots),
+    };
   }
 
   #row(head: readonly (string | false | undefined)[], text: string, row: number): string {

@@ -4,6 +4,7 @@ import { firstOfEach } from '#common/collections';
 import { countBefore, type Rows, rowsWithin } from '#common/time-order';
 import { baseName } from '#telemetry/system/names';
 import { replicaTrafficOf } from '#telemetry/table/replica-traffic';
+import { stepInTime } from '#telemetry/table/table';
 import { COMPLAINT } from '../run/error-score.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { repeatsOf, stagesOf } from '../run/recordings.ts';
@@ -105,7 +106,7 @@ const MIN_FAILURES = 3;
  */
 export function lineBeforeEach(run: Run, { rows }: Change): Precursor | undefined {
   const { table } = run;
-  const before = rows.map((row) => (table.fileOf(row).isNewestFirst ? row + 1 : row - 1));
+  const before = rows.map((row) => row - stepInTime(table.fileOf(row)));
   const [model = -1] = before;
   const isAlike = (row: number, i: number): boolean =>
     table.stream[row] === table.stream[rows[i] ?? 0] && table.form[row] === table.form[model];

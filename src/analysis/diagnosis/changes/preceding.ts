@@ -1,6 +1,6 @@
 /** The lines that the writer of an error logged just before it. They have the ids of the work that failed. */
 
-import type { Table } from '#telemetry/table/table';
+import { stepInTime, type Table } from '#telemetry/table/table';
 import type { Run } from '../run/run.ts';
 
 const SHOWN = 3;
@@ -16,7 +16,7 @@ export function precedingRows(run: Run, row: number): number[] {
   const { table, omitted, rows } = run;
   // In reduced logs, the row before a record need not be the record before it.
   if (omitted.records > 0) return [];
-  const step = table.fileOf(row).isNewestFirst ? -1 : 1;
+  const step = stepInTime(table.fileOf(row));
   const [earlier, later] = [neighborsOf(table, row, -step), neighborsOf(table, row, step)];
   const ofWriter = [...run.access.valuesIn(run.nodeOf(row).name ?? '')];
   const related = idsOf(table, row).flatMap((id) => {

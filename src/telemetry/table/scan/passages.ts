@@ -82,7 +82,7 @@ export class Passages {
     this.#valuesHash.start(0);
     this.#hashes.length = this.#records.length = 0;
     this.#lastMs = timeMs;
-    this.#lastLine.end = this.#lastLine.start;
+    this.#lastLine.start = this.#lastLine.end = 0;
   }
 
   /** Forgets the open passage. */
