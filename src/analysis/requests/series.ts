@@ -263,10 +263,10 @@ export function wholeSeries(requests: readonly Request[], tests: readonly Test[]
     .filter(({ badAt }) => badAt.length >= MIN_BAD);
 }
 
-export function positionsWhere<Item>(items: readonly Item[], test: (item: Item) => unknown): number[] {
+export function positionsWhere<Item>(items: readonly Item[], test: (item: Item, position: number) => unknown): number[] {
   const positions: number[] = [];
   items.forEach((item, i) => {
-    if (test(item)) positions.push(i);
+    if (test(item, i)) positions.push(i);
   });
   return positions;
 }

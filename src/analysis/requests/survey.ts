@@ -10,6 +10,8 @@ import { type Usual, usualDurations } from './series.ts';
 
 export interface RequestSurvey {
   readonly requests: readonly Request[];
+  /** The requests that have no parent. */
+  readonly entries: readonly Request[];
   /** Each list in order. */
   readonly byOperation: ReadonlyMap<Operation, readonly Request[]>;
   /** The requests that call another service or a server. */
@@ -40,6 +42,7 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
   const usual = usualDurations(byOperation);
   return {
     requests,
+    entries: requests.filter(({ parent }) => !parent),
     byOperation,
     calls: requests.filter(({ callee }) => callee !== undefined),
     span,

@@ -10,23 +10,28 @@ import { hostOf, instanceOf } from '../context.ts';
 export type NodeNamer = (request: Request) => string;
 
 export function nodeNamer(requests: readonly Request[]): NodeNamer {
+  const isOpaque = memoize(isOpaqueId);
+  const replicaOf = (request: Request): string | undefined => {
+    const instance = instanceOf(request);
+    return instance === undefined || isOpaque(instance) ? (hostOf(request) ?? instance) : instance;
+  };
   // Reading the attributes of request lines takes a parse, so it waits until a name is needed.
   const index = once(() => {
     const replicas = new Map<string, Set<string>>();
     const services = new Map<string, string[]>();
     for (const request of requests) {
       const [{ service }, replica] = [request.operation, replicaOf(request)];
-      const known = replicas.get(service) ?? new Set();
-      if (replica === undefined || known.has(replica)) continue;
-      replicas.set(service, known.add(replica));
+      if (replica === undefined || replicas.get(service)?.has(replica)) continue;
+      replicas.getOrInsert(service, new Set()).add(replica);
       services.getOrInsert(replica, []).push(service);
     }
     return { replicas, services };
   });
   return (request) => {
     const { replicas, services } = index();
-    const [{ service }, replica] = [request.operation, replicaOf(request)];
-    if (replica === undefined || (replicas.get(service)?.size ?? 0) < 2) return service;
+    const { service } = request.operation;
+    const replica = (replicas.get(service)?.size ?? 0) > 1 ? replicaOf(request) : undefined;
+    if (replica === undefined) return service;
     // A host may run several services.
     return soleItem(services.get(replica) ?? []) ? replica : `${service}@${replica}`;
   };
@@ -38,11 +43,6 @@ export function unplacedTest(requests: readonly Request[], nodeOf: NodeNamer): (
   for (const request of requests)
     if (nodeOf(request) !== request.operation.service) replicated.add(request.operation.service);
   return (name) => replicated.has(name);
-}
-
-function replicaOf(request: Request): string | undefined {
-  const instance = instanceOf(request);
-  return instance === undefined || isOpaqueId(instance) ? (hostOf(request) ?? instance) : instance;
 }
 
 /** An address that several hosts state, such as that of a bridge, has no name. */

@@ -77,6 +77,7 @@ const isOfRun = ({ trace }: Request): boolean => !trace.isBaseline;
 
 /** Whether the bad share of an operation is at least `limit`, and well above that of the baseline. */
 function exceeds(requests: readonly Request[], isBad: (request: Request) => boolean, limit: number): boolean {
+  if (!requests.some(isBad)) return false;
   const shareOf = (some: readonly Request[]): number => countOf(some.filter(isBad)) / (countOf(some) || 1);
   const usual = shareOf(requests.filter((request) => !isOfRun(request)));
   return shareOf(requests.filter(isOfRun)) >= Math.max(limit, MIN_FACTOR * usual);
@@ -105,6 +106,7 @@ function steadyFailures(operations: Operations, told: ReadonlySet<Request>): Lea
 
 /** Clients ask for what they may not have at any time, but not from one replica only, and not in most requests. */
 function steadyRejections(served: Operations, told: ReadonlySet<Request>): Lead[] {
+  if (!served.some((operation) => operation.some(({ outcome }) => outcome === 'rejected'))) return [];
   const work = served.filter(([first]) => !isProbe(first?.operation.name ?? ''));
   const operations = work.length > 0 ? work : served;
   const all = operations.flat().filter(isOfRun);

@@ -1,5 +1,6 @@
 /** A share of requests that is higher than it should be: how it is found, weighed and worded. */
 
+import { countBelow, partitionPoint } from '#common/binary-search';
 import { firstOfEach, maxBy } from '#common/collections';
 import { clock } from '#common/format-numbers';
 import type { Interval } from '#common/interval';
@@ -11,7 +12,7 @@ import { logLikelihoodRatio } from '#common/statistics/significance';
 import { nameOf, type Request } from '#telemetry/requests/request';
 import { type Selector, type Share, shareOf } from '#telemetry/requests/split';
 import type { BadRequests } from '../bad-requests.ts';
-import { positionsWhere } from '../series.ts';
+import { itemsAt, type MarkedSeries } from '../series.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { countOf } from '../weights.ts';
 
@@ -26,29 +27,31 @@ export interface Excess extends Pick<BadRequests, 'during' | 'usual' | 'selector
   readonly margin: number;
 }
 
-export type IsBad = (request: Request) => boolean;
+/** Some requests in order, and the positions of the bad ones among them. */
+export type Marked = Pick<MarkedSeries, 'all' | 'badAt'>;
 
-/** Compares the bad share of some requests with that of others. The spans of one trace are one event. */
+/** Compares the bad share from one position up to another with that of the rest. The spans of one trace are one event. */
 function compare(
-  [ours, others]: readonly [readonly Request[], readonly Request[]],
-  isBad: IsBad,
+  { all, badAt }: Marked,
+  [from, end]: readonly [number, number],
   against: Excess['against'],
   tried: number,
 ): Excess | undefined {
-  const origins = ours.filter(isBad);
-  const during = { bad: origins.length, all: ours.length };
-  const usual = { bad: others.filter(isBad).length, all: others.length };
+  const inside = badAt.slice(countBelow(badAt, from), countBelow(badAt, end));
+  const during = { bad: inside.length, all: end - from };
+  const usual = { bad: badAt.length - during.bad, all: all.length - during.all };
   if (usual.all === 0 || shareOf(during) <= MIN_FACTOR * shareOf(usual)) return undefined;
+  const origins = itemsAt(all, inside);
   const perTrace = origins.length / new Set(origins.map(({ trace }) => trace)).size;
   const score = logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) / perTrace;
   return { origins, during, usual, against, selectors: [], margin: score / limitFor(tried) };
 }
 
 /** Compares the input with the baseline. A small sample proves little, so the result may be short of significance. */
-function riseOverBaseline(all: readonly Request[], isBad: IsBad, tried: number): Excess | undefined {
-  const first = all.findIndex(({ trace }) => !trace.isBaseline);
-  const found =
-    first > 0 && compare([all.slice(first), all.slice(0, first)], isBad, 'in the baseline', tried);
+function riseOverBaseline(series: Marked, tried: number): Excess | undefined {
+  const { all } = series;
+  const first = partitionPoint(all.length, (i) => all[i]?.trace.isBaseline === true);
+  const found = compare(series, [first, all.length], 'in the baseline', tried);
   // It must at least pass as if nothing else had been tried.
   return found && found.margin * limitFor(tried) >= limitFor(1) ? found : undefined;
 }
@@ -57,22 +60,21 @@ function riseOverBaseline(all: readonly Request[], isBad: IsBad, tried: number):
  * The clearest rise of a share among requests in order: in a period, or over the baseline. A period may begin in the
  * baseline, which was often taken just before the problem was noticed.
  */
-export function findRise(all: readonly Request[], isBad: IsBad, tried: number): Excess | undefined {
-  const events = positionsWhere(all, isBad);
-  const rises = findShareRises(events, all.length, tried).flatMap(({ events: run }): Excess | [] => {
+export function findRise(series: Marked, tried: number): Excess | undefined {
+  const { all, badAt } = series;
+  const rises = findShareRises(badAt, all.length, tried).flatMap(({ events: run }): Excess | [] => {
     const [from = 0, to = 0] = [run[0], run.at(-1)];
     const [startMs = 0, endMs = 0, lastMs = 0] = [from, to, -1].map((i) => all.at(i)?.timeMs);
     if (all[to]?.trace.isBaseline || endMs - startMs < HICCUP_MS) return [];
     // The next bad request would be due within one mean gap, and is missed after several.
     const isOver = lastMs - endMs > (limitFor(1) * (endMs - startMs)) / run.length;
-    const sides = [all.slice(from, to + 1), all.toSpliced(from, to + 1 - from)] as const;
-    const found = compare(sides, isBad, isOver ? 'at other times' : 'before', tried * events.length);
+    const found = compare(series, [from, to + 1], isOver ? 'at other times' : 'before', tried * badAt.length);
     const hasHistory = found && from * shareOf(found.during) >= limitFor(1);
     return hasHistory && found.margin >= 1
       ? { ...found, period: { startMs, endMs: isOver ? endMs : undefined } }
       : [];
   });
-  return maxBy([...rises, riseOverBaseline(all, isBad, tried) ?? []].flat(), ({ margin }) => margin);
+  return maxBy([...rises, riseOverBaseline(series, tried) ?? []].flat(), ({ margin }) => margin);
 }
 
 /**
@@ -124,12 +126,12 @@ export function isDuring({ period }: Excess, { timeMs, trace }: Request): boolea
 }
 
 /** How widely a problem is felt: by its share of its operation and of all traces. A problem in few is still a problem. */
-export function extentOf(excess: Excess, { requests }: Pick<RequestSurvey, 'requests'>): number {
-  const entries = countOf(requests.filter((request) => !request.parent && isDuring(excess, request)));
+export function extentOf(excess: Excess, { entries }: Pick<RequestSurvey, 'entries'>): number {
+  const traces = countOf(entries.filter((request) => isDuring(excess, request)));
   const share = shareOf(excess.selectors.at(-1)?.inside ?? excess.during);
   const reach = Math.min(
     1,
-    countOf(firstOfEach(excess.origins, ({ trace }) => trace)) / Math.max(1, entries),
+    countOf(firstOfEach(excess.origins, ({ trace }) => trace)) / Math.max(1, traces),
   );
   return (share * reach) ** (1 / 8);
 }

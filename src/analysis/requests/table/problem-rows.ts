@@ -77,8 +77,8 @@ function againstBaseline({ requests, byOperation, usual }: RequestSurvey): Count
   const series = groups.flatMap((all) =>
     [errorTests(all), ownTimeTests(all, usual)].flatMap((tests) => wholeSeries(all, tests)),
   );
-  return series.flatMap(({ all, test }): CountedProblem | [] => {
-    const excess = findRise(all, (request) => test.originOf(request) !== undefined, series.length);
+  return series.flatMap(({ all, badAt, test }): CountedProblem | [] => {
+    const excess = findRise({ all, badAt }, series.length);
     if (!excess) return [];
     // Any two runs differ significantly in some of their rare events.
     const isOverall = !excess.period && excess.margin >= 1;
@@ -94,13 +94,14 @@ const MIN_STEADY = 20;
 
 /** Errors that fill the input and hit most of an operation's work, or are too few to have a beginning. */
 function steadyErrors(
-  { byOperation, requests }: RequestSurvey,
+  { byOperation, entries }: RequestSurvey,
   told: ReadonlySet<Request>,
 ): CountedProblem[] {
   const isBad = (request: Request): boolean =>
     request.outcome === 'failed' && request.error !== undefined && !told.has(request);
-  const isFew = countOf(requests.filter(({ parent }) => !parent)) < MIN_STEADY;
+  const isFew = countOf(entries) < MIN_STEADY;
   return [...byOperation.values()].flatMap((all): CountedProblem | [] => {
+    if (!all.some(isBad)) return [];
     const items = all.filter(({ trace }) => !trace.isBaseline);
     const before = all.slice(0, all.length - items.length);
     const origins = items.filter(isBad);

@@ -5,19 +5,28 @@ import { once } from '#common/once';
 import type { Operation, Request } from '#telemetry/requests/request';
 import { shareOf } from '#telemetry/requests/split';
 import type { Difference } from '../difference.ts';
-import { MIN_BAD } from '../series.ts';
+import { itemsAt, MIN_BAD, positionsWhere } from '../series.ts';
 import type { RequestSurvey } from '../survey.ts';
-import { certaintyOf, describeExcess, type Excess, extentOf, findRise, type IsBad, quote } from './excess.ts';
+import { certaintyOf, describeExcess, type Excess, extentOf, findRise, type Marked, quote } from './excess.ts';
 
-/** The requests of an operation that have a child or a template, by child or template. */
+/** The positions of the requests that have a child or a template, by child or template. */
 function holders<Key>(
   requests: readonly Request[],
   keysOf: (request: Request) => Key[],
-): [Key, Set<Request>][] {
-  const found = new Map<Key, Set<Request>>();
-  for (const request of requests)
-    for (const key of keysOf(request)) found.getOrInsertComputed(key, () => new Set()).add(request);
-  return [...found].filter(([, members]) => members.size >= MIN_BAD);
+): Map<Key, number[]> {
+  const found = new Map<Key, number[]>();
+  requests.forEach((request, i) => {
+    for (const key of keysOf(request)) {
+      const positions = found.getOrInsert(key, []);
+      if (positions.at(-1) !== i) positions.push(i);
+    }
+  });
+  return found;
+}
+
+/** Fewer holders cannot pass a test. */
+function frequent<Key>(positions: ReadonlyMap<Key, number[]>): [Key, number[]][] {
+  return [...positions].filter(([, { length }]) => length >= MIN_BAD);
 }
 
 /** Releases and settings also change what is called and logged, so without an error this is the most that it weighs. */
@@ -25,22 +34,34 @@ const HARMLESS = 0.45;
 /** What this share of an operation's requests do is part of its work. */
 const NEARLY_ALL = 0.9;
 
+/** The clearest rise of a share that is otherwise rare. */
+function findRareRise(series: Marked, tried: number): Excess | undefined {
+  const excess = findRise(series, tried);
+  return excess && shareOf(excess.usual) <= 1 - NEARLY_ALL ? excess : undefined;
+}
+
+/** The requests that are not among the holders of a step. */
+function lacking(all: readonly Request[], heldAt: readonly number[]): Marked {
+  const holds = new Uint8Array(all.length);
+  for (const i of heldAt) holds[i] = 1;
+  return { all, badAt: positionsWhere(all, (_, i) => holds[i] === 0) };
+}
+
 /**
- * The clearest rise of a share that is otherwise rare. A rise is compared with the requests before and after it, so the
- * test is skipped if no start and end of the series together have so low a share. That holds for most optional steps.
+ * The clearest loss of a step that nearly all requests have otherwise. A loss is compared with the requests before and
+ * after it, so there is none unless some start and end of the series together have the step that often. Most steps are
+ * optional, and are ruled out in a time that depends only on the number of their holders.
  */
-function findRareRise(all: readonly Request[], isBad: IsBad, tried: number): Excess | undefined {
-  const allowed = 1 - NEARLY_ALL;
-  // Each sum is the number of bad requests that a part could still take.
-  let [sum, bestStart, best] = [0, -Infinity, -Infinity];
-  for (const request of all) {
-    sum += allowed - Number(isBad(request));
-    best = Math.max(best, bestStart - sum);
-    bestStart = Math.max(bestStart, sum);
-  }
+function findLoss(all: readonly Request[], heldAt: readonly number[], tried: number): Excess | undefined {
+  // How many more holders than needed the best start and the best end have. Only the end may be empty.
+  let [start, end] = [-NEARLY_ALL, 0];
+  heldAt.forEach((at, i) => {
+    start = Math.max(start, i + 1 - NEARLY_ALL * (at + 1));
+    end = Math.max(end, heldAt.length - i - NEARLY_ALL * (all.length - at));
+  });
   // The margin covers rounding.
-  const excess = best + sum > -allowed / 2 ? findRise(all, isBad, tried) : undefined;
-  return excess && shareOf(excess.usual) <= allowed ? excess : undefined;
+  const isUsual = start + end > (NEARLY_ALL - 1) / 2;
+  return isUsual && heldAt.length < all.length ? findRareRise(lacking(all, heldAt), tried) : undefined;
 }
 
 /** Calls and messages that belong to the work of an operation, and are missing from requests that succeed. */
@@ -48,32 +69,34 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
   const childrenOf = ({ children }: Request): Operation[] => children.map((child) => child.operation);
   const series = [...byOperation.values()].flatMap((all) => {
     const done = all.filter(({ outcome }) => outcome === 'ok');
-    const called = holders(done, childrenOf);
-    return called.flatMap(([child, members]) =>
-      wentWrong([...members]) ? [] : { done, called, child, members },
+    const called = frequent(holders(done, childrenOf));
+    return called.flatMap(([child, heldAt]) =>
+      wentWrong(itemsAt(done, heldAt)) ? [] : { done, called, child, heldAt },
     );
   });
-  return series.flatMap(({ done, called, child, members }): Difference | [] => {
+  return series.flatMap(({ done, called, child, heldAt }): Difference | [] => {
     const { service, name } = child;
     const isConsumer = byOperation.get(child)?.[0]?.queueMs !== undefined;
     const predicate = isConsumer
       ? `send a message for which ${quote(service)} records no "${quote(name)}" span`
       : `skip their usual step "${quote(name)}" on ${quote(service)}`;
-    const excess = findRareRise(done, (request) => !members.has(request), series.length);
+    const excess = findLoss(done, heldAt, series.length);
     if (excess) {
-      const lacking = new Set(excess.origins);
-      const isReplaced = called.some(([, other]) => {
-        const shared = other.intersection(lacking).size;
-        return shared >= NEARLY_ALL * other.size && 2 * shared >= lacking.size;
+      const skipping = new Set(excess.origins);
+      const isReplaced = called.some(([, otherAt]) => {
+        const shared = itemsAt(done, otherAt).filter((request) => skipping.has(request)).length;
+        return shared >= NEARLY_ALL * otherAt.length && 2 * shared >= skipping.size;
       });
       if (isReplaced) return [];
       return rowOf(service, HARMLESS * certaintyOf(excess), describeExcess(excess, done, predicate), excess);
     }
     // Every message should be consumed, so a loss needs no beginning.
-    const current = done.filter(({ trace }) => !trace.isBaseline);
-    const origins = current.filter((request) => !members.has(request));
+    if (!isConsumer) return [];
+    const isCurrent = ({ trace }: Request): boolean => !trace.isBaseline;
+    const current = done.filter(isCurrent);
+    const origins = itemsAt(done, lacking(done, heldAt).badAt).filter(isCurrent);
     const lost = origins.length;
-    if (!isConsumer || lost < MIN_BAD || 2 * lost > current.length) return [];
+    if (lost < MIN_BAD || 2 * lost > current.length) return [];
     const sender = quote(`${current[0]?.operation.service} ${current[0]?.operation.name}`);
     const harm = Math.min(HARMLESS / 2, (HARMLESS * lost) / current.length / (1 - NEARLY_ALL));
     const why = `${lost} of ${current.length} ${sender} requests ${predicate}: messages may be lost`;
@@ -136,10 +159,12 @@ const ANY = -1;
 
 /** Templates that an operation began or ceased to log. Shares are per operation, so the mix of requests has no effect. */
 export function statementRows(
-  { byOperation, requests }: RequestSurvey,
+  survey: RequestSurvey,
   lines: readonly LoggedLine[],
   wentWrong: WentWrong,
 ): Difference[] {
+  if (lines.length === 0) return [];
+  const { byOperation, requests } = survey;
   const logged = byRequest(requests, lines);
   const isCovered = coverage([...logged.keys()]);
   const withLogs = new Set([...logged.keys()].map(({ trace }) => trace));
@@ -151,23 +176,31 @@ export function statementRows(
       for (let above = request.parent; above && !victims.has(above); above = above.parent) victims.add(above);
   // A request that failed is weighed by its span, and one above a logged error reacts to it.
   const isOwnNews = (request: Request): boolean => request.outcome === 'ok' && !victims.has(request);
+  const templatesOf = (request: Request): number[] => logged.get(request)?.map(idOf).concat(ANY) ?? [];
   const series = [...byOperation.values()].flatMap((all) => {
     const counted = all.filter(isCovered);
-    const used = holders(counted, (request) => logged.get(request)?.map(idOf).concat(ANY) ?? []);
     // Logs may be sampled by trace, so a line is missing only from a trace that has others.
     const sampled = counted.filter(({ trace, outcome }) => withLogs.has(trace) && outcome === 'ok');
-    return used.map(([id, members]) => ({ counted, sampled, id, members }));
+    const inSample = holders(sampled, templatesOf);
+    return frequent(holders(counted, templatesOf)).map(([id, heldAt]) => ({
+      counted,
+      sampled,
+      id,
+      heldAt,
+      sampledAt: inSample.get(id) ?? [],
+    }));
   });
-  const changes = series.flatMap(({ counted, sampled, id, members }) => {
-    const example = [...members]
+  const changes = series.flatMap(({ counted, sampled, id, heldAt, sampledAt }) => {
+    const members = itemsAt(counted, heldAt);
+    const example = members
       .slice(0, 1)
       .flatMap((request) => logged.get(request) ?? [])
       .find(({ template }) => template === id);
-    const text = example ? `"${quote(example.text)}"` : 'anything';
-    const change = (excess: Excess | undefined, predicate: string, severity: number): Difference | [] => {
+    const change = (excess: Excess | undefined, verb: string, severity: number): Difference | [] => {
       if (!excess) return [];
+      const predicate = `${verb} ${example ? `"${quote(example.text)}"` : 'anything'}`;
       const harm =
-        severity * certaintyOf(excess) * Math.sqrt(shareOf(excess.during)) * extentOf(excess, { requests });
+        severity * certaintyOf(excess) * Math.sqrt(shareOf(excess.during)) * extentOf(excess, survey);
       const row = rowOf(
         counted[0]?.operation.service ?? '',
         harm,
@@ -177,17 +210,12 @@ export function statementRows(
       return example ? { ...row, file: example.file, line: example.line } : row;
     };
     const tried = 2 * series.length;
-    const began =
-      id === ANY
-        ? undefined
-        : findRareRise(counted, (request) => members.has(request) && isOwnNews(request), tried);
-    const ceased =
-      errors.has(id) || wentWrong([...members])
-        ? undefined
-        : findRareRise(sampled, (request) => !members.has(request), tried);
+    const badAt = id === ANY ? [] : itemsAt(heldAt, positionsWhere(members, isOwnNews));
+    const began = findRareRise({ all: counted, badAt }, tried);
+    const ceased = errors.has(id) || wentWrong(members) ? undefined : findLoss(sampled, sampledAt, tried);
     return [
-      change(began, `log ${text}`, errors.has(id) ? LOGGED_ERROR : HARMLESS),
-      change(ceased, `do not log ${text}`, HARMLESS),
+      change(began, 'log', errors.has(id) ? LOGGED_ERROR : HARMLESS),
+      change(ceased, 'do not log', HARMLESS),
     ].flat();
   });
   // One change of a code path changes many templates.
