@@ -1,8 +1,11 @@
-/** Returns a function that computes a value on its first call and returns the same value afterward. */
+/**
+ * Returns a function that computes a value on its first call and returns the same value afterward. It then lets go of
+ * `compute`, and of all that it refers to.
+ */
 export function once<T>(compute: () => T): () => T {
-  let result: { value: T } | undefined;
+  let state: { compute: () => T } | { value: T } = { compute };
   return () => {
-    result ??= { value: compute() };
-    return result.value;
+    if ('compute' in state) state = { value: state.compute() };
+    return state.value;
   };
 }

@@ -40,10 +40,15 @@ export async function readMemory<T>(
   work: (store: Store) => T,
   quietly = false,
 ): Promise<MemoryUse<T> | undefined> {
-  const location = chosenLocation.getStore() ?? storeLocation();
-  const hasShared = (): boolean =>
-    projectFolders({ baseFolder: '', roots: currentRoots() }, 'memory').length > 0;
-  return existsSync(location.path) || hasShared() ? run(location, work, quietly) : undefined;
+  return hasStore() ? run(chosenLocation.getStore() ?? storeLocation(), work, quietly) : undefined;
+}
+
+/** Whether there is a database, or a folder of shared memories. */
+export function hasStore(): boolean {
+  return (
+    existsSync((chosenLocation.getStore() ?? storeLocation()).path) ||
+    projectFolders({ baseFolder: '', roots: currentRoots() }, 'memory').length > 0
+  );
 }
 
 /**

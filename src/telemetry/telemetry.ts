@@ -1,6 +1,7 @@
 /** The one input of all tools: the table, the spans and the series of some paths, and the map that all of them give. */
 
 import { distinct, memoize } from '#common/collections';
+import { once } from '#common/once';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';
 import type { LogFile } from '#formats/logs/event';
@@ -8,6 +9,7 @@ import type { OtherKind } from '#formats/logs/find-files';
 import { instanceNamer, withNodeNames } from './node-names.ts';
 import { AttributeTable } from './requests/attributes.ts';
 import type { Metrics, ReadMetricsOptions } from './series/read/read-metrics.ts';
+import type { SpanRequest } from './spans/kept-spans.ts';
 import type { LoadedSpans } from './spans/loaded.ts';
 import { mapSpans } from './spans/map-spans.ts';
 import { SpanReader } from './spans/read-spans.ts';
@@ -30,11 +32,9 @@ export interface Telemetry extends Traced {
   readonly metrics: readonly (Metrics | UserError)[];
 }
 
-export interface SpanOptions {
-  /** Inputs that are compared must share it. */
-  readonly attributes?: AttributeTable;
-  /** In place of a store that samples beyond `MAX_SPANS`. */
-  readonly store?: SpanStore;
+export interface SpanOptions extends Partial<Pick<SpanRequest, 'requestedId' | 'maxSpans'>> {
+  /** The input that was read last, of those that are compared with this one. */
+  readonly comparedWith?: Traced | undefined;
   /** Another run of the same system. It names the addresses of services that no longer report. */
   readonly baseline?: Traced | undefined;
   /** Adds spans that no file has, before they are mapped. */
@@ -54,8 +54,8 @@ const MAX_SPANS = 400_000;
 const EXPORTS_SHARE = 0.6;
 
 /**
- * Calls `use` with the input of a request. The table is kept between calls; spans and series, which take far more
- * memory, are not.
+ * Calls `use` with the input of a request. The table and the spans are kept between calls. The series depend on the
+ * call, and are not.
  * @throws UserError if a path cannot be used
  */
 export function withTelemetry<Result>(
@@ -76,24 +76,46 @@ export function withSpans<Result>(
   use: (traced: Traced) => Promise<Result>,
 ): Promise<Result> {
   const { timezone } = request;
-  const reader = createReader(timezone, options);
+  const wanted = spanRequestOf(options);
+  const reader = once(() => createReader(timezone, wanted));
   return withTable(
     request,
     context,
-    async (loaded) => use(await addSpans(loaded, timezone, context, options, reader)),
-    (files, hasLogsBeside) => reader.read(files, hasLogsBeside ? withShare(context, EXPORTS_SHARE) : context),
+    async (loaded, kept) => {
+      let spans = kept?.copyFor(wanted);
+      if (spans === undefined) {
+        spans = await readRest(reader(), loaded, context);
+        // The rest of the logs may hold further spans.
+        if (!loaded.isUnfinished) kept?.keep(spans, wanted);
+      }
+      return use(await mapWith(spans, loaded, timezone, options));
+    },
+    (files, hasLogsBeside) => reader().read(files, hasLogsBeside ? withShare(context, EXPORTS_SHARE) : context),
   );
 }
 
+/** Reads the spans of a table that the caller already has. */
 export async function addSpans(
-  kept: LoadedTable,
+  loaded: LoadedTable,
   timezone: string | undefined,
   context: RunContext,
-  options: SpanOptions & SeriesOptions,
-  reader: SpanReader = createReader(timezone, options),
+  options: SpanOptions,
 ): Promise<Traced> {
-  await reader.read(filesWith('spans', kept), context);
-  const spans = reader.finish();
+  const spans = await readRest(createReader(timezone, spanRequestOf(options)), loaded, context);
+  return mapWith(spans, loaded, timezone, options);
+}
+
+async function readRest(reader: SpanReader, loaded: LoadedTable, context: RunContext): Promise<LoadedSpans> {
+  await reader.read(filesWith('spans', loaded), context);
+  return reader.finish();
+}
+
+async function mapWith(
+  spans: LoadedSpans,
+  kept: LoadedTable,
+  timezone: string | undefined,
+  options: SpanOptions & SeriesOptions,
+): Promise<Traced> {
   await options.deriveSpans?.(kept, spans);
   // What is derived from a table is remembered by its identity, so it stays the same if nothing will be added.
   const hasSeries = options.includesLogs === true || filesWith('metrics', kept).length > 0;
@@ -161,9 +183,15 @@ export function withShare<Context extends RunContext>(context: Context, share: n
     : { ...context, deadlineMs: nowMs + share * (deadlineMs - nowMs) };
 }
 
-function createReader(timezone: string | undefined, { store, attributes }: SpanOptions): SpanReader {
-  const kept = store ?? new SpanStore(undefined, MAX_SPANS, attributes ?? new AttributeTable());
-  return new SpanReader(kept, timezone);
+function spanRequestOf({ requestedId, maxSpans = MAX_SPANS, comparedWith }: SpanOptions): SpanRequest {
+  const attributes = comparedWith?.spans.store.attributes;
+  return { requestedId, maxSpans, shared: attributes?.size ? attributes : undefined };
+}
+
+/** The shared attributes are copied, since they may be kept with the other input. */
+function createReader(timezone: string | undefined, { requestedId, maxSpans, shared }: SpanRequest): SpanReader {
+  const attributes = shared?.copy() ?? new AttributeTable();
+  return new SpanReader(new SpanStore(requestedId, maxSpans, attributes), timezone);
 }
 
 /** Each reader counts its own bytes from zero. This adds those of the readers before it. */

@@ -5,6 +5,7 @@ import type { RunContext } from '#common/run-context';
 import { type FileVersions, fileVersions, hasOnlyGrown } from '#formats/logs/file-versions';
 import { type ExportReader, openInputs } from './classify.ts';
 import type { KeptTables } from './kept-tables.ts';
+import { KeptSpans } from './spans/kept-spans.ts';
 import type { Inputs, TableRequest } from './table/inputs.ts';
 import { type LoadedTable, TableReading } from './table/load-table.ts';
 import { compileNodeFrom } from './table/nodes/node-from.ts';
@@ -19,13 +20,14 @@ export interface TableContext extends RunContext {
 
 /** The files of a request, and their table as far as it has been read. */
 export class TableLoad {
+  readonly spans = new KeptSpans();
   #versions: FileVersions | undefined;
   #inputs: Inputs | undefined;
   /** By how the files that are no logs are read. Without such files, there is one. */
   readonly #readings = new Map<string, TableReading>();
 
   get bytes(): number {
-    return sumBy(this.#readings.values(), ({ bytes }) => bytes);
+    return this.spans.bytes + sumBy(this.#readings.values(), ({ bytes }) => bytes);
   }
 
   /** Reads as far as the time allows: from where the last call stopped, or from the start if the files have changed. */
@@ -37,8 +39,11 @@ export class TableLoad {
     const regex = request.nodeFrom === undefined ? undefined : await compileNodeFrom(request.nodeFrom);
     // Taken before reading, so that a write during it counts as a change.
     const versions = 'paths' in request.from ? await fileVersions(request.from.paths, context) : undefined;
+    // A table can go on reading a file that grows, but spans cannot.
+    if (versions?.exact === undefined || versions.exact !== this.#versions?.exact) this.spans.clear();
     if (this.#inputs === undefined || !this.#isCurrent(this.#inputs, versions, request)) {
       this.#readings.clear();
+      this.spans.clear();
       this.#inputs = undefined;
       this.#inputs = await openInputs(request, context, readExports);
       this.#versions = versions;
@@ -67,20 +72,20 @@ export class TableLoad {
 }
 
 /**
- * Calls `use` with the table of a request. Calls for the same table take turns.
+ * Calls `use` with the table of a request, and the place for its spans if tables are kept. Calls for the same table take turns.
  * @param readExports called if the files have to be classified, so that those of spans are read only once
  * @throws UserError if a path cannot be used
  */
 export function withTable<Result>(
   request: TableRequest,
   context: TableContext,
-  use: (loaded: LoadedTable) => Promise<Result>,
+  use: (loaded: LoadedTable, spans: KeptSpans | undefined) => Promise<Result>,
   readExports?: ExportReader,
 ): Promise<Result> {
   const { from, timezone, dateOrder, nodeFrom, keepsCopies, keepsEveryRecord, purpose } = request;
   const source = 'paths' in from ? [context.baseFolder, from.paths] : from.id;
   const key = JSON.stringify([source, timezone, dateOrder, nodeFrom, keepsCopies, keepsEveryRecord, purpose]);
   const run = async (load: TableLoad): Promise<Result> =>
-    use(await load.advance(request, context, readExports));
+    use(await load.advance(request, context, readExports), context.tables && load.spans);
   return context.tables?.use(key, () => new TableLoad(), run) ?? run(new TableLoad());
 }

@@ -2,6 +2,7 @@
 
 import { DEFAULT_MAX_BYTES } from '#common/arguments';
 import { ALL_TIME } from '#common/interval';
+import { once } from '#common/once';
 import { checkOutputPath } from '#common/safety/output-file';
 import { UserError } from '#common/user-error';
 import { isAbsent } from '#experiments/verdicts/outcome';
@@ -10,13 +11,12 @@ import { fileVersions } from '#formats/logs/file-versions';
 import type { KnownNormal } from '#formats/logs/templates/fingerprint';
 import { checkTimezone, parseRequestedRange } from '#formats/logs/times/parse-time';
 import { absoluteArguments } from '#formats/logs/times/time-range';
-import { AttributeTable } from '#telemetry/requests/attributes';
 import type { TableRequest } from '#telemetry/table/inputs';
 import { compileNodeFrom } from '#telemetry/table/nodes/node-from';
 import { readRequestColumn } from '#telemetry/table/requests/request-column';
 import { RequestCounts } from '#telemetry/table/requests/request-counts';
 import { TableAccess } from '#telemetry/table/table-access';
-import { withShare, withTelemetry } from '#telemetry/telemetry';
+import { type Traced, withShare, withTelemetry } from '#telemetry/telemetry';
 import type { TableContext } from '#telemetry/with-table';
 import { rangeInTable } from '../query/query-source.ts';
 import { isEmpty } from './answer/calm-verdict.ts';
@@ -29,7 +29,7 @@ import { severityOfRun } from './answer/severity.ts';
 import type { DiagnosisAnswer } from './answer-schema.ts';
 import type { AnalyzeArguments } from './arguments.ts';
 import { baselineOf } from './changes/baseline.ts';
-import type { AnalysisContext, KeptAnalysis } from './memory/kept-analysis.ts';
+import { type AnalysisContext, type KeptAnalysis, settle } from './memory/kept-analysis.ts';
 import { applyNormals } from './memory/normals.ts';
 import { recognitionOf, recognitionOfEarlier } from './memory/recognition.ts';
 import { register } from './memory/register.ts';
@@ -68,22 +68,21 @@ export async function diagnose(
   // Checked here, or the error would be blamed on the baseline.
   if (args.node_from !== undefined) await compileNodeFrom(args.node_from);
   const normals = (await context.recallNormals?.()) ?? [];
-  const attributes = new AttributeTable();
   const healthy =
     args.baseline_paths &&
-    (await readBaseline({ ...request, from: { paths: args.baseline_paths } }, attributes, context));
+    (await readBaseline({ ...request, from: { paths: args.baseline_paths } }, context));
   const earlier =
     args.before_paths &&
     (await readEarlier(
       { ...request, from: { paths: args.before_paths } },
       args,
       normals,
-      attributes,
+      healthy?.run.telemetry,
       context,
     ));
   // Taken before reading, so that a write during the analysis counts as a change.
   const versions = await fileVersions(paths, context);
-  const options = { attributes, baseline: healthy?.run.telemetry };
+  const options = { comparedWith: (earlier ?? healthy)?.run.telemetry, baseline: healthy?.run.telemetry };
   return withTelemetry(request, context, options, async (telemetry) => {
     const { loaded } = telemetry;
     const { range, warnings } = rangeInTable(requested, loaded, timezone);
@@ -106,9 +105,13 @@ export async function diagnose(
     const named = findingsOf(observed, args, gapsOf(observed).length === 0 && !earlier);
     const earlierFindings = earlier ? findingsOf(earlier).findings : [];
     const maxBytes = args.max_bytes ?? (args.detail === 'full' ? DEFAULT_MAX_BYTES : undefined);
-    const recognition = recognitionOf(observed, named.findings);
-    const query = { recognition, phrasings: [question.symptom] };
-    const memories = await context.recallMemories?.(query, maxBytes ?? DEFAULT_MAX_BYTES);
+    // An analysis may be rebuilt in order to be compared.
+    const isCompared = context.recallMemories !== undefined || knownId !== undefined;
+    const recognition = once(() => recognitionOf(observed, named.findings, { isCompared }));
+    const memories = await context.recallMemories?.(
+      { recognition: recognition(), phrasings: [question.symptom] },
+      maxBytes ?? DEFAULT_MAX_BYTES,
+    );
     const diagnosis = {
       ...observed,
       ...named,
@@ -145,10 +148,12 @@ export async function diagnose(
       hasIncident: diagnosis.incident !== undefined,
       gaps: gapsOf(diagnosis),
       isProblemAbsent,
-      recognition:
-        (earlier && recognitionOfEarlier(earlier, earlierFindings, observed, isProblemAbsent)) ?? recognition,
-      asBaseline: asBaseline(observed, named.findings),
+      recognition: once(
+        () => (earlier && recognitionOfEarlier(earlier, earlierFindings, observed, isProblemAbsent)) ?? recognition(),
+      ),
+      asBaseline: once(() => asBaseline(observed, named.findings)),
     };
+    if (!context.isLastCall) settle(kept);
     if (knownId === undefined) context.analyses.put(kept);
     return { answer, page, kept, report };
   });
@@ -156,11 +161,10 @@ export async function diagnose(
 
 async function readBaseline(
   request: TableRequest,
-  attributes: AttributeTable,
   context: AnalysisContext,
 ): Promise<{ run: Run; requests: RequestCounts }> {
   try {
-    return await withTelemetry(request, context, { attributes }, async (telemetry) => {
+    return await withTelemetry(request, context, {}, async (telemetry) => {
       const run = await openRun(telemetry, context);
       return { run, requests: new RequestCounts(run.loaded, await readRequestColumn(run.access)) };
     });
@@ -174,7 +178,7 @@ async function readEarlier(
   request: TableRequest,
   { symptom = '' }: AnalyzeArguments,
   normals: readonly KnownNormal[],
-  attributes: AttributeTable,
+  comparedWith: Traced | undefined,
   context: AnalysisContext,
 ): Promise<Judged> {
   const half = withShare(context, 0.5);
@@ -186,7 +190,7 @@ async function readEarlier(
     baselineRequests: undefined,
   };
   try {
-    return await withTelemetry(request, half, { attributes }, async (telemetry) => {
+    return await withTelemetry(request, half, { comparedWith }, async (telemetry) => {
       const { run, baseline } = await applyNormals(await openRun(telemetry, half), normals, undefined);
       const diagnosis = await observe(run, question, baseline);
       // The comparison reads its records again, in the second half of the time.

@@ -8,7 +8,6 @@ import { UserError } from '#common/user-error';
 import { commonFolder } from '#formats/files/collect-paths';
 import type { WarningTopic } from '#formats/logs/event';
 import { checkTimezone } from '#formats/logs/times/parse-time';
-import { AttributeTable } from '#telemetry/requests/attributes';
 import { listFileWarnings } from '#telemetry/table/file-warnings';
 import type { LoadedTable } from '#telemetry/table/load-table';
 import { compileNodeFrom } from '#telemetry/table/nodes/node-from';
@@ -44,7 +43,7 @@ export async function findDifferences(
   // Checked here, or the error would be blamed on a side.
   if (args.node_from !== undefined) await compileNodeFrom(args.node_from);
   const given = [args.paths, ...(args.baseline_paths ? [args.baseline_paths] : [])];
-  const [traced, attributes]: [Traced[], AttributeTable] = [[], new AttributeTable()];
+  const traced: Traced[] = [];
   for (const [side, paths] of given.entries()) {
     // The logs of two runs may be equal.
     const request = {
@@ -54,7 +53,7 @@ export async function findDifferences(
       keepsCopies: conditions === undefined,
     };
     traced.push(
-      await withSpans(request, context, { attributes }, async (input) => input).catch((error) =>
+      await withSpans(request, context, { comparedWith: traced.at(-1) }, async (input) => input).catch((error) =>
         blame(side, error),
       ),
     );

@@ -3,10 +3,9 @@
 import { firstOfEach } from '#common/collections';
 import { checkTimezone } from '#formats/logs/times/parse-time';
 import { type LoggedOptions, readLoggedTraces } from '#telemetry/logged-traces';
-import { AttributeTable } from '#telemetry/requests/attributes';
 import type { LoadedTraces } from '#telemetry/spans/loaded';
 import { normalizeId } from '#telemetry/spans/span';
-import { SpanStore } from '#telemetry/spans/span-store';
+import { MAX_SPANS } from '#telemetry/spans/span-store';
 import { listFileWarnings } from '#telemetry/table/file-warnings';
 import { commonKindsOf } from '#telemetry/table/kinds';
 import { type SpanOptions, type Telemetry, withTelemetry } from '#telemetry/telemetry';
@@ -24,24 +23,22 @@ export async function readTraces(
   context: TableContext,
 ): Promise<[LoadedTraces, LoadedTraces | undefined]> {
   const timezone = checkTimezone(args.timezone);
-  const attributes = new AttributeTable();
   const read = (paths: readonly string[], logged: LoggedOptions, options: SpanOptions) => {
     let found: Logged;
     const deriveSpans: SpanOptions['deriveSpans'] = async (loaded, spans) => {
       found = await readLoggedTraces(loaded, spans, logged, context);
     };
     const request = { from: { paths }, timezone };
-    return withTelemetry(request, context, { ...options, deriveSpans }, async (telemetry) => ({
+    return withTelemetry(request, context, { ...options, maxSpans: MAX_SPANS, deriveSpans }, async (telemetry) => ({
       ...telemetry,
       found,
     }));
   };
   const baseline =
     args.baseline_paths &&
-    (await read(args.baseline_paths, {}, { store: new SpanStore(undefined, undefined, attributes) }));
+    (await read(args.baseline_paths, {}, {}));
   const requestedId = args.trace_id === undefined ? undefined : normalizeId(args.trace_id);
-  const store = new SpanStore(requestedId, undefined, attributes);
-  const input = await read(args.paths, args, { store, baseline });
+  const input = await read(args.paths, args, { requestedId, comparedWith: baseline, baseline });
   const [kinds = [], baselineKinds = []] = commonKindsOf([
     input.loaded,
     ...(baseline ? [baseline.loaded] : []),

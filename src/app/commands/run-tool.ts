@@ -29,6 +29,7 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
   const progress = await startProgress(terminal);
   const context = {
     analyses: createAnalysisStore<KeptAnalysis>(),
+    isLastCall: true,
     recallNormals,
     baseFolder: process.cwd(),
     onProgress: progress.update,

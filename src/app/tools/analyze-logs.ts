@@ -2,7 +2,7 @@ import { analyzeLogsToolOutput } from '#analysis/diagnosis/answer-schema';
 import { type AnalyzeArguments, analyzeLogsInput } from '#analysis/diagnosis/arguments';
 import { UserError } from '#common/user-error';
 import { defineTool, toolResult } from './define-tool.ts';
-import { recallRows } from './recall.ts';
+import { hasMemories, recallRows } from './recall.ts';
 
 export const analyzeLogsTool = defineTool({
   name: 'analyze_logs',
@@ -24,7 +24,7 @@ export const analyzeLogsTool = defineTool({
     const { answer, page, report } = await diagnose(
       await inputPaths(args),
       { ...args, format },
-      { ...context, recallMemories: recallRows },
+      { ...context, ...((await hasMemories()) && { recallMemories: recallRows }) },
     );
     return { ...toolResult(answer, report), page: (style) => renderPage(page, style) };
   },

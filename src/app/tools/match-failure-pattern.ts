@@ -49,7 +49,7 @@ export const matchFailurePatternTool = defineTool({
       const phrasings = [symptoms.slice(0, MAX_PHRASING), logs.slice(0, MAX_PHRASING)];
       const recalled = await recallForMatches(
         answer.matches.map(({ pattern }) => pattern),
-        { recognition: analysis?.recognition, phrasings },
+        { recognition: analysis?.recognition(), phrasings },
       );
       for (const match of answer.matches) {
         const memories = recalled.get(match.pattern);

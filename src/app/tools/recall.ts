@@ -17,6 +17,10 @@ export async function recallNormals(): Promise<KnownNormal[]> {
   return (await import('#memory/recall')).recallNormals();
 }
 
+export async function hasMemories(): Promise<boolean> {
+  return (await import('#memory/connection')).hasStore();
+}
+
 /** The memories of an incident, within their share of an answer. Later ones lose their text first. */
 export async function recallRows(query: RecallQuery, maxBytes: number): Promise<RecalledMemory[]> {
   const { briefly, recallMemories } = await import('#memory/recall');
@@ -69,7 +73,8 @@ async function learnFromAnalysis(
         `${id} is no longer available, so no fingerprint was stored. Analyze the logs again, and link the new id with memory_update.`,
       ],
     };
-  const { findings, hasIncident, gaps, recognition, asBaseline } = kept;
+  const { findings, hasIncident, gaps } = kept;
+  const recognition = kept.recognition();
   const [incident = []] = recognition.incidents;
   const warnings = [...(kept.warnings ?? [])];
   if (!baseline && expected === undefined && incident.length === 0 && recognition.place === undefined)
@@ -104,7 +109,7 @@ async function learnFromAnalysis(
     );
   return {
     fingerprint: { incident: [], system: recognition.system, nodes: recognition.nodes },
-    baseline: asBaseline,
+    baseline: kept.asBaseline(),
     warnings,
   };
 }

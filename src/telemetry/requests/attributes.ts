@@ -1,5 +1,6 @@
 /** The attributes of requests. Each pair of a name and a value exists once, so it can be compared and counted by identity. */
 
+import { sumBy } from '#common/counting';
 import { isReplicaKey } from '#common/writer-keys';
 import { isErrorName, isTraceName } from '#formats/logs/fields/attributes';
 import { roleOfField } from '#formats/logs/fields/names';
@@ -42,6 +43,19 @@ export function isSizeName(name: string): boolean {
 
 export class AttributeTable {
   readonly #names = new Map<string, { role: AttributeRole; values: Map<string, Attribute> } | undefined>();
+
+  /** A table with the same attributes, to which others can be added. */
+  copy(): AttributeTable {
+    const copy = new AttributeTable();
+    for (const [key, known] of this.#names)
+      copy.#names.set(key, known && { role: known.role, values: new Map(known.values) });
+    return copy;
+  }
+
+  /** The number of attributes. */
+  get size(): number {
+    return sumBy(this.#names.values(), (known) => known?.values.size ?? 0);
+  }
 
   /**
    * Undefined for a trace id, for what is not a short scalar, and beyond the limits.

@@ -17,7 +17,7 @@ import {
 } from './span.ts';
 
 /** Beyond this limit, entire traces are sampled by a hash of their id. */
-const MAX_SPANS = 1_000_000;
+export const MAX_SPANS = 1_000_000;
 /** Limits on the error messages outside the requested trace. */
 const MAX_MESSAGES = 5000;
 const MAX_MESSAGE_CHARS = 300;
@@ -40,10 +40,10 @@ export class SpanStore implements SpanSink {
   hasSteps = false;
   /** Gives the name of the component at the address that a span calls. */
   namePeer: (peer: string) => string = (peer) => peer;
-  readonly #requested: Span[] = [];
+  readonly attributes: AttributeTable | undefined;
+  #requested: Span[] = [];
   readonly #requestedId: string | undefined;
   readonly #maxSpans: number;
-  readonly #attributes: AttributeTable | undefined;
   /** By normalized id. */
   readonly #traces = new Map<string, Span[]>();
   /** The same lists by trace number, less one. */
@@ -51,6 +51,8 @@ export class SpanStore implements SpanSink {
   /** One copy of each name and message, which all spans share. */
   readonly #names = new Map<string, string>();
   readonly #messages = new Map<string, string>();
+  /** The traces of which a link or a part of a message was dropped. */
+  readonly #abridged = new Set<string>();
   /** The spans whose service an enclosing object may still name. */
   readonly #unnamed: Span[] = [];
 
@@ -59,9 +61,33 @@ export class SpanStore implements SpanSink {
    * @param attributes if given, spans keep their attributes and their place
    */
   constructor(requestedId?: string, maxSpans = MAX_SPANS, attributes?: AttributeTable) {
-    this.#attributes = attributes;
+    this.attributes = attributes;
     this.#requestedId = requestedId;
     this.#maxSpans = maxSpans;
+  }
+
+  /**
+   * The store that the same spans would give with other arguments. Nothing that is done with it changes this one.
+   * Undefined if this one has dropped something that it would hold.
+   */
+  copyFor(requestedId: string | undefined, maxSpans: number): SpanStore | undefined {
+    const isWhole = this.sampling === 1 && this.added <= maxSpans;
+    const isSame = requestedId === this.#requestedId && maxSpans === this.#maxSpans;
+    const hasRequested = requestedId === undefined || !this.#abridged.has(requestedId);
+    if (!isSame && !(isWhole && this.#requestedId === undefined && hasRequested)) return undefined;
+    const copy = new SpanStore(requestedId, maxSpans, this.attributes);
+    const { added, sampling, requestedDropped, hasSteps } = this;
+    Object.assign(copy, { added, sampling, requestedDropped, hasSteps });
+    copy.#requested = [...this.#requested];
+    for (const [id, spans] of this.#traces)
+      if (id === requestedId) copy.#requested = spans.map((span) => ({ ...span, details: undefined }));
+      else {
+        copy.#traces.set(id, [...spans]);
+        copy.rows += spans.length;
+      }
+    copy.#numbered = [...copy.#traces.values()];
+    for (const message of this.#messages.keys()) intern(copy.#messages, message);
+    return copy;
   }
 
   /** Takes over a span, and modifies it. */
@@ -73,7 +99,7 @@ export class SpanStore implements SpanSink {
       while (this.rows >= this.#maxSpans && this.sampling < 2 ** 30) this.#halve();
       if (this.sampling > 1 && !isSampled(id, this.sampling)) return;
       this.#keep(span, id);
-      span.details = this.#attributes && record && detailsOf(span, record, this.#attributes);
+      span.details = this.attributes && record && detailsOf(span, record, this.attributes);
     } else if (this.#requested.length < this.#maxSpans) this.#requested.push(span);
     else this.requestedDropped += 1;
     if (span.service === '') this.#unnamed.push(span);
@@ -91,8 +117,10 @@ export class SpanStore implements SpanSink {
     span.operation = intern(this.#names, span.operation);
     span.host &&= intern(this.#names, span.host);
     span.peer &&= intern(this.#names, span.peer);
+    const message = span.message ? this.#internMessage(span.message.slice(0, MAX_MESSAGE_CHARS)) : undefined;
+    if (span.links !== undefined || message !== span.message) this.#abridged.add(id);
     span.links = undefined;
-    span.message = span.message ? this.#internMessage(span.message.slice(0, MAX_MESSAGE_CHARS)) : undefined;
+    span.message = message;
   }
 
   /** So many messages differ mostly in their ids. Further ones have `*` for each word with a digit. */
@@ -111,13 +139,14 @@ export class SpanStore implements SpanSink {
     for (const [id, spans] of this.#traces) {
       if (isSampled(id, this.sampling)) continue;
       this.#traces.delete(id);
+      this.#abridged.delete(id);
       this.rows -= spans.length;
     }
     this.#numbered = [...this.#traces.values()];
   }
 
   readonly #resourceOf = memoizeWeakly(({ attributes }: ServiceName) =>
-    this.#attributes ? internAttributes(this.#attributes, [attributes], true) : [],
+    this.attributes ? internAttributes(this.attributes, [attributes], true) : [],
   );
 
   open(): number {

@@ -170,8 +170,8 @@ describe('an analysis id', () => {
 describe('a rebuild', () => {
   it('gives a memory the fingerprint that the first process would', async () => {
     const id = await analysisId();
-    const { recognition } = await restoreAnalysis(id, restarted());
-    expect(recognition).toEqual(server.analyses.get(id)?.recognition);
+    const recognition = (await restoreAnalysis(id, restarted())).recognition();
+    expect(recognition).toEqual(server.analyses.get(id)?.recognition());
     expect(recognition.incidents[0]).toMatchObject([{ template: expect.stringContaining('no space left') }]);
   });
 

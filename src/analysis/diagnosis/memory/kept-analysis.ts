@@ -1,4 +1,4 @@
-/** What later calls need of an analysis. It must not refer to the table, which is far larger. */
+/** What later calls need of an analysis. Once it is settled, it must not refer to the table, which is far larger. */
 
 import type { Severity } from '#catalog/patterns/categories';
 import type { RecalledMemory } from '#common/answer-fields';
@@ -24,18 +24,26 @@ export interface KeptAnalysis extends AnalyzedFiles {
   /** Whether the problem of an earlier run is `gone` or `not seen again`. */
   readonly isProblemAbsent: boolean;
   /** What a memory that is linked to it can store. If a fix left no incident, it is that of the earlier run. */
-  readonly recognition: Recognition;
-  readonly asBaseline: StoredBaseline;
+  readonly recognition: () => Recognition;
+  readonly asBaseline: () => StoredBaseline;
   /** For a rebuilt analysis: how it may differ from the original. */
   readonly warnings?: readonly string[];
+}
+
+/** Computes what a memory may store of an analysis while its records are there. A fix may overwrite them at any time. */
+export function settle({ recognition, asBaseline }: KeptAnalysis): void {
+  recognition();
+  asBaseline();
 }
 
 /** The context of a call that makes or uses analyses. */
 export interface AnalysisContext extends TableContext {
   analyses: AnalysisStore<KeptAnalysis>;
+  /** Whether the process ends after this call, so that nothing need be prepared for later ones. */
+  isLastCall?: boolean;
   /** Reads what memories say is normal. */
   recallNormals?: () => Promise<readonly KnownNormal[]>;
-  /** Finds the memories of an incident, within their share of an answer of `maxBytes`. */
+  /** Finds the memories of an incident, within their share of an answer of `maxBytes`. Absent if there are none. */
   recallMemories?: (
     query: { recognition: Recognition; phrasings: readonly string[] },
     maxBytes: number,

@@ -1,6 +1,6 @@
 /** What identifies the incident and the system of an analysis, without times, ids or host names. */
 
-import { distinct, firstOfEach, memoize } from '#common/collections';
+import { distinct, firstOfEach } from '#common/collections';
 import { overlap, type Period } from '#common/interval';
 import {
   constantWords,
@@ -52,24 +52,32 @@ const NODE_EVENTS: Record<Downtime['type'], string> = {
 };
 const DEVIATIONS: Partial<Record<Anomaly['type'], string>> = { repeated: 'twice', looping: 'repeating' };
 
-/** @param remaining given for the earlier run of a verification: the changes of the later run */
+interface RecognitionOptions {
+  /** Whether it will be compared with memories. Only that needs the codes of lines outside the incidents, which are many. */
+  readonly isCompared?: boolean;
+  /** Given for the earlier run of a verification: the changes of the later run. */
+  readonly remaining?: readonly Change[];
+}
+
 export function recognitionOf(
   observed: Judged,
   findings: readonly FindingRow[],
-  remaining?: readonly Change[],
+  { isCompared = true, remaining }: RecognitionOptions = {},
 ): Recognition {
   const { run, incident, episodes, changes, shifts, stops } = observed;
   const mask = hostMask(run);
   const withCodes = codeReader(observed);
-  const tidy = (lines: readonly FingerprintLine[], limit: number): FingerprintLine[] =>
+  const tidy = (lines: readonly FingerprintLine[], limit: number, readsCodes = true): FingerprintLine[] =>
     firstOfEach(
       lines
         .toSorted((a, b) => b.weight - a.weight)
         .slice(0, MAX_CHANGES)
-        .map((line) => ({ ...withCodes(line), template: mask(line.template) }))
+        .map((line) => ({ line, template: mask(line.template) }))
         .filter(({ template }) => constantWords(template).length > 1),
-      ({ change, template }) => `${change} ${constantWords(template)}`,
-    ).slice(0, limit);
+      ({ line, template }) => `${line.change} ${constantWords(template)}`,
+    )
+      .slice(0, limit)
+      .map(({ line, template }) => ({ ...withCodes(line, readsCodes), template }));
 
   const chief = incident?.episode;
   const others = episodes
@@ -104,7 +112,7 @@ export function recognitionOf(
     .map((change) => run.access.reader.event(firstRow(change)));
   return {
     incidents,
-    changes: [...incidents.flat(), ...tidy(moved, MAX_CHANGES)],
+    changes: [...incidents.flat(), ...tidy(moved, MAX_CHANGES, isCompared)],
     causes: roots.flatMap(({ confirmed, pattern }) => (confirmed ? pattern : [])),
     place: placeOf(observed, findings),
     isKnownByPlace: isKnownByPlace(observed),
@@ -127,8 +135,8 @@ export function recognitionOfEarlier(
   isProblemAbsent: boolean,
 ): Recognition | undefined {
   if (!isProblemAbsent && later.incident !== undefined) return undefined;
-  const fixed = recognitionOf(earlier, findings, later.changes);
-  return isProblemAbsent || fixed.incidents[0]?.length ? fixed : recognitionOf(earlier, findings, []);
+  const fixed = recognitionOf(earlier, findings, { remaining: later.changes });
+  return isProblemAbsent || fixed.incidents[0]?.length ? fixed : recognitionOf(earlier, findings, { remaining: [] });
 }
 
 /** The errors that are not known to be usual. Those of a start or a stop count only if a failed run has no others. */
@@ -152,17 +160,23 @@ function isKnownByOthers({ incident }: Judged): boolean {
   return type !== undefined && type !== 'service-exit' && type !== 'processes';
 }
 
-/** Adds its codes to the line of a complaint. Kinds with the same words are one line, in which the usual ones count last. */
-function codeReader({ run, changes }: Judged): (line: FingerprintLine) => FingerprintLine {
+/**
+ * Adds its codes to the line of a complaint: those that it knows, or else those that it `reads` in the records. Kinds
+ * with the same words are one line, in which the usual ones count last.
+ */
+function codeReader({ run, changes }: Judged): (line: FingerprintLine, reads: boolean) => FingerprintLine {
   const byWords = Map.groupBy(changes.filter(isComplaint), ({ log }) => constantWords(textOf(log)).join());
-  const codesOf = memoize((words: string): string[] => {
+  const known = new Map<string, string[]>();
+  const read = (words: string): string[] => {
     const all = byWords.get(words) ?? [];
     const unusual = all.filter((change) => !isBackground(change));
     return codesOfChanges(run, unusual.length > 0 ? unusual : all);
-  });
-  return (line) => {
-    const codes = line.change === 'logged' ? codesOf(constantWords(line.template).join()) : [];
-    return codes.length > 0 ? { ...line, codes } : line;
+  };
+  return (line, reads) => {
+    if (line.change !== 'logged') return line;
+    const words = constantWords(line.template).join();
+    const codes = reads ? known.getOrInsertComputed(words, read) : known.get(words);
+    return codes?.length ? { ...line, codes } : line;
   };
 }
 
