@@ -90,7 +90,8 @@ export function withSpans<Result>(
       }
       return use(await mapWith(spans, loaded, timezone, options));
     },
-    (files, hasLogsBeside) => reader().read(files, hasLogsBeside ? withShare(context, EXPORTS_SHARE) : context),
+    (files, hasLogsBeside) =>
+      reader().read(files, hasLogsBeside ? withShare(context, EXPORTS_SHARE) : context),
   );
 }
 
@@ -189,7 +190,10 @@ function spanRequestOf({ requestedId, maxSpans = MAX_SPANS, comparedWith }: Span
 }
 
 /** The shared attributes are copied, since they may be kept with the other input. */
-function createReader(timezone: string | undefined, { requestedId, maxSpans, shared }: SpanRequest): SpanReader {
+function createReader(
+  timezone: string | undefined,
+  { requestedId, maxSpans, shared }: SpanRequest,
+): SpanReader {
   const attributes = shared?.copy() ?? new AttributeTable();
   return new SpanReader(new SpanStore(requestedId, maxSpans, attributes), timezone);
 }

@@ -149,7 +149,9 @@ export async function diagnose(
       gaps: gapsOf(diagnosis),
       isProblemAbsent,
       recognition: once(
-        () => (earlier && recognitionOfEarlier(earlier, earlierFindings, observed, isProblemAbsent)) ?? recognition(),
+        () =>
+          (earlier && recognitionOfEarlier(earlier, earlierFindings, observed, isProblemAbsent)) ??
+          recognition(),
       ),
       asBaseline: once(() => asBaseline(observed, named.findings)),
     };

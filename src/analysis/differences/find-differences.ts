@@ -53,8 +53,8 @@ export async function findDifferences(
       keepsCopies: conditions === undefined,
     };
     traced.push(
-      await withSpans(request, context, { comparedWith: traced.at(-1) }, async (input) => input).catch((error) =>
-        blame(side, error),
+      await withSpans(request, context, { comparedWith: traced.at(-1) }, async (input) => input).catch(
+        (error) => blame(side, error),
       ),
     );
   }

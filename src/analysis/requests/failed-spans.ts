@@ -34,7 +34,7 @@ const MAX_COMPARED_CHARS = 600;
 const BEFORE_ADDRESS = /(?<=[a-z])(?=(?:\d{1,3}\.){3}\d{1,3}:\d)/g;
 
 /** The new before the steady, origins before their echoes, and then the most frequent and the deepest. */
-export function findFailedSpans({ requests, span }: RequestSurvey): FailedSpans[] {
+export function findFailedSpans({ requests, entries, span }: RequestSurvey): FailedSpans[] {
   const failed = requests.filter(({ outcome }) => outcome === 'failed');
   const echoes = new Map<Request, Request[]>();
   const tellers = new Map<Request, Request>();
@@ -46,10 +46,10 @@ export function findFailedSpans({ requests, span }: RequestSurvey): FailedSpans[
     if (teller !== request) echoes.getOrInsert(teller, []).push(request);
   }
   const depths = new Map<Request | undefined, number>();
-  for (const request of failed.length > 0 ? requests : [])
-    depths.set(request, (depths.get(request.parent) ?? 0) + 1);
+  for (const trace of new Set(failed.map((request) => request.trace)))
+    for (const request of trace.requests) depths.set(request, (depths.get(request.parent) ?? 0) + 1);
   const [traces = 0, usualTraces = 0] = [false, true].map((isBaseline) =>
-    countOf(requests.filter(({ parent, trace }) => !parent && trace.isBaseline === isBaseline)),
+    countOf(entries.filter(({ trace }) => trace.isBaseline === isBaseline)),
   );
   const told = failed.filter((request) => tellers.get(request) === request).sort(inOrder);
   const kinds = [...Map.groupBy(told, kindOfSpan).values()].flatMap((all): FailedSpans | [] => {

@@ -263,7 +263,10 @@ export function wholeSeries(requests: readonly Request[], tests: readonly Test[]
     .filter(({ badAt }) => badAt.length >= MIN_BAD);
 }
 
-export function positionsWhere<Item>(items: readonly Item[], test: (item: Item, position: number) => unknown): number[] {
+export function positionsWhere<Item>(
+  items: readonly Item[],
+  test: (item: Item, position: number) => unknown,
+): number[] {
   const positions: number[] = [];
   items.forEach((item, i) => {
     if (test(item, i)) positions.push(i);

@@ -29,14 +29,17 @@ export async function readTraces(
       found = await readLoggedTraces(loaded, spans, logged, context);
     };
     const request = { from: { paths }, timezone };
-    return withTelemetry(request, context, { ...options, maxSpans: MAX_SPANS, deriveSpans }, async (telemetry) => ({
-      ...telemetry,
-      found,
-    }));
+    return withTelemetry(
+      request,
+      context,
+      { ...options, maxSpans: MAX_SPANS, deriveSpans },
+      async (telemetry) => ({
+        ...telemetry,
+        found,
+      }),
+    );
   };
-  const baseline =
-    args.baseline_paths &&
-    (await read(args.baseline_paths, {}, {}));
+  const baseline = args.baseline_paths && (await read(args.baseline_paths, {}, {}));
   const requestedId = args.trace_id === undefined ? undefined : normalizeId(args.trace_id);
   const input = await read(args.paths, args, { requestedId, comparedWith: baseline, baseline });
   const [kinds = [], baselineKinds = []] = commonKindsOf([

@@ -143,12 +143,12 @@ export function ratesOf({ times, values }: Points, series: Series): Points & { r
 /** The median time between points. NaN for fewer than two. */
 export function usualInterval(times: Float64Array): number {
   const count = Math.max(0, Math.min(times.length - 1, 200));
-  return median(
-    Float64Array.from({ length: count }, (_, sample) => {
-      const i = Math.floor((sample * (times.length - 1)) / count);
-      return (times[i + 1] ?? 0) - (times[i] ?? 0);
-    }),
-  );
+  const steps = new Float64Array(count);
+  for (let sample = 0; sample < count; sample++) {
+    const i = Math.floor((sample * (times.length - 1)) / count);
+    steps[sample] = (times[i + 1] ?? 0) - (times[i] ?? 0);
+  }
+  return median(steps);
 }
 
 /** The points within a window, as views. */

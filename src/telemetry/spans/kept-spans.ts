@@ -48,5 +48,7 @@ export class KeptSpans {
 
 function copyOf(spans: LoadedSpans, { requestedId, maxSpans }: SpanRequest): LoadedSpans | undefined {
   const store = spans.store.copyFor(requestedId, maxSpans);
-  return store && { ...spans, store, formats: new Map(spans.formats), warnings: [...spans.warnings], unread: [] };
+  return (
+    store && { ...spans, store, formats: new Map(spans.formats), warnings: [...spans.warnings], unread: [] }
+  );
 }

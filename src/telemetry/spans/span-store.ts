@@ -87,6 +87,7 @@ export class SpanStore implements SpanSink {
       }
     copy.#numbered = [...copy.#traces.values()];
     for (const message of this.#messages.keys()) intern(copy.#messages, message);
+    for (const id of this.#abridged) copy.#abridged.add(id);
     return copy;
   }
 

@@ -132,6 +132,7 @@ export function normalizeId(id: string): string {
 }
 
 function normalizeSlowPath(id: string): string {
+  if (/^[0-9a-f]+$/.test(id)) return id.replace(/^0+(?=.)/, '');
   if (/[g-wyz]/i.test(id)) return id.trim();
   const plain = id.trim().toLowerCase().replace(/^0x/, '').replaceAll('-', '');
   return /^[0-9a-f]+$/.test(plain) ? plain.replace(/^0+(?=.)/, '') : id.trim();

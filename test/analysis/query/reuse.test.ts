@@ -17,6 +17,7 @@ import type { ToolContext } from '#app/tools/define-tool';
 import { matchFailurePatternTool } from '#app/tools/match-failure-pattern';
 import { queryLogsTool } from '#app/tools/query-logs';
 import { writeCached } from '#common/cache/cache';
+import { RecordReader } from '#telemetry/table/record-reader';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 
 const LOG = [
@@ -164,6 +165,25 @@ describe('an analysis id', () => {
   it('that is unknown is an error that lists the known ones', async () => {
     const id = await analysisId();
     await expect(query('an-0', server)).rejects.toThrow(`unknown analysis_id "an-0": this session has ${id}`);
+  });
+});
+
+describe('the fingerprint of an analysis', () => {
+  it('is there after its logs are gone', async () => {
+    const id = await analysisId();
+    rmSync(join(folder, 'logs'), { recursive: true });
+    expect(server.analyses.get(id)?.recognition().errors).toEqual([expect.stringContaining('no space left')]);
+  });
+
+  it.each([
+    [false, true],
+    [true, false],
+  ])('with isLastCall %s is computed at once: %s', async (isLastCall, isComputed) => {
+    vi.stubEnv('DSDEBUG_DB', join(folder, 'none.db'));
+    const kept = server.analyses.get(await analysisId({}, { ...server, isLastCall }));
+    const reads = vi.spyOn(RecordReader.prototype, 'event');
+    expect(kept?.recognition().incidents[0]).toHaveLength(1);
+    expect(reads.mock.calls.length === 0).toBe(isComputed);
   });
 });
 

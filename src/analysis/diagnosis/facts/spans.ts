@@ -55,8 +55,8 @@ const NEAR_MS = 2_000;
 
 export function observeSpanErrors(context: SpanContext): (FailedSpansFact | SilentNodeFact)[] {
   const { run, survey, lines, problems, isSample } = context;
-  const { requests, nodeOf, hostAt } = survey;
-  const entries = requests.filter(({ parent, trace }) => !parent && !trace.isBaseline);
+  const { nodeOf, hostAt } = survey;
+  const entries = survey.entries.filter(({ trace }) => !trace.isBaseline);
   const counted = new Set(
     problems.flatMap((problem) =>
       problem.failureMode === 'failed' && harmOf(problem) > 0

@@ -136,7 +136,9 @@ export function recognitionOfEarlier(
 ): Recognition | undefined {
   if (!isProblemAbsent && later.incident !== undefined) return undefined;
   const fixed = recognitionOf(earlier, findings, { remaining: later.changes });
-  return isProblemAbsent || fixed.incidents[0]?.length ? fixed : recognitionOf(earlier, findings, { remaining: [] });
+  return isProblemAbsent || fixed.incidents[0]?.length
+    ? fixed
+    : recognitionOf(earlier, findings, { remaining: [] });
 }
 
 /** The errors that are not known to be usual. Those of a start or a stop count only if a failed run has no others. */

@@ -75,6 +75,7 @@ export function peerRows<Item>(
       };
       const read = (item: Item): number =>
         measure === 'time' ? reader.durationOf(item) : Number(reader.hasFailed(item));
+      if (!variesBy(scale.minGap, members, read)) return [];
       const peers = members.map((member) => ({
         ...member,
         values: finiteOf(numbersFrom(member.items, read)),
@@ -90,6 +91,23 @@ export function peerRows<Item>(
       const also = others.length > 0 ? ` (likewise ${listAndCount(others, OPERATIONS_SHOWN)})` : '';
       return first ? { ...first, why: first.why + also } : [];
     },
+  );
+}
+
+/** Whether some values are a gap apart. If none are, no two levels are. */
+function variesBy<Item>(
+  gap: number,
+  members: readonly Pick<Member<Item>, 'items'>[],
+  read: (item: Item) => number,
+): boolean {
+  let [low, high] = [Infinity, -Infinity];
+  return members.some(({ items }) =>
+    items.some((item) => {
+      const value = read(item);
+      if (value < low) low = value;
+      if (value > high) high = value;
+      return high - low >= gap;
+    }),
   );
 }
 

@@ -1,7 +1,8 @@
 /** Nodes that are called and record no spans, and nodes whose spans end while those of others go on. */
 
 import { countBelow } from '#common/binary-search';
-import { memoize } from '#common/collections';
+import { memoize, numbersFrom } from '#common/collections';
+import { once } from '#common/once';
 import { quantile } from '#common/statistics/quantile';
 import { inOrder, isServed, type Request } from '#telemetry/requests/request';
 import { hostOf } from '#telemetry/system/address';
@@ -73,7 +74,7 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
     return peer && resolve(peer);
   });
   const families = Map.groupBy(reporters, ({ service }) => familyOfName(service));
-  const entries = Float64Array.from(current.flatMap(({ parent, timeMs }) => (parent ? [] : timeMs)));
+  const entries = timesOf(current.filter(({ parent }) => !parent));
   const stopped = reporters
     .filter(
       ({ spans, visits, endMs }) =>
@@ -88,9 +89,9 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
       const family = families.get(familyOfName(reporter.service)) ?? [];
       return stopOf(reporter, family, calls.get(reporter.node) ?? [], entries) ?? [];
     });
-  const isExpected = expectsSpans(survey, families);
+  const isExpected = once(() => expectsSpans(survey, families));
   const absent = [...calls].flatMap(([node, all]): Silence | [] =>
-    node === undefined || names.has(node.toLowerCase()) || all.length < MIN_BAD || !isExpected(node, all)
+    node === undefined || names.has(node.toLowerCase()) || all.length < MIN_BAD || !isExpected()(node, all)
       ? []
       : { node, service: node, spans: [], calls: all, failures: all.filter(isFailed), peers: [] },
   );
@@ -106,10 +107,10 @@ export function unendedSpan(spans: readonly Request[]): Request | undefined {
 }
 
 const isFailed = ({ outcome }: Request): boolean => outcome === 'failed';
+const timesOf = (spans: readonly Request[]): Float64Array => numbersFrom(spans, ({ timeMs }) => timeMs);
 const hasFailed = (spans: readonly Request[]): boolean => spans.some(isFailed);
 
 function reporterOf(node: string, spans: readonly Request[], nodeOf: NodeNamer): Reporter {
-  const timesOf = (some: readonly Request[]): Float64Array => Float64Array.from(some, ({ timeMs }) => timeMs);
   const isVisit = ({ parent }: Request): boolean => parent === undefined || nodeOf(parent) !== node;
   return {
     node,

@@ -1,7 +1,8 @@
 /** Compares the spans of each operation among the nodes that record it, and among the servers that it calls. */
 
 import { memoize } from '#common/collections';
-import type { Request } from '#telemetry/requests/request';
+import type { Attribute } from '#telemetry/requests/attributes';
+import type { Operation, Request } from '#telemetry/requests/request';
 import type { Difference } from '../difference.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { isAnsweredCall } from '../table/blame.ts';
@@ -51,25 +52,27 @@ function waitingFor(origins: readonly Request[], nodeOf: NodeNamer): Set<Request
 
 function byNode(requests: readonly Request[], nodeOf: NodeNamer): Comparison<Request>[] {
   const familyOf = memoize(familyOfName);
-  const workers = memoize((_labels: Request['resource']) => new Map<string, Worker>());
   const divides = memoize(isGroupLabel);
+  const dividing = (attributes: Request['attributes']): Attribute[] =>
+    attributes.filter(({ name }) => divides(name));
+  const processOf = memoize((resource: Request['resource']) => ({
+    labels: dividing(resource),
+    workers: new Map<string, Worker>(),
+  }));
   const isOfAny = unplacedTest(requests, nodeOf);
   const workerOf = (request: Request): Worker | undefined => {
-    const [name, known] = [nodeOf(request), workers(request.resource)];
+    const name = nodeOf(request);
     if (isOfAny(name)) return undefined;
-    const dividing = request.attributes.filter((attribute) => divides(attribute.name));
-    const key = dividing.reduce((text, label) => `${text}\n${label.name}=${label.value}`, name);
-    const worker = known.getOrInsertComputed(key, () => ({
+    const [{ labels, workers }, own] = [processOf(request.resource), dividing(request.attributes)];
+    const key = own.reduce((text, label) => `${text}\n${label.name}=${label.value}`, name);
+    return workers.getOrInsertComputed(key, () => ({
       name,
       service: request.operation.service,
-      labels: [...request.resource, ...dividing],
+      labels: [...labels, ...own],
     }));
-    return worker;
   };
-  const families = Map.groupBy(
-    requests,
-    ({ operation }) => `${familyOf(operation.service)}\n${operation.name}`,
-  );
+  const workOf = memoize(({ service, name }: Operation) => `${familyOf(service)}\n${name}`);
+  const families = Map.groupBy(requests, ({ operation }) => workOf(operation));
   return Array.from(families.values(), (items) => ({
     operation: items[0]?.operation.name ?? '',
     items,

@@ -90,16 +90,14 @@ function steadyFailures(operations: Operations, told: ReadonlySet<Request>): Lea
     request.error !== undefined &&
     entryOf(request).outcome !== 'ok' &&
     !told.has(request);
-  const leadFrom = (share: number): Lead =>
-    steadyLead(
-      'failed',
-      operations.filter((operation) => exceeds(operation, isBad, share)),
-      isBad,
-    );
-  const lead = leadFrom(STEADY_SHARE);
+  const failingFrom = (share: number): Operations =>
+    operations.filter((operation) => exceeds(operation, isBad, share));
+  const lead = steadyLead('failed', failingFrom(STEADY_SHARE), isBad);
   if (lead.bad.length >= MIN_BAD) return [lead];
   // Fewer count if they are most of the requests with some attribute.
-  const few = leadFrom(Number.MIN_VALUE);
+  const failing = failingFrom(Number.MIN_VALUE);
+  if (countOf(failing.flatMap((operation) => operation.filter(isBad))) < MIN_APART) return [];
+  const few = steadyLead('failed', failing, isBad);
   const { inside } = few.selector ?? {};
   return inside && inside.bad >= MIN_APART && 2 * inside.bad >= inside.all ? [few] : [];
 }

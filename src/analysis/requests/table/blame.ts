@@ -12,7 +12,7 @@ import type { Share } from '#telemetry/requests/split';
 import { evenSample, shareOf } from '#telemetry/requests/split';
 import { hostOf, instanceOf } from '../context.ts';
 import type { FailureMode } from '../series.ts';
-import { FACTORS, slowFrom, type Usual } from '../series.ts';
+import { FACTORS, slowFrom } from '../series.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { quote } from './excess.ts';
 
@@ -65,7 +65,7 @@ export function blameFor(
   // The request was wrong, or the callee has become stricter.
   if (failureMode === 'rejected') return divide(callee, calling, OTHER_END, 1);
   if (isUnanswered) {
-    const calls = seen.calls.filter((call) => call.callee === callee);
+    const calls = seen.callsTo(callee);
     if (calls.some((call) => !call.isUnanswered))
       return divide(callee, `${calling}, which recorded no span`, OTHER_END, 1);
     // Of a callee that never records spans, such as a database, only the caller's side is known. A quick error in
@@ -75,7 +75,7 @@ export function blameFor(
     return isAnswer ? divide(callee, calling, 1, OTHER_END) : divide(callee, calling, OTHER_END, 1);
   }
   if (failureMode !== 'failed') {
-    const odds = calleeOdds(bad, seen.calls, usual);
+    const odds = calleeOdds(bad, seen);
     const [own, part] = odds >= 1 ? [OTHER_END / odds ** 2, 1] : [1, OTHER_END * odds ** 2];
     return divide(callee, ` in transit to ${quote(callee)}`, own, part);
   }
@@ -95,29 +95,21 @@ function unreachedCallee(bad: readonly Request[], all: readonly Request[]): stri
 }
 
 /** Time in transit belongs to the end whose calls with other services are slow at the same time. */
-function calleeOdds(bad: readonly [Request, ...Request[]], calls: readonly Request[], usual: Usual): number {
-  const [{ operation, callee }] = bad;
+function calleeOdds(
+  bad: readonly [Request, ...Request[]],
+  { callsFrom, callsTo, usual }: RequestSurvey,
+): number {
+  const [{ operation, callee = '' }] = bad;
   const startMs = entryOf(bad[0]).timeMs;
   const lastEntry = entryOf(bad.at(-1) ?? bad[0]);
   const endMs = lastEntry.timeMs + lastEntry.durationMs;
-  const during = calls.filter(
-    (request) =>
-      !request.trace.isBaseline &&
-      isAnsweredCall(request) &&
-      request.timeMs >= startMs &&
-      request.timeMs <= endMs,
-  );
+  const isDuring = (call: Request): boolean =>
+    !call.trace.isBaseline && isAnsweredCall(call) && call.timeMs >= startMs && call.timeMs <= endMs;
   const slowShare = (some: readonly Request[]): number =>
     some.filter((request) => request.ownMs > slowFrom(usual(request.operation).ownMs, FACTORS[0])).length /
     some.length;
-  const outgoing = Map.groupBy(
-    during.filter((request) => request.operation.service === operation.service),
-    (request) => request.callee,
-  );
-  const incoming = Map.groupBy(
-    during.filter((request) => request.callee === callee),
-    (request) => request.operation.service,
-  );
+  const outgoing = Map.groupBy(callsFrom(operation.service).filter(isDuring), (request) => request.callee);
+  const incoming = Map.groupBy(callsTo(callee).filter(isDuring), (request) => request.operation.service);
   const ownShare = slowShare(outgoing.get(callee) ?? []) || 1;
   outgoing.delete(callee);
   incoming.delete(operation.service);

@@ -126,12 +126,9 @@ export function isDuring({ period }: Excess, { timeMs, trace }: Request): boolea
 }
 
 /** How widely a problem is felt: by its share of its operation and of all traces. A problem in few is still a problem. */
-export function extentOf(excess: Excess, { entries }: Pick<RequestSurvey, 'entries'>): number {
-  const traces = countOf(entries.filter((request) => isDuring(excess, request)));
+export function extentOf(excess: Excess, { countEntries }: RequestSurvey): number {
+  const traces = countEntries(excess.period);
   const share = shareOf(excess.selectors.at(-1)?.inside ?? excess.during);
-  const reach = Math.min(
-    1,
-    countOf(firstOfEach(excess.origins, ({ trace }) => trace)) / Math.max(1, traces),
-  );
+  const reach = Math.min(1, countOf(firstOfEach(excess.origins, ({ trace }) => trace)) / Math.max(1, traces));
   return (share * reach) ** (1 / 8);
 }

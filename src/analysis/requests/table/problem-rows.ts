@@ -93,10 +93,7 @@ const ERROR_BUDGET = 0.01;
 const MIN_STEADY = 20;
 
 /** Errors that fill the input and hit most of an operation's work, or are too few to have a beginning. */
-function steadyErrors(
-  { byOperation, entries }: RequestSurvey,
-  told: ReadonlySet<Request>,
-): CountedProblem[] {
+function steadyErrors({ byOperation, entries }: RequestSurvey, told: ReadonlySet<Request>): CountedProblem[] {
   const isBad = (request: Request): boolean =>
     request.outcome === 'failed' && request.error !== undefined && !told.has(request);
   const isFew = countOf(entries) < MIN_STEADY;

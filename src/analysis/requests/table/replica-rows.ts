@@ -36,10 +36,11 @@ export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
         const first = constantIn(
           replicas.flatMap(({ instanceRequests }) => instanceRequests.slice(0, MIN_REQUESTS)),
         );
+        if (first === undefined) return [];
         const latest = replicas.map(({ instanceRequests }) =>
           constantIn(instanceRequests.slice(-Math.min(LATEST, instanceRequests.length >> 1))),
         );
-        if (first === undefined || latest.includes(undefined)) return [];
+        if (latest.includes(undefined) || soleItem(latest) !== undefined) return [];
         const period = {
           startMs: served.find((request) => (read(request) ?? first) !== first)?.timeMs ?? 0,
           endMs: undefined,

@@ -7,13 +7,18 @@ import { shareOf } from '#telemetry/requests/split';
 import type { Difference } from '../difference.ts';
 import { itemsAt, MIN_BAD, positionsWhere } from '../series.ts';
 import type { RequestSurvey } from '../survey.ts';
-import { certaintyOf, describeExcess, type Excess, extentOf, findRise, type Marked, quote } from './excess.ts';
+import {
+  certaintyOf,
+  describeExcess,
+  type Excess,
+  extentOf,
+  findRise,
+  type Marked,
+  quote,
+} from './excess.ts';
 
 /** The positions of the requests that have a child or a template, by child or template. */
-function holders<Key>(
-  requests: readonly Request[],
-  keysOf: (request: Request) => Key[],
-): Map<Key, number[]> {
+function holders<Key>(requests: readonly Request[], keysOf: (request: Request) => Key[]): Map<Key, number[]> {
   const found = new Map<Key, number[]>();
   requests.forEach((request, i) => {
     for (const key of keysOf(request)) {

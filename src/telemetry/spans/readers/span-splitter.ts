@@ -37,7 +37,8 @@ const MAX_ELEMENT_BYTES = 8 * 1024 * 1024;
 /** A document with more text around its spans is not a trace export. */
 const MAX_ENVELOPE_CHARS = 64 * 1024 * 1024;
 const SPAN_LISTS = new Set(['spans', 'observations', 'traceEvents']);
-const KEPT_RESOURCES = { count: 1_000, chars: 8_192 };
+/** The characters of the resources that are parsed only once: of each, and of all. That is thousands of pods. */
+const KEPT_RESOURCES = { chars: 8_192, allChars: 8 * 1024 * 1024 };
 
 /**
  * Extracts spans from JSON while holding only one span and the envelope around the spans. Spans are the elements of
@@ -56,6 +57,7 @@ export class SpanSplitter implements JsonVisitor<OpenValue> {
   /** Whether the next value is a resource. An export repeats each of them many times. */
   #isResource = false;
   readonly #resources = new Map<string, unknown>();
+  #resourceChars = 0;
 
   constructor(receiver: SplitReceiver, bare: boolean) {
     this.#receiver = receiver;
@@ -138,9 +140,11 @@ export class SpanSplitter implements JsonVisitor<OpenValue> {
     let resource = this.#resources.get(text);
     if (resource === undefined) {
       resource = parseValue(text);
-      // The concatenation makes a copy. A slice would keep its whole chunk in memory.
-      if (this.#resources.size < KEPT_RESOURCES.count && text.length <= KEPT_RESOURCES.chars)
+      if (text.length <= KEPT_RESOURCES.chars && this.#resourceChars < KEPT_RESOURCES.allChars) {
+        this.#resourceChars += text.length;
+        // The concatenation makes a copy. A slice would keep its whole chunk in memory.
         this.#resources.set(` ${text}`.trim(), resource);
+      }
     }
     return resource;
   }
