@@ -116,7 +116,7 @@ export async function contrast(groups: Groups, options: ContrastOptions): Promis
     const holders = [...bad.keys()].filter((unit) =>
       cut.gap > 0 ? Number(column.values[unit]) >= cut.above : Number(column.values[unit]) <= cut.below,
     );
-    return { ...column, ...cut, holders, ...exampleOf(column, cut, bad, good) };
+    return { ...column, ...cut, holders, ...exampleOf(column, cut, bad, good, scale) };
   });
   // Without a test, an amount or an interleaving is the likeliest to differ by chance, and then a value without a name.
   const doubt = ({ feature }: Separation): number =>
@@ -237,6 +237,7 @@ function exampleOf(
   { above, below, gap }: Cut,
   bad: readonly Unit[],
   good: readonly Unit[],
+  scale: Scale,
 ): Pick<Separation, 'shown' | 'unit' | 'when'> {
   const typical = (units: readonly Unit[], offset: number, isHigh: boolean) => {
     const read = (i: number): number => values[offset + i] ?? Number.NaN;
@@ -255,6 +256,8 @@ function exampleOf(
   const example = typical(bad, 0, gap > 0) ?? typical(good, bad.length, gap < 0);
   if (example === undefined) return { shown: [], unit: undefined, when: UNTIMED };
   const { unit, shown } = example;
+  // The rows of periods are not ordered by time, which would take a look at every kind for each.
+  if (scale === 'time') return { shown, unit, when: UNTIMED };
   const showsAtEnd =
     feature.type === 'interleaving' || (feature.type === 'repeat' && feature.kinds.length === 1);
   const [kind, item] = (showsAtEnd ? shown.at(-1) : undefined) ?? example.first;

@@ -114,3 +114,13 @@ describe('spans are read again', () => {
     expect(readings).toHaveBeenCalledTimes(2);
   });
 });
+
+it('gives the spans of a pod one list of its attributes, among thousands of pods', async () => {
+  const spans = spansOf(4_000, (i) =>
+    serve('web', '/', { resource: { 'k8s.pod.name': `web-${i % 2_000}` } }),
+  );
+  const server = serverIn(temporaryFolder({ 'run/a.json': spans }));
+  const { store } = await withSpans({ from: { paths: ['run'] } }, server, {}, async (it) => it.spans);
+  const lists = store.traceNumbers().map((trace) => store.getSpans(trace)[0].details.resource);
+  expect(new Set(lists).size).toBe(2_000);
+});
