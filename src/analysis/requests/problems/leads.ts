@@ -77,6 +77,7 @@ const isOfRun = ({ trace }: Request): boolean => !trace.isBaseline;
 
 /** Whether the bad share of an operation is at least `limit`, and well above that of the baseline. */
 function exceeds(requests: readonly Request[], isBad: (request: Request) => boolean, limit: number): boolean {
+  if (!requests.some(isBad)) return false;
   const shareOf = (some: readonly Request[]): number => countOf(some.filter(isBad)) / (countOf(some) || 1);
   const usual = shareOf(requests.filter((request) => !isOfRun(request)));
   return shareOf(requests.filter(isOfRun)) >= Math.max(limit, MIN_FACTOR * usual);
@@ -89,22 +90,21 @@ function steadyFailures(operations: Operations, told: ReadonlySet<Request>): Lea
     request.error !== undefined &&
     entryOf(request).outcome !== 'ok' &&
     !told.has(request);
-  const leadFrom = (share: number): Lead =>
-    steadyLead(
-      'failed',
-      operations.filter((operation) => exceeds(operation, isBad, share)),
-      isBad,
-    );
-  const lead = leadFrom(STEADY_SHARE);
+  const failingFrom = (share: number): Operations =>
+    operations.filter((operation) => exceeds(operation, isBad, share));
+  const lead = steadyLead('failed', failingFrom(STEADY_SHARE), isBad);
   if (lead.bad.length >= MIN_BAD) return [lead];
   // Fewer count if they are most of the requests with some attribute.
-  const few = leadFrom(Number.MIN_VALUE);
+  const failing = failingFrom(Number.MIN_VALUE);
+  if (countOf(failing.flatMap((operation) => operation.filter(isBad))) < MIN_APART) return [];
+  const few = steadyLead('failed', failing, isBad);
   const { inside } = few.selector ?? {};
   return inside && inside.bad >= MIN_APART && 2 * inside.bad >= inside.all ? [few] : [];
 }
 
 /** Clients ask for what they may not have at any time, but not from one replica only, and not in most requests. */
 function steadyRejections(served: Operations, told: ReadonlySet<Request>): Lead[] {
+  if (!served.some((operation) => operation.some(({ outcome }) => outcome === 'rejected'))) return [];
   const work = served.filter(([first]) => !isProbe(first?.operation.name ?? ''));
   const operations = work.length > 0 ? work : served;
   const all = operations.flat().filter(isOfRun);
