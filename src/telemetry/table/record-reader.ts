@@ -111,12 +111,8 @@ export class RecordReader {
       other >= file.firstRow && other < file.endRow && offsets[other] === offset;
     const firstRow = isShared(row - 1) ? this.rowAt(file, offset - 1) + 1 : row;
     const endRow = isShared(row + 1) ? this.rowAt(file, offset) + 1 : row + 1;
-    return {
-      firstRow,
-      endRow,
-      offset,
-      endOffset: endRow < file.endRow ? (offsets[endRow] ?? 0) : file.endOffset,
-    };
+    const next = endRow < file.endRow ? (offsets[endRow] ?? 0) : Infinity;
+    return { firstRow, endRow, offset, endOffset: Math.min(next, textEndAfter(file, offset)) };
   }
 
   /** The last row of a file whose block starts at or before an offset. It is before the file's first row if there is none. */
@@ -189,7 +185,7 @@ export class RecordReader {
     const lines = this.#table.line;
     const file = this.#table.fileOf(firstRow);
     const start = { offset, line: file.pipeline.lineAt(offset, lines[firstRow] ?? 0) };
-    const lastOffset = Math.min(file.endOffset, Math.max(endOffset, file.pipeline.endAt(offset)));
+    const lastOffset = Math.min(textEndAfter(file, offset), Math.max(endOffset, file.pipeline.endAt(offset)));
     const parsed = file.pipeline.parseAgain(
       this.#linesOf(file, { ...block, endOffset: lastOffset }),
       start,
@@ -265,4 +261,9 @@ export class RecordReader {
     }
     return text;
   }
+}
+
+/** The offset that no record which starts at another one goes beyond. */
+function textEndAfter({ markup, endOffset }: TableFile, offset: number): number {
+  return markup?.startAfter(offset) ?? endOffset;
 }

@@ -5,6 +5,7 @@ import type { Content } from '#formats/files/content';
 import type { FileReport, Level, LogEvent, LogFile, StrayTime } from '#formats/logs/event';
 import { KeptRecords } from './kept-records.ts';
 import type { RecordPipeline } from './scan/record-pipeline.ts';
+import type { ReportMarkup } from './xml-reports.ts';
 
 export interface TableLimits {
   /** Reading stops at this many records. A gibibyte of 54-byte lines fits. */
@@ -84,6 +85,8 @@ export interface TableFile {
   /** Where the text of its last row ends. */
   endOffset: number;
   isNewestFirst: boolean;
+  /** Set for a test report in XML. */
+  markup?: ReportMarkup | undefined;
   /** By row, the times that the records around them contradict. The table has the time of a neighbor in their place. */
   strays?: ReadonlyMap<number, StrayTime>;
   /** How its records were parsed, and are parsed again. */

@@ -12,7 +12,6 @@ import { timeOfValue } from '#formats/logs/parsers/json/record';
 import { stripEscapes } from '#formats/logs/parsers/text/escapes';
 import type { TableFile } from './table.ts';
 import type { TableAccess } from './table-access.ts';
-import { isXmlReport } from './xml-reports.ts';
 
 export interface FoundTests {
   /** A file may have those of several runners. */
@@ -42,7 +41,7 @@ export async function readTestResults(access: TableAccess, files: readonly Table
     const textAt = (offset: number): string => access.reader.bytesAt(file, offset, END_BYTES).toString();
     const head = textAt(0);
     const tail = file.endOffset > END_BYTES ? textAt(file.endOffset - END_BYTES) : '';
-    const isXml = isXmlReport(table, file);
+    const isXml = file.markup !== undefined;
     const isMarked =
       marked.size > 0 && table.form.subarray(file.firstRow, file.endRow).some((id) => marked.has(id));
     if (!isXml && !isMarked && !hasRunnerMarker(stripEscapes(`${head}\n${tail}`))) continue;

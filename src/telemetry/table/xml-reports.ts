@@ -1,9 +1,7 @@
 /** Test reports in XML. They are documents, of which only the embedded text is a log. */
 
-import { memoize, memoizeWeakly } from '#common/collections';
+import { partitionPoint } from '#common/binary-search';
 import type { LogEvent } from '#formats/logs/event';
-import { RecordReader } from './record-reader.ts';
-import type { Table, TableFile } from './table.ts';
 
 const HEAD_BYTES = 16_384;
 const ROOT = /<(?:testsuites?|robot|test-run|test-results|TestRun)[\s>]/;
@@ -15,16 +13,40 @@ const MARKUP = /<!\[CDATA\[|\]\]>|<(?!(?:cl)?init>)[?/]?[a-zA-Z][^<>]{0,2000}>/g
 const DESCRIPTION = /^<(?:doc|arg|var|stat|tag)[\s>]/;
 const ENTITIES: Record<string, string> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
 
-const checkOf = memoizeWeakly((table: Table) =>
-  memoize((file: TableFile): boolean => {
-    if (file.log.state || file.firstRow === file.endRow) return false;
-    const head = new RecordReader(table).bytesAt(file, 0, HEAD_BYTES).toString();
-    return head.trimStart().startsWith('<') && ROOT.test(head);
-  }),
-);
+/** The lines of a report that only give its structure. They are most of it, and belong to no record. */
+export class ReportMarkup {
+  /** The offset of each run of such lines. */
+  readonly #starts: number[] = [];
+  #followsMarkup = false;
+  /** In character data, tags are what a test printed. */
+  #isInData = false;
 
-export function isXmlReport(table: Table, file: TableFile): boolean {
-  return checkOf(table)(file);
+  /** Undefined unless a text with these first bytes is a report. */
+  static of(bytes: Buffer): ReportMarkup | undefined {
+    const head = bytes.toString('utf8', 0, HEAD_BYTES);
+    return head.trimStart().startsWith('<') && ROOT.test(head) ? new ReportMarkup() : undefined;
+  }
+
+  /** Takes each line in order, and tells whether it is markup. The first is not, so that every report has a record. */
+  takes(line: string, offset: number, isFirst: boolean): boolean {
+    const [opened, closed] = [line.lastIndexOf('<![CDATA['), line.lastIndexOf(']]>')];
+    const isTaken = !isFirst && !this.#isInData && opened < 0 && isStructure(line.trim());
+    if (opened !== closed) this.#isInData = opened > closed;
+    if (isTaken && !this.#followsMarkup) this.#starts.push(offset);
+    this.#followsMarkup = isTaken;
+    return isTaken;
+  }
+
+  /** Where the first markup after an offset starts. */
+  startAfter(offset: number): number | undefined {
+    const starts = this.#starts;
+    return starts[partitionPoint(starts.length, (i) => (starts[i] ?? 0) <= offset)];
+  }
+}
+
+function isStructure(line: string): boolean {
+  if (!line.startsWith('<') || !line.endsWith('>') || EMBEDDING.test(line)) return false;
+  return DESCRIPTION.test(line) || textOf(line) === '';
 }
 
 /** Whether a record of a report has nothing that a test printed or threw. */
@@ -36,7 +58,7 @@ export function isMarkup({ raw, rest = [] }: Pick<LogEvent, 'raw' | 'rest'>): bo
 /** A record of a report as it is quoted. Its lines keep their positions. */
 export function withoutMarkup(event: LogEvent): LogEvent {
   if (isMarkup(event)) return event;
-  const rest = event.rest && { rest: event.rest.map((line) => (DESCRIPTION.test(line) ? '' : textOf(line))) };
+  const rest = event.rest && { rest: event.rest.map(textOf) };
   return { ...event, ...rest, own: undefined, raw: textOf(event.raw), message: textOf(event.message) };
 }
 

@@ -9,7 +9,7 @@ import type { LoadedTable } from '#telemetry/table/load-table';
 import { replicaTrafficOf, withoutFolded } from '#telemetry/table/replica-traffic';
 import type { Table } from '#telemetry/table/table';
 import { TableAccess } from '#telemetry/table/table-access';
-import { isXmlReport, withoutMarkup } from '#telemetry/table/xml-reports';
+import { withoutMarkup } from '#telemetry/table/xml-reports';
 import type { Telemetry } from '#telemetry/telemetry';
 import { Clock } from './clock.ts';
 import { FormSignals } from './form-signals.ts';
@@ -129,8 +129,7 @@ export async function openRun(telemetry: Telemetry, context: RunContext): Promis
     kinds: kinds.groups.map(unfolded).filter((log) => log.rows.length > 0),
     // A test report is no node.
     nodes: nodes.groups.filter(
-      ({ name, rows: nodeRows }) =>
-        name !== undefined || nodeRows.some((row) => !isXmlReport(table, table.fileOf(row))),
+      ({ name, rows: nodeRows }) => name !== undefined || nodeRows.some((row) => !table.fileOf(row).markup),
     ),
     signals: new FormSignals(access, split, rowsByVariant),
     omitted: await readOmitted({ table, context, aside, kindOf, nodeOf: nodes.groupOf }),
@@ -172,7 +171,7 @@ function groupRows<Key, Group>(
 /** The record of a row as an answer quotes it. */
 export function quotedEvent({ table, access }: Run, row: number): LogEvent {
   const event = access.reader.event(row);
-  return isXmlReport(table, table.fileOf(row)) ? withoutMarkup(event) : event;
+  return table.fileOf(row).markup ? withoutMarkup(event) : event;
 }
 
 /** The nodes that wrote some rows. */

@@ -6,7 +6,7 @@ import { hasMarker, type LoadedDumps, loadDumps } from '#telemetry/system/dumps/
 import type { LoadedTable } from '#telemetry/table/load-table';
 import { RecordReader } from '#telemetry/table/record-reader';
 import type { Table, TableFile } from '#telemetry/table/table';
-import { isMarkup, isXmlReport } from '#telemetry/table/xml-reports';
+import { isMarkup } from '#telemetry/table/xml-reports';
 
 /** What the table holds besides logs. */
 export interface Aside {
@@ -38,13 +38,12 @@ export async function setAside(
     const ofLog = logs.get(log.path);
     if (ofLog === undefined) continue;
     const isMixed = ofLog.state !== undefined || ofLog.dumpLines !== undefined;
-    const isReport = isXmlReport(table, file);
     for (let row = firstRow; row < endRow; row++)
-      if (isReport ? !isMarkup(reader.linesOf(row)) : !isMixed || isOfLog(table, row, ofLog))
+      if (file.markup ? !isMarkup(reader.linesOf(row)) : !isMixed || isOfLog(table, row, ofLog))
         rows[count++] = row;
   }
   // A report that embeds no text is no empty input, so its first record stands for it.
-  const report = count === 0 && table.files.find((file) => isXmlReport(table, file));
+  const report = count === 0 && table.files.find(({ markup }) => markup);
   if (report) rows[count++] = report.firstRow;
   const files = new Set(table.files.flatMap(({ log }) => (logs.has(log.path) ? [] : log.name)));
   return { rows: rows.subarray(0, count), aside: { dumps, files } };

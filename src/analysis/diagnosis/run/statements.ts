@@ -4,7 +4,6 @@ import { dirname } from 'node:path';
 import { memoize } from '#common/collections';
 import { periodOf, type Rows } from '#common/time-order';
 import { isWire } from '#formats/logs/parsers/wire';
-import { isXmlReport } from '#telemetry/table/xml-reports';
 import { isAboutPeer } from './form-signals.ts';
 import { injectionsOf } from './injections.ts';
 import { chosenRepeat, repeatsOf, stagesOf } from './recordings.ts';
@@ -28,7 +27,7 @@ export function statementsOf(run: Run): Run {
   const { periods, isReport } = injectionsOf(run);
   const isMessage = table.forms.map(isWire);
   const isOther = table.streams.map(
-    ({ file }) => others.has(dirname(file.log.path)) || isXmlReport(table, file),
+    ({ file }) => others.has(dirname(file.log.path)) || file.markup !== undefined,
   );
   if (others.size + periods.length === 0 && !isMessage.includes(true) && !isOther.includes(true)) return run;
   // Replicas are stopped together, so each reports the loss of the others.

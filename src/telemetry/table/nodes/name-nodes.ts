@@ -2,7 +2,6 @@
 
 import type { SystemMap } from '../../system/map.ts';
 import type { Table } from '../table.ts';
-import { isXmlReport } from '../xml-reports.ts';
 import { splitConcatenated } from './concatenated.ts';
 import { Directory } from './directory.ts';
 import { stemOf } from './file-stems.ts';
@@ -37,7 +36,7 @@ export function nameNodes(table: Table, map: SystemMap, nodeFrom?: NodeFrom): No
   );
   const hasState = table.files.some(({ log }) => log.state);
   const isReport = ({ label, stream: { file } }: StreamSource): boolean =>
-    label === undefined && file.log.name.includes('.xml') && isXmlReport(table, file);
+    label === undefined && file.log.name.includes('.xml') && file.markup !== undefined;
   const logged = sources.filter(
     (source) => !source.isState && !isReport(source) && !(hasState && isOtherOutput(source, map)),
   );

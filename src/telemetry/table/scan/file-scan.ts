@@ -18,6 +18,7 @@ import { documentWarnings, type TimestampWarnings } from '#formats/logs/reading-
 import { holdsSpan } from '../../spans/readers/span-layout.ts';
 import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, TableFile, Writer } from '../table.ts';
+import { ReportMarkup } from '../xml-reports.ts';
 import type { FormOrigin } from './forms.ts';
 import { type PipelineOptions, RecordPipeline } from './record-pipeline.ts';
 import type { LineSource, Shortcuts } from './shortcuts.ts';
@@ -84,8 +85,9 @@ export class FileScan implements LineSource {
 
   /** Takes whole lines that start at an offset. Only the last line of the file may lack its line feed. */
   push(bytes: Buffer, offset: number): void {
-    this.#addLines(bytes, offset);
     const { file } = this;
+    if (offset === 0 && !file.log.state) file.markup = ReportMarkup.of(bytes);
+    this.#addLines(bytes, offset);
     if (bytes.at(-1) !== NEWLINE)
       this.#endsMidLine = isUnterminated(
         bytes.toString('latin1', bytes.lastIndexOf(NEWLINE) + 1).replaceAll('\0', ''),
@@ -99,7 +101,7 @@ export class FileScan implements LineSource {
   #addLines(bytes: Buffer, offset: number): void {
     const table = this.#table;
     const shortcuts = this.#shortcuts;
-    const { pipeline } = this.file;
+    const { pipeline, markup } = this.file;
     const encoding = encodingOf(bytes);
     this.#decoder.hasNul = bytes.includes(0);
     const isClean = encoding !== undefined && !this.#decoder.hasNul;
@@ -112,6 +114,11 @@ export class FileScan implements LineSource {
       const stop = feed < 0 ? bytes.length : feed;
       const end = textEnd(bytes, start, stop);
       const line = ++this.lines;
+      if (markup?.takes(bytes.toString('latin1', start, end), offset + start, line === 1)) {
+        if (lastStart < 0) pipeline.end();
+        [lastStart, start] = [-1, stop + 1];
+        continue;
+      }
       const seed = this.#seed;
       const isShort =
         seed !== undefined &&

@@ -247,7 +247,7 @@ export class TableScan {
     return undefined;
   }
 
-  #runsBackwards({ firstRow, endRow, log }: TableFile): boolean {
+  #runsBackwards({ firstRow, endRow, log, markup }: TableFile): boolean {
     let [back, forward, lastMs] = [0, 0, Number.NaN];
     for (let row = firstRow; row < endRow; row++) {
       const timeMs = this.table.timeOf(row);
@@ -255,7 +255,7 @@ export class TableScan {
       else if (timeMs > lastMs) forward++;
       if (!Number.isNaN(timeMs)) lastMs = timeMs;
     }
-    return !log.state && back >= MIN_STEPS_BACK && back > forward * BACK_PER_FORWARD;
+    return !log.state && !markup && back >= MIN_STEPS_BACK && back > forward * BACK_PER_FORWARD;
   }
 
   /** Whether the lines of each record are in order, in a file whose newest record comes first. */
