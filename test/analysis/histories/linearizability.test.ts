@@ -251,4 +251,28 @@ describe('the linearizability search', () => {
     );
     expect([...verdicts].sort()).toEqual(['invalid', 'valid']);
   });
+
+  it.each([
+    ['0 read 99', 'invalid'],
+    ['0 read 40', 'valid'],
+  ])('does not try every subset of 40 writes that crashed: %s', async (last, verdict) => {
+    const crashed = Array.from({ length: 40 }, (_, i) => `${i + 1} :invoke :write ${i + 1}`);
+    const text = [...crashed, sequential('0 write 99', '0 write 0', last)].join('\n');
+    expect((await checkText(text, { max_memory_mb: 16 })).verdict).toBe(verdict);
+  });
+
+  it.each([
+    ['0 read 9', 'invalid'],
+    ['0 read 1', 'valid'],
+  ])(
+    'does not try every choice of the crashed steps that explain earlier reads: %s',
+    async (last, verdict) => {
+      // Each read of a pair's value is explained by its write, or by its compare-and-set.
+      const values = Array.from({ length: 30 }, (_, i) => 100 + i);
+      const crashed = values.flatMap((v) => [`${v} :invoke :write ${v}`, `${v + 100} :invoke :cas [1 ${v}]`]);
+      const steps = values.flatMap((v) => ['0 write 1', `0 read ${v}`]);
+      const text = [...crashed, sequential('0 write 9', ...steps, '0 write 1', last)].join('\n');
+      expect((await checkText(text, { max_memory_mb: 64 })).verdict).toBe(verdict);
+    },
+  );
 });

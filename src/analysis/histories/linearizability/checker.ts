@@ -13,7 +13,8 @@ import {
   registerModel,
   setModel,
 } from './models.ts';
-import { buildSchedule, type ScheduledOperation, Transitions } from './schedule.ts';
+import { checkQueueOrder } from './queue-order.ts';
+import { buildSchedule, type Schedule, type ScheduledOperation, Transitions } from './schedule.ts';
 import { LinearizationSearch, type SearchOutcome } from './search.ts';
 
 type ObjectModelName = Exclude<
@@ -94,15 +95,18 @@ async function checkObjects(
   let violations = 0;
   for (const part of parts) {
     const effective = part.operations.filter(({ outcome }) => outcome !== 'fail');
-    const history = new ObjectHistory(effective, createModel(part.operations));
-    const { end, ordered, total } = await history.check(budget);
+    const { end, ordered, total, explain } = await checkObject(
+      effective,
+      createModel(part.operations),
+      budget,
+    );
     const object = objectName(name, part, parts.length);
     if (end === 'timeout' || end === 'out-of-memory')
       unfinished.push(`${object}: a valid order was found for ${countedOf(ordered, total, 'operation')}`);
     if (end !== 'impossible') continue;
     violations += 1;
     if (violations > MAX_EXPLAINED_KEYS) continue;
-    const contradiction = await history.explain(budget);
+    const contradiction = await explain?.();
     if (contradiction !== undefined)
       anomalies.push(explainContradiction(contradiction, part.operations, object));
   }
@@ -132,71 +136,99 @@ function describeProgress(unfinished: readonly string[], count: number): string 
 
 /** Time limit for shrinking a counterexample. */
 const SHRINK_MS = 1000;
+/** A search that needs more work than this is going through the subsets of its indeterminate steps. */
+const USUAL_SEARCH = { work: 1_000_000, workPerStep: 100 };
 
-/** The result of the search on one object. */
+/** The result for one object. */
 interface ObjectCheck {
   end: SearchOutcome;
   /** The length of the longest linearizable prefix found, and the number of operations to order. */
   ordered: number;
   total: number;
+  /** Builds a counterexample if `end` is `impossible`. */
+  explain?: () => Promise<Contradiction | undefined>;
 }
 
-/** The operations on one object, prepared for the search. */
-class ObjectHistory {
-  readonly #steps: ScheduledOperation[];
-  readonly #transitions: Transitions;
-  readonly #initial: number;
-  #search: LinearizationSearch | undefined;
+/** @param operations the operations that may have taken effect */
+async function checkObject(
+  operations: readonly ClientOperation[],
+  model: ObjectModel,
+  budget: CheckBudget,
+): Promise<ObjectCheck> {
+  const unordered = { ordered: 0, total: operations.length };
+  const decided = model === queueModel ? checkQueueOrder(operations) : undefined;
+  if (decided === 'valid') return { end: 'found', ...unordered };
+  if (decided !== undefined) return { end: 'impossible', ...unordered, explain: async () => decided };
 
-  /** @param operations the operations that may have taken effect */
-  constructor(operations: readonly ClientOperation[], model: ObjectModel) {
-    this.#transitions = new Transitions(model);
-    this.#initial = this.#transitions.internState(model.initial);
-    this.#steps = operations.map((operation) => {
-      const action = model.toAction(operation);
-      return {
-        operation,
-        actionId: this.#transitions.internAction(action),
-        isReadOnly: model.isReadOnly(action),
-        calledAt: operation.invoked ? operation.calledAt : -1,
-        endedAt: operation.endedAt,
-        optional: false,
-      };
+  const transitions = new Transitions(model);
+  const steps = operations.map((operation): ScheduledOperation => {
+    const action = model.toAction(operation);
+    return {
+      operation,
+      actionId: transitions.internAction(action),
+      isReadOnly: model.isReadOnly(action),
+      calledAt: operation.invoked ? operation.calledAt : -1,
+      endedAt: operation.endedAt,
+      optional: false,
+    };
+  });
+  const schedule = buildSchedule(steps);
+  if (schedule === undefined) return { end: 'out-of-memory', ...unordered };
+  const initial = transitions.internState(model.initial);
+  const searchOf = (of: Schedule, isRelaxed: boolean): LinearizationSearch =>
+    new LinearizationSearch(of, transitions, initial, isRelaxed);
+  // A relaxed search never ends if repeating a step makes ever new states, as with an append.
+  const canRelax =
+    schedule.indeterminate.length > 0 &&
+    schedule.indeterminate.every(({ actionId }) => {
+      const once = transitions.next(initial, actionId);
+      return once < 0 || [once, -1].includes(transitions.next(once, actionId));
     });
-  }
-
-  /** Searches for a linearization. */
-  async check(budget: CheckBudget): Promise<ObjectCheck> {
-    const schedule = buildSchedule(this.#steps);
-    if (schedule === undefined) return { end: 'out-of-memory', ordered: 0, total: this.#steps.length };
-    const search = new LinearizationSearch(schedule, this.#transitions, this.#initial);
-    this.#search = search;
-    let end: SearchOutcome = 'timeout';
-    while (end === 'timeout') {
-      end = search.run(budget.sliceEndMs, budget.maxBytes);
-      if (end === 'timeout' && budget.isExpired) break;
-      if (budget.shouldYield) await budget.pause();
-    }
-    return { end, ordered: search.reached, total: schedule.steps.length };
-  }
-
-  /** Builds a counterexample after {@link check} returned `impossible`. */
-  async explain(budget: CheckBudget): Promise<Contradiction | undefined> {
-    const search = this.#search;
-    const stuck = search?.schedule.steps[search.reached];
-    if (search === undefined || stuck === undefined) return undefined;
+  const { end, search } = await decide(schedule, searchOf, canRelax, budget);
+  const explain = async (): Promise<Contradiction | undefined> => {
+    const stuck = schedule.steps[search.reached];
+    if (stuck === undefined) return undefined;
     const kept = await shrink(
-      this.#steps,
+      steps,
       stuck,
-      this.#transitions,
-      this.#initial,
+      (trial) => searchOf(trial, search.isRelaxed),
       budget.limitTo(SHRINK_MS),
     );
     return {
       stuck: stuck.operation,
-      initial: this.#transitions.stateValue(this.#initial),
-      states: search.states.map((state) => this.#transitions.stateValue(state)),
+      initial: transitions.stateValue(initial),
+      states: search.states.map((state) => transitions.stateValue(state)),
       operations: kept.map(({ operation }) => operation),
     };
+  };
+  return { end, ordered: search.reached, total: schedule.steps.length, explain };
+}
+
+/** Runs the exact search. If that grows large, the relaxed one is tried before it goes on. */
+async function decide(
+  schedule: Schedule,
+  searchOf: (schedule: Schedule, isRelaxed: boolean) => LinearizationSearch,
+  canRelax: boolean,
+  budget: CheckBudget,
+): Promise<{ end: SearchOutcome; search: LinearizationSearch }> {
+  const search = searchOf(schedule, false);
+  const usualWork = USUAL_SEARCH.work + USUAL_SEARCH.workPerStep * schedule.steps.length;
+  const end = await run(search, budget, canRelax ? usualWork : Infinity);
+  if (end !== 'timeout' || budget.isExpired) return { end, search };
+  const relaxed = searchOf(schedule, true);
+  if ((await run(relaxed, budget)) === 'impossible') return { end: 'impossible', search: relaxed };
+  return { end: await run(search, budget), search };
+}
+
+/** Runs a search in slices, until it ends or reaches a limit. That on its work gives `timeout`. */
+async function run(
+  search: LinearizationSearch,
+  budget: CheckBudget,
+  maxWork = Infinity,
+): Promise<SearchOutcome> {
+  for (;;) {
+    const end = search.run(budget.sliceEndMs, budget.maxBytes);
+    if (budget.shouldYield) await budget.pause();
+    if (end !== 'timeout' || budget.isExpired || search.work > maxWork) return end;
   }
 }

@@ -8,8 +8,8 @@ import {
 } from '../operation.ts';
 import { canonicalize, formatValue, type HistoryValue } from '../value.ts';
 import { valueWritten } from './initial-value.ts';
-import { buildSchedule, type ScheduledOperation, type Transitions } from './schedule.ts';
-import { LinearizationSearch } from './search.ts';
+import { buildSchedule, type Schedule, type ScheduledOperation } from './schedule.ts';
+import type { LinearizationSearch } from './search.ts';
 
 /** Time limit for testing one subset. */
 const TRIAL_MS = 100;
@@ -19,12 +19,12 @@ const TRIAL_MS = 100;
  * tried first, then halves, quarters and so on are removed. A removed step becomes optional instead of
  * disappearing, so the rest is contradictory whether or not it took effect. Stops early when the budget expires.
  * @param steps not linearizable up to the completion of `stuck`
+ * @param searchOf starts a search like the one that showed this
  */
 export async function shrink(
   steps: readonly ScheduledOperation[],
   stuck: ScheduledOperation,
-  transitions: Transitions,
-  initial: number,
+  searchOf: (schedule: Schedule) => LinearizationSearch,
   budget: CheckBudget,
 ): Promise<ScheduledOperation[]> {
   const relevant = steps
@@ -36,10 +36,7 @@ export async function shrink(
     const trial = relevant.map((step) => (needed.has(step) ? step : { ...step, optional: true }));
     const untilMs = Math.min(budget.endMs, performance.now() + TRIAL_MS);
     const schedule = buildSchedule(trial);
-    if (schedule === undefined) return false;
-    return (
-      new LinearizationSearch(schedule, transitions, initial).run(untilMs, budget.maxBytes) === 'impossible'
-    );
+    return schedule !== undefined && searchOf(schedule).run(untilMs, budget.maxBytes) === 'impossible';
   };
   // Drop reads first: acknowledged writes make a clearer counterexample.
   const written = kept.filter((step) => !step.isReadOnly || step.operation === stuck.operation);

@@ -17,6 +17,7 @@ const MAX_STATES = 6;
  */
 export class LinearizationSearch {
   readonly schedule: Schedule;
+  readonly isRelaxed: boolean;
   readonly #transitions: Transitions;
   readonly #counts: IndeterminateCounts;
   readonly #visited: TupleSet;
@@ -26,13 +27,20 @@ export class LinearizationSearch {
   readonly #width: number;
   #stack: Int32Array;
   #depth = 0;
+  /** With indeterminate steps: how often a point was looked up, or compared with an earlier visit. */
+  work = 0;
   /** The furthest position in the schedule that any order reached. */
   reached = 0;
   /** Some of the states possible at that position. */
   states: number[] = [];
 
-  constructor(schedule: Schedule, transitions: Transitions, initial: number) {
+  /**
+   * @param isRelaxed whether an indeterminate step may take effect any number of times. The search then need not tell
+   * apart the subsets of them that were used, and its `impossible` still holds for the history, but not its `found`.
+   */
+  constructor(schedule: Schedule, transitions: Transitions, initial: number, isRelaxed = false) {
     this.schedule = schedule;
+    this.isRelaxed = isRelaxed;
     this.#transitions = transitions;
     this.#counts = new IndeterminateCounts(schedule.indeterminate);
     const words = Math.max(1, Math.ceil(schedule.laneCount / 32));
@@ -78,29 +86,45 @@ export class LinearizationSearch {
     const step = steps[position];
     const choices = inFlight + indeterminate.length + 1;
     const choiceAt = base + this.#width - 1;
+    const seen = this.#beforeUnseenSteps(top);
     for (let choice = this.#stack[choiceAt] ?? 0; choice < choices; choice++) {
       let next = state;
       let used = this.#at(top, this.#width - 2);
       let lane = -1;
+      let actionId = -1;
       if (choice < inFlight) {
         const index = pending[first + choice] ?? 0;
         lane = lanes[index] ?? 0;
         if (this.#isDone(base, lane)) continue;
-        next = this.#transitions.next(state, steps[index]?.actionId ?? 0);
+        actionId = steps[index]?.actionId ?? 0;
+        next = this.#transitions.next(state, actionId);
       } else if (choice < choices - 1) {
         const index = choice - inFlight;
         if (!this.#counts.has(used, index, step?.endedAt ?? 0)) continue;
-        next = this.#transitions.next(state, indeterminate[index]?.actionId ?? 0);
+        actionId = indeterminate[index]?.actionId ?? 0;
+        next = this.#transitions.next(state, actionId);
         // An indeterminate step that changes nothing can be treated as never having happened.
         if (next === state) continue;
-        if (next >= 0) used = this.#counts.use(used, index);
       } else if (step?.optional === true) lane = lanes[position] ?? 0;
       else continue;
       if (next < 0) continue;
+      // So can those that are overwritten before anything has seen them.
+      if (seen < top && actionId >= 0 && this.#transitions.next(this.#at(seen, STATE), actionId) === next)
+        used = this.#at(seen, this.#width - 2);
+      if (lane < 0 && !this.isRelaxed) used = this.#counts.use(used, choice - inFlight);
       this.#stack[choiceAt] = choice + 1;
       if (this.#push(next, used, lane)) return;
     }
     this.#depth -= 1;
+  }
+
+  /** The depth before the last steps that were all indeterminate, and let no read be linearized. */
+  #beforeUnseenSteps(top: number): number {
+    if (this.schedule.indeterminate.length === 0) return top;
+    for (let depth = top; depth > 0; depth--)
+      for (let part = 0; part < this.#width - 2; part++)
+        if (part !== STATE && this.#at(depth, part) !== this.#at(depth - 1, part)) return depth;
+    return 0;
   }
 
   /** Pushes the point that a choice leads to, unless it was already visited. */
@@ -125,6 +149,7 @@ export class LinearizationSearch {
     const point = this.#visited.add(this.#stack, base);
     if (this.schedule.indeterminate.length === 0) return point === size;
     const tried = this.#tried[point];
+    this.work += 1 + (tried?.length ?? 0);
     if (tried === undefined) this.#tried.push([used]);
     else if (tried.some((few) => this.#counts.isSubset(few, used))) return false;
     else tried.push(used);
