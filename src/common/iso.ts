@@ -3,8 +3,14 @@ export function iso(ms: number): string {
   return new Date(Math.round(ms)).toISOString();
 }
 
+/** `Date` is slow to format, and most records of a busy log are of the same second as the one before. */
+let last = { second: Number.NaN, text: '' };
+
 /** ISO 8601, UTC, milliseconds. Undefined for a missing time, or one outside the range of `Date`. */
 export function formatTime(timeMs: number | undefined): string | undefined {
   if (timeMs === undefined || !(Math.abs(timeMs) <= 8.64e15)) return undefined;
-  return new Date(timeMs).toISOString();
+  const wholeMs = Math.trunc(timeMs);
+  const second = Math.floor(wholeMs / 1000);
+  if (second !== last.second) last = { second, text: new Date(wholeMs).toISOString().slice(0, -4) };
+  return `${last.text}${String(wholeMs - second * 1000).padStart(3, '0')}Z`;
 }

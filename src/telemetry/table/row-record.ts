@@ -47,6 +47,11 @@ export class RowRecord {
     return this.#read().written();
   }
 
+  /** See `RecordValues.measured`. */
+  measuredFields(): [name: string, value: unknown][] {
+    return this.#read().measured();
+  }
+
   /**
    * A value with its secrets masked. Out of context a secret looks like any other word, so the value is also
    * masked if its field name marks a secret, or if masking its line removes it (`Cookie: sid=...`).

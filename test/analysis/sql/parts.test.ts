@@ -67,9 +67,34 @@ describe('the text of logs', () => {
     expect(await rowsOf(folder, sql)).toEqual([['job <*> done', 2000, 2000, at(1999)]]);
     expect(parse.mock.calls.length).toBe(0);
     expect(await rowsOf(folder, 'SELECT count(DISTINCT message) FROM logs')).toEqual([[2000]]);
-    // The scan keeps the first records, which it had to parse.
-    expect(parse.mock.calls.length).toBeGreaterThan(1900);
-    expect(parse.mock.calls.length).toBeLessThan(2000);
+    expect(parse.mock.calls.length).toBeLessThan(10);
+  });
+
+  const WORDS = [
+    '7',
+    '12ms',
+    'ab12',
+    '欧1',
+    ' 5 ',
+    '',
+    '4111111111111111',
+    `ghp_${'a1B2'.repeat(9)}`,
+    'a\\n1',
+  ];
+
+  it.each<[string, (word: string, time: string) => string]>([
+    ['text', (w, t) => `${t} INFO [pool-${w}] ${w} was sent to ${w}`],
+    ['JSON', (w, t) => `{"time":"${t}","id":"${w}","msg":"sent ${w}","to":"${w}"}`],
+    ['JSON whose message is one word', (w, t) => `{"time":"${t}","msg":"${w}"}`],
+    ['pairs', (w, t) => `time=${t} level=info msg="sent ${w}" to=${w}`],
+    ['an envelope', (w, t) => `${t} stdout F {"msg":"sent ${w}","to":"${w}"}`],
+    ['a line with a secret', (w, t) => `{"time":"${t}","msg":"sent x${w}y","password":"x${w}y"}`],
+  ])('is the same with and without parsing, in %s', async (_, line) => {
+    const lines = Array.from({ length: 400 }, (_, i) => `${line(WORDS[i % WORDS.length], at(i))}\n`);
+    const folder = temporaryFolder({ 'a.log': lines.join('') });
+    const select = (where: string) =>
+      rowsOf(folder, `SELECT hex(message), count(*), sum(line) FROM logs ${where} GROUP BY 1`);
+    expect(await select('')).toEqual(await select("WHERE component IS NOT 'none'"));
   });
 });
 
@@ -99,6 +124,11 @@ describe('an attribute that a query names', () => {
     ],
     ['JSON literals', ['v'], lines(LITERALS, (v, t) => `{"time":"${t}","msg":"done p99=3","v":${v}}`)],
     ['pairs', ['v', 'n.v'], lines(VALUES, (v, t) => `${t} INFO done v=${v} n.v="${v} x" p99=${v}`)],
+    [
+      'a sentence',
+      ['took'],
+      lines(['2s', '12ms', '1.50ms', '7', '3 s', '2x'], (v, t) => `${t} INFO job took ${v}`),
+    ],
     ['JSON after a header', ['v'], lines(VALUES, (v, t) => `${t} INFO done {"v":"${v}"}`)],
     [
       'requests',
@@ -136,6 +166,13 @@ describe('an attribute that a query names', () => {
     expect(await select('')).toEqual(await select(" || ''"));
   });
 
+  it('may be a number in a sentence, if that has a unit', async () => {
+    const folder = temporaryFolder({ 'a.log': `${at(0)} INFO the vote took 2s at term 7\n` });
+    expect(await rowsOf(folder, "SELECT attr(attrs, 'took'), attr(attrs, 'term') FROM logs")).toEqual([
+      [2000, 'NULL'],
+    ]);
+  });
+
   it('is read without parsing each record', async () => {
     const records = Array.from({ length: 2000 }, (_, i) => ({ time: at(i), msg: 'done', took: i / 8 }));
     const folder = temporaryFolder({ 'a.log': jsonLines(records) });
@@ -153,7 +190,7 @@ describe('a load', () => {
       [BY_LEVEL, true],
       ['SELECT max(time) FROM logs', false],
       ['SELECT message FROM logs', true],
-      ['SELECT component FROM logs', false],
+      ['SELECT component FROM logs', true],
       ['SELECT name FROM spans', true],
       ['SELECT attrs FROM spans', true],
       ["SELECT attr(attrs, 'http.route') FROM spans", false],

@@ -11,6 +11,7 @@ import type { RowRecord } from '#telemetry/table/row-record';
 import type { TableAccess } from '#telemetry/table/table-access';
 import { streamsNamed } from '../../query/filters.ts';
 import { typed } from '../values.ts';
+import { LineMessages } from './line-messages.ts';
 import { NamedAttributes } from './named-attributes.ts';
 import { keysIn } from './parts.ts';
 import type { TableWriter } from './table-writer.ts';
@@ -24,7 +25,8 @@ export class LogRows {
   readonly #access: TableAccess;
   readonly #writer: TableWriter;
   readonly #masker: ValueMasker;
-  readonly #wanted: { hasText: boolean; hasTraceIds: boolean };
+  readonly #wanted: { hasText: boolean; hasComponents: boolean; hasTraceIds: boolean };
+  readonly #messages: LineMessages;
   /** Undefined if all attributes are loaded. */
   readonly #keys: readonly string[] | undefined;
   readonly #named: NamedAttributes | undefined;
@@ -39,7 +41,12 @@ export class LogRows {
     this.#masker = masker;
     const { parts } = writer.scope;
     const keys = keysIn(parts);
-    this.#wanted = { hasText: parts.includes('log text'), hasTraceIds: parts.includes('log trace ids') };
+    this.#wanted = {
+      hasText: parts.includes('log text'),
+      hasComponents: parts.includes('log components'),
+      hasTraceIds: parts.includes('log trace ids'),
+    };
+    this.#messages = new LineMessages(access);
     this.#keys = keys;
     const read = (record: RowRecord) => (isUnwrapped(record) ? attributesOf(record, keys) : undefined);
     this.#named = keys?.length ? new NamedAttributes(access, keys, read) : undefined;
@@ -61,14 +68,17 @@ export class LogRows {
     const [service, node, file] = this.#streams[table.stream[row] ?? 0] ?? [];
     const { id, level } = table.formOf(row);
     const timeMs = table.timeOf(row);
-    const { hasText, hasTraceIds } = this.#wanted;
+    const { hasText, hasComponents, hasTraceIds } = this.#wanted;
     const hasAttributes = this.#keys?.length !== 0;
-    const named = hasText || hasTraceIds ? undefined : this.#named?.of(row, this.#isPlain);
-    const isParsed = hasText || hasTraceIds || (hasAttributes && named === undefined);
+    let isParsed = hasComponents || hasTraceIds;
+    const named = isParsed ? undefined : this.#named?.of(row, this.#isPlain);
+    isParsed ||= hasAttributes && named === undefined;
+    const message = hasText && !isParsed ? this.#messages.of(row, this.#isPlain) : undefined;
+    isParsed ||= hasText && message === undefined;
     const record = isParsed ? this.#access.record(row) : undefined;
     const text = record && maskedText(record.event, this.#masker, this.#access.mask);
     const traceId = hasTraceIds && record ? findTraceIds(record.event)?.traceId : undefined;
-    const component = hasText ? record?.event.component : undefined;
+    const component = hasComponents ? record?.event.component : undefined;
     const attributes =
       hasAttributes && record && text ? this.#attributes(record, text) : named && this.#measure(named);
     this.#writer.add('logs', Number.isNaN(timeMs) ? undefined : timeMs, [
@@ -76,7 +86,7 @@ export class LogRows {
       node,
       level,
       component && text?.safe(component),
-      hasText ? text?.message() : undefined,
+      hasText ? (message ?? text?.message()) : undefined,
       id,
       traceId && text?.safe(traceId),
       file,
@@ -180,6 +190,8 @@ function attributesOf(record: RowRecord, keys: readonly string[] | undefined): R
       name !== level?.key
     )
       attributes[name] = typeof value === 'string' ? typed(value) : value;
+  for (const [name, value] of record.measuredFields())
+    if (keys?.includes(name) !== false) attributes[name] ??= value;
   if (pid !== undefined && keys?.includes('pid') !== false) attributes.pid ??= pid;
   return attributes;
 }

@@ -5,6 +5,7 @@ import type { RowRecord } from '#telemetry/table/row-record';
 import type { Form } from '#telemetry/table/table';
 import type { TableAccess } from '#telemetry/table/table-access';
 import { typed } from '../values.ts';
+import { scanRow } from './scan-row.ts';
 
 type Attributes = Record<string, unknown>;
 
@@ -46,22 +47,13 @@ export class NamedAttributes {
     const attributes: Attributes = Object.create(null);
     if (sources.length === 0) return attributes;
     const line = reader.firstLine(row);
-    if (!isPlain(line) || !this.#scan(row, line)) return undefined;
+    if (!isPlain(line) || !scanRow(this.#access, row, line)) return undefined;
     for (const source of sources) {
       const value = 'value' in source ? source.value : this.#valueIn(source, loaded.table.formOf(row));
       if (value === undefined) return undefined;
       attributes[source.key] = value;
     }
     return attributes;
-  }
-
-  /** Whether the scanner now has the row's slots. It may have learned since that one of them is a message. */
-  #scan(row: number, line: string): boolean {
-    const { table } = this.#access.loaded;
-    const values = this.#access.valuesIn(line);
-    return table
-      .formOf(row)
-      .slots.every(({ index }, position) => values[index] === table.valueAt(row, position));
   }
 
   #valueIn({ slot, isMember }: { slot: number; isMember: boolean }, { message }: Form): unknown {
@@ -108,7 +100,7 @@ export class NamedAttributes {
       if (found === undefined || found.length > 1 || found[0]?.isCertain === false) return undefined;
       const slot = member ?? form.slots[found[0]?.position ?? -1];
       const source = slot && { key, slot: slot.index, isMember: slot.member !== undefined };
-      if (!this.#scan(row, access.reader.firstLine(row))) return undefined;
+      if (!scanRow(access, row, access.reader.firstLine(row))) return undefined;
       if (source ? this.#valueIn(source, form) !== value : !this.#isFixed(value, form)) return undefined;
       sources.push(source ?? { key, value });
     }

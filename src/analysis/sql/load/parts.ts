@@ -7,7 +7,13 @@ import { TABLE_NAMES, type TableName } from '../tables.ts';
 
 /** The rows of a table, or those of its columns that are costly to fill. The others are left empty. */
 export type LoadPart =
-  TableName | 'log templates' | 'log text' | 'log trace ids' | 'attributes' | `attribute ${string}`;
+  | TableName
+  | 'log templates'
+  | 'log text'
+  | 'log components'
+  | 'log trace ids'
+  | 'attributes'
+  | `attribute ${string}`;
 
 const NAMED_ATTRIBUTE =
   /\battr\s{0,80}\(\s{0,80}(?:\w{1,80}\.)?attrs\s{0,80},\s{0,80}'([^']{1,200})'\s{0,80}\)/gi;
@@ -28,6 +34,7 @@ export function partsFor(sql = ''): LoadPart[] {
     parts.includes(table) && (isWide || columns.some((column) => words.has(column)));
   if (reads('logs', 'template')) parts.push('log templates');
   if (reads('logs', 'message', 'component')) parts.push('log text');
+  if (reads('logs', 'component')) parts.push('log components');
   if (reads('logs', 'trace_id')) parts.push('log trace ids');
   if (!reads('logs', 'attrs') && !reads('spans', 'attrs')) return parts;
   if (isWide || wordsIn(sql.replace(NAMED_ATTRIBUTE, ' ')).has('attrs')) return [...parts, 'attributes'];

@@ -100,6 +100,11 @@ export class RecordValues {
     return values;
   }
 
+  /** The numbers in its prose that have a unit, such as `took 2s`. Not masked. */
+  measured(): [name: string, value: unknown][] {
+    return Object.entries(this.#source(SOURCES.length - 1)).filter(([, value]) => typeof value === 'string');
+  }
+
   #source(index: number): JsonObject {
     this.#sources[index] ??= SOURCES[index]?.(this) ?? {};
     return this.#sources[index];
