@@ -30,9 +30,14 @@ export class Spool {
   readonly #limitBytes = configuredLimitBytes() ?? DEFAULT_LIMIT_BYTES;
   #fd: number | undefined;
 
+  /** The bytes that are still within the limit. */
+  get room(): number {
+    return this.#limitBytes - this.size;
+  }
+
   /** @throws SpoolError unless that many more bytes are within the limit */
   checkRoom(bytes: number): void {
-    if (this.size + bytes <= this.#limitBytes) return;
+    if (bytes <= this.room) return;
     throw new SpoolError(
       `the limit of ${this.#limitBytes / MIB} MiB of unpacked or piped data in one call is exceeded. Save or unpack the logs you need to a folder and pass that, or raise ${LIMIT_VARIABLE}`,
     );

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import type { Located } from '../content.ts';
 import { type Inspection, inspectFile } from '../inspect-file.ts';
 import { type Spool, SpoolError } from '../spool.ts';
+import { leastUnpackedBytes } from '../unpacked-size.ts';
 import { isIgnoredFolder } from '../walk-folder.ts';
 import { type Member, type MemberProblem, MemberWriter, OutOfTime, UnpackLimits } from './members.ts';
 import { unpackStream } from './stream.ts';
@@ -82,6 +83,7 @@ async function unpackLevel(
   depth: number,
   unpacking: Unpacking,
 ): Promise<void> {
+  unpacking.limits.expect(await leastUnpackedBytes(file, unpacking.spool.room));
   const writer = new MemberWriter(unpacking.spool, modifiedMs);
   try {
     if (packed === 'otlp') await (await import('./otlp.ts')).unpackOtlp(file, writer, unpacking.limits);

@@ -1,16 +1,35 @@
 /** Gives a file's text as UTF-8 that can be read at any offset. */
 
 import { errorMessage } from '#common/errors';
+import { UserError } from '#common/user-error';
 import { detectCompression } from '#formats/files/compression';
-import type { Content } from '#formats/files/content';
+import { type Content, openContent } from '#formats/files/content';
 import { endsLinesWithCr, markedUtf16 } from '#formats/files/encoding';
+import { readHead } from '#formats/files/inspect-file';
 import { readText } from '#formats/files/read-bytes';
 import { type Spool, SpoolError } from '#formats/files/spool';
+import { leastUnpackedBytes } from '#formats/files/unpacked-size';
 import type { LogFile } from '#formats/logs/event';
+
+const HEAD_BYTES = 4096;
 
 /** Whether a file that starts with these bytes is UTF-8 with line feeds. */
 export function isPlain(head: Buffer): boolean {
   return detectCompression(head) === undefined && markedUtf16(head) === undefined && !endsLinesWithCr(head);
+}
+
+/** @throws UserError if the text of a file is sure not to fit into a spool */
+export async function checkRoomFor(file: LogFile, spool: Spool): Promise<void> {
+  const bytes = await leastUnpackedBytes(file, spool.room);
+  if (bytes <= spool.room) return;
+  using content = openContent(file);
+  // As UTF-8, such a text may be half as long.
+  const isUtf16 = markedUtf16(readHead(content, HEAD_BYTES).head) !== undefined;
+  try {
+    spool.checkRoom(isUtf16 ? bytes / 2 : bytes);
+  } catch (error) {
+    throw new UserError(`Cannot read ${file.name}: ${errorMessage(error)}.`);
+  }
 }
 
 /** Decompresses and converts a file into a spool. `problem` says why the text is incomplete, and follows the file's name. */

@@ -22,7 +22,7 @@ import { FileScan, MAX_LINE_BYTES } from './file-scan.ts';
 import { dateFirstLines } from './first-dates.ts';
 import { hasMoreLines } from './line-count.ts';
 import type { LineScanner } from './line-scanner.ts';
-import { isPlain, spoolText } from './plain-text.ts';
+import { checkRoomFor, isPlain, spoolText } from './plain-text.ts';
 import { Shortcuts } from './shortcuts.ts';
 
 export interface ScanOptions {
@@ -104,7 +104,7 @@ export class TableScan {
 
   /**
    * Reads on, at least one chunk, until all is read, the table is full or the deadline has passed. Calls must not overlap.
-   * @throws UserError if the table is certain to become full
+   * @throws UserError if the table is certain to become full, or a compressed file to exceed the limit on unpacked data
    */
   async run(context: RunContext): Promise<void> {
     try {
@@ -169,6 +169,7 @@ export class TableScan {
     const chunk = this.#read(open);
     if (chunk !== undefined && offset === 0 && !open.isSpooled && !isPlain(chunk.bytes)) {
       close(open);
+      await checkRoomFor(scan.file.log, this.#spool);
       this.#startSpooling(open, context);
       return 0;
     }
