@@ -29,6 +29,12 @@ describe('the text of logs', () => {
     "SELECT l.'message' FROM logs l",
     'SELECT 1 FROM logs a JOIN logs b USING (message)',
     'SELECT * FROM logs',
+    'SELECT * FROM logs LIMIT 1001',
+    'SELECT * FROM logs LIMIT -1',
+    'SELECT * FROM logs LIMIT 5000, 5',
+    'SELECT * FROM logs ORDER BY ms LIMIT 5',
+    'SELECT DISTINCT message FROM logs LIMIT 5',
+    'SELECT max(message) FROM logs LIMIT 5',
     'SELECT DISTINCT*/* all */FROM[logs]',
     'SELECT l.*, 1 FROM logs l',
     'SELECT "l" . * FROM logs l',
@@ -68,6 +74,17 @@ describe('the text of logs', () => {
     expect(parse.mock.calls.length).toBe(0);
     expect(await rowsOf(folder, 'SELECT count(DISTINCT message) FROM logs')).toEqual([[2000]]);
     expect(parse.mock.calls.length).toBeLessThan(10);
+  });
+
+  it('is read only for the first rows, if the query looks at no others', async () => {
+    const records = Array.from({ length: 3000 }, (_, i) => ({ time: at(i), msg: `job ${i} done`, job: i }));
+    const folder = await settled(temporaryFolder({ 'a.log': jsonLines(records) }));
+    const parse = vi.spyOn(RecordPipeline.prototype, 'parseAgain');
+    onTestFinished(() => parse.mockRestore());
+    const first = await rowsOf(folder, 'SELECT * FROM logs LIMIT 5');
+    expect(parse.mock.calls.length).toBeLessThan(1100);
+    expect(await rowsOf(folder, 'SELECT count(message), count(attrs) FROM logs')).toEqual([[3000, 3000]]);
+    expect(await rowsOf(folder, 'SELECT * FROM logs WHERE line <= 5')).toEqual(first);
   });
 
   const WORDS = [

@@ -12,6 +12,7 @@ import { streamsNamed } from '../../query/filters.ts';
 import type { TableName } from '../tables.ts';
 import type { Measures } from '../values.ts';
 import { LogRows } from './log-rows.ts';
+import { FIRST_ROWS, RECORD_PARTS } from './parts.ts';
 import { SpanRows } from './span-rows.ts';
 import { NARROW, type TableWriter } from './table-writer.ts';
 import { ValueMasker } from './value-masker.ts';
@@ -54,12 +55,16 @@ export async function fillTables(
   };
   const maskers = { logs: new ValueMasker(), spans: new ValueMasker(), metrics: new ValueMasker() };
   const access = new TableAccess(loaded, context);
-  const logRows = new LogRows(access, writer, maskers.logs);
+  const logRows = new LogRows(access, writer, maskers.logs, parts);
   if (parts.includes('logs')) {
+    const firstRows = parts.includes('first logs')
+      ? new LogRows(access, writer, maskers.logs, RECORD_PARTS)
+      : logRows;
+    const add = (row: number): void => (writer.counts.logs < FIRST_ROWS ? firstRows : logRows).add(row);
     const rows: number[] = [];
     for (let row = 0; row < loaded.table.rows; row++) if (logRows.has(row)) rows.push(row);
     writer.checkRoom(rows.length);
-    if ((await access.forEach(rows, (row) => logRows.add(row))) < rows.length) throw late;
+    if ((await access.forEach(rows, add)) < rows.length) throw late;
   }
   checkProgress();
 

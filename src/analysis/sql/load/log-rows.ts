@@ -13,7 +13,7 @@ import { streamsNamed } from '../../query/filters.ts';
 import { typed } from '../values.ts';
 import { LineMessages } from './line-messages.ts';
 import { NamedAttributes } from './named-attributes.ts';
-import { keysIn } from './parts.ts';
+import { keysIn, type LoadPart } from './parts.ts';
 import type { TableWriter } from './table-writer.ts';
 import type { ValueMasker } from './value-masker.ts';
 
@@ -33,13 +33,12 @@ export class LogRows {
   /** For each stream its masked service, node and file; undefined if its rows are not loaded. */
   readonly #streams: ((string | undefined)[] | undefined)[];
 
-  constructor(access: TableAccess, writer: TableWriter, masker: ValueMasker) {
+  constructor(access: TableAccess, writer: TableWriter, masker: ValueMasker, parts: readonly LoadPart[]) {
     const { table, nodes } = access.loaded;
     const isWanted = writer.scope.nodes && streamsNamed(access.loaded, writer.scope.nodes);
     this.#access = access;
     this.#writer = writer;
     this.#masker = masker;
-    const { parts } = writer.scope;
     const keys = keysIn(parts);
     this.#wanted = {
       hasText: parts.includes('log text'),

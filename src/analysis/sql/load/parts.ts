@@ -3,7 +3,7 @@
 import { distinct } from '#common/collections';
 import { tablesIn, wordsIn } from '../run/statement.ts';
 import { type SqlTerm, termsOf } from '../run/terms.ts';
-import { TABLE_NAMES, type TableName } from '../tables.ts';
+import { TABLE_NAMES, TABLES, type TableName } from '../tables.ts';
 
 /** The rows of a table, or those of its columns that are costly to fill. The others are left empty. */
 export type LoadPart =
@@ -12,8 +12,18 @@ export type LoadPart =
   | 'log text'
   | 'log components'
   | 'log trace ids'
+  | 'first logs'
   | 'attributes'
   | `attribute ${string}`;
+
+/** The parts for which a record must be read again. `first logs` stands for all of them, in the first rows only. */
+export const RECORD_PARTS: readonly LoadPart[] = [
+  'log text',
+  'log components',
+  'log trace ids',
+  'attributes',
+];
+export const FIRST_ROWS = 1000;
 
 const NAMED_ATTRIBUTE =
   /\battr\s{0,80}\(\s{0,80}(?:\w{1,80}\.)?attrs\s{0,80},\s{0,80}'([^']{1,200})'\s{0,80}\)/gi;
@@ -25,6 +35,25 @@ const MAX_PARENTHESES = 500;
 
 /** The parts that a statement can read. Without one, the tables are described, which reads all. */
 export function partsFor(sql = ''): LoadPart[] {
+  const parts = partsNamed(sql);
+  const others = parts.filter((part) => !RECORD_PARTS.includes(part));
+  return others.length < parts.length && readsFirstLogs(sql) ? [...others, 'first logs'] : parts;
+}
+
+/** Whether a statement only looks at the first rows, as `SELECT * FROM logs LIMIT 5` does. */
+function readsFirstLogs(sql: string): boolean {
+  if (sql.includes('(')) return false;
+  const [select, ...names] = termsOf(sql).map(({ name }) => name);
+  const [from, table, limit, count] = names.splice(-4);
+  const isPlain = names.every((name) => ['*', ',', ...TABLES.logs].includes(name));
+  return (
+    isPlain &&
+    `${select} ${from} ${table} ${limit}` === 'select from logs limit' &&
+    Number(count) <= FIRST_ROWS
+  );
+}
+
+function partsNamed(sql: string): LoadPart[] {
   const words = wordsIn(sql);
   const isAll = sql === '' || [...words].some((word) => INTERNAL.test(word));
   const parts: LoadPart[] = isAll || tablesIn(sql).length === 0 ? [...TABLE_NAMES] : tablesIn(sql);
@@ -52,6 +81,7 @@ export function keysIn(parts: readonly LoadPart[]): string[] | undefined {
 
 /** Whether a load of some parts has another. */
 export function hasPart(parts: readonly LoadPart[], part: LoadPart): boolean {
+  if (part === 'first logs' && RECORD_PARTS.every((each) => parts.includes(each))) return true;
   return parts.includes(part) || (part.startsWith(ATTRIBUTE) && parts.includes('attributes'));
 }
 
