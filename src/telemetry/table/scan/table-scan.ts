@@ -22,7 +22,7 @@ import { FileScan, MAX_LINE_BYTES } from './file-scan.ts';
 import { dateFirstLines } from './first-dates.ts';
 import { hasMoreLines } from './line-count.ts';
 import type { LineScanner } from './line-scanner.ts';
-import { isPlain, spoolText } from './plain-text.ts';
+import { checkRoomFor, isPlain, spoolText } from './plain-text.ts';
 import { Shortcuts } from './shortcuts.ts';
 
 export interface ScanOptions {
@@ -106,7 +106,7 @@ export class TableScan {
 
   /**
    * Reads on, at least one chunk, until all is read, the table is full or the deadline has passed. Calls must not overlap.
-   * @throws UserError if the table is certain to become full
+   * @throws UserError if the table is certain to become full, or a compressed file to exceed the limit on unpacked data
    */
   async run(context: RunContext): Promise<void> {
     try {
@@ -171,6 +171,7 @@ export class TableScan {
     const chunk = this.#read(open);
     if (chunk !== undefined && offset === 0 && !open.isSpooled && !isPlain(chunk.bytes)) {
       close(open);
+      await checkRoomFor(scan.file.log, this.#spool);
       this.#startSpooling(open, context);
       return 0;
     }
@@ -250,7 +251,7 @@ export class TableScan {
     return undefined;
   }
 
-  #runsBackwards({ firstRow, endRow, log }: TableFile): boolean {
+  #runsBackwards({ firstRow, endRow, log, markup }: TableFile): boolean {
     let [back, forward, lastMs] = [0, 0, Number.NaN];
     for (let row = firstRow; row < endRow; row++) {
       const timeMs = this.table.timeOf(row);
@@ -258,7 +259,7 @@ export class TableScan {
       else if (timeMs > lastMs) forward++;
       if (!Number.isNaN(timeMs)) lastMs = timeMs;
     }
-    return !log.state && back >= MIN_STEPS_BACK && back > forward * BACK_PER_FORWARD;
+    return !log.state && !markup && back >= MIN_STEPS_BACK && back > forward * BACK_PER_FORWARD;
   }
 
   /** Whether the lines of each record are in order, in a file whose newest record comes first. */
