@@ -1,6 +1,6 @@
 /** Groups the forms of a table into templates and kinds. The miner runs once for each form, not for each record. */
 
-import { memoizeWeakly } from '#common/collections';
+import { memoize, memoizeWeakly } from '#common/collections';
 import { increment } from '#common/counting';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import type { Level } from '#formats/logs/event';
@@ -13,6 +13,7 @@ import type { LoadedTable } from './load-table.ts';
 import { formatPair } from './record-body.ts';
 import { withPlainDurations } from './scan/amounts.ts';
 import { FEW_VALUES } from './scan/forms.ts';
+import { sharedMessages } from './shared-messages.ts';
 import type { Form } from './table.ts';
 
 /** What a reader calls the same line. Its texts are masked, and have `<*>` for their variable parts. */
@@ -62,10 +63,12 @@ export function commonKindsOf(tables: readonly LoadedTable[]): (readonly Kind[])
 /** @param counts the number of rows of each form */
 function mineTemplates(forms: readonly Form[], counts: ArrayLike<number>): string[] {
   const miner = new TemplateMiner();
+  const messages = sharedMessages(forms);
+  const mine = memoize((message: string) => miner.add(withPlainDurations(withoutFrames(message)), 0));
   const minedIds = forms.map((form, i) => {
     if (counts[i] === 0 || form.members !== undefined || form.isOverflow) return undefined;
-    const template = miner.add(withPlainDurations(withoutFrames(form.message)));
-    miner.count(template, (counts[i] ?? 1) - 1);
+    const template = mine(messages[i] ?? '');
+    miner.count(template, counts[i]);
     return template.id;
   });
   const texts = new Map(miner.templates().map(({ id, text }) => [id, text]));
@@ -89,8 +92,10 @@ function withoutFrames(message: string): string {
 
 function toKinds(forms: readonly Form[], templates: readonly string[]): Kind[] {
   const byKey = new Map<string, Kind>();
-  return forms.map(({ level, status, ...lines }, i) => {
-    const [exception, cause] = [lines.exception, lines.cause].map((line) => line && errorTemplate(line));
+  const templateOfError = memoize(errorTemplate);
+  return forms.map((form, i) => {
+    const { level, status } = form;
+    const [exception, cause] = [form.exception, form.cause].map((line) => line && templateOfError(line));
     const kind = {
       template: templates[i] ?? '',
       level,
@@ -98,9 +103,7 @@ function toKinds(forms: readonly Form[], templates: readonly string[]): Kind[] {
       exception,
       cause: cause === exception ? undefined : cause,
     };
-    const key = JSON.stringify(kind);
-    byKey.getOrInsert(key, kind);
-    return byKey.get(key) ?? kind;
+    return byKey.getOrInsert(JSON.stringify(kind), kind);
   });
 }
 

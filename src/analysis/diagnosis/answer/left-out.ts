@@ -92,14 +92,12 @@ export class LeftOut {
 
   /** The other lines of failure, with the place of one of them. */
   #describeLines(rowsOf: (log: KindLog) => readonly PageRow[]): string[] {
-    const hidden = this.#sources
-      .map((source) => ({ source, ...this.#hiddenIn(source, rowsOf(source.log)) }))
-      .filter(({ lines }) => lines > 0);
-    const [first] = hidden;
+    const hiddenIn = (source: Source) => this.#hiddenIn(source, rowsOf(source.log));
+    const first = this.#sources.find((source) => hiddenIn(source).lines > 0);
     if (first === undefined) return [];
-    const total = sumBy(hidden, ({ source, lines }) => lines * source.records);
-    const { file, line } = this.#run.placeOf(first.source.firstRow);
-    const place = sanitizeLine(`${file}:${first.line ?? line}`);
+    const total = sumBy(this.#sources, (source) => hiddenIn(source).lines * source.records);
+    const { file, line } = this.#run.placeOf(first.firstRow);
+    const place = sanitizeLine(`${file}:${hiddenIn(first).line ?? line}`);
     return [`${counted(total, 'other line')} worded as a failure (${total > 1 ? 'such as ' : ''}${place})`];
   }
 

@@ -252,9 +252,9 @@ function describeRows(diagnosis: Diagnosis, rows: Rows, writer: RowWriter, maxCh
   const names = writer.names(rows);
   const worst = worstRow(run, { log, rows });
   const quote = writer.quote(worst, maxChars);
+  const ofFirst = writer.quote(first);
   const isVaried =
-    records > Math.min(rows.length, MAX_COMPARED) ||
-    new Set(Array.from(rows, (row) => writer.quote(row))).size > 1;
+    records > Math.min(rows.length, MAX_COMPARED) || rows.some((row) => writer.quote(row) !== ofFirst);
   const many = isVaried
     ? `${writer.amount(rows)} lines like "${quote}"`
     : `"${quote}" ${count(rows.length)} times`;

@@ -9,7 +9,8 @@ import { ownLine } from '#formats/logs/fields/record-values';
 import type { FactBase, Observations } from '../run/observations.ts';
 import type { Run } from '../run/run.ts';
 import { writersOf } from '../run/run.ts';
-import { type LoggedNumbers, regularForms, seriesOf } from './shifts.ts';
+import { examinedIn } from './examined.ts';
+import { type LoggedNumbers, seriesOf } from './shifts.ts';
 
 export interface GrowthFact extends FactBase {
   readonly type: 'growth';
@@ -41,7 +42,7 @@ const TOTAL =
   /^(?:total|id|created|opened|accepted|closed|processed|served|sent|received|written|bytes|[kmg]i?b)$/;
 
 export function observeGrowth(run: Run): Observations<GrowthFact> {
-  const found = [...regularForms(run)]
+  const found = [...examinedIn(run).forms]
     .filter(([{ rows }]) =>
       MENTIONS_MEMORY.test(ownLine(run.access.reader.event(run.access.sampleOf(rows[0] ?? 0)))),
     )

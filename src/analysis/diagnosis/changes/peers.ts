@@ -11,8 +11,9 @@ import { familyOfName, groupOfName } from '../../requests/peers/names.ts';
 import { MIN_GAP } from '../../requests/peers/peer-rows.ts';
 import type { Run } from '../run/run.ts';
 import { quotedEvent } from '../run/run.ts';
+import { examinedIn } from './examined.ts';
 import type { LoggedNumbers } from './shifts.ts';
-import { isCounter, isGauge, regularForms, seriesOf, valueWithUnit } from './shifts.ts';
+import { isCounter, isGauge, seriesOf, valueWithUnit } from './shifts.ts';
 
 const QUOTE_CHARS = 120;
 /** Small counts differ severalfold by chance. */
@@ -46,19 +47,21 @@ function loggedApart(run: Run, isRequest: (row: number) => boolean): Difference[
   // Reduced logs favor the unusual lines.
   if (new Set(names.map(familyOf)).size === names.length || run.omitted.records > 0) return [];
   const isLevel = memoize((label: string) => isGauge(label) || BACKLOG.test(label));
-  const numbers = [...regularForms(run)]
+  const examined = examinedIn(run);
+  const numbers = [...examined.forms]
     .filter(([{ rows }]) => rows.some((row) => run.nodeOf(row) !== run.nodeOf(rows[0] ?? 0)))
     .flatMap(([log, forms]) =>
       seriesOf(run, log, forms, ({ label, unit }) => unit === 'ms' || isLevel(label)),
     )
     .filter(({ unit, rows }) => unit !== 'ms' || !isRequest(rows[0] ?? 0));
+  const tried = (numbers.length * examined.candidates) / examined.forms.size;
   const [{ stream }, { byStream }] = [run.table, run.loaded.nodes];
   return numbers.flatMap((series) => {
     const logs = [...Map.groupBy(series.rows, (row) => byStream[stream[row] ?? 0])].flatMap(([name, rows]) =>
       name === undefined ? [] : { name, rows },
     );
     return [...Map.groupBy(logs, ({ name }) => familyOf(name)).values()].flatMap(
-      (family) => compare(run, series, family, numbers.length) ?? [],
+      (family) => compare(run, series, family, tried) ?? [],
     );
   });
 }

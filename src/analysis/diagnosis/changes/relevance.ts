@@ -45,11 +45,15 @@ export function byRelevance(
 ): Change[] {
   const { run, axis } = context;
   const scored = changes
-    .map((change) => ({ change, score: scoreOf(context, change, interest), likeness: 0, crowd: 0 }))
+    .map((change) => ({ change, score: scoreOf(context, change, interest) }))
     .sort((a, b) => b.score - a.score);
-  const pool = new Set(scored.slice(0, MAX_COMPARED));
   const momentOf = (change: Change): string =>
     `${run.nodeOf(firstRow(change)).name} ${axis.bucketAt(change.period?.startMs ?? 0)}`;
+  const pool = new Set(
+    scored
+      .slice(0, MAX_COMPARED)
+      .map((entry) => ({ ...entry, moment: momentOf(entry.change), likeness: 0, crowd: 0 })),
+  );
   const chosen = new Set<Change>();
   while (chosen.size < MAX_VARIED) {
     const best = maxBy(
@@ -61,7 +65,7 @@ export function byRelevance(
     chosen.add(best.change);
     for (const other of pool) {
       other.likeness = Math.max(other.likeness, likeness(best.change.log, other.change.log));
-      if (momentOf(other.change) === momentOf(best.change)) other.crowd += WORTH.sameMoment;
+      if (other.moment === best.moment) other.crowd += WORTH.sameMoment;
     }
   }
   return [...chosen, ...scored.flatMap(({ change }) => (chosen.has(change) ? [] : change))];

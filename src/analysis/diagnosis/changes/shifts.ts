@@ -15,6 +15,7 @@ import type { TableAccess } from '#telemetry/table/table-access';
 import { unbiasedRows } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 import type { ChangeContext } from './behavior.ts';
+import { examinedIn, MIN_RECORDS, MIN_SIDE, MIN_VARIANCE, TESTED_RECORDS } from './examined.ts';
 
 interface LabeledNumber extends Measure {
   readonly label: string;
@@ -41,15 +42,7 @@ export interface LoggedNumbers extends Pick<LabeledNumber, 'label' | 'unit'> {
   numberAt(row: number): number;
 }
 
-const MIN_RECORDS = 12;
-/** Each side of a shift has at least this many records. */
-const MIN_SIDE = 4;
-/** Only the most frequent forms are examined, and the test reads evenly chosen records. The medians are of all. */
-const MAX_FORMS = 2_000;
-const TESTED_RECORDS = 400;
 const LARGE_FACTOR = 10;
-/** The variance of the logarithms that is assumed of a number that has not varied so far. */
-const MIN_VARIANCE = 0.05;
 /**
  * A number that grows this often, and this many times as often as it falls, is a counter or an id unless it is a gauge.
  * Its growth is a change only if it was zero in this share of its records.
@@ -61,24 +54,15 @@ const LEAP = { factor: 4, gapError: 0.05 };
 /** The largest shift of each kind, the largest first. */
 export function findShifts(context: ChangeContext): Shift[] {
   const { run } = context;
-  const kinds = regularForms(run);
-  return [...kinds]
+  const { forms, candidates } = examinedIn(run);
+  return [...forms]
     .flatMap(([log, kindRows]) => {
       const shifts = seriesOf(run, log, kindRows).flatMap(
-        (series) => shiftOf(context, log, series, kinds.size) ?? [],
+        (series) => shiftOf(context, log, series, candidates) ?? [],
       );
       return maxBy(shifts, sizeOf) ?? [];
     })
     .sort((a, b) => sizeOf(b) - sizeOf(a));
-}
-
-/** The rows of each form, by kind, of the kinds that have enough records to show a trend. */
-export function regularForms(run: Run, maxForms: number = MAX_FORMS): Map<KindLog, Rows[]> {
-  const forms = run.rowsByVariant
-    .filter((rows) => rows.length > 0 && run.kindOf(rows[0] ?? 0).rows.length >= MIN_RECORDS)
-    .sort((a, b) => b.length - a.length)
-    .slice(0, maxForms);
-  return Map.groupBy(forms, (rows) => run.kindOf(rows[0] ?? 0));
 }
 
 /** Whether a label names an amount that rises and falls, such as `heapUsedMB`. */

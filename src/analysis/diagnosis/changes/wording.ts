@@ -13,7 +13,9 @@ export const stemsOf: (log: KindLog) => ReadonlySet<string> = memoizeWeakly((log
 /** The cosine of two kinds' sets of stems: 1 if they have the same words. */
 export function likeness(a: KindLog, b: KindLog): number {
   const [ours, theirs] = [stemsOf(a), stemsOf(b)];
-  return sumBy(ours, (stem) => Number(theirs.has(stem))) / (Math.sqrt(ours.size * theirs.size) || 1);
+  let shared = 0;
+  for (const stem of ours) if (theirs.has(stem)) shared++;
+  return shared / (Math.sqrt(ours.size * theirs.size) || 1);
 }
 
 /** The words of a kind whose stems another kind lacks. */

@@ -15,8 +15,10 @@ import { isWire } from '#formats/logs/parsers/wire';
 import { errorLine } from '#formats/logs/stack-trace';
 import { Hash, HashMap } from '#telemetry/table/hashing';
 import { formatPair, recordBody } from '#telemetry/table/record-body';
+import { FEW_FORMS } from '#telemetry/table/shared-messages';
 import type { TableAccess } from '#telemetry/table/table-access';
 import { readSignals } from './form-signals.ts';
+import { KnownMessages } from './known-messages.ts';
 
 /** The records of a form whose values are judged alike. All but `rows` is read from the first of them. */
 export interface Variant {
@@ -72,13 +74,16 @@ export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[
   const variants: (Variant | undefined)[] = rowsByForm.map(() => undefined);
   let [column, unjudged] = [table.form, 0];
   const readings = new Map<number, Reading>();
+  const known = table.forms.length > FEW_FORMS ? new KnownMessages<Reading>() : undefined;
   // In the order of the files, so that each part of them is read once.
   const firstRows = rowsByForm.flatMap((formRows) => formRows[0] ?? []).sort((a, b) => a - b);
   await access.forEach(firstRows, (row) => {
-    const { id, isScanned, isWorded } = table.formOf(row);
+    const form = table.formOf(row);
+    const { id, isScanned, isWorded } = form;
     const rows = rowsByForm[id] ?? new Int32Array();
     const sample = isScanned && !isWorded ? access.sampleOf(row) : row;
-    const usual = read(access, sample, rows.length > 1);
+    const readSample = (): Reading => read(access, sample, rows.length > 1);
+    const usual = known?.readingOf(form, access.reader.event(sample), readSample) ?? readSample();
     // Any record speaks for an ordinary form in which no value decides.
     const isAlike = sample === row || (usual.outcomes.length === 0 && !usual.isTimed);
     const first = isAlike ? usual : read(access, row, rows.length > 1);

@@ -51,11 +51,11 @@ export class TemplateMiner {
     this.#maxTemplates = maxTemplates;
   }
 
-  /** Finds or creates the template of a message (the text without its header) and counts it. */
-  add(message: string): Template {
+  /** Finds or creates the template of a message (the text without its header) and counts it `n` times. */
+  add(message: string, n = 1): Template {
     const form = formOf(message);
     const entry = this.#byText.get(textOf(form.tokens, form.spaced)) ?? this.#find(maskedForm(message, form));
-    entry.count++;
+    entry.count += n;
     return entry;
   }
 

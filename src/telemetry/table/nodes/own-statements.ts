@@ -5,6 +5,7 @@ import { MIB } from '#common/quantity';
 import { UserError } from '#common/user-error';
 import { isWire } from '#formats/logs/parsers/wire';
 import { RecordReader } from '../record-reader.ts';
+import { sharedMessages } from '../shared-messages.ts';
 import type { Form, Slot, Table } from '../table.ts';
 import { isOwnKey, type StatedIdentity, statementsIn } from './statements.ts';
 
@@ -27,7 +28,7 @@ export function ownStatements(table: Table): Map<number, StatedIdentity[]> {
   const found = new Map<number, StatedIdentity[]>();
   for (const row of rowsToRead(table)) {
     const stream = table.stream[row] ?? 0;
-    const statements = statementsIn(lineOf(reader, row).slice(0, LINE_CHARS));
+    const statements = statementsIn(lineOf(table, reader, row).slice(0, LINE_CHARS));
     for (const statement of statements) found.getOrInsert(stream, []).push(statement);
   }
   return found;
@@ -43,8 +44,9 @@ function rowsToRead(table: Table): number[] {
     slots.some(({ member }) => member && isOwnKey(member)),
   );
   const hasStatement = memoize((message: string) => statementsIn(message.slice(0, MESSAGE_CHARS)).length > 0);
+  const messages = sharedMessages(table.forms);
   const mayState = (form: Form): boolean =>
-    !isWire(form) && (hasOwnMember(form.slots) || hasStatement(form.message));
+    !isWire(form) && (hasOwnMember(form.slots) || hasStatement(messages[form.id] ?? ''));
   const pairs = new Set<number>();
   const chosen: number[] = [];
   for (let row = 0; row < rows; row++) {
@@ -62,10 +64,12 @@ function rowsToRead(table: Table): number[] {
 }
 
 /** The first line of a record as its program wrote it. Empty if it cannot be read, which a query of it will report. */
-export function lineOf(reader: RecordReader, row: number): string {
+export function lineOf(table: Table, reader: RecordReader, row: number): string {
   const { offset, endOffset } = reader.blockOf(row);
   if (endOffset - offset > MAX_BLOCK_BYTES) return '';
   try {
+    const { isScanned, isPlainJson } = table.formOf(row);
+    if (isScanned && isPlainJson) return reader.firstLine(row);
     const event = reader.event(row);
     return (event.own ?? event).raw;
   } catch (error) {

@@ -3,6 +3,7 @@
 import { memoize } from '#common/collections';
 import { allMatches } from '#common/text-search';
 import { RecordReader } from '../record-reader.ts';
+import { sharedMessages } from '../shared-messages.ts';
 import type { Table } from '../table.ts';
 import { lineOf } from './own-statements.ts';
 
@@ -24,7 +25,7 @@ export function findTies(table: Table): { host: string; alias: string }[] {
       ({ groups: { host = '', alias = '' } = {} }) => ({ host, alias }),
     ),
   );
-  const left = Uint8Array.from(table.forms, ({ message }) =>
+  const left = Uint8Array.from(sharedMessages(table.forms), (message) =>
     tiesIn(message).length > 0 ? ROWS_PER_FORM : 0,
   );
   const rows: number[] = [];
@@ -35,5 +36,5 @@ export function findTies(table: Table): { host: string; alias: string }[] {
     rows.push(row);
   }
   const reader = new RecordReader(table);
-  return rows.flatMap((row) => tiesIn(lineOf(reader, row)));
+  return rows.flatMap((row) => tiesIn(lineOf(table, reader, row)));
 }
