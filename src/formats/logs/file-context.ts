@@ -3,7 +3,7 @@ import type { LogFile } from './event.ts';
 import type { FormatContext } from './parsers/format.ts';
 import { END_BYTES, fileHead, filePart, fileTail } from './parsers/probe/file-ends.ts';
 import { detectJsonLayout } from './parsers/probe/json-layout.ts';
-import { adoptDate, adoptYear, detectMargin, inferYear } from './parsers/probe/tail.ts';
+import { adoptDate, adoptYear, detectMargin, hasOnlyIsoTimes, inferYear } from './parsers/probe/tail.ts';
 import { readLine } from './parsers/registry.ts';
 import { DAY_MS } from './times/calendar.ts';
 import type { FileDateOrders } from './times/numeric-date.ts';
@@ -28,10 +28,20 @@ export function createContext(
   writtenMs: number,
   dateOrders?: FileDateOrders,
 ): FormatContext {
+  const context = contextWithMargin(tail, timezone, writtenMs, dateOrders);
+  inferYear(tail, context);
+  return context;
+}
+
+function contextWithMargin(
+  tail: string,
+  timezone: string,
+  writtenMs: number,
+  dateOrders: FileDateOrders | undefined,
+): FormatContext {
   const time = new TimestampParser({ timezone, latestMs: writtenMs + DAY_MS, dateOrders });
   const context: FormatContext = { time, writtenMs, depth: 0, continues: false, readLine, losses: new Set() };
   context.margin = detectMargin(tail, context);
-  inferYear(tail, context);
   return context;
 }
 
@@ -43,9 +53,14 @@ export function createFileContext(
   head: string = fileHead(file),
 ): FormatContext {
   const tail = fileTail(file);
-  const context = createContext(tail, timezone, lastWriteMs(file, nowMs), file.dates);
-  adoptYear(head, tail, context);
-  adoptDate(head, () => [filePart(file, 0, Math.min(file.bytes, MAX_DATE_BYTES)), tail], context);
+  const context = contextWithMargin(tail, timezone, lastWriteMs(file, nowMs), file.dates);
+  // Among thousands of small files, these probes would cost more than reading them.
+  const isDated = tail !== '' && file.bytes <= END_BYTES && hasOnlyIsoTimes(tail);
+  if (!isDated) {
+    inferYear(tail, context);
+    adoptYear(head, tail, context);
+    adoptDate(head, () => [filePart(file, 0, Math.min(file.bytes, MAX_DATE_BYTES)), tail], context);
+  }
   context.json = detectJsonLayout(head, tail);
   return context;
 }

@@ -50,18 +50,21 @@ export function dropCopies(
       nodesOf.getOrInsert(file, []).push(`${posix.dirname(file.log.name)}\0${node}`);
   }
   const byFolder = Map.groupBy(logs, ({ folder }) => folder);
+  const byOwner = Map.groupBy(logs, ({ folder, owner }) => `${folder}/${owner}`);
   const byNode = new Map<string, Log[]>();
   const reader = new RecordReader(table);
   const copies = new Set<number>();
   const seen = new Set<Log>();
   for (const log of logs) {
     const names = distinct(nodesOf.get(log.file) ?? []);
-    const beside = log.isOfLevels ? (byFolder.get(log.folder) ?? []) : [];
-    const isDuring = (other: Log): boolean => seen.has(other) && overlap(log.period, other.period, 0);
-    const whole = beside.filter((other) => isDuring(other) && ['', other.owner].includes(log.owner));
-    const ofNode = names
-      .flatMap((name) => byNode.get(name)?.filter(isDuring) ?? [])
-      .filter(({ folder, owner }) => !mayBeRuns || (folder === log.folder && owner === log.owner));
+    const beside = log.owner === '' ? byFolder.get(log.folder) : byOwner.get(`${log.folder}/${log.owner}`);
+    const isDuring = (other: Log): boolean => overlap(log.period, other.period, 0) && seen.has(other);
+    const isOfRun = ({ folder, owner }: Log): boolean =>
+      !mayBeRuns || (folder === log.folder && owner === log.owner);
+    const whole = log.isOfLevels ? (beside?.filter(isDuring) ?? []) : [];
+    const ofNode = names.flatMap((name) =>
+      firstComparable(byNode.get(name) ?? [], (other) => isOfRun(other) && isDuring(other)),
+    );
     const others = distinct(whole, ofNode).slice(0, MAX_COMPARED);
     const twins = others.length === 0 ? new Map<number, Log>() : twinsOf(table, reader, log, others, whole);
     for (const row of twins.keys()) copies.add(row);
@@ -72,6 +75,13 @@ export function dropCopies(
   }
   if (copies.size > 0) table.dropCopies(copies);
   return copies.size > 0;
+}
+
+/** It stops early, since thousands of files may name one node. */
+function firstComparable(logs: readonly Log[], isComparable: (log: Log) => boolean): Log[] {
+  const found: Log[] = [];
+  for (const log of logs) if (isComparable(log) && found.push(log) === MAX_COMPARED) break;
+  return found;
 }
 
 function logOf(table: Table, file: TableFile): Log {

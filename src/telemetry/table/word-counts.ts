@@ -128,16 +128,14 @@ function cellsOf(
 
 /** For each form, its slots that have at most `MAX_VALUES` values among the rows. */
 function fewValuedPositions({ loaded: { table } }: TableAccess, rows: Iterable<number>): Map<Form, number[]> {
-  const seen = new Map<Form, Set<number>[]>();
-  for (const row of rows) {
-    const form = table.formOf(row);
-    const sets = seen.getOrInsertComputed(form, ({ slots }) => slots.map(() => new Set()));
-    for (const [position, values] of sets.entries())
-      if (values.size <= MAX_VALUES) values.add(table.valueAt(row, position));
-  }
+  const byForm = Map.groupBy(rows, (row) => table.formOf(row));
+  const hasFewValues = (formRows: readonly number[], position: number): boolean => {
+    const values = new Set<number>();
+    return formRows.every((row) => values.add(table.valueAt(row, position)).size <= MAX_VALUES);
+  };
   return new Map(
-    seen
+    byForm
       .entries()
-      .map(([form, sets]) => [form, sets.flatMap(({ size }, at) => (size <= MAX_VALUES ? at : []))]),
+      .map(([form, formRows]) => [form, [...form.slots.keys()].filter((at) => hasFewValues(formRows, at))]),
   );
 }

@@ -43,6 +43,9 @@ export class LeftOut {
   readonly #textOf: (row: PageRow) => string;
   readonly #complaints: readonly Change[];
   readonly #sources: readonly Source[];
+  readonly #sourcesByKind: ReadonlyMap<KindLog, readonly Source[]>;
+  /** Their lines of failure on a page without rows. */
+  readonly #allLines: number;
   readonly #series: number;
 
   constructor({ run, changes, metrics }: Diagnosis, identity: Identity, textOf: (row: PageRow) => string) {
@@ -52,6 +55,8 @@ export class LeftOut {
     this.#textOf = textOf;
     this.#complaints = changes.filter(isComplaint);
     this.#sources = sourcesOf(run, new Set(changes.map(({ log }) => log)));
+    this.#sourcesByKind = Map.groupBy(this.#sources, ({ log }) => log);
+    this.#allLines = this.#linesIn(this.#sources, []);
   }
 
   /** The closing line of a page that has some of the rows. None if it lacks nothing. */
@@ -59,10 +64,8 @@ export class LeftOut {
     rows: readonly PageRow[],
     chosen: readonly PageRow[],
   ): { text: string; call: SuggestedCall | undefined }[] {
-    const shown = Map.groupBy(
-      chosen.flatMap((row) => row.kinds?.map((log) => ({ log, row })) ?? []),
-      ({ log }) => log,
-    );
+    const shown = new Map<KindLog, PageRow[]>();
+    for (const row of chosen) for (const log of row.kinds ?? []) shown.getOrInsert(log, []).push(row);
     const omitted = this.#complaints.filter(({ log }) => !shown.has(log));
     const kinds = (['error', 'warning'] as const).flatMap((noun) => {
       const matching = omitted.filter((change) => isError(change) === (noun === 'error'));
@@ -76,7 +79,7 @@ export class LeftOut {
         sumBy(rows, (row) => Number(row.noun === noun)) - sumBy(chosen, (row) => Number(row.noun === noun));
       return missing > 0 ? counted(missing, ...NOUNS[noun]) : [];
     });
-    const lines = this.#describeLines((log) => shown.get(log)?.map(({ row }) => row) ?? []);
+    const lines = this.#describeLines(shown);
     const series = this.#series > 0 ? [`${this.#series} series that changed (see analyze_metrics)`] : [];
     const parts = [...kinds, ...lines, ...others, ...series];
     if (parts.length === 0) return [];
@@ -91,14 +94,23 @@ export class LeftOut {
   }
 
   /** The other lines of failure, with the place of one of them. */
-  #describeLines(rowsOf: (log: KindLog) => readonly PageRow[]): string[] {
-    const hiddenIn = (source: Source) => this.#hiddenIn(source, rowsOf(source.log));
+  #describeLines(shown: ReadonlyMap<KindLog, readonly PageRow[]>): string[] {
+    const hiddenIn = (source: Source) => this.#hiddenIn(source, shown.get(source.log) ?? []);
     const first = this.#sources.find((source) => hiddenIn(source).lines > 0);
     if (first === undefined) return [];
-    const total = sumBy(this.#sources, (source) => hiddenIn(source).lines * source.records);
+    // Each try of a row asks for this, so only the kinds with rows are counted again.
+    let total = this.#allLines;
+    for (const [log, rows] of shown) {
+      const sources = this.#sourcesByKind.get(log) ?? [];
+      total += this.#linesIn(sources, rows) - this.#linesIn(sources, []);
+    }
     const { file, line } = this.#run.placeOf(first.firstRow);
     const place = sanitizeLine(`${file}:${hiddenIn(first).line ?? line}`);
     return [`${counted(total, 'other line')} worded as a failure (${total > 1 ? 'such as ' : ''}${place})`];
+  }
+
+  #linesIn(sources: readonly Source[], rows: readonly PageRow[]): number {
+    return sumBy(sources, (source) => this.#hiddenIn(source, rows).lines * source.records);
   }
 
   /** How many such lines each record of a source has, given the rows of its kind, and the number of one if it is known. */

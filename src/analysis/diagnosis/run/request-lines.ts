@@ -118,8 +118,8 @@ export function requestMaker(
   const readBatched = (): void => {
     for (const { read } of batched.splice(0).sort((a, b) => a.row - b.row)) read();
   };
-  return (row, { operation, outcome, status = 0, durationMs, node, upstream, weight }) => {
-    const attributes = once(() => [...upstreams(upstream), ...fieldsOf(row, upstream)]);
+  return (row, { operation, outcome, status = 0, durationMs, node, upstream, weight, isBare }) => {
+    const attributes = once(() => [...upstreams(upstream), ...(isBare ? [] : fieldsOf(row, upstream))]);
     if (!run.table.formOf(row).isScanned) batched.push({ row, read: attributes });
     const requests: Request[] = [];
     const trace = { id: undefined, requests, isBaseline: false };

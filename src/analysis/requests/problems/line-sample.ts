@@ -1,30 +1,60 @@
 /** The request lines that are tested, as objects. The tests only find leads, which are then counted over all lines. */
 
+import { highestFirst, increment } from '#common/counting';
 import { median } from '#common/statistics/quantile';
 import type { Rows } from '#common/time-order';
-import type { Trace } from '#telemetry/requests/request';
+import type { Operation, Trace } from '#telemetry/requests/request';
 import { FACTORS, OPENING, slowFrom } from '../series.ts';
 import type { RequestLines } from './request-lines.ts';
 
 /** About this many requests are tested, and at least `MIN_KEPT` of each class. */
 const MAX_TESTED = 2_000;
 const MIN_KEPT = 30;
+/** The fields of about this many are read, since each takes a parse. */
+const MAX_PARSED = 6_000;
 /** This many durations give the usual one. */
 const MAX_DURATIONS = 200;
+/** The class of the requests that succeeded in their usual time. */
+const GOOD = -1;
+
 /** A request is a trace by itself. Of a large class of requests, one stands for its neighbors. */
 export function sampleLines(lines: RequestLines): Trace[] {
   const classes = [...lines.byOperation].flatMap(([operation, rows]) =>
-    classify(lines, rows).map((classRows) => ({ operation, rows: classRows })),
+    Array.from(classify(lines, rows), ([key, classRows]) => ({ operation, rows: classRows, isBad: key !== GOOD })),
   );
   const level = Math.max(MIN_KEPT, fairLevel(classes.map(({ rows }) => rows.length)));
-
+  const parsed = worstServices(classes, level);
   return classes.flatMap(({ operation, rows }) => {
     const kept = evenly(rows, level);
     const weight = rows.length / kept.length;
+    const isBare = !parsed.has(operation.service);
     return kept.map((row) =>
-      lines.traceOf(row, { ...lines.kindOf(row), operation, durationMs: lines.durationOf(row), weight }),
+      lines.traceOf(row, { ...lines.kindOf(row), operation, durationMs: lines.durationOf(row), weight, isBare }),
     );
   });
+}
+
+interface RequestClass {
+  readonly operation: Operation;
+  readonly rows: readonly number[];
+  readonly isBad: boolean;
+}
+
+/** The services with the most bad requests, as far as their samples fit into `MAX_PARSED`. */
+function worstServices(classes: readonly RequestClass[], level: number): Set<string> {
+  const [bad, sampled] = [new Map<string, number>(), new Map<string, number>()];
+  for (const { operation, rows, isBad } of classes) {
+    increment(bad, operation.service, isBad ? rows.length : 0);
+    increment(sampled, operation.service, Math.min(rows.length, level));
+  }
+  const services = new Set<string>();
+  let room = MAX_PARSED;
+  for (const [service] of highestFirst(bad)) {
+    if (room <= 0) break;
+    services.add(service);
+    room -= sampled.get(service) ?? 0;
+  }
+  return services;
 }
 
 /** The greatest size of a class with which all fit into `MAX_TESTED`. */
@@ -48,7 +78,7 @@ export function evenly(items: ArrayLike<number>, count: number): number[] {
 }
 
 /** Splits the rows of an operation by their status if it is bad, and else by how slow they are. Rare classes stay whole. */
-function classify({ kindOf, durationOf }: RequestLines, rows: Rows): number[][] {
+function classify({ kindOf, durationOf }: RequestLines, rows: Rows): Map<number, number[]> {
   const medianOf = (some: Rows): number =>
     median(
       evenly(some, MAX_DURATIONS)
@@ -65,7 +95,7 @@ function classify({ kindOf, durationOf }: RequestLines, rows: Rows): number[][] 
     const { outcome, status = 0 } = kindOf(row);
     let passed = 0;
     while (durationOf(row) > (limitsMs[passed] ?? Infinity)) passed++;
-    classes.getOrInsert(outcome === 'ok' ? -1 - passed : status, []).push(row);
+    classes.getOrInsert(outcome === 'ok' ? GOOD - passed : status, []).push(row);
   }
-  return [...classes.values()];
+  return classes;
 }

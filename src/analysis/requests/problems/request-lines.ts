@@ -21,6 +21,8 @@ export interface Outline
   extends Pick<Request, 'operation' | 'outcome' | 'durationMs'>,
     Pick<LineKind, 'status' | 'node' | 'upstream'> {
   readonly weight: number;
+  /** Whether its record is left unparsed, so that it has no attributes from fields. */
+  readonly isBare?: boolean;
 }
 
 export interface RequestLines {

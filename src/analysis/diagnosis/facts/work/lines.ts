@@ -37,6 +37,7 @@ export class Lines {
   readonly #steps = new Map<string, WorkStep>();
   readonly #texts = new Map<number, string>();
   readonly #nameOf = memoize(readName);
+  readonly #actionsIn = memoize(actionsIn);
 
   private constructor(run: Run) {
     this.run = run;
@@ -97,7 +98,7 @@ export class Lines {
 
   /** A template may cover `Task claimed` and `Task completed`, so the actions tell its steps apart. */
   #step({ kind, errorScore }: KindLog, wording: string): WorkStep {
-    const actions = actionsIn(wording);
+    const actions = this.#actionsIn(wording);
     const isSetback = errorScore >= COMPLAINT || SETBACKS.some((action) => actions.has(action));
     const key = `${isSetback} ${[...actions].sort()} ${kind.template}`;
     const step = this.#steps.getOrInsertComputed(key, () => ({ actions, isSetback }));

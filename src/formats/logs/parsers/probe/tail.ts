@@ -93,6 +93,14 @@ export function inferYear(tail: string, context: FormatContext): void {
 const ISO_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:[+-]\d\d:\d\d)?/g;
 const CLOCK = /\d:\d\d:\d|\d\.\d\d\.\d|(?<![\d.])\d\d?:\d\d(?!\d)/;
 
+/** Whether each line has an ISO date and time, and no other time of day, so that none needs a year or a date. */
+export function hasOnlyIsoTimes(text: string): boolean {
+  return text.split('\n').every((line) => {
+    const rest = line.replace(ISO_TIME, '');
+    return line === '' || (rest !== line && !CLOCK.test(rest));
+  });
+}
+
 /** Parses only the lines with a time of day that follows no ISO date, and the last ones. False if that saves little. */
 function hasOnlyFullDates(lines: readonly string[], context: FormatContext): boolean {
   const { time } = context;
