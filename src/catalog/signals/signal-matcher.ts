@@ -81,6 +81,12 @@ export class SignalMatcher {
     return this.#canceled.size === 0 ? matches : matches.filter(({ signal }) => !this.#canceled.has(signal));
   }
 
+  /** A text that is equal for the records that state the same signals and cancel the same. */
+  effectsOf(record: MatchedRecord): string {
+    const stated = this.matchAnyDuration(record).map(({ signal }) => signal);
+    return `${stated} ${[...this.#canceled]}`;
+  }
+
   #matchMessage({ raw, message }: MatchedRecord): void {
     const [, words = ''] = WHOLE_MESSAGE.exec(message) ?? [];
     const signal = this.#byMessage.get(words.toLowerCase());

@@ -3,7 +3,7 @@
 import { Words } from '#catalog/signals/outcome-words';
 import { WEIGHTS } from '#catalog/signals/outcomes';
 import { reportedWording } from '#catalog/signals/reported-wording';
-import { maxBy, memoize } from '#common/collections';
+import { maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { mergeRows, periodOf, rowsWithin } from '#common/time-order';
 import { isKillNote } from '#formats/files/recording-manifest';
@@ -61,9 +61,8 @@ export function judgeKinds(access: TableAccess, { variants }: SplitForms): (Judg
     return { id, variant, kind, line, worst: maxBy(adverse, ({ weight }) => weight) };
   });
   const byKind = new Map<Kind, { member: Member; judged: Judgment }[]>();
-  const wordingOf = memoize(reportedWording);
   for (const line of Map.groupBy(members, (member) => member.line).values()) {
-    const judge = judgeOfLine(access, line, wordingOf);
+    const judge = judgeOfLine(access, line);
     for (const member of line) byKind.getOrInsert(member.kind, []).push({ member, judged: judge(member) });
   }
   const result: (JudgedKind | undefined)[] = variants.map(() => undefined);
@@ -89,7 +88,7 @@ function gradeOf({ errorScore, isFailedWork, kind }: Judgment): string {
 }
 
 /** Whether a value is a failure depends on what the same line says at other times. */
-function judgeOfLine(access: TableAccess, line: readonly Member[], wordingOf: typeof reportedWording): (member: Member) => Judgment {
+function judgeOfLine(access: TableAccess, line: readonly Member[]): (member: Member) => Judgment {
   const { table } = access.loaded;
   const variants = line.map(({ variant }) => variant);
   const isLesser = (weight: number) => (member: Member) => (member.worst?.weight ?? 0) < weight;
@@ -110,7 +109,7 @@ function judgeOfLine(access: TableAccess, line: readonly Member[], wordingOf: ty
     if (isWire(form) || isKillNote(form)) return { kind, ...rateMessage(kind) };
     const text = form.members ? kind.template : variant.message;
     const judged: Kind = variant.endsInError ? { ...kind, level: 'error' } : kind;
-    const ofVariant = rateLine(judged, wordingOf(text), variant.signals);
+    const ofVariant = rateLine(judged, reportedWording(text), variant.signals);
     const rating = withInnerFailure(ofVariant, first, access, variant.signals);
     if (worst === undefined || rating.errorScore >= ERROR || kind.status !== undefined)
       return { kind, ...rating };

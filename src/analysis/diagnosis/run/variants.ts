@@ -74,16 +74,14 @@ export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[
   const variants: (Variant | undefined)[] = rowsByForm.map(() => undefined);
   let [column, unjudged] = [table.form, 0];
   const readings = new Map<number, Reading>();
-  const known = table.forms.length > FEW_FORMS ? new KnownMessages<Reading>() : undefined;
+  const known = table.forms.length > FEW_FORMS ? new KnownMessages() : undefined;
   // In the order of the files, so that each part of them is read once.
   const firstRows = rowsByForm.flatMap((formRows) => formRows[0] ?? []).sort((a, b) => a - b);
   await access.forEach(firstRows, (row) => {
-    const form = table.formOf(row);
-    const { id, isScanned, isWorded } = form;
+    const { id, isScanned, isWorded } = table.formOf(row);
     const rows = rowsByForm[id] ?? new Int32Array();
     const sample = isScanned && !isWorded ? access.sampleOf(row) : row;
-    const readSample = (): Reading => read(access, sample, rows.length > 1);
-    const usual = known?.readingOf(form, access.reader.event(sample), readSample) ?? readSample();
+    const usual = read(access, sample, rows.length > 1, known);
     // Any record speaks for an ordinary form in which no value decides.
     const isAlike = sample === row || (usual.outcomes.length === 0 && !usual.isTimed);
     const first = isAlike ? usual : read(access, row, rows.length > 1);
@@ -173,11 +171,16 @@ function classifier(by: Decider['by']): (value: number) => number {
 }
 
 /** @param hasOthers whether the row's form has other rows, so that it matters where its values are */
-function read(access: TableAccess, row: number, hasOthers: boolean): Reading {
+function read(access: TableAccess, row: number, hasOthers: boolean, known?: KnownMessages): Reading {
   const form = access.loaded.table.formOf(row);
   const event = access.reader.event(row);
-  const { signals = [], timedPhrases = [] } = form.isOverflow ? {} : readSignals(event);
-  const found = form.isOverflow ? [] : outcomesOf(access, row);
+  const stated = form.isOverflow
+    ? undefined
+    : (known?.statedBy(form, event, () => outcomesOf(access, row)) ?? {
+        ...readSignals(event),
+        outcomes: outcomesOf(access, row),
+      });
+  const { signals = [], timedPhrases = [], outcomes: found = [] } = stated ?? {};
   const place = hasOthers && found.length + timedPhrases.length > 0 ? placer(access, row) : () => [];
   const outcomes = found.map((outcome) => ({ ...outcome, positions: place(outcome.text, outcome) }));
   const places = [

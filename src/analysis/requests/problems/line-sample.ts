@@ -20,7 +20,11 @@ const GOOD = -1;
 /** A request is a trace by itself. Of a large class of requests, one stands for its neighbors. */
 export function sampleLines(lines: RequestLines): Trace[] {
   const classes = [...lines.byOperation].flatMap(([operation, rows]) =>
-    Array.from(classify(lines, rows), ([key, classRows]) => ({ operation, rows: classRows, isBad: key !== GOOD })),
+    Array.from(classify(lines, rows), ([key, classRows]) => ({
+      operation,
+      rows: classRows,
+      isBad: key !== GOOD,
+    })),
   );
   const level = Math.max(MIN_KEPT, fairLevel(classes.map(({ rows }) => rows.length)));
   const parsed = worstServices(classes, level);
@@ -29,7 +33,13 @@ export function sampleLines(lines: RequestLines): Trace[] {
     const weight = rows.length / kept.length;
     const isBare = !parsed.has(operation.service);
     return kept.map((row) =>
-      lines.traceOf(row, { ...lines.kindOf(row), operation, durationMs: lines.durationOf(row), weight, isBare }),
+      lines.traceOf(row, {
+        ...lines.kindOf(row),
+        operation,
+        durationMs: lines.durationOf(row),
+        weight,
+        isBare,
+      }),
     );
   });
 }
