@@ -5,7 +5,6 @@
 
 import { memoizeWeakly } from '#common/collections';
 import type { Rows } from '#common/time-order';
-import type { Slot } from '#telemetry/table/table';
 import type { KindLog, Run } from '../run/run.ts';
 
 export interface Examined {
@@ -23,18 +22,20 @@ export const MIN_SIDE = 4;
 export const TESTED_RECORDS = 400;
 /** The variance of the logarithms that is assumed of a number that has not varied so far. */
 export const MIN_VARIANCE = 0.05;
-/** Up to this many forms, all are examined. */
-const FEW_FORMS = 1_000;
+/** Up to this many kinds, all are examined, in their most frequent forms. */
+const FEW_KINDS = 400;
+const MAX_FORMS = 2_000;
 /** Of more, those whose values differ most, and the most frequent of the others. */
 const MOST_FORMS = { differing: 200, frequent: 100, ofKind: 50 };
-const MAX_FORMS = 2_000;
 /** A larger value of a slot that holds no number is the hash of a text, and not an amount. */
 const MAX_AMOUNT = 2 ** 40;
 
 export const examinedIn: (run: Run) => Examined = memoizeWeakly((run: Run) => {
   const all = regularForms(run, Infinity);
-  if (all.values().reduce((total, { length }) => total + length, 0) <= FEW_FORMS)
-    return { forms: all, candidates: all.size };
+  if (all.size <= FEW_KINDS) {
+    const frequent = regularForms(run);
+    return { forms: frequent, candidates: frequent.size };
+  }
   const forms = new Map<KindLog, Rows[]>();
   const take = (most: number, scoreOf: (log: KindLog, lists: readonly Rows[]) => number): void => {
     const ranked = [...all]
@@ -64,17 +65,17 @@ export function regularForms(run: Run, maxForms: number = MAX_FORMS): Map<KindLo
 /** How clearly some number of a kind has another size for a time or on one node. It only ranks, and proves nothing. */
 function unevenness(run: Run, rows: Rows): number {
   const { table } = run;
-  // A position has the same meaning in the forms of a kind that share their slots.
-  const bySlots = new Map<readonly Slot[], number[]>();
+  // A position has the same meaning in the forms of a kind that have equally many slots, as a rule.
+  const bySlots = new Map<number, number[]>();
   const stride = Math.ceil(rows.length / TESTED_RECORDS);
   for (let i = 0; i < rows.length; i += stride)
-    bySlots.getOrInsertComputed(table.formOf(rows[i] ?? 0).slots, () => []).push(rows[i] ?? 0);
+    bySlots.getOrInsertComputed(table.formOf(rows[i] ?? 0).slots.length, () => []).push(rows[i] ?? 0);
   let most = 0;
-  for (const [slots, tested] of bySlots) {
+  for (const tested of bySlots.values()) {
     if (tested.length < 2 * MIN_SIDE) continue;
     const byNode = [...Map.groupBy(tested.keys(), (i) => run.nodeOf(tested[i] ?? 0)).values()];
     const sizes = new Float64Array(tested.length);
-    for (const [position, { isNumber }] of slots.entries()) {
+    for (const [position, { isNumber }] of table.formOf(tested[0] ?? 0).slots.entries()) {
       if (!isNumber && table.valueAt(tested[0] ?? 0, position) > MAX_AMOUNT) continue;
       for (let i = 0; i < sizes.length; i++)
         sizes[i] = Math.log1p(Math.abs(table.valueAt(tested[i] ?? 0, position)));
