@@ -29,7 +29,7 @@ export async function readEvidence(
   inputs: readonly Telemetry[],
   options: Options,
 ): Promise<Evidence> {
-  const operations = new OperationTable();
+  const operations = new OperationTable(inputs.map(({ spans }) => spans.store));
   const traces = inputs.map(({ spans }, side) => {
     const { store } = spans;
     options.warnings.push(...spans.warnings);

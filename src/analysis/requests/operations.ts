@@ -2,11 +2,11 @@
 
 import { memoize } from '#common/collections';
 import { Routes } from '#formats/logs/requests/routes';
-import { maskStatement, URL_PATH, VARIABLE } from '#telemetry/requests/mask-targets';
+import { maskStatement, URL_PATH } from '#telemetry/requests/mask-targets';
 import type { Operation, Request } from '#telemetry/requests/request';
+import type { SpanStore } from '#telemetry/spans/span-store';
+import { MAX_NAMES, maskedNames, withoutIds } from './span-names.ts';
 
-/** More names than this in one service hold ids. */
-const MAX_NAMES = 500;
 /** The name that instrumentation gives a span whose route it does not know. */
 const ONLY_METHOD = /^(?:HTTP ?)?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)?$/;
 
@@ -15,13 +15,19 @@ export class OperationTable {
   readonly #names = memoize((_service: string) => new Map<string, Operation>());
   readonly #routes = memoize((_server: string) => new Routes());
   readonly #statements = memoize(maskStatement);
+  readonly #masked: ReturnType<typeof maskedNames>;
 
-  /** Numbers and ids in a path are masked. */
+  /** @param stores those of all the spans that it is to name */
+  constructor(stores: readonly SpanStore[] = []) {
+    this.#masked = maskedNames(stores.values().flatMap((store) => store.storedSpans()));
+  }
+
+  /** Numbers and ids in a path are masked, and so are words that make too many names. */
   intern(service: string, given: string): Operation {
-    return (
-      this.#names(service).get(given) ??
-      this.#named(service, given.includes('/') ? given.replace(VARIABLE, '*') : given)
-    );
+    const known = this.#names(service).get(given);
+    if (known !== undefined) return known;
+    const name = withoutIds(given);
+    return this.#named(service, this.#masked.get(service)?.get(name) ?? name);
   }
 
   /** The operation of a span, whose own name may be only `GET` or `pg.query:SELECT`. */

@@ -41,8 +41,8 @@ export function traceSuspects(
   map: SystemMap,
   skew: readonly SkewRow[],
 ): ServiceSuspect[] {
-  const operations = new OperationTable();
   const sets = baseline ? [baseline, input] : [input];
+  const operations = new OperationTable(sets.map(({ loaded }) => loaded.store));
   const survey = surveyRequests(
     sets.flatMap((set): Trace[] => {
       const limit = Math.ceil((set.numbers.length * MAX_TESTED_SPANS) / Math.max(1, set.spans));

@@ -179,6 +179,11 @@ export class SpanStore implements SpanSink {
     return id === this.#requestedId ? this.#requested.length > 0 : this.#traces.has(id);
   }
 
+  /** All spans as they were read, which costs less than `getSpans`. Some may lack a service. */
+  *storedSpans(): Generator<Readonly<Span>> {
+    for (const spans of this.#numbered) yield* spans;
+  }
+
   /** From 1, in input order. */
   traceNumbers(): number[] {
     return this.#numbered.map((_, i) => i + 1);

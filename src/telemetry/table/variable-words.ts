@@ -2,14 +2,13 @@
 
 import { maxBy } from '#common/collections';
 import { increment } from '#common/counting';
+import { standsOut } from '#common/variable-positions';
 import { compactText } from './record-body.ts';
 import { type Form, hasWordSlots } from './table.ts';
 import type { TableAccess } from './table-access.ts';
 
 /** As the scanner delimits it. */
 const WORD = /[\p{L}\d]+(?:[._-][\p{L}\d]+){0,20}/gu;
-/** A word stands out among many if this share of the records has it, and at least so many. */
-const COMMON = { share: 0.1, records: 10 };
 
 /** The words of a row that are slots, with the values that the table has for them. Not masked. */
 export function variableWordsOf(access: TableAccess, row: number): { text: string; value: number }[] {
@@ -66,8 +65,7 @@ export function commonWordOf(
     return { word, rows: [...rows].filter((row) => having.has(row) || forms.has(table.formOf(row))) };
   });
   const common = maxBy(candidates, (candidate) => candidate.rows.length);
-  if (common === undefined || common.rows.length < Math.max(COMMON.records, COMMON.share * rows.length))
-    return undefined;
+  if (common === undefined || !standsOut(common.rows.length, rows.length)) return undefined;
   const event = access.reader.event(common.rows[0] ?? 0);
   return event.message.includes(common.word) && compactText(event).includes(common.word) ? common : undefined;
 }

@@ -8,13 +8,17 @@ const NODES = ['api-1', 'api-2', 'api-3', 'api-4'];
 const wordOf = (number: number) =>
   `z${[...String(number).padStart(4, '0')].map((digit) => 'bcdfghjklm'[Number(digit)]).join('')}`;
 
+/** It keeps the kinds in small families, whose words do not become slots. */
+const punctuationOf = (number: number) =>
+  [...(number % 64).toString(4)].map((digit) => ',;!?'[Number(digit)]).join('');
+
 type Member = string | number;
 
 /** 1,200 kinds that each recur throughout, with what `extraAt` adds to each round. */
 function crowdWith(extraAt: (round: number) => Record<string, Member>[]): Record<string, string> {
   const lines = Array.from({ length: ROUNDS }, (_, round) => {
     const usual = Array.from({ length: 1_200 }, (_, i) => ({
-      msg: `${wordOf(i)} ${wordOf(i + 2_000)} ${wordOf(i + 4_000)} took ${40 + ((7 * round + i) % 20)} ms`,
+      msg: `${wordOf(i)}${punctuationOf(i)} ${wordOf(i + 2_000)} ${wordOf(i + 4_000)} took ${40 + ((7 * round + i) % 20)} ms`,
     }));
     return [...usual, ...usual.slice(0, 300), ...extraAt(round)].map((members, i) =>
       JSON.stringify({

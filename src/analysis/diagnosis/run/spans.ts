@@ -30,7 +30,7 @@ export function readSpans(run: Run, { baseline, period }: Question): Spans {
   const inputs = baseline && store.added > 0 ? [telemetry, baseline] : [telemetry];
   const gaps = inputs.flatMap(({ spans }) => gapsOfSpans(spans));
   const warnings = inputs.flatMap(({ spans }) => spans.warnings);
-  const operations = new OperationTable();
+  const operations = new OperationTable(inputs.map(({ spans }) => spans.store));
   const found = inputs.map((input) => {
     const isTeardown = unionOf(teardownsOf(input.loaded.inputs));
     const untilMs = input === telemetry ? period.endMs : Infinity;

@@ -3,7 +3,7 @@
  * in their words are a family. The words at a position that keeps giving a family new forms are slots from then on.
  */
 
-import { maxBy } from '#common/collections';
+import { MANY_WORDINGS, variablePositions } from '#common/variable-positions';
 import { type Hash, HashMap } from '../hashing.ts';
 import type { LineScanner } from './line-scanner.ts';
 import { MAX_SLOTS } from './scan-codes.ts';
@@ -13,19 +13,13 @@ interface Family {
   /** The positions of its variable words, in ascending order. */
   positions: readonly number[];
   /** The hashes of the words of each form that it has made since they last changed. */
-  forms: Int32Array[];
+  forms: number[][];
 }
 
 /** A log with fewer forms keeps all its words. */
 const MIN_FORMS = 500;
 /** A family is examined after each such number of forms. */
 const STEP = 32;
-/** One position is variable if the forms that differ only there are this many, on average. */
-const FORMS_PER_WORDING = 8;
-/** A family with this many forms has several variable words. */
-const MAX_FORMS = 256;
-/** More than there are months, levels or methods. */
-const MIN_WORDS = 16;
 /** The caches stop growing at this size. */
 const MAX_CACHED = 500_000;
 const CACHED_WORDS = 65_521;
@@ -66,12 +60,12 @@ export class WordSlots {
 
   #addForm(family: Family): void {
     const { hashes, count } = this.#scanner.words;
-    const words = hashes.slice(0, count);
+    const words = [...hashes.subarray(0, count)];
     for (const position of family.positions) words[position] = 0;
     if (family.forms.push(words) % STEP !== 0) return;
     const found = variablePositions(family.forms);
     if (found.length > 0) family.positions = [...family.positions, ...found].sort((a, b) => a - b);
-    if (found.length > 0 || family.forms.length >= MAX_FORMS) family.forms = [];
+    if (found.length > 0 || family.forms.length >= MANY_WORDINGS) family.forms = [];
   }
 
   /** Makes the words at some positions slots, and returns whether the line would report the same with others there. */
@@ -97,20 +91,4 @@ export class WordSlots {
       reportOf(scanner.lineWith([], String)) === reportOf(scanner.lineWith(wordSlots, () => 'x'))
     );
   }
-}
-
-/** The positions whose words make most of some forms. Empty if there are too few forms to tell. */
-function variablePositions(forms: readonly Int32Array[]): number[] {
-  const sizes = Array.from(
-    forms[0] ?? [],
-    (_, position) => new Set(forms.map((words) => words[position])).size,
-  );
-  const most = maxBy([...sizes.keys()], (position) => sizes[position] ?? 0) ?? 0;
-  if ((sizes[most] ?? 0) < MIN_WORDS) return [];
-  const wordings = new Set(forms.map((words) => words.with(most, 0).join())).size;
-  if (wordings * FORMS_PER_WORDING <= forms.length) return [most];
-  if (forms.length < MAX_FORMS) return [];
-  return [...sizes.keys()].filter(
-    (position) => position === most || 2 * (sizes[position] ?? 0) >= forms.length,
-  );
 }
