@@ -39,14 +39,10 @@ export const checkHistoryInput = z.strictObject({
     .describe('Value before the first operation')
     .optional()
     .register(flag, { form: 'json', help: 'Initial value of each object, as JSON' }),
-  nil_read: z
-    .enum(['absent', 'unknown'])
-    .describe('What a read of nil means')
-    .optional()
-    .register(flag, {
-      value: 'MEANING',
-      help: 'What a read of nil means; by default absent, or unknown in a multi-register',
-    }),
+  nil_read: z.enum(['absent', 'unknown']).describe('What a read of nil means').optional().register(flag, {
+    value: 'MEANING',
+    help: 'What a read of nil means; by default absent, or unknown in a multi-register',
+  }),
   partition: z
     .boolean()
     .default(true)
