@@ -40,8 +40,8 @@ export const SHAPES = {
     JSON.stringify({ time: iso(i), level: 'info', method: 'GET', path: `/shop/${word(i)}`, status: 200 }),
   'span names': (i) =>
     JSON.stringify({
-      traceId: (i + 1).toString(16).padStart(32, 'a'),
-      id: (i + 1).toString(16).padStart(16, 'b'),
+      traceId: (i + 1).toString(16).padStart(32, '0'),
+      id: (i + 1).toString(16).padStart(16, '0'),
       name: `GET /shop/${word(i)}`,
       timestamp: (START_MS + i * 10) * 1_000,
       duration: 1_000 + (i % 50) * 100,

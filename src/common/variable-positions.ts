@@ -8,8 +8,8 @@ const WORDINGS_PER_REST = 8;
 export const MANY_WORDINGS = 256;
 /** More than there are months, levels or methods. */
 const MIN_WORDS = 16;
-/** One of many words stands out if this share of the records has it, and at least so many. */
-const COMMON = { share: 0.1, records: 10 };
+/** One of many words stands out if it has this share of the records or this many times the mean, and at least so many. */
+const COMMON = { share: 0.1, timesMean: 10, records: 10 };
 
 /**
  * The positions whose words make most of some wordings, in ascending order. Empty if there are too few to tell.
@@ -29,7 +29,9 @@ export function variablePositions(wordings: readonly (readonly (string | number)
   );
 }
 
-/** Whether a variable word that `count` of `total` records have is worth naming. */
-export function standsOut(count: number, total: number): boolean {
-  return count >= Math.max(COMMON.records, COMMON.share * total);
+/** Whether a variable word is worth naming, if `count` of `total` records have it, and those have so many `words` in all. */
+export function standsOut(count: number, total: number, words: number): boolean {
+  return (
+    count >= Math.max(COMMON.records, Math.min(COMMON.share * total, (COMMON.timesMean * total) / words))
+  );
 }

@@ -2,7 +2,11 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { inTimeOrder, nextPause } from '#common/time-order';
 
-const timesOf = (list) => ({ time: Float64Array.from(list), timeOf: (row) => list[row] ?? Number.NaN });
+const timesOf = (list) => ({
+  time: Float64Array.from(list),
+  isWrittenBefore: (row, other) => row < other,
+  timeOf: (row) => list[row] ?? Number.NaN,
+});
 
 describe('rows in time order', () => {
   it('keep the order of their files where times are equal, and end with those that have none', async () => {

@@ -8,6 +8,8 @@ import { type Span, UNKNOWN_SERVICE } from '#telemetry/spans/span';
 
 /** More names than this in one service hold ids. */
 export const MAX_NAMES = 500;
+/** So many of the names with this many spans stay, which leaves room for the masked ones. */
+const FREQUENT = { names: 400, spans: 10 };
 
 /** The words of a name are at the even positions, and what parts them at the odd ones. */
 const BETWEEN_WORDS = /([^\p{L}\d_.*-]+)/u;
@@ -23,8 +25,8 @@ export function withoutIds(name: string): string {
 }
 
 /**
- * By service, what to call the names that have variable words. Such a name stays if it has many of the spans, or of the
- * failures, of those like it.
+ * By service, what to call the names that have variable words. Such a name stays if it is frequent, or has many of the
+ * failures of those like it.
  */
 export function maskedNames(spans: Iterable<Span>): Map<string, Map<string, string>> {
   const byService = new Map<string, Map<string, Named>>();
@@ -40,26 +42,35 @@ export function maskedNames(spans: Iterable<Span>): Map<string, Map<string, stri
     if (error) named.failures++;
   }
   const crowded = byService.entries().filter(([, names]) => names.size > MAX_NAMES);
-  return new Map(
-    crowded.map(([service, names]) => [service, new Map(familiesOf(names.values()).flatMap(maskFamily))]),
+  return new Map(crowded.map(([service, names]) => [service, maskService([...names.values()])]));
+}
+
+function maskService(names: readonly Named[]): Map<string, string> {
+  const frequent = new Set(
+    names
+      .filter(({ spans }) => spans >= FREQUENT.spans)
+      .sort((a, b) => b.spans - a.spans)
+      .slice(0, FREQUENT.names),
   );
+  // The names that differ only in their words.
+  const families = Map.groupBy(names, ({ parts }) => parts.filter((_, i) => i % 2 === 1).join('*'));
+  return new Map(families.values().flatMap((family) => maskFamily(family, frequent)));
 }
 
-/** The names that differ only in their words. */
-function familiesOf(names: Iterable<Named>): Named[][] {
-  return [...Map.groupBy(names, ({ parts }) => parts.filter((_, i) => i % 2 === 1).join('*')).values()];
-}
-
-function maskFamily(family: readonly Named[]): [name: string, masked: string][] {
+function maskFamily(
+  family: readonly Named[],
+  frequent: ReadonlySet<Named>,
+): [name: string, masked: string][] {
   const positions = variablePositions(family.map(({ parts }) => parts));
   const mask = ({ parts }: Named): string =>
     parts.map((part, i) => (positions.includes(i) ? '*' : part)).join('');
   return [...Map.groupBy(family, mask)].flatMap(([masked, alike]) => {
-    const spans = sumBy(alike, (named) => named.spans);
-    const failures = sumBy(alike, (named) => named.failures);
+    const failing = alike.filter((named) => named.failures > 0);
+    const failures = sumBy(failing, (named) => named.failures);
     return alike
       .filter(
-        (named) => alike.length > 1 && !standsOut(named.spans, spans) && !standsOut(named.failures, failures),
+        (named) =>
+          alike.length > 1 && !frequent.has(named) && !standsOut(named.failures, failures, failing.length),
       )
       .map(({ parts }): [string, string] => [parts.join(''), masked]);
   });

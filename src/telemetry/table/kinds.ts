@@ -13,8 +13,10 @@ import type { LoadedTable } from './load-table.ts';
 import { formatPair } from './record-body.ts';
 import { withPlainDurations } from './scan/amounts.ts';
 import { FEW_VALUES } from './scan/forms.ts';
+import { plainWordsOf } from './scan/line-words.ts';
+import { mayTell, tellingWords } from './scan/telling-words.ts';
 import { sharedMessages } from './shared-messages.ts';
-import type { Form } from './table.ts';
+import { type Form, hasWordSlots } from './table.ts';
 
 /** What a reader calls the same line. Its texts are masked, and have `<*>` for their variable parts. */
 export interface Kind {
@@ -72,13 +74,30 @@ function mineTemplates(forms: readonly Form[], counts: ArrayLike<number>): strin
     return template.id;
   });
   const texts = new Map(miner.templates().map(({ id, text }) => [id, text]));
+  const mined = minedIds.map((id) => (id === undefined ? undefined : (texts.get(miner.resolve(id)) ?? '')));
+  const withWordSlots = new Set(forms.flatMap((form, i) => (hasWordSlots(form) ? mined[i] : [])));
   const fewValued = fewValuedMembers(forms, counts);
-  return forms.map(({ members }, i) => {
-    const minedId = minedIds[i];
-    if (minedId !== undefined) return texts.get(miner.resolve(minedId)) ?? '';
+  return forms.map(({ members, message }, i) => {
+    const template = mined[i];
+    if (template !== undefined)
+      return withWordSlots.has(template) && hidesReport(template, message)
+        ? errorTemplate(message)
+        : template;
     if (counts[i] === 0) return '';
     return members === undefined ? OTHER_TEMPLATE : memberTemplate(members, fewValued);
   });
+}
+
+/** Whether a template masks a word that changes what a message reports. Among thousands of names, it would be lost. */
+function hidesReport(template: string, message: string): boolean {
+  const fixed = new Set(plainWordsOf(template));
+  const masked = plainWordsOf(message).filter((text) => !fixed.has(text) && mayTell(text, false));
+  return (
+    tellingWords(
+      message,
+      masked.map((text) => ({ text, isKey: false })),
+    ).length > 0
+  );
 }
 
 /** A message may hold a stack trace. The same error has another one for each caller. */

@@ -1,14 +1,15 @@
 /** Reads the words without a digit that are slots. The same word may be fixed in another form, so both are counted. */
 
-import { maxBy } from '#common/collections';
-import { increment } from '#common/counting';
+import { distinct } from '#common/collections';
+import { sumBy } from '#common/counting';
 import { standsOut } from '#common/variable-positions';
 import { compactText } from './record-body.ts';
-import { type Form, hasWordSlots } from './table.ts';
+import { plainWordsOf } from './scan/line-words.ts';
+import { hasWordSlots } from './table.ts';
 import type { TableAccess } from './table-access.ts';
 
-/** As the scanner delimits it. */
-const WORD = /[\p{L}\d]+(?:[._-][\p{L}\d]+){0,20}/gu;
+/** The most words that are named for one kind. */
+const MAX_COMMON = 3;
 
 /** The words of a row that are slots, with the values that the table has for them. Not masked. */
 export function variableWordsOf(access: TableAccess, row: number): { text: string; value: number }[] {
@@ -30,50 +31,72 @@ export function valuesOfWords(access: TableAccess, text: string): Map<string, nu
   );
 }
 
+/** The values of a row's words that are slots. */
+export function wordValuesOf({ loaded: { table } }: TableAccess, row: number): number[] {
+  return table.formOf(row).slots.flatMap(({ word }, position) => (word ? table.valueAt(row, position) : []));
+}
+
+/** The word that a row has for a value. Undefined if it is a secret, or no part of the message. */
+export function wordWithValue(access: TableAccess, row: number, value: number): string | undefined {
+  const text = variableWordsOf(access, row).find((word) => word.value === value)?.text;
+  return text !== undefined && isShown(access, row, text) ? text : undefined;
+}
+
 /**
- * Of records whose message has a variable word, the one word that many of them have, and those records. Undefined if no
- * word stands out, or if it is a secret.
+ * Of records whose message has a variable word, the few words that far more of them have than the others, the most
+ * frequent first. No record has two of them.
  */
-export function commonWordOf(
+export function commonWordsOf(
   access: TableAccess,
   rows: Iterable<number> & ArrayLike<number>,
-): { word: string; rows: number[] } | undefined {
+): { word: string; rows: number[] }[] {
   const { table } = access.loaded;
   const byForm = Map.groupBy(rows, (row) => table.formOf(row));
   const general = [...byForm.keys()].filter(hasWordSlots);
-  if (general.length === 0) return undefined;
-  const rowsByValue = new Map<number, number[]>();
-  for (const form of general)
-    for (const row of byForm.get(form) ?? [])
-      for (const value of new Set(wordValuesOf(access, form, row)))
-        rowsByValue.getOrInsert(value, []).push(row);
+  if (general.length === 0) return [];
+  const byValue = new Map<number, number[]>();
+  for (const row of general.flatMap((form) => byForm.get(form) ?? []))
+    for (const value of new Set(wordValuesOf(access, row))) byValue.getOrInsert(value, []).push(row);
   // The forms that were made before the word became a slot have it in their message.
   const usual = new Set(general.flatMap(({ message }) => plainWordsOf(message)));
-  const counts = new Map<string, number>();
-  for (const [{ message }, { length }] of byForm)
-    for (const word of plainWordsOf(message)) if (!usual.has(word)) increment(counts, word, length);
-  const [topValue, [topRow] = []] = maxBy([...rowsByValue], ([, { length }]) => length) ?? [];
-  const candidates = [
-    topRow === undefined
-      ? undefined
-      : variableWordsOf(access, topRow).find(({ value }) => value === topValue)?.text,
-    maxBy([...counts], ([, count]) => count)?.[0],
-  ].flatMap((word) => {
-    if (word === undefined || usual.has(word)) return [];
-    const having = new Set(rowsByValue.get(valuesOfWords(access, word).get(word) ?? Number.NaN));
-    const forms = new Set([...byForm.keys()].filter(({ message }) => plainWordsOf(message).includes(word)));
-    return { word, rows: [...rows].filter((row) => having.has(row) || forms.has(table.formOf(row))) };
+  const byText = new Map<string, number[][]>();
+  for (const [{ message }, formRows] of byForm)
+    for (const word of plainWordsOf(message))
+      if (!usual.has(word)) byText.getOrInsert(word, []).push(formRows);
+  const mostOf = <Key>(counts: [Key, number][]): Key[] =>
+    counts
+      .sort((a, b) => b[1] - a[1])
+      .slice(0, MAX_COMMON)
+      .map(([key]) => key);
+  const candidates = distinct([
+    ...mostOf([...byValue].map(([value, { length }]) => [value, length])).flatMap(
+      (value) => wordWithValue(access, byValue.get(value)?.[0] ?? 0, value) ?? [],
+    ),
+    ...mostOf([...byText].map(([word, lists]) => [word, sumBy(lists, ({ length }) => length)])),
+  ]).map((word) => {
+    const variable = byValue.get(valuesOfWords(access, word).get(word) ?? Number.NaN) ?? [];
+    return { word, having: new Set([variable, ...(byText.get(word) ?? [])].flat()) };
   });
-  const common = maxBy(candidates, (candidate) => candidate.rows.length);
-  if (common === undefined || !standsOut(common.rows.length, rows.length)) return undefined;
-  const event = access.reader.event(common.rows[0] ?? 0);
-  return event.message.includes(common.word) && compactText(event).includes(common.word) ? common : undefined;
+  const taken = new Set<number>();
+  return candidates
+    .sort((a, b) => b.having.size - a.having.size)
+    .flatMap(({ word, having }) => {
+      // A word that comes with another would seem to have fewer records than it has.
+      if (
+        usual.has(word) ||
+        !having.isDisjointFrom(taken) ||
+        !standsOut(having.size, rows.length, byValue.size + byText.size)
+      )
+        return [];
+      const wordRows = [...rows].filter((row) => having.has(row));
+      if (!isShown(access, wordRows[0] ?? 0, word)) return [];
+      for (const row of wordRows) taken.add(row);
+      return { word, rows: wordRows };
+    })
+    .slice(0, MAX_COMMON);
 }
 
-function wordValuesOf({ loaded }: TableAccess, { slots }: Form, row: number): number[] {
-  return slots.flatMap(({ word }, position) => (word ? loaded.table.valueAt(row, position) : []));
-}
-
-function plainWordsOf(text: string): string[] {
-  return [...new Set(text.match(WORD))].filter((word) => !/\d/.test(word));
+function isShown({ reader }: TableAccess, row: number, word: string): boolean {
+  const event = reader.event(row);
+  return event.message.includes(word) && compactText(event).includes(word);
 }

@@ -5,7 +5,7 @@ import { Hash, HashMap } from './hashing.ts';
 import { compactText } from './record-body.ts';
 import type { Form } from './table.ts';
 import type { TableAccess } from './table-access.ts';
-import { commonWordOf, variableWordsOf } from './variable-words.ts';
+import { commonWordsOf, variableWordsOf } from './variable-words.ts';
 
 const MAX_VALUES = 4;
 /** One record of each cell is read. A kind with more cells is not counted. */
@@ -68,17 +68,17 @@ export function divisionsOf(access: TableAccess, rows: ArrayLike<number> & Itera
   const divisions = Array.from({ length }, (_, at) => divisionAt(cells, lines, at) ?? [])
     .flat()
     .filter(({ name, values }) => rows.length >= (name ? 2 * values.length : values.length + 1));
-  return [...byCommonWord(access, rows), ...divisions];
+  return [...byCommonWords(access, rows), ...divisions];
 }
 
-/** Of a word that has many values, the one that stands out. */
-function byCommonWord(access: TableAccess, rows: ArrayLike<number> & Iterable<number>): Division[] {
-  const common = commonWordOf(access, rows);
-  const having = new Set(common?.rows);
-  const other = common && Array.from(rows).find((row) => !having.has(row));
-  if (common === undefined || other === undefined) return [];
+/** Of a word that has many values, those that stand out. */
+function byCommonWords(access: TableAccess, rows: ArrayLike<number> & Iterable<number>): Division[] {
+  const common = commonWordsOf(access, rows);
+  const having = new Set(common.flatMap((word) => word.rows));
+  const other = common.length === 0 ? undefined : Array.from(rows).find((row) => !having.has(row));
+  if (other === undefined) return [];
   const values = [
-    { word: common.word, count: having.size, row: common.rows[0] ?? 0 },
+    ...common.map(({ word, rows: [row = 0], rows: { length } }) => ({ word, count: length, row })),
     { word: 'other words', count: rows.length - having.size, row: other },
   ];
   return [{ name: undefined, values }];

@@ -290,12 +290,14 @@ describe('replicas', () => {
 describe('logs with very many wordings', () => {
   const wordOf = (n: number) =>
     [...n.toString(26)].map((digit) => String.fromCharCode(97 + parseInt(digit, 26))).join('');
+  // Lines that differ only in a word would share one wording.
+  const marksOf = (n: number) => [...n.toString(4)].map((digit) => ',;!?'[Number(digit)]).join('');
   const pageWith = (routineLines: number) =>
     pageOf({
       'app.log': log((s) => [
         ...Array.from(
-          { length: 30 },
-          (_, i) => `looked up the entry named ${wordOf(30 * s + i)} for job=${i}`,
+          { length: 60 },
+          (_, i) => `looked up the entry named ${wordOf(60 * s + i)}${marksOf(60 * s + i)} for job=${i}`,
         ),
         ...Array.from({ length: routineLines }, () => 'polling'),
       ]),
@@ -306,7 +308,7 @@ describe('logs with very many wordings', () => {
   });
 
   it('get a note if fewer do', async () => {
-    const page = await pageWith(100);
+    const page = await pageWith(200);
     expect(page).toMatch(/^No (?:failure|incident)/);
     expect(page).toContain('A limit was reached: ids and replicas were not checked');
   });

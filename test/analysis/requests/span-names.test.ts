@@ -9,8 +9,8 @@ const spansOf = (count: number, nameOf: (i: number) => string) =>
 
 async function pageOf(nameOf: (i: number) => string, fails: (i: number) => boolean) {
   const spans = Array.from({ length: 3_000 }, (_, i) => ({
-    traceId: (i + 1).toString(16).padStart(32, 'a'),
-    id: (i + 1).toString(16).padStart(16, 'b'),
+    traceId: (i + 1).toString(16).padStart(32, '0'),
+    id: (i + 1).toString(16).padStart(16, '0'),
     kind: 'SERVER',
     name: nameOf(i),
     timestamp: (Date.UTC(2026, 5, 3) + i * 100) * 1_000,
@@ -42,6 +42,15 @@ describe('span names with variable words', () => {
     const fails = (i: number) => i > 2_000 && i % 20 === 0;
     const page = await pageOf((i) => `GET /shop/${fails(i) || i === 700 ? 'teapot' : word(i)}`, fails);
     expect(page).toMatch(/49x error shop GET \/shop\/teapot: boom/);
+  });
+
+  it('name a frequent one that starts to fail, while others fail at a steady rate', async () => {
+    const isCheckout = (i: number) => i % 25 === 3;
+    const page = await pageOf(
+      (i) => `GET /shop/${isCheckout(i) ? 'checkout' : word(i)}`,
+      (i) => (isCheckout(i) ? i > 2_500 : i % 10 === 0),
+    );
+    expect(page).toContain('GET /shop/checkout on shop failed 20 of 20 times');
   });
 
   it('name the route if all of them fail', async () => {

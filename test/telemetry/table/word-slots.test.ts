@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { queryLogs, querySql } from '#index';
+import { findDifferences, queryLogs, querySql } from '#index';
 import { readRequestColumn } from '#telemetry/table/requests/request-column';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { ask } from '../spans/agents/fixtures.ts';
@@ -115,6 +115,36 @@ describe('the page of a log with such words', () => {
       expect(await pageOf(logOf(COUNT, line))).toContain(text);
     },
   );
+});
+
+describe('frequent and telling words among thousands', () => {
+  const failure = (i: number, name: string) => `${at(i)} ERROR auth - no session for ${name} on the gateway`;
+
+  it('are named, up to three', async () => {
+    const name = (i: number) => (i > 2_000 && i % 10 < 2 ? ['alice', 'bobby'][i % 10] : word(i));
+    expect(await pageOf(logOf(COUNT, (i) => failure(i, name(i))))).toMatch(
+      /bobby 200x from [\d:]+, alice 199x from [\d:]+, other words 3,601x/,
+    );
+  });
+
+  it('have a row for each failure', async () => {
+    const states = ['unreachable', 'refused', 'crashed', 'deadlock'];
+    const state = (i: number) => (i > 3_000 && i % 200 === 0 ? states[(i / 200) % 4] : word(i + 9));
+    const page = await pageOf(
+      logOf(COUNT, (i) => `${at(i)} INFO jobs - job ${word(i)} finished with state ${state(i)}`),
+    );
+    for (const name of states) expect(page).toMatch(new RegExp(`job \\w+ finished with state ${name}`));
+    expect(page).not.toContain('(state: ');
+  });
+
+  it('set a run apart from its baseline, with the count that grep gives', async () => {
+    const run = (isBad: boolean) =>
+      pathsOf(
+        logOf(COUNT, (i) => signIn(i, (isBad ? i > 2_000 && i % 5 === 0 : i === 100) ? 'fallback' : word(i))),
+      );
+    const answer = await findDifferences({ paths: run(true), baseline_paths: run(false) });
+    expect(JSON.stringify(answer.differences[0])).toMatch(/fallback.*\b399\b.*\b1\b/);
+  });
 });
 
 describe('a word that is a slot', () => {

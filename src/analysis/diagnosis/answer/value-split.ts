@@ -74,7 +74,8 @@ const splitOf = memoizeWeakly((run: Run) =>
 
 /** The value that makes the records a complaint, then their other counts and codes, then their durations. */
 function* columnsOf(run: Run, { decidedBy, variants, errorScore, kind, rows }: KindLog): Generator<Column> {
-  if (decidedBy !== undefined) yield outcomeColumn(run, decidedBy.name, decidedBy.variants);
+  if (decidedBy !== undefined && !isAnyWord(run, decidedBy.name, decidedBy.variants))
+    yield outcomeColumn(run, decidedBy.name, decidedBy.variants);
   if (errorScore < COMPLAINT || rows.length < 2) return;
   const adverse = variants
     .flatMap(({ outcomes }) => outcomes)
@@ -95,6 +96,14 @@ function* columnsOf(run: Run, { decidedBy, variants, errorScore, kind, rows }: K
     const valueAt = (row: number): Value => ({ row, weight: WEIGHTS.setback, size: numberAt(row) });
     yield { name: label, lists, valueAt };
   }
+}
+
+/** Whether a value is one of hundreds of words, so that counting some would say nothing. */
+function isAnyWord({ table }: Run, name: string, variants: readonly Variant[]): boolean {
+  return variants.some(({ rows, outcomes }) => {
+    const { positions = [] } = outcomes.find((outcome) => outcome.name === name) ?? {};
+    return positions.some((position) => table.formOf(rows[0] ?? 0).slots[position]?.word !== undefined);
+  });
 }
 
 function outcomeColumn(run: Run, name: string, variants: readonly Variant[]): Column {

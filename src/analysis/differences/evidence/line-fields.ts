@@ -12,6 +12,7 @@ import type { ItemField } from './evidence.ts';
 import { describeField, isIncidentalName } from './fields.ts';
 import { formOfItem, type LineStore, rowOf } from './line-store.ts';
 import { slotKey } from './running-numbers.ts';
+import { variableWordField } from './variable-word-field.ts';
 
 /** One record of each form is read. The rarer forms of a kind with more are only counted. */
 const MAX_FORMS = 300;
@@ -40,11 +41,14 @@ export function lineFields(
     .sort(([, a], [, b]) => b.count - a.count)
     .slice(0, MAX_FORMS)
     .map(([form, { item }]): Model => [form, item]);
+  const hasSlots = seen
+    .values()
+    .some(({ item }) => hasWordSlots(store.sideOf(item).table.formOf(rowOf(item))));
   const fields = [
     ...(isRequest ? requestFields(store, items) : []),
     ...slotFields(store, items, models, formOf, runningSlots),
     ...keyFields(store, models, formOf),
-    wordField(store, models, formOf),
+    hasSlots ? variableWordField(store, items, MAX_WORDS) : wordField(store, models, formOf),
     writerField(store, items),
   ];
   return fields.filter((field) => field !== undefined);
@@ -170,9 +174,7 @@ function wordField(
   models: readonly Model[],
   formOf: (item: number) => number,
 ): ItemField | undefined {
-  // A word that is a slot in one form may be fixed in another, which then does not have all its records.
-  const hasSlots = models.some(([, item]) => hasWordSlots(sideOf(item).table.formOf(rowOf(item))));
-  if (models.length < 2 || hasSlots) return undefined;
+  if (models.length < 2) return undefined;
   const words = models.map(([, item]) => {
     const { access, table } = sideOf(item);
     const body = compactText(access.reader.event(rowOf(item)), MAX_BODY_CHARS);

@@ -87,10 +87,10 @@ export class FileScan implements LineSource {
     return this.#trial;
   }
 
-  /** Whether the lines so far may give other records in reverse: some lack a header, or their times a year or a date. */
+  /** Whether the lines so far may give other records in reverse: some lack a header, their times lack a year or a date, or they are rows of a table. */
   get dependsOnOrder(): boolean {
     const { sawYearless, sawDateless } = this.context.time;
-    return this.#hasFurtherLines || sawYearless || sawDateless;
+    return this.#hasFurtherLines || sawYearless || sawDateless || this.context.columns !== undefined;
   }
 
   tryLine(line: string): LoneRecord | undefined {

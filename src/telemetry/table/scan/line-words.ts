@@ -2,6 +2,8 @@
 
 /** Later words are always fixed. */
 const MAX_WORDS = 128;
+/** As the scanner delimits it. */
+const WORD = /[\p{L}\d]+(?:[._-][\p{L}\d]+){0,20}/gu;
 const LETTER_OR_DIGIT = /[\p{L}\d]/u;
 
 export class LineWords {
@@ -43,4 +45,9 @@ export function replaceWords(text: string, words: readonly string[], replacement
     }
   }
   return result;
+}
+
+/** The distinct words of a text that have no digit. */
+export function plainWordsOf(text: string): string[] {
+  return [...new Set(text.match(WORD))].filter((word) => !/\d/.test(word));
 }

@@ -13,6 +13,7 @@ import { isErrorName } from '#formats/logs/fields/attributes';
 import { holdsLevel, isStatusName } from '#formats/logs/parsers/json/content';
 import { roleOfKey } from '#formats/logs/parsers/json/keys';
 import { isTraceKey } from '#formats/logs/stack-trace';
+import { replaceWords } from './line-words.ts';
 
 const LETTERS = /[a-z]+/g;
 
@@ -24,24 +25,36 @@ const vocabulary = once(() => {
   return new Set(text.match(LETTERS));
 });
 
-/**
- * Whether a word names a failure, or decides how its line is parsed.
- * @param isKey whether a value follows it
- */
-export function isFixed(word: string, isKey: boolean): boolean {
-  if (isWordedAsFailure(word)) return true;
-  if (!isKey) return holdsLevel(word);
-  return roleOfKey(word) !== undefined || isErrorName(word) || isTraceKey(word) || isStatusName(word);
+interface Word {
+  readonly text: string;
+  /** Whether a value follows it. */
+  readonly isKey: boolean;
 }
 
-/** False if no line reports anything else for having this word. Far faster than `reportOf`. */
-export function mayTell(word: string): boolean {
-  const parts = word.toLowerCase().match(LETTERS) ?? [];
-  return parts.some((part) => vocabulary().has(part)) || mayMaskNumbers(word, []);
+/** False if a word tells nothing in any line. Far faster than `tellingWords`. */
+export function mayTell(text: string, isKey: boolean): boolean {
+  const parts = text.toLowerCase().match(LETTERS) ?? [];
+  return (
+    parts.some((part) => vocabulary().has(part)) || mayMaskNumbers(text, []) || alwaysTells({ text, isKey })
+  );
+}
+
+/** Of some words of a line that may tell something, those that do. A phrase takes several, so all stay if one is needed. */
+export function tellingWords<Some extends Word>(line: string, words: readonly Some[]): readonly Some[] {
+  const others = words.flatMap((word) => (alwaysTells(word) ? [] : word.text));
+  const areNeeded = others.length > 0 && reportOf(line) !== reportOf(replaceWords(line, others, 'x'));
+  return areNeeded ? words : words.filter(alwaysTells);
+}
+
+/** Whether a word names a failure, or decides how its line is parsed. */
+function alwaysTells({ text, isKey }: Word): boolean {
+  if (isWordedAsFailure(text)) return true;
+  if (!isKey) return holdsLevel(text);
+  return roleOfKey(text) !== undefined || isErrorName(text) || isTraceKey(text) || isStatusName(text);
 }
 
 /** Equal for two lines that are worded alike, have the same signals and outcomes, and have as many secrets. */
-export function reportOf(line: string): string {
+function reportOf(line: string): string {
   const signals = catalogMatcher()
     .matchAnyDuration({ raw: line, message: line, rest: undefined })
     .map(({ signal }) => signal);

@@ -7,7 +7,7 @@ import { MANY_WORDINGS, variablePositions } from '#common/variable-positions';
 import { type Hash, HashMap } from '../hashing.ts';
 import type { LineScanner } from './line-scanner.ts';
 import { MAX_SLOTS } from './scan-codes.ts';
-import { isFixed, mayTell, reportOf } from './telling-words.ts';
+import { mayTell, tellingWords } from './telling-words.ts';
 
 interface Family {
   /** The positions of its variable words, in ascending order. */
@@ -68,27 +68,27 @@ export class WordSlots {
     if (found.length > 0 || family.forms.length >= MANY_WORDINGS) family.forms = [];
   }
 
-  /** Makes the words at some positions slots, and returns whether the line would report the same with others there. */
+  /** Makes the words at some positions slots, except those that tell something. Returns whether there were any. */
   #vary(positions: readonly number[]): boolean {
     const scanner = this.#scanner;
     if (positions.length === 0 || scanner.slots + positions.length >= MAX_SLOTS) return false;
     scanner.scanWords(positions);
     const { wordSlots, values } = scanner;
-    let needsTrial = false;
+    if (wordSlots.length < positions.length) return false;
+    let doubtful: { position: number; text: string; isKey: boolean }[] | undefined;
     for (let i = 0; i < wordSlots.length; i++) {
-      const isKey = scanner.isKey(positions[i] ?? 0);
-      const value = (values[wordSlots[i] ?? 0] ?? 0) + Number(isKey);
+      const [slot, position] = [wordSlots[i] ?? 0, positions[i] ?? 0];
+      const isKey = scanner.isKey(position);
+      const value = (values[slot] ?? 0) + Number(isKey);
       const cell = (value >>> 0) % CACHED_WORDS;
       if (this.#harmless[cell] === value) continue;
-      const word = scanner.textOf(wordSlots[i] ?? 0);
-      if (isFixed(word, isKey)) return false;
-      if (mayTell(word)) needsTrial = true;
-      else this.#harmless[cell] = value;
+      const text = scanner.textOf(slot);
+      if (!mayTell(text, isKey)) this.#harmless[cell] = value;
+      else doubtful = [...(doubtful ?? []), { position, text, isKey }];
     }
-    if (wordSlots.length < positions.length) return false;
-    return (
-      !needsTrial ||
-      reportOf(scanner.lineWith([], String)) === reportOf(scanner.lineWith(wordSlots, () => 'x'))
-    );
+    const telling = doubtful ? tellingWords(scanner.lineWith([], String), doubtful) : [];
+    if (telling.length > 0)
+      scanner.scanWords(positions.filter((at) => !telling.some(({ position }) => position === at)));
+    return wordSlots.length > 0;
   }
 }
