@@ -180,7 +180,8 @@ async function shapeRows(mib, work) {
       call('analyze_logs', { paths: [folder], format: 'fields' }),
     );
     rmSync(folder, { recursive: true });
-    const isPartial = answer.verdict.startsWith('Partial');
+    // Lines without a header are in no known format, which the verdict rightly says.
+    const isPartial = /^Partial result: (?!not understood)/.test(answer.verdict);
     const result = `${(cost.cpuS / (rows[0] ?? cost).cpuS).toFixed(1)} times the plain log${isPartial ? ', PARTIAL' : ''}`;
     rows.push({ program: 'dsdebug', task, ...cost, result, isWrong: isPartial });
   }
