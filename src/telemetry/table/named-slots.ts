@@ -52,8 +52,8 @@ export function namedSlots(access: TableAccess, row: number, isSigned: boolean =
   const event = access.reader.event(row);
   const body = recordBody(event);
   const secrets = secretPositions(access, row);
-  const values = access.scanAgain(row);
-  if (!slots.every(({ index }, position) => values[index] === table.valueAt(row, position))) return [];
+  if (!access.findsSlots(row)) return [];
+  const { values } = scanner;
   // The cut may leave half a character, which the bytes do not hold.
   const bodyStart = scanner.bytes.indexOf(body.slice(0, NAME_BYTES).replace(HALF_CHARACTER, ''));
   // The number of a tapped connection only counts the connections before it.

@@ -88,6 +88,18 @@ export class TableAccess {
   }
 
   /**
+   * Like `scanAgain`, and tells whether the scanner now has the row's slots. It may have learned since that one of them is
+   * a message, and the row may have been masked because of an earlier line.
+   * @param line that of the row, if the caller has read it
+   */
+  findsSlots(row: number, line?: string): boolean {
+    const { table } = this.loaded;
+    const form = table.formOf(row);
+    const values = line === undefined ? this.scanAgain(row) : this.valuesIn(line, form);
+    return form.slots.every(({ index }, position) => values[index] === table.valueAt(row, position));
+  }
+
+  /**
    * The values that a row would have for a line. They are valid until the next call.
    * @param form that of the line, which says which of its words are slots
    */
@@ -111,10 +123,8 @@ export class TableAccess {
     const { isScanned, slots, format, level } = form;
     if (!isScanned || hasVariableKeys(form)) return undefined;
     const line = reader.firstLine(row);
-    const values = this.valuesIn(line, form);
-    // The scanner may have learned since that one of the slots is a message.
-    if (!slots.every(({ index }, position) => values[index] === table.valueAt(row, position)))
-      return undefined;
+    if (!this.findsSlots(row, line)) return undefined;
+    const values = scanner.values.subarray(0, scanner.slots);
     const parse = (text: string): RowRecord | undefined => {
       const event = reader.parseInstead(row, text);
       return event && this.#recordOf(row, event);
@@ -150,11 +160,7 @@ export class TableAccess {
     const { table, scanner } = this.loaded;
     const form = table.formOf(row);
     const event = this.reader.event(row);
-    const values = this.scanAgain(row);
-    const isInSlots = form.slots.every(
-      ({ index }, position) => values[index] === table.valueAt(row, position),
-    );
-    if (!isInSlots || form.isOverflow || scannedText(event) !== ownLine(event)) return undefined;
+    if (!this.findsSlots(row) || form.isOverflow || scannedText(event) !== ownLine(event)) return undefined;
     const { rest } = event.own ?? event;
     const result = derive(event);
     return form.slots.flatMap(({ index }, position) => {

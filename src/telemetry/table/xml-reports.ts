@@ -11,6 +11,7 @@ const EMBEDDING = /<(?:msg|system-out|system-err|failure|error|output|StdOut|Std
 const MARKUP = /<!\[CDATA\[|\]\]>|<(?!(?:cl)?init>)[?/]?[a-zA-Z][^<>]{0,2000}>/g;
 /** What Robot Framework writes about a step, between the messages. */
 const DESCRIPTION = /^<(?:doc|arg|var|stat|tag)[\s>]/;
+const DATA_BOUND = /(<!\[CDATA\[|\]\]>)/;
 const ENTITIES: Record<string, string> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
 
 /** The lines of a report that only give its structure. They are most of it, and belong to no record. */
@@ -20,6 +21,8 @@ export class ReportMarkup {
   #followsMarkup = false;
   /** In character data, tags are what a test printed. */
   #isInData = false;
+  /** The offsets of the lines in which character data begins or ends, in turn. */
+  readonly #dataBounds: number[] = [];
 
   /** Undefined unless a text with these first bytes is a report. */
   static of(bytes: Buffer): ReportMarkup | undefined {
@@ -31,10 +34,19 @@ export class ReportMarkup {
   takes(line: string, offset: number, isFirst: boolean): boolean {
     const [opened, closed] = [line.lastIndexOf('<![CDATA['), line.lastIndexOf(']]>')];
     const isTaken = !isFirst && !this.#isInData && opened < 0 && isStructure(line.trim());
-    if (opened !== closed) this.#isInData = opened > closed;
+    if (opened !== closed && this.#isInData !== opened > closed) {
+      this.#isInData = !this.#isInData;
+      this.#dataBounds.push(offset);
+    }
     if (isTaken && !this.#followsMarkup) this.#starts.push(offset);
     this.#followsMarkup = isTaken;
     return isTaken;
+  }
+
+  /** Whether the line at an offset starts inside character data. */
+  isInData(offset: number): boolean {
+    const bounds = this.#dataBounds;
+    return partitionPoint(bounds.length, (i) => (bounds[i] ?? 0) < offset) % 2 === 1;
   }
 
   /** Where the first markup after an offset starts. */
@@ -55,11 +67,28 @@ export function isMarkup({ raw, rest = [] }: Pick<LogEvent, 'raw' | 'rest'>): bo
   return raw.trimStart().startsWith('<') && !(EMBEDDING.test(text) && textOf(text) !== '');
 }
 
-/** A record of a report as it is quoted. Its lines keep their positions. */
-export function withoutMarkup(event: LogEvent): LogEvent {
-  if (isMarkup(event)) return event;
-  const rest = event.rest && { rest: event.rest.map(textOf) };
-  return { ...event, ...rest, own: undefined, raw: textOf(event.raw), message: textOf(event.message) };
+/**
+ * A record of a report as it is quoted. Its lines keep their positions.
+ * @param isInData whether it starts inside character data, which stays as it is
+ */
+export function withoutMarkup(event: LogEvent, isInData: boolean): LogEvent {
+  if (!isInData && isMarkup(event)) return event;
+  const [raw = '', ...rest] = textsOf([event.raw, ...(event.rest ?? [])], isInData);
+  const header = event.raw.slice(0, Math.max(0, event.raw.indexOf(event.message)));
+  const [, message = ''] = textsOf([header, event.message], isInData);
+  return { ...event, ...(event.rest && { rest }), own: undefined, raw, message };
+}
+
+function textsOf(lines: readonly string[], startsInData: boolean): string[] {
+  let isInData = startsInData;
+  return lines.map((line) => {
+    let text = '';
+    for (const part of line.split(DATA_BOUND)) {
+      if (part === (isInData ? ']]>' : '<![CDATA[')) isInData = !isInData;
+      else text += isInData ? part : textOf(part);
+    }
+    return text.trimEnd();
+  });
 }
 
 function textOf(xml: string): string {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { diagnoseFiles } from '../../analysis/diagnosis/diagnose-files.ts';
 import { readTable } from './read-table.ts';
 
 /** The number of the first line and the lines of each record, but for that of the root. */
@@ -53,6 +54,20 @@ describe('the markup of a test report', () => {
       [4, ...printed, ']]></system-out>'],
       [11, failure],
     ]);
+  });
+
+  it.each([
+    ['on the line of its tags', '<system-out><![CDATA[', 'cannot cast to List<String> in handler'],
+    ['on a line of its own', '<system-err><![CDATA[\n', 'disk full <x>'],
+    [
+      'after another record',
+      '<system-out><![CDATA[2026-11-03 08:00:00 INFO up\n',
+      'bad reply <Denied/> &amp; more',
+    ],
+  ])('is not removed from a message in character data %s', async (_, start, text) => {
+    const output = `${start}2026-11-03 08:00:01,000 ERROR ${text}\n]]></system-out>`;
+    const report = `<testsuite>\n<testcase name="a">\n${output}\n</testcase>\n</testsuite>\n`;
+    expect((await diagnoseFiles({ 'report.xml': report })).page).toContain(`error: ${text}  report.xml:`);
   });
 
   it('is not looked for in other XML', async () => {

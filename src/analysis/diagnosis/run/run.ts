@@ -171,7 +171,8 @@ function groupRows<Key, Group>(
 /** The record of a row as an answer quotes it. */
 export function quotedEvent({ table, access }: Run, row: number): LogEvent {
   const event = access.reader.event(row);
-  return table.fileOf(row).markup ? withoutMarkup(event) : event;
+  const { markup } = table.fileOf(row);
+  return markup ? withoutMarkup(event, markup.isInData(table.offset[row] ?? 0)) : event;
 }
 
 /** The nodes that wrote some rows. */

@@ -3,7 +3,6 @@
 import { ownLine } from '#formats/logs/fields/record-values';
 import type { LineScanner } from '#telemetry/table/scan/line-scanner';
 import type { TableAccess } from '#telemetry/table/table-access';
-import { scanRow } from './scan-row.ts';
 
 /** A part of a line. It lies between two slots, or the ends of the line, apart from some fixed text on each side. */
 interface Place {
@@ -42,7 +41,7 @@ export class LineMessages {
     if (!isScanned || table.kept.eventOf(row) !== undefined) return undefined;
     const layout = this.#layouts[id];
     if (layout === undefined) this.#layouts[id] = this.#findLayout(row) ?? false;
-    if (!layout || !scanRow(this.#access, row, reader.firstLine(row))) return undefined;
+    if (!layout || !this.#access.findsSlots(row, reader.firstLine(row))) return undefined;
     const own = scanner.hash.low === layout.hash ? textAt(scanner, layout.own) : undefined;
     return own !== undefined && isPlain(own) ? textAt(scanner, layout.message) : undefined;
   }
@@ -51,7 +50,7 @@ export class LineMessages {
     const { loaded, reader } = this.#access;
     const event = reader.event(row);
     if (event.rest !== undefined || !ownLine(event).includes(event.message)) return undefined;
-    if (!scanRow(this.#access, row, reader.firstLine(row))) return undefined;
+    if (!this.#access.findsSlots(row, reader.firstLine(row))) return undefined;
     const [own, message] = [ownLine(event), event.message].map((text) => placeOf(loaded.scanner, text));
     return own && message && { hash: loaded.scanner.hash.low, own, message };
   }

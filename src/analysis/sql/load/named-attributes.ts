@@ -5,7 +5,6 @@ import type { RowRecord } from '#telemetry/table/row-record';
 import { type Form, hasVariableKeys } from '#telemetry/table/table';
 import type { TableAccess } from '#telemetry/table/table-access';
 import { typed } from '../values.ts';
-import { scanRow } from './scan-row.ts';
 
 type Attributes = Record<string, unknown>;
 
@@ -47,7 +46,7 @@ export class NamedAttributes {
     const attributes: Attributes = Object.create(null);
     if (sources.length === 0) return attributes;
     const line = reader.firstLine(row);
-    if (!isPlain(line) || !scanRow(this.#access, row, line)) return undefined;
+    if (!isPlain(line) || !this.#access.findsSlots(row, line)) return undefined;
     for (const source of sources) {
       const value = 'value' in source ? source.value : this.#valueIn(source, loaded.table.formOf(row));
       if (value === undefined) return undefined;
@@ -100,7 +99,7 @@ export class NamedAttributes {
       if (found === undefined || found.length > 1 || found[0]?.isCertain === false) return undefined;
       const slot = member ?? form.slots[found[0]?.position ?? -1];
       const source = slot && { key, slot: slot.index, isMember: slot.member !== undefined };
-      if (!scanRow(access, row, access.reader.firstLine(row))) return undefined;
+      if (!access.findsSlots(row, access.reader.firstLine(row))) return undefined;
       if (source ? this.#valueIn(source, form) !== value : !this.#isFixed(value, form)) return undefined;
       sources.push(source ?? { key, value });
     }

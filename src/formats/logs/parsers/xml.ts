@@ -7,6 +7,16 @@ import { levelOfWord } from './text/levels.ts';
 const MAX_HEAD = 4000;
 const WINDOWS_LEVELS: readonly (Level | undefined)[] = [undefined, 'fatal', 'error', 'warn', 'info', 'debug'];
 
+/** The tags before character data, such as `<system-out><![CDATA[`. */
+const BEFORE_DATA = /^(?:<[A-Za-z][^<>]{0,400}>){1,4}<!\[CDATA\[/;
+
+/** A log that is embedded as character data begins on the line of its tags. */
+function readEmbedded(text: string, context: FormatContext): ReadResult {
+  const [tags] = BEFORE_DATA.exec(text) ?? [];
+  const data = tags === undefined ? '' : text.slice(tags.length);
+  return data === '' || data.startsWith('<') ? undefined : context.readLine(data, context);
+}
+
 function readXml(text: string, context: FormatContext): ReadResult {
   const head = text.length > MAX_HEAD ? text.slice(0, MAX_HEAD) : text;
   const name = /^<([A-Za-z][\w:]{0,40})[ >]/.exec(head)?.[1];
@@ -84,7 +94,7 @@ export const log4jXmlFormat: LogFormat = {
 /** One XML element per line: Windows events and FoundationDB traces. */
 export const xmlFormat: LogFormat = {
   name: 'xml',
-  parse: readXml,
+  parse: (text, context) => readXml(text, context) ?? readEmbedded(text, context),
   samples: [
     {
       text: '<Event><System><Level>2</Level><TimeCreated SystemTime="2024-01-15T10:30:45.123Z"/><Computer>db-1</Computer></System><Message>boom</Message></Event>',

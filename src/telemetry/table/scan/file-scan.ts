@@ -21,7 +21,7 @@ import { Hash, HashMap } from '../hashing.ts';
 import type { Form, Table, TableFile, Writer } from '../table.ts';
 import { ReportMarkup } from '../xml-reports.ts';
 import type { FormOrigin } from './forms.ts';
-import { Passages } from './passages.ts';
+import { LineGroups } from './line-groups.ts';
 import { type PipelineOptions, RecordPipeline } from './record-pipeline.ts';
 import type { LineSource, Shortcuts } from './shortcuts.ts';
 import { TraceFinder } from './trace-finder.ts';
@@ -48,7 +48,7 @@ export class FileScan implements LineSource {
   lines = 0;
   readonly #table: Table;
   readonly #shortcuts: Shortcuts;
-  readonly #passages: Passages;
+  readonly #groups: LineGroups;
   readonly #decoder = new LineDecoder(MAX_LINE_BYTES);
   readonly #streamsByName = new Map<string, number>();
   #trial: FormatContext | undefined;
@@ -68,7 +68,7 @@ export class FileScan implements LineSource {
     this.context = context;
     this.#table = table;
     this.#shortcuts = shortcuts;
-    this.#passages = new Passages(table, shortcuts);
+    this.#groups = new LineGroups(table, shortcuts);
     this.file = {
       log,
       text: log.content ?? fileContent(log.path),
@@ -119,7 +119,7 @@ export class FileScan implements LineSource {
   #addLines(bytes: Buffer, offset: number): void {
     const table = this.#table;
     const shortcuts = this.#shortcuts;
-    const passages = this.#passages;
+    const groups = this.#groups;
     const { pipeline, markup } = this.file;
     const encoding = encodingOf(bytes);
     this.#decoder.hasNul = bytes.includes(0);
@@ -127,7 +127,7 @@ export class FileScan implements LineSource {
     const traces = new TraceFinder(bytes);
     const chunk = { bytes, offset, encoding };
     // The last line that took a shortcut, while no later one has gone to the parsers: where it starts, and whether it is
-    // bare. The lines since then are held back, because a known passage begins with them.
+    // bare. The lines since then are held back, because a known group begins with them.
     let [lastStart, wasBare, held] = [-1, false, 0];
     let [start, end] = [offset === 0 ? utf8MarkBytes(bytes) : 0, 0];
     const text = (): string => bytes.toString('utf8', start, end);
@@ -139,7 +139,7 @@ export class FileScan implements LineSource {
       if (markup?.takes(bytes.toString('latin1', start, end), offset + start, line === 1)) {
         if (held > 0) this.#parseBack(chunk, lastStart, line - held - 1, start);
         if (held > 0 || lastStart < 0) pipeline.end();
-        passages.close();
+        groups.close();
         [lastStart, held, start] = [-1, 0, stop + 1];
         continue;
       }
@@ -157,13 +157,13 @@ export class FileScan implements LineSource {
       let isShort =
         isRead && shortcuts.form !== undefined && (lastStart < 0 || !isBare || (wasBare && held === 0));
       if (isShort && (lastStart < 0 || held > 0)) {
-        if (held === 0 || !passages.repeat(bytes, offset, lastStart, text, pipeline.joiner.doubts)) {
+        if (held === 0 || !groups.repeat(bytes, offset, lastStart, text, pipeline.joiner.doubts)) {
           if (held > 0) this.#parseBack(chunk, lastStart, line - held - 1, start);
           isShort = seed === this.#seed && pipeline.endsHere(isBare, text);
-          if (isShort && !isBare) passages.learn();
+          if (isShort && !isBare) groups.learn();
         }
         [lastStart, held] = [-1, 0];
-        if (isShort || !isBare) passages.close();
+        if (isShort || !isBare) groups.close();
         // Ending the open record uses the scanner, so the line is read again.
         isShort &&= shortcuts.read(bytes, start, end, seed ?? 0, this);
       }
@@ -174,9 +174,9 @@ export class FileScan implements LineSource {
         table.add(timeMs, offset + start, line, form, stream, shortcuts.scanner.values);
         if (shortcuts.learned !== undefined) table.kept.add(table.rows - 1, shortcuts.learned, true);
       } else {
-        if (lastStart >= 0 && held === 0 && !wasBare) passages.open();
-        if (!isScanned) passages.close();
-        if (passages.extend(isRead) && lastStart >= 0) held++;
+        if (lastStart >= 0 && held === 0 && !wasBare) groups.open();
+        if (!isScanned) groups.close();
+        if (groups.extend(isRead) && lastStart >= 0) held++;
         else {
           // This line may continue those before it, which must then be parsed too.
           if (lastStart >= 0) this.#parseBack(chunk, lastStart, line - held - 1, start);
@@ -256,7 +256,7 @@ export class FileScan implements LineSource {
     if (context.labels?.size !== this.#trial?.labels?.size && context.labels !== undefined)
       this.#trial = undefined;
     if (state === this.#state && context.heading === this.#heading) return;
-    this.#passages.close();
+    this.#groups.close();
     [this.#state, this.#heading, this.#trial] = [state, context.heading, undefined];
     this.#seed = state === undefined ? undefined : new Hash().addText(`${state} ${context.heading}`).low;
   }
@@ -276,7 +276,7 @@ export class FileScan implements LineSource {
     const restHash = rest && new Hash().addText(rest.join('\n')).value;
     table.add(timeMs, offset, line, form, this.streamOf(event), this.#shortcuts.scanner.values, restHash);
     table.kept.add(table.rows - 1, event, form.id >= forms, part);
-    this.#passages.note(event);
+    this.#groups.note(event);
   }
 
   /** Scans the text of a parsed record, for its form and its values. */

@@ -1,5 +1,5 @@
 /**
- * Lets a stack trace that repeats skip the parsers. A passage is a line that has a shortcut, and the lines below it that
+ * Lets a stack trace that repeats skip the parsers. A line group is a line that has a shortcut, and the lines below it that
  * have none. The parsers read the first of its kind, and further ones get the same rows with their own values.
  */
 
@@ -16,8 +16,8 @@ import { type Form, hasWordSlots, type Table } from '../table.ts';
 import { MAX_SLOTS } from './scan-codes.ts';
 import type { Shortcuts } from './shortcuts.ts';
 
-/** What the parsers made of a passage. */
-interface Passage {
+/** What the parsers made of a group. */
+interface LineGroup {
   /** That of its first record. Its slots are those of the first line's form from `firstSlot` on, which lack an envelope's. */
   readonly form: Form;
   readonly firstSlot: number;
@@ -27,7 +27,7 @@ interface Passage {
   readonly doubts: Doubts | undefined;
 }
 
-/** A further record of a passage, such as a trace below a line that says nothing of it. */
+/** A further record of a group, such as a trace below a line that says nothing of it. */
 interface OtherRecord {
   /** The number of lines before it. */
   readonly distance: number;
@@ -37,25 +37,25 @@ interface OtherRecord {
   readonly isTimed: boolean;
 }
 
-/** Some first lines of a known passage. */
+/** Some first lines of a known group. */
 interface Beginning {
   /** Set if they are all of one. */
-  whole: Passage | undefined;
+  whole: LineGroup | undefined;
 }
 
 const MAX_BEGINNINGS = 200_000;
 const MAX_LINES = 1_000;
 const CLASS_ENDINGS = ['Exception', 'Error'].map((ending) => Buffer.from(ending));
 
-/** The passages of one file. At most one is open, which is told line by line. */
-export class Passages {
+/** The groups of one file. At most one is open, which is told line by line. */
+export class LineGroups {
   readonly #table: Table;
   readonly #shortcuts: Shortcuts;
   readonly #known = new HashMap<Beginning>();
   readonly #hash = new Hash();
   /** Of the values in its further lines. */
   readonly #valuesHash = new Hash();
-  /** The two halves of the hash after each further line of the open passage. */
+  /** The two halves of the hash after each further line of the open group. */
   readonly #hashes: number[] = [];
   /** The row of its first line, as the shortcut gave it. Undefined if none is open. */
   #first: { row: number; line: number; timeMs: number; form: Form; stream: number } | undefined;
@@ -71,7 +71,7 @@ export class Passages {
     this.#shortcuts = shortcuts;
   }
 
-  /** Opens a passage with the last row of the table. */
+  /** Opens a group with the last row of the table. */
   open(): void {
     const table = this.#table;
     const row = table.rows - 1;
@@ -85,13 +85,13 @@ export class Passages {
     this.#lastLine.start = this.#lastLine.end = 0;
   }
 
-  /** Forgets the open passage. */
+  /** Forgets the open group. */
   close(): void {
     this.#first = undefined;
   }
 
   /**
-   * Adds the line that the shortcuts were given last, and returns whether a known passage begins so.
+   * Adds the line that the shortcuts were given last, and returns whether a known group begins so.
    * @param isRead whether they found its time and its writer, which are those of an envelope
    */
   extend(isRead: boolean): boolean {
@@ -124,31 +124,31 @@ export class Passages {
     if (this.#first !== undefined) this.#records.push(event);
   }
 
-  /** Remembers the open passage, whose records have all been emitted, unless others like it may be read otherwise. */
+  /** Remembers the open group, whose records have all been emitted, unless others like it may be read otherwise. */
   learn(): void {
-    const passage = this.#known.size < MAX_BEGINNINGS ? this.#asParsed() : undefined;
+    const group = this.#known.size < MAX_BEGINNINGS ? this.#asParsed() : undefined;
     this.close();
-    if (passage === undefined) return;
+    if (group === undefined) return;
     let beginning: Beginning | undefined;
     for (let i = 0; i < this.#hashes.length; i += 2) {
       const hash = this.#hash.start(this.#hashes[i] ?? 0, this.#hashes[i + 1]);
       beginning = this.#known.get(hash) ?? this.#known.add(hash, { whole: undefined });
     }
-    if (beginning !== undefined) beginning.whole = passage;
+    if (beginning !== undefined) beginning.whole = group;
   }
 
   /**
-   * Gives the open passage its rows, if it is a known one. It uses the scanner.
+   * Gives the open group its rows, if it is a known one. It uses the scanner.
    * @param offset that of `bytes` in the file
-   * @param start where the passage starts in them
-   * @param nextLine gives the line after the passage
-   * @param doubts gets what the passage leaves unexplained
+   * @param start where the group starts in them
+   * @param nextLine gives the line after the group
+   * @param doubts gets what the group leaves unexplained
    */
   repeat(bytes: Buffer, offset: number, start: number, nextLine: () => string, doubts: Doubts): boolean {
     const [table, first] = [this.#table, this.#first];
-    const passage = first && this.#known.get(this.#hash)?.whole;
-    if (first === undefined || passage === undefined || mayTakeLine(passage.last, nextLine)) return false;
-    const { form, firstSlot } = passage;
+    const group = first && this.#known.get(this.#hash)?.whole;
+    if (first === undefined || group === undefined || mayTakeLine(group.last, nextLine)) return false;
+    const { form, firstSlot } = group;
     const { scanner } = this.#shortcuts;
     const rest = this.#valuesHash.addNumber(this.#hash.value).value;
     for (const [i, { index }] of form.slots.entries())
@@ -156,18 +156,18 @@ export class Passages {
     table.truncate(first.row);
     table.add(first.timeMs, offset + start, first.line, form, first.stream, this.#values, rest);
     let [at, lines] = [start, 0];
-    for (const other of passage.others) {
+    for (const other of group.others) {
       for (; lines < other.distance; lines++) at = bytes.indexOf(NEWLINE, at) + 1;
       scanner.scan(bytes, at, textEnd(bytes, at, bytes.indexOf(NEWLINE, at)), 0);
       const timeMs = other.isTimed ? first.timeMs : Number.NaN;
       table.add(timeMs, offset + at, first.line + lines, other.form, other.stream, scanner.values, rest);
     }
-    if (passage.doubts !== undefined) Object.assign(doubts, sumDoubts([doubts, passage.doubts]));
+    if (group.doubts !== undefined) Object.assign(doubts, sumDoubts([doubts, group.doubts]));
     this.close();
     return true;
   }
 
-  #asParsed(): Passage | undefined {
+  #asParsed(): LineGroup | undefined {
     const [table, first, records] = [this.#table, this.#first, this.#records];
     const last = records.at(-1);
     if (first === undefined || last === undefined || records[0]?.line !== first.line) return undefined;
@@ -207,7 +207,7 @@ export class Passages {
     return places.length === 1 ? places[0] : undefined;
   }
 
-  /** Undefined for a record with a header of its own, whose time or writer may differ in another passage. */
+  /** Undefined for a record with a header of its own, whose time or writer may differ in another group. */
   #otherRecord({ format, raw, line, timeMs }: LogEvent, row: number): OtherRecord | undefined {
     const [table, first] = [this.#table, this.#first];
     const form = table.formOf(row);
