@@ -157,7 +157,7 @@ export class Experiment {
       folder.finish({ run: number, recording: this.#id, ...ofSystem, ...done?.outcome });
     }
     if (!done.isFinished) return undefined;
-    const { outcome, output, events, firings, bypasses } = done;
+    const { outcome, output, events, hasMoreMessages = false, firings, bypasses } = done;
     const totalMs = performance.now() - startMs;
     this.#longestMs = Math.max(this.#longestMs, totalMs);
     const run: Run = {
@@ -166,6 +166,7 @@ export class Experiment {
       firings: firings.filter(({ fault }) => plan.faults.includes(fault)),
       records: outcome.faults ?? [],
       events,
+      hasMoreMessages,
       ...this.#failures.judge(output, outcome),
       ...seen,
       bypasses,

@@ -2,16 +2,11 @@
 
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Event } from './events/event.ts';
+import type { Unseen } from './events/unseen.ts';
 import type { Firing, PlannedFault } from './faults/firing.ts';
 
 /** How a system that is instrumented is watched: `none` leaves the preloads out, and `traced` finds every source line. */
 export type Sight = 'none' | 'usual' | 'traced';
-
-/** A connection to a port of this machine that passed neither a tap nor a preload, or a program that has lost its preload's variable, or whose permissions forbid the preload. */
-export type Unseen = { readonly from: string } & (
-  | { readonly port: number }
-  | { readonly variable: string; readonly isForbidden?: boolean }
-);
 
 /** What a strategy asks for. */
 export interface Plan {
@@ -59,6 +54,8 @@ export interface Run {
   readonly records: readonly FaultRecord[];
   /** The messages, and the lines of the services and the command, in the order in which they came. */
   readonly events: readonly Event[];
+  /** Whether it had more messages than `events` can keep. */
+  readonly hasMoreMessages?: boolean;
   /** Undefined if it passed. */
   readonly failure: Failure | undefined;
   /** Why its pass is no evidence, if so. */

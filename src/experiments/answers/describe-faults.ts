@@ -77,6 +77,8 @@ export function whyUnfired(record: FaultRecord): string {
   if (record.missed === 'released') return 'it was released before its message came';
   if (record.missed === 'overlapped') return 'another hold of the search lasted when its message came';
   if (record.missed === 'one side') return 'its roles left no service on one of its sides';
+  if (record.missed === 'unsafe')
+    return 'its process had emptied or removed files that were too large to be saved, and a delay could have left them so';
   if (record.missed === 'taken') return 'another fault had acted on its message';
   if (matches >= nth) return reply ? 'its message got no answer' : 'its target was not running';
   if (matches > 0) return `"nth" is ${nth}, and it had ${counted(matches, 'match', 'matches')}`;

@@ -1,12 +1,11 @@
 /** Why a search may have missed a failure. The sentences have no full stop. */
 
 import { ACTIONS, type Action } from '#common/fault';
-import { listFirst } from '#common/shorten';
 import { isDelay, KINDS } from '../faults/actions.ts';
 import type { Coverage, Search } from '../strategies/search.ts';
-import { isCluster, type SystemSpec, tapPortFor } from '../system/spec.ts';
+import { isCluster, type SystemSpec } from '../system/spec.ts';
+import { describeUnseen } from './describe-unseen.ts';
 
-const UNSEEN_SHOWN = 4;
 export const PARTITIONS_NEED_TEXT =
   'partitions need --fails-with TEXT, the words with which the scenario reports the bug, since a safe cluster fails under them too, by timing out';
 
@@ -27,7 +26,7 @@ export function whyNothingFired(
     return [
       'No request of the command passed a tap: give it addresses such as {{etcd1.client}}, without .listen',
     ];
-  if (coverage.unseen.length > 0 && taps.length === 0) return describeUnseen(coverage);
+  if (coverage.unseen.length > 0 && taps.length === 0) return describeUnseen(coverage.unseen);
   if (instrument && points.length === 0)
     return [
       plain.events.some(({ isLine }) => !isLine)
@@ -70,7 +69,7 @@ export function describeGaps(
       failure?.isWanted === false,
   )?.failure;
   const sentences = [
-    ...describeUnseen(coverage),
+    ...describeUnseen(coverage.unseen),
     isCluster(spec) &&
       !actions.includes('partition') &&
       'No partition was tried, which takes --fails-with and "partition" among the actions',
@@ -88,43 +87,6 @@ export function describeGaps(
     `This does not rule out a race ${instrument ? 'in memory alone, in a program or driver that the preloads do not see' : 'within one process, on a connection without a tap'}, in a step that the command does not take, or one that needs ${['longer delays', ...unused].join(' or ')}`,
   ];
   return sentences.filter((sentence) => sentence !== false);
-}
-
-function describeUnseen({ unseen }: Readonly<Coverage>): string[] {
-  const programs = unseen.filter((one) => 'variable' in one);
-  return [
-    ...describeLost(programs.filter(({ isForbidden }) => !isForbidden)),
-    ...describeForbidden(programs.filter(({ isForbidden }) => isForbidden)),
-    ...describeConnections(unseen.filter((one) => 'port' in one)),
-  ];
-}
-
-function describeLost(programs: readonly { from: string; variable: string }[]): string[] {
-  return Array.from(
-    Map.groupBy(programs, ({ variable }) => variable),
-    ([variable, some]) => {
-      const separator = variable === 'PYTHONPATH' ? ':' : ' ';
-      return `These programs were not seen, since their ${variable} was replaced: ${listFirst(some, UNSEEN_SHOWN, ({ from }) => from)}. Keep its value at the front where a script sets it, as in ${variable}="$${variable}${separator}…"`;
-    },
-  );
-}
-
-function describeForbidden(programs: readonly { from: string }[]): string[] {
-  if (programs.length === 0) return [];
-  const names = listFirst(programs, UNSEEN_SHOWN, ({ from }) => from);
-  return [
-    `These programs were not seen, since they ran under --permission: ${names}. Add --allow-net, and put code that is given with -e or -p in a file`,
-  ];
-}
-
-function describeConnections(unseen: readonly { from: string; port: number }[]): string[] {
-  const [first] = unseen;
-  if (first === undefined) return [];
-  const names = listFirst(unseen, UNSEEN_SHOWN, ({ from, port }) => `${from} to port ${port}`);
-  const tap = tapPortFor(first.port);
-  return [
-    `These connections passed neither a tap nor a preload: ${names}. To see the first, add --tap server=${tap}:${first.port} and let ${first.from} connect to port ${tap}`,
-  ];
 }
 
 function describeIdle({ candidates }: Readonly<Coverage>, actions: readonly Action[]): string[] {

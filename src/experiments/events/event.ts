@@ -57,6 +57,8 @@ export interface EventFacts {
   readonly isLocal?: boolean | undefined;
   /** Set for the note of a connection to another machine. No fault can hit it. */
   readonly isOutside?: boolean | undefined;
+  /** Set if a delay here could cost its user a file, so that no fault may fire at it. */
+  readonly isUnsafe?: boolean | undefined;
 }
 
 /** Masking and decoding wait until they are asked for, since most messages are only forwarded and logged. */
@@ -79,6 +81,7 @@ export class Event {
   readonly isInLibrary: boolean;
   readonly isLocal: boolean;
   readonly isOutside: boolean;
+  readonly isUnsafe: boolean;
   readonly timeMs: number;
   /** A request may turn out to be `blocking` later, when it has become a stream. */
   wait: Wait | undefined;
@@ -113,6 +116,7 @@ export class Event {
     this.isInLibrary = facts.isInLibrary ?? false;
     this.isLocal = facts.isLocal ?? false;
     this.isOutside = facts.isOutside ?? false;
+    this.isUnsafe = facts.isUnsafe ?? false;
     this.timeMs = timeMs;
     this.#decode = facts.decode ?? (facts.to === undefined ? meaningOfLine : meaningOfWords);
   }

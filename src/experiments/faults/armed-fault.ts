@@ -163,7 +163,8 @@ export class ArmedFault {
       else this.#unreachable = target?.name;
     };
     this.#watching[Symbol.dispose]();
-    if (kind.hits === 'links') {
+    if (event.isUnsafe && !kind.isHarmful) this.#missed = 'unsafe';
+    else if (kind.hits === 'links') {
       const outside =
         others ??
         this.#host.services.flatMap((one) =>

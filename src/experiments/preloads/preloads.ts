@@ -100,7 +100,8 @@ export class Preloads implements Disposable {
     return (report) => {
       const id = 'id' in report ? report.id : undefined;
       let state: 'open' | 'waiting' | 'answered' = 'open';
-      conversation.hear(report, hello.thread, (answer: Answer) => {
+      const thread = ('thread' in report ? report.thread : undefined) ?? hello.thread;
+      conversation.hear(report, thread, (answer: Answer) => {
         if (state === 'waiting')
           void this.#bellOf(hello).promise.then((bell) => bell.write(`${id} ${answer}\n`));
         else socket.write(answer);

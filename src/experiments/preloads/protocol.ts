@@ -40,6 +40,8 @@ export interface Origin {
 interface Waiting {
   /** Unique in its thread. */
   readonly id?: number;
+  /** The thread that reports, if threads share their sockets. By default it is the one that said `hello`. */
+  readonly thread?: number;
 }
 
 /** Links and calls are numbered by their process, so that another thread can go on with one. */
@@ -84,6 +86,8 @@ export type Report =
       readonly operation: string;
       readonly paths: readonly string[];
       readonly writes: boolean;
+      /** For `open`: whether it empties a file that exists. */
+      readonly truncates?: boolean;
     } & Call)
   /** `connection` tells those of a process apart. `database` is an absolute path, or empty for one in memory. */
   | ({

@@ -33,6 +33,7 @@ export interface Attempt {
   /** What the command and the check printed. */
   readonly output: readonly string[];
   readonly events: readonly Event[];
+  readonly hasMoreMessages?: boolean;
   readonly firings: readonly Firing[];
   readonly bypasses: readonly string[];
   /** Whether the command and the check ended before any signal came. */
@@ -100,7 +101,8 @@ export async function attempt(
     ...(bypasses.length > 0 && ofFaults.faults && { faults: ofFaults.faults.map(withBypass) }),
     ...(hadLeftovers && { stopping_at: stoppingAt }),
   };
-  return { outcome, output, events: injection.events, firings: injection.firings, bypasses, isFinished };
+  const { events, hasMoreMessages, firings } = injection;
+  return { outcome, output, events, hasMoreMessages, firings, bypasses, isFinished };
 }
 
 function withBypass(record: FaultRecord): FaultRecord {

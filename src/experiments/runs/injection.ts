@@ -30,6 +30,10 @@ export class Injection implements AsyncDisposable {
     return this.#list.events;
   }
 
+  get hasMoreMessages(): boolean {
+    return this.#list.hasMoreMessages;
+  }
+
   get firings(): Firing[] {
     return this.#armed.flatMap(({ firing }) => firing ?? []);
   }

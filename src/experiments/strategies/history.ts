@@ -4,10 +4,11 @@ import { sumBy } from '#common/counting';
 import type { Fault } from '#common/fault';
 import type { Failures } from '#common/statistics/fisher';
 import type { FaultRecord } from '#formats/files/recording-manifest';
+import type { Unseen } from '../events/unseen.ts';
 import { durationOf, KINDS } from '../faults/actions.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { repeatable } from '../faults/quiet.ts';
-import { type Plan, perform, type Run, type Sight, type Steps, type Unseen } from '../run.ts';
+import { type Plan, perform, type Run, type Sight, type Steps } from '../run.ts';
 
 /** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
 const PATIENCE = { factor: 5, minMs: 15_000 };

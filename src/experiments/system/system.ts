@@ -3,6 +3,7 @@
 import { UserError } from '#common/user-error';
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';
 import { Journal } from '../events/journal.ts';
+import type { Unseen } from '../events/unseen.ts';
 import type { Target } from '../faults/action.ts';
 import type { FaultHost } from '../faults/armed-fault.ts';
 import { Leaders } from '../faults/leaders.ts';
@@ -12,7 +13,7 @@ import { Processes } from '../preloads/processes.ts';
 import { Receivers } from '../preloads/receivers.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import { Receiver } from '../recording/receiver/receiver.ts';
-import type { Sight, Unseen } from '../run.ts';
+import type { Sight } from '../run.ts';
 import type { Partition } from '../taps/partitions.ts';
 import { findOwner, type Owner } from '../taps/socket-owner.ts';
 import type { Client } from '../taps/tap.ts';

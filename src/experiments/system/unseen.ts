@@ -3,11 +3,11 @@
 import { readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 import { programName } from '#formats/files/program-name';
+import type { Unseen } from '../events/unseen.ts';
 import { attempt } from '../machine/attempt.ts';
 import { ESTABLISHED, LISTENING, listSocketsNow, socketsOf } from '../machine/sockets.ts';
 import { lostVariable } from '../preloads/environment.ts';
 import { PERMISSION } from '../preloads/permission.ts';
-import type { Unseen } from '../run.ts';
 
 const SAMPLE_MS = 25;
 

@@ -77,8 +77,8 @@ const faultRecord = z.object({
   message: messageRecord.optional(),
   /** The message at which `until` ended it. Absent if that never came. */
   until_message: messageRecord.optional(),
-  /** If it did not fire: a test released it first, a fault of another action had its message, a search's other hold lasted, or a partition's roles left one side empty. */
-  missed: z.enum(['released', 'taken', 'overlapped', 'one side']).optional(),
+  /** If it did not fire: a test released it first, a fault of another action had its message, a search's other hold lasted, a partition's roles left one side empty, or a delay could have cost a file. */
+  missed: z.enum(['released', 'taken', 'overlapped', 'one side', 'unsafe']).optional(),
   /** If it did not fire: the service that had no process left that it could hit. */
   unreachable: z.string().optional(),
   /** If it did not fire: how many messages matched, and those most like `on`. */

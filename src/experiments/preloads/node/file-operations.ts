@@ -8,6 +8,7 @@ export interface Operation {
   /** The positions of the arguments that are paths, descriptors or handles. */
   readonly paths: readonly number[];
   writes(args: readonly unknown[]): boolean;
+  truncates?(args: readonly unknown[]): boolean;
   outcome?(result: unknown, args: readonly unknown[]): string;
 }
 
@@ -41,6 +42,10 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       typeof flags === 'number'
         ? (flags & WRITING_FLAGS) !== 0
         : typeof flags === 'string' && /[wa+]/.test(flags),
+    truncates: ([, flags]) =>
+      typeof flags === 'number'
+        ? (flags & constants.O_TRUNC) !== 0
+        : typeof flags === 'string' && flags.includes('w'),
   },
 };
 

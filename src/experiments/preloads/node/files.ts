@@ -87,6 +87,7 @@ function describe(name: string, args: unknown[], form: Form): Call | undefined {
       operation: name,
       paths,
       writes: operation.writes(args),
+      ...(operation.truncates?.(args) && { truncates: true }),
       ...origin,
     },
     neverFails: name === 'exists',

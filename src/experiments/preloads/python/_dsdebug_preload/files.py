@@ -98,6 +98,7 @@ def _open_descriptor(real: Function, args: Args, options: Options) -> Any:
     if path is None or not isinstance(flags, int):
         return real(*args, **options)
     report = file_report("open", [path], bool(flags & (O_CREAT | O_TRUNC)))
+    report["truncates"] = bool(flags & O_TRUNC)
     descriptor = perform(report, lambda: real(*args, **options), ok, lambda: io_error(path), close)
     if "call" in report:
         remember(descriptor, path)
@@ -111,6 +112,7 @@ def _open_stream(real: Function, args: Args, options: Options) -> Any:
     if path is not None and isinstance(mode, str):
         paths = [path]
         report = file_report("open", paths, "r" not in mode)
+        report["truncates"] = "w" in mode
         stream = perform(
             report, lambda: call_as_caller(real, args, options), ok, lambda: io_error(*paths), lambda it: it.close()
         )
