@@ -96,7 +96,7 @@ export class Preloads implements Disposable {
       () => new Conversation(speaker, this.#host),
     );
     speaker.threads++;
-    socket.on('close', () => speaker.threads--);
+    socket.on('close', () => speaker.loseThread());
     return (report) => {
       const id = 'id' in report ? report.id : undefined;
       let state: 'open' | 'waiting' | 'answered' = 'open';

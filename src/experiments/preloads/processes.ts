@@ -20,6 +20,7 @@ export class PreloadedProcess implements Target {
   threads = 0;
   /** How it was started. */
   start: Pick<ReportOf<'hello'>, 'setting' | 'folder' | 'interpreter'> = {};
+  readonly #goneListeners: (() => void)[] = [];
 
   constructor(name: string, pid: number, origin: Target['origin'], test: Origin['test']) {
     this.name = name;
@@ -30,6 +31,16 @@ export class PreloadedProcess implements Target {
 
   isReachable(): boolean {
     return this.threads > 0;
+  }
+
+  /** Calls `listener` when the last socket of the process closes, as it does when the process ends. */
+  onGone(listener: () => void): void {
+    this.#goneListeners.push(listener);
+  }
+
+  /** The socket of one of its threads has closed. */
+  loseThread(): void {
+    if (--this.threads === 0) for (const listener of this.#goneListeners.splice(0)) listener();
   }
 
   suspend(): () => void {
