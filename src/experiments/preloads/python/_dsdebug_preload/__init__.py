@@ -47,7 +47,7 @@ def start(gate_path: str) -> None:
 
     from . import causes, files, gate, imports, loops, programs, sockets, sqlite, transports
 
-    if not gate.greet():
+    if not gate.greet(gate_path, os.environ.get("DSDEBUG_SERVICE")):
         return
     patches: dict[str, list[Patch]] = {
         "asyncio": [loops.patch, transports.patch, sockets.patch_asyncio, programs.patch_asyncio],

@@ -5,7 +5,6 @@ from __future__ import annotations
 import _socket
 import errno
 import os
-import sys
 from _json import encode_basestring_ascii
 from _socket import socket
 from _thread import _local
@@ -13,6 +12,8 @@ from _weakref import ref
 from fcntl import F_DUPFD_CLOEXEC, fcntl
 from itertools import count
 from os import fstat, getpid, getppid
+
+from .process import STARTED
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -23,10 +24,9 @@ GO, WAIT, CUT, IGNORE, TRACE = b"g", b"w", b"c", b"i", b"t"
 #: For threads, links, calls and what waits.
 numbers = count(1)
 
-_PATH = os.environ["DSDEBUG_GATE"]
-_SERVICE = os.environ.get("DSDEBUG_SERVICE")
-_FOLDER = os.getcwd()
-_SETTING = os.environ.get("PYTHONPATH", "")
+#: Set by `greet`.
+_path = ""
+_service: str | None = None
 #: Below the 256 that macOS allows by default.
 _FIRST_DESCRIPTOR = 200
 _NO_SIGPIPE = getattr(_socket, "MSG_NOSIGNAL", 0)
@@ -64,7 +64,7 @@ class Line:
         self._inode = fstat(self.socket.fileno()).st_ino
         _lines.add(ref(self, _lines.discard))
         self.socket.settimeout(None)
-        self.socket.connect(_PATH)
+        self.socket.connect(_path)
 
     def is_intact(self) -> bool:
         """A daemon closes all descriptors, and ours may then become one of its own."""
@@ -138,10 +138,9 @@ def _connect() -> Line | None:
         return None
     thread.number, thread.bell = next(numbers), None
     hello: Report = {"type": "hello", "pid": getpid(), "parent": getppid(), "thread": thread.number}
-    hello["argv"] = ["python", *sys.orig_argv[1:]]
-    hello.update(setting=_SETTING, folder=_FOLDER, interpreter=sys.executable)
-    if _SERVICE:
-        hello["service"] = _SERVICE
+    hello.update(STARTED)
+    if _service:
+        hello["service"] = _service
     answer = _exchange(line, hello)
     thread.is_off, thread.is_traced = answer not in (GO, TRACE), answer == TRACE
     return None if thread.is_off else line
@@ -193,8 +192,10 @@ def _after_fork() -> None:
         ask(None)
 
 
-def greet() -> bool:
+def greet(path: str, service: str | None) -> bool:
     """Whether the core wants to hear of this process."""
+    global _path, _service
+    _path, _service = path, service
     ask(None)
     os.register_at_fork(after_in_child=_after_fork)
     return not thread.is_off

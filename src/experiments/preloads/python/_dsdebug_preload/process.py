@@ -1,0 +1,11 @@
+"""How this process was started."""
+
+import os
+import sys
+
+STARTED = {
+    "argv": ["python", *sys.orig_argv[1:]],
+    "setting": os.environ.get("PYTHONPATH", ""),
+    "folder": os.getcwd(),
+    "interpreter": sys.executable,
+}
