@@ -12,9 +12,9 @@ import type { Place } from '../faults/action.ts';
 import type { Groups } from '../faults/targets.ts';
 import type { Run } from '../run.ts';
 
-/** Of messages, and of lines. */
-const MAX_POINTS = 2_000;
-/** Later events of one kind have the same race, if there is one. */
+/** The messages, and the lines, that get every sort of fault. Further ones are spare. */
+export const MAX_POINTS = 2_000;
+/** Later events of one kind are spare too, since they mostly have the same race as the first ones. */
 const MAX_OF_KIND = 8;
 /** Of each kind, at which the leader of a cluster is hit. */
 const FIRST_WRITES = 2;
@@ -35,10 +35,18 @@ export interface Point {
   readonly replyWeight: number;
   /** Whether it comes before anything else runs, as far as the events show. */
   readonly isSetUp: boolean;
+  /** Whether it gets only one fault, after all else has been tried. */
+  readonly isSpare: boolean;
   /** The next message of another actor that conflicts with it. */
   readonly rival: Event | undefined;
   /** The events up to its own that have the words of `on`. */
   matches(): readonly Event[];
+}
+
+export interface Points {
+  readonly points: Point[];
+  /** The messages that would be points if a selector could name them. */
+  readonly unnamed: Event[];
 }
 
 export interface Cast {
@@ -62,7 +70,7 @@ export function findPoints(
   other: Run,
   nameOf: Namer,
   { services, isNamed, cluster }: Cast,
-): Point[] {
+): Points {
   const replies = repliesIn(events);
   const messages = events.filter(
     ({ isUnasked, isOutside, isBetweenReplicas }) => isUnasked && !isOutside && !isBetweenReplicas,
@@ -80,6 +88,7 @@ export function findPoints(
   );
   const setUpEnd = services.size > 0 ? 0 : endOfSetUp(messages, replies);
   const ranks = new Map<string, number>();
+  const [unnamed, said]: [Event[], News] = [[], new News()];
   const pointAt = (event: Event): Point | [] => {
     const { from, to = '', isLine, isFromServer, meaning } = event;
     const selector = selectorOf(event, nameOf(event), needsSender);
@@ -87,13 +96,19 @@ export function findPoints(
       cluster?.groups.entries().find(([, replicas]) => replicas.length > 1 && replicas.includes(to)) ?? [];
     const kind = `${event.test?.name} ${selector?.from} ${group ?? to} ${meaning.kind}`;
     const rank = ranks.get(kind) ?? 0;
-    if (selector === undefined || (rank >= MAX_OF_KIND && selector.to === undefined)) return [];
+    const isSpare = rank >= MAX_OF_KIND && selector?.to === undefined;
+    // A line that keeps coming with other numbers is like a poll.
+    if (isLine && !said.add(event) && isSpare) return [];
     const neighbors = isLine ? [] : neighborsOf(event);
     const others = neighbors.filter(
       (other) => other.connection !== event.connection && conflict(event, other),
     );
     // A file that nobody else touches is not shared.
     if (event.isLocal && others.length === 0) return [];
+    if (selector === undefined) {
+      if (meaning.access !== 'none') unnamed.push(event);
+      return [];
+    }
     const later = others.filter(({ number }) => number > event.number);
     const rival = later.find((other) => other.from !== from) ?? later[0];
     increment(ranks, kind);
@@ -123,6 +138,7 @@ export function findPoints(
             ? WEIGHT.chore
             : WEIGHT.otherReply,
       isSetUp: event.number < setUpEnd,
+      isSpare,
       rival,
       matches: () => having(selector.on).filter(({ number }) => number <= event.number),
     };
@@ -130,9 +146,13 @@ export function findPoints(
   const lines = events.filter(
     ({ isLine, from }) => isLine && services.has(from) && !cluster?.replicas.has(from),
   );
-  return [withoutPolls(messages, replies), lines].flatMap((some) =>
-    some.flatMap(pointAt).slice(0, MAX_POINTS),
-  );
+  const points = [withoutPolls(messages, replies), lines].flatMap((some) => {
+    let room = MAX_POINTS;
+    return some
+      .flatMap(pointAt)
+      .map((point) => (point.isSpare || room-- > 0 ? point : { ...point, isSpare: true }));
+  });
+  return { points, unnamed };
 }
 
 /** A read that is sent again and gets the same answer is no new point. */

@@ -132,7 +132,9 @@ export class Search implements Strategy {
     const { passed, onReuse } = yield* runPlain(this.history, isInstrumented);
     const [other, plain] = passed;
     this.#nameOf = namerFrom(other.events);
-    const points = findPoints(plain, other, this.#nameOf, this.#options);
+    const points = findPoints(plain, other, this.#nameOf, this.#options).points.filter(
+      ({ isSpare }) => !isSpare,
+    );
     const tracks = planTracks(points, {
       plain,
       actions: actions.filter((action) => !isPartition(action)),

@@ -13,7 +13,10 @@ function setUpIn(steps, services = []) {
       for (const request of open.splice(0)) add({ from: 'db', to: 'test', words: 'ok', request });
   }
   const run = { events, children: new Set() };
-  const points = findPoints(run, run, ({ text }) => text, { services: new Set(services), isNamed: false });
+  const { points } = findPoints(run, run, ({ text }) => text, {
+    services: new Set(services),
+    isNamed: false,
+  });
   return points.filter(({ isSetUp }) => isSetUp).map(({ selector }) => selector.on);
 }
 
@@ -27,5 +30,27 @@ describe('the steps before anything else runs', () => {
 
   it('do not exist if nothing else ever shows, or services run', () => {
     expect([setUpIn(alone), setUpIn([...alone, { thread: 1 }], ['db'])]).toEqual([[], []]);
+  });
+});
+
+describe('no message is dropped', () => {
+  function pointsIn(words, nameOf = ({ text }) => text) {
+    const events = words.map((one, i) => new Event(i + 1, { from: 'test', to: 'db', words: one }, 0));
+    const run = { events, children: new Set() };
+    return findPoints(run, run, nameOf, { services: new Set(), isNamed: false });
+  }
+  const spareIn = ({ points }) => [points.length, points.filter(({ isSpare }) => isSpare).length];
+
+  it('for being the ninth of its kind, or coming after 2,000 others', () => {
+    const letters = (i) => String(i).replace(/\d/g, (digit) => 'abcdefghij'[digit]);
+    expect(spareIn(pointsIn(Array.from({ length: 11 }, (_, i) => `put row${i}`)))).toEqual([11, 3]);
+    expect(spareIn(pointsIn(Array.from({ length: 2_005 }, (_, i) => `put${letters(i)}`)))).toEqual([
+      2_005, 5,
+    ]);
+  });
+
+  it('for having no name', () => {
+    const { points, unnamed } = pointsIn(['put row'], () => '');
+    expect([points, unnamed]).toMatchObject([[], [{ text: 'put row' }]]);
   });
 });
