@@ -1,4 +1,5 @@
 import { realpathSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { builtFile, packageVersion } from '#common/package-files';
 import {
@@ -11,7 +12,7 @@ import type { NamedSystem } from '#experiments/tool/named-systems';
 import { parseSources } from '#sources/config';
 import type { SourceConfig } from '#sources/source';
 import { buildServer, connectStreams } from '../server.ts';
-import { createService } from '../service/service.ts';
+import { createService, type Service } from '../service/service.ts';
 import { WorkerService } from '../service/worker-service.ts';
 import { log } from '../tools/logger.ts';
 
@@ -20,6 +21,9 @@ const DEFAULT_BUDGET_MS = 45_000;
 
 /** How long running calls may still answer after stdin has ended, as when a script pipes its requests in. */
 const SHUTDOWN_GRACE_MS = 1500;
+
+/** How long a canceled experiment may take to end its programs and finish its recording. */
+const EXPERIMENT_GRACE_MS = 10_000;
 
 /** A script calls at once and gains nothing from a warm-up. A model takes seconds to make its first call. */
 const WARM_UP_DELAY_MS = 500;
@@ -46,10 +50,8 @@ export async function serve(folders: readonly string[], definitions: readonly st
   for (const problem of [...problems, ...ofSettings]) await log('warn', problem);
   if (baseFolder === undefined) await log('warn', `No log file can be read or written. ${HOW_TO_ALLOW}`);
   const budgetMs = Number(process.env.DSDEBUG_BUDGET_MS);
-  const service = new WorkerService(
-    () => startWorker(allowed, sources),
-    createService(allowed, sources, systems),
-  );
+  const local = withSettled(createService(allowed, sources, systems));
+  const service = new WorkerService(() => startWorker(allowed, sources), local);
   const server = buildServer({
     service,
     version: packageVersion(),
@@ -61,7 +63,9 @@ export async function serve(folders: readonly string[], definitions: readonly st
   const unanswered = await connectStreams(server, process.stdin, process.stdout);
 
   const end = (code: number): void => {
-    void Promise.allSettled([server.close(), service.close()]).then(() => process.exit(code));
+    // Closing the server cancels its calls.
+    const experiments = Promise.race([local.settled(), sleep(EXPERIMENT_GRACE_MS)]);
+    void Promise.allSettled([server.close(), service.close(), experiments]).then(() => process.exit(code));
   };
   // The SDK's transport does not notice that its peer is gone.
   const onStdinEnd = (): void => {
@@ -82,6 +86,19 @@ export async function serve(folders: readonly string[], definitions: readonly st
   process.on('uncaughtException', (error) => {
     void log('error', 'uncaught exception', { err: error }).finally(() => end(1));
   });
+}
+
+/** Adds a way to wait for the calls that are running. */
+function withSettled(service: Service): Service & { settled(): Promise<unknown> } {
+  const running = new Set<Promise<unknown>>();
+  return {
+    run(name, input, control) {
+      const call = service.run(name, input, control);
+      running.add(call);
+      return call.finally(() => running.delete(call));
+    },
+    settled: () => Promise.allSettled(running),
+  };
 }
 
 async function readSystems(list: string | undefined): Promise<NamedSystem[]> {

@@ -1,6 +1,6 @@
-/** Runs the programs with which a system without `/proc` tells about its processes. */
+/** Runs programs of the operating system, such as those with which one without `/proc` tells about its processes. */
 
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
@@ -28,6 +28,20 @@ export function outputNow(program: string, args: readonly string[]): string | un
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Runs a shell script once this process has ended, even by SIGKILL. Without `/bin/sh`, as on Windows, nothing runs.
+ * @returns a function that calls this off
+ */
+export function runAfterExit(script: string, ...args: string[]): () => void {
+  // The shell's input closes with this process. In a session of its own, it gets no Ctrl-C.
+  const watcher = spawn('/bin/sh', ['-c', `read _; ${script}`, 'sh', ...args], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
+  watcher.on('error', () => {}).unref();
+  return () => void (watcher.pid !== undefined && watcher.kill('SIGKILL'));
 }
 
 /** Lets a burst of calls share a few readings. Each call gets one that began after it. */

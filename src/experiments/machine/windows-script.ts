@@ -3,9 +3,9 @@
  * which a host such as Claude Desktop does not lend.
  */
 
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { TemporaryFolder } from '#common/temporary-folder';
 
 /** The last line of the script's output. Its host exits with 0 even after an error. */
 export const DONE = 'done';
@@ -83,7 +83,7 @@ else
 WScript.Echo(lines.concat('${DONE}').join('\\n'));
 `;
 
-let path: string | undefined;
+let folder: TemporaryFolder | undefined;
 let holds = 0;
 
 /** The arguments of `cscript` that run a script's file with some words. */
@@ -95,18 +95,17 @@ export function hostArguments(file: string, words: readonly string[]): string[] 
 /** Writes the script on first use. Undefined if there is no folder for it. */
 export function scriptFile(): string | undefined {
   try {
-    if (path === undefined || !existsSync(path)) {
-      if (path === undefined) process.once('exit', removeScript);
-      path = join(mkdtempSync(join(tmpdir(), 'dsdebug-')), 'processes.js');
-      writeFileSync(path, SCRIPT);
-    }
+    if (folder === undefined) process.once('exit', removeScript);
+    if (folder === undefined || !existsSync(folder.path)) folder = new TemporaryFolder();
+    const path = join(folder.path, 'processes.js');
+    if (!existsSync(path)) writeFileSync(path, SCRIPT);
     return path;
   } catch {
     return undefined;
   }
 }
 
-/** Keeps the script's file when this process exits. @returns a function that ends this */
+/** Keeps the script's file when this process exits, and leaves it to the next run. @returns a function that ends this */
 export function holdScript(): () => void {
   holds++;
   return () => void holds--;
@@ -114,7 +113,7 @@ export function holdScript(): () => void {
 
 function removeScript(): void {
   try {
-    if (path !== undefined && holds === 0) rmSync(dirname(path), { recursive: true, force: true });
+    if (holds === 0) folder?.[Symbol.dispose]();
   } catch {
     // It is only a temporary file.
   }

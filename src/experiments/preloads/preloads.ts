@@ -1,13 +1,12 @@
 /** Receives the reports of the preloads of one system, and turns them into events. */
 
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorMessage } from '#common/errors';
 import { Conversation, type Shared } from './conversation.ts';
 import { withPreloads } from './environment.ts';
+import { makeGateFolder } from './gate-folder.ts';
 import { Launchers } from './launchers.ts';
 import type { PreloadedProcess } from './processes.ts';
 import { ANSWERS, type Answer, type Report, type ReportOf } from './protocol.ts';
@@ -21,8 +20,8 @@ export interface PreloadHost extends Shared {
 export class Preloads implements Disposable {
   readonly #host: PreloadHost;
   /** Only this user can enter it. */
-  readonly #folder = mkdtempSync(join(tmpdir(), 'dsdebug-'));
-  readonly #launchers = new Launchers(this.#folder);
+  readonly #folder = makeGateFolder();
+  readonly #launchers = new Launchers(this.#folder.path);
   readonly #server = createServer((socket) => this.#accept(socket));
   readonly #sockets = new Set<Socket>();
   /** A thread may be told to wait before its bell has arrived. */
@@ -34,7 +33,7 @@ export class Preloads implements Disposable {
   }
 
   get path(): string {
-    return join(this.#folder, 'gate');
+    return join(this.#folder.path, 'gate');
   }
 
   /** The variables with which a program and its children report here. */
@@ -50,7 +49,7 @@ export class Preloads implements Disposable {
   [Symbol.dispose](): void {
     this.#server.close();
     for (const socket of this.#sockets) socket.destroy();
-    rmSync(this.#folder, { recursive: true, force: true });
+    this.#folder[Symbol.dispose]();
   }
 
   #accept(socket: Socket): void {

@@ -1,30 +1,21 @@
-/** The temporary folders of a cluster. */
+/** A temporary folder in which services keep their data. */
 
 import { randomUUID } from 'node:crypto';
-import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { WatchedFolder } from '../machine/watched-folder.ts';
 
 /** A server that refuses to run as root, such as PostgreSQL, is started as another user, who must be able to write. As in `/tmp`, nobody can then replace another's files. */
 const IS_ROOT = process.getuid?.() === 0;
 
-const open = new Set<Scratch>();
-
-function removeAll(): void {
-  for (const scratch of open) scratch[Symbol.dispose]();
-}
-
 export class Scratch implements Disposable {
-  readonly #root = mkdtempSync(join(tmpdir(), 'dsdebug-'));
+  readonly #root = new WatchedFolder();
   /** Others can enter the root if we are root, but cannot list it to learn this name. */
-  readonly path: string = join(this.#root, randomUUID().slice(0, 8));
+  readonly path: string = join(this.#root.path, randomUUID().slice(0, 8));
 
   constructor() {
-    if (IS_ROOT) chmodSync(this.#root, 0o711);
+    if (IS_ROOT) chmodSync(this.#root.path, 0o711);
     this.folder('');
-    // A server may exit while an experiment waits to be resumed.
-    if (open.size === 0) process.on('exit', removeAll);
-    open.add(this);
   }
 
   /** Creates a folder in it, if that is missing. */
@@ -35,8 +26,6 @@ export class Scratch implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    open.delete(this);
-    if (open.size === 0) process.off('exit', removeAll);
-    rmSync(this.#root, { recursive: true, force: true, maxRetries: 3 });
+    this.#root[Symbol.dispose]();
   }
 }

@@ -2,16 +2,15 @@ import {
   accessSync,
   constants,
   existsSync,
-  mkdtempDisposableSync,
   readFileSync,
   realpathSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { errorCode, errorMessage } from '#common/errors';
 import { plural } from '#common/plural';
+import { TemporaryFolder } from '#common/temporary-folder';
 import { UserError } from '#common/user-error';
 import { Database } from './database.ts';
 import { type Connection, type Driver, storeFailure } from './driver.ts';
@@ -108,7 +107,7 @@ function snapshot(driver: Driver, path: string, unsafe: boolean): Connection {
 function recoverImage(driver: Driver, path: string, journals: readonly string[]): Buffer {
   const files = ['', ...journals].map((suffix) => ({ suffix, bytes: readFileSync(path + suffix) }));
   try {
-    using folder = mkdtempDisposableSync(join(tmpdir(), 'dsdebug-'));
+    using folder = new TemporaryFolder();
     const copy = join(folder.path, 'copy.db');
     for (const { suffix, bytes } of files) writeFileSync(copy + suffix, bytes);
     {

@@ -1,0 +1,38 @@
+/** The temporary folders of an experiment. They also go when this process exits, and soon after it is killed. */
+
+import { TemporaryFolder } from '#common/temporary-folder';
+import { attempt } from './attempt.ts';
+import { runAfterExit } from './programs.ts';
+
+/** The processes that use the folder are being ended at the same time, and may write to it until then. */
+const REMOVE = 'for pause in 2 3; do sleep $pause; rm -rf -- "$1"; done';
+
+const open = new Set<TemporaryFolder>();
+
+/** Their watchers stay, since the services outlive this process by a moment. */
+function removeAll(): void {
+  for (const folder of open) attempt(() => folder[Symbol.dispose]());
+}
+
+export class WatchedFolder implements Disposable {
+  readonly path: string;
+  readonly #folder: TemporaryFolder;
+  readonly #callOff: () => void;
+
+  /** @param parent by default the system's folder for temporary files */
+  constructor(parent?: string) {
+    this.#folder = new TemporaryFolder(parent);
+    this.path = this.#folder.path;
+    this.#callOff = runAfterExit(REMOVE, this.path);
+    // A server may exit while an experiment waits to be resumed.
+    if (open.size === 0) process.on('exit', removeAll);
+    open.add(this.#folder);
+  }
+
+  [Symbol.dispose](): void {
+    open.delete(this.#folder);
+    if (open.size === 0) process.off('exit', removeAll);
+    this.#folder[Symbol.dispose]();
+    this.#callOff();
+  }
+}

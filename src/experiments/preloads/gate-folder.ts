@@ -1,0 +1,24 @@
+/** Finds a place for the socket to which the preloads report. */
+
+import { tmpdir } from 'node:os';
+import { resolve } from 'node:path';
+import { removeAbandoned } from '#common/temporary-folder';
+import { UserError } from '#common/user-error';
+import { attempt } from '../machine/attempt.ts';
+import { WatchedFolder } from '../machine/watched-folder.ts';
+
+/** The path of a Unix socket has at most 103 bytes on macOS, of which `/dsdebug-XXXXXX/gate` takes 20. */
+const MAX_PARENT_BYTES = 83;
+
+/** In `TMPDIR`, unless that is too long, as in a build sandbox. @throws UserError if there is no place */
+export function makeGateFolder(): WatchedFolder {
+  const parents = [tmpdir(), '/tmp', process.env.XDG_RUNTIME_DIR, '/var/tmp', '/dev/shm'];
+  for (const parent of parents.flatMap((each) => (each ? resolve(each) : []))) {
+    const folder = Buffer.byteLength(parent) <= MAX_PARENT_BYTES && attempt(() => new WatchedFolder(parent));
+    if (folder) return folder;
+    removeAbandoned(parent);
+  }
+  throw new UserError(
+    `the preloads need a folder for a socket, and neither ${tmpdir()} nor /tmp can have it. Set TMPDIR to a writable folder whose path has at most ${MAX_PARENT_BYTES} bytes.`,
+  );
+}
