@@ -49,6 +49,11 @@ Your verification code is «482913».
 login failed for app with password «qzvktmwhrxbnpd»
 login failed for app using password «swordfish» from 10.0.0.7
 login with password «73920184» refused
+login failed with password «bigshed»
+login failed with password «butterfly»
+login failed using password «nothing» twice
+login failed with password «revolution»
+login failed with password «blue-moon»
 wrong password «qzvktmwhrxbnpd» for app
 password\u003d«swordfish» set
 [SQL: UPDATE users SET password=%s WHERE id=%s] [parameters: ('«swordfish»', 7)]
@@ -127,6 +132,8 @@ Erlang otp=26 otp_release=26 spin=48291 pin=13 otp: sent
 login with password failed
 connecting with password authentication
 login with password for alice
+login with password succeeded
+logged in with password successfully
 Access denied (using password: YES)
 rejected with password policy violation
 [SQL: UPDATE users SET name=%s WHERE id=%s] [parameters: ('alice', 7)]

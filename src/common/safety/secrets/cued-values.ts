@@ -1,7 +1,7 @@
 // Words such as `key` and `session`, and `password` in a sentence, mostly precede something harmless. After such a cue
 // the form of the value decides.
 import type { TextRange } from '../../text-range.ts';
-import { isNumber, isSecretArgument, readArgument, readValue } from './values.ts';
+import { isCommonWord, isNumber, isPlaceholder, isStatus, readArgument, readValue } from './values.ts';
 
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i;
 /** A path, a URL, an address, a variable, a format, a call, another field, or the version after a request's path. */
@@ -30,12 +30,13 @@ export function looksOpaque(value: string): boolean {
 
 /** What `password` qualifies in a sentence, or what comes next if it stands alone. */
 const AFTER_PASSWORD =
-  /^(?:auth[a-z]{0,12}|log[io]n|grant|flow|hash(?:es)?|policy|rules?|reset|change|recovery|check|prompt|file|field|input|length|strength|manager|store|cache|callback|provider|encoder|support|mode|method|type|credentials?|expiry|fails?|failure|succeeds|works|took|sent|given|but|then|that|which|because|since|via|over|after|before|again|too|[a-z]{2,20}(?:ion|ity|ment|ly))$/i;
+  /^(?:auth[a-z]{0,12}|log[io]n|grant|flow|hash(?:es)?|policy|rules?|reset|change|recovery|check|prompt|file|field|input|length|strength|manager|store|cache|callback|provider|encoder|support|mode|method|type|credentials?|expiry|fails?|failure|succeeds|works|took|sent|given|but|then|that|which|because|since|via|over|after|before|again|too|expiration|validation|verification|encryption|protection|rotation|complexity|security|management|successfully|(?:in)?correctly|provided|supplied|specified|stored|saved|changed|updated|refused|succeeded|returned|timed|protected|based|hashing|using)$/i;
 
-/** Any word that does not continue the sentence. */
+/** Any word but the listed ones. An ending proves nothing: `bigshed` and `butterfly` are passwords. */
 function isNoProse(value: string): boolean {
-  const isWord = /^[a-z]{4,64}$/i.test(value) && !AFTER_PASSWORD.test(value);
-  return isWord && isSecretArgument({ text: value, isQuoted: false });
+  const isListed =
+    AFTER_PASSWORD.test(value) || isCommonWord(value) || isStatus(value) || isPlaceholder(value);
+  return /^\p{L}[\p{L}_-]{3,63}$/u.test(value) && !isListed;
 }
 
 /** Keys that address data, and tokens that mark a position. */

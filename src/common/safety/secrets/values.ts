@@ -26,8 +26,9 @@ const STATUS =
   /^(?:ok|on|off|n\/a|(?:dis|en)abled|expired|(?:in)?valid|missing|required|revoked|failed|failure|success|denied|rejected|accepted|unset|done|completed?)[.!]?$/i;
 const NUMBER = /^(?:-?\d{1,40}|0x[\da-f]{1,16})$/i;
 /** Words that follow the name of an option or a command in a sentence. */
-const PROSE =
-  /^(?:a|an|the|and|or|is|are|was|has|not|to|in|at|as|by|of|for|from|with|without|when|if|must|may|can|cannot|should|will|does|instead|only|set|option|flag|argument|parameter|directive|setting|config|configuration|command|value|password|user|error|request|timeout|mismatch|successful|requires|[a-z]{2,20}(?:ed|ing))[.,:;!)]?$/i;
+const COMMON_WORD =
+  /^(?:a|an|the|and|or|is|are|was|has|not|to|in|at|as|by|of|for|from|with|without|when|if|must|may|can|cannot|should|will|does|instead|only|set|option|flag|argument|parameter|directive|setting|config|configuration|command|value|password|user|error|request|timeout|mismatch|successful|requires)[.,:;!)]?$/i;
+const PARTICIPLE = /^[a-z]{2,20}(?:ed|ing)[.,:;!)]?$/i;
 
 /** Reads the value of a key. An unquoted one ends at punctuation; see {@link endOfSecret}. */
 export function readValue(text: string, at: number): WrittenValue {
@@ -96,9 +97,18 @@ export function withMoreWords(text: string, value: WrittenValue): WrittenValue {
   return isParameter || isSentence(words) ? value : unquoted(value.start, words);
 }
 
+/** Whether a word is one of the few that usually follow the name of an option or a command. */
+export function isCommonWord(word: string): boolean {
+  return COMMON_WORD.test(word);
+}
+
+function isProse(word: string): boolean {
+  return isCommonWord(word) || PARTICIPLE.test(word);
+}
+
 /** Whether words are prose, and not a passphrase. */
 export function isSentence(words: string): boolean {
-  return words.split(' ').some((word) => PROSE.test(word) || isStatus(word));
+  return words.split(' ').some((word) => isProse(word) || isStatus(word));
 }
 
 /** Whether a value is empty, a mask, a placeholder or the header of a YAML block. */
@@ -128,6 +138,6 @@ export function isSecretArgument({ text, isQuoted }: Pick<WrittenValue, 'text' |
   return (
     !/^(?:-|\[REDAC|[<[(`][a-z_*-]{1,40}(?:[>\])`]|$)|\W{1,3}$)/i.test(text) &&
     !isStatus(text) &&
-    !PROSE.test(text)
+    !isProse(text)
   );
 }
