@@ -131,12 +131,18 @@ export function maskSecrets(text: string): string {
   return masked;
 }
 
+/** Where the secrets of a text are, as far as one pass finds them. The ranges may overlap. */
+export function findSecrets(text: string): TextRange[] {
+  const ranges: TextRange[] = [];
+  for (const find of FINDERS) for (const range of find(text)) ranges.push(range);
+  return ranges;
+}
+
 function maskAnew(text: string): string {
   const plain = text.replace(COLOR, '');
   let masked = plain;
   for (let pass = 0; pass < MAX_PASSES; pass++) {
-    const ranges: TextRange[] = [];
-    for (const find of FINDERS) for (const range of find(masked)) ranges.push(range);
+    const ranges = findSecrets(masked);
     const next = ranges.length === 0 ? masked : redactRanges(masked, ranges);
     if (next === masked) break;
     masked = next;

@@ -9,8 +9,10 @@ const REACH = 40;
 const MAX_KEYS = 16;
 const MAX_DEPTH = 12;
 
+/** Whether two events of one run touch the same thing. The names decide unless the places of both are known. */
 export function sharesKey(a: Event, b: Event): boolean {
-  return shareKey(a.meaning.keys, b.meaning.keys);
+  const [these, those] = [a.meaning.places, b.meaning.places];
+  return these && those ? shareKey(these, those) : shareKey(a.meaning.keys, b.meaning.keys);
 }
 
 /** Whether their order can matter: they share a key, and one of them writes. */
@@ -20,18 +22,16 @@ export function conflict(a: Event, b: Event): boolean {
 
 /** Returns a function that gives the messages near one that share a key with it, in their order. */
 export function neighborsIn(messages: readonly Event[]): (event: Event) => Event[] {
-  const [byKey, byParent] = [new Map<string, Event[]>(), new Map<string, Event[]>()];
-  for (const event of messages)
-    for (const key of keysOf(event)) {
-      byKey.getOrInsert(key, []).push(event);
-      for (const parent of parentsOf(key)) byParent.getOrInsert(parent, []).push(event);
-    }
+  const placed = messages.filter(({ meaning }) => meaning.places);
+  const unplaced = messages.filter(({ meaning }) => !meaning.places);
+  const [byPlace, placedByName, unplacedByName] = [
+    indexOf(placed, 'places'),
+    indexOf(placed, 'keys'),
+    indexOf(unplaced, 'keys'),
+  ];
   return (event) => {
-    const lists = keysOf(event).flatMap((key) => [
-      byParent.get(key),
-      ...[key, ...parentsOf(key)].map((one) => byKey.get(one)),
-    ]);
-    const near = lists.flatMap((list = []) => {
+    const lists = [...unplacedByName(event), ...(event.meaning.places ? byPlace : placedByName)(event)];
+    const near = lists.flatMap((list) => {
       const at = partitionPoint(list.length, (i) => (list[i]?.number ?? 0) < event.number);
       return list.slice(Math.max(0, at - REACH), at + REACH);
     });
@@ -39,8 +39,20 @@ export function neighborsIn(messages: readonly Event[]): (event: Event) => Event
   };
 }
 
-function keysOf({ meaning }: Event): readonly string[] {
-  return meaning.keys.slice(0, MAX_KEYS);
+/** Returns a function that gives the lists of the messages that have one of an event's keys, or a path above or below it. */
+function indexOf(messages: readonly Event[], field: 'keys' | 'places'): (event: Event) => Event[][] {
+  const keysOf = ({ meaning }: Event): readonly string[] => meaning[field]?.slice(0, MAX_KEYS) ?? [];
+  const [byKey, byParent] = [new Map<string, Event[]>(), new Map<string, Event[]>()];
+  for (const event of messages)
+    for (const key of keysOf(event)) {
+      byKey.getOrInsert(key, []).push(event);
+      for (const parent of parentsOf(key)) byParent.getOrInsert(parent, []).push(event);
+    }
+  return (event) =>
+    keysOf(event).flatMap((key) => [
+      byParent.get(key) ?? [],
+      ...[key, ...parentsOf(key)].map((one) => byKey.get(one) ?? []),
+    ]);
 }
 
 /** `a` and `a/b` for `a/b/c`. */

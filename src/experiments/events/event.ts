@@ -1,9 +1,9 @@
 /** One thing that a process does to something shared: a message, a reply, or a line of output. */
 
 import type { Action } from '#common/fault';
-import { maskSecrets } from '#common/safety/mask-secrets';
 import { nowMs } from '../clock.ts';
 import { type Decode, type Meaning, meaningOfLine, meaningOfWords } from './meaning.ts';
+import { runSecrets } from './run-secrets.ts';
 
 /**
  * How a request waits, if not for a prompt reply.
@@ -94,7 +94,10 @@ export class Event {
   /** For a line in which a replica tells of leaders or of its own role, the part that does. */
   ofRoles: string | undefined;
   readonly #decode: Decode;
+  readonly #secrets = runSecrets();
   #text: string | undefined;
+  /** That of the known secrets when the text was masked. */
+  #version = 0;
   #meaning: Meaning | undefined;
 
   constructor(number: number, facts: EventFacts, timeMs: number = nowMs()) {
@@ -121,14 +124,18 @@ export class Event {
     this.#decode = facts.decode ?? (facts.to === undefined ? meaningOfLine : meaningOfWords);
   }
 
-  /** All its words, masked. */
+  /** All its words, masked. A value that turns out to be a secret later is masked from then on. */
   get text(): string {
-    this.#text ??= maskSecrets(this.words);
-    return this.#text;
+    if (this.#text !== undefined && this.#version === this.#secrets.version) return this.#text;
+    const text = this.#text === undefined ? this.#secrets.mask(this.words) : this.#secrets.hide(this.#text);
+    if (text !== this.#text) this.#meaning = undefined;
+    [this.#text, this.#version] = [text, this.#secrets.version];
+    return text;
   }
 
   get meaning(): Meaning {
-    this.#meaning ??= this.#decode(this.text);
+    const { text } = this;
+    this.#meaning ??= this.#decode(text);
     return this.#meaning;
   }
 

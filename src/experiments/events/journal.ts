@@ -2,6 +2,7 @@
 
 import { nowMs } from '../clock.ts';
 import { Event, type EventFacts } from './event.ts';
+import { runSecrets } from './run-secrets.ts';
 
 /** What can be done to a message that is about to be delivered. */
 export interface Gate {
@@ -44,6 +45,7 @@ export class Journal {
   }
 
   arrive(facts: EventFacts): Event {
+    runSecrets().spare(facts.from);
     const event = new Event(++this.#count, facts);
     for (const watcher of this.#watchers) watcher.onArrival?.(event);
     return event;

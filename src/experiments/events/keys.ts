@@ -5,6 +5,11 @@ export function shareKey(these: readonly string[], those: readonly string[]): bo
   return these.some((a) => those.some((b) => a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`)));
 }
 
+/** The place of a key in a database. The database has no slash in it, so that it is no parent of anything. */
+export function placeIn(database: string, key: string): string {
+  return `${database.replaceAll('/', '\0')}\0${key}`;
+}
+
 /** The collection that a key belongs to: `seat` for `seat:7`, and `/tasks` for `/tasks/lint`. */
 export function resourceOf(key: string): string {
   const end = key.slice(1).search(/[/:]/);

@@ -3,7 +3,13 @@
 export interface Meaning {
   /** `none` for what touches no data, such as a handshake, a health check or a line of output. */
   readonly access: 'read' | 'write' | 'none';
+  /** As they are shown and stored. They are the same in every run. */
   readonly keys: readonly string[];
+  /**
+   * Its keys with the folder or database that has them, if that is known. They tell `TMP/result` in one temporary folder
+   * from `TMP/result` in another, and hold only within one run.
+   */
+  readonly places?: readonly string[] | undefined;
   /** The part of its text that names it, usually its operation and key. Empty if no part does. */
   readonly head: string;
   /** The same for events that differ only in their keys and ids. */

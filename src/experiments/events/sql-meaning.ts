@@ -1,6 +1,7 @@
 /** What statements of SQL read and write. Their keys are their tables, since finding the rows would take a parser. */
 
 import { distinct } from '#common/collections';
+import { placeIn } from './keys.ts';
 import type { Decode, Meaning } from './meaning.ts';
 
 const READ_CHARS = 4_000;
@@ -8,7 +9,7 @@ const MAX_HEAD_CHARS = 100;
 const MAX_REMEMBERED = 50;
 /** The name of a table, with or without its schema and quotes. `FOR UPDATE` and `DO UPDATE` are followed by none. */
 const TABLE =
-  /\b(?:FROM|INTO|JOIN|COPY|TRUNCATE(?: TABLE)?|TABLE(?: IF(?: NOT)? EXISTS)?|(?<!FOR |DO |KEY )UPDATE) (?:ONLY )?(?:["`]?\w{1,64}["`]?\.)?["`]?([a-z_]\w{0,63})["`]?/gi;
+  /\b(?:FROM|INTO|JOIN|COPY|TRUNCATE(?: TABLE)?|TABLE(?: IF(?: NOT)? EXISTS)?|(?<!FOR |DO |KEY )UPDATE) (?:ONLY )?(?:["`]?([\w-]{1,64})["`]?\.)?["`]?([a-z_]\w{0,63})["`]?/gi;
 const CHANNEL = /^(?:LISTEN|NOTIFY) "?(\w{1,64})/i;
 const WRITING = /\b(?:INSERT INTO|DELETE FROM|MERGE INTO)\b|(?<!FOR |KEY )\bUPDATE /i;
 const READS = new Set(['SELECT', 'WITH', 'VALUES', 'TABLE', 'FETCH', 'EXPLAIN', 'LISTEN']);
@@ -17,22 +18,44 @@ const CHORES = new Set(
 );
 const ENDS = new Set(['COMMIT', 'END', 'ROLLBACK']);
 
+/** The database of a table, given the name before the table's in a statement, as in `shop.orders`. Undefined if unknown. */
+export type DatabaseOf = (qualifier: string | undefined) => string | undefined;
+
+interface Executed {
+  readonly code: string;
+  readonly databaseOf: DatabaseOf;
+}
+
 /**
  * Follows the statements of one connection, since `COMMIT` writes what its transaction has changed. The function that it
  * returns takes the code of a statement without its comments and strings.
  */
-export function sqlDecoder(): (operation: string, code: string) => Decode {
-  let transaction: string[] = [];
-  return (operation, code) => {
+export function sqlDecoder(): (operation: string, code: string, databaseOf: DatabaseOf) => Decode {
+  let transaction: Executed[] = [];
+  return (operation, code, databaseOf) => {
+    const own = { code: code.slice(0, READ_CHARS), databaseOf };
     const ended = ENDS.has(operation) ? transaction : undefined;
     if (ended || operation === 'BEGIN' || operation === 'START') transaction = [];
-    else if (operation !== 'SELECT' && transaction.push(code.slice(0, READ_CHARS)) > MAX_REMEMBERED)
-      transaction.shift();
-    return (text) => {
-      const meaning = meaningOf(operation, code.slice(0, READ_CHARS), text);
-      return ended ? { ...meaning, keys: distinct(ended.flatMap(tablesIn)) } : meaning;
-    };
+    else if (operation !== 'SELECT' && transaction.push(own) > MAX_REMEMBERED) transaction.shift();
+    return (text) => ({
+      ...meaningOf(operation, own.code, text),
+      ...(ended && { keys: distinct(ended.flatMap(({ code }) => tablesIn(code))) }),
+      places: placesOf(ended ?? [own]),
+    });
   };
+}
+
+function placesOf(statements: readonly Executed[]): string[] | undefined {
+  const places = new Set<string>();
+  for (const { code, databaseOf } of statements) {
+    const channels = (CHANNEL.exec(code)?.slice(1) ?? []).map((name) => ['', undefined, name]);
+    for (const [, qualifier, name = ''] of [...code.matchAll(TABLE), ...channels]) {
+      const database = databaseOf(qualifier);
+      if (database === undefined) return undefined;
+      places.add(placeIn(database, name.toLowerCase()));
+    }
+  }
+  return [...places];
 }
 
 function meaningOf(operation: string, code: string, text: string): Meaning {
@@ -48,6 +71,7 @@ function meaningOf(operation: string, code: string, text: string): Meaning {
   return { access: isChore ? 'none' : access, keys, head, kind: [operation, ...keys].join(' ') };
 }
 
-function tablesIn(text: string): string[] {
-  return Array.from(text.matchAll(TABLE), ([, name = '']) => name.toLowerCase());
+/** The names of the tables in the code of a statement, in lower case. */
+export function tablesIn(text: string): string[] {
+  return Array.from(text.matchAll(TABLE), ([, , name = '']) => name.toLowerCase());
 }

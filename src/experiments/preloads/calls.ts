@@ -1,18 +1,19 @@
 /** Words the operations on files, databases and programs, and says what they read and write. */
 
 import { hash, randomUUID } from 'node:crypto';
-import { basename, dirname, isAbsolute } from 'node:path';
+import { basename, dirname, isAbsolute, parse } from 'node:path';
 import { maskArguments } from '#common/safety/mask-secrets';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { programName, UNNAMED } from '#formats/files/program-name';
 import type { EventFacts } from '../events/event.ts';
 import { withoutDigits } from '../events/meaning.ts';
+import { runSecrets } from '../events/run-secrets.ts';
 import { sqlDecoder } from '../events/sql-meaning.ts';
 import { MAX_MESSAGE_BYTES } from '../taps/protocols/dissector.ts';
-import { isSecretParameter, veiled } from '../taps/protocols/secrets.ts';
-import { statementReader } from '../taps/protocols/sql.ts';
+import { concealed } from '../taps/protocols/secrets.ts';
+import { bindValues, statementReader } from '../taps/protocols/sql.ts';
 import { joinWords, wordsOf } from '../taps/protocols/words.ts';
-import type { PathNames } from './paths.ts';
+import { type PathNames, realPathOf } from './paths.ts';
 import type { ReportOf } from './protocol.ts';
 
 export type CallFacts = Pick<EventFacts, 'to' | 'words' | 'operation' | 'decode'>;
@@ -24,13 +25,18 @@ export function asName(text: string): string {
   return text.slice(0, 64).replace(/[^\w.-]/g, '_');
 }
 
+/** They act on a symbolic link, and not on what it leads to. */
+const OF_LINKS = new Set(['lstat', 'readlink', 'remove', 'rename', 'replace', 'rm', 'symlink', 'unlink']);
+
 /** `writeFile claims/lint` */
 export function ofFile({ operation, paths, writes }: ReportOf<'file'>, names: PathNames): CallFacts {
   const keys = paths.map((path) => clean(names.nameOf(path)));
+  for (const key of keys) for (const folder of dirname(key).split('/')) runSecrets().spare(folder);
   const words = joinWords([operation, ...keys]);
   const kind = withoutDigits(`${operation} ${writes} ${dirname(keys.at(-1) ?? '')}`);
   const access = writes ? 'write' : 'read';
-  return { to: 'files', words, operation, decode: (head) => ({ access, keys, head, kind }) };
+  const places = paths.flatMap((path) => names.placesOf(path, OF_LINKS.has(operation)));
+  return { to: 'files', words, operation, decode: (head) => ({ access, keys, places, head, kind }) };
 }
 
 /** `run git commit -m done`. What a program does is unknown, so all runs of one program are taken to conflict. */
@@ -44,9 +50,10 @@ export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFact
           others.findIndex((word) => !word.startsWith('--')),
         )
       : 0;
-  const args = maskArguments(
-    others.slice(skipped).map((word) => (isAbsolute(word) ? names.nameOf(word) : word)),
-  );
+  const given = others.slice(skipped).map((word) => (isAbsolute(word) ? names.nameOf(word) : word));
+  runSecrets().spare(basename(file));
+  runSecrets().learnFrom(JSON.stringify(given).slice(0, MAX_MESSAGE_BYTES));
+  const args = maskArguments(given);
   const name = programName(argv);
   const to = asName(name === UNNAMED ? basename(file) : name);
   return {
@@ -62,22 +69,27 @@ export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFact
 
 /** How SQLCipher and its relatives take a passphrase. */
 const ENCRYPTION_KEY = /^ ?(?:PRAGMA (?:\w{1,64}\.)?(?:hex|text)?(?:re)?key\b|ATTACH(?=.{0,1000} KEY\b))/i;
+const LAST_STRING = /['"]([^'"]{1,1000})['"][ ;)]{0,9}$/;
 
 /** Returns a function that follows the statements of one connection to SQLite. */
 export function sqliteReader(names: PathNames): (report: ReportOf<'sql'>) => CallFacts {
   const [read, decoderOf] = [statementReader('sqlite'), sqlDecoder()];
+  let place: string | undefined;
+  let hasAttached = false;
   return ({ database, statement, parameters = [] }) => {
-    const {
-      words,
-      code,
-      operation = 'statement',
-      isSecret,
-    } = read(Buffer.from(statement.slice(0, MAX_MESSAGE_BYTES)));
-    const values = veiled(isSecret || parameters.some(isSecretParameter), clean(joinWords(parameters)));
+    const parsed = read(Buffer.from(statement.slice(0, MAX_MESSAGE_BYTES)));
+    const { words, code, operation = 'statement' } = parsed;
+    const values = concealed(bindValues(parsed, parameters), clean(joinWords(parameters)));
     const to = asName(database === '' ? 'memory' : basename(names.nameOf(database)));
     const keyed = ENCRYPTION_KEY.exec(code);
+    if (keyed) runSecrets().learn(LAST_STRING.exec(statement)?.[1] ?? parameters.at(-1) ?? '', 'named');
+    runSecrets().spare(parse(to).name);
     const shown = keyed ? `${keyed[0]} ${REDACTED}` : joinWords([words, values]);
-    return { to, words: shown, operation, decode: decoderOf(operation, code) };
+    place ??= database === '' ? randomUUID() : realPathOf(database);
+    // Any table may then be in another file.
+    hasAttached ||= /\bATTACH\b/i.test(code);
+    const known = hasAttached ? undefined : place;
+    return { to, words: shown, operation, decode: decoderOf(operation, code, () => known) };
   };
 }
 

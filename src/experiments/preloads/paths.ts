@@ -1,8 +1,10 @@
 /** Gives paths names that are the same in every run. */
 
-import { realpathSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative, sep } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { distinct } from '#common/collections';
+import { placeIn } from '../events/keys.ts';
 
 const TEMPORARY = 'TMP';
 /** pytest numbers the folders of its sessions. */
@@ -17,7 +19,8 @@ export class PathNames {
   readonly #homes: readonly string[];
   readonly #tmp: readonly string[];
   readonly #startMs = Date.now() - CLOCK_MS;
-  readonly #temporary = new Set<string>();
+  /** The temporary folders that the run has made, each with its real path. */
+  readonly #temporary = new Map<string, string>();
 
   /** @param home the working folder */
   constructor(home: string) {
@@ -26,7 +29,9 @@ export class PathNames {
   }
 
   addTemporary(path: string): void {
-    if (this.#temporary.size < MAX_FOLDERS) this.#temporary.add(path);
+    if (this.#temporary.size >= MAX_FOLDERS) return;
+    const real = realPathOf(path);
+    this.#temporary.set(path, real).set(real, real);
   }
 
   /** `claims/lint` below the working folder, `TMP/claims/lint` below a temporary one that the run made, or else as it is. */
@@ -42,6 +47,26 @@ export class PathNames {
     if (pytest === undefined && !this.#isNew(folder)) return path;
     this.addTemporary(folder);
     return TEMPORARY + path.slice(folder.length);
+  }
+
+  /**
+   * What tells a file from all others in a run: its name with its temporary folder, and the same for the path to which
+   * symbolic links lead now.
+   * @param isOfLink whether a link at the end of the path is meant itself, as by `unlink`
+   */
+  placesOf(path: string, isOfLink: boolean): string[] {
+    const real = isOfLink ? join(realPathOf(dirname(path)), basename(path)) : realPathOf(path);
+    return distinct(distinct([path, real]).map((one) => this.#placeOf(one)));
+  }
+
+  /** The outermost temporary folder counts, since removing it also removes those within. */
+  #placeOf(path: string): string {
+    let place = this.nameOf(path);
+    for (let folder = path; folder !== dirname(folder); folder = dirname(folder)) {
+      const real = this.#temporary.get(folder);
+      if (real !== undefined) place = placeIn(real, path.slice(folder.length));
+    }
+    return place;
   }
 
   /** A line of source code is relative to the working folder, or to the folder of packages that has it. */
@@ -64,9 +89,12 @@ function below(roots: readonly string[], path: string): { root: string; rest: st
   );
 }
 
-function realPathOf(path: string): string {
+/** Also of a file that does not exist yet. */
+export function realPathOf(path: string): string {
+  let known = path;
+  while (known !== dirname(known) && !existsSync(known)) known = dirname(known);
   try {
-    return realpathSync.native(path);
+    return join(realpathSync.native(known), path.slice(known.length));
   } catch {
     return path;
   }

@@ -1,5 +1,6 @@
 import {
   closeSync,
+  existsSync,
   ftruncateSync,
   mkdirSync,
   openSync,
@@ -12,8 +13,18 @@ import { dirname, join, resolve } from 'node:path';
 import { errorCode, errorReason } from '#common/errors';
 import { maskArguments, maskSecrets } from '#common/safety/mask-secrets';
 import { RECORDING_MANIFEST, type RecordingManifest } from '#formats/files/recording-manifest';
+import { runSecrets } from '../events/run-secrets.ts';
+import { hideInJson, maskFile } from './mask-file.ts';
 
 const RENAME = { tries: 40, waitMs: 50 };
+
+interface SavedFile {
+  /** Undefined once the recording is finished. */
+  fd: number | undefined;
+  bytes: number;
+  /** The version of the known secrets with which all of it was masked. */
+  maskedAt?: number | undefined;
+}
 
 /** What the manifest says about the processes. */
 export type ProcessOutcomes = Omit<
@@ -32,9 +43,10 @@ export class RecordingFolder {
   readonly startMs: number = Date.now();
   #path: string;
   readonly #onProblem: (problem: string) => void;
-  /** A file has no descriptor once the recording is finished. */
-  readonly #files = new Map<string, { fd: number | undefined; bytes: number }>();
+  readonly #files = new Map<string, SavedFile>();
+  readonly #secrets = runSecrets();
   #manifest: RecordingManifest | undefined;
+  #manifestMaskedAt = 0;
 
   constructor(path: string, onProblem: (problem: string) => void) {
     this.#path = path;
@@ -79,10 +91,27 @@ export class RecordingFolder {
 
   /** Says how the run ended, if it began. A write that is cut short leaves invalid JSON, which also counts as incomplete. */
   finish(outcome: ProcessOutcomes): void {
-    this.#closeFiles();
+    this.maskKnownSecrets();
     const complete = !this.hasFailedWrite && !this.hasLostExports && outcome.missing === undefined;
     if (this.#manifest)
       this.#writeManifest({ ...this.#manifest, ended_at: new Date().toISOString(), ...outcome, complete });
+  }
+
+  /** Masks the secrets that are known by now in all that it has saved. */
+  maskKnownSecrets(): void {
+    const { version } = this.#secrets;
+    this.#closeFiles();
+    for (const [name, file] of this.#files) {
+      if (version === 0 || file.maskedAt === version) continue;
+      this.#attempt(name, () => {
+        const path = join(this.#path, name);
+        // A test may have removed its recording.
+        if (existsSync(path)) file.bytes = maskFile(path, this.#secrets) ?? file.bytes;
+        file.maskedAt = version;
+      });
+    }
+    if (this.#manifest?.ended_at !== undefined && this.#manifestMaskedAt !== version)
+      this.#writeManifest(this.#manifest);
   }
 
   moveTo(path: string): void {
@@ -105,7 +134,7 @@ export class RecordingFolder {
   }
 
   #append(name: string, bytes: Buffer): void {
-    const file = this.#files.get(name) ?? { fd: undefined, bytes: 0 };
+    const file: SavedFile = this.#files.get(name) ?? { fd: undefined, bytes: 0 };
     file.fd ??= openSync(this.#pathOf(name), this.#files.has(name) ? 'r+' : 'wx', 0o600);
     this.#files.set(name, file);
     try {
@@ -117,6 +146,7 @@ export class RecordingFolder {
       throw error;
     }
     file.bytes += bytes.length;
+    file.maskedAt = undefined;
   }
 
   #closeFiles(): void {
@@ -127,11 +157,11 @@ export class RecordingFolder {
   }
 
   #writeManifest(manifest: RecordingManifest): void {
-    this.#manifest = manifest;
+    [this.#manifest, this.#manifestMaskedAt] = [manifest, this.#secrets.version];
+    const text = JSON.stringify(manifest, null, 2);
+    const hidden = this.#secrets.find(text).length > 0 ? hideInJson(text, this.#secrets) : text;
     this.#attempt(RECORDING_MANIFEST, () =>
-      writeFileSync(this.#pathOf(RECORDING_MANIFEST), `${JSON.stringify(manifest, null, 2)}\n`, {
-        mode: 0o600,
-      }),
+      writeFileSync(this.#pathOf(RECORDING_MANIFEST), `${hidden}\n`, { mode: 0o600 }),
     );
   }
 

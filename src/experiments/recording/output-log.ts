@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { MIB } from '#common/quantity';
 import { isCompose } from '#formats/files/program-name';
 import { nowMs, stamp } from '../clock.ts';
+import { runSecrets } from '../events/run-secrets.ts';
 import type { Sink } from './folders.ts';
 
 /** A longer line is split. */
@@ -11,6 +12,9 @@ const MAX_SERVICES = 200;
 /** A line of a container, or Compose's report that it exited. */
 const COMPOSE_LINE = /^(\w[\w.-]{0,127})(?: {1,128}\|(?: |$)|(?= exited with code \d))/;
 const ATTACHING = 'Attaching to ';
+/** Only a line with one of these words is searched for new secrets, and only its start, since a service may print much. */
+const MAY_HAVE_SECRET = /pass(?!e[ds]|ing)|pwd|secret|token|[_a-z-]key|auth|credential|:\/\/[^\s/@]{1,200}@/i;
+const SEARCHED_CHARS = 2_000;
 
 /**
  * Saves the output of a command, with the time of arrival before each line, as `docker logs --timestamps` does. The lines
@@ -72,7 +76,9 @@ export class OutputLog {
         if (isService) name = service;
         const text = isService && prefix !== service ? line.slice(prefix.length) : line;
         texts.set(name, `${texts.get(name) ?? ''}${time} ${text}\n`);
-        this.#onLine?.(line);
+        const start = line.slice(0, SEARCHED_CHARS);
+        if (MAY_HAVE_SECRET.test(start)) runSecrets().learnFrom(start);
+        this.#onLine?.(runSecrets().hide(line));
       }
     }
     for (const [name, text] of texts) this.#sink.appendLog(name, text);

@@ -2,11 +2,13 @@
 
 import { parse } from 'node:path';
 import { errorReason } from '#common/errors';
+import { beginLearning, runSecrets } from '../events/run-secrets.ts';
 import { WIRE_LOG, WireLog } from '../taps/wire-log.ts';
 import type { ProcessOutcomes } from './folder.ts';
 import { Folders } from './folders.ts';
 import { FollowedFile } from './followed-file.ts';
 import { type ExportCounts, noExports } from './receiver/receiver.ts';
+import { learnCommand, learnSurroundings } from './settings-secrets.ts';
 
 const MAX_PROBLEMS_SHOWN = 20;
 
@@ -35,22 +37,35 @@ export class Recording {
   readonly #problems: Set<string>;
   readonly #taken: Set<string>;
   readonly #followed: FollowedFile[];
+  readonly #endLearning: (() => void) | undefined;
 
   /** @throws UserError if the folder or a followed file cannot be used */
   constructor({ out, isRepeated, command, follow, reserved, say }: RecordingSettings, trunk?: Recording) {
     this.path = out;
-    this.say = say;
+    this.say = (message) => say(runSecrets().hide(message));
     this.#command = command;
     this.#taken = new Set(reserved.map((name) => name.toLowerCase()));
     this.#reserved = reserved;
     this.#problems = trunk ? trunk.#problems : new Set();
     this.exports = trunk?.exports ?? noExports();
-    this.folders = new Folders(out, isRepeated, (problem) => this.report(problem), trunk?.folders);
+    this.#endLearning = trunk ? undefined : beginLearning(this);
+    try {
+      this.folders = new Folders(out, isRepeated, (problem) => this.report(problem), trunk?.folders);
+      this.#followed = follow.map(
+        (path) => new FollowedFile(path, this.claim(parse(path).name), this.folders),
+      );
+    } catch (error) {
+      this.#endLearning?.();
+      throw error;
+    }
     this.wireLog = new WireLog(
       (lines) => this.folders.current.append(`${WIRE_LOG}.log`, lines),
       trunk?.wireLog,
     );
-    this.#followed = follow.map((path) => new FollowedFile(path, this.claim(parse(path).name), this.folders));
+    if (trunk) return;
+    for (const name of reserved) runSecrets().spare(name);
+    learnSurroundings();
+    learnCommand(command);
   }
 
   get hasTelemetry(): boolean {
@@ -120,6 +135,8 @@ export class Recording {
   finish(outcome: ProcessOutcomes): void {
     for (const file of this.#followed) file.close();
     this.folders.base.finish({ ...outcome, ...this.outcome });
+    for (const folder of this.folders.all) folder.maskKnownSecrets();
     this.folders.tidy();
+    this.#endLearning?.();
   }
 }

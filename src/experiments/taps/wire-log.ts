@@ -3,9 +3,12 @@
 import { quoteLine } from '#common/safety/quote-line';
 import { stamp } from '../clock.ts';
 import type { Event } from '../events/event.ts';
+import { runSecrets } from '../events/run-secrets.ts';
 
 export const WIRE_LOG = 'wire';
 const MAX_WORDS_CHARS = 1_000;
+/** A secret's context is close to it, so words far beyond the limit need not be masked. */
+const MASKED_CHARS = 4 * MAX_WORDS_CHARS;
 const MAX_OPERATION_CHARS = 200;
 /** Lines are worded and written after their messages have gone on: this much later, or once there are this many. */
 const BATCH = { ms: 10, messages: 256 };
@@ -37,15 +40,19 @@ export class WireLog {
   }
 }
 
+function quote(text: string, maxChars: number): string {
+  return quoteLine(runSecrets().mask(text.slice(0, MASKED_CHARS)), maxChars);
+}
+
 /**
  * `TIME db -> worker #3: OK (answered in 0.41 ms: SET) (held 250 ms)`. A duration is the one that the asker saw. It
  * follows `after` if the request waited by design.
  */
 function lineOf({ route, words, outcome, request, timeMs, leftMs = timeMs, fate, site }: Event): string {
-  let line = `${stamp(leftMs, 6)} ${route}: ${quoteLine(words, MAX_WORDS_CHARS)}`;
+  let line = `${stamp(leftMs, 6)} ${route}: ${quote(words, MAX_WORDS_CHARS)}`;
   if (site !== undefined) line += ` (at ${quoteLine(site, MAX_OPERATION_CHARS)})`;
   if (request !== undefined) {
-    const operation = quoteLine(request.operation ?? 'request', MAX_OPERATION_CHARS).replace(/[()]/g, '');
+    const operation = quote(request.operation ?? 'request', MAX_OPERATION_CHARS).replace(/[()]/g, '');
     const preposition = request.wait === 'blocking' ? 'after' : 'in';
     line += ` (${outcome ?? 'answered'} ${preposition} ${Number((leftMs - request.timeMs).toFixed(2))} ms: ${operation})`;
   } else if (outcome !== undefined) line += ` (${outcome}, unpaired)`;

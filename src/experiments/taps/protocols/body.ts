@@ -3,7 +3,7 @@
 import { brotliDecompressSync, constants, unzipSync, type ZlibOptions, zstdDecompressSync } from 'node:zlib';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { MAX_MESSAGE_BYTES, type Message } from './dissector.ts';
-import { namesSecret } from './secrets.ts';
+import { evidenceOf, learnPayload, namesSecret, veiled } from './secrets.ts';
 import { sizeWords, wordsOf } from './words.ts';
 
 type Decompress = (bytes: Buffer, options: ZlibOptions) => Buffer;
@@ -75,7 +75,9 @@ export function bodyWords(bytes: Buffer, encoding = 'identity'): string {
 function plainWords(bytes: Buffer): string {
   const words = withoutSecretParts(wordsOf(bytes));
   const end = endOfSecretKey(bytes, words);
-  return end !== undefined && end < words.length ? `${words.slice(0, end)} ${REDACTED}` : words;
+  if (end === undefined || end >= words.length) return words;
+  learnPayload(words.slice(end).trimStart().split(' ', 1).join(), 'near');
+  return `${words.slice(0, end)} ${REDACTED}`;
 }
 
 /** Whether bytes begin like no text: with control characters, or with the line feed that tags a Protocol Buffer's first field. */
@@ -118,9 +120,9 @@ function withoutSecretParts(words: string): string {
   const [boundary = ''] = words.split(' ', 1);
   const mask = (part: string): string => {
     const found = FORM_PART.exec(part);
-    return found && namesSecret(found[1])
-      ? `${part.slice(0, found.index + found[0].length)} ${REDACTED} `
-      : part;
+    if (!found || !namesSecret(found[1])) return part;
+    const end = found.index + found[0].length;
+    return `${part.slice(0, end)} ${veiled(true, part.slice(end), evidenceOf(found[1]))} `;
   };
   return words.split(boundary).map(mask).join(boundary);
 }

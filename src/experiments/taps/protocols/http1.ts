@@ -10,7 +10,7 @@ import { binaryPartMeaning, httpRequestMeaning, httpResponseMeaning, partMeaning
 import { asksForEvents, httpRequestFacts, type RequestFacts, secretIn, shownTarget } from './http-request.ts';
 import { http2 } from './http2.ts';
 import { type Input, LINE_FEED, type Parser, type Protocol } from './input.ts';
-import { veiled } from './secrets.ts';
+import { learnHeader, veiled } from './secrets.ts';
 import { StreamedBody } from './streamed-body.ts';
 import { Unanswered } from './unanswered.ts';
 import { readWebSocket } from './websocket.ts';
@@ -26,7 +26,9 @@ type Fields = Map<string, string>;
 /** Reads header or trailer fields, up to the empty line. */
 function* readFields(input: Input, fields: Fields): Parser {
   for (let line = yield* input.line(); line.length > 0; line = yield* input.line()) {
-    const text = line.toString('latin1').toLowerCase();
+    const written = line.toString('latin1');
+    const [text, colon] = [written.toLowerCase(), written.indexOf(':')];
+    if (colon > 0) learnHeader(text.slice(0, colon), written.slice(colon + 1));
     const name = FIELD.exec(text)?.[1];
     if (name) fields.set(name, text.slice(name.length + 1).trim());
   }

@@ -15,7 +15,7 @@ import {
 } from './http-meaning.ts';
 import { asksForEvents, httpRequestFacts, type RequestFacts, secretIn, shownTarget } from './http-request.ts';
 import { Input, type Parser, type Protocol } from './input.ts';
-import { veiled } from './secrets.ts';
+import { learnHeader, veiled } from './secrets.ts';
 import { StreamedBody } from './streamed-body.ts';
 import { joinWords, wordsOf } from './words.ts';
 
@@ -65,6 +65,7 @@ class Half {
   constructor(input: Input, stream: Stream, fields: Fields) {
     this.input = input;
     this.stream = stream;
+    for (const [name, value] of fields) learnHeader(name, value);
     const [method, type] = [fields.get(':method'), fields.get('content-type') ?? ''];
     const path = wordsOf(Buffer.from(fields.get(':path') ?? fields.get(':authority') ?? '', 'latin1'));
     this.status = Number(fields.get(':status'));

@@ -8,7 +8,7 @@ import { MEMCACHED_COMMAND, memcached } from './memcached.ts';
 import { NATS_GREETING, nats } from './nats.ts';
 import { type Line, readLines } from './read-lines.ts';
 import { maskCommand } from './resp-words.ts';
-import { namesSecret, veiled } from './secrets.ts';
+import { learnPayload, namesSecret, veiled } from './secrets.ts';
 import { Unanswered } from './unanswered.ts';
 import { joinWords } from './words.ts';
 
@@ -118,6 +118,7 @@ export function lines(firstLine: string): Protocol {
     isInMail = isContent;
     isLoggingIn ||= login !== undefined && dialect.longLogin?.test(line) === true;
     let { masked, isSecret } = dialect === OTHER ? maskUnknown(line) : { masked: line, isSecret: false };
+    if (login && login !== line) learnPayload(line.slice(login.length).split(' ').at(-1) ?? '', 'named');
     if (isCredential) masked = REDACTED;
     else if (login && login !== line) masked = `${login.trimEnd()} ${REDACTED}`;
     const verb = masked.split(' ', 2)[dialect.isTagged ? 1 : 0] ?? '';

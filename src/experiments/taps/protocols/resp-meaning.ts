@@ -1,6 +1,6 @@
 /** What the commands of Redis and Valkey read and write. */
 
-import { resourceOf } from '../../events/keys.ts';
+import { placeIn, resourceOf } from '../../events/keys.ts';
 import { type Decode, type Meaning, withoutDigits } from '../../events/meaning.ts';
 
 export const setOf = (...lists: string[]): Set<string> => new Set(lists.flatMap((list) => list.split(' ')));
@@ -28,19 +28,40 @@ const SUBCOMMAND_THEN_KEY = setOf('XGROUP XINFO OBJECT');
 const SCRIPTS = setOf('EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO');
 /** By each command, the place of the argument that counts the keys after it. */
 const KEY_COUNT_AT: Readonly<Record<string, number>> = { LMPOP: 0, ZMPOP: 0, BLMPOP: 1, BZMPOP: 1 };
+/** Channels belong to no database, and the other commands can reach a second one. */
+const ACROSS_DATABASES = setOf(
+  'PUBLISH SPUBLISH SUBSCRIBE PSUBSCRIBE SSUBSCRIBE UNSUBSCRIBE PUNSUBSCRIBE SUNSUBSCRIBE MOVE COPY',
+);
 const SCRIPT_KEYS_NAMED = 3;
 const MAX_QUEUED = 50;
 
-/** Follows the commands of one connection, since `EXEC` does what was queued since `MULTI`. */
+interface Command {
+  readonly items: readonly string[];
+  readonly database: string | undefined;
+}
+
+/** Follows the commands of one connection, since `SELECT` chooses their database and `EXEC` does what was queued. */
 export function respDecoder(): (name: string, items: readonly string[]) => Decode {
-  let queued: (readonly string[])[] | undefined;
+  let queued: Command[] | undefined;
+  let selected = '0';
   return (name, items) => {
+    if (name === 'SELECT' || name === 'RESET') selected = items[1] ?? '0';
+    const own = { items, database: ACROSS_DATABASES.has(name) ? undefined : selected };
     const done = name === 'EXEC' ? queued : undefined;
     if (name === 'MULTI') queued = [];
     else if (name === 'EXEC' || name === 'DISCARD') queued = undefined;
-    else if (queued && queued.length < MAX_QUEUED) queued.push(items);
-    return (text) => ({ ...meaningOf(items, text), ...(done && { keys: done.flatMap(keysOf) }) });
+    else if (queued && queued.length < MAX_QUEUED) queued.push(own);
+    return (text) => ({
+      ...meaningOf(items, text),
+      ...(done && { keys: done.flatMap(({ items }) => keysOf(items)) }),
+      places: placesOf(done ?? [own]),
+    });
   };
+}
+
+function placesOf(commands: readonly Command[]): string[] | undefined {
+  if (commands.some(({ database }) => database === undefined)) return undefined;
+  return commands.flatMap(({ items, database = '' }) => keysOf(items).map((key) => placeIn(database, key)));
 }
 
 function meaningOf(items: readonly string[], text: string): Meaning {

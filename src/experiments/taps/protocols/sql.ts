@@ -1,8 +1,12 @@
 /** Reads the text of a statement, for every protocol that carries SQL. */
 
 import { isUtf8 } from 'node:buffer';
+import { once } from '#common/once';
 import { REDACTED } from '#common/safety/secrets/redaction';
-import { mentionsSecret } from './secrets.ts';
+import { runTables } from '../../events/run-secrets.ts';
+import { tablesIn } from '../../events/sql-meaning.ts';
+import { isSecretParameter, mentionsSecret, namesSecret } from './secrets.ts';
+import { type Columns, learnValues, readColumns, type Token, tokenizer } from './sql-columns.ts';
 import { wordsOf } from './words.ts';
 
 /** In MySQL a backslash escapes, `#` begins a comment, `/*!` does not, and double quotes make a string. */
@@ -15,8 +19,10 @@ export interface Statement {
   readonly code: string;
   /** Its first keyword, in capitals. */
   readonly operation: string | undefined;
-  /** Whether it names a secret. Which value goes into which column would take a parser, so all are then masked. */
+  /** Whether it names a secret, or fills a table that has one by the places of its columns. All its values are then masked. */
   readonly isSecret: boolean;
+  /** Read when they are first needed. */
+  readonly columns?: () => Columns;
 }
 
 const OPENING: Record<Dialect, RegExp> = {
@@ -30,6 +36,9 @@ const CREDENTIALS = /\bIDENTIFIED\b/i;
 const DEFINITION = /(?:\b(?:PREPARE|DECLARE) ["`]?|@)(\w{1,64})/gi;
 /** With more names than this, every statement is taken to use one. */
 const MAX_NAMES = 10_000;
+/** A statement that may define columns, or leave them unnamed. */
+const OF_COLUMNS = /\b(?:CREATE|ALTER|COPY|LOAD)\b|\b(?:INSERT|REPLACE)\b[^(;]{1,200}\b(?:VALUES?|SELECT)\b/i;
+const WHOLE_ROWS = /^SELECT \* FROM [^,(]{1,200}(?:$| WHERE )/i;
 const KEYWORD = /[a-z]{2,32}/i;
 
 interface Part {
@@ -51,6 +60,49 @@ export function statementReader(dialect: Dialect): (bytes: Buffer) => Statement 
   };
 }
 
+/** Whether the values of one execution are secret. Those that are secrets themselves are learned. */
+export function bindValues({ isSecret, code, columns }: Statement, values: readonly string[]): boolean {
+  const isNamed = isSecret || values.some(isSecretParameter);
+  if (columns === undefined || !(isNamed || OF_COLUMNS.test(code))) return isNamed;
+  learnValues(columns(), values);
+  // The table may have been described since the statement was prepared.
+  return isNamed || fillsSecretTable(columns());
+}
+
+/** Notes the names of the columns with which a server answers a statement. */
+export function noteResult({ code }: Statement, names: readonly string[]): void {
+  const areSecret = names.map(namesSecret);
+  const isWhole = WHOLE_ROWS.test(code);
+  if (names.length === 0 || (!isWhole && !areSecret.includes(true))) return;
+  const tables = tablesIn(code);
+  if (isWhole && tables.length === 1) runTables().noteOrder(tables.join(), areSecret);
+  else if (areSecret.includes(true)) noteSecretIn(tables);
+}
+
+/** Of several tables, a secret's column may be in each whose columns are not known. */
+function noteSecretIn(tables: readonly string[]): void {
+  for (const table of tables)
+    if (tables.length === 1 || runTables().orderOf(table) === undefined) runTables().noteSecret(table);
+}
+
+/** Whether a statement uses a table in which the run has shown a secret's column. */
+export function usesSecretTable({ code }: Statement): boolean {
+  return tablesIn(code).some((table) => runTables().hasSecret(table));
+}
+
+function fillsSecretTable({ unnamed }: Columns): boolean {
+  return unnamed.some((table) => runTables().hasSecret(table));
+}
+
+function tokensOf(parts: readonly Part[]): Token[] {
+  const tokensIn = tokenizer();
+  return parts.flatMap(({ type, text }) => {
+    if (type !== 'string') return type === 'code' ? tokensIn(text) : [];
+    const quoteChars = text.startsWith('$') ? text.indexOf('$', 1) + 1 : 1;
+    return { value: text.slice(/^e/i.test(text) ? 2 : quoteChars, -quoteChars) };
+  });
+}
+
 function readStatement(given: Buffer, dialect: Dialect, usesSecret: (code: string) => boolean): Statement {
   // A driver may put raw bytes into its strings, and it is still text.
   const bytes = isUtf8(given) ? given : Buffer.from(given.toString());
@@ -59,17 +111,30 @@ function readStatement(given: Buffer, dialect: Dialect, usesSecret: (code: strin
   const plain = parts.length === 1 ? wordsOf(bytes) : undefined;
   const code = plain ?? join(parts.map(({ type, text }) => (type === 'code' ? text : ' ')));
   // A table of settings has the name in a string: `WHERE name = 'api_key'`.
+  const columns = once(() => readColumns(tokensOf(parts)));
+  const isMentioned = mentionsSecret(code);
+  // Each statement of a script has its own tables.
+  for (const one of isMentioned ? code.split(';') : []) if (mentionsSecret(one)) noteSecretIn(tablesIn(one));
+  const isOfColumns = OF_COLUMNS.test(code);
   const isSecret =
-    mentionsSecret(code) ||
+    (isOfColumns && fillsSecretTable(columns())) ||
+    isMentioned ||
     usesSecret(code) ||
     CREDENTIALS.test(code) ||
     parts.some((part) => part.type === 'string' && mentionsSecret(part.text));
+  if (isSecret || isOfColumns) learnValues(columns(), []);
   const shown = ({ type, text }: Part): string => (type === 'string' && isSecret ? `'${REDACTED}'` : text);
   const words = plain ?? (isSecret ? join(parts.map(shown)) : wordsOf(bytes));
   const operation = KEYWORD.exec(code)?.[0].toUpperCase();
   // The value of a setting needs no quotation marks.
   const valueAt = isSecret && operation === 'SET' ? words.search(/(?<= TO |= ?)[^\s'=]/i) : -1;
-  return { words: valueAt < 0 ? words : words.slice(0, valueAt) + REDACTED, code, operation, isSecret };
+  return {
+    words: valueAt < 0 ? words : words.slice(0, valueAt) + REDACTED,
+    code,
+    operation,
+    isSecret,
+    columns,
+  };
 }
 
 function split(text: string, dialect: Dialect): Part[] {

@@ -10,7 +10,7 @@ import type { MqttTunnel } from './brokers/mqtt-tunnel.ts';
 import type { Side } from './dissector.ts';
 import { partMeaning } from './http-meaning.ts';
 import { type Input, NO_BYTES, type Parser } from './input.ts';
-import { veiled } from './secrets.ts';
+import { learnPayload, veiled } from './secrets.ts';
 import { joinWords, sizeWords, wordsOf } from './words.ts';
 
 const CONTROL_FRAMES: Readonly<Record<number, string>> = { 8: 'Close', 9: 'Ping', 10: 'Pong' };
@@ -48,6 +48,7 @@ export function* readWebSocket(input: Input, side: Side, tunnel: MqttTunnel, isS
     const words = wordsOf(bytes);
     // NATS and STOMP also log in over WebSocket.
     const isLogin = /^(?:CONNECT|STOMP) (?:\{|[a-z-]+:)/.test(words);
+    if (isLogin) learnPayload(words, 'near');
     input.emit(isLogin ? `CONNECT ${REDACTED}` : veiled(isSecret, words) || sizeWords(size), {
       decode: partMeaning,
     });

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { expect, onTestFinished } from 'vitest';
+import { beginLearning } from '#experiments/events/run-secrets';
 import { dissect } from '#experiments/taps/protocols/dissect';
 import type { Message, Side } from '#experiments/taps/protocols/dissector';
 
@@ -22,8 +23,9 @@ function lineOf(side: Side, { words, operation, request, outcome }: Message): st
   return [side === 'client' ? '>' : '<', words, ...parts].filter(Boolean).join(' ');
 }
 
-/** The lines of a whole connection. Each chunk is overwritten after it is read, as a reused buffer would be. */
+/** The lines of a whole connection, in a run of its own. Each chunk is overwritten after it is read, as a reused buffer would be. */
 export function transcript(turns: readonly Turn[]): string[] {
+  beginLearning({})();
   const dissector = dissect();
   const lines = turns.flatMap(([side, bytes]) => {
     const chunk = Buffer.from(bytes);

@@ -2,6 +2,7 @@
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import type { Meaning } from '../../../events/meaning.ts';
+import { learnLogin } from '../secrets.ts';
 import { tableWords } from './amqp-tables.ts';
 import { oneLine, pairWords } from './broker-words.ts';
 import { type Cursor, readAsFarAsKept } from './cursor.ts';
@@ -11,7 +12,7 @@ const EXCHANGE_BIND = '_:2 destination exchange routing-key nowait:bit _:table';
 
 /**
  * By class and method: the name, then the arguments as far as they matter. An argument is a short string, unless its
- * type or its size in bytes follows. `_` is reserved or tells nothing. Nothing is read from `login` on.
+ * type or its size in bytes follows. `_` is reserved or tells nothing. Nothing is shown from `login` on.
  */
 const LAYOUTS: Readonly<Record<number, Readonly<Record<number, string>>>> = {
   10: {
@@ -114,6 +115,21 @@ export interface Method {
   readonly details: string[];
 }
 
+const PLAIN = '\x05PLAIN';
+
+/** The mechanism PLAIN is followed by a length, and then by a zero, the user, a zero and the password. */
+function loginWords(cursor: Cursor): string {
+  const plain = cursor.takeUpTo();
+  const at = plain.indexOf(PLAIN) + PLAIN.length;
+  if (at >= PLAIN.length && at + 4 <= plain.length) {
+    const [, user = '', password = ''] = plain
+      .toString('utf8', at + 4, at + 4 + plain.readUInt32BE(at))
+      .split('\0');
+    learnLogin(user, password);
+  }
+  return REDACTED;
+}
+
 export function readMethod(cursor: Cursor): Method {
   const layout = METHODS.get(cursor.unsigned(4));
   if (!layout) throw new Error('Not a method of AMQP 0-9-1');
@@ -123,7 +139,7 @@ export function readMethod(cursor: Cursor): Method {
   let bits = 1;
   for (const [field = '', type] of layout.fields) {
     let detail = '';
-    if (type === 'login') details.push(REDACTED);
+    if (type === 'login') details.push(loginWords(cursor));
     else if (type === 'table') readAsFarAsKept(() => details.push(tableWords(cursor)));
     else if (type === 'bit') {
       if (bits === 1) bits = cursor.unsigned(1) | 0x100;

@@ -4,7 +4,7 @@ import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../../events/meaning.ts';
 import type { Message, Side } from '../dissector.ts';
 import type { Input, Parser, Protocol } from '../input.ts';
-import { errorWords, isReplyAddress, namesSecret, noteReplyAddress, veiled } from '../secrets.ts';
+import { errorWords, isReplyAddress, learnLogin, namesSecret, noteReplyAddress, veiled } from '../secrets.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { brokerDecoder } from './broker-words.ts';
 import { Cursor, readAsFarAsKept } from './cursor.ts';
@@ -23,6 +23,7 @@ const TYPES = (
   ' CONNECT CONNACK PUBLISH PUBACK PUBREC PUBREL PUBCOMP SUBSCRIBE SUBACK UNSUBSCRIBE UNSUBACK PINGREQ PINGRESP ' +
   'DISCONNECT AUTH'
 ).split(' ');
+const CONNECT_FLAG = { will: 0x04, password: 0x40, user: 0x80 } as const;
 const VERSIONS: Readonly<Record<number, string>> = { 3: '3.1', 4: '3.1.1', 5: '5' };
 /** In place of a packet id, for the requests that have none. Pings count down from theirs. */
 const ID = { login: -1, ping: -2 };
@@ -181,10 +182,27 @@ export function mqtt(): Protocol {
       answer(packet, request, [code], properties, code < FIRST_ERROR ? 'without an acknowledgment' : '');
   }
 
+  /** Reads the rest of a CONNECT. Its client id, will, user and password each come with their length. */
+  function learnCredentials(cursor: Cursor): void {
+    const flags = cursor.unsigned(1);
+    cursor.take(2);
+    const text = (): string => cursor.take(cursor.unsigned(2)).toString();
+    propertiesIn(cursor);
+    text();
+    if (flags & CONNECT_FLAG.will) {
+      propertiesIn(cursor);
+      text();
+      text();
+    }
+    const user = flags & CONNECT_FLAG.user ? text() : '';
+    if (flags & CONNECT_FLAG.password) learnLogin(user, text());
+  }
+
   function onConnect(packet: Packet): void {
     readString(packet.cursor);
     // A bridge sets the highest bit.
     version = packet.cursor.unsigned(1) & 0x7f;
+    readAsFarAsKept(() => learnCredentials(packet.cursor));
     ask(packet, ID.login, joinWords(['CONNECT MQTT', VERSIONS[version], REDACTED]), LOGIN);
   }
 

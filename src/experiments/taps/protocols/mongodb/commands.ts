@@ -2,11 +2,13 @@
 
 import { distinct } from '#common/collections';
 import { REDACTED } from '#common/safety/secrets/redaction';
+import { placeIn } from '../../../events/keys.ts';
 import { type Decode, type Meaning, meaningOfChore } from '../../../events/meaning.ts';
+import { runSecrets } from '../../../events/run-secrets.ts';
 import { namesSecret } from '../secrets.ts';
 import { joinWords } from '../words.ts';
 import { type Document, documentOf, listOf } from './documents.ts';
-import { type Cursor, changesOf, cursors, noteChanges, noteOpening } from './sessions.ts';
+import { type Cursor, changesOf, cursors, type Namespace, noteChanges, noteOpening } from './sessions.ts';
 import { fieldWords, holdsSecretName, nameWords, valueWords, without } from './values.ts';
 
 export interface Command {
@@ -14,6 +16,7 @@ export interface Command {
   readonly type: 'hello' | 'login' | 'other';
   readonly words: string;
   readonly collection?: string | undefined;
+  readonly database?: string | undefined;
   readonly isSecret?: boolean;
   /** Whether the server answers only when something happens, or when a time is over. */
   readonly isWaiting?: boolean;
@@ -72,16 +75,22 @@ export function readCommand(body: Document): Command {
   if (name === 'find' || name === 'aggregate') noteOpening(`${session} ${collection}`, cursor);
   const transaction = body.autocommit === false && `${session} ${valueWords(body.txnNumber).slice(0, 20)}`;
   if (transaction && written.length > 0) noteChanges(transaction, written);
-  const keys = transaction && ENDS.has(name) ? changesOf(transaction) : distinct(written, read);
+  const touched = transaction && ENDS.has(name) ? changesOf(transaction) : [...written, ...read];
   const access = CHORES.has(name) ? 'none' : READS.has(name) && written.length === 0 ? 'read' : 'write';
-  return { name, type: 'other', words, collection, isSecret, cursor, decode: decoderOf(access, head, keys) };
+  const [database, decode] = [collectionOf(body.$db), decoderOf(access, head, touched)];
+  runSecrets().spare(database ?? '');
+  return { name, type: 'other', words, collection, database, isSecret, cursor, decode };
 }
 
 /** @param head the start of the words */
-export function decoderOf(access: Meaning['access'], head: string, keys: readonly string[]): Decode {
+export function decoderOf(access: Meaning['access'], head: string, touched: readonly Namespace[]): Decode {
+  const all = access === 'none' ? [] : touched;
   return (text) => ({
     access,
-    keys: access === 'none' ? [] : keys,
+    keys: distinct(all.map(({ collection }) => collection)),
+    places: all.every(({ database }) => database)
+      ? all.map(({ database = '', collection }) => placeIn(database, collection))
+      : undefined,
     head: text.startsWith(head) ? head : (text.split(' ', 1)[0] ?? ''),
     kind: head,
   });
@@ -94,8 +103,13 @@ function readGetMore(body: Document, session: string | undefined): Command {
   const cursor = cursors.get(valueWords(body.getMore)) ?? cursors.get(`${session} ${collection}`) ?? unknown;
   const words = joinWords(['getMore', collection]);
   // What a waiting cursor reads is told by the batches that the server sends.
-  const decode = decoderOf(cursor.isWaiting ? 'none' : 'read', words, collection ? [collection] : []);
-  return { name: 'getMore', type: 'other', words, collection, ...cursor, cursor, decode };
+  const database = collectionOf(body.$db);
+  const decode = decoderOf(
+    cursor.isWaiting ? 'none' : 'read',
+    words,
+    collection ? [{ database, collection }] : [],
+  );
+  return { name: 'getMore', type: 'other', words, collection, database, ...cursor, cursor, decode };
 }
 
 function withoutDefaults({ ordered, readConcern, ...fields }: Document): Document {
@@ -116,19 +130,26 @@ function collectionsOf(
   name: string,
   collection: string | undefined,
   body: Document,
-): Record<'read' | 'written', string[]> {
+): Record<'read' | 'written', Namespace[]> {
   const stages = listOf(body.pipeline).map(documentOf);
-  const named = (values: readonly unknown[]): string[] =>
-    values.flatMap((value) => collectionOf(documentOf(value).coll ?? value) ?? []);
+  const named = (values: readonly unknown[]): Namespace[] =>
+    values.flatMap((value) => {
+      const { db = body.$db, coll = value } = documentOf(value);
+      const collection = collectionOf(coll);
+      return collection === undefined ? [] : { database: collectionOf(db), collection };
+    });
   const joined = stages.map(
     (stage) => documentOf(stage.$lookup ?? stage.$graphLookup).from ?? stage.$unionWith,
   );
   const filled = stages.map((stage) => stage.$out ?? documentOf(stage.$merge).into ?? stage.$merge);
   const listed = listOf(body.nsInfo).map((info) => {
     const { ns } = documentOf(info);
-    return typeof ns === 'string' ? ns.slice(ns.indexOf('.') + 1) : undefined;
+    return typeof ns === 'string'
+      ? { db: ns.split('.', 1)[0], coll: ns.slice(ns.indexOf('.') + 1) }
+      : undefined;
   });
   const [read, written] = [named(joined), named([...filled, ...listed])];
-  if (collection) (READS.has(name) ? read : written).unshift(collection);
+  if (collection)
+    (READS.has(name) ? read : written).unshift({ database: collectionOf(body.$db), collection });
   return { read, written };
 }

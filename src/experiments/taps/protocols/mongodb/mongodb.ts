@@ -91,9 +91,13 @@ function onReply(input: Input, unanswered: Unanswered, frame: Frame): void {
   else if (!asked.isStream || (outcome === 'failed' && asked.command.type !== 'hello'))
     input.emit(words, { request: asked.message, outcome });
   else {
-    const { type, name, collection } = asked.command;
+    const { type, name, database, collection } = asked.command;
     const head = type === 'hello' ? name : joinWords(['nextBatch', collection]);
-    const decode = decoderOf(hasDocuments ? 'read' : 'none', head, collection ? [collection] : []);
+    const decode = decoderOf(
+      hasDocuments ? 'read' : 'none',
+      head,
+      collection ? [{ database, collection }] : [],
+    );
     input.emit(`${head} ${words}`, { decode });
   }
 }

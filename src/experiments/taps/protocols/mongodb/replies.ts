@@ -2,7 +2,7 @@
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import type { Message } from '../dissector.ts';
-import { errorWords, veiled } from '../secrets.ts';
+import { concealed, errorWords } from '../secrets.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import type { Command } from './commands.ts';
 import { type Document, documentOf, listOf } from './documents.ts';
@@ -49,7 +49,7 @@ export function readReply(body: Document, command: Command | undefined, isWhole:
   if (!Array.isArray(batch)) return { words: fields || 'ok' };
   if (id && command?.cursor) cursors.set(valueWords(id), command.cursor);
   const documents = command?.cursor?.isWaiting ? batch.map(withoutChangeNoise) : batch;
-  const values = veiled(isSecret, documents.map((document) => valueWords(document)).join(', '));
+  const values = concealed(isSecret, documents.map((document) => valueWords(document)).join(', '));
   const count = isWhole ? `(${batch.length} ${batch.length === 1 ? 'document' : 'documents'})` : '';
   return { words: joinWords([fields, values, count]) || 'ok', hasDocuments: batch.length > 0 };
 }

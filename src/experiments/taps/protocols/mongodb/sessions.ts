@@ -11,25 +11,31 @@ export interface Cursor {
   readonly isWaiting: boolean;
 }
 
+export interface Namespace {
+  readonly database: string | undefined;
+  readonly collection: string;
+}
+
 const MAX_REMEMBERED = 10_000;
 const MAX_COLLECTIONS = 50;
 const sized = { maxSize: MAX_REMEMBERED, sizeCalculation: (): number => 1 };
 
 /** By their ids, and by their sessions and collections, since a long reply is cut before the id of its cursor. */
 export const cursors: LRUCache<string, Cursor> = new LRUCache(sized);
-const transactions = new LRUCache<string, Set<string>>(sized);
+const transactions = new LRUCache<string, Map<string, Namespace>>(sized);
 
 /** Cursors at the same place cannot be told apart without their ids, so all are secret once one is. */
 export function noteOpening(place: string, cursor: Cursor): void {
   cursors.set(place, { ...cursor, isSecret: cursor.isSecret || cursors.get(place)?.isSecret === true });
 }
 
-export function noteChanges(transaction: string, collections: readonly string[]): void {
-  const changed = transactions.get(transaction) ?? new Set();
-  for (const collection of collections) if (changed.size < MAX_COLLECTIONS) changed.add(collection);
+export function noteChanges(transaction: string, namespaces: readonly Namespace[]): void {
+  const changed = transactions.get(transaction) ?? new Map<string, Namespace>();
+  for (const one of namespaces)
+    if (changed.size < MAX_COLLECTIONS) changed.set(`${one.database}.${one.collection}`, one);
   transactions.set(transaction, changed);
 }
 
-export function changesOf(transaction: string): string[] {
-  return [...(transactions.get(transaction) ?? [])];
+export function changesOf(transaction: string): Namespace[] {
+  return [...(transactions.get(transaction)?.values() ?? [])];
 }

@@ -1,7 +1,7 @@
 /** Values of BSON, written much as MongoDB's shell writes them. */
 
 import { REDACTED } from '#common/safety/secrets/redaction';
-import { isSecretParameter, namesSecret } from '../secrets.ts';
+import { isSecretParameter, learnRow, namesSecret } from '../secrets.ts';
 import { sizeWords } from '../words.ts';
 import { bson, type Document, isDocument } from './documents.ts';
 
@@ -29,6 +29,12 @@ export function valueWords(value: unknown, isSecret: boolean = false, depth: num
   const naming = namesOf(value).find(
     (name) => typeof value[name] === 'string' && isSecretParameter(value[name]),
   );
+  const texts = Object.entries(value).filter(([, member]) => typeof member === 'string');
+  if (naming !== undefined || texts.some(([name]) => namesSecret(name)))
+    learnRow(
+      texts.map(([name]) => name),
+      texts.map(([, text]) => String(text)),
+    );
   const fields = namesOf(value).map((name) => {
     const isHidden = isSecret || (naming !== undefined && name !== naming);
     const words = namesSecret(name) ? REDACTED : valueWords(value[name], isHidden, depth + 1);

@@ -82,7 +82,7 @@ export class Binlog {
     const { words, operation, code } = this.statementOf(body.take());
     return {
       words: `Binlog Query ${words}`,
-      decode: operation ? this.decoderOf(operation, code) : meaningOfChore,
+      decode: operation ? this.decoderOf(operation, code, () => undefined) : meaningOfChore,
     };
   }
 

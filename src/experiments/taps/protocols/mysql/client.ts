@@ -2,11 +2,13 @@
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../../events/meaning.ts';
+import { runSecrets } from '../../../events/run-secrets.ts';
 import { sqlDecoder } from '../../../events/sql-meaning.ts';
-import { MAX_MESSAGE_BYTES, type Message } from '../dissector.ts';
+import { MAX_MESSAGE_BYTES } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
-import { isSecretParameter, veiled } from '../secrets.ts';
-import { type Statement, statementReader } from '../sql.ts';
+import { concealed } from '../secrets.ts';
+import { bindValues, type Statement, statementReader } from '../sql.ts';
+import { learnCopied } from '../sql-columns.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { type Packet, Packets } from './packets.ts';
 import { readBulk, readParameters, skipAttributes } from './parameters.ts';
@@ -42,6 +44,9 @@ const COMMANDS: Readonly<Record<number, readonly [name: string, answer?: Answer]
 };
 /** The id with which MariaDB's clients execute a statement before its preparation is answered. */
 const LATEST_STATEMENT = 0xff_ff_ff_ff;
+/** The maximum size of a packet, the character set and a filler. */
+const LOGIN_FILLER_BYTES = 28;
+const USE = /(?:^|; ?)USE `?([\w$-]{1,64})/gi;
 
 /** Words the commands of one connection. */
 class Commands {
@@ -78,7 +83,12 @@ class Commands {
 
   /** Notes what a chore does to the prepared statements. @returns its words after its name */
   private follow(name: string, packet: Packet): string {
-    if (name === 'InitDB' || name === 'FieldList') return wordsOf(packet.terminated());
+    if (name === 'FieldList') return wordsOf(packet.terminated());
+    if (name === 'InitDB') {
+      this.session.database = wordsOf(packet.terminated());
+      return this.session.database;
+    }
+    if (name === 'ChangeUser') this.session.database = undefined;
     if (name === 'Kill') return String(packet.integer(4));
     if (name === 'CloseStatement') this.session.prepared.delete(packet.integer(4));
     if (name === 'ResetStatement') this.preparedOf(packet.integer(4))?.sentAhead.clear();
@@ -113,7 +123,7 @@ class Commands {
     const hasAttributes = this.session.has(CAPABILITY.queryAttributes);
     const rows =
       name === 'Execute' ? [readParameters(packet, prepared, hasAttributes)] : readBulk(packet, prepared);
-    const isSecret = prepared.statement.isSecret || rows.some((row) => row.some(isSecretParameter));
+    const isSecret = [[], ...rows].map((row) => bindValues(prepared.statement, row)).includes(true);
     this.run({ ...prepared.statement, isSecret }, rows.map((row) => row.join(' ')).join(', '), {
       isBinary: true,
       prepared,
@@ -127,25 +137,29 @@ class Commands {
     this.chore(
       'SendLongData',
       undefined,
-      veiled(prepared?.statement.isSecret ?? true, wordsOf(packet.take())),
+      concealed(prepared === undefined || bindValues(prepared.statement, []), wordsOf(packet.take())),
     );
   }
 
   private run(statement: Statement, values: string, rows: Pick<Request, 'isBinary' | 'prepared'>): void {
     const { code, operation, isSecret } = statement;
-    const words = joinWords([statement.words, veiled(isSecret, values)]).slice(0, MAX_MESSAGE_BYTES);
-    const decode = operation ? this.decoderOf(operation, code) : meaningOfChore;
+    const words = joinWords([statement.words, concealed(isSecret, values)]).slice(0, MAX_MESSAGE_BYTES);
+    for (const [, used] of code.matchAll(USE)) this.session.database = used;
+    const { database } = this.session;
+    const decode = operation ? this.decoderOf(operation, code, (named) => named ?? database) : meaningOfChore;
     const message = this.input.emit(words || 'Query', { operation: operation ?? 'Query', isSecret, decode });
-    this.session.unanswered.add({ message, answer: 'results', ...rows });
+    this.session.unanswered.add({ message, answer: 'results', statement, ...rows });
   }
 }
 
 /** The file of LOAD DATA LOCAL ends with an empty packet. */
-function* readFile(packets: Packets, { isSecret }: Message): Parser {
+function* readFile(packets: Packets, { message, statement }: Request): Parser {
   const { input } = packets;
   const parts: Buffer[] = [];
   input.begin(() => {
-    input.emit(joinWords(['LocalInfileData', veiled(isSecret, wordsOf(Buffer.concat(parts)))]));
+    const data = Buffer.concat(parts);
+    learnCopied(statement?.columns?.(), data);
+    input.emit(joinWords(['LocalInfileData', concealed(message.isSecret, wordsOf(data))]));
   });
   for (let packet = yield* packets.read(); packet.length > 0; packet = yield* packets.read())
     if (input.isInMessage) parts.push(Buffer.from(packet.bytes));
@@ -156,8 +170,17 @@ function logIn(packet: Packet, commands: Commands, session: Session): void {
   session.capabilities &= packet.integer(4);
   if (!session.has(CAPABILITY.protocol41)) throw new Error('The protocol is older than MySQL 4.1');
   session.isOpaque = session.has(CAPABILITY.tls);
-  if (session.isOpaque) commands.chore('SSLRequest');
-  else commands.chore('Login', 'login', REDACTED);
+  if (session.isOpaque) {
+    commands.chore('SSLRequest');
+    return;
+  }
+  commands.chore('Login', 'login', REDACTED);
+  packet.take(LOGIN_FILLER_BYTES);
+  runSecrets().spare(packet.terminated().toString());
+  if (session.has(CAPABILITY.longPassword | CAPABILITY.countedPassword)) packet.string();
+  else packet.terminated();
+  if (session.has(CAPABILITY.withDatabase)) session.database = wordsOf(packet.terminated()) || undefined;
+  runSecrets().spare(session.database ?? '');
 }
 
 export function* readClient(input: Input, session: Session): Parser {

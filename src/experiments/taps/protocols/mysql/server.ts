@@ -4,7 +4,8 @@ import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../../events/meaning.ts';
 import { MAX_MESSAGE_BYTES, type Message } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
-import { errorWords, veiled, veiledByName } from '../secrets.ts';
+import { concealed, errorWords, veiledByName } from '../secrets.ts';
+import { noteResult } from '../sql.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { Binlog } from './binlog.ts';
 import { MARK, type Packet, Packets } from './packets.ts';
@@ -146,9 +147,9 @@ class Reply {
     const { input } = this.packets;
     const earlier = this.parts;
     this.parts = [];
-    this.session.loading = this.request.message;
+    this.session.loading = this.request;
     input.finish();
-    const name = veiled(this.request.message.isSecret, wordsOf(packet.bytes.subarray(1)));
+    const name = concealed(this.request.message.isSecret, wordsOf(packet.bytes.subarray(1)));
     input.emit(joinWords(['LocalInfile', name]), { decode: meaningOfChore });
     this.parts = earlier;
     yield* this.packets.next();
@@ -190,8 +191,9 @@ class Reply {
 
   /** @returns the status at their end */
   private *rows(columns: readonly Column[]): Parser<number> {
-    const { message, isBinary, answer } = this.request;
+    const { message, isBinary, answer, statement } = this.request;
     const names = columns.map((column) => column.names);
+    if (statement) noteResult(statement, names);
     // Without their names, any of the columns may be a secret.
     const isSecret = message.isSecret || columns.length === 0;
     for (let count = 0; ; count++) {
@@ -203,10 +205,11 @@ class Reply {
         this.add(opensCursor ? 'OK cursor opened' : `(${rowCount(count)})`);
         return status;
       }
-      if (this.isEmitted || (isSecret && count > 0)) continue;
+      if (this.isEmitted) continue;
+      const shown = veiledByName(names, isBinary ? binaryRow(packet, columns) : textRow(packet));
+      if (isSecret && count > 0) continue;
       if (count > 0) this.parts.push(`${this.parts.pop()},`);
-      if (isSecret) this.add(REDACTED);
-      else this.add(joinWords(veiledByName(names, isBinary ? binaryRow(packet, columns) : textRow(packet))));
+      this.add(isSecret ? REDACTED : joinWords(shown));
     }
   }
 }

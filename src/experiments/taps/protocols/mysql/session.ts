@@ -7,9 +7,12 @@ import { Unanswered } from '../unanswered.ts';
 import type { Column, ValueType } from './values.ts';
 
 export const CAPABILITY = {
+  withDatabase: 1 << 3,
   zlib: 1 << 5,
   protocol41: 1 << 9,
   tls: 1 << 11,
+  countedPassword: 1 << 15,
+  longPassword: 1 << 21,
   deprecateEof: 1 << 24,
   zstd: 1 << 26,
   queryAttributes: 1 << 27,
@@ -39,6 +42,7 @@ export interface Request {
   /** Whether its rows are binary, as those of a prepared statement are. */
   readonly isBinary?: boolean | undefined;
   readonly prepared?: Prepared | undefined;
+  readonly statement?: Statement | undefined;
 }
 
 export class Session {
@@ -50,10 +54,12 @@ export class Session {
   });
   /** Those of the server, and after the login those that both sides have. */
   capabilities = 0;
+  /** That of the tables whose names have none before them. Undefined if it is not known. */
+  database: string | undefined;
   /** Set once the rest is encrypted or compressed. */
   isOpaque = false;
   /** The statement for which the server awaits a file. */
-  loading: Message | undefined;
+  loading: Request | undefined;
 
   has(capabilities: number): boolean {
     return (this.capabilities & capabilities) !== 0;

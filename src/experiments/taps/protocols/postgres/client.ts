@@ -2,11 +2,13 @@
 
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../../events/meaning.ts';
+import { runSecrets } from '../../../events/run-secrets.ts';
 import { sqlDecoder } from '../../../events/sql-meaning.ts';
 import { MAX_MESSAGE_BYTES } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
-import { isSecretParameter, mentionsSecret, veiled } from '../secrets.ts';
-import { type Statement, statementReader } from '../sql.ts';
+import { concealed, mentionsSecret } from '../secrets.ts';
+import { bindValues, type Statement, statementReader } from '../sql.ts';
+import { learnCopied } from '../sql-columns.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { type Batch, Fields, type Portal, type Prepared, readContent, type Session } from './session.ts';
 
@@ -42,28 +44,40 @@ export function isStartup(bytes: Buffer): boolean {
   return length >= 8 && length <= 10_000 && (code >>> 16 === 3 || code in SPECIAL_REQUESTS);
 }
 
-function* readStartup(input: Input, { unanswered }: Session): Parser {
+/** The parameters of a StartupMessage are names and values in turn. The database is by default named like the user. */
+function noteLogin(parameters: Buffer, session: Session): void {
+  const [fields, values] = [new Fields(parameters), new Map<string, string>()];
+  while (!fields.isEnded) values.set(fields.string().toString(), fields.string().toString());
+  session.database = values.get('database') || values.get('user');
+  for (const name of ['user', 'database']) runSecrets().spare(values.get(name) ?? '');
+}
+
+function* readStartup(input: Input, session: Session): Parser {
   for (let operation = ''; operation !== 'StartupMessage';) {
     if ((yield* input.next()) !== 0) throw new Error('The connection is encrypted');
     input.begin(() => undefined);
     const header = yield* input.bytes(8);
     if (!isStartup(header)) throw new Error('Not a first message');
     operation = SPECIAL_REQUESTS[header.readUInt32BE(4)] ?? 'StartupMessage';
-    const content = wordsOf(yield* input.bytes(header.readUInt32BE() - 8));
+    const parameters = yield* input.bytes(header.readUInt32BE() - 8);
+    const content = wordsOf(parameters);
+    if (operation === 'StartupMessage') noteLogin(parameters, session);
     // The server closes the connection of a CancelRequest without a word.
     if (operation === 'CancelRequest') input.emit(`${operation} ${REDACTED}`, { decode: meaningOfChore });
     else {
       const message = input.emit(joinWords([operation, content]), { operation, decode: meaningOfChore });
-      unanswered.add({ message, described: [], executed: [] });
+      session.unanswered.add({ message, described: [], executed: [] });
     }
     input.finish();
   }
 }
 
 /** A header or a row that names a secret hides all that follows, and the reply. */
-function copied(batch: Batch | undefined, data: string): string {
+function copied(batch: Batch | undefined, bytes: Buffer): string {
+  const data = wordsOf(bytes);
+  learnCopied(batch?.statement?.columns?.(), bytes);
   if (batch && mentionsSecret(data)) batch.message.isSecret = true;
-  return veiled(batch?.message.isSecret ?? true, data);
+  return concealed(batch?.message.isSecret ?? true, data);
 }
 
 /** Collects the steps of one batch. */
@@ -106,10 +120,13 @@ class Request {
       const portal = portals.get(fields.string().toString('latin1'));
       this.executed.push(portal);
       this.isSecret ||= portal?.isSecret ?? true;
-    } else if (type === 'p') this.parts.push('PasswordMessage', REDACTED);
-    else if (type === 'd' && isReplicating) this.parts.push('StandbyStatus');
+    } else if (type === 'p') {
+      // Only a password in the clear, or its hash, is one string. The messages of SASL are not.
+      if (bytes.indexOf(0) === bytes.length - 1) runSecrets().learn(fields.string().toString(), 'named');
+      this.parts.push('PasswordMessage', REDACTED);
+    } else if (type === 'd' && isReplicating) this.parts.push('StandbyStatus');
     else if (type === 'd' || type === 'f')
-      this.parts.push(NAMES[type] ?? '', copied(unanswered.peek(), wordsOf(bytes)));
+      this.parts.push(NAMES[type] ?? '', copied(unanswered.peek(), bytes));
   }
 
   #bind(fields: Fields): void {
@@ -123,10 +140,10 @@ class Request {
     this.#run(statement);
     const values = fields.values(fields.formats(), (i) => prepared?.types[i]);
     // Nothing is known of a statement that was not seen.
-    const isSecret = prepared === undefined || statement.isSecret || values.some(isSecretParameter);
+    const isSecret = bindValues(statement, values) || prepared === undefined;
     this.#session.portals.set(portal, { prepared, formats: fields.formats(), isSecret });
     this.isSecret ||= isSecret;
-    this.parts.push(veiled(isSecret, joinWords(values)));
+    this.parts.push(concealed(isSecret, joinWords(values)));
   }
 
   #show(statement: Statement): Statement {
@@ -162,13 +179,15 @@ export function* readClient(input: Input, session: Session): Parser {
       const operation = isAnswered ? (request.operation ?? name) : undefined;
       const code = statements.map((statement) => statement.code).join('; ');
       const other = first === 'd' && !session.isReplicating ? undefined : meaningOfChore;
-      const decode = code === '' ? other : decoderOf(statements[0]?.operation ?? name, code);
+      const decode =
+        code === '' ? other : decoderOf(statements[0]?.operation ?? name, code, () => session.database);
       session.hasSecretTransaction ||= isSecret;
       batch = {
         message: input.emit(joinWords(parts) || name, { operation, isSecret, decode }),
         described,
         executed,
-        bytes: 8 * (described.length + executed.length),
+        statement: statements.at(-1),
+        bytes: 8 * (described.length + executed.length) + 2 * (statements.at(-1)?.words.length ?? 0),
       };
       if (isAnswered) session.unanswered.add(batch);
     });

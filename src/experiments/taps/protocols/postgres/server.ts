@@ -4,7 +4,9 @@ import { REDACTED } from '#common/safety/secrets/redaction';
 import { meaningOfChore } from '../../../events/meaning.ts';
 import type { Message } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
-import { errorWords, mentionsSecret, namesSecret, veiled, veiledByName } from '../secrets.ts';
+import { concealed, errorWords, mentionsSecret, namesSecret, veiled, veiledByName } from '../secrets.ts';
+import { noteResult, usesSecretTable } from '../sql.ts';
+import { learnCopied } from '../sql-columns.ts';
 import { joinWords, wordsOf } from '../words.ts';
 import { type Batch, type Column, Fields, readContent, type Session } from './session.ts';
 
@@ -64,7 +66,7 @@ class Reply {
     if (type === 'Z' && bytes[0] === IDLE) this.#session.hasSecretTransaction = false;
     if (type === 'E' || type === 'N') return noticeWords(bytes, this.#batch?.message.isSecret);
     if (type === 'R') return `Authentication${AUTHENTICATIONS[fields.number(4)] ?? 'Request'}`;
-    if (type === 'd' && !this.#session.isReplicating) return this.#copied(wordsOf(bytes));
+    if (type === 'd' && !this.#session.isReplicating) return this.#copied(bytes);
     if (type === 'd') return bytes.toString('latin1', 0, 1) === 'w' ? walWords(bytes) : 'Keepalive';
     if (type !== 'A') return NAMES[type] ?? '';
     fields.number(4);
@@ -73,9 +75,11 @@ class Reply {
   }
 
   /** A header or a row that names a secret hides all that follows. */
-  #copied(row: string): string {
+  #copied(bytes: Buffer): string {
+    const row = wordsOf(bytes);
+    learnCopied(this.#batch?.statement?.columns?.(), bytes);
     this.#copiesSecret ||= this.#isSecret || mentionsSecret(row);
-    return veiled(this.#copiesSecret, row);
+    return concealed(this.#copiesSecret, row);
   }
 
   #describe(type: string, fields: Fields): void {
@@ -92,22 +96,28 @@ class Reply {
       return { ...column, isBinary: fields.number(2) === 1 };
     });
     if (prepared) prepared.columns = this.#columns;
+    const statement = prepared?.statement ?? this.#batch?.statement;
+    if (statement)
+      noteResult(
+        statement,
+        this.#columns.map(({ name }) => name),
+      );
   }
 
   #row(fields: Fields): string {
-    if (this.#isSecret) return REDACTED;
     const portal = this.#batch?.executed[0];
     const columns = portal?.prepared?.columns ?? this.#columns;
     const values = fields.values(
       portal?.formats ?? ((i) => columns[i]?.isBinary === true),
       (i) => columns[i]?.type,
     );
-    return joinWords(
-      veiledByName(
-        columns.map(({ name }) => name),
-        values,
-      ),
+    const shown = veiledByName(
+      columns.map(({ name }) => name),
+      values,
     );
+    // A client that knows the columns does not ask for their names.
+    const isUnnamed = columns.length === 0 && portal?.prepared && usesSecretTable(portal.prepared.statement);
+    return this.#isSecret || isUnnamed ? REDACTED : joinWords(shown);
   }
 }
 
@@ -135,7 +145,7 @@ function noticeWords(bytes: Buffer, isSecret: boolean | undefined): string {
 
 /** The log has the rows of every table, without the names of their columns. */
 function walWords(bytes: Buffer): string {
-  return joinWords(['XLogData', veiled(true, wordsOf(bytes.subarray(WAL_HEADER_BYTES)))]);
+  return joinWords(['XLogData', concealed(true, wordsOf(bytes.subarray(WAL_HEADER_BYTES)))]);
 }
 
 export function* readServer(input: Input, session: Session): Parser {

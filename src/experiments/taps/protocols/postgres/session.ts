@@ -44,6 +44,8 @@ export interface Batch {
   /** What its Describe and Execute steps are about, in their order. The server's side takes them off. */
   readonly described: (Prepared | undefined)[];
   readonly executed: (Portal | undefined)[];
+  /** The last of the statements that it runs. */
+  readonly statement?: Statement | undefined;
   /** The size of those lists. */
   readonly bytes?: number;
   /** Set if it ends with Flush, so that no ReadyForQuery follows: how many steps are still unanswered. */
@@ -57,6 +59,8 @@ export class Session {
     sizeCalculation: ({ statement }, name) => ENTRY_CHARS + name.length + 2 * statement.words.length,
   });
   readonly portals = new LRUCache<string, Portal>({ max: MAX_PORTALS });
+  /** As the client's first message names it. */
+  database: string | undefined;
   /** Whether the open transaction has named a secret. An error at its commit may quote that. */
   hasSecretTransaction = false;
   /** Whether the connection carries the write-ahead log. */

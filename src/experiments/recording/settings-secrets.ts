@@ -1,0 +1,54 @@
+/** The secrets that are known before anything runs: those in variables and commands. */
+
+import { existsSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { delimiter, isAbsolute, join } from 'node:path';
+import { isSecretField } from '#common/safety/mask-secrets';
+import { maskSetting } from '#common/safety/mask-settings';
+import { looksOpaque } from '#common/safety/secrets/cued-values';
+import { REDACTED } from '#common/safety/secrets/redaction';
+import { isSecretName } from '#common/safety/secrets/secret-names';
+import { runSecrets } from '../events/run-secrets.ts';
+
+/** A variable that holds the name of a user or a database: `PGUSER`, `POSTGRES_DB`. */
+const OF_NAME = /(?:USER(?:_?NAME)?|LOGNAME|DATABASE(?:_NAME)?|(?:^|_)DB(?:_?NAME)?)$/i;
+const WORD = /^[\w.-]{1,64}$/;
+/** A shorter line of a value, such as a brace in JSON, is no secret by itself. */
+const KEY_LINE = /^[A-Za-z\d+/=]{32,200}$/;
+
+export function learnVariables(variables: Readonly<Record<string, string | undefined>>): void {
+  const secrets = runSecrets();
+  for (const [name, value = ''] of Object.entries(variables)) {
+    const masked = maskSetting(name, value);
+    if (OF_NAME.test(name) && masked === value) secrets.spare(value);
+    const url = value.includes('@') ? URL.parse(value) : null;
+    for (const part of url ? [url.username, url.hostname, url.pathname.slice(1)] : []) secrets.spare(part);
+    if (masked === value || namesFile(value)) continue;
+    secrets.learnFrom(value, true);
+    if (masked !== REDACTED) continue;
+    secrets.learn(value, isSecretName(name) || isSecretField(name, value) ? 'named' : 'near', true);
+    for (const line of value.split(/\r?\n/)) if (KEY_LINE.test(line)) secrets.learn(line, 'named', true);
+  }
+}
+
+/** Whether a value is the path of a file, or the name of a program or of something in the working folder. */
+function namesFile(value: string): boolean {
+  if (isAbsolute(value) || value.startsWith('./')) return existsSync(value);
+  if (!WORD.test(value) || looksOpaque(value)) return false;
+  const folders = [process.cwd(), ...(process.env.PATH ?? '').split(delimiter)];
+  const exists = folders.some((folder) => existsSync(join(folder, value)));
+  if (exists) runSecrets().spare(value);
+  return exists;
+}
+
+/** @param command a program with its arguments, or a line for the shell */
+export function learnCommand(command: readonly string[]): void {
+  for (const text of [JSON.stringify(command), ...command]) runSecrets().learnFrom(text, true);
+}
+
+/** Learns the secrets of this process's environment, and spares the names of its folders. */
+export function learnSurroundings(): void {
+  for (const name of [process.cwd(), homedir(), tmpdir()].flatMap((path) => path.split(/[\\/]/)))
+    runSecrets().spare(name);
+  learnVariables(process.env);
+}

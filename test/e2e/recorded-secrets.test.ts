@@ -1,0 +1,70 @@
+// Secrets that a recording knows only by their values.
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { temporaryFolder } from '../formats/files/temporary-folder.ts';
+import { CLI } from './built-program.ts';
+
+function run(args: readonly string[], files: Record<string, string>, env: Record<string, string> = {}) {
+  const cwd = temporaryFolder(files);
+  const [command = '', ...rest] = args;
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    [CLI, command, '--out', 'out', '--port', '0', ...rest],
+    {
+      cwd,
+      env: { ...process.env, ...env },
+      encoding: 'utf8',
+    },
+  );
+  const saved = readdirSync(join(cwd, 'out'), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'));
+  return { stdout, stderr, saved: saved.join('') };
+}
+
+it.skipIf(process.platform === 'win32')('masks the values of variables, and spares names', () => {
+  const script = `import { spawnSync } from 'node:child_process';
+    const { REGISTRY_TOKEN: token, DATABASE_URL: url } = process.env;
+    spawnSync('true', [token, decodeURIComponent(new URL(url).password), 'shopkeeper']);
+    console.log('sent', token);
+    const logRecords = [{ body: { stringValue: 'exported "' + token + '"' } }];
+    await fetch(process.env.OTEL_EXPORTER_OTLP_ENDPOINT + '/v1/logs', {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ resourceLogs: [{ scopeLogs: [{ logRecords }] }] }),
+    });`;
+  const { saved } = run(
+    ['record', '--instrument', '--', 'node', 'test.mjs', 'Invented-Otter-41'],
+    { 'test.mjs': script },
+    {
+      REGISTRY_TOKEN: 'Invented-Otter-41',
+      DATABASE_URL: 'postgres://app:Invented%40Heron@db/shop',
+      PGPASSWORD: 'shopkeeper',
+      PGUSER: 'shopkeeper',
+    },
+  );
+  expect(saved).toContain('run true [REDACTED] [REDACTED] shopkeeper');
+  expect(saved).toContain('sent [REDACTED]');
+  expect(saved).toContain('"exported \\"[REDACTED]\\""');
+  expect(saved).not.toContain('Invented');
+});
+
+it.skipIf(process.platform === 'win32')(
+  'masks a value in the runs before the one that shows it to be a secret',
+  () => {
+    const script = `import fs from 'node:fs';
+    import { spawnSync } from 'node:child_process';
+    spawnSync('true', [fs.existsSync('ran') ? '--password' : 'early', 'Invented-Otter-41']);
+    fs.writeFileSync('ran', '');`;
+    const fault = '{action: hold, on: "run true", ms: 1}';
+    const { saved } = run(
+      ['record', '--instrument', '--repeat', '2', '--fault', fault, '--', 'node', 'test.mjs'],
+      { 'test.mjs': script },
+    );
+    expect(saved).toContain(': run true early [REDACTED]');
+    expect(saved).toContain('"text": "run true early [REDACTED]"');
+    expect(saved).not.toContain('Invented');
+  },
+);
