@@ -27,7 +27,7 @@ function run(args: readonly string[], files: Record<string, string>, env: Record
 it.skipIf(process.platform === 'win32')('masks the values of variables, and spares names', () => {
   const script = `import { spawnSync } from 'node:child_process';
     const { REGISTRY_TOKEN: token, DATABASE_URL: url } = process.env;
-    spawnSync('true', [token, decodeURIComponent(new URL(url).password), 'shopkeeper']);
+    spawnSync('true', [token, decodeURIComponent(new URL(url).password), 'shopkeeper', 'order.created']);
     console.log('sent', token);
     const logRecords = [{ body: { stringValue: 'exported "' + token + '"' } }];
     await fetch(process.env.OTEL_EXPORTER_OTLP_ENDPOINT + '/v1/logs', {
@@ -43,9 +43,10 @@ it.skipIf(process.platform === 'win32')('masks the values of variables, and spar
       DATABASE_URL: 'postgres://app:Invented%40Heron@db/shop',
       PGPASSWORD: 'shopkeeper',
       PGUSER: 'shopkeeper',
+      ROUTING_KEY: 'order.created',
     },
   );
-  expect(saved).toContain('run true [REDACTED] [REDACTED] shopkeeper');
+  expect(saved).toContain('run true [REDACTED] [REDACTED] shopkeeper order.created');
   expect(saved).toContain('sent [REDACTED]');
   expect(saved).toContain('"exported \\"[REDACTED]\\""');
   expect(saved).not.toContain('Invented');

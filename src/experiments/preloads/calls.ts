@@ -69,6 +69,8 @@ export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFact
 
 /** How SQLCipher and its relatives take a passphrase. */
 const ENCRYPTION_KEY = /^ ?(?:PRAGMA (?:\w{1,64}\.)?(?:hex|text)?(?:re)?key\b|ATTACH(?=.{0,1000} KEY\b))/i;
+/** Before the name of a database in memory that several connections share. */
+const SHARED_MEMORY = ':memory:';
 const LAST_STRING = /['"]([^'"]{1,1000})['"][ ;)]{0,9}$/;
 
 /** Returns a function that follows the statements of one connection to SQLite. */
@@ -80,12 +82,13 @@ export function sqliteReader(names: PathNames): (report: ReportOf<'sql'>) => Cal
     const parsed = read(Buffer.from(statement.slice(0, MAX_MESSAGE_BYTES)));
     const { words, code, operation = 'statement' } = parsed;
     const values = concealed(bindValues(parsed, parameters), clean(joinWords(parameters)));
-    const to = asName(database === '' ? 'memory' : basename(names.nameOf(database)));
+    const isInMemory = database === '' || database.startsWith(SHARED_MEMORY);
+    const to = asName(isInMemory ? 'memory' : basename(names.nameOf(database)));
     const keyed = ENCRYPTION_KEY.exec(code);
     if (keyed) runSecrets().learn(LAST_STRING.exec(statement)?.[1] ?? parameters.at(-1) ?? '', 'named');
     runSecrets().spare(parse(to).name);
     const shown = keyed ? `${keyed[0]} ${REDACTED}` : joinWords([words, values]);
-    place ??= database === '' ? randomUUID() : realPathOf(database);
+    place ??= isInMemory ? database || randomUUID() : realPathOf(database);
     // Any table may then be in another file.
     hasAttached ||= /\bATTACH\b/i.test(code);
     const known = hasAttached ? undefined : place;

@@ -5,7 +5,7 @@ import { homedir, tmpdir } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { isSecretField } from '#common/safety/mask-secrets';
 import { maskSetting } from '#common/safety/mask-settings';
-import { looksOpaque } from '#common/safety/secrets/cued-values';
+import { looksChosen, looksOpaque } from '#common/safety/secrets/cued-values';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { isSecretName } from '#common/safety/secrets/secret-names';
 import { runSecrets } from '../events/run-secrets.ts';
@@ -26,7 +26,9 @@ export function learnVariables(variables: Readonly<Record<string, string | undef
     if (masked === value || namesFile(value)) continue;
     secrets.learnFrom(value, true);
     if (masked !== REDACTED) continue;
-    secrets.learn(value, isSecretName(name) || isSecretField(name, value) ? 'named' : 'near', true);
+    if (isSecretName(name) || isSecretField(name, value)) secrets.learn(value, 'named', true);
+    // `APP_KEY` holds a secret, and `ROUTING_KEY` does not.
+    else if (looksChosen(value) || looksOpaque(value)) secrets.learn(value, 'near', true);
     for (const line of value.split(/\r?\n/)) if (KEY_LINE.test(line)) secrets.learn(line, 'named', true);
   }
 }

@@ -51,7 +51,7 @@ describe('files', () => {
           type: 'sql',
           call: 1,
           connection: 1,
-          database: path && join(home, path),
+          database: path.endsWith('.db') ? join(home, path) : path,
           statement: 'DELETE FROM jobs',
         }),
       );
@@ -82,6 +82,8 @@ describe('files', () => {
   it.each([
     ['one/app.db', 'two/app.db', false],
     ['', '', false],
+    [':memory:a', ':memory:b', false],
+    [':memory:a', ':memory:a', true],
     ['one/app.db', 'link/app.db', true],
   ])('of SQLite at "%s" and "%s" share a table: %s', (a, b, isShared) => {
     const { inDatabase } = setUp();
