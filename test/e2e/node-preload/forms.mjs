@@ -140,7 +140,7 @@ export async function sendAndLeave(name, leave) {
   const where = await listen(isSecure ? tls.createServer(SERVER, collect) : net.createServer(collect));
   const socket = isSecure ? tls.connect({ ...where, ...CLIENT }) : net.connect(where);
   await once(socket, isSecure ? 'secureConnect' : 'connect');
-  for (const line of ['first', 'second']) await promisify(socket.write).call(socket, `${line} ${name}\n`);
+  for (const line of ['first', 'second']) socket.write(`${line} ${name}\n`);
   await leave(socket);
   fs.existsSync(`left-${name}`);
   return promise;

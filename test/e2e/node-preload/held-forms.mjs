@@ -1,7 +1,6 @@
 // Runs each form while `exists release` is asked again and again: by this thread, unless the form blocks it.
 import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
-import { finished } from 'node:stream/promises';
 import { Worker } from 'node:worker_threads';
 import { FORMS, hasEffect, sendAndLeave } from './forms.mjs';
 
@@ -17,9 +16,7 @@ clearInterval(timer);
 for (const name of Object.keys(FORMS)) results[name] = hasEffect(name);
 
 for (const kind of ['tcp', 'tls']) {
-  results[`ended-${kind}`] = await sendAndLeave(`ended-${kind}`, (socket) =>
-    finished(socket.end().resume(), { readable: false }),
-  );
+  results[`ended-${kind}`] = await sendAndLeave(`ended-${kind}`, (socket) => socket.end().resume());
   results[`destroyed-${kind}`] = await sendAndLeave(`destroyed-${kind}`, (socket) =>
     once(socket.destroy(), 'close'),
   );

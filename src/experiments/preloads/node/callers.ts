@@ -3,6 +3,7 @@
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { fileURLToPath } from 'node:url';
 import type { Origin } from '../protocol.ts';
+import { captureStack } from './call-sites.ts';
 import { isOpen } from './gate.ts';
 import { ownerOfCode } from './places.ts';
 import { onlyCoordinatesTests, runningTest } from './running-test.ts';
@@ -35,7 +36,6 @@ const COMPOSITE = /^node:(?:fs$|internal\/fs\/(?!streams|glob|sync_write_stream)
 const FRAMES = 24;
 const TRACED_FRAMES = 100;
 
-const RealError = Error;
 const scripts = new Map<string, Script>();
 /** With `trace`: the line of the project that each promise, timer or request goes back to. */
 let causes: WeakMap<object, Frame> | undefined;
@@ -101,26 +101,6 @@ function findCause(known: WeakMap<object, Frame>): Frame | undefined {
     if (owner === 'project') return { file, callSite };
   }
   return known.get(executionAsyncResource());
-}
-
-/** Undefined while another stack is being formatted, which reads source maps. */
-function captureStack(frames: number): NodeJS.CallSite[] | undefined {
-  const { prepareStackTrace, stackTraceLimit } = RealError;
-  const holder: { stack?: unknown } = {};
-  // `Error` may be frozen.
-  if (!Reflect.set(RealError, 'prepareStackTrace', keepCallSites)) return [];
-  Reflect.set(RealError, 'stackTraceLimit', frames);
-  try {
-    RealError.captureStackTrace(holder, captureStack);
-    return Array.isArray(holder.stack) ? holder.stack : undefined;
-  } finally {
-    Reflect.set(RealError, 'prepareStackTrace', prepareStackTrace);
-    Reflect.set(RealError, 'stackTraceLimit', stackTraceLimit);
-  }
-}
-
-function keepCallSites(_error: Error, callSites: NodeJS.CallSite[]): NodeJS.CallSite[] {
-  return callSites;
 }
 
 function scriptOf(callSite: NodeJS.CallSite): Script {

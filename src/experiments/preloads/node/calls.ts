@@ -1,10 +1,11 @@
 /** Reports a call before its work and after it, in each of the three forms that a call can have. */
 
 import { ANSWERS, type Answer, type ReportOf } from '../protocol.ts';
+import { atExit } from './exit.ts';
 import { ask, askOrWait } from './gate.ts';
-import { codeOf } from './outcomes.ts';
+import { abortError, codeOf } from './outcomes.ts';
 import { isWatching, unwatched } from './unwatched.ts';
-import { apply, type Callable, callThrough, isCallable, rethrow, withDeeperStacks, wrap } from './wrap.ts';
+import { apply, type Callable, type Interceptor, isCallable, rethrow, wrap } from './wrap.ts';
 
 export type Form = 'sync' | 'callback' | 'promise';
 
@@ -18,10 +19,27 @@ export interface Call {
   cut(): unknown;
   /** Frees a result that the program will not get. */
   discard?(result: unknown): void;
-  /** Told that the work is held. Returns what to call once it was started or cut. */
-  onHold?(): () => void;
+  /** Told that the work is held while the program goes on. */
+  hold?(): Held;
+  /** Undoes in a result or an error what `Describe` did to the arguments. */
+  restore?(value: unknown): unknown;
+  /** If it is aborted during a hold, the call fails. */
+  readonly signal?: AbortSignal | undefined;
   /** For a callback that gets the result in place of an error. */
   readonly neverFails?: boolean;
+}
+
+/** A call whose work is yet to begin. */
+export interface Held {
+  /** The arguments with which the work does now what it would have done when it was called. */
+  resume(): unknown[];
+  /** Arguments that are valid if the real ones are, and with which the work does nothing. */
+  readonly harmless: unknown[];
+  /** Does the work synchronously. Missing unless the runtime would finish it at an exit. */
+  finishNow?(): unknown;
+  end(hasSucceeded: boolean): void;
+  /** Undoes in a result or an error what `resume` did to the arguments. */
+  restore(value: unknown): unknown;
 }
 
 /** Undefined for a call of no interest. It may replace arguments. */
@@ -33,88 +51,151 @@ const { nextTick } = process;
 const FORMS = { sync: callSync, callback: callWithCallback, promise: callForPromise };
 
 export function watchCalls(owner: unknown, name: string, form: Form, describe: Describe): void {
-  wrap(owner, name, (real, self, args) => {
+  const intercept: Interceptor = (real, self, args) => {
     let call: Call | undefined;
     try {
       if (isWatching()) call = describe(args, self);
     } catch {
       // The arguments are invalid, and the real function says how.
     }
-    return withDeeperStacks(() =>
-      call ? FORMS[form](call, real, self, args) : callThrough(real, self, args),
-    );
-  });
+    try {
+      return call ? FORMS[form](call, real, self, args) : apply(real, self, args);
+    } catch (error) {
+      return rethrow(error, intercept);
+    }
+  };
+  wrap(owner, name, intercept);
 }
 
 function callSync(call: Call, real: Callable, self: unknown, args: unknown[]): unknown {
   const isCut = ask(call.report) === ANSWERS.cut;
   const result = attempt(isCut ? call.cut : () => apply(real, self, args));
-  return unwrap(decide(call, result, ask(doneOf(call, result))));
+  return unwrap(decide(call, result, ask(doneOf(call, result))), call);
 }
 
 function callWithCallback(call: Call, real: Callable, self: unknown, args: unknown[]): unknown {
   const at = args.findLastIndex(isCallable);
   const callback = args[at];
-  if (!isCallable(callback)) return callThrough(real, self, args);
-  const argumentsOf = (result: Result): unknown[] => ['error' in result ? result.error : result.value];
+  if (!isCallable(callback)) return apply(real, self, args);
+  const argumentsOf = (result: Result): unknown[] => {
+    if ('error' in result) return [result.error];
+    return call.neverFails ? [result.value] : [null, result.value];
+  };
+  let refusal: Result | undefined;
   function finish(this: unknown, ...given: unknown[]): void {
     const [first, value] = given;
     const result = call.neverFails ? { value: first } : first ? { error: first } : { value };
-    const deliver = (answer: Answer): void => {
-      const decided = decide(call, result, answer);
-      apply(callback as Callable, this, decided === result ? given : argumentsOf(decided));
-    };
-    const answer = askOrWait(doneOf(call, result), deliver);
-    if (answer !== ANSWERS.wait) deliver(answer);
+    askToEnd(call, held, result, (decided) => {
+      const values = decided === result ? given : argumentsOf(decided);
+      const restored = values.map((each) => restore(each, call, held));
+      if (refusal === undefined) apply(callback as Callable, this, restored);
+    });
   }
-  const begin = (answer: Answer): Result =>
-    attempt(() =>
-      answer === ANSWERS.cut
-        ? nextTick(finish, ...argumentsOf(attempt(call.cut)))
-        : apply(real, self, args.with(at, finish)),
-    );
-  const answer = askToBegin(call, (late) => {
-    const result = begin(late);
+  const begin = (work: () => unknown): void => {
+    const result = attempt(work);
     // It is too late to throw.
     if ('error' in result) nextTick(finish, result.error);
+  };
+  const settle = (result: Result): void => nextTick(finish, ...argumentsOf(result));
+  const [answer, held] = askToBegin(call, (known, kept) => {
+    const result = refusal ?? known;
+    if (result) settle(result);
+    else begin(() => apply(real, self, (kept?.resume() ?? args).with(at, finish)));
   });
-  if (answer === ANSWERS.wait) return undefined;
-  const result = begin(answer);
+  if (answer === ANSWERS.cut) return settle(attempt(call.cut));
+  if (answer === ANSWERS.wait) {
+    // Invalid arguments are refused at once, and only the real function knows which those are.
+    const trial =
+      held &&
+      attempt(() =>
+        apply(
+          real,
+          self,
+          held.harmless.with(at, () => {}),
+        ),
+      );
+    if (trial && 'error' in trial && /^ERR_(?:INVALID|OUT_OF)/.test(codeOf(trial.error))) refusal = trial;
+    return refusal && unwrap(refusal, call);
+  }
+  const result = attempt(() => apply(real, self, args.with(at, finish)));
   if ('error' in result) ask(doneOf(call, result));
-  return unwrap(result);
+  return unwrap(result, call);
 }
 
 function callForPromise(call: Call, real: Callable, self: unknown, args: unknown[]): Promise<unknown> {
+  const give = (result: Result): unknown =>
+    'error' in result ? rethrow(restore(result.error, call, held)) : restore(result.value, call, held);
   const finish = (result: Result): unknown => {
-    let deliver: (answer: Answer) => void;
-    const answer = askOrWait(doneOf(call, result), (late) => deliver(late));
-    if (answer !== ANSWERS.wait) return unwrap(decide(call, result, answer));
-    return new RealPromise<Answer>((resolve) => {
+    let decided: Result | undefined;
+    let deliver = (now: Result): void => {
+      decided = now;
+    };
+    askToEnd(call, held, result, (each) => deliver(each));
+    if (decided) return give(decided);
+    return new RealPromise<Result>((resolve) => {
       deliver = resolve;
-    }).then((late) => unwrap(decide(call, result, late)));
+    }).then(give);
   };
-  const begin = (answer: Answer): Promise<unknown> => {
-    const begun = attempt(answer === ANSWERS.cut ? call.cut : () => apply(real, self, args));
-    return ('error' in begun ? RealPromise.reject(begun.error) : RealPromise.resolve(begun.value)).then(
+  const follow = (begun: Result): Promise<unknown> =>
+    ('error' in begun ? RealPromise.reject(begun.error) : RealPromise.resolve(begun.value)).then(
       (value) => finish({ value }),
       (error) => finish({ error }),
     );
-  };
   let adopt: (promise: Promise<unknown>) => void;
-  const answer = askToBegin(call, (late) => adopt(begin(late)));
-  if (answer !== ANSWERS.wait) return begin(answer);
+  const [answer, held] = askToBegin(call, (known, kept) =>
+    adopt(follow(known ?? attempt(() => apply(real, self, kept?.resume() ?? args)))),
+  );
+  if (answer !== ANSWERS.wait)
+    return follow(attempt(answer === ANSWERS.cut ? call.cut : () => apply(real, self, args)));
   return new RealPromise((resolve) => {
     adopt = resolve;
   });
 }
 
-function askToBegin(call: Call, begin: (answer: Answer) => void): Answer {
+/** If the answer is `wait`, then `resume` is called later. It gets the result if no work is left to do. */
+function askToBegin(call: Call, resume: (known: Result | undefined, held?: Held) => void): [Answer, Held?] {
+  let known: Result | undefined;
+  let held: Held | undefined;
+  let cancel: (() => void) | undefined;
   const answer = askOrWait(call.report, (late) => {
-    begin(late);
-    onBegun?.();
+    cancel?.();
+    resume(known ?? (late === ANSWERS.cut ? attempt(call.cut) : undefined), held);
   });
-  const onBegun = answer === ANSWERS.wait ? call.onHold?.() : undefined;
-  return answer;
+  if (answer !== ANSWERS.wait || call.hold === undefined) return [answer];
+  const kept = unwatched(call.hold);
+  const { finishNow } = kept;
+  held = kept;
+  cancel =
+    finishNow &&
+    atExit(() => {
+      // The thread lives on if a listener throws, or a test has replaced the exit.
+      known ??= attempt(finishNow);
+      attempt(() => kept.end(known !== undefined && 'value' in known));
+    });
+  return [answer, kept];
+}
+
+/** `deliver` gets what the program is to get, at once unless that is held. */
+function askToEnd(
+  call: Call,
+  held: Held | undefined,
+  result: Result,
+  deliver: (decided: Result) => void,
+): void {
+  if (held) attempt(() => held.end('value' in result));
+  const conclude = (answer: Answer, wasHeld: boolean): void => {
+    const decided = decide(call, result, answer);
+    deliver(
+      wasHeld && call.signal?.aborted && 'value' in decided ? { error: abortError(call.signal) } : decided,
+    );
+  };
+  const answer = askOrWait(doneOf(call, result), (late) => conclude(late, true));
+  if (answer !== ANSWERS.wait) conclude(answer, held !== undefined);
+}
+
+function restore(value: unknown, call: Call, held?: Held): unknown {
+  const restored = held ? held.restore(value) : value;
+  return call.restore ? call.restore(restored) : restored;
 }
 
 function attempt(work: () => unknown): Result {
@@ -140,6 +221,7 @@ function decide(call: Call, result: Result, answer: Answer): Result {
   return attempt(call.cut);
 }
 
-function unwrap(result: Result): unknown {
-  return 'error' in result ? rethrow(result.error) : result.value;
+function unwrap(result: Result, call: Call): unknown {
+  if ('error' in result) throw restore(result.error, call);
+  return restore(result.value, call);
 }

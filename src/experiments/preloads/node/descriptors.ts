@@ -8,9 +8,9 @@ export interface OpenFile {
   readonly path: string;
   readonly opener: Caller;
   /** A descriptor can be closed unseen, and its number used again. */
-  readonly identity: string | undefined;
-  /** The number of its operations that are held, and what waits for them. */
-  held: number;
+  isAt(fd: number): boolean;
+  /** Its operations that were held and have not ended, and what waits for them. */
+  readonly held: Set<object>;
   readonly closers: (() => void)[];
 }
 
@@ -24,7 +24,7 @@ export function watchClosing(): void {
       const fd = args[0] as number;
       const file = byNumber.get(fd);
       byNumber.delete(fd);
-      if (!file?.held) return callThrough(real, self, args);
+      if (!file?.held.size) return callThrough(real, self, args);
       // A held write must not reach the next file that gets this number.
       file.closers.push(() => apply(real, self, args));
       return undefined;
@@ -35,7 +35,14 @@ export function watchClosing(): void {
 export function noteOpen(opened: unknown, path: string, opener: Caller): void {
   const fd = isObject(opened) ? field(opened, 'fd') : opened;
   if (typeof fd !== 'number') return;
-  const file: OpenFile = { path, opener, identity: identityOf(fd), held: 0, closers: [] };
+  const identity = identityOf(fd);
+  const file: OpenFile = {
+    path,
+    opener,
+    isAt: (each) => identityOf(each) === identity,
+    held: new Set(),
+    closers: [],
+  };
   byNumber.set(fd, file);
   if (!isObject(opened)) return;
   byHandle.set(opened, file);
@@ -43,7 +50,7 @@ export function noteOpen(opened: unknown, path: string, opener: Caller): void {
   wrap(opened, 'close', (real, self, args) => {
     if (byNumber.get(fd) === file) byNumber.delete(fd);
     byHandle.delete(opened);
-    if (file.held === 0) return apply(real, self, args);
+    if (file.held.size === 0) return apply(real, self, args);
     return new Promise((resolve) => file.closers.push(() => resolve(apply(real, self, args))));
   });
 }
@@ -52,14 +59,16 @@ export function openFileOf(opened: unknown): OpenFile | undefined {
   if (isObject(opened)) return byHandle.get(opened);
   if (typeof opened !== 'number') return undefined;
   const file = byNumber.get(opened);
-  return file && file.identity === identityOf(opened) ? file : undefined;
+  return file?.isAt(opened) ? file : undefined;
 }
 
 /** Keeps a file open until the returned function is called. */
 export function keepOpen(file: OpenFile): () => void {
-  file.held++;
+  const reason = {};
+  file.held.add(reason);
   return () => {
-    if (--file.held === 0) for (const close of file.closers.splice(0)) close();
+    file.held.delete(reason);
+    if (file.held.size === 0) for (const close of file.closers.splice(0)) close();
   };
 }
 

@@ -9,6 +9,12 @@ export interface Operation {
   readonly paths: readonly number[];
   writes(args: readonly unknown[]): boolean;
   truncates?(args: readonly unknown[]): boolean;
+  /** Whether its second argument is what it writes. */
+  readonly hasData?: boolean;
+  /** If it can create a file, the position of the argument that has the mode. */
+  readonly modeAt?: number;
+  /** Whether it takes several turns of the event loop, so that an exit cuts it short. */
+  readonly hasSteps?: boolean;
   outcome?(result: unknown, args: readonly unknown[]): string;
 }
 
@@ -24,9 +30,13 @@ const all = (names: string, operation: Operation): Record<string, Operation> =>
 export const OPERATIONS: Readonly<Record<string, Operation>> = {
   ...all('access stat lstat fstat realpath opendir readv', READ),
   ...all('readFile readlink', CONTENT),
-  ...all('writeFile appendFile write writev truncate ftruncate mkdir rm rmdir unlink', WRITE),
-  ...all('utimes lutimes futimes chmod lchmod fchmod chown lchown fchown', WRITE),
-  ...all('rename link copyFile cp', TRANSFER),
+  ...all('writeFile appendFile', { ...WRITE, hasData: true, modeAt: 2 }),
+  ...all('write writev', { ...WRITE, hasData: true }),
+  ...all('truncate rm', { ...WRITE, hasSteps: true }),
+  ...all('ftruncate rmdir unlink utimes lutimes futimes chmod lchmod fchmod chown lchown fchown', WRITE),
+  ...all('rename link copyFile', TRANSFER),
+  cp: { ...TRANSFER, hasSteps: true },
+  mkdir: { ...WRITE, modeAt: 1 },
   // The target of a symbolic link is its content.
   symlink: { ...WRITE, paths: [1] },
   exists: { ...READ, outcome: String },
@@ -38,6 +48,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   },
   open: {
     paths: [0],
+    modeAt: 2,
     writes: ([, flags]) =>
       typeof flags === 'number'
         ? (flags & WRITING_FLAGS) !== 0

@@ -1,13 +1,17 @@
 /** Reports the operations of `node:fs`. */
 
 import fs from 'node:fs';
+import { anchor } from './anchor.ts';
 import { asTool, type Caller, findCaller, originOf } from './callers.ts';
 import { type Call, type Form, watchCalls } from './calls.ts';
-import { keepOpen, noteOpen, openFileOf, watchClosing } from './descriptors.ts';
+import { noteOpen, openFileOf, watchClosing } from './descriptors.ts';
 import { HANDLE_METHODS, OPERATIONS } from './file-operations.ts';
 import { ask, nextNumber } from './gate.ts';
+import { holdFileCall, signalOf } from './held-file-call.ts';
 import { systemError } from './outcomes.ts';
 import { absolute, isShared } from './places.ts';
+import { leftFolder, watchFolderChanges } from './stragglers.ts';
+import { watchUmask } from './umask.ts';
 import { isWatching } from './unwatched.ts';
 import { after, apply, callThrough, field, isCallable, isObject, wrap } from './wrap.ts';
 
@@ -26,6 +30,8 @@ export function watchFiles(): void {
   watchCalls(fs.realpathSync, 'native', 'sync', (args) => describe('realpath', args, 'sync'));
   watchCalls(fs.realpath, 'native', 'callback', (args) => describe('realpath', args, 'callback'));
   watchClosing();
+  watchFolderChanges();
+  watchUmask();
   for (const name of ['createReadStream', 'createWriteStream']) after(fs, name, noteStream);
   for (const name of ['mkdtempSync', 'mkdtempDisposableSync', 'mkstempSync']) after(fs, name, noteTemporary);
   for (const name of ['mkdtemp', 'mkstemp'])
@@ -57,15 +63,31 @@ function watchHandles(handle: object): void {
   areHandlesWatched = true;
   for (const [method, name] of Object.entries(HANDLE_METHODS))
     watchCalls(Object.getPrototypeOf(handle), method, 'promise', (args, self) =>
-      describe(name, [self, ...args], 'promise'),
+      asMethod(describe(name, [self, ...args], 'promise')),
     );
+}
+
+/** The handle is the first argument of a function, but no argument of a method. */
+function asMethod(call: Call | undefined): Call | undefined {
+  const hold = call?.hold;
+  if (call === undefined || hold === undefined) return call;
+  return {
+    ...call,
+    hold() {
+      const held = hold();
+      return { ...held, resume: () => held.resume().slice(1) };
+    },
+  };
 }
 
 function describe(name: string, args: unknown[], form: Form): Call | undefined {
   const operation = OPERATIONS[name];
   if (operation === undefined) return undefined;
   const file = openFileOf(args[0]);
-  const paths = file ? [file.path] : operation.paths.map((at) => absolute(args[at]));
+  const left = leftFolder();
+  const moved =
+    left !== undefined && operation.writes(args) ? anchor(name, args, operation.paths, left) : undefined;
+  const paths = file ? [file.path] : operation.paths.map((at) => absolute((moved?.args ?? args)[at]));
   if (!paths.every((path) => path !== undefined) || !paths.some(isShared)) return undefined;
   const [path = '', dest] = paths;
   // The promisified `exists` is a function of `node:fs` that calls the plain one.
@@ -78,6 +100,7 @@ function describe(name: string, args: unknown[], form: Form): Call | undefined {
     if (form === 'callback') aroundCallback(args, asTool);
     return undefined;
   }
+  if (moved) Object.assign(args, moved.args);
   const origin = originOf(file && !caller.project && file.opener.project ? file.opener : caller);
   const opener = caller;
   return {
@@ -107,7 +130,9 @@ function describe(name: string, args: unknown[], form: Form): Call | undefined {
       if (name === 'open' && typeof result === 'number') closeSync(result);
       else if (name === 'open' || name === 'opendir') void (result as fs.Dir).close().catch(() => {});
     },
-    ...(file && { onHold: () => keepOpen(file) }),
+    hold: () => holdFileCall(name, operation, args, file),
+    ...(moved && { restore: moved.restore }),
+    signal: name.endsWith('File') && form !== 'sync' ? signalOf(args) : undefined,
   };
 }
 

@@ -7,17 +7,23 @@ import { Socket } from 'node:net';
 import timers from 'node:timers';
 import { threadId } from 'node:worker_threads';
 import { ANSWERS, type Answer, type Report } from '../protocol.ts';
+import { isExiting } from './exit.ts';
 import { codeOf } from './outcomes.ts';
+import { followHold } from './stragglers.ts';
 
 interface Handle {
   readonly fd: number;
   setBlocking(isBlocking: boolean): void;
+  close(): void;
 }
 
 interface Line {
   readonly socket: Socket;
   readonly fd: number;
 }
+
+/** The most content in one report. */
+export const MAX_REPORTED_BYTES = 2 ** 20;
 
 // They are taken before they are wrapped, and before a test can replace them.
 const { readSync, writeSync } = fs;
@@ -26,12 +32,16 @@ const { stringify } = JSON;
 const { connect } = Socket.prototype;
 const { pid } = process;
 
-const byte = Buffer.alloc(1);
+/** The last answer. It stays 0 if the timeout of `vm`, or a stack overflow, comes before that was read. */
+const byte = Buffer.from(ANSWERS.go);
 const waiting = new Map<number, (answer: Answer) => void>();
 let gatePath = '';
 let gate: Line | undefined;
 let bell: Line | undefined;
 let count = 0;
+let hello: Report | undefined;
+/** The last gate that was greeted, and the attempts to replace it. */
+const gates: Socket[] = [];
 
 /** A number that no other thread of this process has. */
 export function nextNumber(): number {
@@ -45,10 +55,12 @@ export function isOpen(): boolean {
 /** It throws if nobody listens. */
 export function openGate(path: string): void {
   gatePath = path;
-  gate = dial();
   // The event loop must never read from it.
-  gate.socket.pause();
-  writeSync(gate.fd, '');
+  const socket = new Socket().pause();
+  gates.push(socket);
+  const line = dial(socket);
+  writeSync(line.fd, '');
+  gate = line;
 }
 
 /** From now on every answer is `go`, also for what is waiting. */
@@ -63,20 +75,46 @@ export function closeGate(): void {
 /** Blocks the thread for as long as the operation is held. */
 export function ask(report: Report): Answer {
   if (gate === undefined) return ANSWERS.go;
-  const { fd } = gate;
+  if (report.type === 'hello') hello = report;
   try {
-    send(fd, report);
-    if (uninterrupted(() => readSync(fd, byte, 0, 1, null)) === 1)
-      return String.fromCharCode(byte.readUInt8()) as Answer;
-  } catch {
-    // The core has gone.
+    if (byte[0] === 0 || gates.length > 1) replaceGate();
+    return exchange(gate, report);
+  } catch (error) {
+    // The program's stack has overflowed. Otherwise the core has gone.
+    if (error instanceof RangeError) throw error;
   }
   closeGate();
   return ANSWERS.go;
 }
 
+function exchange({ fd }: Line, report: Report): Answer {
+  const line = lineOf(report);
+  byte[0] = 0;
+  send(fd, line);
+  if (uninterrupted(() => readSync(fd, byte, 0, 1, null)) === 0) throw new Error('the gate has closed');
+  return String.fromCharCode(byte.readUInt8()) as Answer;
+}
+
+/**
+ * The old socket may have half a report, or an answer that nobody has read. It stays open until the new one is greeted,
+ * so that the core does not take the process for gone. This too can be interrupted anywhere, and then begins again.
+ */
+function replaceGate(): void {
+  const closeAllBut = (kept: Socket | undefined): void => {
+    for (const socket of gates)
+      if (socket !== kept) (Reflect.get(socket, '_handle') as Handle | null)?.close();
+    gates.splice(0, gates.length, ...(kept ? [kept] : []));
+  };
+  byte[0] = 0;
+  closeAllBut(gates[0]);
+  openGate(gatePath);
+  if (gate && hello) exchange(gate, hello);
+  closeAllBut(gate?.socket);
+}
+
 /** If the answer is `wait`, then `later` gets the real one, in a later turn of the event loop. */
 export function askOrWait(report: Report & { id?: number }, later: (answer: Answer) => void): Answer {
+  if (isExiting()) return ask(report);
   const id = nextNumber();
   const answer = ask(Object.assign(report, { id }));
   if (answer !== ANSWERS.wait) return answer;
@@ -86,15 +124,22 @@ export function askOrWait(report: Report & { id?: number }, later: (answer: Answ
     closeGate();
     return ANSWERS.go;
   }
-  waiting.set(id, AsyncResource.bind(later));
+  const goOn = followHold();
+  waiting.set(
+    id,
+    AsyncResource.bind((late: Answer) => {
+      goOn();
+      later(late);
+    }),
+  );
   // It stands in for the operation, which would keep the process alive.
   bell.socket.ref();
   return answer;
 }
 
 /** A Unix socket is connected when `connect` returns, although its event comes later. */
-function dial(): Line {
-  const socket = new Socket().on('error', closeGate);
+function dial(socket: Socket): Line {
+  socket.on('error', () => [gate, bell].some((line) => line?.socket === socket) && closeGate());
   Reflect.apply(connect, socket, [{ path: gatePath }]);
   const handle: Handle = Reflect.get(socket.unref(), '_handle');
   handle.setBlocking(true);
@@ -102,8 +147,8 @@ function dial(): Line {
 }
 
 function openBell(): Line {
-  const line = dial();
-  send(line.fd, { type: 'bell', pid, thread: threadId });
+  const line = dial(new Socket());
+  send(line.fd, lineOf({ type: 'bell', pid, thread: threadId }));
   (Reflect.get(line.socket, '_handle') as Handle).setBlocking(false);
   let rest = '';
   line.socket.setEncoding('latin1').on('close', closeGate);
@@ -123,8 +168,11 @@ function release(id: number, answer: Answer): void {
   if (waiting.size === 0) bell?.socket.unref();
 }
 
-function send(fd: number, report: Report): void {
-  const bytes = Buffer.from(`${stringify(report)}\n`);
+function lineOf(report: Report): Buffer {
+  return Buffer.from(`${stringify(report)}\n`);
+}
+
+function send(fd: number, bytes: Buffer): void {
   for (let at = 0; at < bytes.length;) at += uninterrupted(() => writeSync(fd, bytes, at));
 }
 

@@ -8,6 +8,7 @@ import { Duplex } from 'node:stream';
 import type { Origin } from '../protocol.ts';
 import { findCaller, originOf } from './callers.ts';
 import { type Channel, linkOf } from './link.ts';
+import { type Receipt, writeWithReceipt } from './outbox.ts';
 import { isWatching } from './unwatched.ts';
 import { after, apply, type Callable, callThrough, field, isObject, symbolOf, wrap } from './wrap.ts';
 
@@ -26,6 +27,8 @@ const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 const FRAME_HEADER_BYTES = 9;
 const { nextTick } = process;
 const origins = new WeakMap<object, Origins>();
+/** For the bytes that each request has sent so far. */
+const receipts = new WeakMap<Origin, Receipt>();
 /** The native part of a session does not keep its handle from being collected. */
 const handles = new WeakMap<object, JsStream>();
 
@@ -77,7 +80,11 @@ function attach(handle: JsStream, channel: Channel, known: Origins): JsStream {
       const sendNext = (error?: Error | null): void => {
         const { done, value } = parts.next();
         if (done || error) nextTick(() => handle.finishWrite(request, 0));
-        else channel.write(value.bytes, value.origin, sendNext);
+        else
+          channel.write(value.bytes, value.origin, (failure) => {
+            if (value.origin) receipts.set(value.origin, channel.receipt());
+            sendNext(failure);
+          });
       };
       sendNext();
       return 0;
@@ -107,6 +114,15 @@ function noteOrigin(stream: Request, known: Origins): void {
   if (stream.pending) stream.once('ready', note);
   else note();
   stream.once('close', () => known.delete(stream.id));
+  // A session that waited for a held write would also stop reading, so only the program is made to wait.
+  const receipt: Receipt = (done) => (receipts.get(origin) ?? ((now) => now()))(done);
+  for (const name of ['write', 'end'])
+    wrap(stream, name, (real, _self, args) => writeWithReceipt(stream, real, args, () => receipt));
+  wrap(stream, 'emit', (emit, _self, args) => {
+    if (args[0] !== 'finish') return apply(emit, stream, args);
+    receipt(() => apply(emit, stream, args));
+    return true;
+  });
 }
 
 function originsOf(session: object): Origins {

@@ -1,13 +1,14 @@
 /** Reports the bytes of one client socket, and delivers them in order. */
 
 import { Buffer } from 'node:buffer';
-import type { Socket } from 'node:net';
+import { Socket } from 'node:net';
 import timers from 'node:timers';
 import { ANSWERS, type Answer, type Origin } from '../protocol.ts';
 import { type Caller, findCaller, originOf } from './callers.ts';
 import { ask, askOrWait, isOpen, nextNumber } from './gate.ts';
-import { type Done, MAX_QUEUED_BYTES, newOutbox, type Parcel } from './outbox.ts';
+import { type Done, MAX_QUEUED_BYTES, newOutbox, type Receipt, writeWithReceipt } from './outbox.ts';
 import { systemError } from './outcomes.ts';
+import { chunksOf, reportBytes } from './sent-bytes.ts';
 import { apply, type Callable, field, isCallable, isObject, symbolOf, wrap } from './wrap.ts';
 
 interface Link {
@@ -21,7 +22,9 @@ interface Link {
 
 /** The connection of a socket, for a user that bypasses its stream. */
 export interface Channel {
+  /** `done` is told when it takes more, which may be before the bytes are written. */
   write(bytes: Buffer, origin: Origin | undefined, done: Done): void;
+  receipt(): Receipt;
   /** Returns a status of libuv. */
   setReading(isReading: boolean): number;
 }
@@ -33,11 +36,15 @@ interface Arrival {
 }
 
 /** What takes the place of the methods of a socket. A socket that connects again gets new ones. */
-type Hooks = Record<(typeof HOOKED)[number] | 'onread', (real: Callable, args: unknown[]) => unknown>;
+type Hooks = Record<
+  (typeof HOOKED)[number] | 'onread' | 'onactivity',
+  (real: Callable, args: unknown[]) => unknown
+>;
 
-const HOOKED = ['_writeGeneric', '_final', '_destroy', 'push'] as const;
+const HOOKED = ['write', '_writeGeneric', '_final', '_destroy', 'push'] as const;
 const NO_BYTES = Buffer.alloc(0);
 const { setImmediate } = timers;
+const { nextTick } = process;
 const links = new WeakMap<object, Link & { readonly hooks: Hooks }>();
 
 export function linkOf(socket: unknown): Link | undefined {
@@ -56,8 +63,11 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
   /** The socket, or what keeps its connection after it was destroyed. */
   let carrier = socket;
   const outbox = newOutbox(
-    (bytes, done) =>
-      apply(Object.getPrototypeOf(socket)._writeGeneric, carrier, [false, bytes, 'buffer', done]),
+    (bytes, done) => {
+      // The idle time has counted since the program wrote.
+      const timeless: Socket = Object.create(carrier, { _unrefTimer: { value() {} } });
+      apply(Object.getPrototypeOf(socket)._writeGeneric, timeless, [false, bytes, 'buffer', done]);
+    },
     (error) => fail('write', error),
   );
 
@@ -82,6 +92,10 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     return error;
   }
 
+  function restartIdleTime(): void {
+    apply(Reflect.get(socket, '_unrefTimer'), socket, []);
+  }
+
   function give({ push, args }: Arrival): unknown {
     const [chunk] = args;
     if (reader === undefined || !Buffer.isBuffer(chunk)) return apply(push, socket, args);
@@ -93,6 +107,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
   function deliver(): void {
     for (let [next] = inbox; next && isReading && next.answer !== ANSWERS.wait; [next] = inbox) {
       inbox.shift();
+      restartIdleTime();
       if (next.answer === ANSWERS.cut) fail('read');
       else give(next);
       // As Node.js does, so that the end is emitted without a reader.
@@ -102,32 +117,36 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
   }
 
   const hooks: Hooks = {
+    write: (real, args) => writeWithReceipt(socket, real, args, outbox.receipt),
+
     _writeGeneric(real, args) {
       const isOnWire = !socket.connecting && field(socket, '_handle');
       if (!isOnWire || (!isReported() && outbox.isEmpty())) return apply(real, socket, args);
-      const parcel: Parcel = { bytes: bytesOf(args), answer: ANSWERS.go };
+      const chunks = chunksOf(args);
       // Only a channel passes a fifth argument.
       const origin = (args[4] as Origin | undefined) ?? originOf(findCaller() ?? {});
-      parcel.answer = askOrWait(
-        { type: 'send', link, base64: parcel.bytes.toString('base64'), ...origin },
-        (late) => {
-          parcel.answer = late;
-          outbox.pump();
-        },
-      );
-      if (outbox.isEmpty() && parcel.answer === ANSWERS.go) return apply(real, socket, args);
+      const answer = reportBytes(link, chunks, origin, (late) => {
+        parcel.answer = late;
+        outbox.pump();
+      });
+      if (outbox.isEmpty() && answer === ANSWERS.go) return apply(real, socket, args);
       const done = args[3] as Done;
-      if (outbox.isEmpty() && parcel.answer === ANSWERS.cut) return done(fail('write'));
+      if (outbox.isEmpty() && answer === ANSWERS.cut) return done(fail('write'));
+      // It is a copy, since the program may fill its buffer again.
+      const parcel = { bytes: Buffer.concat(chunks), answer };
       // Node.js keeps a write here until the connection is made.
       Object.assign(socket, { _pendingData: null, _pendingEncoding: '' });
-      return outbox.add(parcel, done);
+      restartIdleTime();
+      outbox.add(parcel);
+      // Like a callback, `drain` says that the bytes have left.
+      if (outbox.isFull() || socket.writableNeedDrain) outbox.receipt()(done);
+      else done();
+      return outbox.pump();
     },
 
     _final(real, args) {
-      if (outbox.isEmpty()) return apply(real, socket, args);
-      // The end follows the bytes, and the program waits for it no more than for them.
-      outbox.whenEmpty(() => apply(real, carrier, [() => {}]));
-      return (args[0] as Done)();
+      const done = args[0] as Done;
+      outbox.receipt()((error) => (error ? done(error) : apply(real, carrier, args)));
     },
 
     push(real, args) {
@@ -145,6 +164,12 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
       return queuedBytes <= MAX_QUEUED_BYTES;
     },
 
+    /** Node.js calls it just before `push`. Bytes that are held have not come, as far as the socket's timeout knows. */
+    onactivity(real, args) {
+      if (!socket.timeout || !isReported()) return apply(real, socket, args);
+      return nextTick(() => inbox.length === 0 && !socket.destroyed && restartIdleTime());
+    },
+
     /** The program's buffer is filled again by the next read, so the whole thread waits. */
     onread(real, args) {
       const [size, view] = args as [number, Uint8Array];
@@ -160,7 +185,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
       if (!outbox.isEmpty() && !field(socket, 'resetAndClosing')) {
         const heir = detach(socket);
         carrier = heir;
-        outbox.whenEmpty(() => apply(real, heir, [null, () => {}]));
+        outbox.receipt()(() => apply(real, heir, [null, () => {}]));
       }
       return apply(real, socket, args);
     },
@@ -180,6 +205,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     return {
       write: (bytes, origin, done) =>
         apply(Reflect.get(socket, '_writeGeneric'), socket, [false, bytes, 'buffer', done, origin ?? {}]),
+      receipt: outbox.receipt,
       setReading(isWanted) {
         isReading = isWanted;
         if (isWanted && inbox.length > 0) setImmediate(deliver);
@@ -205,6 +231,8 @@ function hook(socket: Socket): void {
   for (const name of HOOKED) hookAs(name, name);
   const onread = symbolOf(socket, 'kBufferCb');
   if (onread) hookAs(onread, 'onread');
+  const onactivity = symbolOf(Socket.prototype, 'kUpdateTimer');
+  if (onactivity) hookAs(onactivity, 'onactivity');
 }
 
 /**
@@ -218,17 +246,4 @@ function detach(socket: Socket): Socket {
     Reflect.set(socket, name, null);
   }
   return heir;
-}
-
-/** A copy of what `_writeGeneric` was given. */
-function bytesOf([isList, data, encoding]: unknown[]): Buffer {
-  const parts = (isList ? data : [{ chunk: data, encoding }]) as {
-    chunk: string | Buffer;
-    encoding: BufferEncoding;
-  }[];
-  return Buffer.concat(
-    parts.map((part) =>
-      typeof part.chunk === 'string' ? Buffer.from(part.chunk, part.encoding) : part.chunk,
-    ),
-  );
 }

@@ -1,35 +1,35 @@
-/** The writes of a link that are held, or queue behind one that is. To the program they are on their way. */
+/** The writes of a link that are held, or queue behind one that is. */
 
-import type { Buffer } from 'node:buffer';
+import { Buffer } from 'node:buffer';
+import type { Writable } from 'node:stream';
 import { ANSWERS, type Answer } from '../protocol.ts';
+import { atExit } from './exit.ts';
+import { apply, type Callable, isCallable } from './wrap.ts';
 
 export type Done = (error?: Error | null) => void;
+
+/** Calls back when certain bytes have been written, at once if they have. */
+export type Receipt = (done: Done) => void;
 
 export interface Parcel {
   readonly bytes: Buffer;
   answer: Answer;
-  /** Set if the program still waits for this write. */
-  done?: Done;
 }
 
 export interface Outbox {
   isEmpty(): boolean;
-  add(parcel: Parcel, done: Done): void;
+  isFull(): boolean;
+  add(parcel: Parcel): void;
+  /** For all that was added so far. */
+  receipt(): Receipt;
   /** Sends what has been answered. */
   pump(): void;
   /** Sends all, whatever the answers. */
   flush(): void;
-  whenEmpty(action: () => void): void;
 }
 
 /** Beyond this the program is made to wait, as by the buffers of a network. */
 export const MAX_QUEUED_BYTES = 4 * 2 ** 20;
-
-/** A process that exits has been told that these were sent, so they are. */
-const filled = new Set<Outbox>();
-const flushAll = (): void => {
-  for (const outbox of filled) outbox.flush();
-};
 
 /** @param fail gets no error if the link is to be cut */
 export function newOutbox(
@@ -37,62 +37,100 @@ export function newOutbox(
   fail: (error?: Error) => Error,
 ): Outbox {
   const parcels: Parcel[] = [];
-  const actions: (() => void)[] = [];
+  /** What waits for each parcel that is still here. */
+  const followers = new Map<Parcel | undefined, Done[]>();
   let size = 0;
   let isWriting = false;
   let isPumping = false;
+  let cancel: (() => void) | undefined;
 
-  function abandon(cause?: Error): void {
-    const error = fail(cause);
-    for (const { done } of parcels.splice(0)) done?.(error);
+  function remove(count: number, error?: Error): void {
+    const due = parcels.splice(0, count).flatMap((parcel) => {
+      const waiting = followers.get(parcel) ?? [];
+      followers.delete(parcel);
+      size -= parcel.bytes.length;
+      return waiting;
+    });
+    if (parcels.length === 0) cancel?.();
+    for (const done of due) done(error);
   }
 
-  /** One at a time, which TLS demands. */
-  function send(parcel: Parcel): void {
+  /** TLS takes one write at a time, and an exit leaves time for only one. So it has all that may go. */
+  function send(): void {
+    const stop = parcels.findIndex(({ answer }) => answer !== ANSWERS.go);
+    const ready = parcels.slice(0, stop < 0 ? undefined : stop).map(({ bytes }) => bytes);
     isWriting = true;
-    write(parcel.bytes, (error) => {
+    write(ready.length === 1 && ready[0] ? ready[0] : Buffer.concat(ready), (error) => {
       isWriting = false;
-      if (error) abandon(error);
-      else {
-        size -= parcel.bytes.length;
-        parcels.shift();
-        parcel.done?.();
-      }
+      if (error) remove(parcels.length, fail(error));
+      else remove(ready.length);
       outbox.pump();
     });
   }
 
   const outbox: Outbox = {
     isEmpty: () => parcels.length === 0,
-    add(parcel, done) {
-      if (filled.size === 0) process.on('exit', flushAll);
-      filled.add(outbox);
+    isFull: () => size > MAX_QUEUED_BYTES,
+    add(parcel) {
+      // Without the hold, the kernel would have these bytes, and deliver them after an exit.
+      if (parcels.length === 0) cancel = atExit(outbox.flush);
       parcels.push(parcel);
+      followers.set(parcel, []);
       size += parcel.bytes.length;
-      if (size > MAX_QUEUED_BYTES) parcel.done = done;
-      else done();
-      outbox.pump();
+    },
+    receipt() {
+      const last = parcels.at(-1);
+      return (done) => {
+        const waiting = followers.get(last);
+        if (waiting) waiting.push(done);
+        else done();
+      };
     },
     pump() {
       if (isPumping) return;
       isPumping = true;
       try {
         for (let [next] = parcels; next && !isWriting && next.answer !== ANSWERS.wait; [next] = parcels) {
-          if (next.answer === ANSWERS.cut) abandon();
-          else send(next);
+          if (next.answer === ANSWERS.cut) remove(parcels.length, fail());
+          else send();
         }
       } finally {
         isPumping = false;
       }
-      if (parcels.length > 0) return;
-      if (filled.delete(outbox) && filled.size === 0) process.off('exit', flushAll);
-      for (const action of actions.splice(0)) action();
     },
     flush() {
       for (const parcel of parcels) if (parcel.answer === ANSWERS.wait) parcel.answer = ANSWERS.go;
       outbox.pump();
     },
-    whenEmpty: (action) => void actions.push(action),
   };
   return outbox;
+}
+
+/**
+ * Calls `write` or `end` of a stream, and keeps its callback from running before the bytes are written: a program that has
+ * been called back may be killed, and must lose nothing. The stream itself goes on, so that later writes keep their
+ * places and their source lines.
+ */
+export function writeWithReceipt(
+  stream: Writable,
+  write: Callable,
+  args: unknown[],
+  receipt: () => Receipt,
+): unknown {
+  const at = args.findLastIndex(isCallable);
+  if (at < 0) return apply(write, stream, args);
+  const callback = args[at] as Done;
+  let own: Receipt | undefined;
+  const result = apply(
+    write,
+    stream,
+    args.with(at, (...given: Parameters<Done>) =>
+      given[0]
+        ? callback(...given)
+        : (own ?? receipt())((error) => (error ? callback(error) : callback(...given))),
+    ),
+  );
+  // Otherwise the callback would also wait for what is written later in this tick.
+  if (stream.writableLength === 0) own = receipt();
+  return result;
 }

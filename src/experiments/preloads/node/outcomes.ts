@@ -19,6 +19,12 @@ export function errnoOf(code: 'EIO' | 'ECONNRESET'): number {
   return -builtin('node:os').constants.errno[code];
 }
 
+/** As Node.js words the end of a call whose signal was aborted. */
+export function abortError({ reason }: AbortSignal): Error {
+  const error = new Error('The operation was aborted', { cause: reason });
+  return Object.assign(error, { code: 'ABORT_ERR', name: 'AbortError' });
+}
+
 /** As Node.js words the failure of a system call. */
 export function systemError(code: 'EIO' | 'ECONNRESET', syscall: string, message: string, more = {}): Error {
   return Object.assign(new Error(message), { errno: errnoOf(code), code, syscall }, more);

@@ -1,6 +1,7 @@
 /** Tells from a path whose file it is. */
 
 import { Buffer } from 'node:buffer';
+import fs from 'node:fs';
 import { isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isUint8Array } from 'node:util/types';
@@ -15,6 +16,8 @@ const TOOL =
 
 /** A test may replace `process.cwd`, or count its calls. */
 const { cwd } = process;
+const { native: realpath } = fs.realpathSync;
+const { statSync } = fs;
 const home = `${absolute('.') ?? ''}/`;
 
 /** The absolute path that an argument of `node:fs` names, if it names one. */
@@ -22,12 +25,33 @@ export function absolute(name: unknown): string | undefined {
   try {
     if (isUint8Array(name)) return absolute(Buffer.from(name).toString());
     if (field(name, 'protocol') === 'file:') return absolute(fileURLToPath(name as URL));
-    if (typeof name !== 'string' || name === '') return undefined;
+    if (typeof name !== 'string' || name === '' || name.includes('\0')) return undefined;
     return isAbsolute(name) ? resolve(name) : resolve(cwd(), name);
   } catch {
     // The URL is invalid, or the working folder was removed.
     return undefined;
   }
+}
+
+/** Undefined if it was removed. Unlike `process.cwd`, it follows a folder that was renamed. */
+export function workingFolder(): string | undefined {
+  try {
+    return realpath('.');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether the working folder is the one in which the thread began. */
+export function isAtHome(): boolean {
+  return `${absolute('.')}/` === home;
+}
+
+/** Returns a function that tells where the present working folder is by then. */
+export function keepFolder(): () => string {
+  const identity = (): number | undefined => statSync('.', { throwIfNoEntry: false })?.ino;
+  const [folder = absolute('.') ?? '', before] = [workingFolder(), identity()];
+  return () => (absolute('.') === folder && identity() === before && workingFolder()) || folder;
 }
 
 /** Whether a race can be about this file. The working folder counts wherever it lies. */

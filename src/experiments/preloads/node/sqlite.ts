@@ -3,7 +3,7 @@
 import { whenLoaded } from './builtins.ts';
 import { findCaller, originOf } from './callers.ts';
 import { type Call, watchCalls } from './calls.ts';
-import { nextNumber } from './gate.ts';
+import { MAX_REPORTED_BYTES, nextNumber } from './gate.ts';
 import { codeOf } from './outcomes.ts';
 import { absolute } from './places.ts';
 import { outcomeOfRows, parametersOf } from './sql-values.ts';
@@ -145,7 +145,7 @@ function describe({ driver, database, sql, values }: Query, method: string): Cal
       type: 'sql',
       call: nextNumber(),
       ...connection,
-      statement: sql,
+      statement: sql.slice(0, MAX_REPORTED_BYTES),
       parameters,
       ...originOf(caller),
     },

@@ -8,8 +8,7 @@ export const { apply } = Reflect;
 export const PRELOAD_FILE = __filename;
 
 const RealError = Error;
-const SPARE_FRAMES = 20;
-let spareFrames = 0;
+const FRAME = '    at ';
 
 /** A proxy keeps the name, the arity and the properties of the function. A method that is missing stays so. */
 export function wrap(owner: unknown, name: PropertyKey, intercept: Interceptor): void {
@@ -41,29 +40,23 @@ export function callThrough(real: Callable, self: unknown, args: unknown[]): unk
   }
 }
 
-/** Keeps the frames of the preload from pushing the program's out of the stack of an error. */
-export function withDeeperStacks<Result>(run: () => Result): Result {
-  const limit = RealError.stackTraceLimit;
-  if (spareFrames > 0 || !(limit > 0) || !Reflect.set(RealError, 'stackTraceLimit', limit + SPARE_FRAMES))
-    return run();
-  spareFrames = SPARE_FRAMES;
-  try {
-    return run();
-  } finally {
-    spareFrames = 0;
-    RealError.stackTraceLimit = limit;
-  }
-}
-
-/** Throws an error without the frames of the preload in its stack. */
-export function rethrow(error: unknown): never {
+/**
+ * Throws an error without the frames of the preload in its stack.
+ * @param entry the function through which the program has entered the preload. The frames of its callers, which those
+ * of the preload have pushed out of the stack, are put back.
+ */
+export function rethrow(error: unknown, entry?: Interceptor): never {
   const stack = field(error, 'stack');
   if (isObject(error) && typeof stack === 'string' && stack.includes(PRELOAD_FILE)) {
-    let room = RealError.stackTraceLimit - spareFrames;
-    const lines = stack
-      .split('\n')
-      .filter((line) => !line.startsWith('    at ') || (!line.includes(PRELOAD_FILE) && room-- > 0));
-    Reflect.set(error, 'stack', lines.join('\n'));
+    const isOurs = (line: string): boolean => line.startsWith(FRAME) && line.includes(PRELOAD_FILE);
+    const all = stack.split('\n');
+    const first = all.findIndex(isOurs);
+    const holder: { stack?: unknown } = {};
+    if (entry) RealError.captureStackTrace(holder, entry);
+    const callers = typeof holder.stack === 'string' && first >= 0 && holder.stack.split('\n').slice(1);
+    const lines = callers ? [...all.slice(0, first), ...callers] : all.filter((line) => !isOurs(line));
+    let room = RealError.stackTraceLimit;
+    Reflect.set(error, 'stack', lines.filter((line) => !line.startsWith(FRAME) || room-- > 0).join('\n'));
   }
   // Node.js prints the line that threw an uncaught error, unless it has these words.
   throw [error, 'node-do-not-add-exception-line'].at(0);

@@ -1,0 +1,60 @@
+/**
+ * Keeps the work that follows a held operation out of the project.
+ *
+ * A test in a temporary folder starts `await readFile('a'); await writeFile('a')`, and changes back to the project
+ * while the read is held. Without the hold the write would have gone to the temporary folder, so it still does.
+ */
+
+import { AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
+import timers from 'node:timers';
+import { isPromise } from 'node:util/types';
+import { isAtHome, workingFolder } from './places.ts';
+import { after, field } from './wrap.ts';
+
+/** What happens once. A socket or an interval may go on to serve other work. */
+const STEP = /^(?:FSREQ|FILEHANDLECLOSEREQ|Timeout|Immediate|TickObject|Microtask)/;
+
+const { setImmediate } = timers;
+/** The timers and requests that go back to a held operation, each with the working folder of that time. */
+let folders = new WeakMap<object, string>();
+/** That of the current turn of the event loop. */
+let left: string | undefined;
+
+const hook = createHook({
+  init(_id, type, _trigger, resource) {
+    if (left !== undefined && STEP.test(type) && !field(resource, '_repeat')) folders.set(resource, left);
+  },
+  before() {
+    const resource = executionAsyncResource();
+    // These run within the turn of another.
+    if (!isPromise(resource) && !(resource instanceof AsyncResource)) left = folders.get(resource);
+  },
+});
+
+/** Work that changes the folder itself was waited for, and means what it says. */
+export function watchFolderChanges(): void {
+  after(process, 'chdir', () => {
+    if (left === undefined) return;
+    hook.disable();
+    folders = new WeakMap();
+    left = undefined;
+  });
+}
+
+/** The folder in which the current turn would have run if nothing had been held, if that is another. */
+export function leftFolder(): string | undefined {
+  return left !== undefined && isAtHome() ? left : undefined;
+}
+
+/** To be called when a hold begins. What it returns is to be called in the turn in which the operation goes on. */
+export function followHold(): () => void {
+  let folder = leftFolder();
+  // A change in this very turn comes before the operation ends, also without a hold.
+  setImmediate(() => {
+    if (!isAtHome()) folder = workingFolder();
+  }).unref();
+  return () => {
+    left = folder;
+    if (folder !== undefined) hook.enable();
+  };
+}

@@ -1,0 +1,40 @@
+/** Gives what a held operation creates the mode that it would have had, if the program changes its umask meanwhile. */
+
+import fs from 'node:fs';
+import { dirname } from 'node:path';
+import { unwatched } from './unwatched.ts';
+import { after, field, isObject } from './wrap.ts';
+
+const { chmodSync, existsSync } = fs;
+/** The held operations during which the mask has not changed yet. */
+const unchanged = new Set<{ mask?: number }>();
+
+export function watchUmask(): void {
+  after(process, 'umask', (previous, _self, [mask]) => {
+    if (mask === undefined) return;
+    for (const held of unchanged) held.mask = Number(previous);
+    unchanged.clear();
+  });
+}
+
+/**
+ * To be called when a hold begins. What it returns is to be called before the work, and what that returns after it.
+ * @param options the argument that is the mode, or has it
+ */
+export function keepUmask(name: string, options: unknown): (path: string) => () => void {
+  const held: { mask?: number } = {};
+  const given = isObject(options) ? field(options, 'mode') : name.endsWith('File') ? undefined : options;
+  const mode = typeof given === 'string' ? Number.parseInt(given, 8) : given;
+  unchanged.add(held);
+  return (path) => {
+    unchanged.delete(held);
+    const { mask } = held;
+    if (mask === undefined) return () => {};
+    const created: string[] = [];
+    for (let each = path; !unwatched(() => existsSync(each)); each = dirname(each)) created.push(each);
+    const wanted = typeof mode === 'number' ? mode : name === 'mkdir' ? 0o777 : 0o666;
+    return () => {
+      for (const each of created) unwatched(() => chmodSync(each, wanted & ~mask));
+    };
+  };
+}
