@@ -27,13 +27,15 @@ export const runExperimentInput = z.strictObject({
   fails_with: z.string().min(1).describe('Text of the wanted failure').optional(),
   seed: z.int().min(0).describe('Order of the search').optional(),
   max_time_s: z.number().positive().max(MAX_SECONDS).describe('Of the search; default 300').optional(),
-  resume: z.string().min(1).describe('From a partial answer').optional(),
+  resume: z.string().min(1).describe('Folder to go on with').optional(),
 });
 
 export type ExperimentArguments = z.output<typeof runExperimentInput>;
 
 export const runExperimentOutput = z.object({
   verdict: string,
+  /** Of a search that has ended, unless it could not have shown anything. */
+  outcome: z.enum(['found', 'nothing found', 'inconclusive']).optional(),
   root: optionalString,
   systems: rows({
     name: string,
@@ -42,7 +44,7 @@ export const runExperimentOutput = z.object({
   seconds: optionalNumber,
   runs: optionalNumber,
   /** Of a search. */
-  points: z.object({ tried: number, total: number }).optional(),
+  points: z.object({ tried: number, total: number, untried: strings }).optional(),
   failures: rows({
     failure: string,
     failed: string,

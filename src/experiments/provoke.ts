@@ -1,33 +1,48 @@
 /** A search from its settings to its answer, as the command line, the server and the library run it. */
 
-import { ACTIONS, type Action, type Fault, formatFault } from '#common/fault';
+import { ACTIONS, type Action, formatFault } from '#common/fault';
 import { counted } from '#common/plural';
-import { shellQuote } from '#common/safety/command-line';
 import { UserError } from '#common/user-error';
+import { commandLines, type Wording } from './answers/command-lines.ts';
 import { explain } from './answers/explain.ts';
 import { narrowerSearches } from './answers/narrower.ts';
-import { answerOf, describeTests, type SearchAnswer } from './answers/search-answer.ts';
+import {
+  discardSearch,
+  type Origin,
+  type Proof,
+  type SavedSearch,
+  saveSearch,
+} from './answers/saved-search.ts';
+import {
+  answerOf,
+  conclusionOf,
+  describeTests,
+  proofOf,
+  type SearchAnswer,
+} from './answers/search-answer.ts';
 import { PARTITIONS_NEED_TEXT } from './answers/search-gaps.ts';
 import { Experiment } from './experiment.ts';
 import { KINDS } from './faults/actions.ts';
 import { isPossible } from './faults/check.ts';
 import { canPreload } from './preloads/environment.ts';
+import type { Steps } from './run.ts';
+import type { Found } from './strategies/findings.ts';
 import type { Budget } from './strategies/history.ts';
 import type { Cluster } from './strategies/points.ts';
-import { REPEATS } from './strategies/repeat.ts';
 import { Search } from './strategies/search.ts';
 import { lanesOf, type Site } from './system/site.ts';
 import { groupsOf, hasTaps, isCluster, type SystemSpec, startedServices } from './system/spec.ts';
+import type { Conclusion } from './verdicts/search-outcome.ts';
 
 export const DEFAULT_MAX_MS = 300_000;
 
-export interface ProvokeSettings extends Budget {
+export interface ProvokeSettings extends Budget, Omit<Wording, 'cwd'> {
   readonly actions: readonly Action[];
-  readonly failsWith: string | undefined;
   readonly seed: number;
-  /** The words of `dsdebug record` before the faults, and those after them. */
-  readonly options: readonly string[];
-  readonly operands: readonly string[];
+  readonly origin: Origin;
+  /** The folder of the search. That of the site is inside it if the search is resumed. */
+  readonly folder: string;
+  readonly earlier?: SavedSearch | undefined;
   /** Gets advice on the budget. */
   advise(message: string): void;
   /** Told of each failure when it is first seen, and when it is proved. */
@@ -37,6 +52,12 @@ export interface ProvokeSettings extends Budget {
 export interface PreparedSearch {
   readonly experiment: Experiment;
   readonly search: Search;
+  /**
+   * Advances the experiment, and saves the search. If the system stops working after the plain runs, what was found is
+   * still answered. @returns whether it has ended @throws UserError if the system cannot run
+   */
+  run(advance: () => Promise<boolean>): Promise<boolean>;
+  conclusion(): Conclusion;
   /** What was found so far. */
   answer(): SearchAnswer;
 }
@@ -92,22 +113,13 @@ function clusterOf(spec: SystemSpec): Cluster {
 
 export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSearch {
   const { spec, recording, interruption } = site;
-  const { failsWith, options, operands } = settings;
-  const searchOf = (command: readonly string[]): string =>
-    [
-      'dsdebug',
-      'provoke',
-      ...options,
-      ...(failsWith === undefined ? [] : ['--fails-with', failsWith]),
-      '--',
-      ...command,
-    ]
-      .map(shellQuote)
-      .join(' ');
+  const { failsWith, origin, folder, earlier } = settings;
+  const lines = commandLines(spec, folder, { ...settings, cwd: origin.cwd });
   if (whyNoPartitions(spec, failsWith) === PARTITIONS_NEED_TEXT)
     settings.advise(`${PARTITIONS_NEED_TEXT}. This search tries none.`);
   const search: Search = new Search({
     ...settings,
+    earlier: earlier?.progress,
     services: startedServices(spec),
     isNamed: failsWith !== undefined,
     isInstrumented: spec.instrument === true,
@@ -115,7 +127,7 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
     cluster: isCluster(spec) ? clusterOf(spec) : undefined,
     onShortage({ maxRuns, maxMs }) {
       const { points = [] } = search.coverage ?? {};
-      const tests = describeTests(narrowerSearches(points, searchOf));
+      const tests = describeTests(narrowerSearches(points, lines.searchOf));
       const limit = maxRuns > search.history.left.maxRuns ? '--max-runs' : '--max-time';
       const remedy =
         tests.length > 0
@@ -137,34 +149,70 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
         settings.tell?.(`found "${failure.line}": ${cause}. Looking for others; Ctrl-C ends that.`);
     },
   });
-  const experiment = new Experiment(site, search, { failsWith, digits: 3 });
-  const commandOf = (faults: readonly Fault[], isFresh: boolean): string =>
-    [
-      ...[
-        'dsdebug',
-        'record',
-        ...options,
-        ...(spec.instrument && !options.includes('--instrument') ? ['--instrument'] : []),
-        ...(isFresh && !spec.fresh ? ['--fresh'] : []),
-      ],
-      ...[
-        '--repeat',
-        String(REPEATS),
-        ...faults.flatMap((fault) => ['--fault', formatFault(fault)]),
-        ...operands,
-      ],
-    ]
-      .map(shellQuote)
-      .join(' ');
+  let breakdown: string | undefined;
+  const told = new WeakMap<Found, Proof>();
+  const proofs = (): Proof[] => [
+    ...(earlier?.proofs ?? []),
+    ...search.findings.found.map((found) =>
+      told.getOrInsertComputed(found, () => proofOf(found, search, spec, recording.path)),
+    ),
+  ];
+  const activeMs = (): number => (earlier?.activeMs ?? 0) + experiment.activeMs;
+  const conclusion = (): Conclusion =>
+    conclusionOf(search, { isInterrupted: interruption.signal.aborted, breakdown });
+  const save = (): void => {
+    const isFinished = search.end === 'complete' && ['found', 'nothing found'].includes(conclusion().outcome);
+    const progress = search.saved;
+    const problem = saveSearch(folder, {
+      origin,
+      isFinished,
+      activeMs: activeMs(),
+      proofs: proofs(),
+      progress,
+    });
+    if (problem !== undefined) recording.report(problem);
+  };
+  const experiment: Experiment = new Experiment(
+    site,
+    {
+      steps: () => beforeEach(search.steps(), save),
+      get progress() {
+        return search.progress;
+      },
+    },
+    { failsWith, digits: 3 },
+  );
+  const run = async (advance: () => Promise<boolean>): Promise<boolean> => {
+    save();
+    try {
+      return await advance();
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      // A signal also ends services that are just starting.
+      if (interruption.signal.aborted) return true;
+      if (search.coverage === undefined && search.findings.proved.length === 0) throw error;
+      breakdown = error.message;
+      return true;
+    } finally {
+      // A system that never ran leaves nothing in the way of another try with the same folder.
+      if (search.history.runs === 0 && !earlier && !interruption.signal.aborted) discardSearch(folder);
+      else save();
+    }
+  };
   const answer = (): SearchAnswer =>
     answerOf(search, {
       ...settings,
+      ...lines,
       spec,
-      out: recording.path,
-      seconds: Math.round(experiment.activeMs / 1_000),
-      stoppedBy: interruption.signal.aborted ? 'was interrupted' : 'is not finished',
-      commandOf,
-      searchOf,
+      proofs: proofs(),
+      seconds: Math.round(activeMs() / 1_000),
+      isInterrupted: interruption.signal.aborted,
+      breakdown,
     });
-  return { experiment, search, answer };
+  return { experiment, search, run, conclusion, answer };
+}
+
+/** The same steps, with a call before each request for runs. */
+function* beforeEach(steps: Steps, call: () => void): Steps {
+  for (let next = steps.next(); !next.done; next = steps.next(yield next.value)) call();
 }

@@ -1,5 +1,5 @@
 // `run_experiment` through the built server, and the library's functions.
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { findListener } from '#experiments/taps/loopback';
@@ -126,7 +126,37 @@ describe.runIf(process.platform === 'linux')('run_experiment', () => {
       { baseFolder },
     );
     expect(repeated).toMatchObject({ failed: 1, root: baseFolder, injected: [{ fired: true, runs: 1 }] });
-    const { verdict } = await provoke({ system: 'system.yaml', max_time_s: 0.001 }, { baseFolder });
-    expect(verdict).toMatch(/^Nothing was injected.*The search ran out of its budget/);
+    const first = await provoke(
+      { system: 'system.yaml', fails_with: 'were added', max_time_s: 0.001 },
+      { baseFolder },
+    );
+    expect(first).toMatchObject({
+      outcome: 'inconclusive',
+      verdict: expect.stringMatching(/^Inconclusive.*Nothing was injected.*The search ran out of its budget/),
+    });
+    expect(await runExperiment(first.next_steps[0].arguments, { baseFolder })).toMatchObject({
+      outcome: 'found',
+      failures: [{ folder: `${first.folder}/resumed-1/failure-1` }],
+    });
+  });
+
+  it('resumes a folder with the named system, and takes neither a command nor a harmful action from it', async () => {
+    const { call, cwd } = await serve(ATOMIC);
+    const { folder, runs } = await call({ system: 'counter', search: true, max_time_s: 0.001 });
+    const path = join(cwd, folder, 'dsdebug-search.json');
+    const saved = JSON.parse(readFileSync(path, 'utf8'));
+    const resumeWith = (origin) => {
+      writeFileSync(path, JSON.stringify({ ...saved, origin: { ...saved.origin, ...origin } }));
+      return call({ resume: folder, max_time_s: 0.001 });
+    };
+    const options = { '--': ['touch', 'stored'] };
+    expect(await resumeWith({ options, call: undefined })).toContain('never runs a stored command');
+    expect(await resumeWith({ call: { system: 'counter', actions: ['kill'] } })).toContain(
+      'kill can harm data',
+    );
+    expect(await resumeWith({ call: { system: join(cwd, 'system.yaml') } })).toContain('counter');
+    expect(await call({ resume: '..' })).toContain('outside the allowed folders');
+    expect(await resumeWith({ options })).toMatchObject({ outcome: 'inconclusive', runs: runs + 1 });
+    expect(existsSync(join(cwd, 'stored'))).toBe(false);
   });
 });

@@ -37,9 +37,9 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke on a cluster', { t
       '--max-runs',
       '6',
     );
-    expect([status, unconfirmed]).toEqual([0, []]);
+    expect([status, unconfirmed]).toEqual([3, []]);
     expect(verdict).toMatch(
-      /^That failure was not found.*4 of the 4 runs with a partition failed in other ways/,
+      /^Inconclusive: the search did not finish.*That failure was not found.*4 of the 4 runs with a partition failed in other ways/,
     );
   });
 

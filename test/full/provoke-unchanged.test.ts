@@ -148,7 +148,7 @@ def work(name):
     const { status, stdout } = provoke(files, ['--max-runs', '4'], 'sh', '-c', script);
     expect([status, stdout]).toEqual([
       2,
-      expect.stringMatching(/^No failure found in 4 runs.*was replaced: wait/),
+      expect.stringMatching(/^No all-clear.* in 4 runs.*was replaced: wait/),
     ]);
   });
 

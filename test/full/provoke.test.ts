@@ -53,7 +53,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
       /\/count.*held\].*check -> store #\d+: \w+ \/count.*the held \w+ arrives.*; \d messages? overtook it/s,
     );
     expect(failures[0].command).toMatch(
-      /^dsdebug record .*--system system.yaml --repeat 6 --fault '\{action: hold/,
+      / record --port 0 --system system.yaml --repeat 6 --fault '\{action: hold/,
     );
     expect(readdirSync(join(cwd, failures[0].folder, 'failed')).length).toBeGreaterThanOrEqual(4);
     expect(readFileSync(join(cwd, 'race.md'), 'utf8')).toMatch(
@@ -89,9 +89,9 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
     const step = `if (run % 3 === 1) fail('unlucky'); ${ATOMIC}`;
     const { stdout, status } = await provoke(step, '--actions', 'hold', '--max-runs', '16');
     expect([status, stdout]).toEqual([
-      0,
+      3,
       expect.stringMatching(
-        /^No fault found.* Without any fault, \d+ of \d+ runs failed like "Error: unlucky"/,
+        /^Inconclusive.*No fault found.* Without any fault, \d+ of \d+ runs failed like "Error: unlucky"/,
       ),
     ]);
   });
@@ -105,7 +105,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
         if (performance.now() - start > 480) fail('no answer in time');
       }`;
     writeFileSync(join(cwd, 'check.mjs'), timed);
-    const { stdout, status } = await provokeIn(cwd, '--actions', 'hold', '--max-runs', '13', '--json');
+    const { stdout, status } = await provokeIn(cwd, '--actions', 'hold', '--json');
     expect([status, JSON.parse(stdout)]).toMatchObject([
       0,
       { failures: [], intolerant: [{ action: 'hold', failure: 'Error: no answer in time' }] },
@@ -151,9 +151,9 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
     const step = `if (run === 3) await ask('POST', '/add'); if (run === 4) { process.kill(process.env.SEARCH, 'SIGINT'); await sleep(60000); } ${ATOMIC}`;
     const { stdout, status } = await provoke(step);
     expect([status, stdout]).toEqual([
-      0,
+      130,
       expect.stringMatching(
-        /^A failure was seen, but nothing was confirmed in 3 runs.*interrupted.*\nNot confirmed: "Error: 2 were added.*" came in 1 of 1 runs.*\n.*--fault/,
+        /^No all-clear.*A failure was seen, but nothing was confirmed in 3 runs.*interrupted.*\nNot confirmed: "Error: 2 were added.*" came in 1 of 1 runs.*\n.*--fault/,
       ),
     ]);
   });
@@ -169,7 +169,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
     expect(stderr).toContain(
       'more than the budget. If the command is a whole suite, run one test by its name',
     );
-    expect(stdout).toMatch(/^No failure found in 3 runs .*The search ran out of its budget/);
+    expect(stdout).toMatch(/^Inconclusive.* in 3 runs .*The search ran out of its budget/);
   });
 
   it('refuses a command that always fails', async () => {

@@ -4,7 +4,7 @@ import { SYSTEM_OPTIONS } from './record/options.ts';
 export const command: CommandSpec = {
   name: 'provoke',
   summary: 'Make a rare failure happen: find the smallest fault that makes a passing test fail',
-  usage: '[options] -- COMMAND... | --system FILE [options]',
+  usage: '[options] -- COMMAND... | --system FILE [options] | --resume FOLDER',
   operands: '[COMMAND...]',
   options: {
     ...SYSTEM_OPTIONS,
@@ -24,6 +24,11 @@ export const command: CommandSpec = {
       type: 'string',
       value: 'SECONDS',
       help: 'Begin no new attempt after this long (default: 300)',
+    },
+    resume: {
+      type: 'string',
+      value: 'FOLDER',
+      help: 'Go on with the search in this folder, with its command and options and a new budget',
     },
     seed: { type: 'string', value: 'N', help: 'Chooses the order of the attempts (default: 1)' },
     report: {

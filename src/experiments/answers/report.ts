@@ -1,6 +1,6 @@
 /** The report of a search: each failing run beside a passing one. */
 
-import { basename } from 'node:path';
+import { join } from 'node:path';
 import { formatFault } from '#common/fault';
 import { sanitize } from '#common/safety/safe-output';
 import { type Block, type PageDocument, section } from '#reports/document';
@@ -13,29 +13,68 @@ import {
   describeIntolerance,
   describeRates,
   describeUnconfirmed,
+  describeUntried,
   type Finding,
   type SearchAnswer,
 } from './search-answer.ts';
 
-export function renderReport(answer: SearchAnswer, found: readonly Found[], isHtml: boolean): string {
-  const { verdict, failures, unconfirmed, intolerant } = answer;
+const TITLES = {
+  found: 'A failure on demand',
+  'nothing found': 'A search that found nothing',
+  inconclusive: 'An inconclusive search',
+};
+
+/** @param found the proofs whose runs are at hand, which are in subfolders of `out`. Those from before a resumption get no chart. */
+export function renderReport(
+  answer: SearchAnswer,
+  found: readonly Found[],
+  out: string,
+  isHtml: boolean,
+): string {
+  const { verdict, outcome, points, failures, unconfirmed, intolerant, resume_command: resume } = answer;
+  const proofOf = ({ folder }: Finding): Found | undefined =>
+    found.find(({ group }) => join(out, group) === folder);
   const document: PageDocument = sanitize({
-    title: failures.length > 0 ? 'A failure on demand' : 'A search without a result',
+    title: outcome === undefined ? 'A search without a result' : TITLES[outcome],
     blocks: [
-      { paragraph: verdict, lead: failures.length > 0 ? 'critical' : 'info' },
-      ...failures.flatMap((finding) =>
-        found.flatMap((proof) => (proof.group === basename(finding.folder) ? blocksOf(finding, proof) : [])),
-      ),
+      {
+        paragraph: verdict,
+        lead: outcome === 'found' ? 'critical' : outcome === 'nothing found' ? 'info' : 'medium',
+      },
+      ...failures.flatMap((finding) => blocksOf(finding, proofOf(finding))),
       ...section('Failures that were seen, but not proved', 2, [
         { list: unconfirmed.map(describeUnconfirmed) },
       ]),
       ...section('Failures of nearly any delay', 2, [{ list: intolerant.map(describeIntolerance) }]),
+      ...section('What is left', 2, [
+        ...(failures.length === 0 && points.untried.length > 0
+          ? [{ paragraph: describeUntried(points) }]
+          : []),
+        ...(resume === undefined ? [] : [{ command: resume, why: ['To go on with the search:'] }]),
+      ]),
     ],
   });
   return isHtml ? renderHtmlPage(document, 'experiment') : renderMarkdownPage(document);
 }
 
-function blocksOf(finding: Finding, { example, controls }: Found): Block[] {
+function blocksOf(finding: Finding, proof: Found | undefined): Block[] {
+  return section(finding.failure, 2, [
+    ...(finding.order === undefined ? [] : [{ paragraph: finding.order }]),
+    {
+      paragraph: [
+        ...finding.faults.flatMap((fault) => [{ code: formatFault(fault) }, ' ']),
+        describeRates(finding),
+      ],
+    },
+    ...(proof ? chartOf(finding, proof) : [asList(finding.sequence)]),
+    {
+      command: finding.command,
+      why: ['These runs are recorded in ', { code: finding.folder }, '. To repeat them:'],
+    },
+  ]);
+}
+
+function chartOf({ sequence }: Finding, { example, controls }: Found): Block[] {
   const passing = controls.find(({ failure }) => failure === undefined);
   const steps = passing ? counterpart(example, passing) : [];
   const data: SequenceChart = {
@@ -48,21 +87,13 @@ function blocksOf(finding: Finding, { example, controls }: Found): Block[] {
       ...(steps.length > 0 ? [{ title: 'Without it: it passes', hasFailed: false, steps }] : []),
     ],
   };
-  const asList = (lines: readonly string[]): Block => ({ list: lines.map((code) => ({ code })) });
-  return section(finding.failure, 2, [
-    ...(finding.order === undefined ? [] : [{ paragraph: finding.order }]),
-    {
-      paragraph: [
-        ...finding.faults.flatMap((fault) => [{ code: formatFault(fault) }, ' ']),
-        describeRates(finding),
-      ],
-    },
+  return [
     { chart: 'sequence', label: 'The messages of a failing run, beside those of a passing one', data },
-    { folded: [asList(finding.sequence)], summary: 'The failing run as text' },
+    { folded: [asList(sequence)], summary: 'The failing run as text' },
     { folded: [asList(steps.map(formatStep))], summary: 'A passing run as text' },
-    {
-      command: finding.command,
-      why: ['These runs are recorded in ', { code: finding.folder }, '. To repeat them:'],
-    },
-  ]);
+  ];
+}
+
+function asList(lines: readonly string[]): Block {
+  return { list: lines.map((code) => ({ code })) };
 }

@@ -1,23 +1,25 @@
 /** The result of a search, as data and as text. */
 
 import { join } from 'node:path';
-import { type Action, type Fault, formatFault } from '#common/fault';
+import { distinct } from '#common/collections';
+import type { Fault } from '#common/fault';
 import { counted } from '#common/plural';
 import type { Failures } from '#common/statistics/fisher';
 import { formatStep } from '#reports/sequence-chart';
+import type { Event } from '../events/event.ts';
 import { isDelay, KINDS } from '../faults/actions.ts';
+import type { Coverage } from '../strategies/coverage.ts';
 import type { Found, Intolerance } from '../strategies/findings.ts';
-import type { Entry, History } from '../strategies/history.ts';
 import type { Search } from '../strategies/search.ts';
 import type { SystemSpec } from '../system/spec.ts';
-import { whyUnfired } from './describe-faults.ts';
+import { type Conclusion, conclude } from '../verdicts/search-outcome.ts';
+import type { CommandLines } from './command-lines.ts';
 import { explain } from './explain.ts';
 import { type NarrowerSearch, narrowerSearches } from './narrower.ts';
-import { describeGaps, whyNothingFired } from './search-gaps.ts';
+import type { Proof } from './saved-search.ts';
+import { type Circumstances, formatFaults, verdictOf } from './search-verdict.ts';
 
-const FLAKY_SHOWN = 2;
-/** From this many failures in a row without a fault, the command is taken to have stopped passing. */
-const FAILING_RUNS = 5;
+const UNTRIED = { shown: 5, chars: 80 };
 
 export interface Unconfirmed {
   readonly failure: string;
@@ -27,97 +29,102 @@ export interface Unconfirmed {
   readonly command: string;
 }
 
-export interface Finding extends Unconfirmed {
-  readonly without: string;
-  readonly overtaken: boolean;
-  /** The two events whose order causes it, each with its process and its line of source. */
-  readonly order?: string;
-  readonly sequence: string[];
+export interface Finding extends Omit<Proof, 'conditions'> {
+  readonly command: string;
 }
 
 export interface SearchAnswer {
   readonly verdict: string;
+  /** Absent if the search was interrupted, or could not have shown anything. */
+  readonly outcome?: 'found' | 'nothing found' | 'inconclusive';
   readonly seconds: number;
   readonly runs: number;
-  readonly points: { readonly tried: number; readonly total: number };
+  /** `untried` has the first few, the likeliest to matter first. */
+  readonly points: { readonly tried: number; readonly total: number; readonly untried: string[] };
   /** Those that something overtook come first. */
   readonly failures: Finding[];
   readonly unconfirmed: Unconfirmed[];
   readonly intolerant: Intolerance[];
   /** If points were left untried: the tests of a suite that are most worth a search of their own. */
   readonly tests: NarrowerSearch[];
+  /** Set if more runs could change the answer. */
+  readonly resume_command?: string;
 }
 
-export interface SearchContext {
-  readonly spec: SystemSpec;
-  readonly out: string;
-  readonly actions: readonly Action[];
-  readonly failsWith: string | undefined;
-  readonly seconds: number;
-  /** Why a search that could go on has not: `was interrupted`. */
-  readonly stoppedBy: string;
-  /** The command line that runs the system under some faults. @param isFresh whether each run needs new services */
-  commandOf(faults: readonly Fault[], isFresh: boolean): string;
-  /** The command line that searches another command in the same way. */
-  searchOf(command: readonly string[]): string;
+export interface SearchContext extends Circumstances, CommandLines {
+  /** With those of the search that this one resumes. */
+  readonly proofs: readonly Proof[];
 }
 
-/** Whether a search that found nothing could not have found anything. */
-export function isVoid({ coverage, history }: Search): boolean {
-  return !coverage?.used.size || history.failingStreak >= FAILING_RUNS || history.idleFaults.length > 0;
-}
-
-/** Whether a program ran without its preload, or a link went around the taps, so that finding nothing is no all-clear. */
-export function hasBlindSpot({ coverage, history }: Search): boolean {
-  return history.bypasses.length > 0 || (coverage?.unseen.some((one) => 'variable' in one) ?? false);
+export function conclusionOf(
+  search: Search,
+  { isInterrupted, breakdown }: Pick<Circumstances, 'isInterrupted' | 'breakdown'>,
+): Conclusion {
+  return conclude({ ...search.facts, isInterrupted, hasBrokenDown: breakdown !== undefined });
 }
 
 export function answerOf(search: Search, context: SearchContext): SearchAnswer {
   const { findings, coverage, history } = search;
-  const { seconds } = context;
-  const failures = findings.found
-    .map((found) => findingOf(found, search, context))
+  const { seconds, proofs, commandOf } = context;
+  const conclusion = conclusionOf(search, context);
+  const { outcome } = conclusion;
+  const failures = proofs
+    .map(({ conditions, ...proof }) => ({ ...proof, command: commandOf(proof.faults, conditions) }))
     .sort((a, b) => Number(b.overtaken) - Number(a.overtaken));
-  const unconfirmed = findings.unconfirmed.map((occurrence) => ({
-    failure: occurrence.failure,
-    faults: [...occurrence.faults],
-    failed: ratio(occurrence),
-    folder: occurrence.folder,
-    command: context.commandOf(occurrence.faults, coverage?.onReuse !== undefined),
+  const unconfirmed = findings.unconfirmed.map((seen) => ({
+    failure: seen.failure,
+    faults: seen.faults,
+    failed: ratio(seen),
+    folder: seen.folder,
+    command: commandOf(seen.faults, {
+      isFresh: coverage?.onReuse !== undefined && seen.faults.length > 0,
+      timeoutMs: seen.timeoutMs,
+    }),
   }));
-  const effort = `${counted(history.runs, 'run')} (${seconds} s)`;
-  const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other failure')}` : '';
-  const rest = describeRest(search, context);
-  const sentences = failures[0]
-    ? [`Found in ${effort}: "${failures[0].failure}"${others}`, ...rest]
-    : coverage?.used.size
-      ? [
-          describeMiss(search, effort, context),
-          ...rest,
-          ...(isVoid(search) ? [] : describeGaps(search, context.spec, context.actions)),
-        ]
-      : [
-          `Nothing was injected in ${effort}, so this shows nothing`,
-          ...whyNothingFired(search, context.spec, context.actions),
-          ...rest,
-        ];
+  const lines = failures.map(({ failure }) => failure);
   return {
-    verdict: sentences.join('. ') + (failures[0] && rest.length === 0 ? '' : '.'),
+    verdict: verdictOf(search, conclusion, lines, context),
+    ...(outcome !== 'void' && outcome !== 'interrupted' && { outcome }),
     seconds,
     runs: history.runs,
-    points: { tried: coverage?.tried.size ?? 0, total: coverage?.points.length ?? 0 },
+    points: pointsOf(coverage),
     failures,
     unconfirmed,
     intolerant: findings.intolerant,
     tests: search.end === 'complete' ? [] : narrowerSearches(coverage?.points ?? [], context.searchOf),
+    ...(isWorthResuming(search, conclusion) && { resume_command: context.resumeCommand }),
   };
+}
+
+/** More runs do not help against what a search cannot see. */
+function isWorthResuming({ end }: Search, conclusion: Conclusion): boolean {
+  if (conclusion.outcome === 'inconclusive')
+    return conclusion.doubts.some((doubt) => doubt !== 'connections' && doubt !== 'truncated');
+  return conclusion.outcome === 'interrupted' || (conclusion.outcome === 'found' && end !== 'complete');
+}
+
+function pointsOf(coverage: Readonly<Coverage> | undefined): SearchAnswer['points'] {
+  const { points = [], unnamed = [], tried } = coverage ?? {};
+  const rest = points.filter((point) => !tried?.has(point)).sort((a, b) => b.weight - a.weight);
+  const untried = distinct([...rest.map(({ event }) => event), ...unnamed].map(describePoint));
+  return {
+    tried: tried?.size ?? 0,
+    total: points.length + unnamed.length,
+    untried: untried.slice(0, UNTRIED.shown),
+  };
+}
+
+/** `agent's writeFile TMP/lint.claim (agent.mjs:9)` */
+function describePoint({ from, meaning, text, site }: Event): string {
+  return `${from}'s ${(meaning.head || text).slice(0, UNTRIED.chars)}${site === undefined ? '' : ` (${site})`}`;
 }
 
 function ratio({ failed, runs }: Failures): string {
   return `${failed} of ${runs}`;
 }
 
-function findingOf(found: Found, { history }: Search, { spec, out, commandOf }: SearchContext): Finding {
+/** @param out the folder that has the subfolder of its runs */
+export function proofOf(found: Found, { history }: Search, spec: SystemSpec, out: string): Proof {
   const { failure, faults, under, without, example, group } = found;
   const { overtaken, orders, steps } = explain(example);
   const isOnUsed = history.entries.some(
@@ -139,80 +146,11 @@ function findingOf(found: Found, { history }: Search, { spec, out, commandOf }: 
     ...(orders.length > 0 && { order: orders.join('; ') }),
     sequence: [...steps.map(formatStep), ...notes.filter((note) => note !== false)],
     folder: join(out, group),
-    command: commandOf(faults, !isOnUsed && spec.services.some(({ command }) => command !== undefined)),
+    conditions: {
+      isFresh: !isOnUsed && spec.services.some(({ command }) => command !== undefined),
+      timeoutMs: history.entries.find(({ folder }) => folder === example.folder)?.timeoutMs,
+    },
   };
-}
-
-function describeMiss(
-  { findings, coverage, history }: Search,
-  effort: string,
-  { failsWith }: SearchContext,
-): string {
-  const { tried, points = [], used = [] } = coverage ?? {};
-  const unnamed = findings.intolerant.length > 0 ? 'No failure but those of nearly any delay' : 'No failure';
-  const what = failsWith === undefined ? `${unnamed} found` : 'That failure was not found';
-  const unproved = findings.flaky.length > 0 ? 'No fault found that makes it fail' : undefined;
-  const seen = findings.unconfirmed.length > 0 ? 'A failure was seen, but nothing was confirmed' : what;
-  const count = new Set(partitionedRuns(history).map(({ fired }) => formatFaults(fired))).size;
-  const actions = Array.from(used, (action) =>
-    KINDS[action].hits === 'links' ? counted(count, 'partition') : action,
-  );
-  const doubt = history.bypasses.length > 0 ? 'No all-clear, since not every link could be cut. ' : '';
-  return `${doubt}${unproved ?? seen} in ${effort}, with ${actions.join(', ')} at ${tried?.size} of ${counted(points.length, 'point')}`;
-}
-
-/** What came without a fault, and what was left undone. */
-function describeRest(
-  { findings, coverage, history, end }: Search,
-  { stoppedBy, failsWith }: SearchContext,
-): string[] {
-  const planned = (coverage?.schedule.left.runs ?? 0) + (coverage?.partitions.length ?? 0);
-  const left = planned > 0 ? `, with ${counted(planned, 'planned run')} left` : '';
-  const stop = {
-    complete: undefined,
-    budget: `ran out of its budget${left}`,
-    broken: `ended early${left}`,
-    open: stoppedBy + left,
-  }[end ?? 'open'];
-  const sentences = [
-    coverage?.onReuse &&
-      `The command passes on new services and fails the second time, with "${coverage.onReuse.line}", so every further run got new ones, as with --fresh. A "reset" in the system file that removes its data would be quicker`,
-    coverage !== undefined && history.failingStreak >= FAILING_RUNS
-      ? `The command passed at first, and has now failed ${history.failingStreak} times in a row without a fault. It may leave files or data behind: remove them with "reset" in a system file`
-      : undefined,
-    ...history.bypasses,
-    ...describeUnavailable(history),
-    ...history.idleFaults.map(
-      (fault) => `The given ${fault.action} on "${fault.on}" fired in no run: ${whyUnfired(fault)}`,
-    ),
-    ...findings.flaky
-      .slice(0, FLAKY_SHOWN)
-      .map(
-        (seen) =>
-          `Without any fault, ${ratio(seen)} runs failed like "${seen.failure}", such as ${seen.folder}`,
-      ),
-    stop && `The search ${findings.found.length > 0 ? 'for others ' : ''}${stop}`,
-    end === 'budget' && failsWith === undefined && findings.unconfirmed.length > 0
-      ? 'To go after a failure that is not confirmed, name it with --fails-with, and raise --max-time'
-      : undefined,
-  ];
-  return sentences.filter((sentence) => sentence !== undefined);
-}
-
-function partitionedRuns({ entries }: History): Entry[] {
-  return entries.filter(({ fired }) => fired.some(({ action }) => KINDS[action].hits === 'links'));
-}
-
-/** A safe cluster refuses or times out under a partition, so such failures are only counted. */
-function describeUnavailable(history: History): string[] {
-  const runs = partitionedRuns(history);
-  const others = runs.flatMap(({ failure }) => (failure?.isWanted === false ? failure : []));
-  return others
-    .slice(0, 1)
-    .map(
-      ({ line }) =>
-        `${others.length} of the ${counted(runs.length, 'run')} with a partition failed in other ways, which counts as unavailability, such as "${line}"`,
-    );
 }
 
 /** `failed 4 of 4; without it 0 of 4` */
@@ -221,11 +159,15 @@ export function describeRates({ faults, failed, without }: Finding): string {
 }
 
 export function describeIntolerance({ action, failure, count }: Intolerance): string {
-  return `Nearly any ${action} causes "${failure}" (${counted(count, 'run')}), as a tight time-out would.`;
+  const what = `"${failure}" (${counted(count, 'run')})`;
+  return KINDS[action].hits === 'links'
+    ? `Partitions cause ${what}, which counts as unavailability.`
+    : `Nearly any ${action} causes ${what}, as a tight time-out would.`;
 }
 
 export function describeUnconfirmed({ failure, faults, failed, folder }: Unconfirmed): string {
-  return `Not confirmed: "${failure}" came in ${failed} runs under ${formatFaults(faults)}, such as ${folder}`;
+  const cause = faults.length > 0 ? `under ${formatFaults(faults)}` : 'without a fault';
+  return `Not confirmed: "${failure}" came in ${failed} runs ${cause}, such as ${folder}`;
 }
 
 export function describeTests(tests: readonly NarrowerSearch[]): string[] {
@@ -240,11 +182,14 @@ export function describeTests(tests: readonly NarrowerSearch[]): string[] {
     : [];
 }
 
-function formatFaults(faults: readonly Fault[]): string {
-  return faults.map(formatFault).join(' with ');
+/** `Untried: 7 points, such as …` */
+export function describeUntried({ tried, total, untried }: SearchAnswer['points']): string {
+  const left = total - tried;
+  return `Untried: ${counted(left, 'point')}${left > untried.length ? ', such as' : ':'} ${untried.join('; ')}`;
 }
 
-export function renderAnswer({ verdict, failures, unconfirmed, intolerant, tests }: SearchAnswer): string {
+export function renderAnswer(answer: SearchAnswer): string {
+  const { verdict, points, failures, unconfirmed, intolerant, tests, resume_command: resume } = answer;
   const blocks = failures.flatMap((finding, i) => [
     ...(i > 0 ? ['', `Also: "${finding.failure}"`] : []),
     `  ${finding.order ?? formatFaults(finding.faults)}`,
@@ -257,5 +202,11 @@ export function renderAnswer({ verdict, failures, unconfirmed, intolerant, tests
     describeUnconfirmed(entry),
     `  To try it again: ${entry.command}`,
   ]);
-  return `${[verdict, ...blocks, ...seen, ...intolerant.map(describeIntolerance), ...describeTests(tests)].join('\n')}\n`;
+  const rest = [
+    ...intolerant.map(describeIntolerance),
+    ...(failures.length === 0 && points.untried.length > 0 ? [describeUntried(points)] : []),
+    ...describeTests(tests),
+    ...(resume === undefined ? [] : [`To go on: ${resume}`]),
+  ];
+  return `${[verdict, ...blocks, ...seen, ...rest].join('\n')}\n`;
 }

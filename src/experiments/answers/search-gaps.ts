@@ -1,8 +1,11 @@
 /** Why a search may have missed a failure. The sentences have no full stop. */
 
 import { ACTIONS, type Action } from '#common/fault';
+import { counted } from '#common/plural';
+import { MAX_EVENTS } from '../events/event-list.ts';
 import { isDelay, KINDS } from '../faults/actions.ts';
-import type { Coverage, Search } from '../strategies/search.ts';
+import type { Coverage } from '../strategies/coverage.ts';
+import type { Search } from '../strategies/search.ts';
 import { isCluster, type SystemSpec } from '../system/spec.ts';
 import { describeUnseen } from './describe-unseen.ts';
 
@@ -11,27 +14,31 @@ export const PARTITIONS_NEED_TEXT =
 
 /** What to change so that a fault can fire. Empty if the search only ended too soon. */
 export function whyNothingFired(
-  { coverage, end }: Search,
+  { coverage, history, end }: Search,
   { services, instrument }: SystemSpec,
   actions: readonly Action[],
 ): string[] {
-  if (coverage === undefined) return [];
-  const { plain, points, candidates } = coverage;
+  if (coverage === undefined || coverage.isTruncated) return [];
+  const { plain, points, unnamed, hasIdlePoints, candidates } = coverage;
+  const isEmpty = points.length + unnamed.length === 0 && !hasIdlePoints;
   const taps = services.flatMap(({ name, tap }) => (tap ? `${tap.port} for ${name}` : []));
   if (candidates.length > 0)
-    return end === 'complete'
-      ? [`No fault fired, since the messages differ from run to run, such as "${points[0]?.selector.on}"`]
+    return end === 'complete' && !points.every(({ event }) => event.isUnsafe)
+      ? [
+          `No fault fired, since the messages differ from run to run, such as "${points[0]?.event.meaning.head}"`,
+        ]
       : [];
-  if (services.some(({ replica }) => replica) && points.length === 0)
+  if (services.some(({ replica }) => replica) && isEmpty)
     return [
       'No request of the command passed a tap: give it addresses such as {{etcd1.client}}, without .listen',
     ];
-  if (coverage.unseen.length > 0 && taps.length === 0) return describeUnseen(coverage.unseen);
-  if (instrument && points.length === 0)
+  // `describeLimits` names the cause.
+  if (history.unseen.length > 0 && taps.length === 0) return [];
+  if (instrument && isEmpty)
     return [
       plain.events.some(({ isLine }) => !isLine)
-        ? 'Nothing that the preloads saw was touched by another process or operation. They do not see programs in other languages, whose servers need a tap'
-        : 'The preloads saw no socket, file or database. They work in Node.js and Python; for other programs, give a "tap" to each server that they talk to, or pass --tap NAME=PORT:TO_PORT',
+        ? 'Nothing that the preloads saw was touched by another process or operation, so start the suspected operations together, on the same file, database or server'
+        : 'The preloads saw no socket, file or database. If the command uses a server through a native driver or program, give that server a "tap", or pass --tap NAME=PORT:TO_PORT',
     ];
   if (taps.length === 0 && !instrument)
     return [
@@ -41,9 +48,25 @@ export function whyNothingFired(
     return [
       `No message passed a tap: let the command and the services connect to the tap's port (${taps.join(', ')}), and not to the server's`,
     ];
-  return points.length > 0
+  return hasIdlePoints
     ? describeIdle(coverage, actions)
     : ['Two plain runs had no words of a message in common, so no fault could name one'];
+}
+
+/** What the search could not see, name or hold, however long it ran. */
+export function describeLimits({ coverage, history }: Search): string[] {
+  const { isTruncated = false, unnamed = [], points = [], tried } = coverage ?? {};
+  const unsafe = points.filter((point) => point.event.isUnsafe && !tried?.has(point));
+  const sentences = [
+    isTruncated &&
+      `A plain run had more messages or lines than the search keeps (${MAX_EVENTS.toLocaleString('en')} of each, or fewer long ones), so the later ones got no fault: search a smaller scenario`,
+    unnamed.length > 0 &&
+      `No fault can name ${counted(unnamed.length, 'message')}, whose first word differed between two plain runs`,
+    unsafe.length > 0 &&
+      `No hold was allowed at ${counted(unsafe.length, 'point')}, since it could have cost a file that existed before the search: let the test work on a copy in a temporary folder`,
+    ...describeUnseen(history.unseen),
+  ];
+  return sentences.filter((sentence) => sentence !== false);
 }
 
 export function describeGaps(
@@ -60,8 +83,7 @@ export function describeGaps(
     coverage,
     instrument ? actions.filter((action) => KINDS[action].isHarmful) : actions,
   );
-  const untried =
-    end === 'complete' && idle.length === 0 ? points.find((point) => !tried.has(point)) : undefined;
+  const hasMissed = end === 'complete' && points.some((point) => !tried.has(point) && !point.event.isUnsafe);
   const other = history.entries.find(
     ({ fired, failure }) =>
       fired.length > 0 &&
@@ -69,13 +91,11 @@ export function describeGaps(
       failure?.isWanted === false,
   )?.failure;
   const sentences = [
-    ...describeUnseen(coverage.unseen),
     isCluster(spec) &&
       !actions.includes('partition') &&
       'No partition was tried, which takes --fails-with and "partition" among the actions',
     ...idle,
-    untried !== undefined &&
-      `Some points were not tried, since no fault fired there by itself, such as "${untried.selector.on}"`,
+    hasMissed && 'At some points no fault fired, since their messages do not come in every run',
     end !== 'complete' &&
       tried.size < points.length &&
       'A point counts only once its fault has fired where no other can have masked it',

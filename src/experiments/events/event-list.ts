@@ -1,11 +1,12 @@
 /** Keeps the events of a run, in bounded memory. */
 
+import { sumBy } from '#common/counting';
 import { MIB } from '#common/quantity';
 import type { Event } from './event.ts';
 import type { Watcher } from './journal.ts';
 
 /** Lines, messages and what replicas tell each other are counted apart, so that a chatty service crowds nothing else out. */
-const MAX_EVENTS = 20_000;
+export const MAX_EVENTS = 20_000;
 const MAX_CHARS = 16 * MIB;
 
 export class EventList implements Watcher {
@@ -21,6 +22,13 @@ export class EventList implements Watcher {
     if (room.events >= 0 && room.chars >= 0) this.events.push(event);
     else this.hasMoreMessages ||= !event.isLine;
   }
+}
+
+/** Whether a list may have left out lines. */
+export function isFullOfLines(events: readonly Event[]): boolean {
+  const lines = events.filter(({ isLine }) => isLine);
+  // The line that no longer fitted may have been a long one.
+  return lines.length >= MAX_EVENTS || sumBy(lines, ({ words }) => words.length) > MAX_CHARS - MIB;
 }
 
 function newRoom(): { events: number; chars: number } {

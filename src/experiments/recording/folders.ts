@@ -17,6 +17,10 @@ export const SUBFOLDERS = {
   services: 'services',
 } as const;
 
+/** In the folder of a search: the file from which it is resumed, and the start of the subfolders' names of its resumptions. */
+export const SEARCH_FILE = 'dsdebug-search.json';
+export const RESUMED = 'resumed-';
+
 /** Takes the lines of logs. */
 export interface Sink {
   /** @param name of the log, without its extension */
@@ -57,7 +61,15 @@ export class Folders implements Sink {
       return;
     }
     const own = isRepeated
-      ? [...Object.values(SUBFOLDERS), 'plain', 'tried', 'watched', 'failure-*']
+      ? [
+          ...Object.values(SUBFOLDERS),
+          'plain',
+          'tried',
+          'watched',
+          'failure-*',
+          `${RESUMED}*`,
+          `${SEARCH_FILE}*`,
+        ]
       : [RECORDING_MANIFEST, '*.log', '*.jsonl', RUN_FILES];
     // A folder that the user made may later get other files.
     this.#ignored = createEmpty(path) ? ['*'] : [GIT_IGNORE, ...own].map((name) => `/${name}`);

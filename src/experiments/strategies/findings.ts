@@ -2,7 +2,7 @@
 
 import { maxBy } from '#common/collections';
 import { increment } from '#common/counting';
-import { type Action, type Fault, formatFault } from '#common/fault';
+import { type Action, formatFault } from '#common/fault';
 import type { Failures } from '#common/statistics/fisher';
 import { isDelay } from '../faults/actions.ts';
 import type { Failure, Run } from '../run.ts';
@@ -10,6 +10,7 @@ import { isCertain, isProved } from '../verdicts/found.ts';
 import type { Confirmation } from './confirm.ts';
 import type { Entry, History } from './history.ts';
 import { shows } from './inquiry.ts';
+import type { Progress } from './progress.ts';
 
 /** How often a failure is confirmed in the hope of faults that make it certain. */
 const MAX_CONFIRMATIONS = 3;
@@ -29,11 +30,7 @@ export interface Intolerance {
 }
 
 /** A failure that came under some faults, or under none, with its rate and the folder of one such run. */
-export interface Occurrence extends Failures {
-  readonly failure: string;
-  readonly faults: readonly Fault[];
-  readonly folder: string;
-}
+export type Occurrence = Progress['unconfirmed'][number];
 
 export class Findings {
   readonly #history: History;
@@ -41,10 +38,25 @@ export class Findings {
   readonly #found = new Map<string, Found>();
   readonly #intolerant = new Map<string, Intolerance & { readonly kind: string }>();
   readonly #confirmations = new Map<string, number>();
+  /** What the search that this one resumes has proved. */
+  readonly #earlier: Progress['proved'];
   #groups = 0;
 
-  constructor(history: History) {
+  constructor(history: History, earlier?: Progress) {
     this.#history = history;
+    this.#earlier = earlier?.proved ?? [];
+    for (const one of earlier?.intolerant ?? [])
+      this.#intolerant.set(`${one.action} ${one.kind}`, { ...one });
+  }
+
+  get saved(): Pick<Progress, 'proved' | 'intolerant' | 'unconfirmed'> {
+    return { proved: this.proved, intolerant: [...this.#intolerant.values()], unconfirmed: this.unconfirmed };
+  }
+
+  /** The causes of `found`, and those that were proved before the search was resumed. */
+  get proved(): Progress['proved'] {
+    const own = [...this.#found].filter(([, found]) => this.#stands(found));
+    return [...this.#earlier, ...own.map(([cause, { failure }]) => ({ cause, kind: failure.kind }))];
   }
 
   /** A failure that has since come by itself needs the stronger proof after all. */
@@ -60,21 +72,32 @@ export class Findings {
     }));
   }
 
-  /** The wanted failures that came under a fault and have no explanation, each with its likeliest faults. */
+  /**
+   * Every failure of any run that is neither proved nor intolerant, each with its likeliest faults. The wanted ones come
+   * first. One that has come without a fault has none.
+   */
   get unconfirmed(): Occurrence[] {
-    const explained = new Set(
-      [...this.found.map(({ failure }) => failure), ...this.#intolerant.values()].map(({ kind }) => kind),
+    const proved = new Set(this.proved.map(({ kind }) => kind));
+    const intolerant = new Set(this.#intolerant.values().map(({ kind }) => kind));
+    const entries = this.#history.allEntries;
+    const kinds = new Set(
+      entries.flatMap(({ failure, fired }) => {
+        if (failure === undefined || proved.has(failure.kind)) return [];
+        const isOfDelays = fired.length > 0 && fired.every(({ action }) => isDelay(action));
+        return isOfDelays && intolerant.has(failure.kind) ? [] : failure.kind;
+      }),
     );
-    const faulted = this.#history.entries.filter(({ fired }) => fired.length > 0);
-    const sets = [...Map.groupBy(faulted, ({ fired }) => fired.map(formatFault).sort().join()).values()];
-    const kinds = new Set(faulted.flatMap(({ failure }) => (failure?.isWanted ? failure.kind : [])));
-    return [...kinds.difference(explained)].flatMap(
-      (kind) =>
-        maxBy(
-          sets.flatMap((entries) => occurrenceIn(entries, kind) ?? []),
-          ({ failed, runs, faults }) => failed / runs + failed - faults.length,
-        ) ?? [],
-    );
+    if (kinds.size === 0) return [];
+    const byFaults = Map.groupBy(entries, ({ fired }) => fired.map(formatFault).sort().join());
+    const likeliestOf = (kind: string): Occurrence | undefined =>
+      occurrenceIn(byFaults.get('') ?? [], kind) ??
+      maxBy(
+        [...byFaults.values()].flatMap((some) => occurrenceIn(some, kind) ?? []),
+        ({ failed, runs, faults }) => failed / runs + failed - faults.length,
+      );
+    return [...kinds]
+      .flatMap((kind) => likeliestOf(kind) ?? [])
+      .sort((a, b) => Number(b.isWanted) - Number(a.isWanted));
   }
 
   /** The failures that came without a fault, the most frequent first. */
@@ -85,8 +108,9 @@ export class Findings {
   }
 
   /** Whether a failure that came with one of some causes needs no further runs. Without them, whether any does. */
-  isSettled(causes: Iterable<string> = this.#found.keys()): boolean {
+  isSettled(causes: Iterable<string> = this.proved.map(({ cause }) => cause)): boolean {
     return Iterator.from(causes).some((key) => {
+      if (this.#earlier.some(({ cause }) => cause === key)) return true;
       const found = this.#found.get(key);
       const isExhausted = (this.#confirmations.get(key) ?? 0) >= MAX_CONFIRMATIONS;
       return found !== undefined && this.#stands(found) && (isCertain(found.under) || isExhausted);
@@ -97,7 +121,7 @@ export class Findings {
     return actions.flatMap((action) => this.#intolerant.get(`${action} ${kind}`) ?? [])[0];
   }
 
-  addIntolerance({ kind, line }: Failure, action: Action, count: number): void {
+  addIntolerance({ kind, line }: Pick<Failure, 'kind' | 'line'>, action: Action, count: number): void {
     this.#intolerant.set(`${action} ${kind}`, { kind, action, failure: line, count });
   }
 
@@ -135,12 +159,15 @@ export function causeOf(kind: string, action: Action): string {
 /** @param entries with the same faults */
 function occurrenceIn(entries: readonly Entry[], kind: string): Occurrence | undefined {
   const failed = entries.filter(({ failure }) => failure?.kind === kind);
-  const [{ failure, fired = [], folder } = {}] = failed;
+  const [{ failure, fired = [], folder, timeoutMs } = {}] = failed;
   return (
     failure &&
     folder && {
+      kind,
+      isWanted: failure.isWanted,
       failure: failure.line,
-      faults: fired,
+      faults: [...fired],
+      timeoutMs,
       failed: failed.length,
       runs: entries.length,
       folder: folder.path,

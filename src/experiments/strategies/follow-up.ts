@@ -26,7 +26,7 @@ export function* followUp(
     const faults = run.firings.map(repeatable);
     let confirmed = yield* confirmOrder(inquiry, run);
     if (confirmed === undefined) {
-      const timed = run.firings.map((firing) => repeatable({ ...firing, until: undefined }));
+      const timed = timedFaultsOf(run);
       const elsewhere = others ? yield* failuresElsewhere(inquiry, timed, others) : 0;
       if (elsewhere > 0) return { faults, elsewhere };
       confirmed = yield* confirmDelays(inquiry, timed);
@@ -34,6 +34,23 @@ export function* followUp(
     return confirmed && { confirmed, traced: yield* trace(inquiry, confirmed) };
   }
   return yield* shrink(inquiry, failed, examine);
+}
+
+/** For a failure that is not the one looked for, and so needs no proof. @returns undefined unless nearly any delay causes it */
+export function* findIntolerance(
+  inquiry: Inquiry,
+  failed: Run,
+  others: readonly Candidate[],
+): Steps<Result | undefined> {
+  return yield* shrink(inquiry, failed, function* (run): Steps<Result | undefined> {
+    const faults = timedFaultsOf(run);
+    const elsewhere = yield* failuresElsewhere(inquiry, faults, others);
+    return elsewhere > 0 ? { faults, elsewhere } : undefined;
+  });
+}
+
+function timedFaultsOf({ firings }: Run): Fault[] {
+  return firings.map((firing) => repeatable({ ...firing, until: undefined }));
 }
 
 /** Finding the project's line behind a library's callbacks slows a program down, so only this last run does it. */

@@ -6,9 +6,12 @@ import type { Failures } from '#common/statistics/fisher';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Unseen } from '../events/unseen.ts';
 import { durationOf, KINDS } from '../faults/actions.ts';
+import { TIMER_SLACK_MS } from '../faults/effect.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { repeatable } from '../faults/quiet.ts';
-import { type Plan, perform, type Run, type Sight, type Steps } from '../run.ts';
+import { type Failure, type Plan, perform, type Run, type Sight, type Steps } from '../run.ts';
+import { digest } from './digest.ts';
+import type { Progress } from './progress.ts';
 
 /** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
 const PATIENCE = { factor: 5, minMs: 15_000 };
@@ -24,7 +27,10 @@ export interface Budget {
 export type Start = 'new' | 'warm';
 
 /** What is remembered of every run. */
-export interface Entry extends Pick<Run, 'failure' | 'folder' | 'hasNewServices'> {
+export interface Entry extends Pick<Run, 'folder' | 'hasNewServices'> {
+  readonly failure: Pick<Failure, 'line' | 'kind' | 'isWanted'> | undefined;
+  /** Set if the run lasted until the search's own time limit, which is this long. */
+  readonly timeoutMs?: number | undefined;
   /** The faults that fired. */
   readonly fired: readonly Fault[];
 }
@@ -44,6 +50,13 @@ export class History {
   readonly lanes: number;
   readonly #budget: Budget;
   #entries: Entry[] = [];
+  /** The runs of the search that this one resumes, as far as they tell of failures that are still unexplained. */
+  readonly #earlier: readonly Entry[];
+  readonly #earlierRuns: number;
+  /** Runs that are no evidence for or against a fault, such as the watched one. Their failures are still reported. */
+  readonly #aside = new Set<Entry>();
+  readonly #unseen = new Map<string, Unseen>();
+  #hasLooked = false;
   /** For each fault of the system, its record from the last run, or from one in which it fired. */
   readonly #given: FaultRecord[] = [];
   #bypasses: readonly string[] = [];
@@ -54,13 +67,32 @@ export class History {
   #needsRestart = false;
   #isAlwaysFresh = false;
 
-  constructor(budget: Budget, lanes: number) {
+  constructor(budget: Budget, lanes: number, earlier?: Progress) {
+    this.#earlierRuns = earlier?.runs ?? 0;
+    this.#earlier = earlier?.unconfirmed.flatMap(entriesOf) ?? [];
+    this.#noteUnseen({ unseen: earlier?.unseen ?? [] });
     this.lanes = lanes;
     this.#budget = budget;
   }
 
+  /** With those of the search that this one resumes. */
   get runs(): number {
-    return this.#runs;
+    return this.#earlierRuns + this.#runs;
+  }
+
+  /** The programs and connections that any run could not see. */
+  get unseen(): Unseen[] {
+    return [...this.#unseen.values()];
+  }
+
+  /** Whether a run has looked for such connections. */
+  get hasLooked(): boolean {
+    return this.#hasLooked;
+  }
+
+  /** Whether it has made runs, and all have failed. */
+  get hasNeverPassed(): boolean {
+    return this.#entries.length > 0 && this.#entries.every(({ failure }) => failure);
   }
 
   /** The most that a run has said about links that no partition cuts. */
@@ -69,12 +101,17 @@ export class History {
   }
 
   get entries(): readonly Entry[] {
-    return this.#entries;
+    return [...this.#earlier, ...this.#entries];
+  }
+
+  /** With the runs that are no evidence. */
+  get allEntries(): readonly Entry[] {
+    return [...this.entries, ...this.#aside];
   }
 
   /** Those in which no fault fired. */
   get plain(): Entry[] {
-    return this.#entries.filter(({ fired }) => fired.length === 0);
+    return this.entries.filter(({ fired }) => fired.length === 0);
   }
 
   /** How long the last run took that passed without a fault. */
@@ -110,6 +147,7 @@ export class History {
   /** Gives every further run new services. The runs that had used ones say nothing about those. */
   keepFresh(): void {
     this.#isAlwaysFresh = this.#needsRestart = true;
+    for (const entry of this.#entries) if (!entry.hasNewServices) this.#aside.add(entry);
     this.#entries = this.#entries.filter(({ hasNewServices }) => hasNewServices);
   }
 
@@ -134,17 +172,30 @@ export class History {
   *together(sets: readonly (readonly PlannedFault[])[]): Steps<readonly Run[]> {
     if (this.left.maxRuns < sets.length) throw new SearchEnded('budget');
     if (sets.length === 0) return [];
-    const runs = yield sets.map((faults) => this.#planOf(faults, 'new'));
+    // If a signal ends the others, those that have ended are never handed back.
+    const ended: Entry[] = [];
+    const plans = sets.map((faults): Plan => {
+      const plan = this.#planOf(faults, 'new');
+      const onEnded = (run: Run): void => {
+        const entry = entryOf(withDigest(run), plan);
+        ended.push(entry);
+        this.#aside.add(entry);
+      };
+      return { ...plan, onEnded };
+    });
+    const runs = (yield plans).map(withDigest);
+    for (const entry of ended) this.#aside.delete(entry);
     this.#elapsedMs +=
       Math.max(...runs.map(({ endedMs }) => endedMs)) -
       Math.min(...runs.map(({ endedMs, totalMs }) => endedMs - totalMs));
-    for (const run of runs) this.#note(run);
+    for (const [i, run] of runs.entries()) this.#note(run, plans[i]);
+    this.#endIfBroken();
     return runs;
   }
 
-  /** A last run that looks for connections which are not recorded. That slows it down, so its outcome counts for nothing. */
-  *findUnseen(): Steps<readonly Unseen[]> {
-    if (this.left.maxRuns <= 0) return [];
+  /** A last run that looks for connections which are not recorded. That slows it down, so it is no evidence about a fault. */
+  *findUnseen(): Steps {
+    if (this.left.maxRuns <= 0) return;
     const services = this.#needsRestart ? 'new' : 'any';
     const plan = {
       faults: [],
@@ -153,16 +204,20 @@ export class History {
       findsUnseen: true,
       timeoutMs: this.#timeoutOf([]),
     };
-    const { unseen } = yield* perform({ ...plan, services });
+    const run = withDigest(yield* perform({ ...plan, services }));
     this.#runs++;
-    return unseen;
+    this.#hasLooked = true;
+    this.#noteUnseen(run);
+    if (run.failure) this.#aside.add(entryOf(run, plan));
   }
 
   *#run(faults: readonly PlannedFault[], services: Plan['services'], more: Partial<Plan> = {}): Steps<Run> {
     if (this.left.maxRuns <= 0) throw new SearchEnded('budget');
-    const run = yield* perform({ ...more, ...this.#planOf(faults, services) });
+    const plan = { ...more, ...this.#planOf(faults, services) };
+    const run = withDigest(yield* perform(plan));
     this.#elapsedMs += run.totalMs;
-    this.#note(run);
+    this.#note(run, plan);
+    this.#endIfBroken();
     return run;
   }
 
@@ -171,16 +226,22 @@ export class History {
     return { faults, services, group, needsEvents: true, timeoutMs: this.#timeoutOf(faults) };
   }
 
-  #note(run: Run): void {
-    const { faults, failure, folder, hasNewServices, commandMs } = run;
-    const fired = run.firings.map(repeatable);
+  #noteUnseen({ unseen }: Pick<Run, 'unseen'>): void {
+    for (const one of unseen) this.#unseen.set(JSON.stringify(one), one);
+  }
+
+  #note(run: Run, plan: Plan | undefined): void {
+    const { faults, failure, commandMs } = run;
+    const entry = entryOf(run, plan);
+    const { fired } = entry;
     this.#runs++;
+    this.#noteUnseen(run);
     for (const [i, record] of run.records.slice(faults.length).entries())
       if (!this.#given[i]?.fired) this.#given[i] = record;
     // Peers may only be silent because a fault has ended the run early.
     if (fired.length === 0 && run.bypasses.join().length > this.#bypasses.join().length)
       this.#bypasses = run.bypasses;
-    this.#entries.push({ fired, failure, folder, hasNewServices });
+    this.#entries.push(entry);
     // A failure may leave a service stuck, or its data broken.
     this.#needsRestart =
       this.#isAlwaysFresh ||
@@ -191,6 +252,9 @@ export class History {
       this.#plainMs = commandMs;
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
     }
+  }
+
+  #endIfBroken(): void {
     if (this.failingStreak >= BROKEN_RUNS) throw new SearchEnded('broken');
   }
 
@@ -200,4 +264,32 @@ export class History {
     const patienceMs = Math.max(PATIENCE.minMs, PATIENCE.factor * this.#longestPlainMs);
     return 1_000 * Math.ceil((patienceMs + delaysMs) / 1_000);
   }
+}
+
+/** A failure's kind is made of its text, which is not masked. A digest tells kinds apart as well, and can be stored. */
+function withDigest(run: Run): Run {
+  return run.failure ? { ...run, failure: { ...run.failure, kind: digest(run.failure.kind) } } : run;
+}
+
+function entryOf(run: Run, { timeoutMs = Infinity }: Pick<Plan, 'timeoutMs'> = {}): Entry {
+  const { firings, failure, folder, hasNewServices, commandMs } = run;
+  const isTimedOut = commandMs >= timeoutMs - TIMER_SLACK_MS;
+  return {
+    fired: firings.map(repeatable),
+    failure,
+    folder,
+    hasNewServices,
+    ...(isTimedOut && { timeoutMs }),
+  };
+}
+
+function entriesOf(seen: Progress['unconfirmed'][number]): Entry[] {
+  const { kind, isWanted, failure: line, faults: fired, failed, runs, folder: path, timeoutMs } = seen;
+  return Array.from({ length: runs }, (_, i) => ({
+    fired,
+    failure: i < failed ? { line, kind, isWanted } : undefined,
+    folder: { path },
+    hasNewServices: true,
+    timeoutMs,
+  }));
 }

@@ -3,6 +3,7 @@
 import { sumBy } from '#common/counting';
 import { conflict } from '../events/conflicts.ts';
 import type { Attempt } from './candidates.ts';
+import type { Fates } from './ledger.ts';
 
 export interface Stage {
   /** The likeliest first. */
@@ -41,22 +42,23 @@ interface Lane extends Omit<Track, 'stages'> {
 
 export class Schedule {
   readonly #lanes: readonly Lane[];
-  /** Those that have not fired in one run with others, and get a second. */
-  readonly #missed = new Set<Attempt>();
+  readonly #fates: Fates;
   readonly #isTried: (attempt: Attempt) => boolean;
   #turn: Lane[] = [];
   #runs = 0;
 
-  /** @param isTried whether an attempt needs no run of its own any more */
-  constructor(tracks: readonly Track[], isTried: (attempt: Attempt) => boolean) {
+  /** @param fates has those of earlier runs, and gets the new ones @param isTried whether an attempt needs no run of its own any more */
+  constructor(tracks: readonly Track[], fates: Fates, isTried: (attempt: Attempt) => boolean) {
+    this.#fates = fates;
     this.#isTried = isTried;
     this.#lanes = tracks.map(({ stages, ...track }) => {
       const alone: Queue = { attempts: [], perRun: 1, isSequential: true, isRetried: false };
-      return {
-        ...track,
-        alone,
-        queues: [...stages.map((stage) => ({ ...stage, attempts: [...stage.attempts] })), alone],
-      };
+      const queues = stages.map((stage) => {
+        const byFate = Map.groupBy(stage.attempts, (attempt) => fates.get(attempt));
+        alone.attempts.push(...(byFate.get('alone') ?? []));
+        return { ...stage, attempts: [...(byFate.get('missed') ?? []), ...(byFate.get(undefined) ?? [])] };
+      });
+      return { ...track, alone, queues: [...queues, alone] };
     });
   }
 
@@ -90,14 +92,17 @@ export class Schedule {
     return {
       attempts,
       settle: (missed, masked) => {
-        if (attempts.length === 1) return;
-        const again = missed.filter((attempt) => !this.#missed.has(attempt));
-        for (const attempt of again) this.#missed.add(attempt);
+        const isShared = attempts.length > 1;
+        // One that has not fired beside others gets a second run with others.
+        const again = missed.filter((attempt) => isShared && this.#fates.get(attempt) === undefined);
         queue.attempts.unshift(...again);
-        const unsettled = attempts.filter(
-          (one) => masked.includes(one) || (missed.includes(one) && !again.includes(one)),
-        );
-        if (queue.isRetried) lane.alone.attempts.push(...unsettled);
+        for (const attempt of attempts) {
+          const isOpen =
+            isShared && queue.isRetried && (masked.includes(attempt) || missed.includes(attempt));
+          const fate = again.includes(attempt) ? 'missed' : isOpen ? 'alone' : 'settled';
+          this.#fates.set(attempt, fate);
+          if (fate === 'alone') lane.alone.attempts.push(attempt);
+        }
       },
     };
   }

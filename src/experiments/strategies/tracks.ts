@@ -1,5 +1,6 @@
 /** Plans a search as several tracks, which take turns. Each tries one sort of fault, stage by stage. */
 
+import { firstOfEach, maxBy } from '#common/collections';
 import type { Action } from '#common/fault';
 import type { Namer } from '../events/names.ts';
 import { News } from '../events/news.ts';
@@ -32,11 +33,36 @@ export function planTracks(points: readonly Point[], scenario: Scenario): Track[
   const levels = [...Map.groupBy(scenario.actions, (action) => KINDS[action].search.level)]
     .sort(([a], [b]) => a - b)
     .map(([, actions]) => actions);
-  const ordering = scenario.actions.filter((action) => KINDS[action].keys.includes('until'));
   return [
-    ...orderTracks(candidatesOf(points, ordering, UNTIL_MS, scenario), scenario),
+    ...orderTracks(candidatesOf(points, scenario.actions.filter(isOrdering), UNTIL_MS, scenario), scenario),
     ...levels.map((actions, i) => levelTrack(points, actions, levels.slice(0, i), scenario)),
   ];
+}
+
+/** Whether a fault of this action can wait for another message, as a hold can. */
+export function isOrdering(action: Action): boolean {
+  return KINDS[action].keys.includes('until');
+}
+
+/** The mildest of some actions that can fire at a point. */
+export function mildestAt({ place }: Point, actions: readonly Action[]): Action | undefined {
+  const possible = actions.filter((action) => KINDS[action].search.variantsAt(place).length > 0);
+  return maxBy(possible, (action) => -KINDS[action].search.level);
+}
+
+/** The mildest fault at each of some points that are still untried. A reply is held too if it may become stale. */
+export function planRest(points: readonly Point[], scenario: Scenario): Track[] {
+  return [...Map.groupBy(points, (point) => mildestAt(point, scenario.actions))].flatMap(([action, some]) => {
+    if (action === undefined) return [];
+    if (isOrdering(action)) {
+      const holds = candidatesOf(some, [action], UNTIL_MS, scenario);
+      const needed = holds.filter(({ point, fault }) => !fault.reply || point.replyWeight > 0);
+      return orderTracks(needed, scenario).slice(-1);
+    }
+    const attempts = singly(candidatesOf(some, [action], KINDS[action].search.ms, scenario));
+    const stage = { attempts: firstOfEach(attempts, ([one]) => one?.point), perRun: 1 };
+    return { stages: [{ ...stage, isSequential: true, isRetried: false }], fromRun: 0, share: 1 };
+  });
 }
 
 /** Holds until a conflicting message has passed, in turn with holds until things are quiet. */

@@ -1,10 +1,12 @@
 /** Prepares the experiment that a call of `run_experiment` asks for, and words the answer that a model gets. */
 
-import { join, relative } from 'node:path';
+import { relative, resolve } from 'node:path';
 import type { NextStep } from '#common/answer-fields';
 import { formatFault } from '#common/fault';
+import type { RunContext } from '#common/run-context';
 import { fitToSize } from '#common/size/fit-to-size';
 import { answerOfRepeats } from '../answers/repeat-answer.ts';
+import { type Origin, resumedFolderIn, type SavedSearch } from '../answers/saved-search.ts';
 import type { SearchAnswer } from '../answers/search-answer.ts';
 import type { ExperimentAnswer, ExperimentArguments } from '../arguments.ts';
 import { Experiment } from '../experiment.ts';
@@ -13,6 +15,7 @@ import { SUBFOLDERS } from '../recording/folders.ts';
 import { digitsFor, REPEATS, Repeat } from '../strategies/repeat.ts';
 import { openSite, type Site } from '../system/site.ts';
 import type { SystemSpec } from '../system/spec.ts';
+import { advanceInCall } from './call.ts';
 
 const MAX_BYTES = 16_000;
 const MAX_WARNINGS = 8;
@@ -21,29 +24,35 @@ export interface Prepared {
   /** Relative to the root. */
   readonly folder: string;
   readonly experiment: Experiment;
+  /** @returns whether the experiment has ended @throws UserError if the system cannot run */
+  advance(context: RunContext): Promise<boolean>;
   answer(isFinished: boolean): ExperimentAnswer;
 }
 
-interface Work {
-  readonly experiment: Experiment;
+interface Work extends Pick<Prepared, 'experiment' | 'advance'> {
   answer(): ExperimentAnswer;
 }
 
-/** Creates the folder, but starts no process yet. @throws UserError if that or the actions cannot be used */
+/**
+ * Creates the folder, but starts no process yet. @throws UserError if that or the actions cannot be used
+ * @param earlier the search in that folder, if it is resumed
+ */
 export function prepare(
   { name, file, system }: { name: string; file: string; system: SystemSpec },
   args: ExperimentArguments,
   root: string,
   folder: string,
+  earlier?: SavedSearch,
 ): Prepared {
   const actions = args.search ? chooseActions(system, args.actions, args.fails_with) : [];
   const warnings = new Set<string>();
   const say = (message: string): void => void (warnings.size < MAX_WARNINGS && warnings.add(message));
   const advice: string[] = [];
-  const site = openSite(system, { out: join(root, folder), isRepeated: true, say });
+  const path = resolve(root, folder);
+  const site = openSite(system, { out: earlier ? resumedFolderIn(path) : path, isRepeated: true, say });
   const searching = (): Work => {
     const given = (args.faults ?? []).flatMap((fault) => ['--fault', formatFault(fault)]);
-    const { experiment, answer } = prepareSearch(site, {
+    const { experiment, run, answer } = prepareSearch(site, {
       actions,
       failsWith: args.fails_with,
       seed: args.seed ?? 1,
@@ -51,14 +60,24 @@ export function prepare(
       maxMs: args.max_time_s === undefined ? DEFAULT_MAX_MS : 1_000 * args.max_time_s,
       options: ['--system', file, '--port', '0', ...given],
       operands: [],
+      origin: originOf(name, file, args, root),
+      // The system file has the working folder, and its path is absolute.
+      isInCwd: true,
+      folder: path,
+      earlier,
       advise: (message) => advice.push(message),
     });
-    return { experiment, answer: () => ofSearch(answer(), name, args, root) };
+    return {
+      experiment,
+      advance: (context) => run(() => advanceInCall(experiment, context)),
+      answer: () => ofSearch(answer(), name, args, root, folder),
+    };
   };
   const work = args.search ? searching() : repeating(site, args.repeat ?? REPEATS, folder);
   return {
     folder,
     experiment: work.experiment,
+    advance: work.advance,
     answer(isFinished) {
       const answer = work.answer();
       // Advice on the budget is of no use once a failure is found.
@@ -68,23 +87,52 @@ export function prepare(
   };
 }
 
+/** With the options that say the same, so that the command line can resume the search too. */
+function originOf(system: string, file: string, args: ExperimentArguments, cwd: string): Origin {
+  const { faults, actions, fails_with, seed, max_time_s } = args;
+  const options = {
+    system: file,
+    port: 0,
+    fault: faults?.map(formatFault),
+    actions,
+    'fails-with': fails_with,
+    seed,
+  };
+  return {
+    cwd,
+    options: Object.fromEntries(
+      Object.entries(options).flatMap(([name, value]) =>
+        value === undefined ? [] : [[name, [value].flat().map(String)]],
+      ),
+    ),
+    call: { system, faults, actions, fails_with, seed, max_time_s },
+  };
+}
+
 function ofSearch(
-  answer: SearchAnswer,
+  { resume_command: resume, ...answer }: SearchAnswer,
   system: string,
   { faults = [] }: ExperimentArguments,
   root: string,
+  folder: string,
 ): ExperimentAnswer {
   const underRoot = <Entry extends { folder: string }>(entry: Entry): Entry => ({
     ...entry,
     folder: relative(root, entry.folder),
   });
   const failures = answer.failures.map(underRoot);
-  const steps = failures.slice(0, 1).map((first) => ({
+  const steps: NextStep[] = failures.slice(0, 1).map((first) => ({
     tool: 'run_experiment',
     arguments: { system, faults: [...faults, ...first.faults] },
     why: `After a fix, run under the same faults, and pass ${first.folder} to analyze_logs as before_paths. Then search again`,
   }));
-  return { ...answer, failures, unconfirmed: answer.unconfirmed.map(underRoot), next_steps: steps };
+  if (resume !== undefined)
+    steps.push({
+      tool: 'run_experiment',
+      arguments: { system, resume: folder },
+      why: 'Go on with the search',
+    });
+  return { ...answer, failures, folder, unconfirmed: answer.unconfirmed.map(underRoot), next_steps: steps };
 }
 
 function repeating(site: Site, wanted: number, folder: string): Work {
@@ -121,11 +169,11 @@ function repeating(site: Site, wanted: number, folder: string): Work {
       next_steps: [step],
     };
   };
-  return { experiment, answer };
+  return { experiment, advance: (context) => advanceInCall(experiment, context), answer };
 }
 
 function fit(answer: ExperimentAnswer, isFinished: boolean, folder: string): ExperimentAnswer {
-  const { verdict, failures = [], unconfirmed = [] } = answer;
+  const { verdict, outcome, failures = [], unconfirmed = [] } = answer;
   const see = { tool: 'run_experiment', arguments: { resume: folder } };
   return fitToSize(MAX_BYTES, {
     caps: { failures: failures.length, unconfirmed: unconfirmed.length },
@@ -138,6 +186,7 @@ function fit(answer: ExperimentAnswer, isFinished: boolean, folder: string): Exp
       return {
         ...answer,
         verdict: isFinished ? verdict : `Partial result: the time of one call is over. ${verdict}`,
+        outcome: isFinished || outcome === 'found' ? outcome : undefined,
         failures: omitted.head(`further failures, recorded in ${folder}`, failures, caps.failures),
         unconfirmed: omitted.head(
           `further unconfirmed failures, recorded in ${folder}`,

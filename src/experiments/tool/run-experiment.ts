@@ -7,15 +7,16 @@ import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
 import { HOW_TO_ALLOW } from '#common/safety/allowed-paths';
 import { UserError } from '#common/user-error';
+import type { SavedSearch } from '../answers/saved-search.ts';
 import type { ExperimentAnswer, ExperimentArguments } from '../arguments.ts';
 import { KINDS } from '../faults/actions.ts';
 import { isPossible } from '../faults/check.ts';
 import { instrumented } from '../provoke.ts';
 import { checkSystem } from '../system/check-system.ts';
 import type { SystemSpec } from '../system/spec.ts';
-import { advanceInCall } from './call.ts';
 import type { NamedSystem } from './named-systems.ts';
 import { type Prepared, prepare } from './prepare.ts';
+import { readResumed } from './resume.ts';
 
 const SEARCH_ARGUMENTS = ['actions', 'fails_with', 'seed', 'max_time_s'] as const;
 
@@ -48,26 +49,34 @@ async function run(
   systems: readonly NamedSystem[],
   context: RunContext,
 ): Promise<ExperimentAnswer> {
-  const prepared = args.resume === undefined ? await replace(args, systems, context) : resumed(args.resume);
+  const prepared = await (args.resume === undefined
+    ? replace(args, systems, context)
+    : resumed(args.resume, args, systems, context));
   current = undefined;
   context.signal?.throwIfAborted();
-  const isFinished = await advanceInCall(prepared.experiment, context);
+  const isFinished = await prepared.advance(context);
   context.signal?.throwIfAborted();
   if (!isFinished) current = prepared;
   return prepared.answer(isFinished);
 }
 
-function resumed(folder: string): Prepared {
+/** One that the end of a call has suspended goes on where it is. Any other search goes on from its folder. */
+async function resumed(
+  folder: string,
+  given: ExperimentArguments,
+  systems: readonly NamedSystem[],
+  context: RunContext,
+): Promise<Prepared> {
   if (current?.folder === folder) return current;
-  throw new UserError(
-    `"${folder}" cannot be resumed: it has ended, another experiment has replaced it, or the server was restarted. Start it again.`,
-  );
+  const { args, saved } = readResumed(folder, given, context);
+  return await replace(args, systems, context, { folder, saved });
 }
 
 async function replace(
   args: ExperimentArguments,
   systems: readonly NamedSystem[],
   context: RunContext,
+  earlier?: { folder: string; saved: SavedSearch },
 ): Promise<Prepared> {
   const names = systems.map(({ name }) => name);
   const named = systems.find(({ name }) => name === args.system);
@@ -80,12 +89,12 @@ async function replace(
   const system = { ...base, faults: [...named.system.faults, ...(args.faults ?? [])] };
   await checkSystem(system);
   const time = new Date().toISOString().slice(0, -1).replace(/[-:.]/g, '').replace('T', '-');
-  const folder = `recording-${time}`;
-  if (context.mayRead?.(join(context.roots?.[0] ?? context.baseFolder, folder)) === false)
+  const folder = earlier?.folder ?? `recording-${time}`;
+  if (!earlier && context.mayRead?.(join(context.roots?.[0] ?? context.baseFolder, folder)) === false)
     throw new UserError(`The server has no allowed folder, so it cannot save a recording. ${HOW_TO_ALLOW}`);
   current?.experiment.close();
   current = undefined;
-  return prepare({ ...named, system }, args, context.baseFolder, folder);
+  return prepare({ ...named, system }, args, context.baseFolder, folder, earlier?.saved);
 }
 
 function checkArguments(args: ExperimentArguments, system: SystemSpec, file: string): void {

@@ -123,6 +123,7 @@ describe('a race', () => {
   it('is not reported once it is fixed', () => {
     expect(searchSimulated(correct())).toMatchObject({
       verdict: expect.stringMatching(/^No failure found/),
+      outcome: 'nothing found',
       failures: [],
       unconfirmed: [],
       isVoid: false,
@@ -165,7 +166,7 @@ describe('a test that leaves something behind', () => {
   it('in its services is said to fail the second time, and gets new ones', () => {
     const { verdict, failures, all } = searchSimulated(correct(({ uses }) => uses > 1 && 'ann exists'));
     expect(verdict).toMatch(
-      /^No failure found.*passes on new services and fails the second time, with "ann exists"/,
+      /^Inconclusive.*passes on new services and fails the second time, with "ann exists"/,
     );
     expect([failures, all.slice(6).filter(({ uses }) => uses > 0)]).toEqual([[], []]);
   });
@@ -218,7 +219,7 @@ describe('the answer', () => {
   it('shows a failure that came once as unconfirmed, with its run', () => {
     const scenario = correct(({ disk }) => disk.runs === 3 && 'stale read');
     expect(searchSimulated(scenario, { failsWith: 'stale read' })).toMatchObject({
-      verdict: expect.stringMatching(/^A failure was seen, but nothing was confirmed/),
+      verdict: expect.stringMatching(/^Inconclusive.*A failure was seen, but nothing was confirmed/),
       failures: [],
       unconfirmed: [{ failure: 'stale read', folder: 'run-3', faults: expect.any(Array) }],
     });

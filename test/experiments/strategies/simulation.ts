@@ -1,9 +1,10 @@
 // A system in virtual time: processes that are generators, one store, and holds. A search of it takes milliseconds.
 import { untilOf } from '#common/fault';
-import { answerOf, isVoid } from '#experiments/answers/search-answer';
+import { answerOf, conclusionOf, proofOf } from '#experiments/answers/search-answer';
 import { Event } from '#experiments/events/event';
 import { News } from '#experiments/events/news';
 import { durationOf } from '#experiments/faults/actions';
+import { progressSchema } from '#experiments/strategies/progress';
 import { seededRandom } from '#experiments/strategies/random';
 import { Search } from '#experiments/strategies/search';
 import { NO_SYSTEM } from '#experiments/system/spec';
@@ -92,8 +93,21 @@ function simulate(scenario, faults, world) {
   return { events, firings, line: verdict?.(), ms: events.at(-1)?.timeMs ?? 0 };
 }
 
-/** The world has the store's `data` and the number of its `uses`, which a restart resets, and a `disk` that stays. */
-export function searchSimulated(scenario, { seed = 1, failsWith = undefined, maxRuns = 400 } = {}) {
+/**
+ * The world has the store's `data` and the number of its `uses`, which a restart resets, and a `disk` that stays.
+ * `after` is the result of a search to resume, `signalAt` the run that a signal cuts short, and `alter` changes each run.
+ */
+export function searchSimulated(
+  scenario,
+  {
+    seed = 1,
+    failsWith = undefined,
+    maxRuns = 400,
+    after = undefined,
+    signalAt = 0,
+    alter = (_run, _plan) => ({}),
+  } = {},
+) {
   const options = { actions: ['hold'], failsWith, seed, maxRuns, maxMs: 300_000, onFound() {} };
   const search = new Search({
     ...options,
@@ -101,15 +115,19 @@ export function searchSimulated(scenario, { seed = 1, failsWith = undefined, max
     onSeen() {},
     services: new Set(['db']),
     isNamed: failsWith !== undefined,
+    earlier: after && progressSchema.parse(JSON.parse(JSON.stringify(after.saved))),
   });
-  const [steps, runs] = [search.steps(), []];
-  const world = { random: seededRandom(1_000_003 * seed), disk: { runs: 0 }, data: new Map(), uses: 0 };
-  for (let next = steps.next(); !next.done; next = steps.next(runs.slice(-1))) {
-    const [{ faults, services }] = next.value;
+  const [steps, runs] = [search.steps(), [...(after?.all ?? [])]];
+  const world = after?.world ?? { random: seededRandom(1_000_003 * seed), disk: { runs: 0 } };
+  Object.assign(world, { data: new Map(), uses: 0 });
+  let next = steps.next();
+  for (; !next.done && runs.length + 1 !== signalAt; next = steps.next(runs.slice(-1))) {
+    const [plan] = next.value;
+    const { faults, services } = plan;
     if (services === 'new') Object.assign(world, { data: new Map(), uses: 0 });
     const uses = world.uses++;
     world.disk.runs++;
-    Object.assign(world, { isPlain: faults.length === 0 });
+    Object.assign(world, { isPlain: faults.length === 0, isWatched: plan.findsUnseen === true });
     const { line, ms, ...seen } = simulate(scenario, faults, world);
     const failure = line ? { line, kind: line, isWanted: line.includes(failsWith ?? '') } : undefined;
     const number = runs.length + 1;
@@ -123,10 +141,21 @@ export function searchSimulated(scenario, { seed = 1, failsWith = undefined, max
       totalMs: ms + 100,
       folder: { path: `run-${number}` },
     };
-    runs.push({ ...seen, ...rest, number, faults, failure, uses, hasNewServices: uses === 0 });
+    const run = { ...seen, ...rest, number, faults, failure, uses, hasNewServices: uses === 0 };
+    runs.push({ ...run, ...alter(run, plan) });
   }
   const spec = { ...NO_SYSTEM, services: [{ name: 'db', command: 'db', tap: { port: 6379 } }] };
-  const commandOf = (_, isFresh) => (isFresh ? 'record --fresh' : 'record');
-  const answer = answerOf(search, { ...options, spec, out: 'out', seconds: 0, stoppedBy: '', commandOf });
-  return { ...answer, all: runs, found: search.findings.found, isVoid: isVoid(search) };
+  const { found } = search.findings;
+  const context = {
+    ...options,
+    spec,
+    seconds: 0,
+    isInterrupted: !next.done,
+    proofs: [...(after?.proofs ?? []), ...found.map((one) => proofOf(one, search, spec, 'out'))],
+    commandOf: (_, { isFresh }) => (isFresh ? 'record --fresh' : 'record'),
+    resumeCommand: 'resume',
+  };
+  const isVoid = conclusionOf(search, context).outcome === 'void';
+  const { proofs } = context;
+  return { ...answerOf(search, context), all: runs, found, isVoid, proofs, world, saved: search.saved };
 }

@@ -1,11 +1,13 @@
 /** Runs `dsdebug provoke`. */
 
+import { constants } from 'node:os';
 import { ACTIONS, type Action } from '#common/fault';
 import { unknownValue } from '#common/nearest-name';
 import { checkOutputPath, writeOutput } from '#common/safety/output-file';
 import { mapStrings, sanitizeLine } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
-import { hasBlindSpot, isVoid, renderAnswer } from '#experiments/answers/search-answer';
+import { resumedFolderIn } from '#experiments/answers/saved-search';
+import { renderAnswer } from '#experiments/answers/search-answer';
 import {
   chooseActions,
   DEFAULT_MAX_MS,
@@ -15,31 +17,50 @@ import {
 } from '#experiments/provoke';
 import { findListener } from '#experiments/taps/loopback';
 import type { CommandInput, Terminal } from '../define-command.ts';
+import { optionsOf, resume, wordsOf } from './resume.ts';
 import { Session } from './session.ts';
 import { milliseconds, type RecordSettings, readSettings, systemWords, wholeNumber } from './settings.ts';
 
 const MAX_NUMBER = 1_000_000_000;
+const STATUS = { 'nothing found': 0, found: 1, void: 2, inconclusive: 3, interrupted: 128 };
 
-/** @returns 1 if it found a failure, 2 if it could not have found one, and otherwise 0 @throws UserError if the system cannot run, or always fails */
-export async function provoke(input: CommandInput, terminal: Terminal): Promise<number> {
+/** @returns the status of its conclusion, plus the number of a signal that ended it @throws UserError if the system cannot run, or always fails */
+export async function provoke(typed: CommandInput, terminal: Terminal): Promise<number> {
+  const [report, folder] = [typed.text('report'), typed.text('resume')];
+  const rules = { parameter: '--report', endings: ['.html', '.md'], baseFolder: process.cwd() };
+  const reportPath = report === undefined ? undefined : await checkOutputPath(report, rules);
+  const resumed = folder === undefined ? undefined : resume(folder, typed);
+  const input = resumed?.input ?? typed;
+  const origin = { ...resumed?.saved.origin, cwd: process.cwd(), options: optionsOf(input) };
+  if (resumed)
+    terminal.err(`dsdebug: resuming in ${origin.cwd}: dsdebug provoke ${wordsOf(input, origin.options)}\n`);
   const given = await readSettings(input, (system) =>
     input.flag('no-instrument') ? { ...system, instrument: false } : instrumented(system),
   );
+  const settings = readSearch(input, given);
   // A search needs no telemetry, so a collector on the usual port must not stop it.
   const isMoved =
     input.text('port') === undefined &&
     given.otlp.port > 0 &&
     (await findListener(given.otlp.port)) !== undefined;
-  const recording = isMoved ? { ...given, otlp: { ...given.otlp, port: 0 } } : given;
-  const read = readSearch(input, recording);
-  const settings = isMoved ? { ...read, options: [...read.options, '--port', '0'] } : read;
-  const report = input.text('report');
-  const rules = { parameter: '--report', endings: ['.html', '.md'], baseFolder: process.cwd() };
-  const reportPath = report === undefined ? undefined : await checkOutputPath(report, rules);
+  const out = resumed ? resumedFolderIn(resumed.folder) : given.out;
+  const recording = { ...given, out, otlp: isMoved ? { ...given.otlp, port: 0 } : given.otlp };
   const session = new Session(recording, true, terminal, (): string => search.progress);
-  const prepared = prepareSearch(session.site, { ...settings, tell: session.say, advise: session.say });
+  const prepared = prepareSearch(session.site, {
+    ...settings,
+    origin,
+    folder: resumed?.folder ?? out,
+    earlier: resumed?.saved,
+    isInCwd: resumed?.isInCwd ?? true,
+    tell: session.say,
+    advise: session.say,
+  });
   const { experiment, search } = prepared;
-  await session.run(() => experiment.advance());
+  let signal: NodeJS.Signals | undefined;
+  using _listening = session.site.interruption.listen((name) => {
+    signal ??= name;
+  });
+  await session.run(() => prepared.run(() => experiment.advance()));
   const answer = prepared.answer();
   // The command is quoted, and masking it again could remove a quote.
   const safe = mapStrings(answer, (text, field) => (field.endsWith('command') ? text : sanitizeLine(text)));
@@ -48,15 +69,19 @@ export async function provoke(input: CommandInput, terminal: Terminal): Promise<
     const { renderReport } = await import('#experiments/answers/report');
     await writeOutput(
       reportPath,
-      renderReport(answer, search.findings.found, /\.html$/i.test(reportPath)),
+      renderReport(answer, search.findings.found, out, /\.html$/i.test(reportPath)),
       '--report',
     );
     session.say(`wrote ${report}`);
   }
-  return answer.failures.length > 0 ? 1 : isVoid(search) || hasBlindSpot(search) ? 2 : 0;
+  const { outcome } = prepared.conclusion();
+  return STATUS[outcome] + (outcome === 'interrupted' ? constants.signals[signal ?? 'SIGINT'] : 0);
 }
 
-function readSearch(input: CommandInput, { system }: RecordSettings): Omit<ProvokeSettings, 'advise'> {
+function readSearch(
+  input: CommandInput,
+  { system }: RecordSettings,
+): Omit<ProvokeSettings, 'advise' | 'origin' | 'folder' | 'isInCwd'> {
   const failsWith = input.text('fails-with');
   if (failsWith === '') throw new UserError('--fails-with is empty; give a text or leave it out');
   return {

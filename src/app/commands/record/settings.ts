@@ -5,6 +5,7 @@ import { parseFault } from '#catalog/patterns/parse-settings';
 import { distinct } from '#common/collections';
 import { maskArguments } from '#common/safety/mask-secrets';
 import { UserError } from '#common/user-error';
+import { optionWords } from '#experiments/answers/command-lines';
 import { MAX_RUNS, MAX_SECONDS } from '#experiments/arguments';
 import { timedFaultSchema } from '#experiments/faults/actions';
 import { checkSystem } from '#experiments/system/check-system';
@@ -21,6 +22,8 @@ import {
 } from '#experiments/system/spec';
 import type { CommandInput } from '../define-command.ts';
 import { SYSTEM_OPTIONS } from './options.ts';
+
+const USUAL_PORT = '4318';
 
 export interface RecordSettings {
   readonly out: string;
@@ -55,7 +58,7 @@ export async function readSettings(
     out,
     otlp: {
       host: input.text('host') ?? '127.0.0.1',
-      port: wholeNumber('--port', input.text('port') ?? (isCluster(system) ? '0' : '4318'), 0, MAX_PORT),
+      port: wholeNumber('--port', input.text('port') ?? (isCluster(system) ? '0' : USUAL_PORT), 0, MAX_PORT),
     },
     system,
     repeat: repeat === undefined ? undefined : wholeNumber('--repeat', repeat, 1, MAX_RUNS),
@@ -160,12 +163,16 @@ export function wholeNumber(what: string, text: string, min: number, max: number
   return Number(text);
 }
 
-/** The words of the options that describe the system, with which `record` runs it again. */
+/** The words of the options that describe the system, with which `record` runs it again, also while the usual port is taken. */
 export function systemWords(input: CommandInput): { options: string[]; operands: string[] } {
   const options = Object.entries(SYSTEM_OPTIONS).flatMap(([name, { type }]) => {
     if (name === 'out') return [];
+    if (name === 'port') {
+      const port = input.text(name) ?? USUAL_PORT;
+      return ['--port', port === USUAL_PORT ? '0' : port];
+    }
     if (type === 'boolean') return input.flag(name) ? `--${name}` : [];
-    return input.all(name).flatMap((value) => [`--${name}`, value]);
+    return input.all(name).flatMap((value) => optionWords(name, value));
   });
   return {
     options,

@@ -1,0 +1,82 @@
+/** The commands that the answer of a search prints. Each runs as printed in a new shell, whatever listens on the usual port. */
+
+import { existsSync } from 'node:fs';
+import { delimiter, dirname, join, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type Fault, formatFault } from '#common/fault';
+import { packageFile } from '#common/package-files';
+import { pathOperand, shellQuote } from '#common/safety/command-line';
+import { REPEATS } from '../strategies/repeat.ts';
+import type { SystemSpec } from '../system/spec.ts';
+
+const PROGRAM = 'dsdebug';
+const LOCAL_PROGRAMS = join('node_modules', '.bin');
+
+/** What the runs of a failure need beside its faults. */
+export interface Conditions {
+  /** Whether each needs new services. */
+  readonly isFresh: boolean;
+  /** The search's own time limit, if that turned a hang into the failure. */
+  readonly timeoutMs?: number | undefined;
+}
+
+export interface CommandLines {
+  /** Runs the system under some faults. */
+  commandOf(faults: readonly Fault[], conditions: Conditions): string;
+  /** Searches another command in the same way. */
+  searchOf(command: readonly string[]): string;
+  /** Goes on with the search. */
+  readonly resumeCommand: string;
+}
+
+export interface Wording {
+  /** The words of `dsdebug record` before the faults, and those after them. */
+  readonly options: readonly string[];
+  readonly operands: readonly string[];
+  readonly failsWith: string | undefined;
+  /** The folder that the commands must run in, and whether the user's shell is there. */
+  readonly cwd: string;
+  readonly isInCwd: boolean;
+}
+
+/** @param folder that of the search */
+export function commandLines(spec: SystemSpec, folder: string, wording: Wording): CommandLines {
+  const { options, operands, failsWith, cwd, isInCwd } = wording;
+  const program = programWords(cwd, process.env.PATH ?? '');
+  const start = isInCwd ? '' : `cd ${shellQuote(cwd)} && `;
+  const lineOf = (...words: string[]): string => start + [...program, ...words].map(shellQuote).join(' ');
+  const named = failsWith === undefined ? [] : optionWords('fails-with', failsWith);
+  return {
+    commandOf: (faults, { isFresh, timeoutMs }) =>
+      lineOf(
+        'record',
+        ...options,
+        ...(spec.instrument && !options.includes('--instrument') ? ['--instrument'] : []),
+        ...(isFresh && !spec.fresh ? ['--fresh'] : []),
+        ...(timeoutMs && spec.timeoutMs === undefined ? ['--timeout', String(timeoutMs / 1_000)] : []),
+        ...['--repeat', String(REPEATS)],
+        ...faults.flatMap((fault) => ['--fault', formatFault(fault)]),
+        ...operands,
+      ),
+    searchOf: (command) => lineOf('provoke', ...options, ...named, '--', ...command),
+    resumeCommand: lineOf('provoke', '--resume', pathOperand(folder)),
+  };
+}
+
+/** A value that looks like an option must be joined to its own: `--fails-with=--force`. */
+export function optionWords(name: string, value: string): string[] {
+  return value.startsWith('--') ? [`--${name}=${value}`] : [`--${name}`, value];
+}
+
+/**
+ * How a new shell starts this program. The folders that `npx` and `npm run` add to PATH are gone there. `npx` is named only
+ * for a project that has the program, since it would otherwise download a package of that name.
+ */
+export function programWords(cwd: string, path: string): string[] {
+  const isIn = (folder: string): boolean => existsSync(join(folder, PROGRAM));
+  const lasting = path.split(delimiter).filter((folder) => folder && !folder.includes(sep + LOCAL_PROGRAMS));
+  if (lasting.some(isIn)) return [PROGRAM];
+  for (let folder = cwd; folder !== dirname(folder); folder = dirname(folder))
+    if (isIn(join(folder, LOCAL_PROGRAMS))) return ['npx', PROGRAM];
+  return ['node', fileURLToPath(packageFile('dist/cli.js'))];
+}

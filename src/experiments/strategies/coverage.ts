@@ -1,0 +1,33 @@
+/** What the plain runs of a search showed, and how far its faults have got. */
+
+import type { Action } from '#common/fault';
+import type { Event } from '../events/event.ts';
+import type { Failure, Run } from '../run.ts';
+import type { Attempt, Candidate } from './candidates.ts';
+import type { Point } from './points.ts';
+import type { Schedule } from './schedule.ts';
+
+export interface Coverage {
+  /** A run that passed. */
+  readonly plain: Run;
+  /** Set if the command fails on services that it has used before. */
+  readonly onReuse: Failure | undefined;
+  /** Those at which one of the search's actions can fire, and the messages that no selector names. */
+  readonly points: readonly Point[];
+  readonly unnamed: readonly Event[];
+  /** Whether the plain run had points at which none of the actions can. */
+  readonly hasIdlePoints: boolean;
+  /** Whether it had more events than a run keeps. */
+  readonly isTruncated: boolean;
+  /** The single faults of each track's first stage. */
+  readonly candidates: readonly Candidate[];
+  /** The points at which a fault has fired that no other can have masked. */
+  readonly tried: Set<Point>;
+  /** The actions that have fired. */
+  readonly used: Set<Action>;
+  schedule: Schedule;
+  /** Those that are still to be tried. They come before the schedule. */
+  readonly partitions: Attempt[];
+  /** Whether any message passed a delayed one. */
+  hasReordered: boolean;
+}

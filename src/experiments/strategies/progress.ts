@@ -1,0 +1,45 @@
+/** What a search hands on to the one that resumes it. It has no command, and failures are known by digests of their kinds. */
+
+import * as z from 'zod';
+import { ACTIONS } from '#common/fault';
+import type { Unseen } from '../events/unseen.ts';
+import { timedFaultSchema } from '../faults/actions.ts';
+import { FATES } from './ledger.ts';
+
+const count = z.int().min(0);
+const action = z.enum(ACTIONS);
+/** More runs than a search makes in a day. */
+const runs = count.max(1_000_000);
+
+export const progressSchema = z.object({
+  runs: count,
+  /** The rounds that were made for the points that the others left untried. */
+  rounds: count,
+  ledger: z.object({
+    attempts: z.record(z.string(), z.enum(FATES)),
+    unmasked: z.array(z.string()),
+    tried: z.array(z.string()),
+  }),
+  /** The attempts were made without seeing these, so a later look that misses them changes nothing. */
+  unseen: z.array(z.custom<Unseen>((value) => z.object({ from: z.string() }).safeParse(value).success)),
+  used: z.array(action),
+  hasReordered: z.boolean(),
+  scales: z.array(z.tuple([action, z.number().positive().max(1)])),
+  /** The causes that were proved, as `causeOf` names them, and the kinds of their failures. */
+  proved: z.array(z.object({ cause: z.string(), kind: z.string() })),
+  intolerant: z.array(z.object({ kind: z.string(), action, failure: z.string(), count })),
+  unconfirmed: z.array(
+    z.object({
+      kind: z.string(),
+      isWanted: z.boolean(),
+      failure: z.string(),
+      faults: z.array(timedFaultSchema),
+      failed: runs,
+      runs,
+      folder: z.string(),
+      timeoutMs: z.number().positive().optional(),
+    }),
+  ),
+});
+
+export type Progress = z.infer<typeof progressSchema>;

@@ -1,0 +1,51 @@
+/** Turns the folder of an unfinished search into the arguments with which `run_experiment` goes on. */
+
+import { realpathSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { RunContext } from '#common/run-context';
+import { UserError } from '#common/user-error';
+import { readSearch, type SavedSearch } from '../answers/saved-search.ts';
+import { type ExperimentArguments, MAX_SECONDS } from '../arguments.ts';
+import { attempt } from '../machine/attempt.ts';
+import { DEFAULT_MAX_MS } from '../provoke.ts';
+import { SEARCH_FILE } from '../recording/folders.ts';
+
+/**
+ * Only the name of a system is taken from the folder, and the arguments are checked like those of any call.
+ * @throws UserError if it cannot be resumed
+ */
+export function readResumed(
+  folder: string,
+  given: ExperimentArguments,
+  { baseFolder, mayRead }: RunContext,
+): { args: ExperimentArguments; saved: SavedSearch } {
+  const refusal = (why: string): UserError => new UserError(`"${folder}" cannot be resumed: ${why}.`);
+  const path = resolve(baseFolder, folder);
+  const isAllowed = (one: string): boolean =>
+    mayRead?.(attempt(() => realpathSync.native(one)) ?? one) !== false;
+  if (!isAllowed(path) || !isAllowed(join(path, SEARCH_FILE)))
+    throw refusal('it is outside the allowed folders');
+  const saved = readSearch(path, folder);
+  const { call } = saved.origin;
+  if (call === undefined)
+    throw refusal(
+      'the command line began it, and a call never runs a stored command. Use dsdebug provoke --resume',
+    );
+  if (given.system !== undefined && given.system !== call.system)
+    throw refusal(`it searched "${call.system}", and not "${given.system}"`);
+  const secret = { fault: 'faults', 'fails-with': 'fails_with' } as const;
+  const again = Object.entries(secret).flatMap(([option, name]) =>
+    saved.masked.includes(option) ? name : [],
+  );
+  const missing = again.find((name) => given[name] === undefined);
+  if (missing) throw refusal(`its "${missing}" had a secret, which was not stored. Pass that argument again`);
+  // The budget that has just run out may be too small for more than the plain runs.
+  const seconds = Math.min(MAX_SECONDS, Math.max(call.max_time_s ?? 0, DEFAULT_MAX_MS / 1_000));
+  const args = {
+    ...call,
+    ...Object.fromEntries(again.map((name) => [name, given[name]])),
+    search: true,
+    max_time_s: given.max_time_s ?? seconds,
+  };
+  return { args, saved };
+}

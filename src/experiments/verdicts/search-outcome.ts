@@ -1,0 +1,71 @@
+/** Decides what a search has shown. The exit status, the `outcome` and the verdict's first words all come from here. */
+
+import type { Unseen } from '../events/unseen.ts';
+
+/** From this many failures in a row without a fault, the command is taken to have stopped passing. */
+export const FAILING_RUNS = 5;
+
+export interface SearchFacts {
+  /** The number of failures that were proved, and of those that are neither proved nor intolerant. */
+  readonly proved: number;
+  readonly unproved: number;
+  readonly isInterrupted: boolean;
+  /** Whether the system stopped working, as when a service no longer starts. */
+  readonly hasBrokenDown: boolean;
+  /** Whether every planned attempt was made. */
+  readonly isComplete: boolean;
+  readonly hasFired: boolean;
+  /** Whether runs were made, and none passed. */
+  readonly hasNeverPassed: boolean;
+  /** The runs without a fault that have failed since any run passed. */
+  readonly failingStreak: number;
+  /** Whether a fault that the user gave fired in no run. */
+  readonly hasIdleFault: boolean;
+  /** Whether a link of a cluster went around its tap. */
+  readonly hasBypass: boolean;
+  /** The points at which no fault has fired without another that could mask it. */
+  readonly untried: number;
+  /** Whether a plain run had more events than a run keeps. */
+  readonly isTruncated: boolean;
+  readonly unseen: readonly Unseen[];
+  /** Whether the run that looks for unseen connections was made, or needs not be. */
+  readonly hasLooked: boolean;
+}
+
+/** Why a search could not have shown that there is no failure. */
+export type Defect = 'breakdown' | 'failing' | 'bypass' | 'preload' | 'idle fault' | 'nothing to try';
+/** Why a search that worked has not shown it. */
+export type Doubt = 'unproved' | 'unfinished' | 'truncated' | 'untried' | 'connections' | 'unchecked';
+
+export type Conclusion =
+  | { readonly outcome: 'found' | 'nothing found' | 'interrupted' }
+  | { readonly outcome: 'void'; readonly defect: Defect }
+  | { readonly outcome: 'inconclusive'; readonly doubts: readonly Doubt[] };
+
+export function conclude(facts: SearchFacts): Conclusion {
+  const { isComplete, isTruncated, unseen } = facts;
+  if (facts.proved > 0) return { outcome: 'found' };
+  if (facts.isInterrupted) return { outcome: 'interrupted' };
+  const [defect] = thoseThatHold<Defect>([
+    ['breakdown', facts.hasBrokenDown],
+    ['failing', facts.hasNeverPassed || facts.failingStreak >= FAILING_RUNS],
+    ['bypass', facts.hasBypass],
+    ['preload', unseen.some((one) => !('port' in one))],
+    ['idle fault', facts.hasIdleFault],
+    ['nothing to try', isComplete && !facts.hasFired && !isTruncated],
+  ]);
+  if (defect !== undefined) return { outcome: 'void', defect };
+  const doubts = thoseThatHold<Doubt>([
+    ['unproved', facts.unproved > 0],
+    ['unfinished', !isComplete],
+    ['truncated', isTruncated],
+    ['untried', facts.untried > 0],
+    ['connections', unseen.length > 0],
+    ['unchecked', isComplete && !facts.hasLooked],
+  ]);
+  return doubts.length > 0 ? { outcome: 'inconclusive', doubts } : { outcome: 'nothing found' };
+}
+
+function thoseThatHold<Name>(conditions: readonly (readonly [Name, boolean])[]): Name[] {
+  return conditions.filter(([, holds]) => holds).map(([name]) => name);
+}
