@@ -11,14 +11,30 @@ const text = z.preprocess((value) => (typeof value === 'number' ? String(value) 
 
 const services = z.union([text, z.array(text).min(1)], { error: 'expected a name, or a list of names' });
 
-/** Chooses an event: the nth that has some words, and perhaps a sender and a receiver. */
+/** `agent.mjs:9` */
+const sourceLine = text.refine(
+  (line) => splitLine(line) !== undefined,
+  'expected a file and a line, such as agent.mjs:9',
+);
+
+/** Chooses an event: the nth that has some words or comes from a source line, and perhaps a sender and a receiver. */
 const selectorSchema = z.strictObject({
-  on: text.describe('Text or /regex/ to match'),
-  nth: z.int().min(1).describe('Which match').optional(),
+  on: text.describe('Text or /regex/').optional(),
+  at: sourceLine.describe('FILE:LINE').optional(),
+  nth: z.int().min(1).describe('Nth match').optional(),
   from: text.describe('Sender').optional(),
   to: text.describe('Receiver').optional(),
 });
 export type Selector = z.infer<typeof selectorSchema>;
+
+/** Undefined unless the text is `FILE:LINE`. */
+export function splitLine(site: string): { file: string; line: number } | undefined {
+  const colon = site.lastIndexOf(':');
+  const digits = site.slice(colon + 1);
+  return colon > 0 && /^[1-9]\d{0,8}$/.test(digits)
+    ? { file: site.slice(0, colon), line: Number(digits) }
+    : undefined;
+}
 
 export const faultSchema = z.strictObject({
   action: z.enum(ACTIONS).describe('Effect'),
@@ -26,11 +42,11 @@ export const faultSchema = z.strictObject({
   reply: z.boolean().describe('Hit its reply').optional(),
   ms: z.number().min(1).max(MAX_MS).describe('Duration').optional(),
   until: z
-    .union([text, selectorSchema], { error: 'expected a text, or a mapping of on, nth, from and to' })
-    .describe('What ends a hold')
+    .union([text, selectorSchema], { error: 'expected a text, or a mapping of on, at, nth, from and to' })
+    .describe('Ends a hold')
     .optional(),
-  target: services.describe('Service, db.leader or db.follower').optional(),
-  others: services.describe('Cut off from these').optional(),
+  target: services.describe('Service or role').optional(),
+  others: services.describe('Other side').optional(),
   direction: z.enum(['in', 'out']).describe('Cut one way').optional(),
   reset: z.boolean().describe('Close connections').optional(),
 });
@@ -40,6 +56,14 @@ export type Fault = z.infer<typeof faultSchema>;
 /** The event that ends a fault, in its long form. */
 export function untilOf({ until }: Pick<Fault, 'until'>): Selector | undefined {
   return typeof until === 'string' ? { on: until } : until;
+}
+
+/** `on "PUT /tasks" at agent.mjs:9`, or either half. @param quote shortens a text for an answer */
+export function describeSelector(
+  { on, at }: Pick<Selector, 'on' | 'at'>,
+  quote: (text: string) => string = String,
+): string {
+  return [on && `on "${quote(on)}"`, at && `at ${quote(at)}`].filter(Boolean).join(' ');
 }
 
 /** A fault as YAML on one line, which `--fault` takes. */

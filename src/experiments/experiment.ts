@@ -1,10 +1,14 @@
 /** Gives a strategy the runs that it asks for, each in a folder of its own. It can be suspended between two runs. */
 
 import { randomUUID } from 'node:crypto';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { increment } from '#common/counting';
 import { UserError } from '#common/user-error';
+import { endedEarly } from './faults/effect.ts';
+import type { PlannedFault } from './faults/firing.ts';
+import { MovedLines } from './faults/moved-lines.ts';
 import { Lanes } from './lanes.ts';
 import type { ProcessOutcomes, RecordingFolder } from './recording/folder.ts';
 import { SUBFOLDERS } from './recording/folders.ts';
@@ -14,9 +18,12 @@ import { setUp } from './system/program.ts';
 import { closeSite, lanesOf, type Site } from './system/site.ts';
 import { System } from './system/system.ts';
 import { FailureReader } from './verdicts/failure.ts';
+import { judgeRun } from './verdicts/judge-run.ts';
 
 /** How long services get to log and send what the end of a run set off. */
 const AFTERMATH_MS = 50;
+/** The subfolder of the runs that were made again. It is removed once no late export can arrive for them. */
+const REPLACED = 'replaced';
 
 export interface ExperimentOptions {
   /** The text of the only failure that is of interest. */
@@ -30,6 +37,7 @@ export class Experiment {
   readonly strategy: Strategy;
   readonly #digits: number;
   readonly #failures: FailureReader;
+  readonly #lines: MovedLines;
   readonly #id = randomUUID();
   readonly #steps: Steps;
   /** The folders of the runs by their numbers, and how many each group has. */
@@ -41,6 +49,7 @@ export class Experiment {
   /** The one that runs share, unless each has its own. */
   #system: System | undefined;
   #servicesOutcome: ProcessOutcomes = {};
+  #replaced = 0;
   #longestMs = 0;
   #earlierMs = 0;
   #sinceMs: number | undefined;
@@ -50,6 +59,7 @@ export class Experiment {
     this.strategy = strategy;
     this.#digits = digits;
     this.#failures = new FailureReader(failsWith);
+    this.#lines = new MovedLines(site.spec.faults);
     this.#steps = strategy.steps();
   }
 
@@ -84,6 +94,8 @@ export class Experiment {
       return !isSuspended;
     } finally {
       await this.#stopSystem();
+      if (this.#replaced > 0)
+        rmSync(join(this.site.recording.path, REPLACED), { recursive: true, force: true });
       [this.#earlierMs, this.#sinceMs] = [this.activeMs, undefined];
       if (!isSuspended) this.close();
     }
@@ -124,11 +136,45 @@ export class Experiment {
     await lanes.finish();
   }
 
-  /** @returns undefined if a signal cut the run short, whose folder then stays `unfinished` */
+  /**
+   * A run is made again if a fault's source line has moved, or for the whole of a hold. Only the last one is kept.
+   * @returns undefined if a signal cut the run short, whose folder then stays `unfinished`
+   */
   async #perform(plan: Plan): Promise<Run | undefined> {
+    const startMs = performance.now();
+    let run = await this.#performOnce(plan, this.#lines.faults);
+    while (run && plan.sight !== 'none' && (await this.#lines.learn(run.events, run.failure !== undefined)))
+      run = await this.#replace(run, plan, this.#lines.faults);
+    if (run && plan.triesWholeHolds && !run.failure && run.records.some(endedEarly)) {
+      const whole = this.#lines.faults.map(
+        (fault): PlannedFault => (fault.until === undefined ? fault : { ...fault, whole: true }),
+      );
+      run = await this.#replace(run, plan, whole);
+    }
+    if (run === undefined) return undefined;
+    const totalMs = performance.now() - startMs;
+    this.#longestMs = Math.max(this.#longestMs, totalMs);
+    this.file([run], plan.group);
+    return { ...run, totalMs };
+  }
+
+  #replace(run: Run, plan: Plan, given: readonly PlannedFault[]): Promise<Run | undefined> {
+    const folder = this.#folders.get(run.number);
+    folder?.moveTo(join(this.site.recording.path, REPLACED, String(++this.#replaced)));
+    folder?.update({ run: 0 });
+    return this.#performOnce(plan, given, run.number);
+  }
+
+  /** @param given the faults of the system @param replaced the number of the run whose place it takes */
+  async #performOnce(
+    plan: Plan,
+    given: readonly PlannedFault[],
+    replaced?: number,
+  ): Promise<Run | undefined> {
     const { spec, recording, interruption } = this.site;
     const startMs = performance.now();
-    const { sight = 'usual' } = plan;
+    const asked = plan.sight ?? 'usual';
+    const sight = asked === 'usual' && this.#lines.needsTrace ? 'traced' : asked;
     if (this.#system && (plan.services === 'new' || this.#system.sight !== sight)) await this.#stopSystem();
     const hasNewServices = this.#system === undefined;
     // What services log while they start belongs to a run only if each run has its own.
@@ -139,35 +185,37 @@ export class Experiment {
     if (interruption.signal.aborted) return undefined;
     recording.flush();
     const branch = lanesOf(this.site) > 1 ? recording.branch() : undefined;
-    const [number, folder] = [this.#folders.size + 1, branch?.folders.base ?? recording.folders.startRun()];
+    const number = replaced ?? this.#folders.size + 1;
+    const folder = branch?.folders.base ?? recording.folders.startRun();
     const system = this.#system ?? new System({ ...this.site, recording: branch ?? recording }, sight);
     this.#folders.set(number, folder);
     let done: Attempt | undefined;
+    let judged: ReturnType<typeof judgeRun> | undefined;
     let ofSystem: ProcessOutcomes;
     let seen: Pick<Run, 'children' | 'unseen'>;
     try {
       if (spec.fresh) await system.start();
       const endWatch = plan.findsUnseen ? system.watchConnections() : () => [];
-      done = await this.#attempt(system, plan, number === 1).finally(endWatch);
+      done = await this.#attempt(system, plan, given, number === 1 && !replaced).finally(endWatch);
+      judged = judgeRun(done, this.#failures);
       seen = { children: system.childNames, unseen: endWatch() };
     } finally {
       if (spec.fresh) await system[Symbol.asyncDispose]();
       ofSystem = system.outcome;
       if (spec.fresh) this.#servicesOutcome = ofSystem;
-      folder.finish({ run: number, recording: this.#id, ...ofSystem, ...done?.outcome });
+      folder.finish({ run: number, recording: this.#id, ...ofSystem, ...judged?.outcome });
     }
     if (!done.isFinished) return undefined;
-    const { outcome, output, events, hasMoreMessages = false, firings, bypasses } = done;
-    const totalMs = performance.now() - startMs;
-    this.#longestMs = Math.max(this.#longestMs, totalMs);
-    const run: Run = {
+    const { outcome, events, hasMoreMessages = false, firings, bypasses } = done;
+    return {
       number,
       faults: plan.faults,
       firings: firings.filter(({ fault }) => plan.faults.includes(fault)),
       records: outcome.faults ?? [],
       events,
       hasMoreMessages,
-      ...this.#failures.judge(output, outcome),
+      failure: judged.failure,
+      vacuous: judged.vacuous,
       ...seen,
       bypasses,
       endedMs: this.activeMs,
@@ -176,18 +224,16 @@ export class Experiment {
         exit_status && !stopped ? name : [],
       ),
       commandMs: Date.parse(outcome.command_ended_at ?? '') - Date.parse(outcome.command_started_at ?? ''),
-      totalMs,
+      totalMs: performance.now() - startMs,
       folder,
     };
-    this.file([run], plan.group);
-    return run;
   }
 
-  #attempt(system: System, plan: Plan, isFirst: boolean): Promise<Attempt> {
+  #attempt(system: System, plan: Plan, given: readonly PlannedFault[], isFirst: boolean): Promise<Attempt> {
     const { spec, recording, interruption } = this.site;
     if (spec.command === undefined) throw new UserError('the system has no "command" to run.');
     return attempt(system, spec.command, {
-      faults: [...plan.faults, ...spec.faults],
+      faults: [...plan.faults, ...given],
       needsEvents: plan.needsEvents,
       timeoutMs: spec.timeoutMs ?? plan.timeoutMs,
       async linger() {

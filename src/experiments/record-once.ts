@@ -1,7 +1,9 @@
 /** Records one run of the command. Without a command, it records until a signal comes. */
 
 import { once } from 'node:events';
+import { SIGNALS } from '#formats/otlp/schema';
 import { loadCompiler } from './faults/matcher.ts';
+import { MovedLines } from './faults/moved-lines.ts';
 import type { Show } from './processes/recorded-process.ts';
 import type { ProcessOutcomes } from './recording/folder.ts';
 import { attempt } from './runs/attempt.ts';
@@ -9,6 +11,8 @@ import { Injection } from './runs/injection.ts';
 import { setUp } from './system/program.ts';
 import { closeSite, type Site } from './system/site.ts';
 import { System } from './system/system.ts';
+import { FailureReader } from './verdicts/failure.ts';
+import { judgeRun } from './verdicts/judge-run.ts';
 
 export interface Spectator {
   /** Gets the command's output. */
@@ -19,17 +23,34 @@ export interface Spectator {
 
 /** @returns what the manifest says of the run @throws UserError if the system cannot run */
 export async function recordOnce(site: Site, { show, onWaiting }: Spectator): Promise<ProcessOutcomes> {
-  const { command, faults, timeoutMs } = site.spec;
-  const system = new System(site);
+  const { spec, recording, logs } = site;
+  const { command, timeoutMs } = spec;
+  const lines = new MovedLines(spec.faults);
+  let system = new System(site);
   let outcome: ProcessOutcomes = {};
   try {
     await setUp(site);
-    await system.start();
-    const linger = (): Promise<void> => system.settle(true);
-    if (command === undefined) outcome = await waitForSignal(system, onWaiting);
-    else
-      ({ outcome } = await attempt(system, command, { faults, timeoutMs, show, linger, needsEvents: false }));
-    return outcome;
+    for (;;) {
+      await system.start();
+      if (command === undefined) {
+        outcome = await waitForSignal(system, onWaiting);
+        return outcome;
+      }
+      const linger = (): Promise<void> => system.settle(true);
+      const options = { faults: lines.faults, timeoutMs, show, linger, needsEvents: false };
+      const done = await attempt(system, command, options);
+      ({ outcome } = judgeRun(done, new FailureReader(undefined)));
+      if (!done.isFinished || !(await lines.learn(done.events, outcome.failure !== undefined)))
+        return outcome;
+      recording.say(
+        'the source line of a fault had no such operation. Running the command again, to hit it where it is now.',
+      );
+      await system[Symbol.asyncDispose]();
+      recording.discardLogs();
+      for (const name of [`${logs.command}.log`, ...SIGNALS.map((signal) => `${signal}.jsonl`)])
+        recording.folders.current.clear(name);
+      system = new System(site, lines.needsTrace ? 'traced' : 'usual');
+    }
   } finally {
     await system[Symbol.asyncDispose]();
     closeSite(site, { ...system.outcome, ...outcome });

@@ -24,6 +24,8 @@ export interface Plan {
   readonly sight?: Sight;
   /** Whether to look for connections that are not recorded. */
   readonly findsUnseen?: boolean;
+  /** Whether a run that passed after `until` ended a hold is made again with the whole hold, which then takes its place. */
+  readonly triesWholeHolds?: boolean;
   /** Whether no run follows. */
   readonly isLast?: boolean;
   /** Gets the run as soon as it has ended, even if others that were asked for with it never do. */

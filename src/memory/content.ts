@@ -141,7 +141,7 @@ export function indexText(record: NewRecord): IndexedText {
     contentWords(record.content, record.is_json).slice(0, MAX_INDEXED_CHARS),
     ...record.ruled_out,
     ...record.expected,
-    ...record.fault.map(({ on }) => on),
+    ...record.fault.map(({ on, at = '' }) => on ?? at),
     ...record.evidence.map(({ file, text }) => `${text ?? ''} ${file}`),
   ].join('\n');
   const symptoms = record.symptoms.join('\n');

@@ -121,7 +121,7 @@ export async function updateMemory(request: UpdateRequest, nowMs = Date.now()): 
 async function checkExpressions(faults: readonly string[] = []): Promise<void> {
   for (const fault of faults.filter((text) => text !== '').map((text) => parseFault(text, '"fault"'))) {
     await matcherOf(fault.on);
-    await matcherOf(untilOf(fault)?.on ?? '', 'until');
+    await matcherOf(untilOf(fault)?.on, 'until');
   }
 }
 

@@ -1,13 +1,12 @@
 /** Says what became of the faults of some runs. */
 
 import { tally } from '#common/collections';
-import { formatFault, untilOf } from '#common/fault';
+import { describeSelector, formatFault, untilOf } from '#common/fault';
 import { counted } from '#common/plural';
 import { shellQuote } from '#common/safety/command-line';
 import { describeLeaders, describePartition } from '#formats/files/injected-partitions';
-import type { FaultRecord } from '#formats/files/recording-manifest';
+import { type FaultRecord, settingsOf } from '#formats/files/recording-manifest';
 import { durationOf, hitsProcess } from '../faults/actions.ts';
-import { settingsOf } from '../verdicts/better-aim.ts';
 import { sharedStart } from '../verdicts/heads.ts';
 
 /**
@@ -25,18 +24,25 @@ function describe(records: readonly FaultRecord[]): string[] {
   // The first run of new services is the least typical.
   const record = missed[0] ?? records.at(-1);
   if (record === undefined) return [];
-  const { action, on, at, unreachable } = record;
+  const { action, at, unreachable } = record;
   const nearest = unreachable === undefined ? (record.nearest ?? []) : [];
-  const name = `The ${action} on "${on}"`;
+  const name = `The ${action} ${describeSelector(settingsOf(record))}`;
   const among = (count: number): string =>
     records.length > 1 ? ` in ${count} of ${records.length} runs` : '';
   if (missed.length === 0) {
     const waited =
       record.until === undefined ? [] : records.filter(({ until_message }) => until_message === undefined);
-    const limit = `"${untilOf(record)?.on}" did not complete${among(waited.length)} while it lasted, for up to ${durationOf(record)} ms.`;
+    const whole = records.filter((one) => one.whole).length;
+    const limit = `"${untilOf(record)?.on ?? untilOf(record)?.at}" did not complete${among(waited.length)} while it lasted, for up to ${durationOf(record)} ms.`;
     return [
       `${name} fired${among(records.length)}, at ${at}`,
+      ...describeMoves(record).map((sentence) => `  ${sentence}.`),
       ...describeVictims(records),
+      ...(whole > 0
+        ? [
+            `  Where it passed, the run was made again with the whole ${durationOf(record)} ms${among(whole)}.`,
+          ]
+        : []),
       ...(waited.length > 0 ? [`  ${limit}`] : []),
     ];
   }
@@ -45,6 +51,17 @@ function describe(records: readonly FaultRecord[]): string[] {
     ...nearest.map((line) => `  ${line}`),
     ...describeSuccessor(record, records),
   ];
+}
+
+/** Sentences without a full stop, for each source line that another has stood in for. */
+export function describeMoves(record: FaultRecord): string[] {
+  const pairs = [
+    [record.line, record.moved?.at],
+    [untilOf(record)?.at, record.moved?.until],
+  ];
+  return pairs.flatMap(([given, moved]) =>
+    moved === undefined ? [] : `${given} has no such operation any more, so the one at ${moved} counts`,
+  );
 }
 
 /** Whom a partition or a fault with a role has hit, which may differ from run to run. */

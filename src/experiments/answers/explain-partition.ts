@@ -8,7 +8,7 @@ import { describeLeaders, describePartition } from '#formats/files/injected-part
 import { type Event, repliesIn } from '../events/event.ts';
 import { withoutDigits } from '../events/meaning.ts';
 import { type Effect, isCutShort } from '../faults/effect.ts';
-import { isBetween } from '../faults/matcher.ts';
+import { testOf } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
 import { type Replies, type Step, stepOf, wordsOf } from './steps.ts';
 
@@ -81,9 +81,7 @@ export function stepsOfPartition({ events }: Run, effect: Effect, held: Effect |
 
 /** The same requests in a run without faults. */
 export function stepsWithoutPartition({ events }: Run, { firing: { fault } }: Effect): Step[] {
-  const subject = events.filter(
-    (event) => event.isUnasked && isBetween(fault, event) && event.text.includes(fault.on),
-  )[(fault.nth ?? 1) - 1];
+  const subject = events.filter(({ isUnasked }) => isUnasked).filter(testOf(fault))[(fault.nth ?? 1) - 1];
   if (subject === undefined) return [];
   const [replies, requests] = [repliesIn(events), requestsLike(subject, events)];
   return [

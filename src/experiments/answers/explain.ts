@@ -8,6 +8,7 @@ import { conflict, sharesKey } from '../events/conflicts.ts';
 import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
 import { durationOf, hitsProcess, isDelay, KINDS } from '../faults/actions.ts';
 import { type Effect, effectsOf, isCutShort } from '../faults/effect.ts';
+import { testOf } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
 import { describeCut, stepsOfPartition, stepsWithoutPartition } from './explain-partition.ts';
 import { fromZero, type Replies, replyOf, type Step, siteOf, stepOf, TEXT_CHARS, wordsOf } from './steps.ts';
@@ -57,7 +58,9 @@ export function counterpart(failing: Run, passing: Run): SequenceStep[] {
   const [first] = effectsOf(failing).sort((a, b) => a.event.number - b.event.number);
   if (first === undefined) return [];
   if (first.firing.apart) return fromZero(stepsWithoutPartition(passing, first));
-  const isMatch = ({ text, request }: Event): boolean => !request && text.includes(first.firing.fault.on);
+  const { on, at } = first.firing.fault;
+  const isNamed = testOf({ on, at });
+  const isMatch = (event: Event): boolean => !event.request && isNamed(event);
   const matches = events.filter(isMatch);
   const subject = matches[failing.events.filter(isMatch).indexOf(first.subject)] ?? matches.at(-1);
   if (subject === undefined) return [];

@@ -1,7 +1,7 @@
 /** What repeated runs showed, in sentences. */
 
 import { distinct } from '#common/collections';
-import type { Action, Fault } from '#common/fault';
+import type { Action } from '#common/fault';
 import { counted } from '#common/plural';
 import type { RepeatedRun } from '../strategies/repeat.ts';
 import { describeRate } from '../verdicts/rate.ts';
@@ -13,7 +13,7 @@ export interface RepeatAnswer {
   /** What became of each fault. */
   readonly faults: string[];
   /** The same as data. `runs` counts those in which it fired. */
-  readonly injected: { action: Action; on: Fault['on']; fired: boolean; runs: number }[];
+  readonly injected: { action: Action; on: string; fired: boolean; runs: number }[];
   /** The counts, and what they rule out. */
   readonly summary: string[];
   /** The command's own words for its most frequent failures. */
@@ -29,9 +29,9 @@ export function answerOfRepeats(runs: readonly RepeatedRun[], isFresh: boolean):
   );
   return {
     faults: describeFaults(runs.map(({ records }) => records)),
-    injected: (runs[0]?.records ?? []).map(({ action, on }, i) => {
+    injected: (runs[0]?.records ?? []).map(({ action, on, line = '' }, i) => {
       const fired = runs.filter(({ records }) => records[i]?.fired).length;
-      return { action, on, fired: fired > 0, runs: fired };
+      return { action, on: on || line, fired: fired > 0, runs: fired };
     }),
     summary: runs.length > 0 ? [describeRate(runs), ...down] : [],
     failedWith: [...Map.groupBy(quoted, ({ kind }) => kind).values()]

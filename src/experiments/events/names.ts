@@ -9,12 +9,23 @@ const MAX_NAME_CHARS = 100;
 const OPAQUE = /[\da-f]{20}|\d{10}|\[REDACTED\]/;
 const TWO_WORDS = /\w\W{1,9}\w/;
 
-/** Gives a text that is a part of an event's words. It is empty if the event has no such part. */
+/** In `COMMIT ... stock`, what stands between a message's first word and one of its keys. */
+export const BEFORE_KEY = ' ... ';
+const KEY_SEPARATOR = /(?<=[/:._-])/;
+
+/** Gives the `on` that finds an event. It is empty if no part of the event's words stays the same. */
 export type Namer = (event: Event) => string;
+
+/** Whether a key has this name, or begins with it if it ends in a separator, as `job:` does. */
+export function isKeyNamed(key: string, name: string): boolean {
+  return key === name || (key.startsWith(name) && '/:._-'.includes(name.at(-1) ?? ' '));
+}
 
 /** @param others the events of another run */
 export function namerFrom(others: readonly Event[]): Namer {
-  const uses = tally(others.flatMap((event) => (event.request ? [] : distinct(startsOf(event)))));
+  const uses = tally(
+    others.flatMap((event) => (event.request ? [] : distinct(startsOf(event), keyedNamesOf(event)))),
+  );
   return (event) => {
     const known = startsOf(event).filter((start) => uses.has(start));
     const longest = known.at(-1) ?? '';
@@ -22,9 +33,42 @@ export function namerFrom(others: readonly Event[]): Namer {
     const isEnough = (start: string): boolean =>
       TWO_WORDS.test(start) && uses.get(start) === uses.get(longest);
     const name = ((event.meaning.isGuessed && known.find(isEnough)) || longest).trimEnd();
-    // Between slashes, it would be taken for a regular expression.
-    return isRegex(name) ? name.slice(1) : name;
+    if (!isVague(name, event))
+      // Between slashes, it would be taken for a regular expression.
+      return isRegex(name) ? name.slice(1) : name;
+    const [verb = ''] = event.text.split(' ', 1);
+    return (
+      keyedNamesOf(event).findLast((keyed) => uses.has(keyed)) ??
+      (event.text.startsWith(name) || !uses.has(verb) ? name : verb)
+    );
   };
+}
+
+/**
+ * Whether a name lacks the operation or the key of a decoded message, and so fits unrelated ones: `FROM "users"` for a long
+ * SELECT, or `exec` for any transaction. A script has no lasting first word, and is named by its keys.
+ */
+export function isVague(name: string, { text, isLine, meaning: { keys, isGuessed } }: Event): boolean {
+  if (isLine || isGuessed || keys.length === 0 || name === '') return false;
+  const [first = '', second] = name.split(' ', 2);
+  if (text.startsWith(name)) return second === undefined;
+  return /^\p{L}+$/u.test(first) && !keys.includes(first);
+}
+
+/** `exec ... job:` and `exec ... job:7`: the first word, with each start of the first key. */
+function keyedNamesOf({ text, isLine, meaning: { keys, isGuessed } }: Event): string[] {
+  const [[verb = ''], [key]] = [text.slice(0, MAX_NAME_CHARS).split(' ', 1), keys];
+  if (isLine || isGuessed || key === undefined) return [];
+  const parts = key.slice(0, MAX_NAME_CHARS).split(KEY_SEPARATOR);
+  return parts
+    .map((_, i) => parts.slice(0, i + 1).join(''))
+    .filter((start) => /\p{L}/u.test(start) && !OPAQUE.test(start) && isKeyNamed(key, start))
+    .map((start) => verb + BEFORE_KEY + start);
+}
+
+/** The line of the project's own code that caused an event. That of a library changes with its version. */
+export function ownLineOf({ site, isInLibrary }: Event): string | undefined {
+  return isInLibrary ? undefined : site;
 }
 
 /** The first word, and then `PUT /`, `PUT /tasks/` and `PUT /tasks/7`: the starts of its head up to each separator. */

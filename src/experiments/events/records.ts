@@ -1,6 +1,5 @@
 /** Events as a manifest has them. */
 
-import { firstOfEach } from '#common/collections';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { quoteLine } from '#common/safety/quote-line';
 import { keepStart } from '#common/shorten';
@@ -18,7 +17,7 @@ export function quoteEvent({ route, text }: Event): string {
   return quoteLine(`${route}: ${text}`);
 }
 
-export function messageRecordOf({ from, to, text, meaning }: Event): MessageRecord {
+export function messageRecordOf({ from, to, text, meaning, site }: Event): MessageRecord {
   const { head, keys, access } = meaning;
   return {
     from,
@@ -27,21 +26,23 @@ export function messageRecordOf({ from, to, text, meaning }: Event): MessageReco
     head,
     keys: keys.slice(0, MAX_KEYS).map((key) => maskSecrets(key)),
     access,
+    ...(site !== undefined && { site: maskSecrets(site) }),
   };
 }
 
 /** Each different message that is no reply, as far as there is room. Those between replicas come last. */
 export function listMessages(list: EventList): Pick<RecordingManifest, 'messages' | 'more_messages'> {
-  const different = firstOfEach(
+  const different = Map.groupBy(
     list.events
       .filter(({ isUnasked }) => isUnasked)
       .sort((a, b) => Number(a.isBetweenReplicas) - Number(b.isBetweenReplicas)),
-    ({ from, to, words }) => `${from} ${to} ${words.slice(0, RECORDED_CHARS)}`,
+    ({ from, to, site, words }) => `${from} ${to} ${site} ${words.slice(0, RECORDED_CHARS)}`,
   );
   const messages: MessageRecord[] = [];
   let room = MAX_LISTED_CHARS;
-  for (const event of different) {
-    const record = messageRecordOf(event);
+  for (const [event, ...repeats] of different.values()) {
+    if (event === undefined) continue;
+    const record = { ...messageRecordOf(event), ...(repeats.length > 0 && { count: 1 + repeats.length }) };
     room -= JSON.stringify(record).length;
     if (room < 0) break;
     messages.push(record);

@@ -1,7 +1,7 @@
 /** The table of actions, and the schemas of the faults that they accept. */
 
 import type * as z from 'zod';
-import { type Action, type Fault, faultSchema } from '#common/fault';
+import { type Action, type Fault, faultSchema, untilOf } from '#common/fault';
 import { type ActionKind, OPTIONAL_KEYS } from './action.ts';
 import { cut } from './cut.ts';
 import { hold } from './hold.ts';
@@ -41,6 +41,11 @@ export const releasableFaultSchema = faultSchema.superRefine((fault, context) =>
     target: `${action} acts on a message; choose it with "from" and "to"`,
   };
   const { keys, hits } = KINDS[action];
+  const until = untilOf(fault);
+  if (fault.on === undefined && fault.at === undefined)
+    refuse(context, 'on', 'is missing: give the words of a message, or its source line as "at"');
+  if (until && until.on === undefined && until.at === undefined)
+    refuse(context, 'until', 'needs "on" or "at"');
   for (const key of OPTIONAL_KEYS)
     if (fault[key] !== undefined && !keys.includes(key))
       refuse(context, key, problems[key] ?? 'is only for a partition');

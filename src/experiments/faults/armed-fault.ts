@@ -3,7 +3,7 @@
 import { untilOf } from '#common/fault';
 import { iso } from '#common/iso';
 import { maskSecrets } from '#common/safety/mask-secrets';
-import type { FaultRecord } from '#formats/files/recording-manifest';
+import { type FaultRecord, settingsOf } from '#formats/files/recording-manifest';
 import { nowMs } from '../clock.ts';
 import type { Event } from '../events/event.ts';
 import type { Gate, Journal } from '../events/journal.ts';
@@ -13,8 +13,9 @@ import type { ServiceTarget, Target } from './action.ts';
 import { durationOf, KINDS } from './actions.ts';
 import type { Firing, PlannedFault } from './firing.ts';
 import type { Leader, Leaders } from './leaders.ts';
-import { type Compile, canMatch, type Matcher } from './matcher.ts';
+import { type Compile, canMatch, testOf } from './matcher.ts';
 import { nearestTo } from './nearest.ts';
+import { recordOfRivals } from './rivals.ts';
 import { resolveSides } from './targets.ts';
 import { watchUntil } from './until.ts';
 
@@ -48,7 +49,7 @@ export class ArmedFault {
   readonly fired: Promise<Event>;
   readonly #host: FaultHost;
   readonly #takeTurn: TakeTurn | undefined;
-  readonly #matchers: { readonly on: Matcher; readonly until: Matcher };
+  readonly #tests: Readonly<Record<'on' | 'until', (event: Event) => boolean>>;
   readonly #firing = Promise.withResolvers<Event>();
   readonly #over = Promise.withResolvers<void>();
   readonly #watching: Disposable;
@@ -66,7 +67,10 @@ export class ArmedFault {
     this.fault = fault;
     this.fired = this.#firing.promise;
     this.#host = host;
-    this.#matchers = { on: compile(fault.on), until: compile(untilOf(fault)?.on ?? fault.on) };
+    this.#tests = {
+      on: testOf(fault, compile, fault.moved?.at),
+      until: testOf(untilOf(fault) ?? {}, compile, fault.moved?.until),
+    };
     this.#watching = host.journal.watch({ onTurn: (event, gate) => this.#onTurn(event, gate) });
   }
 
@@ -105,9 +109,13 @@ export class ArmedFault {
         fired: false,
         ...(this.#unreachable !== undefined && { unreachable: this.#unreachable }),
         ...(this.#missed && { missed: this.#missed }),
-        ...(events && { matches: this.#matches, nearest: nearestTo(given.on, events) }),
+        ...(events && {
+          matches: this.#matches,
+          nearest: nearestTo(settingsOf({ ...given, fired: false }), events),
+        }),
       };
     const { event, hit, apart, leaders, startMs, endMs, until } = this.#effect;
+    const { firing } = this;
     return {
       ...given,
       fired: true,
@@ -119,6 +127,7 @@ export class ArmedFault {
       ...(leaders && { leaders }),
       message: messageRecordOf(this.#request ?? event),
       ...(until && { until_message: messageRecordOf(until) }),
+      ...(events && firing && recordOfRivals(firing, events)),
     };
   }
 
@@ -134,7 +143,7 @@ export class ArmedFault {
   #isMatch(event: Event): boolean {
     const isTarget = (name: string): boolean =>
       this.fault.target !== undefined || this.#targetOf(name) !== undefined;
-    return canMatch(this.fault, event, isTarget) && this.#matchers.on(event.text);
+    return canMatch(this.fault, event, isTarget) && this.#tests.on(event);
   }
 
   #serviceOf(target: string): ServiceTarget | undefined {
@@ -221,6 +230,7 @@ export class ArmedFault {
     const [ms, selector] = [durationOf(this.fault), untilOf(this.fault)];
     const onCompleted = (event: Event): void => {
       effect.until ??= event;
+      if (this.fault.whole) return;
       // The next hold may be due before this one's message has gone on.
       turn?.[Symbol.dispose]();
       this.#over.resolve();
@@ -228,15 +238,22 @@ export class ArmedFault {
     using _timer = ms === undefined ? undefined : setTimeout(this.#over.resolve, ms);
     using _waiting =
       selector &&
-      this.#host.journal.watch(watchUntil(effect.event, selector, this.#matchers.until, onCompleted));
+      this.#host.journal.watch(watchUntil(effect.event, this.#tests.until, selector.nth ?? 1, onCompleted));
     await apply();
     effect.endMs = nowMs();
   }
 }
 
-function maskFault(fault: PlannedFault): PlannedFault {
-  const { on, until } = fault;
+function maskFault({ at, ...fault }: PlannedFault): Omit<FaultRecord, 'fired'> {
+  const { on = '', until } = fault;
   const masked =
-    typeof until === 'string' ? maskSecrets(until) : until && { ...until, on: maskSecrets(until.on) };
-  return { ...fault, on: maskSecrets(on), ...(masked !== undefined && { until: masked }) };
+    typeof until === 'string'
+      ? maskSecrets(until)
+      : until && { ...until, ...(until.on !== undefined && { on: maskSecrets(until.on) }) };
+  return {
+    ...fault,
+    on: maskSecrets(on),
+    ...(at !== undefined && { line: at }),
+    ...(masked !== undefined && { until: masked }),
+  };
 }

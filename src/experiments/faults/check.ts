@@ -1,7 +1,7 @@
 /** Whether a fault can fire in a system. */
 
 import { distinct } from '#common/collections';
-import { type Action, type Fault, untilOf } from '#common/fault';
+import { type Action, describeSelector, type Fault, untilOf } from '#common/fault';
 import { UserError } from '#common/user-error';
 import { KINDS } from './actions.ts';
 import type { Compile } from './matcher.ts';
@@ -26,11 +26,14 @@ export function checkFault(
 ): void {
   const { action, on, target, others } = fault;
   const kind = KINDS[action];
-  const refuse = (problem: string): UserError => new UserError(`the ${action} on "${on}": ${problem}`);
+  const refuse = (problem: string): UserError =>
+    new UserError(`the ${action} ${describeSelector(fault)}: ${problem}`);
   const obstacle = kind.obstacle?.();
   if (obstacle !== undefined) throw refuse(`${obstacle}.`);
   compile(on);
-  compile(untilOf(fault)?.on ?? on, 'until');
+  compile(untilOf(fault)?.on, 'until');
+  if (!instrument && (fault.at ?? untilOf(fault)?.at) !== undefined)
+    throw refuse('only the preloads know source lines. Pass --instrument, or leave out "at".');
   const needsTap = kind.needsTap || fault.reply || fault.to !== undefined;
   // Preloads see messages too, but cannot keep all of them from a service.
   const isSeen = instrument === true && (kind.hits === 'message' || !kind.needsTap);

@@ -1,6 +1,7 @@
 /** What a fault that fired did to the order of a run's events. */
 
 import { tally } from '#common/collections';
+import type { FaultRecord } from '#formats/files/recording-manifest';
 import { conflict, sharesKey } from '../events/conflicts.ts';
 import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
 import { durationOf, hitsProcess, isDelay } from './actions.ts';
@@ -76,6 +77,13 @@ export function effectsOf(run: { firings: readonly Firing[]; events: readonly Ev
 /** Whether the end of the command ended a delay before its time. */
 export function isCutShort({ firing: { fault, startMs }, endMs, awaited }: Effect): boolean {
   return !awaited && endMs - startMs < (durationOf(fault) ?? 0) - TIMER_SLACK_MS;
+}
+
+/** Whether its `until` ended a hold before its time. */
+export function endedEarly(record: FaultRecord): boolean {
+  const { until_message: awaited, fired_at: start = '', ended_at: end = '' } = record;
+  const lastedMs = Date.parse(end) - Date.parse(start);
+  return awaited !== undefined && !record.whole && lastedMs < (durationOf(record) ?? 0) - TIMER_SLACK_MS;
 }
 
 function isRepeatOf(a: Event, b: Event): boolean {

@@ -1,8 +1,8 @@
 import type { Fault } from '#common/fault';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 
-/** With `quiet_ms`, a hold also ends once nothing new has happened for that long. Only a search sets it. */
-export type PlannedFault = Fault & { readonly quiet_ms?: number | undefined };
+/** A fault with what a search or a repeat adds to it: see `FaultRecord`. */
+export type PlannedFault = Fault & Pick<FaultRecord, 'quiet_ms' | 'whole' | 'moved'>;
 
 /** What a fault did in a run. It names events by their numbers. */
 export interface Firing {

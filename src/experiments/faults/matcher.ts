@@ -1,27 +1,79 @@
-/** The tests of `on` and `until`: a text, in which case counts, or a `/regex/`. */
+/** The tests of a selector: the words of `on`, the source line of `at`, the sender and the receiver. */
 
-import { type Fault, type Selector, untilOf } from '#common/fault';
+import { posix } from 'node:path';
+import { type Fault, type Selector, splitLine, untilOf } from '#common/fault';
 import { isRegex, loadRegexSearch } from '#formats/logs/text-search';
 import type { Event } from '../events/event.ts';
+import { BEFORE_KEY, isKeyNamed } from '../events/names.ts';
 import { hitsProcess } from './actions.ts';
 import { namesIn } from './targets.ts';
 
-export type Matcher = (text: string) => boolean;
-/** @throws UserError if it is a bad regular expression */
-export type Compile = (on: string, key?: string) => Matcher;
+/** @param keysOf gives the keys of the message, which are decoded only if they are needed */
+export type Matcher = (text: string, keysOf?: () => readonly string[]) => boolean;
+/** Without `on`, all words match. @throws UserError if it is a bad regular expression */
+export type Compile = (on: string | undefined, key?: string) => Matcher;
 
-const containing: Compile = (on) => (text) => text.includes(on);
+/** Finds a text, in which case counts. `COMMIT ... stock` also finds a message by its first word and one of its keys. */
+export const containing: Compile = (on = '') => {
+  const [verb = '', name] = on.split(BEFORE_KEY, 2);
+  if (name === undefined) return (text) => text.includes(on);
+  return (text, keysOf) =>
+    text.includes(on) ||
+    (text.split(' ', 1)[0] === verb && keysOf?.().some((key) => isKeyNamed(key, name)) === true);
+};
 
 /** @param faults all that will be compiled, if they are known. The engine is loaded only if one may need it. */
 export async function loadCompiler(faults?: readonly Pick<Fault, 'on' | 'until'>[]): Promise<Compile> {
-  if (faults?.every((fault) => !isRegex(fault.on) && !isRegex(untilOf(fault)?.on ?? ''))) return containing;
+  if (faults?.every((fault) => !isRegex(fault.on ?? '') && !isRegex(untilOf(fault)?.on ?? '')))
+    return containing;
   const compile = await loadRegexSearch();
-  return (on, key = 'on') => (isRegex(on) ? compile(on, key).test : containing(on));
+  return (on = '', key = 'on') => {
+    if (!isRegex(on)) return containing(on);
+    const { test } = compile(on, key);
+    return (text) => test(text);
+  };
 }
 
 /** @throws UserError if it is a bad regular expression */
-export async function matcherOf(on: string, key?: string): Promise<Matcher> {
+export async function matcherOf(on: string | undefined, key?: string): Promise<Matcher> {
   return (await loadCompiler([{ on }]))(on, key);
+}
+
+/** Whether an event has the words that a matcher looks for. */
+export function hasWords(event: Event, matches: Matcher): boolean {
+  return matches(event.text, () => event.meaning.keys);
+}
+
+/** Whether two paths name one file. Either may lack folders at its start, as `agent.mjs` does for `src/agent.mjs`. */
+export function isSameFile(a: string, b: string): boolean {
+  const [one, other] = [`/${posix.normalize(a)}`, `/${posix.normalize(b)}`];
+  return one.endsWith(other) || other.endsWith(one);
+}
+
+/** Whether the project's line or the library's line that caused an event is this one. Without `at`, any is. */
+export function isAt(at: string | undefined, { site, via }: Partial<Pick<Event, 'site' | 'via'>>): boolean {
+  if (at === undefined) return true;
+  const wanted = splitLine(at);
+  return [site, via].some((line) => {
+    const found = line === undefined ? undefined : splitLine(line);
+    return found && wanted && found.line === wanted.line && isSameFile(found.file, wanted.file);
+  });
+}
+
+/**
+ * Returns the test of a selector, apart from its count.
+ * @param moved the line that has taken the place of its `at`
+ */
+export function testOf(
+  selector: Selector,
+  compile: Compile = containing,
+  moved?: string,
+): (event: Event) => boolean {
+  const matches = compile(selector.on);
+  return (event) =>
+    isBetween(selector, event) &&
+    (isAt(selector.at, event) || (moved !== undefined && isAt(moved, event))) &&
+    hasWords(event, matches);
 }
 
 /** Whether an event has the sender and the receiver that a selector asks for. */

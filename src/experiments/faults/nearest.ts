@@ -1,4 +1,5 @@
 import { firstOfEach } from '#common/collections';
+import { type Selector, splitLine } from '#common/fault';
 import { quoteLine } from '#common/safety/quote-line';
 import { keepStart } from '#common/shorten';
 import type { Event } from '../events/event.ts';
@@ -7,13 +8,22 @@ import { likeness } from './likeness.ts';
 const TEXT_CHARS = 200;
 const SHOWN = 3;
 
-/** The events that are most like a fault's `on`, each with its route. Of two that are equally so, the shorter comes first. */
-export function nearestTo(on: string, events: readonly Event[]): string[] {
-  const likenessTo = likeness(on);
-  return firstOfEach(events, ({ words }) => words.slice(0, TEXT_CHARS))
-    .map(({ route, text }) => {
+/**
+ * The events that are most like a fault's `on`, each with its route. Of two that are equally so, the shorter comes first.
+ * For a fault with `at` they have their source lines, and without `on` those are compared.
+ */
+export function nearestTo({ on, at }: Selector, events: readonly Event[]): string[] {
+  const likenessTo = likeness(on ?? splitLine(at ?? '')?.file ?? '');
+  const placeOf = ({ site }: Event): string =>
+    at === undefined || site === undefined ? '' : ` (at ${site})`;
+  return firstOfEach(events, (event) => event.words.slice(0, TEXT_CHARS) + placeOf(event))
+    .map((event) => {
+      const { route, text, site = '' } = event;
       const start = text.length > TEXT_CHARS ? keepStart(text, TEXT_CHARS) : text;
-      return { line: `${route}: ${start}`, score: likenessTo(start) };
+      return {
+        line: `${route}: ${start}${placeOf(event)}`,
+        score: likenessTo(on === undefined ? site : start),
+      };
     })
     .sort((a, b) => b.score - a.score || a.line.length - b.line.length)
     .slice(0, SHOWN)

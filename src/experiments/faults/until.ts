@@ -1,9 +1,7 @@
 /** Waits, from the start of a hold, until an operation has completed. */
 
-import type { Selector } from '#common/fault';
 import { type Event, isSameDirection } from '../events/event.ts';
 import type { Watcher } from '../events/journal.ts';
-import { isBetween, type Matcher } from './matcher.ts';
 
 /**
  * A request has completed once its reply has come, and any other event once it was delivered. One that waits behind the
@@ -11,8 +9,8 @@ import { isBetween, type Matcher } from './matcher.ts';
  */
 export function watchUntil(
   held: Event,
-  selector: Selector,
-  test: Matcher,
+  isMatch: (event: Event) => boolean,
+  nth: number,
   onCompleted: (event: Event) => void,
 ): Watcher {
   let matches = 0;
@@ -20,7 +18,7 @@ export function watchUntil(
   return {
     onArrival(event) {
       if (awaited === undefined) {
-        if (!isBetween(selector, event) || !test(event.text) || ++matches < (selector.nth ?? 1)) return;
+        if (!isMatch(event) || ++matches < nth) return;
         awaited = event;
         if (isSameDirection(held, event)) onCompleted(event);
       } else if (event.request === awaited) onCompleted(awaited);

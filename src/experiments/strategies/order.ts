@@ -4,8 +4,10 @@ import { distinct, firstOfEach } from '#common/collections';
 import type { Fault } from '#common/fault';
 import { conflict } from '../events/conflicts.ts';
 import type { Event } from '../events/event.ts';
+import { isVague, ownLineOf } from '../events/names.ts';
 import { KINDS, UNTIL_MS } from '../faults/actions.ts';
 import { type Effect, effectsOf } from '../faults/effect.ts';
+import { testOf } from '../faults/matcher.ts';
 import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Inquiry, reproduce } from './inquiry.ts';
@@ -61,12 +63,14 @@ function untilFor({ nameOf }: Inquiry, { events }: Run, { event }: Effect, rival
   const { head } = rival.meaning;
   const known = nameOf(rival);
   // What only the failure sets off is in no plain run, and a head without digits has no id.
-  const on = /^[^\d/[][^\d[]*$/.test(head) ? head : known;
+  const isPlain = /^[^\d/[][^\d[]*$/.test(head) && !isVague(head, rival);
+  const [on, at] = [isPlain ? head : known, ownLineOf(rival)];
   if (on === '') return undefined;
+  const selector = { on, ...(at !== undefined && { at }) };
   const between = events.filter(({ number }) => number > event.number && number < rival.number);
-  const earlier = between.filter(({ text }) => text.includes(on));
+  const earlier = between.filter(testOf(selector));
   const own = between.filter(({ from, isUnasked }) => from === rival.from && isUnasked);
   const lastChange = own.findLastIndex((other) => other.text !== rival.text && conflict(other, rival));
   if (own.slice(lastChange + 1).some(({ text }) => text === rival.text)) return undefined;
-  return earlier.length === 0 ? on : { on, nth: earlier.length + 1 };
+  return earlier.length > 0 ? { ...selector, nth: earlier.length + 1 } : at === undefined ? on : selector;
 }

@@ -6,9 +6,10 @@ import type { Selector } from '#common/fault';
 import { conflict, neighborsIn } from '../events/conflicts.ts';
 import { type Event, repliesIn } from '../events/event.ts';
 import { isOpaque } from '../events/meaning.ts';
-import type { Namer } from '../events/names.ts';
+import { type Namer, ownLineOf } from '../events/names.ts';
 import { News } from '../events/news.ts';
 import type { Place } from '../faults/action.ts';
+import { isAt, testOf } from '../faults/matcher.ts';
 import type { Groups } from '../faults/targets.ts';
 import type { Run } from '../run.ts';
 
@@ -25,7 +26,7 @@ const WEIGHT = { line: 1, chore: -2, staleReply: 1.5, otherReply: -1 };
 export interface Point {
   readonly event: Event;
   /** What a fault needs to find it, without the count. */
-  readonly selector: Omit<Selector, 'nth'>;
+  readonly selector: Omit<Selector, 'nth'> & { readonly on: string };
   readonly place: Place;
   /** Points of one kind differ only in their keys. `rank` counts them from 0. */
   readonly kind: string;
@@ -39,7 +40,7 @@ export interface Point {
   readonly isSpare: boolean;
   /** The next message of another actor that conflicts with it. */
   readonly rival: Event | undefined;
-  /** The events up to its own that have the words of `on`. */
+  /** The events up to its own that have the words and the source line of its selector. */
   matches(): readonly Event[];
 }
 
@@ -76,16 +77,13 @@ export function findPoints(
     ({ isUnasked, isOutside, isBetweenReplicas }) => isUnasked && !isOutside && !isBetweenReplicas,
   );
   const neighborsOf = neighborsIn(messages);
-  const having = memoize((on: string) => events.filter(({ text }) => text.includes(on)));
+  const having = memoize((on: string) => events.filter(testOf({ on })));
+  const havingInOther = memoize((on: string) => other.events.filter(testOf({ on })));
   const needsSender = memoize(
-    (on: string) =>
-      // Replicas pass on what they get, in the same words.
-      cluster !== undefined ||
-      hasOwnSeries(
-        having(on),
-        other.events.filter(({ text }) => text.includes(on)),
-      ),
+    // Replicas pass on what they get, in the same words.
+    (on: string) => cluster !== undefined || hasOwnSeries(having(on), havingInOther(on)),
   );
+  const linesInOther = memoize((on: string) => new Set(havingInOther(on).map(ownLineOf)));
   const setUpEnd = services.size > 0 ? 0 : endOfSetUp(messages, replies);
   const ranks = new Map<string, number>();
   const [unnamed, said]: [Event[], News] = [[], new News()];
@@ -112,9 +110,11 @@ export function findPoints(
     const later = others.filter(({ number }) => number > event.number);
     const rival = later.find((other) => other.from !== from) ?? later[0];
     increment(ranks, kind);
+    const line = ownLineOf(event);
+    const at = linesInOther(selector.on).has(line) ? line : undefined;
     return {
       event,
-      selector,
+      selector: { ...selector, ...(at !== undefined && { at }) },
       place: {
         isMessage: !isLine,
         hasReply: replies.has(event),
@@ -140,7 +140,7 @@ export function findPoints(
       isSetUp: event.number < setUpEnd,
       isSpare,
       rival,
-      matches: () => having(selector.on).filter(({ number }) => number <= event.number),
+      matches: () => having(selector.on).filter((one) => one.number <= event.number && isAt(at, one)),
     };
   };
   const lines = events.filter(

@@ -48,6 +48,7 @@ export class Repeat implements Strategy {
         services: 'any',
         group: '',
         needsEvents: false,
+        triesWholeHolds: true,
         isLast: i + 1 === left,
         onEnded,
       }));

@@ -25,7 +25,7 @@ export function* failuresElsewhere(
   const [{ action } = {}] = faults;
   if (faults.some((fault) => fault.ms === undefined)) return 0;
   const isSame = ({ fault }: Candidate): boolean =>
-    faults.some(({ on, reply }) => on === fault.on && reply === fault.reply);
+    faults.some(({ on, at, reply }) => on === fault.on && at === fault.at && reply === fault.reply);
   const othersOf = (wanted: Action | undefined): Candidate[] =>
     firstOfEach(
       candidates.filter(

@@ -1,9 +1,9 @@
 /** Finds the fault that repeats an earlier one in runs where that one misses. */
 
-import { distinct } from '#common/collections';
-import { type Fault, faultSchema } from '#common/fault';
-import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
-import { matcherOf } from '../faults/matcher.ts';
+import { distinct, soleItem } from '#common/collections';
+import type { Fault } from '#common/fault';
+import { type MessageRecord, settingsOf } from '#formats/files/recording-manifest';
+import { isAt, matcherOf } from '../faults/matcher.ts';
 import { sharedStart } from './heads.ts';
 import { changeOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
 import type { FaultedRun } from './trial.ts';
@@ -36,9 +36,10 @@ export async function redirected(old: EarlierFault, runs: readonly FaultedRun[])
   const starts = (['head', 'text'] as const).map((key) =>
     sharedStart(successors.map((message) => message[key])),
   );
+  const at = old.fault.line && soleItem(distinct(successors.map(({ site }) => site)));
   for (const on of distinct(starts).filter(Boolean))
     for (const aim of aims) {
-      const fault = { ...aim, on };
+      const fault = { ...aim, on, at };
       const { from, to, nth = 1 } = fault;
       const matches = await matcherOf(on).catch(() => () => false);
       const isRight = later.every(({ listed, isSuccessor }) => {
@@ -46,6 +47,7 @@ export async function redirected(old: EarlierFault, runs: readonly FaultedRun[])
           (message) =>
             (from ?? message.from) === message.from &&
             (to ?? message.to) === message.to &&
+            isAt(at, message) &&
             matches(message.text),
         );
         // Equal messages are listed once, so any of the first few may be the nth.
@@ -54,10 +56,4 @@ export async function redirected(old: EarlierFault, runs: readonly FaultedRun[])
       if (isRight) return fault;
     }
   return undefined;
-}
-
-/** The keys that a user gave. */
-export function settingsOf(record: FaultRecord): Fault {
-  const settings = Object.entries(record).filter(([key]) => key in faultSchema.shape);
-  return { action: record.action, on: record.on, ...Object.fromEntries(settings) };
 }

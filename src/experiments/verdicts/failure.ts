@@ -6,8 +6,9 @@ import { hasRun, hasTests, isOfCommand, type TestResults } from '#catalog/tests/
 import { isBanner } from '#catalog/tests/runners';
 import { withoutSource } from '#catalog/tests/source-lines';
 import { maxBy } from '#common/collections';
+import { maskSecrets } from '#common/safety/mask-secrets';
 import { quoteLine } from '#common/safety/quote-line';
-import { describeEnding } from '#formats/files/recording-manifest';
+import { describeEnding, type FailureRecord } from '#formats/files/recording-manifest';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import type { Failure, Run } from '../run.ts';
 
@@ -17,6 +18,16 @@ const LAST_LINES = 3;
 /** An exception with its message, or a failed assertion. It says more than the name of the test or a count. */
 const EXPLANATION =
   /(?:Error|Exception)\b.{0,40}: \S|\bassert(?:ion)?\b.{0,200}\b(?:failed|==)|\bexpected\b|\bpanic|^E {3}/;
+
+export interface Judgment extends Pick<Run, 'failure' | 'vacuous'> {
+  readonly stored?: FailureRecord;
+}
+
+/** Whether two runs failed in the same way, whether or not a search has named the failure of one. */
+export function isSameFailure(a: FailureRecord, b: FailureRecord): boolean {
+  const named = a.named ?? b.named;
+  return a.kind === b.kind || (named !== undefined && a.line.includes(named) && b.line.includes(named));
+}
 
 export class FailureReader {
   readonly #failsWith: string | undefined;
@@ -30,11 +41,27 @@ export class FailureReader {
     this.#failsWith = failsWith;
   }
 
-  /** @param output what the command and its check printed */
-  judge(output: readonly string[], outcome: ProcessOutcomes): Pick<Run, 'failure' | 'vacuous'> {
+  /** @param output what the command and its check printed @returns also what the manifest keeps of the failure */
+  judge(output: readonly string[], outcome: ProcessOutcomes): Judgment {
     if (outcome.exit_status !== 0) {
-      const ending = describeEnding(outcome);
-      return { failure: { ...this.#read(output, outcome), ending }, vacuous: undefined };
+      const [wanted, read] = [this.#failsWith, this.#read(output, outcome)];
+      const said = withoutSource(output).findLast(
+        (line) => this.#hasText(line) && !this.#usualWithText.has(kindOf(line)),
+      );
+      const named = said === undefined ? undefined : { line: quoteLine(said.trim()), isQuoted: true };
+      const { line, isQuoted } = named ?? read;
+      const kind = named && wanted ? wanted : read.kind;
+      const isWanted = wanted === undefined || named !== undefined;
+      return {
+        failure: { line, kind, isQuoted, isWanted, ending: describeEnding(outcome) },
+        stored: {
+          line,
+          is_quoted: isQuoted,
+          kind: quoteLine(read.kind),
+          ...(named && wanted && { named: maskSecrets(wanted) }),
+        },
+        vacuous: undefined,
+      };
     }
     for (const line of output) {
       if (this.#usual.size < MAX_USUAL_KINDS) this.#usual.add(kindOf(line));
@@ -50,15 +77,10 @@ export class FailureReader {
     return this.#failsWith !== undefined && line.includes(this.#failsWith);
   }
 
-  #read(output: readonly string[], outcome: ProcessOutcomes): Omit<Failure, 'ending'> {
-    const wanted = this.#failsWith;
-    const said = withoutSource(output);
-    const named = said.findLast((line) => this.#hasText(line) && !this.#usualWithText.has(kindOf(line)));
-    if (named !== undefined)
-      return { line: quoteLine(named.trim()), kind: wanted ?? '', isQuoted: true, isWanted: true };
+  #read(output: readonly string[], outcome: ProcessOutcomes): Pick<Failure, 'line' | 'kind' | 'isQuoted'> {
     const test = outcome.timed_out ? undefined : firstFailedTest(output);
-    if (test !== undefined) return { ...test, isQuoted: true, isWanted: wanted === undefined };
-    const unusual = said.filter(
+    if (test !== undefined) return { ...test, isQuoted: true };
+    const unusual = withoutSource(output).filter(
       (line) => /\p{L}/u.test(line) && !isBanner(line) && !this.#usual.has(kindOf(line)),
     );
     const told =
@@ -69,7 +91,7 @@ export class FailureReader {
     const line = isQuoted
       ? told.trim()
       : `the ${outcome.check_failed ? 'check' : 'command'} ${describeEnding(outcome)}`;
-    return { line: quoteLine(line), kind: kindOf(line), isQuoted, isWanted: wanted === undefined };
+    return { line: quoteLine(line), kind: kindOf(line), isQuoted };
   }
 }
 

@@ -1,15 +1,18 @@
 /** The injected faults as the trigger of some earlier runs. */
 
 import { maxBy } from '#common/collections';
-import type { FaultRecord } from '#formats/files/recording-manifest';
+import { type FaultRecord, settingsOf } from '#formats/files/recording-manifest';
 import { matcherOf } from '../faults/matcher.ts';
 import { describeAim, describeMiss } from './missed-fault.ts';
 import { differenceOf, type EarlierFault } from './same-fault.ts';
+import { type LackOfRival, lackOfRival } from './same-rival.ts';
 import type { FaultedRun, Trigger } from './trial.ts';
 
 export interface InjectedTrigger extends Trigger<FaultedRun> {
   /** Why some runs prove nothing if a fault fired in them that the earlier ones did not have. */
   furtherIn(runs: readonly FaultedRun[]): string | undefined;
+  /** What a run in which the faults fired again lacks of the other side of the race. */
+  lackOfRivalIn(run: FaultedRun): LackOfRival | undefined;
 }
 
 /** The faults that fired in one of some runs: in that with the most. Undefined if none fired. */
@@ -26,6 +29,8 @@ export async function injectedTrigger(earlier: readonly FaultedRun[]): Promise<I
     absent: ` without the same ${name}`,
     isIn: (run) => pair(needed, run).missed.length === 0,
     furtherIn: (runs) => describeFurther(runs.flatMap((run) => pair([...needed, ...optional], run).further)),
+    lackOfRivalIn: (run) =>
+      Array.from(pair(needed, run).repeats, ([old, now]) => lackOfRival(old, now, run)).find(Boolean),
     async lackIn(runs) {
       const misses = needed.flatMap((old) => {
         const lacking = runs.filter((run) => pair(needed, run).missed.includes(old));
@@ -53,22 +58,23 @@ function firedIn({ faults }: FaultedRun): FaultRecord[] {
 function pair(
   faults: readonly EarlierFault[],
   run: FaultedRun,
-): { missed: EarlierFault[]; further: FaultRecord[] } {
+): { missed: EarlierFault[]; further: FaultRecord[]; repeats: Map<EarlierFault, FaultRecord> } {
   const further = firedIn(run);
   const missed: EarlierFault[] = [];
+  const repeats = new Map<EarlierFault, FaultRecord>();
   for (const old of faults) {
     const index = further.findIndex((now) => differenceOf(old, now, run) === undefined);
-    if (index < 0) missed.push(old);
-    else further.splice(index, 1);
+    const [now] = index < 0 ? [] : further.splice(index, 1);
+    if (now) repeats.set(old, now);
+    else missed.push(old);
   }
-  return { missed, further };
+  return { missed, further, repeats };
 }
 
 async function earlierFaults(runs: readonly FaultedRun[]): Promise<EarlierFault[]> {
   const firings = runs.flatMap((run) =>
     run.faults.flatMap((fault, i) => {
-      const { action, on, nth, from, to, reply, target, ms, until } = fault;
-      const key = JSON.stringify([i, action, on, nth, from, to, reply, target, ms, until]);
+      const key = JSON.stringify([i, settingsOf(fault)]);
       return fault.fired ? { key, fault, run } : [];
     }),
   );
@@ -76,13 +82,15 @@ async function earlierFaults(runs: readonly FaultedRun[]): Promise<EarlierFault[
   for (const [first, ...others] of Map.groupBy(firings, ({ key }) => key).values()) {
     if (first === undefined) continue;
     const same = [first, ...others];
+    // Masking may have broken a regular expression, and then nothing shows that its message is no longer sent.
+    const matches = await matcherOf(first.fault.on).catch(() => () => true);
     faults.push({
       fault: first.fault,
       firings: same.map(({ fault }) => fault),
       messages: same.flatMap(({ run }) => run.messages?.listed ?? []),
+      runs: same.map(({ run }) => run),
       roles: first.run.roles ?? new Map(),
-      // Masking may have broken a regular expression, and then nothing shows that its message is no longer sent.
-      matches: await matcherOf(first.fault.on).catch(() => () => true),
+      matches: ({ text, keys }) => matches(text, () => keys),
     });
   }
   return faults;

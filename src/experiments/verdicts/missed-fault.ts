@@ -1,13 +1,13 @@
 /** Says why some runs do not repeat an earlier fault, and which fault would. */
 
 import { distinct, maxBy } from '#common/collections';
-import { type Fault, formatFault } from '#common/fault';
+import { describeSelector, type Fault, formatFault } from '#common/fault';
 import { shellQuote } from '#common/safety/command-line';
 import { quoteLine } from '#common/safety/quote-line';
 import { describeLeaders } from '#formats/files/injected-partitions';
-import type { FaultRecord } from '#formats/files/recording-manifest';
+import { type FaultRecord, settingsOf } from '#formats/files/recording-manifest';
 import { durationOf, hitsProcess } from '../faults/actions.ts';
-import { narrowed, redirected, settingsOf } from './better-aim.ts';
+import { narrowed, redirected } from './better-aim.ts';
 import { DIFFERENCES, differenceOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
 import type { FaultedRun } from './trial.ts';
 
@@ -15,8 +15,13 @@ const AIM_CHARS = 60;
 const SAME_FAULT = 'record with the same --fault';
 const NO_SUCCESSOR = 'no fault was found that repeats it, so check that the test still does that work';
 
-export function describeAim({ action, ms, on }: FaultRecord): string {
-  return `${action}${ms === undefined ? '' : ` of ${ms} ms`} on ${quote(on)}`;
+export function describeAim(record: FaultRecord): string {
+  const { action, ms } = record;
+  return `${action}${ms === undefined ? '' : ` of ${ms} ms`} ${describeWhere(record)}`;
+}
+
+function describeWhere(record: FaultRecord): string {
+  return describeSelector(settingsOf(record), (text) => quoteLine(text, AIM_CHARS));
 }
 
 /** @param runs none of them repeats it */
@@ -29,7 +34,7 @@ export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[
   const changed = await redirected(old, runs);
   const advice = adviceOf(changed) ?? SAME_FAULT;
   const missed = `the earlier ${describeAim(old.fault)} did not fire again`;
-  const other = `${missed}, and the one on ${quote(now.on)}`;
+  const other = `${missed}, and the one ${describeWhere(now)}`;
   switch (difference) {
     case 'ends': {
       const before = distinct(old.firings.map(describeHit)).join(' or ');
@@ -45,6 +50,8 @@ export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[
       if (now.on === old.fault.on)
         return `the ${describeAim(now)} hit ${quote(now.message?.text ?? '')}, before ${quote(old.fault.message?.text ?? '')}; make the test send its messages as before, or record both versions with an "on" that matches only the right one`;
       return `${other} hit ${quote(now.message?.text ?? '')}, which has not taken the old message's place; ${adviceOf(changed) ?? NO_SUCCESSOR}`;
+    case 'other line':
+      return `the ${describeAim(now)} hit the operation at ${quoteLine(now.message?.site ?? '', AIM_CHARS)}, which seems to be another than the one at ${quoteLine(old.fault.message?.site ?? '', AIM_CHARS)} before; ${adviceOf(changed) ?? 'give its new line as "at"'}`;
     case 'other until': {
       const { until: _until, ...timed } = settingsOf(old.fault);
       const whole = adviceOf({ ...timed, ms: durationOf(old.fault) });

@@ -1,11 +1,13 @@
 /** Whether a fault that fired in a later run repeats one of the earlier runs. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { untilOf } from '#common/fault';
+import { distinct } from '#common/collections';
+import { splitLine, untilOf } from '#common/fault';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
 import { RECORDED_CHARS } from '../events/records.ts';
 import { durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
 import { LOGGED } from '../faults/leaders.ts';
+import { isSameFile } from '../faults/matcher.ts';
 import { hasRole } from '../faults/targets.ts';
 import { hasHeadOf, isNewcomer } from './same-message.ts';
 import { successorTest } from './successor.ts';
@@ -16,11 +18,12 @@ export interface EarlierFault {
   readonly fault: FaultRecord;
   /** One for each run in which it fired. Their senders and receivers may differ. */
   readonly firings: readonly FaultRecord[];
-  /** Those of the same runs. */
+  /** The same runs, and their messages. */
+  readonly runs: readonly FaultedRun[];
   readonly messages: readonly MessageRecord[];
   readonly roles: ReadonlyMap<string, string>;
   /** The test of its `on`. */
-  matches(text: string): boolean;
+  matches(message: MessageRecord): boolean;
 }
 
 /** How a fault differs from an earlier one. The later in this list, the nearer it comes to repeating it. */
@@ -30,6 +33,7 @@ export const DIFFERENCES = [
   'unlisted',
   'still sent',
   'other message',
+  'other line',
   'other until',
   'shorter',
   'bypassed',
@@ -70,6 +74,7 @@ export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRu
     if (typeof change === 'string') return change;
     if (!change(now.message)) return 'other message';
   } else if (now.message && !isSameMessage(old, firings, now.message, run)) return 'other message';
+  if (now.on === old.fault.on && now.message && !isSameLine(old, now.message, run)) return 'other line';
   if (!firings.some((firing) => lastsAsLong(firing, now))) return 'shorter';
   if (now.bypassed && firings.some(({ bypassed }) => !bypassed)) return 'bypassed';
   // If the leader is found in another way than before, the fault may have hit a follower in its place.
@@ -94,10 +99,42 @@ function isSameMessage(
   return isGone && hit.some((message) => successorTest(message, after, earlier)(now));
 }
 
+/** Without a source line, a fault is for any file. */
+function isInFileOf({ line }: FaultRecord, { site }: MessageRecord): boolean {
+  const [wanted, found] = [splitLine(line ?? ''), splitLine(site ?? '')];
+  return wanted === undefined || found === undefined || isSameFile(wanted.file, found.file);
+}
+
+/**
+ * Whether a fault with a source line has hit the operation that stood there. A fix may have moved it, or removed it. If a
+ * file had the operation on three lines and the fault hit the second, it must not hit the first or one of only two.
+ */
+function isSameLine(old: EarlierFault, now: MessageRecord, run: FaultedRun): boolean {
+  const before = old.fault.message;
+  if (old.fault.line === undefined || before?.site === undefined || before.site === now.site) return true;
+  const rankOf = (hit: MessageRecord, messages: readonly MessageRecord[]): [number, number] => {
+    const { file = '', line = 0 } = splitLine(hit.site ?? '') ?? {};
+    const places = messages.flatMap(
+      (message) => (old.matches(message) && splitLine(message.site ?? '')) || [],
+    );
+    const lines = distinct(places.flatMap((place) => (place.file === file ? place.line : [])));
+    return [lines.filter((other) => other < line).length, lines.filter((other) => other > line).length];
+  };
+  const [[above, below], [aboveNow, belowNow]] = [
+    rankOf(before, old.messages),
+    rankOf(now, run.messages?.listed ?? []),
+  ];
+  const isInOtherFile = !isInFileOf(old.fault, now);
+  if (isInOtherFile)
+    return !old.messages.some((message) => old.matches(message) && message.site === now.site);
+  return aboveNow >= above && belowNow >= below;
+}
+
 /** A hold that its `until` has ended must have waited for the same message, of the same role, or else for its whole time. */
 function isEndedAlike({ fault, firings, roles }: EarlierFault, now: FaultRecord): boolean {
   const [awaited, message] = [firings.flatMap(({ until_message }) => until_message ?? []), now.until_message];
-  if (message === undefined || lengthOf(now) + ROUNDING_MS >= (durationOf(fault) ?? Infinity)) return true;
+  if (message === undefined || now.whole || lengthOf(now) + ROUNDING_MS >= (durationOf(fault) ?? Infinity))
+    return true;
   return (
     awaited.some(
       (old) => roleOf(roles, old) === roleOf(roles, message) && nameOf(old.to) === nameOf(message.to),
@@ -110,12 +147,12 @@ function isEndedAlike({ fault, firings, roles }: EarlierFault, now: FaultRecord)
  * is then chance, and the fault hits the same role.
  */
 function isTwin({ roles, messages, matches }: EarlierFault, old: Ends, now: Ends): boolean {
-  const hasSent = messages.some((message) => hasSameEnds(message, now) && matches(message.text));
+  const hasSent = messages.some((message) => hasSameEnds(message, now) && matches(message));
   return roleOf(roles, old) === roleOf(roles, now) && hasSent;
 }
 
 /** A service's command, or the name of another process without its number: `agent` for `agent-2`. */
-function roleOf(roles: EarlierFault['roles'], { from }: Ends): string | undefined {
+export function roleOf(roles: EarlierFault['roles'], { from }: Pick<Ends, 'from'>): string | undefined {
   return roles.get(from) ?? nameOf(from)?.replace(/-\d{1,9}$/, '');
 }
 
@@ -127,10 +164,10 @@ export function changeOf(
 ): 'unlisted' | 'still sent' | ((message: MessageRecord) => boolean) {
   const isBetween = (message: MessageRecord | undefined): boolean => hasSameEnds(message, ends);
   const sent = messages?.listed.filter(isBetween) ?? [];
-  if (sent.some(({ text }) => old.matches(text))) return 'still sent';
+  if (sent.some((message) => old.matches(message) && isInFileOf(old.fault, message))) return 'still sent';
   const predecessors = old.firings.flatMap(({ message }) => (message && isBetween(message) ? message : []));
   const mayMatchBeyond =
-    predecessors.some(({ text }) => !old.matches(text)) &&
+    predecessors.some((message) => !old.matches(message)) &&
     sent.some(({ text }) => text.length >= RECORDED_CHARS);
   if (!messages?.isComplete || mayMatchBeyond) return 'unlisted';
   const earlier = old.messages.filter(isBetween);
@@ -176,7 +213,9 @@ function lastsAsLong(old: FaultRecord, now: FaultRecord): boolean {
   // A test releases both.
   if (oldMs === undefined && nowMs === undefined) return true;
   const mayEndEarlier =
-    now.until !== undefined && !isDeepStrictEqual({ nth: 1, ...untilOf(old) }, { nth: 1, ...untilOf(now) });
+    now.until !== undefined &&
+    !now.whole &&
+    !isDeepStrictEqual({ nth: 1, ...untilOf(old) }, { nth: 1, ...untilOf(now) });
   const lastedMs = nowMs === undefined || mayEndEarlier ? lengthOf(now) + ROUNDING_MS : nowMs;
   return lastedMs >= (oldMs ?? lengthOf(old));
 }

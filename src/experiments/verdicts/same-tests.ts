@@ -44,6 +44,17 @@ export function hidesSkips(failed: readonly Trial[], passed: Trial): boolean {
   );
 }
 
+/** A sentence without a full stop, unless a run that passed names each test that failed. */
+export function unnamedTests(failed: readonly Trial[], passed: Trial): string | undefined {
+  const pairs = pairsOf(failed, passed).filter(([old]) => old.names.failed.length > 0);
+  if (pairs.length === 0) return "No test's name could be read, so the exit status decides";
+  const isListed = ([old, now]: [Tally, Tally]): boolean =>
+    old.names.failed.every((name) => now.names.passed.some((other) => isSameTest(name, other)));
+  return pairs.every(isListed)
+    ? undefined
+    : 'The output does not name the tests that passed, so check that the one that failed still runs';
+}
+
 /** Each runner of each failed run, with its results in the later one. Another reporter looks like another runner. */
 function pairsOf(failed: readonly Trial[], { tests }: Trial): [Tally, Tally][] {
   return failed.flatMap((trial) =>

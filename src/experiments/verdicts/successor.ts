@@ -8,13 +8,13 @@ import { kindOf } from './heads.ts';
 
 /** What is known of the earlier message. A fault that did not fire knows only its `on`. */
 export type Predecessor = Pick<MessageRecord, 'text'> &
-  Partial<Pick<MessageRecord, 'access' | 'head' | 'keys'>>;
+  Partial<Pick<MessageRecord, 'access' | 'head' | 'keys' | 'site'>>;
 
 /** What makes a message near. Each outweighs all that follow, and the likeness of the texts, at most 1, comes last. */
-const WEIGHTS = { newKind: 16, sameKey: 8, sameAccess: 4, newText: 2 };
+const WEIGHTS = { newKind: 64, sameResource: 32, sameLine: 16, sameKey: 8, sameAccess: 4, newText: 2 };
 
 /**
- * The nearest of the messages that are about the same key or resource. What a race holds is usually a write, so an old
+ * The nearest of the messages that are about the same key or resource, or else a new one with the same operation. What a race holds is usually a write, so an old
  * message whose access is unknown is taken for one.
  * @param earlier the messages that were sent beside the old one, if they are known
  */
@@ -53,7 +53,7 @@ function nearestBy(
 }
 
 function ranking(old: Predecessor, earlier: readonly MessageRecord[]): Ranking {
-  const { text, head = text, access = 'write', keys = [] } = old;
+  const { text, head = text, access = 'write', keys = [], site } = old;
   const isKey = (key: string): boolean => (keys.length > 0 ? shareKey(keys, [key]) : hasWhole(text, key));
   const isResource = (name: string): boolean =>
     keys.length > 0 ? keys.map(resourceOf).includes(name) : hasWhole(text, name);
@@ -62,15 +62,26 @@ function ranking(old: Predecessor, earlier: readonly MessageRecord[]): Ranking {
   kinds.delete(kindOf({ head }));
   return (now) => {
     const [isNew, isSameAccess] = [!kinds.has(kindOf(now)), now.access === access];
+    const isSameResource = now.keys.map(resourceOf).some(isResource);
+    const isSameLine = site !== undefined && now.site === site;
+    // A fix may change only the path or the table. Without the earlier messages, nothing shows that one is new.
+    const isRenamed =
+      earlier.length > 0 && isNew && isSameAccess && (isSameLine || verbOf(now.text) === verbOf(text));
     // A read that was always there does not take the place of a write.
-    if (!now.keys.map(resourceOf).some(isResource) || !(isNew || isSameAccess)) return 0;
+    if (!(isRenamed || (isSameResource && (isNew || isSameAccess)))) return 0;
     return (
+      WEIGHTS.sameResource * Number(isSameResource) +
+      WEIGHTS.sameLine * Number(isSameLine) +
       WEIGHTS.newKind * Number(isNew) +
       WEIGHTS.sameKey * Number(now.keys.some(isKey)) +
       WEIGHTS.sameAccess * Number(isSameAccess) +
       WEIGHTS.newText * Number(!texts.has(now.text))
     );
   };
+}
+
+function verbOf(text: string): string {
+  return text.split(' ', 1).join().toUpperCase();
 }
 
 /** Whether a text has a name that is not a part of a longer word. */

@@ -7,7 +7,7 @@ import type { CommandRun, FaultRecord } from '#formats/files/recording-manifest'
 export const DISTURBANCES = ['crash', 'pause', 'lost link', 'lost lease or leader'] as const;
 export type Disturbance = (typeof DISTURBANCES)[number];
 
-export interface FaultedRun extends Pick<CommandRun, 'messages' | 'roles'> {
+export interface FaultedRun extends Pick<CommandRun, 'messages' | 'roles' | 'crashes'> {
   /** Those that were to be injected, whether they fired or not. */
   readonly faults: readonly FaultRecord[];
 }
@@ -17,8 +17,6 @@ export interface Trial extends CommandRun, FaultedRun {
   readonly disturbances: readonly Disturbance[];
   /** What its test runners reported. */
   readonly tests: readonly TestResults[];
-  /** What it failed with. Masked, and empty if it passed. */
-  readonly text: string;
 }
 
 /** What brought the earlier failures about. */

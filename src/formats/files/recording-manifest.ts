@@ -4,7 +4,7 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import * as z from 'zod';
 import { memoize } from '#common/collections';
-import { faultSchema } from '#common/fault';
+import { type Fault, faultSchema } from '#common/fault';
 import type { Period } from '#common/interval';
 import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '#common/json';
 import type { Failures } from '#common/statistics/fisher';
@@ -51,12 +51,24 @@ const messageRecord = z.object({
   head: z.string(),
   keys: z.array(z.string()),
   access: z.enum(['read', 'write', 'none']),
+  /** The source line that caused it, if a preload found one. */
+  site: z.string().optional(),
+  /** In the list of a run: how often it was sent, if more than once. */
+  count: z.number().optional(),
 });
 export type MessageRecord = z.infer<typeof messageRecord>;
 
 /** A fault that was to be injected into a run, with the keys that its user gave. Secrets in its texts are masked. */
 const faultRecord = z.object({
   ...faultSchema.shape,
+  /** Empty if it has only a source line. */
+  on: z.string(),
+  /** The `at` that its user gave. In a manifest, `at` is the message at which it fired. */
+  line: z.string().optional(),
+  /** The lines that have taken the place of its `at`, and of that in its `until`, since those had no such event. */
+  moved: z.object({ at: z.string().optional(), until: z.string().optional() }).optional(),
+  /** Set for a hold that went on after its `until`, since a run had passed in which that ended it. */
+  whole: z.literal(true).optional(),
   /** Set for a hold of a search that also ends once nothing new has happened for this long. */
   quiet_ms: z.number().optional(),
   fired: z.boolean(),
@@ -77,6 +89,9 @@ const faultRecord = z.object({
   message: messageRecord.optional(),
   /** The message at which `until` ended it. Absent if that never came. */
   until_message: messageRecord.optional(),
+  /** For a delay: the messages that passed it and may have raced with it, and the requests that waited for its end. */
+  rivals: z.array(messageRecord).optional(),
+  waiting: z.array(messageRecord).optional(),
   /** If it did not fire: a test released it first, a fault of another action had its message, a search's other hold lasted, a partition's roles left one side empty, or a delay could have cost a file. */
   missed: z.enum(['released', 'taken', 'overlapped', 'one side', 'unsafe']).optional(),
   /** If it did not fire: the service that had no process left that it could hit. */
@@ -88,6 +103,28 @@ const faultRecord = z.object({
   successor: z.string().optional(),
 });
 export type FaultRecord = z.infer<typeof faultRecord>;
+
+/** The keys of a fault that its user gave. */
+export function settingsOf({ on, at: _message, line, ...record }: FaultRecord): Fault {
+  const settings = Object.fromEntries(Object.entries(record).filter(([key]) => key in faultSchema.shape));
+  return { action: record.action, ...(on && { on }), ...(line && { at: line }), ...settings };
+}
+
+/** How a run failed. It is decided when the run ends, and a verification compares by it. Its texts are masked. */
+const failureRecord = z.object({
+  /** What the command printed, or else how it ended. */
+  line: z.string(),
+  is_quoted: z.boolean(),
+  /** The same for failures that differ only in their numbers and ids. */
+  kind: z.string(),
+  /** The text of `--fails-with`, if the failure had it. */
+  named: z.string().optional(),
+});
+export type FailureRecord = z.infer<typeof failureRecord>;
+
+/** A child program or a service that ended with an error by itself. */
+const crashRecord = z.object({ name: z.string(), ending: z.string() });
+export type CrashRecord = z.infer<typeof crashRecord>;
 
 /** Its `Ending` is that of the command. */
 export interface RecordingManifest extends Ending {
@@ -114,6 +151,10 @@ export interface RecordingManifest extends Ending {
   messages?: readonly MessageRecord[];
   /** Set if there were too many to list them all. */
   more_messages?: true;
+  /** Set if the run has failed. Earlier builds did not store it. */
+  failure?: FailureRecord;
+  /** In a run with faults: the programs that a preloaded process started, and that ended with an error. */
+  failed_programs?: readonly CrashRecord[];
   /** The system's `check`, with secrets masked, if it ran. */
   check?: string;
   /** Set if the command passed, and the exit status is that of the system's `check`. */
@@ -147,6 +188,10 @@ export interface CommandRun {
   readonly outcome: 'passed' | 'failed' | 'replayed' | 'unfinished';
   readonly commandLine: string;
   readonly isTimedOut: boolean;
+  /** Undefined if it passed, and in the recordings of earlier builds. */
+  readonly failure?: FailureRecord | undefined;
+  /** Its services and child programs that ended with an error by themselves. */
+  readonly crashes?: readonly CrashRecord[];
   /** Set if the system's `check` ran. */
   readonly check?: { readonly commandLine: string; readonly hasFailed: boolean };
   /** The command of each service without its own name. Two copies of one agent have the same. */
@@ -244,6 +289,13 @@ function commandRunOf(manifest: JsonObject, folder: string, savedIn: (root: stri
     outcome: isUnfinished ? 'unfinished' : status !== 0 || isTimedOut ? 'failed' : passed,
     commandLine: elementsOf(manifest.command).join(' '),
     isTimedOut,
+    failure: failureRecord.safeParse(manifest.failure).data,
+    crashes: [
+      ...elementsOf(manifest.failed_programs).flatMap((crash) => crashRecord.safeParse(crash).data ?? []),
+      ...objectsIn(manifest.services).flatMap(({ name, exit_status, stopped }) =>
+        exit_status && !stopped ? { name: String(name), ending: `exit ${exit_status}` } : [],
+      ),
+    ],
     ...(typeof manifest.check === 'string' && {
       check: { commandLine: manifest.check, hasFailed: manifest.check_failed === true },
     }),

@@ -11,7 +11,9 @@ describe('repeated runs under an injected fault', () => {
 
   it('are gone if enough pass under the same fault', async () => {
     const { verdict, page, rows } = await after('.....', under(HOLD));
-    expect(verdict).toBe('Gone: failed 0 of 5 under the same hold, before 4 of 5.');
+    expect(verdict).toBe(
+      "Gone: failed 0 of 5 under the same hold, before 4 of 5. No test's name could be read, so the exit status decides.",
+    );
     expect(rows).toEqual([
       { what: 'the command failed under the same hold', before: '4 of 5', after: '0 of 5' },
     ]);
@@ -89,7 +91,7 @@ describe('repeated runs under an injected fault', () => {
   });
 
   it.each([
-    ['"task 7 was never done"', { ...under(HOLD), failure: 'ERROR task 7 was never done' }],
+    ['"ERROR task 7 was never done"', { ...under(HOLD), failure: 'ERROR task 7 was never done' }],
     ['a time-out', { manifest: { faults: [HOLD], timed_out: 30 } }],
   ])('say that they now fail with %s', async (text, setup) => {
     const { verdict, worse } = await after('FFFFF', setup);
@@ -97,6 +99,20 @@ describe('repeated runs under an injected fault', () => {
       `Still there: failed 5 of 5 under the same hold, before 4 of 5. It fails with another text: ${text}`,
     );
     expect(worse).toHaveLength(1);
+  });
+
+  it.each([
+    [{ kind: 'done twice' }, false],
+    [{ kind: 'never done' }, true],
+    [{ kind: 'never done', line: 'Error: 7 was sold twice' }, false],
+  ])('are compared by the failure in their manifests: %j', async (now, isOther) => {
+    const failing = (failure: object): Setup => ({
+      manifest: { faults: [HOLD], failure: { line: 'Error', is_quoted: true, ...failure } },
+    });
+    const named = failing({ kind: 'done twice', line: 'Error: 9 was sold twice', named: 'sold twice' });
+    const later = { ...failing(now), failure: 'ERROR a last line that differs' };
+    const { verdict } = await compare([repeated('before', 'FFFF', named), repeated('after', 'FFFF', later)]);
+    expect(verdict.includes('another text')).toBe(isOther);
   });
 
   it('are still there if they fail in the same way without the fault', async () => {
@@ -117,7 +133,7 @@ describe('a flaky command', () => {
   const flaky = repeated('before', 'F.F.F.F...');
 
   it.each([
-    ['..........', /^Gone: failed 0 of 10, before 4 of 10\.$/],
+    ['..........', /^Gone: failed 0 of 10, before 4 of 10\. /],
     ['.....', /^Not exercised: .* It takes 10 passing runs to tell, 5 more/],
   ])('needs enough runs: %s', async (runs, verdict) => {
     expect((await compare([flaky, repeated('after', runs)])).verdict).toMatch(verdict);

@@ -216,6 +216,13 @@ describe('a changed `on`', () => {
     expect([outcome, verdict]).toEqual(['not exercised', expect.stringContaining(reason)]);
   });
 
+  it('counts if the fix has changed only the path', async () => {
+    const sent = [READ, message('PUT /claims/lint ada')];
+    const fault = suggestionIn((await verify(before, sending(sent, OLD))).verdict);
+    expect(fault.on).toBe('PUT /claims/lint');
+    expect((await verify(before, sending(sent, fault))).outcome).toBe('gone');
+  });
+
   it('counts although another sender still sends the old message', async () => {
     const sent = [by('test'), by('test', CLAIM), CLAIM];
     const fault = suggestionIn((await verify(before, sending(sent, OLD))).verdict);
@@ -254,4 +261,84 @@ describe('a changed `on`', () => {
       );
     },
   );
+});
+
+describe('a fault with a source line', () => {
+  const at = (line: number, file = 'agent.mjs') => ({ ...PUT, site: `${file}:${line}` });
+  const hitting = (hit: MessageRecord, ...others: MessageRecord[]): Setup => ({
+    manifest: { messages: [hit, ...others], faults: [firedAt({ ...OLD, line: 'agent.mjs:9' }, hit)] },
+  });
+
+  it.each([
+    ['has moved', hitting(at(12), at(4)), 'gone'],
+    ['has moved to another file', hitting(at(2, 'claim.mjs'), at(3)), 'gone'],
+    ['is gone, and an earlier one was hit', hitting(at(3)), 'not exercised'],
+    ['is still there, and the earlier one was hit', hitting(at(8), at(15)), 'not exercised'],
+  ])('whose operation %s', async (_, after, outcome) => {
+    expect((await verify(hitting(at(9), at(3)), after)).outcome).toBe(outcome);
+  });
+});
+
+describe('the other side of the race', () => {
+  const race = (rival: MessageRecord, messages: MessageRecord[], fault = {}, more = {}): Setup => ({
+    manifest: { messages, faults: [{ ...firedAt(OLD, PUT), rivals: [rival], ...fault }], ...more },
+  });
+  const later = (messages: MessageRecord[], fault = {}, more = {}) =>
+    race(PUT, [PUT, ...messages], { rivals: undefined, ...fault }, more);
+  const [LOCK, CONFIG] = [message('POST /locks/lint'), message('GET /config')];
+  const crashed = (name: string) => ({ failed_programs: [{ name, ending: 'exit 1' }] });
+
+  it.each([
+    ['reads the same key', later([by('ben', READ)]), 'gone'],
+    ['only tries a lock that the fix added', later([LOCK, by('ben', LOCK)]), 'gone'],
+    ['waits for a reply', later([], { waiting: [by('ben', message('BEGIN IMMEDIATE'))] }), 'gone'],
+    ['runs while an unrelated program fails', later([by('ben', READ)], {}, crashed('git')), 'gone'],
+    ['sends nothing', later([READ]), 'not exercised'],
+    ['stops before the shared data', later([CONFIG, by('ben', CONFIG), LOCK]), 'not exercised'],
+    ['is replaced by the test', later([by('test', READ)]), 'not exercised'],
+    ['fails after it has read', later([by('ben', READ)], {}, crashed('ben')), 'not exercised'],
+    ['may be among the unlisted messages', later([], {}, { more_messages: true }), 'not seen again'],
+  ])('in another process %s', async (_, after, outcome) => {
+    const before = race(by('ben', READ), [CONFIG, READ, PUT, by('ben', CONFIG), by('ben', READ)]);
+    expect((await verify(before, after)).outcome).toBe(outcome);
+  });
+
+  it('may fail as it did before', async () => {
+    const before = race(by('ben', READ), [PUT, by('ben', READ)], {}, crashed('ben'));
+    expect((await verify(before, later([by('ben', READ)], {}, crashed('ben')))).outcome).toBe('gone');
+  });
+
+  it.each([
+    ['reads as often as before', later([{ ...READ, count: 2 }]), 'gone'],
+    ['only tries a lock that the fix added', later([READ, { ...LOCK, count: 2 }]), 'gone'],
+    [
+      'has its request answered later',
+      later([READ], { waiting: [message('GET /a', 'test', 'ada')] }),
+      'gone',
+    ],
+    ['is not seen', later([READ, LOCK]), 'not seen again'],
+  ])('in the same process %s', async (_, after, outcome) => {
+    expect((await verify(race(READ, [{ ...READ, count: 2 }, PUT]), after)).outcome).toBe(outcome);
+  });
+
+  const ended = {
+    until: 'GET /tasks',
+    until_message: by('ben', READ),
+    fired_at: timeAt(1),
+    ended_at: timeAt(1.1),
+  };
+  const early = later([by('ben', READ)], ended);
+  const whole = later([by('ben', READ)], { ...ended, whole: true, ended_at: timeAt(1.25) });
+
+  it('proves nothing by ending a hold early', async () => {
+    expect((await verify(early, early)).verdict).toMatch(/^Not seen again: .*tries the whole hold/);
+    expect((await verify(early, whole)).outcome).toBe('gone');
+  });
+
+  it('is not blamed for a time-out that only the whole hold causes', async () => {
+    const after = repeated('after', 'FFFF', { ...whole, failure: 'ERROR no answer in time' });
+    expect((await compare([repeated('before', 'FFFF', early), after])).verdict).toMatch(
+      /^Not exercised: it passed where "until" ended the hold, but the whole 250 ms/,
+    );
+  });
 });

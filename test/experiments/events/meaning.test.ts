@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Event } from '#experiments/events/event';
 import { shareKey } from '#experiments/events/keys';
 import { namerFrom } from '#experiments/events/names';
+import { containing, hasWords } from '#experiments/faults/matcher';
 import { dissect } from '#experiments/taps/protocols/dissect';
 
 function sent(...chunks: (string | Buffer)[]): Event {
@@ -89,4 +90,42 @@ it.each([
   [redis('GET t:1700000000123'), redis('GET t:1700000000123'), 'GET t:'],
 ])('an event is named by the start that another run shares: %#', (event, other, name) => {
   expect(namerFrom([other])(event)).toBe(name);
+});
+
+describe('a name', () => {
+  const columns = Array.from({ length: 12 }, (_, i) => `"u"."column_${'abcdefghijkl'[i]}"`).join(', ');
+  const select = (table: string) => sql(`SELECT ${columns} FROM "${table}" u`);
+
+  it.each([
+    [
+      select('users'),
+      select('users'),
+      'SELECT ... users',
+      [sql('DELETE FROM "users"'), select('users_roles')],
+    ],
+    [select('users_a1'), select('users_b2'), 'SELECT ... users_', [sql('DELETE FROM "users_a1"')]],
+    [select('a1'), select('b2'), 'SELECT', [sql('DELETE FROM "a1"')]],
+    [
+      redis('multi; set job:7 a; exec'),
+      redis('multi; set job:8 a; exec'),
+      'exec ... job:',
+      [redis('multi; set mail:7 a; exec'), redis('set job:7 executed')],
+    ],
+    [
+      sql('BEGIN', 'UPDATE stock SET n = 1', 'COMMIT'),
+      sql('BEGIN', 'UPDATE stock SET n = 2', 'COMMIT'),
+      'COMMIT ... stock',
+      [sql('BEGIN', 'UPDATE orders SET n = 1', 'COMMIT')],
+    ],
+    [
+      redis('evalsha 0a 2 wait active'),
+      redis('eval x 2 wait active'),
+      'wait active',
+      [redis('lpush wait 1')],
+    ],
+  ])('has the operation and its key, and fits no unrelated message: %#', (event, other, name, unrelated) => {
+    expect(namerFrom([other])(event)).toBe(name);
+    const fits = (one: Event) => hasWords(one, containing(name));
+    expect([fits(event), fits(other), unrelated.some(fits)]).toEqual([true, true, false]);
+  });
 });

@@ -1,14 +1,14 @@
 /** Words what the recorder did: the faults that it injected, and the runs of a repeated command. */
 
 import { distinct, maxBy } from '#common/collections';
-import { untilOf } from '#common/fault';
+import { describeSelector, untilOf } from '#common/fault';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
-import { whyUnfired } from '#experiments/answers/describe-faults';
+import { describeMoves, whyUnfired } from '#experiments/answers/describe-faults';
 import { durationOf, hitsProcess, isDelay, KINDS } from '#experiments/faults/actions';
 import { TIMER_SLACK_MS } from '#experiments/faults/effect';
 import { describePartition } from '#formats/files/injected-partitions';
-import type { FaultRecord, RecordingState } from '#formats/files/recording-manifest';
+import { type FaultRecord, type RecordingState, settingsOf } from '#formats/files/recording-manifest';
 import type { Judged } from '../problems/judge.ts';
 import { COMPLAINT } from '../run/error-score.ts';
 import { repeatsOf } from '../run/recordings.ts';
@@ -28,21 +28,7 @@ interface Planned {
 
 function plannedFaults(run: Run): Planned[] {
   const runs = run.loaded.inputs.recordings.filter(({ isRepeat, commandRun }) => !isRepeat || commandRun);
-  const keyOf = ({
-    action,
-    on,
-    nth,
-    from,
-    to,
-    reply,
-    ms,
-    until,
-    target,
-    others,
-    direction,
-    reset,
-  }: FaultRecord): string =>
-    JSON.stringify([action, on, nth, from, to, reply, ms, until, target, others, direction, reset]);
+  const keyOf = (fault: FaultRecord): string => JSON.stringify(settingsOf(fault));
   // A run may have the same fault twice.
   const all = runs.flatMap(({ faults = [] }) => faults.map((fault, i) => ({ fault, key: i + keyOf(fault) })));
   return [...Map.groupBy(all, ({ key }) => key).values()].flatMap((same) => {
@@ -57,11 +43,12 @@ function plannedFaults(run: Run): Planned[] {
 export function describeUnfired(run: Run): string[] {
   return plannedFaults(run).flatMap(({ fault, records, fired }) => {
     if (fired.length > 0) return [];
-    const { action, on, nearest = [] } = fault;
+    const { action, nearest = [] } = fault;
+    const aim = describeSelector(settingsOf(fault), (text) => quoteLine(text, QUOTE_CHARS.on));
     const runs = records.length > 1 ? ` in any of ${records.length} runs` : '';
     const quotes = nearest.slice(0, NEAREST_SHOWN).map((text) => `"${quoteLine(text, QUOTE_CHARS.nearest)}"`);
     const hint = quotes.length > 0 ? `. Nearest: ${quotes.join(', ')}` : '';
-    return `The ${action} on "${quoteLine(on, QUOTE_CHARS.on)}" did not fire${runs}: ${quoteLine(whyUnfired(fault))}${hint}`;
+    return `The ${action} ${aim} did not fire${runs}: ${quoteLine(whyUnfired(fault))}${hint}`;
   });
 }
 
@@ -84,7 +71,10 @@ function describeDuration(fault: FaultRecord, fired: readonly FaultRecord[]): st
         : came === 0
           ? ', which did not come'
           : `, which came in ${came} of ${fired.length} runs`;
-    const ending = until ? `"${quoteLine(until.on, QUOTE_CHARS.on)}"${missed}` : 'the test released it';
+    if (until && fired.some(({ whole }) => whole)) return `${range} (also beyond its "until")`;
+    const ending = until
+      ? `"${quoteLine(until.on ?? until.at ?? '', QUOTE_CHARS.on)}"${missed}`
+      : 'the test released it';
     return `${range} (until ${ending})`;
   }
   // A partition's row has its start and its end, which a busy machine may delay.
@@ -105,13 +95,18 @@ export function describeInjected(judged: Judged): string[] {
         : [KINDS[action].words.done, quoteLine(whom.join(' or '))]),
       isDelay(action) && describeDuration(fault, fired),
     ].filter(Boolean);
-    const leak = fired.some(({ bypassed }) => bypassed) ? '; links that passed no tap were not cut' : '';
+    const notes = [
+      ...(fired.some(({ bypassed }) => bypassed) ? ['links that passed no tap were not cut'] : []),
+      ...describeMoves(fault).map((sentence) => quoteLine(sentence)),
+    ]
+      .map((clause) => `; ${clause}`)
+      .join('');
     const text = `${what.join(' ')} at ${reply && !fault.at ? 'the reply to ' : ''}${quoteLine(at, QUOTE_CHARS.at)}`;
-    if (records.length > 1) return `${text}${leak}; fired in ${fired.length} of ${records.length} runs`;
+    if (records.length > 1) return `${text}${notes}; fired in ${fired.length} of ${records.length} runs`;
     const timeMs = Date.parse(fault.fired_at ?? '');
     const endMs = fault.apart && Date.parse(fault.ended_at ?? '');
     const end = endMs ? `-${run.clock.exactly(endMs)}` : '';
-    return Number.isNaN(timeMs) ? text + leak : `${run.clock.exactly(timeMs)}${end} ${text}${leak}`;
+    return Number.isNaN(timeMs) ? text + notes : `${run.clock.exactly(timeMs)}${end} ${text}${notes}`;
   });
   return [...faults, ...describeLeadersAround(judged)];
 }

@@ -3,21 +3,24 @@
 import { dirname } from 'node:path';
 import { runners } from '#catalog/tests/runners';
 import { distinct } from '#common/collections';
+import { MIB } from '#common/quantity';
+import { FailureReader } from '#experiments/verdicts/failure';
 import { hasFailed, type Trial } from '#experiments/verdicts/trial';
-import { describeEnding } from '#formats/files/recording-manifest';
-import { quoteRecord } from '#telemetry/table/quote-record';
+import { openContent, readPart } from '#formats/files/content';
+import type { CommandRun, FailureRecord, ProcessState } from '#formats/files/recording-manifest';
 import type { Observed } from '../observed.ts';
 import type { Run } from '../run/run.ts';
 import { findDisturbances } from './disturbances.ts';
 
-const QUOTE_CHARS = 100;
+/** Of a longer output, only the end is read for its failure. */
+const MAX_OUTPUT_BYTES = MIB;
+const TIME = /^\d{4}-\S{1,40} /;
 
 export function trialsOf(observed: Observed): Trial[] {
   const { run } = observed;
   const { recordings } = run.loaded.inputs;
   if (!recordings.some(({ commandRun }) => commandRun)) return [];
-  const failureRows = findFailureRows(run);
-  const failures = new Set<number | undefined>(failureRows.values());
+  const failures = new Set<number | undefined>(findFailureRows(run).values());
   const byFolder = Map.groupBy(
     // The line with which a command fails tells the fault, whatever its words.
     findDisturbances(observed).filter(({ row }) => !failures.has(row)),
@@ -32,20 +35,30 @@ export function trialsOf(observed: Observed): Trial[] {
   return recordings.flatMap(({ folder, commandRun, command, faults = [] }) => {
     if (commandRun === undefined) return [];
     const runRows = [folder, ''].flatMap((key) => byFolder.get(key) ?? []);
-    const row = failureRows.get(command?.log ?? '');
-    const textOf = (): string => {
-      if (commandRun.isTimedOut) return 'a time-out';
-      if (row === undefined) return command ? `no output (it ${describeEnding(command)})` : 'no output';
-      return `"${quoteRecord(run.access.reader.event(row), QUOTE_CHARS)}"`;
-    };
     return {
       ...commandRun,
       faults,
       tests: tests.get(folder)?.map(({ results }) => results) ?? [],
       disturbances: distinct(runRows.map(({ name }) => name)),
-      text: hasFailed(commandRun) ? textOf() : '',
+      failure:
+        commandRun.failure ?? (hasFailed(commandRun) ? readFailure(run, commandRun, command) : undefined),
     };
   });
+}
+
+/** For a recording whose manifest does not have the failure: what the recorder would have stored. */
+function readFailure(
+  run: Run,
+  { isTimedOut }: CommandRun,
+  command: ProcessState | undefined,
+): FailureRecord | undefined {
+  const log = run.table.streams.find(({ file }) => file.log.path === command?.log)?.file.log;
+  using content = log && openContent(log);
+  const length = Math.min(content?.size ?? 0, MAX_OUTPUT_BYTES);
+  const text = content ? readPart(content, content.size - length, length).toString() : '';
+  const output = text.split('\n').map((line) => line.replace(TIME, ''));
+  const ending = { exit_status: command?.exit_status || 1, ...(isTimedOut && { timed_out: 1 }) };
+  return new FailureReader(undefined).judge(output, ending).stored;
 }
 
 /** By the log of each failed command: the last of its worst records. */

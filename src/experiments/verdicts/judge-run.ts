@@ -1,0 +1,44 @@
+/** What a run that has ended comes to, for its strategy and for its manifest. */
+
+import { firstOfEach } from '#common/collections';
+import type { CrashRecord } from '#formats/files/recording-manifest';
+import type { Event } from '../events/event.ts';
+import type { ProcessOutcomes } from '../recording/folder.ts';
+import type { Run } from '../run.ts';
+import type { FailureReader } from './failure.ts';
+
+const MAX_CRASHES = 50;
+/** With these, a test ends the programs that it no longer needs. */
+const ORDINARY_ENDINGS = new Set(['exit 0', 'SIGTERM', 'SIGKILL', 'SIGINT', 'SIGHUP']);
+
+interface EndedRun {
+  readonly output: readonly string[];
+  readonly outcome: ProcessOutcomes;
+  readonly events: readonly Event[];
+  /** False if a signal ended it, so that its exit status means nothing. */
+  readonly isFinished: boolean;
+}
+
+export function judgeRun(
+  { output, outcome, events, isFinished }: EndedRun,
+  failures: FailureReader,
+): Pick<Run, 'failure' | 'vacuous'> & { readonly outcome: ProcessOutcomes } {
+  if (!isFinished) return { failure: undefined, vacuous: undefined, outcome };
+  const { stored, ...judged } = failures.judge(output, outcome);
+  const crashes = outcome.faults ? failedProgramsIn(events) : [];
+  return {
+    ...judged,
+    outcome: {
+      ...outcome,
+      ...(stored && { failure: stored }),
+      ...(crashes.length > 0 && { failed_programs: crashes }),
+    },
+  };
+}
+
+function failedProgramsIn(events: readonly Event[]): CrashRecord[] {
+  const crashes = events.flatMap(({ request, from: name, words: ending }) =>
+    request?.isLocal && request.operation === 'run' && !ORDINARY_ENDINGS.has(ending) ? { name, ending } : [],
+  );
+  return firstOfEach(crashes, ({ name, ending }) => `${name} ${ending}`).slice(0, MAX_CRASHES);
+}

@@ -1,0 +1,155 @@
+/**
+ * Whether the other side of a race has run again. A test also passes if that side crashes or does nothing, and then says
+ * nothing about a fix.
+ */
+
+import { distinct, firstOfEach } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { quoteLine } from '#common/safety/quote-line';
+import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
+import { shareKey } from '../events/keys.ts';
+import { hitsProcess } from '../faults/actions.ts';
+import { kindOf } from './heads.ts';
+import { type EarlierFault, nameOf, roleOf } from './same-fault.ts';
+import type { FaultedRun } from './trial.ts';
+
+/** An operation that was sent more often than this is a poll, whose count depends on time. */
+const MAX_COUNT = 4;
+const QUOTE_CHARS = 60;
+
+export interface LackOfRival {
+  /** Clauses that say what is missing, and what to do. */
+  readonly reason: string;
+  /** False if the rival may have run where a recording cannot show it, as when it waits for a promise. */
+  readonly isCertain: boolean;
+}
+
+/** The messages of one role with which it raced against the delayed process, and that role in a later run. */
+interface Race {
+  readonly old: EarlierFault;
+  readonly rivals: readonly MessageRecord[];
+  readonly now: FaultRecord;
+  readonly messages: readonly MessageRecord[];
+  isOfRole(message: MessageRecord): boolean;
+}
+
+/** @param now the fault of the run that repeats the earlier one */
+export function lackOfRival(old: EarlierFault, now: FaultRecord, run: FaultedRun): LackOfRival | undefined {
+  const roleFor = (message: Pick<MessageRecord, 'from'>): string | undefined => roleOf(old.roles, message);
+  // A message that passed the delay in only some of the failed runs was not needed.
+  const rivals = old.firings
+    .flatMap(rivalsOf)
+    .filter((rival) =>
+      old.firings.every((firing) => rivalsOf(firing).some((other) => roleFor(other) === roleFor(rival))),
+    );
+  const roles = new Set([...rivals, { from: delayedBy(old.fault) }].map(roleFor));
+  const known = old.runs.flatMap(({ crashes = [] }) => crashes);
+  const crash = run.crashes?.find(
+    ({ name, ending }) =>
+      rivals.length > 0 &&
+      roles.has(roleFor({ from: name })) &&
+      !known.some(
+        (other) => other.ending === ending && roleFor({ from: other.name }) === roleFor({ from: name }),
+      ),
+  );
+  if (crash) {
+    const reason = `${quoteLine(crash.name)}, which took part in the race, now ends with ${quoteLine(crash.ending)}; make it run as before`;
+    return { reason, isCertain: true };
+  }
+  if (run.messages === undefined) return undefined;
+  const { listed: messages, isComplete } = run.messages;
+  for (const first of firstOfEach(rivals, roleFor)) {
+    const isOfRole = (message: MessageRecord): boolean => roleFor(message) === roleFor(first);
+    const race = { old, now, messages, rivals: rivals.filter(isOfRole), isOfRole };
+    const isInside = old.firings.some((firing) =>
+      rivalsOf(firing).some((rival) => isOfRole(rival) && nameOf(rival.from) === nameOf(delayedBy(firing))),
+    );
+    if (hasMet(race) || (isInside ? hasRunInside(race) : hasRunBeside(race))) continue;
+    const rival = `${quoteLine(first.from)}'s "${quoteLine(first.text, QUOTE_CHARS)}"`;
+    const reason = `the other side of the race, ${rival}, is not seen to reach the same data or to wait for it`;
+    if (!isComplete)
+      return {
+        reason: `${reason}, but the recording does not list all its messages; record a shorter test`,
+        isCertain: false,
+      };
+    return isInside
+      ? {
+          reason: `${reason}; if it now waits within its process, check that the test still runs both operations`,
+          isCertain: false,
+        }
+      : { reason: `${reason}; make it run as before`, isCertain: true };
+  }
+  return undefined;
+}
+
+/** The message that a hold waited for is the rival. Without one, any that conflicted may be. */
+function rivalsOf({ until_message: awaited, rivals = [] }: FaultRecord): MessageRecord[] {
+  return (awaited ? [awaited] : rivals).filter(({ to, keys }) => to !== undefined && keys.length > 0);
+}
+
+function delayedBy({ action, hit, message }: FaultRecord): string {
+  return (hitsProcess(action) ? hit?.[0] : message?.from) ?? '';
+}
+
+/** Whether it passed the delay again, or had a request open until its end: its own, or one that the delayed process got. */
+function hasMet(race: Race): boolean {
+  const { now, isOfRole } = race;
+  const keys = keysOfRace(race);
+  const passed = [...(now.rivals ?? []), ...(now.until_message ? [now.until_message] : [])];
+  return (
+    passed.some((message) => isOfRole(message) && hasKey(message, keys)) ||
+    (now.waiting ?? []).some((request) => isOfRole(request) || request.to === delayedBy(now))
+  );
+}
+
+/** For a rival in another process: whether it used the data of the race, or something that the fix gave both, such as a lock. */
+function hasRunBeside(race: Race): boolean {
+  const { old, now, messages, isOfRole } = race;
+  const [keys, earlier] = [keysOfRace(race), new Set(old.messages.map(kindOf))];
+  const isDelayed = ({ from }: MessageRecord): boolean => nameOf(from) === nameOf(delayedBy(now));
+  const added = messages.filter((message) => !earlier.has(kindOf(message)));
+  const ofDelayed = added.filter(isDelayed);
+  const isShared = (message: MessageRecord): boolean =>
+    ofDelayed.some((other) => other.head === message.head || shareKey(other.keys, message.keys));
+  const isRival = (message: MessageRecord): boolean => isOfRole(message) && !isDelayed(message);
+  return (
+    messages.some((message) => isRival(message) && hasKey(message, keys)) ||
+    added.some((message) => isRival(message) && isShared(message))
+  );
+}
+
+/**
+ * For a rival in the delayed process, whose messages have the same sender: whether its operation came as often as before.
+ * Otherwise an operation must have come for each of the two sides, or a new one in the place of the rival's.
+ */
+function hasRunInside(race: Race): boolean {
+  const { old, now, rivals, messages, isOfRole } = race;
+  const countIn = (some: readonly MessageRecord[], kind: string): number =>
+    sumBy(some, (message) => (isOfRole(message) && kindOf(message) === kind ? (message.count ?? 1) : 0));
+  const kinds = distinct(rivals.map(kindOf));
+  const needed = (kind: string): number =>
+    Math.max(1, Math.min(MAX_COUNT, ...old.runs.map((run) => countIn(run.messages?.listed ?? [], kind))));
+  if (kinds.some((kind) => countIn(messages, kind) >= needed(kind))) return true;
+  const [keys, earlier] = [keysOfRace(race), new Set(old.messages.map(kindOf))];
+  const delayed = now.message && kindOf(now.message);
+  const isReplaced = kinds.every((kind) => countIn(messages, kind) === 0);
+  return messages.some((message) => {
+    const kind = kindOf(message);
+    if (!isOfRole(message) || (earlier.has(kind) && kind !== delayed)) return false;
+    return countIn(messages, kind) > 1 || (isReplaced && kind !== delayed && hasKey(message, keys));
+  });
+}
+
+/** Without their ids, which differ from run to run. */
+function keysOfRace({ old, now, rivals }: Race): string[] {
+  const delayed = [...old.firings, now].flatMap(({ message }) => message ?? []);
+  return distinct([...rivals, ...delayed].flatMap(keysOf));
+}
+
+function keysOf({ keys }: MessageRecord): string[] {
+  return keys.map((head) => kindOf({ head }));
+}
+
+function hasKey(message: MessageRecord, keys: readonly string[]): boolean {
+  return shareKey(keysOf(message), keys);
+}
