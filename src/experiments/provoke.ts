@@ -163,13 +163,17 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
   const save = (): void => {
     const isFinished = search.end === 'complete' && ['found', 'nothing found'].includes(conclusion().outcome);
     const progress = search.saved;
-    const problem = saveSearch(folder, {
-      origin,
-      isFinished,
-      activeMs: activeMs(),
-      proofs: proofs(),
-      progress,
-    });
+    const problem = saveSearch(
+      folder,
+      {
+        origin,
+        isFinished,
+        activeMs: activeMs(),
+        proofs: proofs(),
+        progress,
+      },
+      earlier,
+    );
     if (problem !== undefined) recording.report(problem);
   };
   const experiment: Experiment = new Experiment(

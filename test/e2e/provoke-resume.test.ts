@@ -79,6 +79,14 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke --resume', { timeo
     expect(stdout + stderr).not.toContain('hunter');
   });
 
+  it('keeps a secret masked that only an earlier run had shown to be one', () => {
+    const cwd = project("if (run === 1) console.log('password=' + process.argv[2])");
+    const command = [...TEST, 'hunter2hunter2'];
+    provoke(cwd, ...NEW, '--max-runs', '1', ...command);
+    expect(provoke(cwd, '--resume', 'out', '--max-runs', '1', ...command).status).toBe(3);
+    expect(readFileSync(join(cwd, 'out/dsdebug-search.json'), 'utf8')).not.toContain('hunter');
+  });
+
   it('refuses what is no search, is damaged, or has other settings', () => {
     const cwd = project();
     const refusal = (...args: string[]) => spawnCommand(['provoke', '--resume', ...args], { cwd }).stderr;

@@ -9,6 +9,7 @@ import { MIB } from '#common/quantity';
 import { maskArguments, maskSecrets } from '#common/safety/mask-secrets';
 import { mapStrings } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
+import { runSecrets } from '../events/run-secrets.ts';
 import { timedFaultSchema } from '../faults/actions.ts';
 import { attempt } from '../machine/attempt.ts';
 import { RESUMED, SEARCH_FILE } from '../recording/folders.ts';
@@ -65,21 +66,30 @@ export type Origin = z.infer<typeof originSchema>;
 export type Proof = z.infer<typeof proofSchema>;
 export type SavedSearch = z.infer<typeof savedSchema>;
 
-/** Masks its secrets. @returns the problem if it could not be written */
-export function saveSearch(folder: string, search: Omit<SavedSearch, 'masked'>): string | undefined {
+/**
+ * Masks its secrets. @returns the problem if it could not be written
+ * @param earlier what it had masked stays so, since a secret may be known as one only from a run that is now over
+ */
+export function saveSearch(
+  folder: string,
+  search: Omit<SavedSearch, 'masked'>,
+  earlier?: SavedSearch,
+): string | undefined {
   const { origin, proofs, progress } = withFolders(search, (path) => relative(folder, path));
   const mask = <Value>(value: Value): Value =>
-    mapStrings(value, (text, field) => (field === 'folder' || field === 'kind' ? text : maskSecrets(text)));
-  const options = Object.entries(origin.options).map(([name, given]) => {
+    mapStrings(value, (text, field) =>
+      field === 'folder' || field === 'kind' ? text : runSecrets().hide(maskSecrets(text)),
+    );
+  const options = Object.entries(withEarlierMasks(origin.options, earlier)).map(([name, given]) => {
     const values = mask(name === COMMAND ? [...maskArguments(given)] : given);
-    return { name, values, isMasked: values.join() !== given.join() };
+    return { name, values, isMasked: earlier?.masked.includes(name) || values.join() !== given.join() };
   });
   const saved: SavedSearch = {
     ...search,
     origin: {
       cwd: origin.cwd,
       options: Object.fromEntries(options.map(({ name, values }) => [name, values])),
-      call: mask(origin.call),
+      call: earlier?.masked.length ? earlier.origin.call : mask(origin.call),
     },
     masked: options.flatMap(({ name, isMasked }) => (isMasked ? name : [])),
     proofs: mask(proofs),
@@ -100,6 +110,15 @@ export function saveSearch(folder: string, search: Omit<SavedSearch, 'masked'>):
   } catch (error) {
     return `cannot write ${path}: ${errorReason(error)}. A resumed search would repeat some attempts.`;
   }
+}
+
+/** With the stored values in place of those that were given again. */
+export function withEarlierMasks(
+  options: Origin['options'],
+  earlier: SavedSearch | undefined,
+): Origin['options'] {
+  const masked = earlier?.masked.map((name) => [name, earlier.origin.options[name] ?? []]);
+  return { ...options, ...Object.fromEntries(masked ?? []) };
 }
 
 export function discardSearch(folder: string): void {

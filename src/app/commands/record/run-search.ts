@@ -6,7 +6,7 @@ import { unknownValue } from '#common/nearest-name';
 import { checkOutputPath, writeOutput } from '#common/safety/output-file';
 import { mapStrings, sanitizeLine } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
-import { resumedFolderIn } from '#experiments/answers/saved-search';
+import { resumedFolderIn, withEarlierMasks } from '#experiments/answers/saved-search';
 import { renderAnswer } from '#experiments/answers/search-answer';
 import {
   chooseActions,
@@ -33,7 +33,9 @@ export async function provoke(typed: CommandInput, terminal: Terminal): Promise<
   const input = resumed?.input ?? typed;
   const origin = { ...resumed?.saved.origin, cwd: process.cwd(), options: optionsOf(input) };
   if (resumed)
-    terminal.err(`dsdebug: resuming in ${origin.cwd}: dsdebug provoke ${wordsOf(input, origin.options)}\n`);
+    terminal.err(
+      `dsdebug: resuming in ${origin.cwd}: dsdebug provoke ${wordsOf(input, withEarlierMasks(origin.options, resumed.saved))}\n`,
+    );
   const given = await readSettings(input, (system) =>
     input.flag('no-instrument') ? { ...system, instrument: false } : instrumented(system),
   );
