@@ -71,6 +71,7 @@ const ENTRY_POINTS = [
   'app/launch/compile-program.ts',
   'analysis/sql/run/sql-worker.ts',
   'experiments/preloads/node/preload.ts',
+  'experiments/preloads/node/too-old.ts',
   'catalog/patterns/compile-catalog.ts',
   'analysis/match/compile-terms.ts',
 ];

@@ -1,14 +1,13 @@
 // Shell lines that replace the variable of a preload.
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { chmodSync, chownSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { codesIn, decode } from '#experiments/preloads/settings';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
-import { CLI, spawnCommand } from './built-program.ts';
-import { RECORD } from './recording.ts';
+import { CLI } from './built-program.ts';
+import { has, hasPython, recordIn } from './instrumented.ts';
 
-const has = (program: string, ...args: string[]) => spawnSync(program, args).status === 0;
-const hasPython = has('python3', '-c', 'import sys; sys.exit(sys.version_info < (3, 10))');
 const NODE_LINE = 'NODE_OPTIONS=--expose-gc node work.cjs';
 const PYTHON_LINE = 'PYTHONPATH=lib python3 work.py';
 /** Each program fails without the value that its line sets. */
@@ -22,17 +21,6 @@ const FILES = {
   'system.yaml': `command: ${NODE_LINE}`,
 };
 
-function recordIn(cwd: string, args: readonly string[], env = {}) {
-  const { status, stdout, stderr } = spawnCommand([...RECORD, '--instrument', ...args], {
-    cwd,
-    env,
-    timeout: 60_000,
-  });
-  expect(status, stdout + stderr).toBe(0);
-  const log = join(cwd, 'run/wire.log');
-  return { stdout, wire: existsSync(log) ? readFileSync(log, 'utf8') : '' };
-}
-
 const record = (...command: string[]) => recordIn(temporaryFolder(FILES), ['--', ...command]);
 const withChildren = (code: string) => ['node', '-e', `const line = '${NODE_LINE}'; child_process.${code}`];
 
@@ -43,6 +31,10 @@ describe.skipIf(process.platform === 'win32')('a shell line that replaces the va
     ['env', ...NODE_LINE.split(' ')],
     ['npm', 'test'],
     ['npm', 'run', 'outer'],
+    ['node', '--run', 'test'],
+    ['sh', '-c', 'node --run test'],
+    ['sh', '-c', `env -i PATH="$PATH" ${NODE_LINE}`],
+    withChildren("spawnSync('env', line.split(' '))"),
     withChildren('exec(line)'),
     withChildren(
       "fork('work.cjs', { execArgv: ['--expose-gc'], env: { ...process.env, NODE_OPTIONS: undefined } })",
@@ -130,10 +122,57 @@ describe.skipIf(process.platform === 'win32')('a shell line that replaces the va
     expect(stdout).toBe(`own kept ${process.env.PATH}\n`);
   });
 
-  it('has launchers that work without a path, and end with the system', () => {
-    const { stdout } = record('sh', '-c', 'command -v node; env -i "$(command -v node)" -p process.version');
-    const [launcher = '', version] = stdout.split('\n');
-    expect([version, existsSync(dirname(launcher))]).toEqual([process.version, false]);
+  it('keeps it without a cache for the launchers', () => {
+    const cwd = temporaryFolder(FILES);
+    const line = `command -v node; ${NODE_LINE}`;
+    const { wire, stdout } = recordIn(cwd, ['--', 'sh', '-c', line], { DSDEBUG_CACHE: join(cwd, 'work.cjs/cache') });
+    expect(wire).toContain('mkdir made');
+    expect(spawnSync(stdout.trim(), ['-p', '6 * 7'], { encoding: 'utf8' }).stdout).toContain('42');
+  });
+
+  it('uses no launcher from a link in the place of their folder', () => {
+    const [cache, other] = [temporaryFolder(), temporaryFolder()];
+    symlinkSync(other, join(cache, 'dsdebug-launchers'));
+    const { stdout } = recordIn(temporaryFolder(), ['--', 'sh', '-c', 'command -v node'], { DSDEBUG_CACHE: cache });
+    expect([stdout.includes(cache), readdirSync(other)]).toEqual([false, []]);
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('what a script has stored', () => {
+  const STORE = `NODE=$(command -v node) PYTHON=$(command -v python3); export NODE PYTHON
+    export -p | grep -E ' (NODE|PYTHON|PATH|NODE_OPTIONS|PYTHONPATH)=' > config.sh`;
+  const runStored = (cwd: string, line: string) => {
+    const { stdout, stderr } = spawnSync('/bin/sh', ['-c', `. ./config.sh; ${line}`], { cwd, env: {}, encoding: 'utf8' });
+    return stdout + stderr;
+  };
+
+  it('works after the run, and is seen again in the next', () => {
+    const cwd = temporaryFolder(FILES);
+    recordIn(cwd, ['--', 'sh', '-c', STORE]);
+    for (const node of ['node', '"$NODE"', 'PATH=/none "$NODE"', 'ln -s "$NODE" linked; ./linked'])
+      expect(runStored(cwd, `${node} -p process.execPath`)).toBe(`${process.execPath}\n`);
+    if (hasPython) expect(runStored(cwd, '"$PYTHON" -c "print(1)"; python3 -I -c "print(2)"')).toBe('1\n2\n');
+    rmSync(join(cwd, 'run'), { recursive: true });
+    expect(recordIn(cwd, ['--', 'sh', '-c', `_path=$PATH; . ./config.sh; PATH=$_path NODE_OPTIONS="$NODE_OPTIONS --expose-gc" "$NODE" work.cjs`]).wire).toContain('mkdir made');
+  });
+
+  it.runIf(hasPython)('is the program that a parent had put first on the path', () => {
+    const cwd = temporaryFolder();
+    spawnSync('python3', ['-m', 'venv', '--without-pip', 'venv'], { cwd });
+    const code = `execSync(process.argv[1], { env: { PATH: process.cwd() + '/venv/bin:' + process.env.PATH } })`;
+    recordIn(cwd, ['--', ...withChildren(code), STORE]);
+    expect(runStored(cwd, 'PATH=/none "$PYTHON" -c "import sys; print(sys.prefix)"')).toBe(`${realpathSync(cwd)}/venv\n`);
+  });
+
+  it.runIf(hasPython && process.getuid?.() === 0)("loads nothing from another user's folder in the place of the gate's", () => {
+    const cwd = temporaryFolder();
+    const [code = ''] = codesIn(recordIn(cwd, ['--', 'sh', '-c', `${STORE}; echo $PYTHONPATH`]).stdout);
+    const folder = dirname(decode(code).gate);
+    mkdirSync(folder);
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(decode(code).gate, '');
+    chownSync(folder, 65_534, 65_534);
+    expect(runStored(cwd, `python3 -c "import sys; print('_dsdebug_preload' in sys.modules)"`)).toBe('False\n');
   });
 });
 
@@ -143,6 +182,7 @@ describe.skipIf(process.platform === 'win32')('node --permission', () => {
     ['sh', '-c', 'node --permission -p 6+36'],
     ['sh', '-c', 'NODE_OPTIONS= node --permission "--eval=console.log(42)"'],
     withChildren("spawn(process.execPath, ['--permission', '-p', '42'], { stdio: 'inherit' })"),
+    ...(hasPython ? [['python3', '-c', "import subprocess; subprocess.run(['node', '--permission', '-p', '42'])"]] : []),
     withChildren("execFileSync('node', ['--permission', '-p', '42'], { stdio: 'inherit' })"),
   ])('starts: %s %s %s', (...command) => {
     expect(record(...command).stdout).toContain('42');

@@ -1,6 +1,6 @@
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
 import type { Report } from '#experiments/preloads/protocol';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { reportsOf, runProgram, withPreload } from './node-preload/gate.ts';
@@ -193,13 +193,12 @@ describe.skipIf(process.platform === 'win32')('record --instrument on Node.js', 
     const holds = ['first orphan', 'writeFile file-promise', 'writeFile file-sync'];
     const faults = holds.map((on) => ({ action: 'hold', on, ms: FOREVER }));
     // The processes of a recorder end with it, so the program is started from here.
-    const tell = "fs.writeFileSync('gate', process.env.DSDEBUG_GATE); setInterval(() => {}, 1000)";
+    const tell = "fs.writeFileSync('options', process.env.NODE_OPTIONS); setInterval(() => {}, 1000)";
     const { cwd, child } = start(faults, '-e', tell);
     const patience = { timeout: 120_000 };
-    await vi.waitFor(() => expect(read(cwd, 'gate')).not.toBe(''), patience);
-    const gate = read(cwd, 'gate');
-    onTestFinished(() => rmSync(dirname(gate), { recursive: true, force: true }));
-    const ended = runProgram([process.execPath, 'orphan.mjs'], cwd, withPreload(process.env, gate));
+    await vi.waitFor(() => expect(read(cwd, 'options')).not.toBe(''), patience);
+    const env = { ...process.env, NODE_OPTIONS: read(cwd, 'options') };
+    const ended = runProgram([process.execPath, 'orphan.mjs'], cwd, env);
     await vi.waitFor(() => expect(read(cwd, 'run/wire.log')).toContain('exists about-to-block'), patience);
     expect(['file-promise', 'file-sync'].filter((name) => existsSync(join(cwd, name)))).toEqual([]);
     child.kill('SIGKILL');

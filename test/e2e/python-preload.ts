@@ -214,7 +214,9 @@ asyncio.run(main())`,
   });
 
   it('prints nothing if the recorder has gone before the program starts', () => {
-    const env = { ...process.env, PYTHONPATH: PRELOAD, DSDEBUG_GATE: join(temporaryFolder(), 'gate') };
+    const show = 'import os; os.mkdir("made"); print(os.environ["PYTHONPATH"])';
+    const { stdout: PYTHONPATH } = recordIn(temporaryFolder(), [python(), '-c', show]);
+    const env = { ...process.env, PYTHONPATH: PYTHONPATH.trim() };
     const { stdout, stderr } = spawnSync(python(), ['-c', 'print(type(open).__name__)'], {
       env,
       encoding: 'utf8',

@@ -109,7 +109,7 @@ def work(name):
   });
 
   it('says if the command passes only without the preloads', () => {
-    const files = { 'check.mjs': 'process.exit(process.env.DSDEBUG_GATE ? 1 : 0)' };
+    const files = { 'check.mjs': 'process.exit(process.env.NODE_OPTIONS?.includes(".dsdebug") ? 1 : 0)' };
     const { status, stderr } = provoke(files, [], 'node', 'check.mjs');
     expect([status, stderr]).toEqual([2, expect.stringMatching(/without the preloads/)]);
   });

@@ -1,5 +1,21 @@
-/** A connection to a port of this machine that passed neither a tap nor a preload, or a program that has lost its preload's variable, or whose permissions forbid the preload. */
-export type Unseen = { readonly from: string } & (
-  | { readonly port: number }
-  | { readonly variable: string; readonly isForbidden?: boolean }
-);
+/** What a run did out of our sight. */
+export type Unseen = UnseenConnection | UnseenProgram;
+
+/** A connection to a port of this machine that passed neither a tap nor a preload. */
+export interface UnseenConnection {
+  readonly from: string;
+  readonly port: number;
+  /** The port of the tap that it went around, if one leads to `port`. */
+  readonly tap?: number;
+}
+
+/** A Node.js or Python program that ran without its preload. */
+export interface UnseenProgram {
+  readonly from: string;
+  /** The one that loads its preload. */
+  readonly variable: string;
+  /** By default `replaced`: the variable was set to another value. */
+  readonly cause?: 'replaced' | 'removed' | 'isolated' | 'permission' | 'user' | 'version' | 'failed';
+  /** The runtime for `version`, and the error for `failed`. */
+  readonly detail?: string;
+}

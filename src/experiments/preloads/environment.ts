@@ -1,65 +1,50 @@
-/** The variables with which Node.js and Python load the preloads. A program's own stay in force. */
+/** The variables with which the programs of a system load the preloads. A program's own stay in force. */
 
-import { basename, delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { builtFile } from '#common/package-files';
 import { maskSecrets } from '#common/safety/mask-secrets';
-import { refusesPreload } from './permission.ts';
-import { GATE_VARIABLE } from './protocol.ts';
+import { changesFor } from './children.ts';
+import { withoutLaunchers } from './launchers.ts';
+import {
+  encode,
+  type Preload,
+  type Settings,
+  VARIABLES,
+  type Variable,
+  withoutPreload,
+  withPreload,
+} from './settings.ts';
 
 export const NO_PRELOADS = 'the preloads need Unix sockets that block, which Windows lacks. Use taps';
+/** With this, a service names itself to `Preloads.environmentOf`. */
+export const SERVICE_VARIABLE = 'DSDEBUG_SERVICE';
 
 export function canPreload(): boolean {
   return process.platform !== 'win32';
 }
 
-export const SEPARATORS = { NODE_OPTIONS: ' ', PYTHONPATH: delimiter } as const;
-export type Variable = keyof typeof SEPARATORS;
-
-export function ourValues(): Record<Variable, string> {
-  return {
-    NODE_OPTIONS: `--require ${JSON.stringify(fileURLToPath(builtFile('preloads/node.cjs')))}`,
-    PYTHONPATH: fileURLToPath(builtFile('preloads/python')),
-  };
-}
-
-/** The variable that loads a program's preload. */
-export function variableOf(program: string): Variable | undefined {
-  if (program === 'node') return 'NODE_OPTIONS';
-  return /^(?:python(?:3[\d.]*)?|pytest)$/.test(program) ? 'PYTHONPATH' : undefined;
-}
-
-/** The variable that should load a program's preload and may not, as after `PYTHONPATH=. .venv/bin/pytest` in a script. */
-export function lostVariable(program: string, environment: string): string | undefined {
-  const variable = variableOf(program);
-  // A folder before ours may have a `sitecustomize` that hides it.
-  const start = variable === 'PYTHONPATH' ? `${variable}=` : '';
-  return variable && !environment.includes(start + ourValues()[variable]) ? variable : undefined;
+export function preloadsHome(): string {
+  return fileURLToPath(builtFile('preloads'));
 }
 
 /** `NAME=VALUE` without our part, and masked. Undefined if the program has only inherited it from this process. */
 export function assignmentOf(variable: Variable, value: string): string | undefined {
-  const [ours, separator] = [ourValues()[variable], SEPARATORS[variable]];
-  const own = value === ours ? '' : value.replaceAll(ours + separator, '').replaceAll(separator + ours, '');
+  const own = withoutPreload(variable, value, preloadsHome());
   return own === (process.env[variable] ?? '') ? undefined : `${variable}=${maskSecrets(own)}`;
 }
 
+export function preloadOf(settings: Settings): Preload {
+  return { home: preloadsHome(), code: encode(settings) };
+}
+
+/** It replaces the settings of an outer `dsdebug`. */
 export function withPreloads(
-  env: NodeJS.ProcessEnv,
-  gate: string,
   argv: readonly string[],
+  given: NodeJS.ProcessEnv,
+  preload: Preload,
 ): NodeJS.ProcessEnv {
-  const ours = ourValues();
-  return {
-    ...env,
-    [GATE_VARIABLE]: gate,
-    // Ours comes first, so that the program's own preloads see the functions that they would call.
-    NODE_OPTIONS: [
-      !(basename(argv[0] ?? '') === 'node' && refusesPreload(argv)) && ours.NODE_OPTIONS,
-      env.NODE_OPTIONS,
-    ]
-      .filter(Boolean)
-      .join(SEPARATORS.NODE_OPTIONS),
-    PYTHONPATH: [ours.PYTHONPATH, env.PYTHONPATH].filter(Boolean).join(SEPARATORS.PYTHONPATH),
-  };
+  const env = { ...given };
+  if (env.PATH) env.PATH = withoutLaunchers(env.PATH);
+  for (const variable of VARIABLES) env[variable] = withPreload(variable, env[variable] ?? '', preload);
+  return { ...env, ...changesFor(argv, env, preload) };
 }

@@ -4,12 +4,17 @@ import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { errorMessage } from '#common/errors';
+import { programName } from '#formats/files/program-name';
+import type { UnseenProgram } from '../events/unseen.ts';
 import { Conversation, type Shared } from './conversation.ts';
-import { withPreloads } from './environment.ts';
+import { preloadOf, preloadsHome, SERVICE_VARIABLE, withPreloads } from './environment.ts';
 import { makeGateFolder } from './gate-folder.ts';
-import { Launchers } from './launchers.ts';
+import { openLauncherStore } from './launcher-store.ts';
+import { readNotes } from './notes.ts';
 import type { PreloadedProcess } from './processes.ts';
 import { ANSWERS, type Answer, type Report, type ReportOf } from './protocol.ts';
+import { obstacleOf, variableOf, withStarter } from './runtimes.ts';
+import type { Preload } from './settings.ts';
 
 export interface PreloadHost extends Shared {
   /** Whether source lines are to be found at any cost. */
@@ -21,7 +26,9 @@ export class Preloads implements Disposable {
   readonly #host: PreloadHost;
   /** Only this user can enter it. */
   readonly #folder = makeGateFolder();
-  readonly #launchers = new Launchers(this.#folder.path);
+  readonly #launchers = openLauncherStore(preloadsHome());
+  /** The programs whose start showed that they can have no preload, by their names. */
+  readonly #unwatched = new Map<string, UnseenProgram>();
   readonly #server = createServer((socket) => this.#accept(socket));
   readonly #sockets = new Set<Socket>();
   /** A thread may be told to wait before its bell has arrived. */
@@ -37,8 +44,22 @@ export class Preloads implements Disposable {
   }
 
   /** The variables with which a program and its children report here. */
-  environmentOf(argv: readonly string[], env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-    return this.#launchers.addTo(withPreloads(env, this.path, argv), argv[0] ?? '');
+  environmentOf(
+    argv: readonly string[],
+    { [SERVICE_VARIABLE]: service, ...env }: NodeJS.ProcessEnv,
+  ): NodeJS.ProcessEnv {
+    this.#noteStart(argv);
+    return withPreloads(argv, env, this.#preloadOf(service));
+  }
+
+  /** The words with which a command is started in place of its own. Most need no change. */
+  commandOf(argv: readonly string[]): readonly string[] {
+    return withStarter(argv[0] ?? '', argv, this.#preloadOf());
+  }
+
+  /** The programs that are known to have run without their preload, however briefly. */
+  get unwatched(): UnseenProgram[] {
+    return [...this.#unwatched.values(), ...readNotes(this.#folder.path)];
   }
 
   async listen(): Promise<void> {
@@ -50,6 +71,22 @@ export class Preloads implements Disposable {
     this.#server.close();
     for (const socket of this.#sockets) socket.destroy();
     this.#folder[Symbol.dispose]();
+  }
+
+  #preloadOf(service = ''): Preload {
+    return preloadOf({
+      gate: this.path,
+      owner: process.geteuid?.() ?? 0,
+      launchers: this.#launchers,
+      service,
+    });
+  }
+
+  #noteStart(argv: readonly string[]): void {
+    const variable = variableOf(argv[0] ?? '');
+    const cause = variable && obstacleOf(variable, this.commandOf(argv));
+    if (variable && cause)
+      this.#unwatched.set(programName(argv), { from: programName(argv), variable, cause });
   }
 
   #accept(socket: Socket): void {
@@ -97,6 +134,7 @@ export class Preloads implements Disposable {
     speaker.threads++;
     socket.on('close', () => speaker.loseThread());
     return (report) => {
+      if (report.type === 'run') this.#noteStart(report.argv);
       const id = 'id' in report ? report.id : undefined;
       let state: 'open' | 'waiting' | 'answered' = 'open';
       const thread = ('thread' in report ? report.thread : undefined) ?? hello.thread;

@@ -7,7 +7,7 @@ import { assignmentOf } from './environment.ts';
 import type { Origin, ReportOf } from './protocol.ts';
 
 /** They only start the test, and keep logs and caches of their own. */
-export const PACKAGE_MANAGER =
+const PACKAGE_MANAGER =
   /(?:^|\/)(?:np[mx](?:-cli\.js|-prefix\.js)?|yarn(?:\.c?js)?|pnp[mx](?:\.[cm]?js)?|corepack(?:\.js)?)$/;
 
 export class PreloadedProcess implements Target {

@@ -1,7 +1,7 @@
 /**
  * What a preload and the core say to each other. A preload only reports and waits; the core decodes and decides.
  *
- * Each thread opens a Unix socket of its own, at the path in `GATE_VARIABLE`. It writes a report as one line of JSON, and
+ * Each thread opens a Unix socket of its own, to the gate that `settings.ts` names. It writes a report as one line of JSON, and
  * then blocks until it has read one byte, the `Answer`. So all reports of a system have one order, and an operation that
  * is not held keeps its place in its event loop. If the socket cannot be opened or has closed, every answer is `go`.
  *
@@ -10,11 +10,8 @@
  * direction of a link come in the order of their reports.
  */
 
-export const GATE_VARIABLE = 'DSDEBUG_GATE';
-/** Set for the processes of a service. */
-export const SERVICE_VARIABLE = 'DSDEBUG_SERVICE';
-/** The folder of the launchers, and then the `PATH` on which their programs were found. */
-export const LAUNCHERS_VARIABLE = 'DSDEBUG_LAUNCHERS';
+/** Begins the name of a file beside the gate in which a runtime says why it has no preload: see `notes.ts`. */
+export const NOTE_PREFIX = 'unwatched-';
 
 export const ANSWERS = {
   go: 'g',

@@ -8,7 +8,7 @@ import { wordsOf } from '#formats/files/program-name';
 import { describeEnding, type Ending, type ServiceRecord } from '#formats/files/recording-manifest';
 import type { Journal } from '../events/journal.ts';
 import type { ServiceTarget } from '../faults/action.ts';
-import { SERVICE_VARIABLE } from '../preloads/protocol.ts';
+import { SERVICE_VARIABLE } from '../preloads/environment.ts';
 import { startTree } from '../processes/process-tree.ts';
 import { type RecordedProcess, recordOutput } from '../processes/recorded-process.ts';
 import { OutputLog } from '../recording/output-log.ts';

@@ -1,15 +1,15 @@
 /** Finds the connections of a run that pass neither a tap nor a preload, as those of C drivers, Go and Java do, and the programs without their preload. */
 
-import { readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
-import { programName } from '#formats/files/program-name';
-import type { Unseen } from '../events/unseen.ts';
-import { attempt } from '../machine/attempt.ts';
-import { ESTABLISHED, LISTENING, listSocketsNow, socketsOf } from '../machine/sockets.ts';
-import { lostVariable } from '../preloads/environment.ts';
-import { PERMISSION } from '../preloads/permission.ts';
+import { programName, UNNAMED } from '#formats/files/program-name';
+import type { Unseen, UnseenProgram } from '../events/unseen.ts';
+import { ProcessCensus, type Sighting } from '../machine/process-census.ts';
+import { obstacleOf, runsProgram, STARTER, variableOf } from '../preloads/runtimes.ts';
+import { loadsPreload } from '../preloads/settings.ts';
+import { UnseenConnections } from './unseen-connections.ts';
 
-const SAMPLE_MS = 25;
+const PROCESSES_MS = 2;
+const SOCKETS_MS = 25;
 
 /** What is known of the processes and ports of a system. */
 export interface WatchedSystem {
@@ -23,63 +23,58 @@ export interface WatchedSystem {
 }
 
 /**
- * Samples `/proc`, so it finds nothing on other systems, and may miss a short connection.
- * @returns a function that ends this, and gives those that led to a port of this machine
+ * Samples `/proc`, so it finds nothing on other systems.
+ * @returns a function that ends this, and gives the programs, and the connections that led to a port of this machine
  */
 export function watchConnections(system: WatchedSystem): () => Unseen[] {
-  const found = new Map<string, { from: string; port: number; localPort: number }>();
-  const lost = new Map<number, Unseen>();
-  const sample = (): void => {
-    for (const pid of system.isInstrumented ? system.pids() : []) {
-      const program = withoutPreload(pid);
-      if (program) lost.set(pid, program);
-    }
-    const rows = listSocketsNow();
-    const listening = new Set(rows.flatMap(({ state, localPort }) => (state === LISTENING ? localPort : [])));
-    const open = rows.filter(
-      ({ state, localPort, remotePort, inode }) =>
-        state === ESTABLISHED &&
-        listening.has(remotePort) &&
-        !found.has(inode) &&
-        !system.isSeen(localPort, remotePort),
-    );
-    for (const pid of open.length > 0 ? system.pids() : []) {
-      const inodes = new Set(socketsOf(pid));
-      for (const { inode, localPort, remotePort } of open)
-        if (inodes.has(inode))
-          found.set(inode, { from: system.nameOf(pid) ?? scriptOf(pid), port: remotePort, localPort });
-    }
-    // A sample may take longer than the interval, and the run must go on between two.
-    timer?.refresh();
+  if (process.platform !== 'linux') return () => [];
+  const sightings = new Map<number, Sighting>();
+  /** Only the first sight of a runtime counts, since a process that sets its title overwrites its environment. */
+  const lost = new Map<number, UnseenProgram | undefined>();
+  const census = new ProcessCensus(system.pids, (sighting) => {
+    sightings.set(sighting.pid, sighting);
+    if (system.isInstrumented && variableOf(sighting.file))
+      lost.getOrInsert(sighting.pid, withoutPreload(sighting));
+  });
+  census.refresh();
+  const connections = new UnseenConnections(system.isSeen);
+  const senderOf = (pid: number): string => system.nameOf(pid) ?? nameOf(sightings.get(pid));
+  // A sample may take longer than the interval, and the run must go on between two.
+  const every = (ms: number, sample: () => void): NodeJS.Timeout => {
+    const timer = setTimeout(() => {
+      sample();
+      timer.refresh();
+    }, ms);
+    return timer;
   };
-  const timer = process.platform === 'linux' ? setTimeout(sample, SAMPLE_MS) : undefined;
+  const timers = [
+    every(PROCESSES_MS, () => census.update()),
+    every(SOCKETS_MS, () => connections.sample(census.refresh(), senderOf)),
+  ];
   return () => {
-    clearTimeout(timer);
-    // A preload reports a connection just after it is made.
-    const unseen = found.values().filter(({ localPort, port }) => !system.isSeen(localPort, port));
-    const programs = lost.entries().filter(([pid]) => !system.hasPreload(pid));
-    return [
-      ...new Map(programs.map(([, program]) => [program.from, program])).values(),
-      ...new Map(unseen.map(({ from, port }) => [`${from} ${port}`, { from, port }])).values(),
-    ];
+    for (const timer of timers) clearTimeout(timer);
+    const programs = [...lost].flatMap(([pid, program]) =>
+      program && !system.hasPreload(pid) ? program : [],
+    );
+    const all = [...programs, ...connections.sampled];
+    return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
   };
 }
 
-/** A program under `--permission` is only a suspect, since it may be allowed to reach us. */
-function withoutPreload(pid: number): Unseen | undefined {
-  const program = basename(attempt(() => readlinkSync(`/proc/${pid}/exe`)) ?? '');
-  const environment = attempt(() => readFileSync(`/proc/${pid}/environ`, 'utf8'));
-  const options = environment?.split('\0').find((pair) => pair.startsWith('NODE_OPTIONS='));
-  if (program === 'node' && (argvOf(pid).includes(PERMISSION) || options?.includes(PERMISSION)))
-    return { from: scriptOf(pid), variable: 'NODE_OPTIONS', isForbidden: true };
-  const variable = environment && lostVariable(program, environment);
-  return variable ? { from: scriptOf(pid), variable } : undefined;
+/** Undefined if nothing keeps its preload from loading. */
+function withoutPreload(sighting: Sighting): UnseenProgram | undefined {
+  const { file, argv, env, uid } = sighting;
+  const variable = variableOf(file);
+  if (variable === undefined || !runsProgram([file, ...argv.slice(1)])) return undefined;
+  const [program, value] = [{ from: nameOf(sighting), variable }, env[variable] ?? ''];
+  const cause = obstacleOf(variable, variable === 'NODE_OPTIONS' ? [...argv, ...value.split(' ')] : argv);
+  if (cause) return { ...program, cause };
+  if (uid && uid !== process.geteuid?.()) return { ...program, cause: 'user' };
+  if (loadsPreload(variable, value) || argv.some((word) => word.endsWith(STARTER))) return undefined;
+  return value === '' ? { ...program, cause: 'removed' } : program;
 }
 
-function scriptOf(pid: number): string {
-  return programName(argvOf(pid));
-}
-
-function argvOf(pid: number): string[] {
-  return attempt(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'))?.split('\0') ?? [];
+function nameOf(sighting: Sighting | undefined): string {
+  const name = programName(sighting?.argv ?? []);
+  return name === UNNAMED && sighting ? basename(sighting.file) : name;
 }

@@ -3,14 +3,15 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type Answer, GATE_VARIABLE, type Report } from '#experiments/preloads/protocol';
+import type { Answer, Report } from '#experiments/preloads/protocol';
+import { encode, withPreload as withOption } from '#experiments/preloads/settings';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 
-const PRELOAD = join(import.meta.dirname, '../../../dist/preloads/node.cjs');
+const home = join(import.meta.dirname, '../../../dist/preloads');
 
 export function withPreload(env: NodeJS.ProcessEnv, gate: string): NodeJS.ProcessEnv {
-  const NODE_OPTIONS = `--require ${JSON.stringify(PRELOAD)} ${env.NODE_OPTIONS ?? ''}`;
-  return { ...env, NODE_OPTIONS, [GATE_VARIABLE]: gate };
+  const code = encode({ gate, owner: process.geteuid?.() ?? 0, launchers: '', service: '' });
+  return { ...env, NODE_OPTIONS: withOption('NODE_OPTIONS', env.NODE_OPTIONS ?? '', { home, code }) };
 }
 
 interface Ended {

@@ -22,6 +22,7 @@ class Gate(socketserver.StreamRequestHandler):
 
 with socketserver.ThreadingUnixStreamServer("gate", Gate) as server:
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    env = {**os.environ, "DSDEBUG_GATE": os.path.abspath("gate"), "PYTHONPATH": sys.argv[1]}
+    code = "\0".join([os.path.abspath("gate"), str(os.geteuid()), "", ""]).encode().hex()
+    env = {**os.environ, "PYTHONPATH": f"{os.path.dirname(sys.argv[1])}/.dsdebug/{code}/../../python"}
     subprocess.run([sys.executable, *sys.argv[2:]], env=env, stdout=subprocess.DEVNULL, check=True)
 print(json.dumps(reports))

@@ -2,19 +2,29 @@
 
 import { syncBuiltinESMExports } from 'node:module';
 import { isInternalThread, threadId } from 'node:worker_threads';
-import { ANSWERS, GATE_VARIABLE, SERVICE_VARIABLE } from '../protocol.ts';
+import { ANSWERS } from '../protocol.ts';
+import { decode, type Preload } from '../settings.ts';
+import { whenLoaded } from './builtins.ts';
 import { traceCallers } from './callers.ts';
+import { keepInExecve, keepInPrograms, keepInWorkers } from './children.ts';
 import { watchFiles } from './files.ts';
 import { ask, closeGate, openGate } from './gate.ts';
-import { withLaunchers } from './launchers.ts';
+import { takeSettings } from './own-settings.ts';
 import { watchPrograms } from './programs.ts';
 import { watchTests } from './running-test.ts';
 import { watchSockets } from './sockets.ts';
 import { watchSqlite } from './sqlite.ts';
 
-function start(gate: string): void {
+function start(preload: Preload): void {
+  const { gate, service } = decode(preload.code);
+  keepInExecve(preload);
+  keepInWorkers(preload);
+  whenLoaded('child_process', (exports) => {
+    keepInPrograms(exports, preload);
+    // It goes in front, and so reports a start as the program has asked for it.
+    watchPrograms(exports);
+  });
   openGate(gate);
-  const service = process.env[SERVICE_VARIABLE];
   const answer = ask({
     type: 'hello',
     pid: process.pid,
@@ -23,12 +33,11 @@ function start(gate: string): void {
     argv: process.argv,
     folder: process.cwd(),
     setting: process.env.NODE_OPTIONS ?? '',
-    ...(service === undefined ? {} : { service }),
+    ...(service === '' ? {} : { service }),
   });
+  // A package manager only passes the preloads on.
   if (answer === ANSWERS.ignore) {
     closeGate();
-    // A package manager, whose scripts are shell lines.
-    if (process.env.PATH) process.env.PATH = withLaunchers(process.env.PATH);
     return;
   }
   if (answer === ANSWERS.trace) traceCallers();
@@ -36,15 +45,14 @@ function start(gate: string): void {
   watchFiles();
   watchSockets();
   watchSqlite();
-  watchPrograms();
-  syncBuiltinESMExports();
 }
 
-const gate = process.env[GATE_VARIABLE];
+// An internal thread runs the hooks of the module loader.
+const preload = isInternalThread ? undefined : takeSettings();
 try {
-  // An internal thread runs the hooks of the module loader.
-  if (gate && !isInternalThread) start(gate);
+  if (preload) start(preload);
 } catch {
   // The core has gone, or this runtime lacks something or forbids it. The program runs unwatched.
   closeGate();
 }
+if (preload) syncBuiltinESMExports();

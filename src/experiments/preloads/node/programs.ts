@@ -1,13 +1,10 @@
 /** Reports the programs that are started with `node:child_process`. */
 
 import { getSystemErrorName } from 'node:util';
-import { refusesPreload } from '../permission.ts';
-import { ANSWERS, type Answer, GATE_VARIABLE, type ReportOf } from '../protocol.ts';
-import { whenLoaded } from './builtins.ts';
+import { ANSWERS, type Answer, type ReportOf } from '../protocol.ts';
 import { findCaller, originOf } from './callers.ts';
 import { type Call, watchCalls } from './calls.ts';
 import { ask, askOrWait, nextNumber } from './gate.ts';
-import { isShell, withLaunchers } from './launchers.ts';
 import { codeOf, errnoOf, systemError } from './outcomes.ts';
 import { isWatching } from './unwatched.ts';
 import {
@@ -23,13 +20,12 @@ import {
 
 const NO_PROGRAM = `${PRELOAD_FILE}.missing`;
 
-export function watchPrograms(): void {
-  whenLoaded('child_process', (exports) => {
-    // `spawn`, `fork`, `exec` and `execFile` all end here.
-    wrap(field(field(exports, 'ChildProcess'), 'prototype'), 'spawn', spawn);
-    for (const name of ['spawnSync', 'execFileSync', 'execSync'])
-      watchCalls(exports, name, 'sync', (args) => describeSync(name, args));
-  });
+/** @param exports those of `node:child_process` */
+export function watchPrograms(exports: unknown): void {
+  // `spawn`, `fork`, `exec` and `execFile` all end here.
+  wrap(field(field(exports, 'ChildProcess'), 'prototype'), 'spawn', spawn);
+  for (const name of ['spawnSync', 'execFileSync', 'execSync'])
+    watchCalls(exports, name, 'sync', (args) => describeSync(name, args));
 }
 
 function reportOf(argv: readonly unknown[]): ReportOf<'run'> | undefined {
@@ -54,7 +50,7 @@ function withoutInherited(argv: readonly string[]): readonly string[] {
 /** The caller needs the id of the process at once, so a held start blocks the thread. A held end does not. */
 const spawn: Interceptor = (real, child, args) => {
   const [options] = args;
-  const [file, words, pairs] = ['file', 'args', 'envPairs'].map((name) => field(options, name));
+  const [file, words] = ['file', 'args'].map((name) => field(options, name));
   const handle = field(child, '_handle');
   if (
     !isWatching() ||
@@ -64,14 +60,6 @@ const spawn: Interceptor = (real, child, args) => {
     !isObject(handle)
   )
     return callThrough(real, child, args);
-  if (Array.isArray(pairs)) {
-    const indexOf = (name: string): number => pairs.findIndex((pair) => String(pair).startsWith(`${name}=`));
-    const changes = changesFor(isShell(file), Array.isArray(words) ? words : [], (name) =>
-      pairs[indexOf(name)]?.slice(name.length + 1),
-    );
-    for (const [name, value] of changes)
-      pairs[indexOf(name) < 0 ? pairs.length : indexOf(name)] = `${name}=${value}`;
-  }
   const report = reportOf([file, ...(Array.isArray(words) ? words.slice(1) : [])]);
   if (report === undefined) return callThrough(real, child, args);
   const { call } = report;
@@ -106,18 +94,11 @@ function describeSync(name: string, args: unknown[]): Call | undefined {
   const [file, second] = args;
   if (typeof file !== 'string') return undefined;
   const words: unknown[] = Array.isArray(second) ? second : [];
-  const at = args.findLastIndex((arg) => isObject(arg) && !Array.isArray(arg));
-  const options = args[at] as object | undefined;
-  const [env, shell] = [field(options, 'env') ?? process.env, field(options, 'shell')];
+  const shell = field(
+    args.findLast((arg) => isObject(arg) && !Array.isArray(arg)),
+    'shell',
+  );
   const hasShell = Boolean(shell) || name === 'execSync';
-  const changes = changesFor(hasShell || isShell(file), words, (variable) => field(env, variable));
-  if (changes.length > 0) {
-    const all: Record<string, unknown> = {};
-    // Node.js also passes on the variables of a prototype.
-    for (const variable in env as object) all[variable] = field(env, variable);
-    const place = at >= 0 ? at : Array.isArray(second) ? 2 : 1;
-    args[place] = { ...options, env: { ...all, ...Object.fromEntries(changes) } };
-  }
   const report = reportOf(
     hasShell
       ? [typeof shell === 'string' ? shell : '/bin/sh', '-c', [file, ...words].join(' ')]
@@ -140,30 +121,4 @@ function describeSync(name: string, args: unknown[]): Call | undefined {
 
 function endOf(result: unknown, error: unknown): string {
   return error ? codeOf(error) : String(field(result, 'signal') ?? `exit ${field(result, 'status')}`);
-}
-
-/** The variables to replace for a child that inherits the environment, but gets other options or none, or is a shell. */
-function changesFor(
-  hasShell: boolean,
-  words: readonly unknown[],
-  read: (variable: string) => unknown,
-): [string, string][] {
-  const change = (variable: string, edit: (value: string) => string): [string, string][] => {
-    const value = read(variable) ?? (variable === 'PATH' ? undefined : '');
-    return typeof value === 'string' && edit(value) !== value ? [[variable, edit(value)]] : [];
-  };
-  if (!read(GATE_VARIABLE)) return [];
-  return [
-    ...change('NODE_OPTIONS', refusesPreload(words) ? withoutPreload : withPreload),
-    ...(hasShell ? change('PATH', withLaunchers) : []),
-  ];
-}
-
-function withoutPreload(nodeOptions: string): string {
-  return nodeOptions.replaceAll(`--require ${JSON.stringify(PRELOAD_FILE)}`, '');
-}
-
-function withPreload(nodeOptions: string): string {
-  const quoted = JSON.stringify(PRELOAD_FILE);
-  return nodeOptions.includes(quoted) ? nodeOptions : `--require ${quoted} ${nodeOptions}`;
 }

@@ -8,15 +8,9 @@ _folder = os.path.dirname(os.path.abspath(__file__))
 _module = sys.modules.pop(__name__)
 
 try:
-    if (
-        os.environ.get("DSDEBUG_GATE")
-        and sys.version_info >= (3, 10)
-        and sys.implementation.name == "cpython"
-        and "_dsdebug_preload" not in sys.modules
-    ):
-        import _dsdebug_preload
+    import _dsdebug_start
 
-        _dsdebug_preload.start(os.environ["DSDEBUG_GATE"])
+    _dsdebug_start.start(os.environ.get("PYTHONPATH", ""))
 except Exception:
     pass  # The program runs unwatched.
 

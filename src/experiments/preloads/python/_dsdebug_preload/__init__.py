@@ -10,6 +10,8 @@ import os
 import sys
 from _frozen_importlib_external import FileFinder, SourceFileLoader
 
+from _dsdebug_start import decode
+
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from types import CodeType
@@ -39,7 +41,9 @@ class _Loader(SourceFileLoader):
         return code
 
 
-def start(gate_path: str) -> None:
+def start(code: str) -> None:
+    """`code` has the settings."""
+    gate_path, _, _, service = decode(code)
     if not os.path.exists(gate_path):
         return
     _Loader.folder = os.path.dirname(gate_path)
@@ -47,18 +51,24 @@ def start(gate_path: str) -> None:
 
     from . import causes, files, gate, imports, loops, programs, sockets, sqlite, transports
 
-    if not gate.greet(gate_path, os.environ.get("DSDEBUG_SERVICE")):
+    if not gate.greet(gate_path, service or None):
         return
+    from .children import Children
+    from .settings import hide_put_back
+
+    hide_put_back(code)
+    children = Children(code)
     patches: dict[str, list[Patch]] = {
         "asyncio": [loops.patch, transports.patch, sockets.patch_asyncio, programs.patch_asyncio],
         "fcntl": [files.patch_fcntl],
-        "os": [files.patch_os, programs.patch_os],
+        "multiprocessing.util": [children.patch_multiprocessing],
+        "os": [files.patch_os, children.patch_os, programs.patch_os],
         "pathlib": [files.patch_pathlib],
         "shutil": [files.patch_shutil],
         "socket": [sockets.patch_socket],
         "sqlite3": [sqlite.patch],
         "ssl": [sockets.patch_ssl],
-        "subprocess": [programs.patch_subprocess],
+        "subprocess": [children.patch_subprocess, programs.patch_subprocess],
         "tempfile": [files.patch_tempfile],
     }
     if gate.thread.is_traced:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from os import environ, fsdecode, waitstatus_to_exitcode
+from os import fsdecode, waitstatus_to_exitcode
 
 from .calls import as_call, code_of, done, io_error, perform, quietly
 from .gate import CUT, WAIT, ask, thread
 from .loops import answer_to, ask_in_loop
-from .places import PRELOAD
 from .wrapping import argument, named_like, replace
 
 TYPE_CHECKING = False
@@ -18,8 +17,6 @@ if TYPE_CHECKING:
 
 #: The attribute of a process or its transport that has the call, until its end is reported.
 _CALL = "_dsdebug_call"
-_SHELLS = ("sh", "bash", "dash", "zsh", "make")
-_LAUNCHERS, *_ENTRIES = environ.get("DSDEBUG_LAUNCHERS", "").split(":")
 
 
 def _report(command: Any, has_shell: object) -> Report | None:
@@ -39,30 +36,6 @@ def _exit(code: int) -> str:
     return next((each.name for each in Signals if each == -code), f"signal {-code}")
 
 
-def _with_preload(env: Any) -> Any:
-    """A test that sets PYTHONPATH for its child, and passes the other variables on, does not mean to lose us."""
-    if type(env) is not dict or "DSDEBUG_GATE" not in env:
-        return env
-    path, folder = env.get("PYTHONPATH", ""), PRELOAD.rstrip("/")
-    if not isinstance(path, str) or folder == path.partition(":")[0]:
-        return env
-    return {**env, "PYTHONPATH": f"{folder}:{path}" if path else folder}
-
-
-def _with_launchers(env: Any, argv: Any) -> Any:
-    """A shell gets the launchers of ../../launchers.ts, unless their programs may be missing from its path."""
-    program = argv[0] if argv else ""
-    given = environ if env is None else env
-    if not program.endswith(".sh") and program.rpartition("/")[2] not in _SHELLS:
-        return env
-    if (given is not environ and type(given) is not dict) or "DSDEBUG_GATE" not in given:
-        return env
-    entries = str(given.get("PATH", "")).split(":")
-    if not _LAUNCHERS or entries[0] == _LAUNCHERS or not set(_ENTRIES) <= set(entries):
-        return env
-    return {**given, "PATH": ":".join([_LAUNCHERS, *entries])}
-
-
 def patch_os(os: Any) -> None:
     def system(real: Function, args: Args, options: Options) -> Any:
         report = _report(argument(args, options, 0, "command"), True)
@@ -74,16 +47,14 @@ def patch_os(os: Any) -> None:
 
 
 def patch_subprocess(subprocess: Any) -> None:
-    code = subprocess.Popen._execute_child.__code__
-    env_at, shell_at = code.co_varnames.index("env"), code.co_varnames.index("shell")
+    """It follows the patch of `children.py`, and so reports a start as the program has asked for it."""
+    shell_at = subprocess.Popen._execute_child.__wrapped__.__code__.co_varnames.index("shell")
 
     def start(real: Function, args: Args, options: Options) -> None:
-        if len(args) <= max(env_at, shell_at):
+        if len(args) <= shell_at:
             real(*args, **options)
             return
-        report = _report(args[1], args[shell_at])
-        env = _with_launchers(_with_preload(args[env_at]), report and report["argv"])
-        process, args = args[0], (*args[:env_at], env, *args[env_at + 1 :])
+        process, report = args[0], _report(args[1], args[shell_at])
         # asyncio has asked already, and reports the end too.
         granted, thread.granted_call = thread.granted_call, None
         call = as_call(report) if report and not granted else None

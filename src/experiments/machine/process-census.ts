@@ -1,0 +1,94 @@
+/** Notices the processes that start on Linux, also those that live for only a few milliseconds. */
+
+import { readFileSync, readlinkSync, statSync } from 'node:fs';
+import { attempt } from './attempt.ts';
+
+/** `PF_FORKNOEXEC`: the process is still a copy of its parent. */
+const FORKED = 0x40;
+/** The most ids that one look examines. A machine that starts more is too busy to follow. */
+const MAX_NEW = 500;
+/** A process is looked at again for this long, since a shell or a launcher may become another program. */
+const YOUNG_MS = 1_000;
+
+export interface Sighting {
+  readonly pid: number;
+  /** The path of its executable. */
+  readonly file: string;
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly uid: number | undefined;
+}
+
+export class ProcessCensus {
+  readonly #onSighting: (sighting: Sighting) => void;
+  readonly #listMembers: () => readonly number[];
+  /** The program that each member runs, and when it was first seen to. */
+  readonly #members = new Map<number, { program: string; sinceMs: number }>();
+  #lastPid = lastPid();
+
+  /** @param listMembers the processes of interest, to which their children are added @param onSighting gets each program that one runs */
+  constructor(listMembers: () => readonly number[], onSighting: (sighting: Sighting) => void) {
+    this.#listMembers = listMembers;
+    this.#onSighting = onSighting;
+  }
+
+  /** Looks at all members, and returns them. Listing them is slow. */
+  refresh(): readonly number[] {
+    const pids = this.#listMembers();
+    for (const pid of pids) this.#look(pid);
+    return pids;
+  }
+
+  /** It is cheap, since the kernel tells the latest id and hands them out in order. */
+  update(): void {
+    const [from, to] = [this.#lastPid, lastPid()];
+    this.#lastPid = to;
+    for (const [pid, { sinceMs }] of this.#members)
+      if (performance.now() < sinceMs + YOUNG_MS) this.#look(pid);
+    for (let pid = Math.max(from, to - MAX_NEW) + 1; pid <= to; pid++) {
+      const stat = statOf(pid);
+      if (stat === undefined || stat.isThread) continue;
+      if (stat.parent === process.pid) this.refresh();
+      else if (this.#members.has(stat.parent)) this.#look(pid);
+    }
+  }
+
+  #look(pid: number): void {
+    const known = this.#members.getOrInsert(pid, { program: '', sinceMs: performance.now() });
+    const stat = statOf(pid);
+    if (stat === undefined) this.#members.delete(pid);
+    if (stat === undefined || stat.isForked) return;
+    const readFile = (): string | undefined => attempt(() => readlinkSync(`/proc/${pid}/exe`));
+    const [file, line] = [readFile(), read(pid, 'cmdline')];
+    if (file === undefined || line === '' || known.program === file + line) return;
+    const [environment, uid] = [read(pid, 'environ'), attempt(() => statSync(`/proc/${pid}`).uid)];
+    // While it ends, or becomes another program, the files do not belong together.
+    if (readFile() !== file || read(pid, 'cmdline') !== line) return;
+    this.#members.set(pid, { program: file + line, sinceMs: performance.now() });
+    const pairs = environment
+      .split('\0')
+      .map((pair) => [pair.split('=', 1)[0], pair.slice(pair.indexOf('=') + 1)]);
+    this.#onSighting({ pid, file, argv: line.split('\0').slice(0, -1), env: Object.fromEntries(pairs), uid });
+  }
+}
+
+function lastPid(): number {
+  return Number(attempt(() => readFileSync('/proc/loadavg', 'latin1'))?.split(' ')[4] ?? 0);
+}
+
+function statOf(pid: number): { parent: number; isForked: boolean; isThread: boolean } | undefined {
+  const text = read(pid, 'stat');
+  // The fields follow the program's name, which is in parentheses and may hold anything.
+  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
+  if (text === '') return undefined;
+  // A thread sends its parent no signal when it ends.
+  return {
+    parent: Number(fields[1]),
+    isForked: (Number(fields[6]) & FORKED) !== 0,
+    isThread: fields[35] === '-1',
+  };
+}
+
+function read(pid: number, file: string): string {
+  return attempt(() => readFileSync(`/proc/${pid}/${file}`, 'utf8')) ?? '';
+}

@@ -1,0 +1,50 @@
+/** What a program must get at its start, so that it and its descendants have their preloads. The core and the preload for Node.js share this file. */
+
+import { basename } from 'node:path';
+import { withLaunchers } from './launchers.ts';
+import { refusesPreload, variableOf } from './runtimes.ts';
+import {
+  codesIn,
+  isLive,
+  loadsPreload,
+  type Preload,
+  PUT_BACK,
+  VARIABLES,
+  withoutPreload,
+  withPreload,
+} from './settings.ts';
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+const SHELLS = new Set(['sh', 'bash', 'dash', 'zsh', 'make']);
+
+/** The variables to change for a program that is about to start, whatever its parent has left of ours. */
+export function changesFor(
+  argv: readonly string[],
+  env: Environment,
+  preload: Preload,
+): Record<string, string> {
+  const changes: Record<string, string> = {};
+  const putBack = { ...preload, code: preload.code + PUT_BACK };
+  for (const variable of VARIABLES) {
+    const value = env[variable] ?? '';
+    if (!loadsPreload(variable, value)) changes[variable] = withPreload(variable, value, putBack);
+  }
+  const { NODE_OPTIONS = '', PATH } = env;
+  if (variableOf(argv[0] ?? '') === 'NODE_OPTIONS' && refusesPreload([...argv, ...NODE_OPTIONS.split(' ')]))
+    changes.NODE_OPTIONS = withoutPreload('NODE_OPTIONS', NODE_OPTIONS, preload.home);
+  // The program of a nested `dsdebug` has that one's settings.
+  const code = [PATH ?? '', NODE_OPTIONS].flatMap(codesIn).find(isLive) ?? preload.code;
+  if (PATH && needsLaunchers(argv, env))
+    changes.PATH = withLaunchers(PATH, { ...preload, code: code.replace(PUT_BACK, '') });
+  return changes;
+}
+
+/** A runtime keeps its `PATH`, since its preload sees what it starts. Any other program may run a shell line, as pnpm does. */
+function needsLaunchers([file = '', ...words]: readonly string[], env: Environment): boolean {
+  if (variableOf(file)) return words.some((word) => word === '--run' || word.startsWith('--run='));
+  // `#!/usr/bin/env node` leads to a launcher, and dash drops a variable such as `a.b`.
+  return (
+    SHELLS.has(basename(file)) || file.endsWith('.sh') || Object.keys(env).every((name) => /^\w+$/.test(name))
+  );
+}

@@ -1,0 +1,40 @@
+/** The folder of the cache in which launchers are kept. */
+
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { makePrivateFolder, ownFolder } from '#common/cache/private-folder';
+import { cacheSettings } from '#common/cache/settings';
+import { attempt } from '../machine/attempt.ts';
+import { LAUNCHERS } from './launchers.ts';
+
+/** A virtual environment may be missing for a while, and then be made again. */
+const KEPT_MS = 30 * 86_400_000;
+
+/** Empty if the cache is off, or is no folder of this user. @param home the folder of the preloads */
+export function openLauncherStore(home: string): string {
+  const { folder, limitBytes } = cacheSettings();
+  // In `PATH`, dash takes `%` for the start of an option.
+  if (folder === undefined || limitBytes === 0 || /[:%]/.test(folder)) return '';
+  try {
+    ownFolder(folder);
+    makePrivateFolder(join(folder, LAUNCHERS));
+    // Each version of the script has its own, so that a launcher never changes.
+    const version = createHash('sha256').update(readFileSync(join(home, 'launcher.sh')));
+    const store = join(folder, LAUNCHERS, version.digest('hex').slice(0, 8));
+    attempt(() => prune(store, ''));
+    return store;
+  } catch {
+    return '';
+  }
+}
+
+/** Removes the old launchers of programs that are gone, such as those of temporary virtual environments. */
+function prune(store: string, folder: string): void {
+  for (const entry of readdirSync(store + folder, { withFileTypes: true })) {
+    const program = `${folder}/${entry.name}`;
+    const isStale = !existsSync(program) && statSync(store + program).mtimeMs < Date.now() - KEPT_MS;
+    if (entry.isDirectory()) prune(store, program);
+    if (isStale) attempt(() => (entry.isDirectory() ? rmdirSync : rmSync)(store + program));
+  }
+}

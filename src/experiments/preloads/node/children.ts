@@ -1,0 +1,110 @@
+/** Puts the preloads back wherever this thread starts a program or a worker, also into an environment that was filtered. */
+
+import { SHARE_ENV } from 'node:worker_threads';
+import { changesFor, type Environment } from '../children.ts';
+import { withStarter } from '../runtimes.ts';
+import { loadsPreload, type Preload, PUT_BACK, scriptOf, withPreload } from '../settings.ts';
+import { builtin } from './builtins.ts';
+import { unwatched } from './unwatched.ts';
+import { apply, callThrough, field, isObject, rethrow, wrap } from './wrap.ts';
+
+/** The wrappers of `programs.ts` go in front of these, and clean the stacks of errors. @param exports those of `node:child_process` */
+export function keepInPrograms(exports: unknown, preload: Preload): void {
+  // `spawn`, `fork`, `exec` and `execFile` all end here.
+  wrap(field(field(exports, 'ChildProcess'), 'prototype'), 'spawn', (real, child, args) => {
+    const [options] = args;
+    const [file, words, pairs] = ['file', 'args', 'envPairs'].map((name) => field(options, name));
+    if (typeof file !== 'string' || !Array.isArray(words) || !Array.isArray(pairs) || isOtherUser(options))
+      return apply(real, child, args);
+    const given = Object.fromEntries(pairs.map((pair) => splitPair(String(pair))));
+    const env = restored([file, ...words.slice(1)], given, preload);
+    const envPairs = Object.entries(env).map((pair) => pair.join('='));
+    try {
+      return apply(real, child, [{ ...Object(options), envPairs, args: withStarter(file, words, preload) }]);
+    } finally {
+      Reflect.set(Object(child), 'spawnargs', words);
+    }
+  });
+  for (const name of ['spawnSync', 'execFileSync', 'execSync'])
+    wrap(exports, name, (real, self, args) => apply(real, self, forSync(name, args, preload)));
+}
+
+export function keepInExecve(preload: Preload): void {
+  wrap(process, 'execve', (real, self, args) => {
+    const [file, words = [], env = process.env] = args;
+    if (typeof file !== 'string' || !Array.isArray(words) || !isObject(env))
+      return callThrough(real, self, args);
+    const argv = words.map(String);
+    const changed = restored([file, ...argv.slice(1)], { ...env }, preload);
+    return callThrough(real, self, [file, withStarter(file, words, preload), changed]);
+  });
+}
+
+/** A worker with `env` or `execArgv` reads its options anew, from those two. Any other has those of its parent. */
+export function keepInWorkers(preload: Preload): void {
+  const threads = builtin('node:worker_threads');
+  const putBack = { ...preload, code: preload.code + PUT_BACK };
+  const change = (options: object): object | undefined => {
+    const [env, execArgv] = [field(options, 'env') ?? process.env, field(options, 'execArgv')];
+    const value = String(field(env === SHARE_ENV ? process.env : env, 'NODE_OPTIONS') ?? '');
+    if (loadsPreload('NODE_OPTIONS', value)) return undefined;
+    if (Array.isArray(execArgv)) return { execArgv: ['--require', scriptOf(putBack), ...execArgv] };
+    if (!isObject(field(options, 'env'))) return undefined;
+    return { env: { ...Object(env), NODE_OPTIONS: withPreload('NODE_OPTIONS', value, putBack) } };
+  };
+  threads.Worker = new Proxy(threads.Worker, {
+    construct(real, args, target) {
+      const [file, options, ...rest] = args;
+      const changes = isObject(options) && unwatched(() => change(options));
+      try {
+        return Reflect.construct(
+          real,
+          changes ? [file, Object.setPrototypeOf(changes, options), ...rest] : args,
+          target,
+        );
+      } catch (error) {
+        return rethrow(error);
+      }
+    },
+  });
+  Reflect.set(threads.Worker.prototype, 'constructor', threads.Worker);
+}
+
+/** Arguments that Node.js would refuse stay as they are. */
+function forSync(name: string, args: unknown[], preload: Preload): unknown[] {
+  const [file, second] = args;
+  const hasWords = name !== 'execSync' && (Array.isArray(second) || second === undefined || second === null);
+  const options = args[hasWords ? 2 : 1] ?? {};
+  if (
+    typeof file !== 'string' ||
+    typeof options !== 'object' ||
+    Array.isArray(options) ||
+    isOtherUser(options)
+  )
+    return args;
+  const given: Record<string, string> = {};
+  const source = field(options, 'env') || process.env;
+  // Node.js also passes on the variables of a prototype.
+  for (const key in source as object)
+    if (field(source, key) !== undefined) given[key] = `${field(source, key)}`;
+  const hasShell = name === 'execSync' || Boolean(field(options, 'shell'));
+  const argv = [file, ...(hasWords && Array.isArray(second) ? second.map(String) : [])];
+  const changed = { ...options, env: restored(hasShell ? ['sh'] : argv, given, preload) };
+  if (name === 'execSync') return [file, changed];
+  return [file, (hasShell ? argv : withStarter(file, argv, preload)).slice(1), changed];
+}
+
+function restored(argv: readonly string[], env: Environment, preload: Preload): Environment {
+  return { ...env, ...unwatched(() => changesFor(argv.map(String), env, preload)) };
+}
+
+/** Node.js does not start if it cannot read its preload. */
+function isOtherUser(options: unknown): boolean {
+  const uid = field(options, 'uid');
+  return typeof uid === 'number' && uid !== process.geteuid?.();
+}
+
+function splitPair(pair: string): [string, string] {
+  const at = pair.indexOf('=', 1);
+  return [pair.slice(0, at), pair.slice(at + 1)];
+}

@@ -1,0 +1,10 @@
+/** Runs in place of the preload in a Node.js that lacks what it needs, and leaves a note: see `../notes.ts`. */
+
+import { writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { NOTE_PREFIX } from '../protocol.ts';
+import { codesIn, decode, isLive } from '../settings.ts';
+
+const code = codesIn(process.env.NODE_OPTIONS ?? '').find(isLive);
+const note = ['version', `Node.js ${process.versions.node}`, ...process.argv].join('\0');
+if (code) writeFileSync(`${dirname(decode(code).gate)}/${NOTE_PREFIX}${process.pid}`, note);

@@ -1,0 +1,81 @@
+/** What the command line of Node.js or Python means for its preload. `launcher.sh` and `python/_dsdebug_preload/children.py` decide alike. */
+
+import { basename } from 'node:path';
+import type { Preload, Variable } from './settings.ts';
+
+const PERMISSION = '--permission';
+const EVAL_OPTIONS = ['-e', '-p', '-pe', '--eval', '--print'];
+export const STARTER = '/python/isolated.py';
+/** Python's options that take no value, and then perhaps one that does, with that value. */
+const PYTHON_OPTIONS = /^-([bBdEiIOPqRsSuv]*)(?:([cmWX])(.*))?$/s;
+
+/** The variable that loads a program's preload. Undefined if the file is no runtime. */
+export function variableOf(file: string): Variable | undefined {
+  const name = basename(file);
+  if (name === 'node' || name === 'nodejs') return 'NODE_OPTIONS';
+  return /^(?:python|pypy)(?:\d[\d.]{0,6}t?)?$/.test(name) ? 'PYTHONPATH' : undefined;
+}
+
+/** Node.js lets a script under `--permission` read its preloads, but not code on the command line, which then does not start. */
+export function refusesPreload(words: readonly string[]): boolean {
+  return (
+    words.includes(PERMISSION) && words.some((word) => EVAL_OPTIONS.includes(word.split('=', 1)[0] ?? ''))
+  );
+}
+
+/** The option that keeps a runtime from loading its preload, or that from reaching the core. */
+export function obstacleOf(
+  variable: Variable,
+  words: readonly string[],
+): 'permission' | 'isolated' | undefined {
+  if (variable === 'PYTHONPATH') {
+    const program = splitIsolated(words)?.program;
+    return program && !program[0]?.endsWith(STARTER) && runsProgram(words) ? 'isolated' : undefined;
+  }
+  const isForbidden = refusesPreload(words) || (words.includes(PERMISSION) && !words.includes('--allow-net'));
+  return isForbidden ? 'permission' : undefined;
+}
+
+/** False if the runtime only tells about itself, or starts a script of `package.json`. */
+export function runsProgram([file = '', ...words]: readonly string[]): boolean {
+  const others = [
+    '-h',
+    '--help',
+    '--version',
+    ...(variableOf(file) === 'PYTHONPATH' ? ['-V', '-VV'] : ['-v', '--run']),
+  ];
+  const end = words.findIndex((word) => !word.startsWith('-'));
+  return !words
+    .slice(0, end < 0 ? undefined : end)
+    .some((word) => others.includes(word.split('=', 1)[0] ?? ''));
+}
+
+/** For a Python that ignores `PYTHONPATH` or `sitecustomize`: `python -Im pip` has `python -I` and `-m pip`. */
+function splitIsolated(argv: readonly string[]): { options: string[]; program: string[] } | undefined {
+  const [options, program] = [argv.slice(0, 1), argv.slice(1)];
+  let flags = '';
+  while (program[0] !== '-') {
+    const [word, letters = '', option, value] = PYTHON_OPTIONS.exec(program[0] ?? '') ?? [];
+    if (word === undefined) break;
+    flags += letters;
+    if (option === 'c' || option === 'm') {
+      program.splice(0, 1, `-${option}`, ...(value ? [value] : []));
+      if (letters) options.push(`-${letters}`);
+      break;
+    }
+    options.push(...program.splice(0, option && !value ? 2 : 1));
+  }
+  return /[IES]/.test(flags) ? { options, program } : undefined;
+}
+
+/** Lets `isolated.py` load the preload into such a Python, under the same options, and then run its program. */
+export function withStarter(
+  file: string,
+  argv: readonly string[],
+  { home, code }: Preload,
+): readonly string[] {
+  const { options = [], program = [] } = (variableOf(file) === 'PYTHONPATH' && splitIsolated(argv)) || {};
+  const [starter, first = '-'] = [home + STARTER, program[0]];
+  const isKnown = first === '-c' || first === '-m' ? program.length > 1 : !first.startsWith('-');
+  return isKnown && first !== starter ? [...options, starter, code, ...program] : argv;
+}

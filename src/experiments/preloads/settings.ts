@@ -1,0 +1,103 @@
+/**
+ * How one variable both loads a preload and tells it all that it needs, so that a parent which passes on only
+ * `NODE_OPTIONS`, `PYTHONPATH` or `PATH` loses nothing. The settings are part of the preload's path:
+ *
+ *     NODE_OPTIONS=--require "HOME/.dsdebug/CODE/../../node.cjs"
+ *     PYTHONPATH=HOME/.dsdebug/CODE/../../python
+ *     PATH=…:HOME/.dsdebug/CODE
+ *
+ * `HOME` is the installed folder of the preloads, and `.dsdebug` does not exist. Both runtimes shorten such a path before
+ * they open it. So a value that a script has stored names no temporary code, and does nothing once the gate has gone.
+ * `python/_dsdebug_start.py` reads the same form. The core and the preload for Node.js share this file.
+ */
+
+import { Buffer } from 'node:buffer';
+import fs from 'node:fs';
+import { dirname } from 'node:path';
+
+export interface Settings {
+  /** The path of the core's socket. */
+  readonly gate: string;
+  /** The user who has made the gate's folder. */
+  readonly owner: number;
+  /** The folder in which launchers are kept. Empty if there is none. */
+  readonly launchers: string;
+  /** Empty for the processes of the command. */
+  readonly service: string;
+}
+
+/** A preload, and the code of its settings. */
+export interface Preload {
+  readonly home: string;
+  readonly code: string;
+}
+
+export const VARIABLES = ['NODE_OPTIONS', 'PYTHONPATH'] as const;
+export type Variable = (typeof VARIABLES)[number];
+
+export const BEFORE_CODE = '/.dsdebug/';
+/** Follows the code in a variable that a parent had left out. The child takes it out again, and sees what it was given. */
+export const PUT_BACK = '+';
+
+const SEPARATORS = { NODE_OPTIONS: ' ', PYTHONPATH: ':' } as const;
+const { lstatSync } = fs;
+
+export function encode({ gate, owner, launchers, service }: Settings): string {
+  return Buffer.from([gate, owner, launchers, service].join('\0')).toString('hex');
+}
+
+export function decode(code: string): Settings {
+  const [gate = '', owner, launchers = '', service = ''] = Buffer.from(code, 'hex').toString().split('\0');
+  return { gate, owner: Number(owner), launchers, service };
+}
+
+export function codesIn(value: string): string[] {
+  return value
+    .split(BEFORE_CODE)
+    .slice(1)
+    .map((rest) => rest.split(/[/:]/, 1)[0] ?? '');
+}
+
+/** Whether its core still runs. Anyone could make a folder of the same name after that, so the owner must match. */
+export function isLive(code: string): boolean {
+  const { gate, owner } = decode(code);
+  try {
+    return [owner, process.geteuid?.()].includes(lstatSync(dirname(gate)).uid);
+  } catch (error) {
+    // Under `--permission`, only connecting can tell.
+    return Reflect.get(Object(error), 'code') === 'ERR_ACCESS_DENIED';
+  }
+}
+
+export function markOf({ home, code }: Preload): string {
+  return home + BEFORE_CODE + code;
+}
+
+export function scriptOf(preload: Preload): string {
+  return `${markOf(preload)}/../../node.cjs`;
+}
+
+function partOf(variable: Variable, preload: Preload): string {
+  return variable === 'PYTHONPATH'
+    ? `${markOf(preload)}/../../python`
+    : `--require ${JSON.stringify(scriptOf(preload))}`;
+}
+
+/** Ours comes first: the program's own preloads see the functions that they would call, and no `sitecustomize` hides ours. */
+export function withPreload(variable: Variable, value: string, preload: Preload): string {
+  const own = withoutPreload(variable, value, preload.home);
+  return partOf(variable, preload) + (own && SEPARATORS[variable] + own);
+}
+
+export function withoutPreload(variable: Variable, value: string, home: string): string {
+  const separator = SEPARATORS[variable];
+  return codesIn(value).reduce((rest, code) => {
+    const part = partOf(variable, { home, code });
+    return rest === part ? '' : rest.replaceAll(part + separator, '').replaceAll(separator + part, '');
+  }, value);
+}
+
+/** Whether this value loads a preload that reports to a running core, which may be a nested `dsdebug`. */
+export function loadsPreload(variable: Variable, value: string): boolean {
+  return codesIn(variable === 'PYTHONPATH' ? (value.split(':', 1)[0] ?? '') : value).some(isLive);
+}
