@@ -6,11 +6,14 @@ import { meaningOfChore } from '../events/meaning.ts';
 import { dissect } from '../taps/protocols/dissect.ts';
 import type { Dissector, Message } from '../taps/protocols/dissector.ts';
 import { type CallFacts, ofFile, ofProgram, sqliteReader, withoutChecksum } from './calls.ts';
+import type { FileGuard } from './guard/file-guard.ts';
+import { exitOf, type Writer } from './guard/writer.ts';
 import { Lane } from './lane.ts';
 import { IN_PACKAGES, type PathNames } from './paths.ts';
 import type { PreloadedProcess, Processes } from './processes.ts';
 import { ANSWERS, type Answer, type Origin, type Report, type ReportOf } from './protocol.ts';
 import type { Receivers } from './receivers.ts';
+import { httpTunnelOf, SocksReader, type Tunnel } from './tunnels.ts';
 
 /** What all processes of a system share. */
 export interface Shared {
@@ -18,6 +21,7 @@ export interface Shared {
   readonly paths: PathNames;
   readonly processes: Processes;
   readonly receivers: Receivers;
+  readonly guard: FileGuard;
 }
 
 type Respond = (answer: Answer) => void;
@@ -31,17 +35,25 @@ interface Step {
 interface Link {
   readonly connection: number;
   readonly to: string;
+  readonly opening: ReportOf<'connect'>;
+  readonly socks: SocksReader;
   readonly dissector: Dissector;
   readonly requests: WeakMap<Message, Event>;
   readonly lanes: Readonly<Record<'send' | 'receive', Lane>>;
+  /** Set once a proxy was asked to join it to another machine. */
+  isOutside?: boolean;
 }
 
 export class Conversation {
   readonly #process: PreloadedProcess;
   readonly #shared: Shared;
+  readonly #writer: Writer;
   readonly #links = new Map<number, Link>();
-  /** Those that are not done, each with the arguments if it runs a program. */
-  readonly #calls = new Map<number, { event: Event; argv: readonly string[]; test: Origin['test'] }>();
+  /** Those that are not done, each with the arguments and the id of the program if it runs one. */
+  readonly #calls = new Map<
+    number,
+    { event: Event; argv: readonly string[]; test: Origin['test']; pid?: number }
+  >();
   readonly #databases = new Map<number, (report: ReportOf<'sql'>) => CallFacts>();
   /** The number under which the blocking calls of each thread appear, as those of one connection do. */
   readonly #threads = new Map<number, number>();
@@ -49,26 +61,42 @@ export class Conversation {
   constructor(speaker: PreloadedProcess, shared: Shared) {
     this.#process = speaker;
     this.#shared = shared;
+    this.#writer = shared.guard.follow(speaker);
   }
 
   hear(report: Report, thread: number, respond: Respond): void {
+    this.#writer.isUnheard = false;
     if (report.type === 'connect') {
       void this.#connect(report).then(respond);
       return;
     }
-    const { lane, events } = this.#read(report, thread) ?? {};
-    if (lane && events) lane.add(events, respond);
+    const step = this.#read(report, thread);
+    if (step) this.#takeTurn(report, step, respond);
     else respond(ANSWERS.go);
+  }
+
+  #takeTurn(report: Report, { lane, events }: Step, respond: Respond): void {
+    const { guard } = this.#shared;
+    let isAnswered = false;
+    let endHold: (() => void) | undefined;
+    lane.add(events, (answer) => {
+      isAnswered = true;
+      endHold?.();
+      if (report.type === 'file' && answer === ANSWERS.go) guard.beginCall(this.#writer, report.call);
+      respond(answer);
+    });
+    if (!isAnswered) endHold = guard.hold(this.#writer);
   }
 
   /** Undefined for a report that no fault can act on. */
   #read(report: Report, thread: number): Step | undefined {
-    const { paths, processes, receivers } = this.#shared;
+    const { paths, processes, receivers, guard } = this.#shared;
     switch (report.type) {
       case 'send':
       case 'receive':
         return this.#pass(report, thread);
       case 'file':
+        guard.noteCall(this.#writer, report);
         return this.#call(report, ofFile(report, paths), thread);
       case 'run':
         return this.#call(report, ofProgram(report, paths), thread);
@@ -79,7 +107,9 @@ export class Conversation {
       case 'done':
         return this.#finish(report);
       case 'started': {
-        const { test, argv = [] } = this.#calls.get(report.call) ?? {};
+        const call = this.#calls.get(report.call);
+        const { test, argv = [] } = call ?? {};
+        if (call) call.pid = report.pid;
         if (this.#process.origin !== 'service') processes.noteStart(report.pid, argv, test);
         break;
       }
@@ -93,6 +123,11 @@ export class Conversation {
         this.#links.delete(report.link);
     }
     return undefined;
+  }
+
+  #arrive(facts: EventFacts): Event {
+    const { journal, guard } = this.#shared;
+    return journal.arrive(guard.isUnsafe(this.#writer) ? { ...facts, isUnsafe: true } : facts);
   }
 
   #factsOf({
@@ -113,38 +148,72 @@ export class Conversation {
 
   async #connect(report: ReportOf<'connect'>): Promise<Answer> {
     const { journal, receivers } = this.#shared;
-    const receiver = await receivers.find(report);
+    const receiver = await receivers.find(report, this.#process.pid);
     if (receiver === undefined) return ANSWERS.ignore;
     const [{ name: to, isRemote }, connection] = [receiver, journal.newConnection()];
     if (isRemote) {
-      // It has no turn, so no fault hits it.
-      const facts = {
-        ...this.#factsOf(report),
-        to,
-        connection,
-        words: `connect ${to}`,
-        decode: meaningOfChore,
-      };
-      journal.depart(journal.arrive({ ...facts, isOutside: true }));
+      this.#noteOutside(report, connection, 'connect', to);
       return ANSWERS.ignore;
     }
     const lanes = { send: new Lane(journal), receive: new Lane(journal) };
-    this.#links.set(report.link, { connection, to, dissector: dissect(), requests: new WeakMap(), lanes });
+    this.#links.set(report.link, {
+      connection,
+      to,
+      opening: report,
+      socks: new SocksReader(),
+      dissector: dissect(),
+      requests: new WeakMap(),
+      lanes,
+    });
     return ANSWERS.go;
+  }
+
+  /** It has no turn, so no fault hits it. */
+  #noteOutside(origin: Origin, connection: number, verb: string, to: string): void {
+    const { journal } = this.#shared;
+    const facts = {
+      ...this.#factsOf(origin),
+      to,
+      connection,
+      words: `${verb} ${to}`,
+      decode: meaningOfChore,
+    };
+    journal.depart(journal.arrive({ ...facts, isOutside: true }));
+  }
+
+  /** Reads no more of a link that a proxy joins to another machine. */
+  #leave(report: ReportOf<'send'>, link: Link, { host, port, verb }: Tunnel): void {
+    link.isOutside = true;
+    const { opening, connection } = link;
+    this.#shared.receivers.addTunnel(opening, this.#process.pid);
+    this.#noteOutside(report, connection, verb, `${host.slice(0, 255).replace(/[^\w.:-]/g, '_')}:${port}`);
   }
 
   #pass(report: ReportOf<'send' | 'receive'>, thread: number): Step | undefined {
     const link = this.#links.get(report.link);
     if (link === undefined) return undefined;
     const { connection, to, dissector, requests, lanes } = link;
+    // Bytes that are not read must still not pass those that are held.
+    const unread = { lane: lanes[report.type], events: [] };
+    if (link.isOutside) return unread;
     const isFromServer = report.type === 'receive';
     const ends = isFromServer
       ? { from: to, to: this.#process.name }
       : { ...this.#factsOf(report), to, thread };
-    const messages = dissector.read(isFromServer ? 'server' : 'client', Buffer.from(report.base64, 'base64'));
+    const bytes = Buffer.from(report.base64, 'base64');
+    const socks = isFromServer ? undefined : link.socks.read(bytes);
+    const messages = socks === 'login' ? [] : dissector.read(isFromServer ? 'server' : 'client', bytes);
+    if (report.type === 'send') {
+      const tunnels = [socks === 'login' ? undefined : socks, ...messages.map(httpTunnelOf)];
+      const outward = tunnels.find((tunnel) => tunnel && !this.#shared.receivers.isThisMachine(tunnel.host));
+      if (outward) {
+        this.#leave(report, link, outward);
+        return unread;
+      }
+    }
     const events = messages.map((message) => {
       const request = message.request && requests.get(message.request);
-      const event = this.#shared.journal.arrive({ ...message, ...ends, connection, isFromServer, request });
+      const event = this.#arrive({ ...message, ...ends, connection, isFromServer, request });
       if (message.request === undefined) requests.set(message, event);
       return event;
     });
@@ -157,7 +226,7 @@ export class Conversation {
     const connection = isBlocking
       ? this.#threads.getOrInsertComputed(thread, () => journal.newConnection())
       : journal.newConnection();
-    const event = journal.arrive({ ...this.#factsOf(report), ...facts, connection, thread, isLocal: true });
+    const event = this.#arrive({ ...this.#factsOf(report), ...facts, connection, thread, isLocal: true });
     this.#calls.set(report.call, {
       event,
       argv: report.type === 'run' ? report.argv : [],
@@ -167,10 +236,12 @@ export class Conversation {
   }
 
   #finish({ call, outcome }: ReportOf<'done'>): Step | undefined {
-    const { journal } = this.#shared;
-    const request = this.#calls.get(call)?.event;
+    const { journal, guard } = this.#shared;
+    const { event: request, pid } = this.#calls.get(call) ?? {};
     if (request === undefined) return undefined;
     this.#calls.delete(call);
+    guard.endCall(this.#writer, call);
+    if (pid !== undefined) guard.noteExit(pid, exitOf(outcome));
     const { from: to, to: from = '', connection } = request;
     const facts = {
       from,
@@ -182,6 +253,6 @@ export class Conversation {
       words: withoutChecksum(outcome),
       decode: meaningOfChore,
     };
-    return { lane: new Lane(journal), events: [journal.arrive(facts)] };
+    return { lane: new Lane(journal), events: [this.#arrive(facts)] };
   }
 }

@@ -1,7 +1,7 @@
 /** Names the process at the other end of a link. */
 
-import { BlockList, isIPv6 } from 'node:net';
-import { networkInterfaces } from 'node:os';
+import { BlockList, isIP, isIPv6 } from 'node:net';
+import { hostname, networkInterfaces } from 'node:os';
 import { basename } from 'node:path';
 import { asName } from './calls.ts';
 import type { Address, ReportOf } from './protocol.ts';
@@ -18,6 +18,8 @@ export class Receivers {
   readonly seenPorts = new Set<number>();
   readonly #host: ReceiverHost;
   readonly #names = new Map<string, string>();
+  /** The connections on which a proxy leads to another machine. */
+  readonly #tunnels = new Set<string>();
   readonly #thisMachine = new BlockList();
 
   constructor(host: ReceiverHost) {
@@ -34,12 +36,26 @@ export class Receivers {
     this.#names.set(keyOf(address), name);
   }
 
-  /** Undefined for a link that is recorded in another way. */
-  async find({
-    address,
-    localPort,
-  }: ReportOf<'connect'>): Promise<{ name: string; isRemote: boolean } | undefined> {
+  /** A name is never looked up, so only `localhost` and the machine's own name count. */
+  isThisMachine(host: string): boolean {
+    if (isIP(host)) return this.#thisMachine.check(host, familyOf(host));
+    const name = host.toLowerCase().replace(/\.$/, '');
+    return `.${name}`.endsWith('.localhost') || name === hostname().toLowerCase();
+  }
+
+  /** TLS takes over such a connection as a new link, which must not be read either. */
+  addTunnel(report: ReportOf<'connect'>, pid: number): void {
+    this.#tunnels.add(connectionOf(report, pid));
+  }
+
+  /** Undefined for a link that is recorded in another way. @param pid of the process that has made it */
+  async find(
+    report: ReportOf<'connect'>,
+    pid: number,
+  ): Promise<{ name: string; isRemote: boolean } | undefined> {
+    const { address, localPort } = report;
     if (localPort !== undefined) this.seenPorts.add(localPort);
+    if (this.#tunnels.has(connectionOf(report, pid))) return undefined;
     const known = this.#names.get(keyOf(address));
     if ('path' in address) return { name: known ?? asName(basename(address.path)), isRemote: false };
     const { host, port } = address;
@@ -54,6 +70,11 @@ export class Receivers {
 
 function keyOf(address: Address): string {
   return 'path' in address ? address.path : String(address.port);
+}
+
+/** A Unix socket has no local port, so all connections of one process to a path count as one. */
+function connectionOf({ address, localPort }: ReportOf<'connect'>, pid: number): string {
+  return `${keyOf(address)} ${localPort ?? `of ${pid}`}`;
 }
 
 function familyOf(address: string): 'ipv4' | 'ipv6' {

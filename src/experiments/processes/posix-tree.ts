@@ -11,8 +11,10 @@ const POLL_MS = 10;
 /**
  * Ends the process group `$1` and the processes with the mark `$2` once its standard input closes, which happens even if
  * this process is killed. They get `$3` seconds. One that a fault has stopped must be continued to get its signal.
+ * The last line of the input says for how many seconds they run on before that.
  */
-const WATCHER = `read _; group=$1 mark=$2
+const WATCHER = `group=$1 mark=$2 pause=0
+while read line; do pause=$line; done
 marked() {
   if [ -r /proc/self/environ ]
   then { grep -ls "$mark" /proc/[0-9]*/environ; find /proc/[0-9]*/fd/${MARK_FD} -lname "*$mark*"; } | cut -d/ -f3
@@ -20,7 +22,27 @@ marked() {
   fi
 }
 send() { kill -s $1 -- -$group $(marked); }
+[ $pause = 0 ] || { send CONT; sleep $pause; }
 send TERM; send CONT; sleep $3; send KILL`;
+/** The seconds that delayed operations get to happen, once this process has died. */
+const CATCH_UP_S = 2;
+
+const watchers = new Set<ChildProcess>();
+let postponements = 0;
+
+/** Until the result is disposed of, the death of this process lets the delayed operations happen before any signal. */
+export function postponeWatchers(): Disposable {
+  const change = (by: number): void => {
+    postponements += by;
+    for (const watcher of watchers) instruct(watcher);
+  };
+  change(1);
+  return { [Symbol.dispose]: () => change(-1) };
+}
+
+function instruct(watcher: ChildProcess): void {
+  watcher.stdin?.write(`${postponements > 0 ? CATCH_UP_S : 0}\n`);
+}
 
 /** @param child leads a process group, and has the mark @param graceMs its time to shut down */
 export function controlGroup(child: ChildProcess, pid: number, mark: string, graceMs: number): TreeControl {
@@ -30,6 +52,9 @@ export function controlGroup(child: ChildProcess, pid: number, mark: string, gra
   });
   // Without a shell there is no watcher, and the recording works all the same.
   watcher.on('error', () => {});
+  watcher.stdin.on('error', () => {});
+  watchers.add(watcher);
+  if (postponements > 0) instruct(watcher);
   const running = (among?: readonly number[]): number[] =>
     findDescendants(pid, mark, among) ?? [-pid].filter((id) => send(id, 0));
   return {
@@ -61,6 +86,7 @@ export function controlGroup(child: ChildProcess, pid: number, mark: string, gra
           if (left.length === 0 || performance.now() >= untilMs) left = running();
         }
       }
+      watchers.delete(watcher);
       watcher.kill('SIGKILL');
       return stop;
     },

@@ -6,6 +6,7 @@ import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Event } from '../events/event.ts';
 import type { Firing, PlannedFault } from '../faults/firing.ts';
 import { loadCompiler } from '../faults/matcher.ts';
+import type { Exit } from '../preloads/guard/writer.ts';
 import type { Show } from '../processes/recorded-process.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import type { Program, ProgramEnding } from '../system/program.ts';
@@ -78,6 +79,7 @@ export async function attempt(
   for (const fault of faults) injection.arm(fault);
   const ofCommand = await run('command', command);
   let endedAt = new Date().toISOString();
+  system.guard?.endCommand(exitOf(ofCommand));
   const ofFaults = await injection.end();
   const bypasses = await endWatch();
   const check = ofCommand.timed_out || interruption.signal.aborted ? undefined : spec.check;
@@ -87,6 +89,7 @@ export async function attempt(
   await options.linger();
   const stoppingAt = new Date().toISOString();
   const hadLeftovers = await stopAll(leftovers);
+  system.guard?.endRun();
   await system.drain();
   const hasCheckFailed = ofCommand.exit_status === 0 && Boolean(ofCheck?.exit_status);
   const ending = hasCheckFailed ? { ...ofCheck, check_failed: true as const } : ofCommand;
@@ -103,6 +106,10 @@ export async function attempt(
   };
   const { events, hasMoreMessages, firings } = injection;
   return { outcome, output, events, hasMoreMessages, firings, bypasses, isFinished };
+}
+
+function exitOf({ exit_status, signal, timed_out }: ProgramEnding): Exit {
+  return signal || timed_out ? 'signaled' : exit_status === 0 ? 'passed' : 'failed';
 }
 
 function withBypass(record: FaultRecord): FaultRecord {

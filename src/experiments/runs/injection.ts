@@ -23,6 +23,8 @@ export class Injection implements AsyncDisposable {
   constructor(system: System, compile: Compile, keepsEvents: boolean) {
     this.#system = system;
     this.#compile = compile;
+    system.delays.beginRun();
+    system.guard?.beginRun();
     this.#watching = keepsEvents ? system.journal.watch(this.#list) : undefined;
   }
 
@@ -47,6 +49,8 @@ export class Injection implements AsyncDisposable {
       quietMs === undefined ? undefined : (end) => this.#quiet?.begin(rank, quietMs, end);
     const armed = new ArmedFault(fault, this.#system, this.#compile, takeTurn);
     this.#armed.push(armed);
+    this.#system.delays.add(armed);
+    this.#system.guard?.arm();
     void armed.fired.then(() => this.save());
     return armed;
   }

@@ -7,6 +7,7 @@ import { attempt } from '../machine/attempt.ts';
 import { startTree } from '../processes/process-tree.ts';
 import { type RecordedProcess, recordOutput, type Show } from '../processes/recorded-process.ts';
 import { OutputLog } from '../recording/output-log.ts';
+import type { Delays } from './delays.ts';
 import { type Site, wordsOfCommand } from './site.ts';
 import type { CommandSpec } from './spec.ts';
 import { Templates } from './templates.ts';
@@ -25,6 +26,8 @@ export interface ProgramOptions {
   readonly log: string;
   /** All its variables, if it runs beside a system. */
   readonly env?: NodeJS.ProcessEnv;
+  /** Those of that system. They end before the program gets a signal. */
+  readonly delays?: Delays;
   readonly timeoutMs?: number | undefined;
   /** Gets its output. With it, the program also reads this process's input. */
   readonly show?: Show | undefined;
@@ -50,7 +53,7 @@ export async function startProgram(
   options: ProgramOptions,
 ): Promise<Program> {
   const { recording, interruption } = site;
-  const { role, timeoutMs, show } = options;
+  const { role, timeoutMs, show, delays } = options;
   const tree = await startTree(command.run, {
     env: options.env ?? { ...baseEnvironment(), ...command.env },
     folder: command.folder,
@@ -60,13 +63,19 @@ export async function startProgram(
   recording.begin();
   const log = new OutputLog(recording.folders, options.log, wordsOfCommand(command), options.onLine);
   const running = recordOutput(tree, log, show);
-  const listening = interruption.listen((signal) => running.signal(signal));
+  const afterDelays = async (send: () => unknown): Promise<void> => {
+    await delays?.end();
+    await send();
+  };
+  const listening = interruption.listen((signal, isForced) =>
+    isForced ? running.signal(signal) : void afterDelays(() => running.signal(signal)),
+  );
   if (interruption.signal.aborted) tree.signal('SIGINT');
   let late: ProgramEnding | undefined;
   const giveUp = (seconds: number): void => {
     late = { timed_out: seconds, exit_status: TIMED_OUT };
     log.note(`ERROR dsdebug: the ${role} did not end within ${seconds} s`);
-    void tree.stop();
+    void afterDelays(tree.stop);
   };
   const timer = timeoutMs === undefined ? undefined : setTimeout(giveUp, timeoutMs, timeoutMs / 1_000);
   return {
@@ -78,6 +87,7 @@ export async function startProgram(
     }),
     async stop() {
       using _listening = listening;
+      if (delays?.areRecent && running.isRunning() !== false) await delays.end();
       const wasRunning = (await running.stop()) !== 'had ended';
       if (wasRunning) recording.report(`stopped the processes that the ${role} left running`);
       return wasRunning;

@@ -2,6 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { programName, wordsOf } from '#formats/files/program-name';
+import { Originals } from '../preloads/guard/originals.ts';
 import { Interruption } from '../processes/interruption.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import { Recording } from '../recording/recording.ts';
@@ -29,6 +30,8 @@ export interface Site extends Pick<SiteSettings, 'otlp' | 'onListening'> {
   readonly spec: SystemSpec;
   readonly recording: Recording;
   readonly interruption: Interruption;
+  /** What existed before the first run. Undefined without preloads, which alone show what happens to files. */
+  readonly originals: Originals | undefined;
   /** In a cluster, the folder that all runs share. */
   readonly shared: Scratch | undefined;
   /** How long the slowest start of the services has taken. */
@@ -40,6 +43,7 @@ export interface Site extends Pick<SiteSettings, 'otlp' | 'onListening'> {
 /** Creates the folder, and starts no process. @throws UserError if the folder or a followed file cannot be used */
 export function openSite(spec: SystemSpec, settings: SiteSettings): Site {
   const { services, follow, command } = spec;
+  const originals = spec.instrument ? new Originals(command?.folder ?? process.cwd(), follow) : undefined;
   const recording = new Recording({
     ...settings,
     command: [command?.run ?? []].flat(),
@@ -52,7 +56,16 @@ export function openSite(spec: SystemSpec, settings: SiteSettings): Site {
     reset: recording.claim('reset'),
   };
   const shared = isCluster(spec) ? new Scratch() : undefined;
-  return { ...settings, spec, recording, interruption: new Interruption(), shared, starts: {}, logs };
+  return {
+    ...settings,
+    spec,
+    recording,
+    interruption: new Interruption(),
+    originals,
+    shared,
+    starts: {},
+    logs,
+  };
 }
 
 /** How many runs can go side by side. That takes a cluster in which no port and no followed file is fixed. */

@@ -7,6 +7,8 @@ import type { Unseen } from '../events/unseen.ts';
 import type { Target } from '../faults/action.ts';
 import type { FaultHost } from '../faults/armed-fault.ts';
 import { Leaders } from '../faults/leaders.ts';
+import { FileGuard } from '../preloads/guard/file-guard.ts';
+import type { Originals } from '../preloads/guard/originals.ts';
 import { PathNames } from '../preloads/paths.ts';
 import { Preloads } from '../preloads/preloads.ts';
 import { Processes } from '../preloads/processes.ts';
@@ -19,8 +21,10 @@ import { findOwner, type Owner } from '../taps/socket-owner.ts';
 import type { Client } from '../taps/tap.ts';
 import { Wire } from '../taps/wire.ts';
 import { describeSilent, watchBypasses } from './bypasses.ts';
+import { Delays } from './delays.ts';
 import { Layout } from './layout.ts';
 import { baseEnvironment, type Program, type ProgramOptions, runStep, startProgram } from './program.ts';
+import { Scratch } from './scratch.ts';
 import { Service } from './service.ts';
 import type { Site } from './site.ts';
 import { type CommandSpec, groupsOf, isCluster } from './spec.ts';
@@ -34,6 +38,9 @@ export class System implements FaultHost, AsyncDisposable {
   readonly site: Site;
   readonly sight: Sight;
   readonly journal = new Journal();
+  readonly delays: Delays = new Delays(() => this.guard);
+  /** Undefined without preloads. */
+  guard: FileGuard | undefined;
   services: readonly Service[] = [];
   leaders: Leaders | undefined;
   readonly #wire: Wire;
@@ -97,7 +104,7 @@ export class System implements FaultHost, AsyncDisposable {
 
   /** Starts each service once the one before it is ready. A cluster gets a second try. @throws UserError if a port is taken, or one does not get ready */
   async start(): Promise<void> {
-    const { recording, interruption, otlp = { host: '127.0.0.1', port: 0 }, spec } = this.site;
+    const { recording, interruption, otlp = { host: '127.0.0.1', port: 0 }, spec, originals } = this.site;
     const { longestMs } = this.site.starts;
     // A cluster that has formed before does not get the whole time for its first try.
     const patienceMs =
@@ -106,7 +113,7 @@ export class System implements FaultHost, AsyncDisposable {
     const endpoint = await this.#receiver.listen(otlp.host, otlp.port);
     this.#otlpPort = Number(new URL(endpoint).port);
     this.site.onListening?.(endpoint);
-    if (spec.instrument && this.sight !== 'none') await this.#startPreloads();
+    if (originals && this.sight !== 'none') await this.#startPreloads(originals);
     const env = { ...process.env, ...spec.env };
     for (const warning of exporterWarnings(endpoint, env)) recording.report(warning);
     this.#variables = exporterVariables(endpoint, env);
@@ -116,7 +123,10 @@ export class System implements FaultHost, AsyncDisposable {
     );
     this.#resources.use(
       interruption.listen((_, isForced) => {
-        if (isForced) for (const service of this.services) service.kill();
+        void this.delays.end();
+        if (!isForced) return;
+        if (this.delays.areRecent) this.guard?.noteSignal();
+        for (const service of this.services) service.kill();
       }),
     );
     try {
@@ -142,7 +152,11 @@ export class System implements FaultHost, AsyncDisposable {
     const [templates, place] = [this.#layout?.templates, { what: `"${options.role}"` }];
     const run = templates?.command(command.run, place) ?? command.run;
     const env = this.#environment({ run, env: templates?.variables(command.env, place) ?? command.env });
-    const program = await startProgram(this.site, { ...command, run }, { ...options, env });
+    const program = await startProgram(
+      this.site,
+      { ...command, run },
+      { ...options, env, delays: this.delays },
+    );
     this.#programs.set(program, options.log);
     return { ...program, stop: () => program.stop().finally(() => this.#programs.delete(program)) };
   }
@@ -212,9 +226,13 @@ export class System implements FaultHost, AsyncDisposable {
   }
 
   async #stop(): Promise<void> {
-    if (this.services.some(({ record }) => record)) this.#stoppingAt = new Date().toISOString();
+    if (this.services.some(({ record }) => record)) {
+      await this.delays.end();
+      this.#stoppingAt = new Date().toISOString();
+    }
     this.#wire.end();
     await this.#stopServices();
+    this.guard?.endRun();
     this.#resources.dispose();
     await this.#receiver.close();
   }
@@ -262,11 +280,22 @@ export class System implements FaultHost, AsyncDisposable {
     this.#ofStart.dispose();
   }
 
-  async #startPreloads(): Promise<void> {
+  async #startPreloads(originals: Originals): Promise<void> {
     const { spec, recording } = this.site;
+    const paths = new PathNames(spec.command?.folder ?? process.cwd());
+    this.guard = this.#resources.use(
+      new FileGuard({
+        originals,
+        delays: this.delays,
+        newFolder: () => new Scratch(),
+        nameOf: (path) => paths.nameOf(path),
+        report: (sentence) => recording.report(sentence),
+      }),
+    );
     const preloads = new Preloads({
       journal: this.journal,
-      paths: new PathNames(spec.command?.folder ?? process.cwd()),
+      paths,
+      guard: this.guard,
       processes: this.#processes,
       receivers: this.#receivers,
       isTraced: this.sight === 'traced',

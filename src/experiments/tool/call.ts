@@ -3,7 +3,7 @@
 import type { RunContext } from '#common/run-context';
 import type { Experiment } from '../experiment.ts';
 
-/** How long a command may take to end after a cancellation. */
+/** How long a command may take to end after a cancellation. Delayed operations may use 1.5 s of it before any signal. */
 const CANCEL_GRACE_MS = 2_000;
 const PROGRESS_MS = 1_000;
 

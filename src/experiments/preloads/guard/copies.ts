@@ -1,0 +1,121 @@
+/** Private copies of files, links and folders, from which they can be put back. */
+
+import { hash } from 'node:crypto';
+import fs, { type Stats } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { MIB } from '#common/quantity';
+import { attempt } from '../../machine/attempt.ts';
+import { realEntry } from './file-steps.ts';
+
+/** The most that one run keeps. */
+export const MAX_COPIES = { bytes: 64 * MIB, entries: 2_000 };
+const MAX_HASHED_BYTES = MIB;
+
+export interface TemporaryFolder extends Disposable {
+  readonly path: string;
+}
+
+export interface Copy {
+  readonly stats: Stats;
+  /** Where a file's copy is, or what a link points to. A folder is saved without its content. */
+  readonly content: string;
+}
+
+export class Copies implements Disposable {
+  readonly #newFolder: () => TemporaryFolder;
+  #folder: TemporaryFolder | undefined;
+  #room = { ...MAX_COPIES };
+  #count = 0;
+
+  constructor(newFolder: () => TemporaryFolder) {
+    this.#newFolder = newFolder;
+  }
+
+  /** Whether there is room for all of them. */
+  fits(all: readonly Stats[]): boolean {
+    const bytes = all.reduce((sum, stats) => sum + bytesOf(stats), 0);
+    return all.length <= this.#room.entries && bytes <= this.#room.bytes;
+  }
+
+  /** Undefined if it cannot be read, or the disk is full. */
+  save(path: string, stats: Stats): Copy | undefined {
+    const content = attempt(() =>
+      stats.isFile() ? this.#copy(path) : stats.isSymbolicLink() ? fs.readlinkSync(path) : '',
+    );
+    if (content === undefined) return undefined;
+    this.#room.entries--;
+    this.#room.bytes -= bytesOf(stats);
+    return { stats, content };
+  }
+
+  discard({ stats, content }: Copy): void {
+    if (stats.isFile()) attempt(() => fs.rmSync(content));
+    this.#room.entries++;
+    this.#room.bytes += bytesOf(stats);
+  }
+
+  /** Discards all copies. New ones can be made afterward. */
+  [Symbol.dispose](): void {
+    this.#folder?.[Symbol.dispose]();
+    this.#folder = undefined;
+    this.#room = { ...MAX_COPIES };
+  }
+
+  #copy(path: string): string {
+    this.#folder ??= this.#newFolder();
+    const folder = join(this.#folder.path, 'copies');
+    fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
+    const copy = join(folder, String(++this.#count));
+    fs.copyFileSync(path, copy, fs.constants.COPYFILE_FICLONE);
+    return copy;
+  }
+}
+
+/**
+ * A file that still exists is written in place, so its other hard links get the content too.
+ * @param movedTo where it was last moved. If it is still there unchanged, it is moved back.
+ * @throws if something else is in the way, or the disk refuses
+ */
+export function putBack(path: string, { stats, content }: Copy, movedTo: string | undefined): void {
+  fs.mkdirSync(dirname(path), { recursive: true });
+  if (realEntry(path) !== path) throw new Error('a link has taken the place of its folder');
+  const moved = movedTo === undefined ? undefined : statsOf(movedTo);
+  const isIntact = moved?.isDirectory() ? moved.ino === stats.ino : versionOf(moved) === versionOf(stats);
+  if (movedTo !== undefined && isIntact) {
+    fs.renameSync(movedTo, path);
+    return;
+  }
+  if (stats.isDirectory()) fs.mkdirSync(path);
+  else {
+    if (!stats.isFile() || !statsOf(path)?.isFile()) fs.rmSync(path, { force: true });
+    if (stats.isFile()) fs.copyFileSync(content, path);
+    else fs.symlinkSync(content, path);
+  }
+  // Only root may give a file away.
+  attempt(() => fs.lchownSync(path, stats.uid, stats.gid));
+  if (!stats.isSymbolicLink()) fs.chmodSync(path, stats.mode);
+  attempt(() => fs.lutimesSync(path, stats.atimeMs / 1_000, stats.mtimeMs / 1_000));
+}
+
+/** Undefined unless there is a file, a link or a folder. */
+export function statsOf(path: string): Stats | undefined {
+  const stats = attempt(() => fs.lstatSync(path, { throwIfNoEntry: false }));
+  return stats?.isFile() || stats?.isDirectory() || stats?.isSymbolicLink() ? stats : undefined;
+}
+
+/** It changes when a file is written or replaced. */
+export function versionOf(stats: Stats | undefined): string | undefined {
+  return stats && `${stats.dev} ${stats.ino} ${stats.size} ${stats.mtimeMs}`;
+}
+
+/** It is equal for files of equal content. Large ones are only compared by their size. */
+export function fingerprintOf(path: string, stats: Stats): string | undefined {
+  if (!stats.isFile()) return attempt(() => fs.readlinkSync(path));
+  return stats.size > MAX_HASHED_BYTES
+    ? String(stats.size)
+    : attempt(() => hash('sha256', fs.readFileSync(path)));
+}
+
+function bytesOf(stats: Stats): number {
+  return stats.isFile() ? stats.size : 0;
+}

@@ -1,0 +1,291 @@
+/**
+ * Keeps a delay from costing the user a file. In a run with faults, a path that existed before the experiment is saved
+ * before a process destroys it. If the process then ends during a delay and leaves the path damaged, it is put back.
+ */
+
+import { readdirSync, type Stats } from 'node:fs';
+import { join } from 'node:path';
+import { errorReason } from '#common/errors';
+import { nowMs } from '../../clock.ts';
+import { attempt } from '../../machine/attempt.ts';
+import { filesWrittenBy, hasEnded } from '../../machine/process-state.ts';
+import type { PreloadedProcess } from '../processes.ts';
+import type { ReportOf } from '../protocol.ts';
+import { Copies, MAX_COPIES, putBack, statsOf, type TemporaryFolder } from './copies.ts';
+import { stepOf } from './file-steps.ts';
+import { GuardedPath } from './guarded-path.ts';
+import type { Originals } from './originals.ts';
+import { type DelayState, type Exit, Writer } from './writer.ts';
+
+/** During a delay, the open files of the writers are looked at this often. */
+const SAMPLE_MS = 10;
+const MAX_NAMED = 3;
+
+export interface GuardHost {
+  readonly originals: Originals;
+  readonly delays: DelayState;
+  newFolder(): TemporaryFolder;
+  /** How the user knows a path. */
+  nameOf(path: string): string;
+  report(sentence: string): void;
+}
+
+export class FileGuard implements Disposable {
+  readonly #host: GuardHost;
+  readonly #copies: Copies;
+  readonly #paths = new Map<string, GuardedPath>();
+  readonly #unsaved = new Set<GuardedPath>();
+  /** By their process ids. */
+  readonly #writers = new Map<number, Writer>();
+  /** A run without faults only shows what the test does by itself. */
+  #mode: 'off' | 'learning' | 'saving' = 'off';
+  #whileSaving = new DisposableStack();
+  /** Since when processes are being ended because of a delay. */
+  #cutMs = Infinity;
+  #lastWriteMs = 0;
+
+  constructor(host: GuardHost) {
+    this.#host = host;
+    this.#copies = new Copies(host.newFolder);
+  }
+
+  get lastWriteMs(): number {
+    const isBusy = this.#writers.values().some(({ isGone, calls }) => !isGone && calls.size > 0);
+    return isBusy ? nowMs() : this.#lastWriteMs;
+  }
+
+  /** Forgets the run before. */
+  beginRun(): void {
+    this[Symbol.dispose]();
+    this.#mode = 'learning';
+  }
+
+  /** Notes that the run has faults. */
+  arm(): void {
+    if (this.#mode !== 'learning') return;
+    this.#mode = 'saving';
+    this.#paths.clear();
+    this.#whileSaving.use(setInterval(() => this.#sample(), SAMPLE_MS).unref());
+    // A server may exit amid a run. The copies are removed by a later listener.
+    const repair = (): void => this.endRun();
+    process.prependListener('exit', repair);
+    this.#whileSaving.defer(() => process.off('exit', repair));
+  }
+
+  /** Called before the delays that outlast the command are ended. */
+  endCommand(exit: Exit): void {
+    for (const writer of this.#writers.values()) {
+      if (writer.isCommand) writer.exit ??= exit;
+      writer.isUnheard = writer.isDelayed(this.#host.delays);
+    }
+    this.#noteEnded();
+  }
+
+  /** Puts back what delays have damaged. It may be called again, once the services have stopped too. */
+  endRun(): void {
+    this.#noteEnded();
+    if (this.#mode === 'learning')
+      for (const { path, habit } of this.#paths.values()) this.#host.originals.noteHabit(path, habit);
+    this.#mode = 'off';
+    this.#repair();
+  }
+
+  [Symbol.dispose](): void {
+    this.#whileSaving.dispose();
+    this.#whileSaving = new DisposableStack();
+    this.#copies[Symbol.dispose]();
+    this.#paths.clear();
+    this.#unsaved.clear();
+    for (const [pid, { isGone }] of this.#writers) if (isGone) this.#writers.delete(pid);
+    this.#cutMs = Infinity;
+  }
+
+  follow(speaker: PreloadedProcess): Writer {
+    const writer = new Writer(speaker.name, speaker.pid, speaker.origin === 'command');
+    this.#writers.set(speaker.pid, writer);
+    speaker.onGone(() => this.#noteEnd(writer));
+    return writer;
+  }
+
+  noteSignal(): void {
+    this.#cutMs = Math.min(this.#cutMs, nowMs());
+  }
+
+  noteExit(pid: number, exit: Exit | undefined): void {
+    const writer = this.#writers.get(pid);
+    if (writer) writer.exit = exit;
+  }
+
+  /** Notes a call that may still be held. */
+  noteCall(writer: Writer, report: ReportOf<'file'>): void {
+    const step = stepOf(report);
+    if (step === undefined) return;
+    writer.calls.set(report.call, { step, hasBegun: false });
+    this.#paths.get(step.target ?? '')?.writers.add(writer);
+  }
+
+  /** Saves what a call is about to destroy. */
+  beginCall(writer: Writer, number: number): void {
+    const call = writer.calls.get(number);
+    if (call === undefined || writer.isGone) return;
+    const { destroys, source, target = '' } = call.step;
+    const destroyed = this.#mode === 'off' ? [] : destroys.flatMap((path) => this.#guardTree(path));
+    for (const guarded of [...destroyed, this.#paths.get(target)]) {
+      if (guarded === undefined) continue;
+      if (guarded.lastWriter !== writer) guarded.isOpen = undefined;
+      guarded.writers.add(writer);
+      guarded.lastWriter = writer;
+      if (guarded.path === source) guarded.movedTo = target;
+    }
+    call.hasBegun = true;
+    this.#releaseIfUnsafe(writer);
+  }
+
+  endCall(writer: Writer, number: number): void {
+    if (writer.calls.delete(number)) this.#lastWriteMs = nowMs();
+  }
+
+  /** Notes that an operation is held. @returns what to call when it goes on */
+  hold(writer: Writer): () => void {
+    writer.held++;
+    this.#sampleOf(writer);
+    return () => {
+      writer.held--;
+      // It may close its files and end before the next sample.
+      if (!writer.isGone) for (const guarded of this.#leftBy(writer)) guarded.isOpen = undefined;
+    };
+  }
+
+  /** Whether a process has destroyed a path that could not be saved, and that is not whole again. */
+  isUnsafe(writer: Writer): boolean {
+    for (const guarded of this.#unsaved) {
+      if (!guarded.writers.has(writer)) continue;
+      const isDue = writer.calls
+        .values()
+        .some(({ step, hasBegun }) => hasBegun && step.destroys.includes(guarded.path));
+      if (isDue || !guarded.isWhole(this.#cutMs)) return true;
+      this.#forget(guarded);
+    }
+    return false;
+  }
+
+  /** The socket of a process is seen to close only some turns of the event loop after its end. */
+  #noteEnded(): void {
+    if (this.#paths.size === 0) return;
+    for (const writer of this.#writers.values())
+      if (!writer.isGone && hasEnded(writer.pid)) this.#noteEnd(writer);
+  }
+
+  #noteEnd(writer: Writer): void {
+    if (writer.isGone) return;
+    if (writer.noteEnd(this.#host.delays)) this.noteSignal();
+    for (const guarded of this.#leftBy(writer)) guarded.noteLeft();
+  }
+
+  /** A folder is guarded entry by entry. If they are too many or too large, it is guarded as one, without a copy. */
+  #guardTree(root: string): GuardedPath[] {
+    const [known, fresh]: [GuardedPath[], [string, Stats][]] = [[], []];
+    const paths = [root];
+    for (const path of paths) {
+      const stats = statsOf(path);
+      const { originals } = this.#host;
+      const isSpared = this.#mode === 'saving' && originals.habitOf(path) === 'cleared';
+      if (!originals.has(path, stats) || isSpared) continue;
+      const guarded = this.#stillGuarded(path);
+      if (guarded) known.push(guarded);
+      else if (stats) fresh.push([path, stats]);
+      if (fresh.length > MAX_COPIES.entries) break;
+      if (stats?.isDirectory() && !guarded?.isUnsaved)
+        for (const name of attempt(() => readdirSync(path)) ?? []) paths.push(join(path, name));
+    }
+    if (this.#mode === 'learning' || this.#copies.fits(fresh.map(([, stats]) => stats)))
+      return [...known, ...fresh.map(([path, stats]) => this.#guard(path, stats, true))];
+    const stats = statsOf(root);
+    return stats ? [...known, this.#guard(root, stats, false)] : known;
+  }
+
+  /** A path that has become whole again is saved anew, so that a completed write is never undone. */
+  #stillGuarded(path: string): GuardedPath | undefined {
+    const guarded = this.#paths.get(path);
+    if (guarded === undefined || !guarded.isWhole(this.#cutMs)) return guarded;
+    if (this.#mode === 'learning') guarded.hadStandIn ||= guarded.differs;
+    if (this.#mode === 'learning' || (this.#host.originals.habitOf(path) === 'borrowed' && guarded.differs))
+      return guarded;
+    this.#forget(guarded);
+    return undefined;
+  }
+
+  #guard(path: string, stats: Stats, hasRoom: boolean): GuardedPath {
+    const isCompared = this.#mode === 'learning' || this.#host.originals.habitOf(path) === 'borrowed';
+    const guarded = new GuardedPath(path, stats, isCompared);
+    this.#paths.set(path, guarded);
+    if (this.#mode === 'learning') return guarded;
+    guarded.copy = hasRoom ? this.#copies.save(path, stats) : undefined;
+    guarded.isUnsaved = guarded.copy === undefined;
+    if (guarded.isUnsaved) this.#unsaved.add(guarded);
+    return guarded;
+  }
+
+  #forget(guarded: GuardedPath): void {
+    if (guarded.copy) this.#copies.discard(guarded.copy);
+    if (this.#paths.get(guarded.path) === guarded) this.#paths.delete(guarded.path);
+    this.#unsaved.delete(guarded);
+  }
+
+  #leftBy(writer: Writer): GuardedPath[] {
+    return [...this.#paths.values().filter(({ lastWriter }) => lastWriter === writer)];
+  }
+
+  #sample(): void {
+    if (this.#paths.size === 0 || !this.#host.delays.areRecent) return;
+    for (const writer of this.#writers.values()) {
+      if (writer.isGone) continue;
+      this.#sampleOf(writer);
+      this.#releaseIfUnsafe(writer);
+    }
+  }
+
+  /** Where open files cannot be listed, a file counts as open while a write to it is held. */
+  #sampleOf(writer: Writer): void {
+    const paths = this.#leftBy(writer);
+    const open = paths.length > 0 ? filesWrittenBy(writer.pid) : undefined;
+    const isWaiting = (path: string): boolean =>
+      writer.calls
+        .values()
+        .some(({ step }) => step.fills && step.destroys.length === 0 && step.target === path);
+    for (const guarded of paths)
+      guarded.isOpen = open ? open.has(guarded.path) : guarded.isOpen || isWaiting(guarded.path);
+  }
+
+  /** A delay may have begun before the process became unsafe, or at the event of another process. */
+  #releaseIfUnsafe(writer: Writer): void {
+    const { delays } = this.#host;
+    if (this.#unsaved.size > 0 && writer.isDelayed(delays) && this.isUnsafe(writer)) delays.release();
+  }
+
+  #repair(): void {
+    const { originals, nameOf, report } = this.#host;
+    const names: string[] = [];
+    // A folder comes before what is in it.
+    for (const guarded of [...this.#paths.values()].sort((a, b) => a.path.length - b.path.length)) {
+      const { path, copy, movedTo, isUnsaved } = guarded;
+      if (!(copy || isUnsaved) || !guarded.isDamaged(originals.habitOf(path), this.#cutMs)) continue;
+      try {
+        if (copy === undefined) throw new Error('it could not be saved');
+        putBack(path, copy, movedTo);
+        const name = nameOf(path);
+        if (!names.some((folder) => name.startsWith(`${folder}/`))) names.push(name);
+      } catch (error) {
+        report(`${DAMAGE} ${nameOf(path)} ${STATES}, and it cannot be put back: ${errorReason(error)}.`);
+      }
+      this.#forget(guarded);
+    }
+    if (names.length === 0) return;
+    const more = names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '';
+    const listed = names.toSorted().slice(0, MAX_NAMED).join(', ') + more;
+    report(`${DAMAGE} ${listed} ${STATES}, so ${names.length > 1 ? 'they were' : 'it was'} put back.`);
+  }
+}
+
+const DAMAGE = 'a process ended during a delay and left';
+const STATES = 'missing, empty or unfinished';

@@ -1,0 +1,93 @@
+/** The delays of the current run. They end before any process gets a signal, so that no late operation is lost. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { nowMs } from '../clock.ts';
+import { isDelay } from '../faults/actions.ts';
+import type { ArmedFault } from '../faults/armed-fault.ts';
+import type { Firing } from '../faults/firing.ts';
+import { postponeWatchers } from '../processes/posix-tree.ts';
+
+/** For this long after a delay, its operation and the steps that follow may still be due. */
+const RECENT_MS = 250;
+/** They count as done once no file was written for `quietMs`. */
+const CATCH_UP = { quietMs: 150, mostMs: 1_500, pollMs: 10 };
+
+/** What is known of the processes that may have been delayed. */
+export interface Writers {
+  /** When one of them last changed a file. It is now while such a call is under way. */
+  readonly lastWriteMs: number;
+  /** Notes that signals follow a delay, so that a process which ends from now on may have been cut short. */
+  noteSignal(): void;
+}
+
+export class Delays {
+  readonly #writers: () => Writers | undefined;
+  #faults: ArmedFault[] = [];
+  #ending: Promise<void> | undefined;
+  #isPostponing = false;
+
+  constructor(writers: () => Writers | undefined) {
+    this.#writers = writers;
+  }
+
+  get areActive(): boolean {
+    return this.#firings.some(({ endMs }) => endMs === undefined);
+  }
+
+  /** Whether one is active, or has just ended. */
+  get areRecent(): boolean {
+    return this.#firings.some(({ endMs = Infinity }) => endMs > nowMs() - RECENT_MS);
+  }
+
+  isPaused(name: string): boolean {
+    return this.#firings.some(
+      ({ fault, hit, endMs }) => fault.action === 'pause' && endMs === undefined && hit.includes(name),
+    );
+  }
+
+  /** Forgets the faults of the run before. */
+  beginRun(): void {
+    this.#faults = [];
+    this.#ending = undefined;
+  }
+
+  add(fault: ArmedFault): void {
+    this.#faults.push(fault);
+    void fault.fired.then(() => this.#postponeWatchers());
+  }
+
+  /** Ends those that have begun. Other faults may still fire. */
+  release(): void {
+    for (const fault of this.#faults) if (fault.firing) void fault.end();
+  }
+
+  /** Ends them all, and lets no further fault fire. Resolves once signals may be sent, which is at once if none is recent. */
+  end(): Promise<void> {
+    for (const fault of this.#faults) void fault.end();
+    if (this.areRecent)
+      this.#ending ??= this.#catchUp().finally(() => {
+        this.#ending = undefined;
+      });
+    return this.#ending ?? Promise.resolve();
+  }
+
+  get #firings(): Firing[] {
+    return this.#faults.flatMap(({ fault, firing }) => (firing && isDelay(fault.action) ? firing : []));
+  }
+
+  async #catchUp(): Promise<void> {
+    const startMs = nowMs();
+    const endedMs = Math.max(...this.#firings.map(({ endMs = startMs }) => endMs));
+    const quietAt = (): number => Math.max(endedMs, this.#writers()?.lastWriteMs ?? 0) + CATCH_UP.quietMs;
+    while (nowMs() < Math.min(quietAt(), startMs + CATCH_UP.mostMs)) await sleep(CATCH_UP.pollMs);
+    this.#writers()?.noteSignal();
+  }
+
+  async #postponeWatchers(): Promise<void> {
+    if (this.#isPostponing || !this.areRecent) return;
+    this.#isPostponing = true;
+    using _postponed = postponeWatchers();
+    while (this.areRecent) await sleep(RECENT_MS, undefined, { ref: false });
+    this.#isPostponing = false;
+  }
+}
