@@ -50,9 +50,12 @@ function api(
   return { access, flexible, latest, request: parse(request), response: parse(response) };
 }
 
-const TOPIC = 'topic@-12 topicId@13-';
-const COMMITTED = '[ topic [ partition offset 4@5- s error ] ]';
-const RESULTS = '[ topic [ partition error ] ]';
+/** A topic has its name before some version, and its id from then on. */
+const topicIdFrom = (version: number): string => `topic@-${version - 1} topicId@${version}-`;
+
+const TOPIC = topicIdFrom(13);
+const COMMITTED = `${topicIdFrom(10)} [ partition offset 4@5- s error ]`;
+const RESULTS = '[ partition error ]';
 
 export const APIS: Readonly<Record<string, Api>> = {
   Produce: api(
@@ -72,7 +75,7 @@ export const APIS: Readonly<Record<string, Api>> = {
   ListOffsets: api(
     'read',
     6,
-    10,
+    11,
     '4 1@2- [ topic [ partition 4@4- 8 4@-0 ] ]',
     '4@2- [ topic [ partition error (@-0 8 ) 8@1- offset@1- 4@4- ] ]',
   ),
@@ -86,17 +89,18 @@ export const APIS: Readonly<Record<string, Api>> = {
   OffsetCommit: api(
     'write',
     8,
-    9,
-    'group 4@1- s@1- s@7- 8@2-4 [ topic [ partition offset 4@6- 8@1-1 s ] ]',
-    `4@3- ${RESULTS}`,
+    10,
+    `group 4@1- s@1- s@7- 8@2-4 [ ${topicIdFrom(10)} [ partition offset 4@6- 8@1-1 s ] ]`,
+    `4@3- [ ${topicIdFrom(10)} ${RESULTS} ]`,
   ),
   OffsetFetch: api(
     'read',
     6,
-    9,
-    'group@-7 [@-7 topic ( 4 ) ] [@8- group s@9- 4@9- [ topic ( 4 ) ] ]',
-    `4@3- ${COMMITTED.replace('[', '[@-7')} error@2-7 [@8- s ${COMMITTED} error ]`,
+    10,
+    `group@-7 [@-7 topic ( 4 ) ] [@8- group s@9- 4@9- [ ${topicIdFrom(10)} ( 4 ) ] ]`,
+    `4@3- [@-7 ${COMMITTED} ] error@2-7 [@8- s [ ${COMMITTED} ] error ]`,
   ),
+  OffsetDelete: api('write', 1, 0, 'group [ topic [ partition ] ]', `error 4 [ topic ${RESULTS} ]`),
   FindCoordinator: api(
     'none',
     3,
@@ -121,14 +125,20 @@ export const APIS: Readonly<Record<string, Api>> = {
   ),
   DeleteTopics: api('write', 4, 6, '(@-5 topic ) [@6- topic 16 ]', '4@1- [ topic 16@6- error message@5- ]'),
   InitProducerId: api('none', 2, 5, 'name', '4 error'),
-  AddPartitionsToTxn: api('write', 3, 3, 'transaction 10 [ topic ( 4 ) ]', `4 ${RESULTS}`),
+  AddPartitionsToTxn: api(
+    'write',
+    3,
+    5,
+    'transaction@-3 10@-3 [@-3 topic ( 4 ) ] [@4- transaction 11 [ topic ( 4 ) ] ]',
+    `4 [@-3 topic ${RESULTS} ] error@4- [@4- s [ topic ${RESULTS} ] ]`,
+  ),
   AddOffsetsToTxn: api('write', 3, 4, 'transaction 10 group', '4 error'),
   EndTxn: api('write', 3, 5, 'transaction 10 commit', '4 error'),
   TxnOffsetCommit: api(
     'write',
     3,
-    5,
-    's group 10 4@3- s@3- s@3- [ topic [ partition offset 4@2- s ] ]',
-    `4 ${RESULTS}`,
+    6,
+    `s group 10 4@3- s@3- s@3- [ ${topicIdFrom(6)} [ partition offset 4@2- s ] ]`,
+    `4 [ ${topicIdFrom(6)} ${RESULTS} ]`,
   ),
 };

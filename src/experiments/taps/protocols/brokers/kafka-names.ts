@@ -14,11 +14,12 @@ export const API_NAMES: readonly string[] = `
   DescribeQuorum AlterPartition UpdateFeatures Envelope FetchSnapshot DescribeCluster DescribeProducers
   BrokerRegistration BrokerHeartbeat UnregisterBroker DescribeTransactions ListTransactions
   AllocateProducerIds ConsumerGroupHeartbeat ConsumerGroupDescribe ControllerRegistration
-  GetTelemetrySubscriptions PushTelemetry AssignReplicasToDirs ListClientMetricsResources
+  GetTelemetrySubscriptions PushTelemetry AssignReplicasToDirs ListConfigResources
   DescribeTopicPartitions ShareGroupHeartbeat ShareGroupDescribe ShareFetch ShareAcknowledge AddRaftVoter
   RemoveRaftVoter UpdateRaftVoter InitializeShareGroupState ReadShareGroupState WriteShareGroupState
   DeleteShareGroupState ReadShareGroupStateSummary StreamsGroupHeartbeat StreamsGroupDescribe
-  DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets`
+  DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets
+  StreamsGroupTopologyDescriptionUpdate UnregisterController`
   .trim()
   .split(/\s+/);
 
@@ -54,7 +55,9 @@ const ERRORS = `
   MISMATCHED_ENDPOINT_TYPE UNSUPPORTED_ENDPOINT_TYPE UNKNOWN_CONTROLLER_ID UNKNOWN_SUBSCRIPTION_ID
   TELEMETRY_TOO_LARGE INVALID_REGISTRATION TRANSACTION_ABORTABLE INVALID_RECORD_STATE
   SHARE_SESSION_NOT_FOUND INVALID_SHARE_SESSION_EPOCH FENCED_STATE_EPOCH INVALID_VOTER_KEY
-  DUPLICATE_VOTER VOTER_NOT_FOUND`
+  DUPLICATE_VOTER VOTER_NOT_FOUND INVALID_REGULAR_EXPRESSION REBOOTSTRAP_REQUIRED STREAMS_INVALID_TOPOLOGY
+  STREAMS_INVALID_TOPOLOGY_EPOCH STREAMS_TOPOLOGY_FENCED SHARE_SESSION_LIMIT_REACHED GROUP_DELETION_FAILED
+  STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED CONTROLLER_ID_NOT_REGISTERED`
   .trim()
   .split(/\s+/);
 
