@@ -128,6 +128,42 @@
     - end: '/^(?:[✔﹣⚠ℹ] |✖ failing tests:|test at )/'
     - message: '/^(?<message>\[?\w{0,100}(?:Error|Exception)\b.*|''test .*)/'
 
+- name: Mocha
+  marker: '/\d passing \(\d{1,9}(?:ms|[smhd])\)|Exception during run: \w{0,40}Error\b/'
+  dialect: mocha
+  suites_as_tests: true
+  names:
+    - passed: '/^[✔✓√] (?<name>.{1,400}?)(?: \(\d{1,9}ms\)|: \d{1,9}ms)?$/'
+    - skipped: '/^- (?<name>\S.{0,400})$/'
+  lines:
+    - pass: '/^[✔✓√] (?<name>.{1,400}?)(?: \(\d{1,9}ms\)|: \d{1,9}ms)?$/'
+    - listed: '/^\d{1,9}\) (?<name>.+)/'
+    - totals: '/^\d{1,9} (?:passing \(\d{1,9}(?:ms|[smhd])\)|pending|failing)$/'
+    - abort: '/^Exception during run: (?<message>\w{0,40}Error\b.*)/'
+
+- name: AVA
+  marker: '/✘ (?:\[(?:fail\]: |unexpected pass\]: |postcondition failure )|Couldn’t find any |\S{1,300} exited (?:with a non-zero|due to))|\d (?:tests? (?:passed|failed|skipped|todo|remained pending)|known failures?)\b/'
+  dialect: ava
+  suites_as_tests: true
+  names:
+    - skipped: '/^(?:- \[(?:skip|todo)\]|✔ \[expected fail\]) (?<name>.{1,400}?)(?: \(\d[\d.hms ]{1,20}\))?$/'
+    - passed: '/^✔ (?<name>.{1,400}?)(?: \(\d[\d.hms ]{1,20}\))?$/'
+  lines:
+    - skip: '/^(?:- \[(?:skip|todo)\]|✔ \[expected fail\]) /'
+    - pass: '/^✔ /'
+    - suite_fail: '/^✘ \[fail\]: (?<name>(?:.{1,300} › )?(?:before|after(?:\.always)?) (?:hook|function)\b.*)/'
+    - suite_fail: '/^✘ \[postcondition failure after the test file\]: (?<name>.+)/'
+    - fail: '/^✘ \[(?:fail|unexpected pass|postcondition failure after a test)\]: (?<name>.+)/'
+    - abort: '/^(?:Uncaught exception|Unhandled rejection) in \S{1,300}\.[cm]?[jt]sx?$/'
+    - abort: '/^✘ (?<message>Exiting due to process\.exit.*|\S{1,300} exited (?:with a non-zero|due to) .+)/'
+    - run_fail: '/^✘ (?<message>Timed out while running tests|Exiting due to SIGINT|Couldn’t find any .+|No tests found in .+)/'
+    - cut_off: '/^◌ (?<name>.+)/'
+    - list: '/^─$/'
+    - totals: '/^\d{1,9} (?:tests? (?:passed|failed|skipped|todo|remained pending after a timeout)|(?:hook|lifecycle function)s? failed|known failures?|unhandled rejections?|uncaught exceptions?)$/'
+    - message: '/^(?<message>\w{0,100}Error(?: \[\w{1,100}\])?: .+|Difference \(- actual, \+ expected\):|Value is not .{1,40}:)/'
+    - more: '/^(?<message>[-+] .+)/'
+    - noise: '/^(?:› \S|ℹ |✘ \d{1,9} tests? remaining in )/'
+
 - name: TAP
   marker: '/TAP version 1\d|(?:^|\s)not ok \d{1,9} |(?:^|\n)1\.\.\d{1,9}(?:\r?\n|$)/'
   names:
@@ -190,6 +226,30 @@
     - reason: '/^e: (?:\S{1,300}[\/\\])?(?<message>\w{1,100}\.kts?:.+)/'
     - reason: '/^(?:> )?(?<message>Execution failed for task .+|Process ''.{1,300} finished with non-zero .+|No tests found for .+)/'
     - progress: '/^> Task /'
+
+- name: cargo-nextest
+  marker: '/Starting \d{1,9} tests? across \d{1,9} binar|Summary \[ {0,9}[\d.]{1,12}s\] \d/'
+  wraps: cargo test
+  names:
+    - passed: '/^(?:TRY \d{1,9} )?(?:PASS|LEAK|TIMEOUT-PASS|TMPASS) \[[ \d.]{1,20}s\] (?:\[[ \d\/]{1,20}\] )?(?:\([ \d\/─-]{1,20}\) )?(?<suite>\S{1,200}) (?<name>\S.{0,400})$/'
+    - skipped: '/^SKIP \[ {1,20}\] (?:\[[ \d\/]{1,20}\] )?(?:\([ \d\/─-]{1,20}\) )?(?<suite>\S{1,200}) (?<name>\S.{0,400})$/'
+  lines:
+    - begin: '/^Starting \d{1,9} tests? across \d{1,9} binar/'
+    - start: '/^START \[ {1,20}\] (?:\[[ \d\/]{1,20}\] )?(?:\([ \d\/─-]{1,20}\) )?(?<suite>\S{1,200}) (?<name>\S.{0,400})$/'
+    - pass: '/^(?:TRY \d{1,9} )?(?:PASS|LEAK|TIMEOUT-PASS|TMPASS) \[[ \d.]{1,20}s\] (?:\[[ \d\/]{1,20}\] )?(?:\([ \d\/─-]{1,20}\) )?(?<suite>\S{1,200}) (?<name>\S.{0,400})$/'
+    - skip: '/^SKIP \[ {1,20}\] /'
+    - rerun: '/^FLAKY \d{1,9}\/\d{1,9} \[ {0,9}(?<seconds>[\d.]{1,12})s\] (?:\[[ \d\/]{1,20}\] )?(?:\([ \d\/─-]{1,20}\) )?(?<suite>\S{1,200}) (?<name>\S.{0,400})$/'
+    - fail: '/^(?:TRY \d{1,9} )?(?:X?FAIL(?: \+ LEAK)?|FL\+LK|LEAK-FAIL|LKFAIL|TIMEOUT|TMT|ABORT|(?:ABORT )?SIG ?[A-Z\d]{1,9}|ABRT|SEGV|KILL|TERM|INT|HUP|QUIT|ILL|TRAP|BUS|FPE|PIPE|ALRM) \[ {0,9}(?<seconds>[\d.]{1,12})s\] (?:\[[ \d\/]{1,20}\] )?(?:\([ \d\/─-]{1,20}\) )?(?<suite>\S{1,200}) (?<name>\S.{0,400})$/'
+    - totals: '/^(?:Summary|Stress test) \[[ \d.]{1,20}s\] (?:iteration [\d\/]{1,20}: )?(?<total>\d{1,9})(?:\/\d{1,9})? tests? run: /'
+    - run_fail: '/^error: (?<message>test run failed|no tests to run)$/'
+    - output: '/^(?:(?:stdout|stderr|output) ───$|[─-]{3,4} (?:STDOUT|STDERR|OUTPUT): )/'
+    - message: '/^thread .{1,300} panicked at (?:\S{1,300}:$|(?<message>.+))/'
+    - message: '/^(?<message>Error: .+)/'
+    - message: '/^\((?<message>test (?:timed out|aborted .{1,200}))\)$/'
+    - more: '/^(?<message>(?:left|right): .+)/'
+    # nextest does not run the tests in documentation, so `cargo test --doc` often follows it.
+    - end: '/^(?:Doc-tests |Finished `)/'
+    - noise: '/^(?:running 1 test$|test result: |test \S{1,400} \.\.\. |failures:$|(?:TRY \d{1,9} )?(?:SLOW|TERMINATING|TRMNTG) \[>|Cancell?ing due to |Running \[ |Summary \[)/'
 
 - name: cargo test
   marker: '/test result: (?:ok|FAILED)\. \d| \.\.\. FAILED|Running (?:unittests )?\S{1,200}\.rs \(|error: (?:could not compile `|test failed, to rerun)/'

@@ -45,6 +45,12 @@ export const runnersFile = z
         .boolean()
         .default(false)
         .describe('Whether its count of passed tests leaves out flaky ones'),
+      suites_as_tests: z
+        .boolean()
+        .default(false)
+        .describe('Whether its count of failed tests includes failed suites'),
+      wraps: z.string().optional().describe('The runner whose lines are part of the output of its tests'),
+      dialect: z.enum(['ava', 'mocha']).optional().describe('The code that reads its lines in their context'),
       fallback: z
         .boolean()
         .default(false)

@@ -8,16 +8,32 @@ import { hasTests, type TestResults } from './results.ts';
 import { type OutputLine, RunnerReader } from './runner-reader.ts';
 import { MAX_LINE_CHARS, runners } from './runners.ts';
 
+/** After one of these roles, a runner shows what a test printed. */
+const OPENS_OUTPUT = new Set(['start', 'output']);
+const WITHIN_OUTPUT = new Set([undefined, 'message', 'more', 'noise']);
+
 export class OutputReader {
   readonly #readers = runners().map((runner) => ({ runner, reader: new RunnerReader(runner) }));
   readonly #goEvents = new GoEventReader();
 
+  /** The runner that another one has started for the present test, as nextest starts that of `cargo test`. */
+  #wrapped: string | undefined;
+
   add(line: OutputLine): void {
-    const texts = line.texts.map((text) => stripEscapes(text.slice(0, MAX_LINE_CHARS)).trim());
+    const texts = line.texts.map(asShown);
     const json = line.texts.find((text) => text.startsWith('{') && text.includes('"Action"'));
     const event = json && parseJsonLine(json);
     if (isObject(event) && ('Package' in event || 'ImportPath' in event)) this.#goEvents.add(event, line);
-    else for (const { reader } of this.#readers) reader.add({ ...line, texts });
+    else this.#addText({ ...line, texts });
+  }
+
+  #addText(line: OutputLine): void {
+    for (const { runner, reader } of this.#readers) {
+      if (runner.name === this.#wrapped) continue;
+      const role = reader.add(line);
+      if (runner.wraps !== undefined && !WITHIN_OUTPUT.has(role))
+        this.#wrapped = OPENS_OUTPUT.has(role ?? '') ? runner.wraps : undefined;
+    }
   }
 
   results(): TestResults[] {
@@ -28,4 +44,10 @@ export class OutputReader {
     const known = [...resultsOf(false), ...this.#goEvents.results()];
     return known.some(hasTests) ? known : [...known, ...resultsOf(true)];
   }
+}
+
+/** A line without colors and indentation, and without what a carriage return has overwritten. */
+function asShown(line: string): string {
+  const text = stripEscapes(line.slice(0, MAX_LINE_CHARS)).trim();
+  return text.slice(text.lastIndexOf('\r') + 1).trimStart();
 }

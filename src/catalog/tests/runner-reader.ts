@@ -1,6 +1,9 @@
 /** Follows the output of one runner, by the roles of its lines. */
 
 import { isFrame } from '#formats/logs/stack-trace';
+import { AvaDialect } from './dialects/ava.ts';
+import type { Dialect } from './dialects/dialect.ts';
+import { MochaDialect } from './dialects/mocha.ts';
 import {
   hasTests,
   joinMessage,
@@ -44,13 +47,16 @@ type Groups = RunnerLine['groups'];
 const MAX_SEARCHED = 200;
 /** Outside a failure, a line with one of these roles may be the program's own or tell the order of the tests. */
 const OPEN_ROLES = new Set(['start', 'message', 'more', 'reason']);
+const DIALECTS = { ava: AvaDialect, mocha: MochaDialect };
 
 export class RunnerReader {
   readonly #runner: Runner;
+  readonly #dialect: Dialect | undefined;
   readonly #run = new RunState();
   readonly #counts = noCounts();
   /** The tests of the present package or suite that have not passed. */
   readonly #open = new Map<string, Test>();
+  readonly #keyed = new Map<string, Test>();
   readonly #groups = new Set<string>();
   readonly #failed: Test[] = [];
   readonly #failedByName = new Map<string, Test>();
@@ -65,6 +71,8 @@ export class RunnerReader {
   #failedBefore = 0;
   /** What the tests that are listed next have in common. */
   #list: Label | undefined;
+  /** Which of a line's texts the runner wrote, going by the last line with a role. */
+  #reading = 0;
   #lastLine = 0;
   #lastMessage: string | undefined;
   #suite = '';
@@ -72,17 +80,25 @@ export class RunnerReader {
 
   constructor(runner: Runner) {
     this.#runner = runner;
+    this.#dialect = runner.dialect && new DIALECTS[runner.dialect]();
   }
 
-  add(line: OutputLine): void {
+  /** @returns the line's role */
+  add(line: OutputLine): string | undefined {
     const [text = ''] = line.texts;
-    if (text === '') return;
+    if (text === '') return undefined;
     if (this.#expects === 'source' && line.line > this.#lastLine + 1) this.#expects = 'message';
     this.#lastLine = line.line;
     this.#isMarked ||= this.#runner.marker.test(text);
     const named = matchName(this.#runner, line.texts);
     if (named) this.#names[named.role === 'passed' ? 'passed' : 'skipped'].push(named.groups.name ?? '');
-    const match = matchLine(this.#runner, line.texts);
+    const alone = matchLine(this.#runner, line.texts);
+    if (alone) this.#reading = line.texts.indexOf(alone.text);
+    const written = line.texts[this.#reading] ?? text;
+    if (written === '') return undefined;
+    const match = this.#dialect ? this.#dialect.read(written, alone) : alone;
+    const revoked = match?.revoked === undefined ? -1 : this.#names.passed.lastIndexOf(match.revoked);
+    if (revoked >= 0) this.#names.passed.splice(revoked, 1);
     const isOfFailure = this.#test.failure !== undefined && this.#expects !== 'output';
     const { streams, fallback } = this.#runner;
     const isMessage = this.#expects === 'message' || this.#test.message.includes(text);
@@ -92,8 +108,9 @@ export class RunnerReader {
     if (match) {
       this.#followRun(match, line);
       this.#followTest(match, line);
-    } else if (this.#expects === 'message' && !isFrame(` ${text}`)) this.#addToMessage(text);
+    } else if (this.#expects === 'message' && !isFrame(` ${written}`)) this.#addToMessage(written);
     else if (this.#expects === 'output') this.#print(text);
+    return match?.role;
   }
 
   /** Notes that the runner has begun, where it prints no line for that. */
@@ -102,7 +119,7 @@ export class RunnerReader {
     this.#run.goOn();
   }
 
-  #followRun({ role, text, groups }: RunnerLine, line: OutputLine): void {
+  #followRun({ role, text, groups, key }: RunnerLine, line: OutputLine): void {
     const { name, message = '' } = groups;
     const failRun = (unit: 'build' | 'run'): void =>
       this.#run.fail({ ...failureAt(unit, line), name: this.#runner.name, message, output: [] });
@@ -143,7 +160,7 @@ export class RunnerReader {
         if (this.#failed.length === 0) this.#fail(this.#test, 'job', groups, line);
         break;
       case 'suite_fail':
-        this.#fail(this.#named(name ?? this.#suite), 'suite', groups, line);
+        this.#fail(this.#named(name ?? this.#suite, key), 'suite', groups, line);
         break;
       case 'package_pass':
       case 'package_fail':
@@ -154,7 +171,7 @@ export class RunnerReader {
     }
   }
 
-  #followTest({ role, groups }: RunnerLine, line: OutputLine): void {
+  #followTest({ role, groups, key }: RunnerLine, line: OutputLine): void {
     const { name, message = '' } = groups;
     switch (role) {
       case 'start':
@@ -179,7 +196,7 @@ export class RunnerReader {
       case 'cut_off': {
         const told = role === 'cut_off' && this.#lastMessage ? { message: this.#lastMessage } : groups;
         this.#run.addResult();
-        this.#fail(this.#named(name ?? ''), 'test', told, line);
+        this.#fail(this.#named(name ?? '', key), 'test', told, line);
         break;
       }
       case 'rerun': {
@@ -194,7 +211,7 @@ export class RunnerReader {
         this.#turnTo(newTest(''), 'details');
         break;
       case 'listed':
-        this.#addListed(name ?? '', groups, line);
+        this.#addListed(name ?? '', groups, line, key);
         break;
       case 'group':
         this.#groups.add(name ?? this.#test.name);
@@ -224,7 +241,8 @@ export class RunnerReader {
     this.#expects = expects;
   }
 
-  #named(name: string): Test {
+  #named(name: string, key?: string): Test {
+    if (key !== undefined) return this.#keyed.getOrInsert(key, newTest(name));
     // A runner that streams its output names each test in one way.
     const test =
       this.#open.get(name) ??
@@ -245,9 +263,9 @@ export class RunnerReader {
     else test.failure = { ...test.failure, hasPassedLater: true };
   }
 
-  #addListed(name: string, groups: Groups, line: OutputLine): void {
+  #addListed(name: string, groups: Groups, line: OutputLine, key: string | undefined): void {
     if (this.#list !== 'failed' && this.#list !== 'flaky') return void this.#turnTo(newTest(''), 'repeat');
-    const test = this.#named(name);
+    const test = this.#named(name, key);
     const hasFailed = test.isListed && test.outcome === 'failed';
     this.#fail(test, 'test', groups, line);
     Object.assign(test, { name, isListed: true, outcome: hasFailed ? 'failed' : this.#list });
@@ -314,7 +332,7 @@ export class RunnerReader {
 
   /** Undefined if this runner did not write the output. */
   results(): TestResults | undefined {
-    if (!this.#isMarked) return undefined;
+    if (!this.#isMarked || this.#dialect?.isRecognized === false) return undefined;
     const { name: runner, flaky_apart: isFlakyApart } = this.#runner;
     const { isComplete, isSeen } = this.#run;
     const { failed = [], flaky = [], rerun = [] } = this.#namedFailures();
@@ -328,6 +346,8 @@ export class RunnerReader {
       { ...counted, flaky: flakes.length, reruns: rerun.length },
       isFlakyApart,
     );
+    if (this.#runner.suites_as_tests)
+      counts.failed = Math.max(counted.failed, counts.failed - counted.failedSuites);
     const ofRun = failed.length + counts.failed === 0 ? this.#run.failure(runner) : undefined;
     const failures = ofRun ? [ofRun] : failed;
     if (!isSeen && failures.length === 0 && !hasTests({ counts })) return undefined;

@@ -15,7 +15,13 @@ export interface RunnerLine {
   readonly role: string;
   readonly text: string;
   readonly groups: Partial<Record<'name' | 'message' | 'seconds' | 'ms' | 'total', string>>;
+  /** From a dialect: the same for all lines about one failure, however they name it. */
+  readonly key?: string;
+  /** From a dialect: the name of a test that was shown as passed, and has failed after all. */
+  readonly revoked?: string | undefined;
 }
+
+export const SUITE_SEPARATOR = ' › ';
 
 /** Of a longer line, only the start is read. */
 export const MAX_LINE_CHARS = 2_000;
@@ -55,7 +61,10 @@ export function matchLine(
   for (const text of texts)
     for (const { role, regex } of lines) {
       const match = regex.exec(text);
-      if (match) return { role, text, groups: match.groups ?? {} };
+      if (!match) continue;
+      const { suite, ...groups } = match.groups ?? {};
+      if (suite !== undefined) groups.name = `${suite}${SUITE_SEPARATOR}${groups.name}`;
+      return { role, text, groups };
     }
   return undefined;
 }

@@ -22,7 +22,9 @@ export function isNamedAgain(earlier: string, later: string): boolean {
 export function isSameTest(earlier: string, later: string): boolean {
   const keyOf = (name: string): string => testKey(name.replace(POSITION, '')).replace(/ [>›] /g, '.');
   const [first, second] = [keyOf(earlier), keyOf(later)];
-  return first.endsWith(second) || second.endsWith(first);
+  // Some reporters of Mocha join suites and test with spaces.
+  const spaced = (name: string): string => name.replaceAll(' › ', ' ');
+  return first.endsWith(second) || second.endsWith(first) || spaced(earlier) === spaced(later);
 }
 
 /** The line and column of a test in its file. */
