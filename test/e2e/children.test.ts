@@ -5,7 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { hasPython, recordIn } from './instrumented.ts';
 
-const PYTHON = spawnSync('python3', ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).stdout?.trim();
+const PYTHON = spawnSync('python3', ['-c', 'import sys; print(sys.executable)'], {
+  encoding: 'utf8',
+}).stdout?.trim();
 const NODE = process.execPath;
 /** Each makes the folder that its last argument names. */
 const CHILDREN = {
@@ -13,7 +15,8 @@ const CHILDREN = {
   'child.py': 'import os, sys; os.mkdir(sys.argv[-1])',
 };
 
-const madeIn = (wire: string) => Array.from(wire.matchAll(/#\d+: mkdir ([\w-]+)/g), ([, name]) => name).sort();
+const madeIn = (wire: string) =>
+  Array.from(wire.matchAll(/#\d+: mkdir ([\w-]+)/g), ([, name]) => name).sort();
 
 describe.skipIf(process.platform === 'win32')('a parent in Node.js', () => {
   const STARTS = {
@@ -30,9 +33,15 @@ describe.skipIf(process.platform === 'win32')('a parent in Node.js', () => {
       isolated: "await once(cp.spawn(python, ['-I', 'child.py', name]), 'exit')",
       'isolated-sync': "cp.spawnSync(python, ['-BEm', 'child', name])",
     }),
+    ...(hasPython && {
+      line: "await once(cp.exec(['cd . && A=b PYTHONPATH=.', python, 'child.py', name].join(' ')), 'exit')",
+      'line-sync': "cp.execSync(['export PYTHONPATH=\"$PWD\";', python, 'child.py', name].join(' '))",
+      env: "cp.spawnSync('env', ['PYTHONPATH=.', python, 'child.py', name])",
+    }),
     deleted: "delete process.env.NODE_OPTIONS; cp.spawnSync(node, ['child.cjs', name])",
     'worker-plain': "await once(new Worker('./child.cjs', { argv: [name] }), 'exit')",
-    'worker-shared': "await once(new Worker('./child.cjs', { env: SHARE_ENV, execArgv: [], argv: [name] }), 'exit')",
+    'worker-shared':
+      "await once(new Worker('./child.cjs', { env: SHARE_ENV, execArgv: [], argv: [name] }), 'exit')",
     cluster: "cluster.setupPrimary({ exec: 'child.cjs', args: [name] }); await once(cluster.fork(), 'exit')",
     execve: "process.execve(node, [node, 'child.cjs', name], env)",
   };
@@ -90,7 +99,8 @@ describe.runIf(hasPython && process.platform !== 'win32')('a parent in Python', 
     system: 'os.system(f"PYTHONPATH=. python3 child.py {name}")',
     cleared: 'os.environ.clear(); subprocess.run([python, "child.py", name])',
     'cleared-system': 'os.system(f"{node} child.cjs {name}")',
-    multiprocessing: 'child = multiprocessing.get_context("spawn").Process(target=make, args=[name]); child.start(); child.join()',
+    multiprocessing:
+      'child = multiprocessing.get_context("spawn").Process(target=make, args=[name]); child.start(); child.join()',
     execv: 'os.execv(python, [python, "child.py", name])',
   };
 
@@ -100,7 +110,9 @@ node, python = ${JSON.stringify([NODE, PYTHON])}
 def make(name): os.mkdir(name)
 async def in_loop(name): await (await asyncio.create_subprocess_exec(python, "child.py", name, env={})).wait()
 if __name__ == "__main__":
-${Object.entries(STARTS).map(([name, code]) => `    name = "${name}"; ${code}`).join('\n')}`;
+${Object.entries(STARTS)
+  .map(([name, code]) => `    name = "${name}"; ${code}`)
+  .join('\n')}`;
     const cwd = temporaryFolder({ ...CHILDREN, 'parent.py': parent });
     const { wire } = recordIn(cwd, ['--', 'sh', '-c', `python3 ${flags.join(' ')} parent.py`]);
     expect(madeIn(wire)).toEqual(Object.keys(STARTS).sort());
@@ -135,7 +147,12 @@ sys.exit(3)`;
 
   it('runs its program as it does without the preload', () => {
     const script = LINES.map((line) => `python3 ${line} 2>&1; echo "status $?"`).join('\n');
-    const cwd = temporaryFolder({ 'show.py': SHOW, 'app/__main__.py': SHOW, 'broken.py': 'x = (', 'all.sh': script });
+    const cwd = temporaryFolder({
+      'show.py': SHOW,
+      'app/__main__.py': SHOW,
+      'broken.py': 'x = (',
+      'all.sh': script,
+    });
     const env = { PYTHONUNBUFFERED: '1' };
     const plain = spawnSync('sh', ['all.sh'], { cwd, env: { ...process.env, ...env }, encoding: 'utf8' });
     const { stdout, wire } = recordIn(cwd, ['--', 'sh', 'all.sh'], env);

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { errorMessage } from '#common/errors';
 import { programName } from '#formats/files/program-name';
 import type { UnseenProgram } from '../events/unseen.ts';
+import { lineFor, wordsFor } from './commands.ts';
 import { Conversation, type Shared } from './conversation.ts';
 import { preloadOf, preloadsHome, SERVICE_VARIABLE, withPreloads } from './environment.ts';
 import { makeGateFolder } from './gate-folder.ts';
@@ -52,9 +53,10 @@ export class Preloads implements Disposable {
     return withPreloads(argv, env, this.#preloadOf(service));
   }
 
-  /** The words with which a command is started in place of its own. Most need no change. */
-  commandOf(argv: readonly string[]): readonly string[] {
-    return withStarter(argv[0] ?? '', argv, this.#preloadOf());
+  /** What is started in place of a command or a shell line. Most need no change. */
+  commandOf(run: string | readonly string[]): string | readonly string[] {
+    const preload = this.#preloadOf();
+    return typeof run === 'string' ? lineFor(run, preload) : wordsFor(run[0] ?? '', run, preload);
   }
 
   /** The programs that are known to have run without their preload, however briefly. */
@@ -84,7 +86,7 @@ export class Preloads implements Disposable {
 
   #noteStart(argv: readonly string[]): void {
     const variable = variableOf(argv[0] ?? '');
-    const cause = variable && obstacleOf(variable, this.commandOf(argv));
+    const cause = variable && obstacleOf(variable, withStarter(argv[0] ?? '', argv, this.#preloadOf()));
     if (variable && cause)
       this.#unwatched.set(programName(argv), { from: programName(argv), variable, cause });
   }

@@ -2,7 +2,7 @@
 
 import { SHARE_ENV } from 'node:worker_threads';
 import { changesFor, type Environment } from '../children.ts';
-import { withStarter } from '../runtimes.ts';
+import { lineFor, wordsFor } from '../commands.ts';
 import { loadsPreload, type Preload, PUT_BACK, scriptOf, withPreload } from '../settings.ts';
 import { builtin } from './builtins.ts';
 import { unwatched } from './unwatched.ts';
@@ -20,7 +20,9 @@ export function keepInPrograms(exports: unknown, preload: Preload): void {
     const env = restored([file, ...words.slice(1)], given, preload);
     const envPairs = Object.entries(env).map((pair) => pair.join('='));
     try {
-      return apply(real, child, [{ ...Object(options), envPairs, args: withStarter(file, words, preload) }]);
+      return apply(real, child, [
+        { ...Object(options), envPairs, args: wordsFor(file, words.map(String), preload) },
+      ]);
     } finally {
       Reflect.set(Object(child), 'spawnargs', words);
     }
@@ -36,7 +38,7 @@ export function keepInExecve(preload: Preload): void {
       return callThrough(real, self, args);
     const argv = words.map(String);
     const changed = restored([file, ...argv.slice(1)], { ...env }, preload);
-    return callThrough(real, self, [file, withStarter(file, words, preload), changed]);
+    return callThrough(real, self, [file, wordsFor(file, words, preload), changed]);
   });
 }
 
@@ -90,8 +92,9 @@ function forSync(name: string, args: unknown[], preload: Preload): unknown[] {
   const hasShell = name === 'execSync' || Boolean(field(options, 'shell'));
   const argv = [file, ...(hasWords && Array.isArray(second) ? second.map(String) : [])];
   const changed = { ...options, env: restored(hasShell ? ['sh'] : argv, given, preload) };
-  if (name === 'execSync') return [file, changed];
-  return [file, (hasShell ? argv : withStarter(file, argv, preload)).slice(1), changed];
+  if (name === 'execSync') return [lineFor(file, preload), changed];
+  if (hasShell) return [lineFor(file, preload), argv.slice(1), changed];
+  return [file, wordsFor(file, argv, preload).slice(1), changed];
 }
 
 function restored(argv: readonly string[], env: Environment, preload: Preload): Environment {
