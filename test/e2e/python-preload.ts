@@ -19,6 +19,12 @@ function programs(): string {
   return cwd;
 }
 
+function makeCertificate(cwd: string): void {
+  const certificate = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=test';
+  const files = '-addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out cert.pem';
+  execFileSync('openssl', `${certificate} ${files}`.split(' '), { cwd, stdio: 'ignore' });
+}
+
 function recordArguments(command: readonly string[], faults: readonly object[]): string[] {
   const options = faults.flatMap((fault) => ['--fault', JSON.stringify(fault)]);
   return [...RECORD, '--instrument', ...options, '--', ...command];
@@ -129,9 +135,7 @@ export function testPreload(python: () => string): void {
 
   it('reports, holds and cuts connections, blocking and under asyncio', () => {
     const cwd = programs();
-    const certificate = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=test';
-    const files = '-addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out cert.pem';
-    execFileSync('openssl', `${certificate} ${files}`.split(' '), { cwd, stdio: 'ignore' });
+    makeCertificate(cwd);
     const { stdout, stderr, lines } = recordIn(
       cwd,
       [python(), 'connections.py'],
@@ -166,6 +170,23 @@ export function testPreload(python: () => string): void {
       expect(lines.filter((line) => line === hello)).toHaveLength(1);
       expect(lines.filter((line) => line.includes(`async ${form} second`))).toHaveLength(1);
     }
+  });
+
+  it.for([
+    ['keeps its paths, bytes and descriptor', 'folders buffers_and_descriptors'],
+    ['happens once when a signal handler raises', 'signals signals_without_holds'],
+    ['lets timeouts run out, and still arrives', 'held_requests held_replies event_loop'],
+    ['survives the end of its process', 'endings'],
+    ['needs few descriptors and little memory', 'many_threads large_write'],
+  ])('a held operation %s', ([, checks = '']) => {
+    const cwd = programs();
+    makeCertificate(cwd);
+    const faults = Array.from({ length: 16 }, (_, i) => [
+      { ...FOREVER, on: 'HELD', nth: i + 1, until: 'RELEASE' },
+      { ...FOREVER, on: 'ASK', reply: true, nth: i + 1, until: 'RELEASE' },
+    ]).flat();
+    const { stderr } = recordIn(cwd, [python(), 'late.py', ...checks.split(' ')], faults);
+    expect(stderr).not.toMatch(/Traceback|Exception/);
   });
 
   it('leaves what a program sees as it was, and runs its own sitecustomize', () => {

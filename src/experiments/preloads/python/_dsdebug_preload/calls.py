@@ -6,8 +6,11 @@ from binascii import crc32
 from errno import EIO, errorcode
 from os import strerror
 
+from .deferral import deferred, interruptible
 from .gate import CUT, ask, numbers, thread
 from .origin import find_site, with_origin
+from .underway import Underway
+from .wrapping import shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -15,6 +18,20 @@ if TYPE_CHECKING:
     from typing import Any
 
     from .hints import Args, Function, Options, Report
+
+#: A larger buffer is not copied. The kernel too reads it only bit by bit.
+_MAX_COPY = 64 << 20
+
+
+def frozen(data: Any) -> Any:
+    """The bytes that a buffer has now, since another thread may reuse it during a hold."""
+    if type(data) is bytes:
+        return data
+    try:
+        view = memoryview(data)
+    except (TypeError, ValueError):
+        return data
+    return view.tobytes() if view.c_contiguous and view.nbytes <= _MAX_COPY else data
 
 
 def io_error(*path: str) -> Exception:
@@ -37,7 +54,7 @@ def code_of(error: BaseException) -> str:
 
 def as_call(report: Report) -> Report | None:
     """Adds the number and the origin. None for a call that is left out."""
-    if thread.is_quiet or thread.is_off:
+    if thread.is_quiet or thread.is_off or deferred.is_in_fast_handler:
         return None
     lines, is_left_out = find_site()
     if is_left_out:
@@ -50,29 +67,41 @@ def done(call: Report, outcome: str) -> Report:
     return {"type": "done", "call": call["call"], "outcome": outcome}
 
 
+@shielded
 def perform(
     report: Report,
     work: Callable[[], Any],
     outcome: Callable[[Any], str] = ok,
     failure: Callable[[], Exception] = io_error,
     discard: Callable[[Any], object] = ok,
+    *,
+    needs: tuple[int, ...] = (),
+    may_block: bool = True,
 ) -> Any:
-    """Does `work` between the two reports. `discard` frees a result that a cut keeps from the program."""
+    """Does `work` between the two reports.
+
+    `discard` frees a result that a cut keeps from the program, and `needs` are the descriptors that must stay as they
+    are. A signal that comes during a hold is handled after the work, or in place of work that `may_block`.
+    """
     call = as_call(report)
     if call is None:
-        return work()
-    if ask(call) == CUT:
-        raise failure()
-    try:
-        result = work()
-    except Exception as error:
-        if ask(done(call, code_of(error))) == CUT:
-            raise failure() from None
-        raise
-    if ask(done(call, outcome(result))) == CUT:
-        discard(result)
-        raise failure()
-    return result
+        return interruptible(work, (), {}) if may_block else work()
+    with Underway(needs) as underway:
+        if ask(call) == CUT:
+            raise failure()
+        try:
+            underway.begin()
+            result = interruptible(work, (), {}) if may_block else work()
+        except BaseException as error:
+            underway.end()
+            if ask(done(call, code_of(error))) == CUT and isinstance(error, Exception):
+                raise failure() from None
+            raise
+        underway.end()
+        if ask(done(call, outcome(result))) == CUT:
+            discard(result)
+            raise failure()
+        return result
 
 
 def quietly(real: Function, args: Args, options: Options) -> Any:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from os import fstat
 from stat import S_ISREG
 
-from .calls import digest, io_error, ok, perform
-from .wrapping import wrap
+from .calls import digest, frozen, io_error, ok, perform
+from .underway import wait_for_users
+from .wrapping import shielded, wrap
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -15,8 +16,8 @@ if TYPE_CHECKING:
 
     from .hints import Args, Around, Function, Options, Report
 
-#: Closing is not watched, so each entry has the inode by which to tell that its descriptor was reused.
-_paths: dict[int, tuple[str, int]] = {}
+#: The path, the inode by which to tell that the descriptor was reused, and whether it is a regular file.
+_paths: dict[int, tuple[str, int, bool]] = {}
 
 
 def file_report(operation: str, paths: list[str], writes: bool) -> Report:
@@ -26,17 +27,18 @@ def file_report(operation: str, paths: list[str], writes: bool) -> Report:
 def remember(descriptor: int, path: str) -> bool:
     """Returns whether it is a regular file."""
     status = fstat(descriptor)
-    _paths[descriptor] = path, status.st_ino
+    _paths[descriptor] = path, status.st_ino, S_ISREG(status.st_mode)
     return S_ISREG(status.st_mode)
 
 
+@shielded
 def path_of(file: Any) -> str | None:
     """Of a descriptor or a file object."""
     try:
         descriptor = file if isinstance(file, int) else file.fileno()
         if descriptor not in _paths:
             return None
-        path, inode = _paths[descriptor]
+        path, inode, _ = _paths[descriptor]
         if fstat(descriptor).st_ino == inode:
             return path
         del _paths[descriptor]
@@ -45,13 +47,25 @@ def path_of(file: Any) -> str | None:
     return None
 
 
-def on_descriptor(operation: str, writes: bool, outcome: Callable[[Any], str] = ok) -> Around:
+def on_descriptor(operation: str, writes: bool, outcome: Callable[[Any], str] = ok, waits: bool = False) -> Around:
+    """`waits` is for a call that may block even on a regular file."""
+
     def around(real: Function, args: Args, options: Options) -> Any:
         path = path_of(args[0]) if args else None
         if path is None:
             return real(*args, **options)
-        report = file_report(operation, [path], writes)
-        return perform(report, lambda: real(*args, **options), outcome, lambda: io_error(path))
+        descriptor = args[0] if isinstance(args[0], int) else args[0].fileno()
+        if operation == "write" and len(args) > 1:
+            data = [frozen(part) for part in args[1]] if type(args[1]) in (list, tuple) else frozen(args[1])
+            args = (args[0], data, *args[2:])
+        return perform(
+            file_report(operation, [path], writes),
+            lambda: real(*args, **options),
+            outcome,
+            lambda: io_error(path),
+            needs=(descriptor,),
+            may_block=waits or not _paths.get(descriptor, (False,))[-1],
+        )
 
     return around
 
@@ -61,23 +75,26 @@ def watch_raw(raw: Any, path: str) -> None:
 
     The file then refers to itself until it is closed. So something else must close it, as its buffer does.
     """
-    is_amid_reading = False
+    descriptor, is_amid_reading = raw.fileno(), False
+
+    def report(operation: str, work: Callable[[], Any], outcome: Callable[[Any], str] = ok) -> Any:
+        call = file_report(operation, [path], operation == "write")
+        return perform(call, work, outcome, needs=(descriptor,), may_block=False)
 
     def write(real: Function, args: Args, options: Options) -> Any:
-        return perform(file_report("write", [path], True), lambda: real(*args, **options))
+        args = tuple(map(frozen, args))
+        return report("write", lambda: real(*args, **options))
 
     def read(real: Function, args: Args, options: Options) -> Any:
-        return perform(file_report("read", [path], False), lambda: real(*args, **options), lambda it: digest(it or b""))
+        return report("read", lambda: real(*args, **options), lambda data: digest(data or b""))
 
     def read_into(real: Function, args: Args, options: Options) -> Any:
         nonlocal is_amid_reading
         if is_amid_reading:
             size = real(*args, **options)
         else:
-            size = perform(
-                file_report("read", [path], False),
-                lambda: real(*args, **options),
-                lambda size: digest(memoryview(args[0]).cast("B")[: size or 0]),
+            size = report(
+                "read", lambda: real(*args, **options), lambda size: digest(memoryview(args[0]).cast("B")[: size or 0])
             )
         # One pass through a long file counts once.
         is_amid_reading = size == len(args[0])
@@ -86,8 +103,11 @@ def watch_raw(raw: Any, path: str) -> None:
     def close(real: Function, args: Args, options: Options) -> Any:
         for name in methods:
             vars(raw).pop(name, None)
-        return real(*args, **options)
+        try:
+            wait_for_users(descriptor)
+        finally:
+            real(*args, **options)
 
     methods = {"write": write, "read": read, "readall": read, "readinto": read_into, "close": close}
     for name, around in methods.items():
-        setattr(raw, name, wrap(getattr(raw, name), around))
+        setattr(raw, name, wrap(getattr(raw, name), around, is_shielded=True))

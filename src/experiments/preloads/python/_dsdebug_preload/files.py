@@ -5,15 +5,17 @@ from __future__ import annotations
 import builtins
 import io
 import sys
-from os import O_CREAT, O_TRUNC, close, fsdecode, getcwd
+from os import O_CREAT, O_TRUNC, close, fsdecode, fspath, getcwd
 from os.path import normpath
 
+from . import exits, readiness, sending, signals, underway
 from .calls import digest, io_error, ok, perform, quietly
 from .descriptors import file_report, on_descriptor, path_of, remember, watch_raw
+from .folders import Anchor
 from .gate import ask, thread
 from .origin import find_site
 from .places import PRELOAD, STANDARD_LIBRARY, is_installed
-from .wrapping import argument, call_as_caller, replace
+from .wrapping import argument, call_as_caller, replace, shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -24,8 +26,10 @@ if TYPE_CHECKING:
 
 _READS = ("stat", "lstat", "readlink")
 _WRITES = ("mkdir", "rmdir", "remove", "unlink", "truncate", "utime", "chmod", "chown", "mkfifo")
+_write_to_file = on_descriptor("write", True)
 
 
+@shielded
 def _absolute(path: Any, folder: Any = None) -> str | None:
     """None for what is no path. The real function then says what is wrong with it."""
     if isinstance(path, int):
@@ -59,7 +63,15 @@ def _on_path(operation: str, writes: bool, outcome: Callable[[Any], str] = ok, d
         if path is None:
             return real(*args, **options)
         report = file_report(operation, [path], writes)
-        return perform(report, lambda: quietly(real, args, options), outcome, lambda: io_error(path))
+        anchor = Anchor(args, options, (0, "path", "dir_fd"), default=default)
+        return perform(
+            report,
+            lambda: anchor.call(quietly, real),
+            outcome,
+            lambda: io_error(path),
+            needs=anchor.descriptors,
+            may_block=operation == "rmtree",
+        )
 
     return around
 
@@ -87,7 +99,16 @@ def _on_pair(operation: str) -> Around:
         # The source of a symbolic link is its content, and need not be a path.
         source = operation != "symlink" and _absolute(argument(args, options, 0, "src"), options.get("src_dir_fd"))
         report = file_report(operation, [source, target] if source else [target], True)
-        return perform(report, lambda: quietly(real, args, options), ok, lambda: io_error(target))
+        places = [(0, "src", "src_dir_fd"), (1, "dst", "dst_dir_fd")] if source else [(1, "dst", "dir_fd")]
+        anchor = Anchor(args, options, *places)
+        return perform(
+            report,
+            lambda: anchor.call(quietly, real),
+            ok,
+            lambda: io_error(target),
+            needs=anchor.descriptors,
+            may_block=operation == "copyfile",
+        )
 
     return around
 
@@ -99,10 +120,22 @@ def _open_descriptor(real: Function, args: Args, options: Options) -> Any:
         return real(*args, **options)
     report = file_report("open", [path], bool(flags & (O_CREAT | O_TRUNC)))
     report["truncates"] = bool(flags & O_TRUNC)
-    descriptor = perform(report, lambda: real(*args, **options), ok, lambda: io_error(path), close)
+    anchor = Anchor(args, options, (0, "path", "dir_fd"))
+    descriptor = perform(
+        report, lambda: anchor.call(quietly, real), ok, lambda: io_error(path), close, needs=anchor.descriptors
+    )
     if "call" in report:
         remember(descriptor, path)
     return descriptor
+
+
+def _write(real: Function, args: Args, options: Options) -> Any:
+    sending.wait_for_outbox_of(args[0] if args else None)
+    return _write_to_file(real, args, options)
+
+
+def _raw_of(stream: Any) -> Any:
+    return getattr(getattr(stream, "buffer", stream), "raw", stream)
 
 
 def _open_stream(real: Function, args: Args, options: Options) -> Any:
@@ -113,15 +146,18 @@ def _open_stream(real: Function, args: Args, options: Options) -> Any:
         paths = [path]
         report = file_report("open", paths, "r" not in mode)
         report["truncates"] = "w" in mode
+        anchor = Anchor(args, options, (0, "file", ""))
         stream = perform(
-            report, lambda: call_as_caller(real, args, options), ok, lambda: io_error(*paths), lambda it: it.close()
+            report, lambda: anchor.call(call_as_caller, real), ok, lambda: io_error(*paths), lambda it: it.close()
         )
+        if anchor.was_used:
+            _raw_of(stream).name = fspath(file)
         if "call" not in report:
             return stream
     else:
         stream = call_as_caller(real, args, options)
         path = path_of(stream)
-    raw = getattr(getattr(stream, "buffer", stream), "raw", stream)
+    raw = _raw_of(stream)
     # A file without a buffer is left alone, unless its caller is known to close it.
     if path is not None and remember(raw.fileno(), path) and (raw is not stream or _is_in_read_bytes()):
         watch_raw(raw, path)
@@ -138,6 +174,8 @@ def _is_in_read_bytes() -> bool:
 
 
 def patch_os(os: Any) -> None:
+    for module in (signals, underway, exits, readiness, sending):
+        module.patch_os(os)
     replace(io, "open", _open_stream)
     builtins.open = io.open
     replace(os, "open", _open_descriptor)
@@ -149,7 +187,7 @@ def patch_os(os: Any) -> None:
     replace(os, "listdir", _on_path("listdir", False, _names, "."))
     replace(os, "scandir", _on_path("scandir", False, ok, "."))
     for name in ("write", "pwrite", "writev"):
-        replace(os, name, on_descriptor("write", True))
+        replace(os, name, _write)
     for name in ("read", "pread"):
         replace(os, name, on_descriptor("read", False, digest))
     replace(os, "ftruncate", on_descriptor("truncate", True))
@@ -176,7 +214,7 @@ def patch_shutil(shutil: Any) -> None:
 
 def patch_fcntl(fcntl: Any) -> None:
     def lock(name: str) -> Around:
-        take, release = on_descriptor(name, True), on_descriptor("unlock", True)
+        take, release = on_descriptor(name, True, waits=True), on_descriptor("unlock", True)
         return lambda real, args, options: (release if args[1:2] == (fcntl.LOCK_UN,) else take)(real, args, options)
 
     for name in ("flock", "lockf"):

@@ -1,111 +1,52 @@
-"""Each thread's sockets to the core."""
+"""Asks the core whether an operation may happen.
+
+However many threads there are, they share a few lines. The main line is never held, since what may be held there has an
+`id`. A call that blocks its thread borrows a spare line, because the core orders the calls of a thread only if they
+have no `id`.
+"""
 
 from __future__ import annotations
 
-import _socket
-import errno
 import os
-from _json import encode_basestring_ascii
-from _socket import socket
-from _thread import _local
+from _thread import _local, allocate_lock
 from _weakref import ref
-from fcntl import F_DUPFD_CLOEXEC, fcntl
+from errno import EMFILE, ENFILE
 from itertools import count
-from os import fstat, getpid, getppid
+from os import getpid, getppid
+from time import sleep
 
+from .deferral import TICK, is_interrupted
+from .lines import CUT, GO, IGNORE, TRACE, WAIT, Bell, Line, Ticket
 from .process import STARTED
+from .wrapping import shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from .hints import Report
 
-GO, WAIT, CUT, IGNORE, TRACE = b"g", b"w", b"c", b"i", b"t"
+__all__ = ["CUT", "GO", "IGNORE", "WAIT", "Ticket"]
 
-#: For threads, links, calls and what waits.
+#: For threads, lines, links, calls and what waits.
 numbers = count(1)
+
+_MAX_SPARE_LINES = 8
+_MAY_BE_HELD = ("file", "sql", "run", "done")
 
 #: Set by `greet`.
 _path = ""
 _service: str | None = None
-#: Below the 256 that macOS allows by default.
-_FIRST_DESCRIPTOR = 200
-_NO_SIGPIPE = getattr(_socket, "MSG_NOSIGNAL", 0)
-#: Any other error comes from a signal handler of the program.
-_GONE = (errno.EPIPE, errno.ECONNRESET, errno.ENOTCONN, errno.EBADF)
-
-
-def _json(value: object) -> str:
-    if isinstance(value, str):
-        return encode_basestring_ascii(value)
-    if isinstance(value, dict):
-        return "{" + ",".join([f'"{key}":{_json(item)}' for key, item in value.items()]) + "}"
-    if isinstance(value, list):
-        return "[" + ",".join(map(_json, value)) + "]"
-    return str(value).lower()
-
-
-def _new_socket() -> socket:
-    """A program may count on getting the lowest free descriptor, as when it reopens its output."""
-    low = socket(_socket.AF_UNIX)
-    try:
-        high = socket(_socket.AF_UNIX, _socket.SOCK_STREAM, 0, fcntl(low.fileno(), F_DUPFD_CLOEXEC, _FIRST_DESCRIPTOR))
-    except OSError:
-        return low
-    low.close()
-    return high
-
-
-class Line:
-    """A blocking socket to the core."""
-
-    def __init__(self) -> None:
-        self._fstat, self._inode = fstat, -1
-        self.socket = _new_socket()
-        self._inode = fstat(self.socket.fileno()).st_ino
-        _lines.add(ref(self, _lines.discard))
-        self.socket.settimeout(None)
-        self.socket.connect(_path)
-
-    def is_intact(self) -> bool:
-        """A daemon closes all descriptors, and ours may then become one of its own."""
-        try:
-            return self._fstat(self.socket.fileno()).st_ino == self._inode
-        except OSError:
-            return False
-
-    def write(self, report: Report) -> None:
-        self.socket.sendall(f"{_json(report)}\n".encode(), _NO_SIGPIPE)
-
-    def read(self, size: int) -> bytes:
-        """Empty if the core has gone."""
-        try:
-            return self.socket.recv(size)
-        except OSError as error:
-            if error.errno not in _GONE:
-                raise
-            return b""
-
-    def close(self) -> None:
-        if self._inode == -1:
-            return
-        if self.is_intact():
-            self.socket.close()
-        else:
-            self.socket.detach()
-
-    def __del__(self) -> None:
-        self.close()
 
 
 class _Thread(_local):
-    line: Line | None = None
-    bell: Line | None = None
-    number = 0
+    #: These two are set on the class, for all threads. `is_off`: the core has gone, or has no interest.
     is_traced = False
-    #: The core has gone, or has no interest.
     is_off = False
-    #: A signal handler or a finalizer that runs in the middle of a report must not make another.
-    is_asking = False
+
+    number = 0
+    #: A finalizer that runs while its thread has the main line must not wait for that line.
+    has_main_line = False
     #: Within a call that is reported as a whole.
     is_quiet = False
     #: The project's line that handed the current work to this thread of a pool.
@@ -116,86 +57,161 @@ class _Thread(_local):
     granted_call: Report | None = None
 
 
+class _Lines:
+    """Those of one process."""
+
+    def __init__(self) -> None:
+        self.start()
+
+    def start(self) -> None:
+        self.lock = allocate_lock()
+        self.main: tuple[Line, Bell] | None = None
+        #: The spare lines that are free. None stands for one that is not open yet.
+        self.spare: list[Line | None] = [None] * _MAX_SPARE_LINES
+        self.all: set[ref[Line]] = set()
+
+    def open(self) -> Line:
+        line = Line(_path)
+        self.all.add(ref(line, self.all.discard))
+        return line
+
+
 thread = _Thread()
-_lines: set[ref[Line]] = set()
+_lines = _Lines()
 
 
-def _exchange(line: Line, report: Report) -> bytes:
-    try:
-        line.write(report)
-    except OSError as error:
-        if error.errno not in _GONE:
-            raise
-        return b""
-    return line.read(1)
+def stop_reporting() -> None:
+    _Thread.is_off = True
 
 
 def _connect() -> Line | None:
     try:
-        line = Line()
+        line = _lines.open()
     except OSError as error:
-        thread.is_off = error.errno not in (errno.EMFILE, errno.ENFILE)
+        if error.errno not in (EMFILE, ENFILE):
+            stop_reporting()
         return None
-    thread.number, thread.bell = next(numbers), None
-    hello: Report = {"type": "hello", "pid": getpid(), "parent": getppid(), "thread": thread.number}
-    hello.update(STARTED)
+    line.number = next(numbers)
+    hello: Report = {"type": "hello", "pid": getpid(), "parent": getppid(), "thread": line.number, **STARTED}
     if _service:
         hello["service"] = _service
-    answer = _exchange(line, hello)
-    thread.is_off, thread.is_traced = answer not in (GO, TRACE), answer == TRACE
-    return None if thread.is_off else line
+    answer = line.exchange(hello)
+    if answer not in (GO, TRACE):
+        stop_reporting()
+        return None
+    _Thread.is_traced = answer == TRACE
+    return line
 
 
-def _open_bell() -> bool:
-    if thread.bell is None:
-        try:
-            bell = Line()
-            bell.write({"type": "bell", "pid": getpid(), "thread": thread.number})
-        except OSError:
-            return False
-        thread.bell = bell
-    return True
+def _main_line() -> tuple[Line, Bell] | None:
+    if _lines.main is None or not _lines.main[0].is_intact():
+        line = _connect()
+        if line is None:
+            return None
+        greeting: Report = {"type": "bell", "pid": getpid(), "thread": line.number}
+
+        def open_bell() -> Line:
+            bell = _lines.open()
+            bell.write(greeting)
+            return bell
+
+        _lines.main = line, Bell(open_bell)
+    return _lines.main
 
 
-def ask(report: Report | None, waiter: int | None = None) -> bytes:
-    """Reports, and blocks for the answer. With `waiter`, that may be WAIT. Without a report, it only connects."""
-    if thread.is_off or thread.is_asking:
+def _signed(report: Report) -> Report:
+    thread.number = thread.number or next(numbers)
+    return {**report, "thread": thread.number}
+
+
+def _on_main_line(action: Callable[[Line, Bell], bytes]) -> bytes:
+    if thread.is_off or thread.has_main_line:
         return GO
-    # If a signal handler raises, the line is dropped, since its next byte would answer the wrong report.
-    line, thread.line = thread.line, None
+    thread.has_main_line = True
     try:
-        thread.is_asking = True
+        with _lines.lock:
+            main = _main_line()
+            answer = action(*main) if main else GO
+            if not answer:
+                _lines.main = None
+            return answer or GO
+    finally:
+        thread.has_main_line = False
+
+
+@shielded
+def offer(report: Report, later: Callable[[bytes], object] | None = None) -> Ticket:
+    """Reports without waiting for the end of a hold. If the ticket `was_held`, another thread calls `later` then."""
+    ticket, number = Ticket(later), next(numbers)
+
+    def exchange(line: Line, bell: Bell) -> bytes:
+        # The bell may ring before this thread has read WAIT.
+        bell.tickets[number] = ticket
+        answer = line.exchange({**_signed(report), "id": number})
+        if answer == WAIT:
+            bell.listen()
+        else:
+            bell.tickets.pop(number, None)
+        return answer
+
+    answer = _on_main_line(exchange)
+    ticket.was_held = answer == WAIT
+    if not ticket.was_held:
+        ticket.answer = answer
+    return ticket
+
+
+def _ask_on_spare_line(report: Report) -> bytes | None:
+    """None if there is no such line."""
+    spare = _lines.spare
+    try:
+        line = spare.pop()
+    except IndexError:
+        return None
+    answer = None
+    try:
         if line is None or not line.is_intact():
             line = _connect()
-        if line is None or report is None:
-            thread.line = line
-            return GO
-        if waiter is not None and _open_bell():
-            report["id"] = waiter
-        answer = _exchange(line, report)
-        if answer:
-            thread.line = line
-        else:
-            thread.is_off = True
-        return answer or GO
+        answer = line and line.exchange(_signed(report), may_be_held=True)
     finally:
-        thread.is_asking = False
+        if answer in (GO, CUT):
+            spare.append(line)
+        else:
+            spare.insert(0, None)
+    return answer if answer in (None, CUT) else GO
 
 
+@shielded
+def ask(report: Report) -> bytes:
+    """Reports, and blocks for the answer. A signal whose handler raises ends the wait with GO."""
+    if thread.is_off or thread.has_main_line:
+        return GO
+    if report["type"] not in _MAY_BE_HELD:
+        return _on_main_line(lambda line, _: line.exchange(report))
+    answer = _ask_on_spare_line(report)
+    if answer is not None:
+        return answer
+    ticket = offer(report)
+    while not ticket.is_answered() and not is_interrupted():
+        sleep(TICK)
+    return CUT if ticket.answer == CUT else GO
+
+
+@shielded
 def _after_fork() -> None:
-    for line in [each() for each in list(_lines)]:
+    for line in [each() for each in list(_lines.all)]:
         if line is not None:
             line.close()
-    thread.line = thread.bell = None
+    _lines.start()
     # `subprocess` forks only to start another program.
     if not thread.is_quiet:
-        ask(None)
+        _on_main_line(lambda *_: GO)
 
 
 def greet(path: str, service: str | None) -> bool:
     """Whether the core wants to hear of this process."""
     global _path, _service
     _path, _service = path, service
-    ask(None)
+    _on_main_line(lambda *_: GO)
     os.register_at_fork(after_in_child=_after_fork)
     return not thread.is_off

@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 
 from .places import STANDARD_LIBRARY
+from .wrapping import shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -14,6 +15,7 @@ if TYPE_CHECKING:
     from .hints import Patch
 
 
+@shielded
 def _apply(patches: Sequence[Patch], module: object) -> None:
     for patch in patches:
         try:

@@ -4,40 +4,91 @@ from __future__ import annotations
 
 import _socket
 import os
+import sys
 from _socket import socket
+from _thread import RLock
+from _weakref import ref
 from binascii import b2a_base64
-from errno import ECONNRESET
+from errno import EAGAIN, ECONNRESET
 from os import fstat, strerror
+from time import monotonic
 
-from .gate import IGNORE, ask, numbers, thread
+from .deferral import wait_until
+from .gate import CUT, IGNORE, ask, numbers, thread
 from .origin import find_site, with_origin
+from .outbox import Outbox
+from .wrapping import shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
+    from collections.abc import Sized
     from typing import Any
 
+    from .gate import Ticket
     from .hints import Report
+
+#: The most bytes in one report.
+PIECE = 1 << 20
 
 
 class Link:
     def __init__(self, sock: socket) -> None:
         self.identity = _identity(sock)
         self.lines = find_site()[0]
+        #: The object through which it was last used.
+        self.socket = ref(sock)
+        self.is_ignored = False
+        #: A TLS transport of asyncio reports its clear text, so its socket reports nothing.
+        self.has_tls_transport = False
+        #: What that transport has received, and holds.
+        self.backlog: Sized = ()
+        #: Decrypted bytes of an `SSLSocket` that the program has not read yet.
+        self.inbox = b""
+        #: The latest objects of `poll` and `epoll` with which it is registered, and for which events.
+        self.pollers: dict[Any, int] = {}
+        self.start()
+
+    def start(self) -> None:
+        """Sets what a forked process does not inherit."""
         #: Zero until the core knows of it.
         self.number = 0
-        self.is_ignored = False
-        #: A transport of asyncio reports its bytes, so its socket does not.
-        self.has_transport = False
-        #: The bytes that were reported, but that the socket has not taken yet. The program will offer them again.
-        self.unsent = 0
+        self.lock = RLock()
+        self.outbox: Outbox | None = None
+        #: The number and the start of the bytes that were reported, but not sent. The program may offer them again.
+        self.unsent, self.unsent_start = 0, b""
+        #: The number of bytes in the socket that the program may read.
+        self.cleared = 0
+        #: The answer about the bytes after those, or about the inbox, and their number.
+        self.coming: tuple[Ticket, int] | None = None
+        #: The number of threads that are inside a read of an `SSLSocket`.
+        self.readers = 0
+
+    def is_sending(self) -> bool:
+        return self.outbox is not None and self.outbox.is_open
+
+    def hold_back(self, sock: socket, ticket: Ticket) -> bool:
+        """Makes the bytes that follow wait for the ticket. False if the answer is a cut."""
+        with self.lock:
+            try:
+                if not ticket.is_answered() and not self.is_sending():
+                    self.outbox = Outbox(socket.fileno(sock), self.lock)
+            except (OSError, RuntimeError):
+                pass  # There is no descriptor, process or thread to be had, so the sender itself waits.
+            if self.outbox is not None and self.outbox.is_open:
+                self.outbox.hold(ticket)
+                return True
+        wait_until(ticket.is_answered)
+        return ticket.answer != CUT
 
     def report(self, direction: str, data: bytes | memoryview) -> Report:
         report: Report = {"type": direction, "link": self.number, "base64": b2a_base64(data, newline=False).decode()}
         return with_origin(report, find_site()[0]) if direction == "send" else report
 
 
-#: By descriptor, which stays when a socket is wrapped in TLS.
-_links: dict[int, Link] = {}
+#: The descriptor stays when a socket is wrapped in TLS.
+by_descriptor: dict[int, Link] = {}
+#: The descriptors of those that have an inbox.
+with_inbox: set[int] = set()
 
 
 def _identity(sock: socket) -> object:
@@ -58,14 +109,15 @@ def is_stream(sock: socket) -> bool:
 
 def add(sock: socket) -> None:
     if is_stream(sock):
-        _links[socket.fileno(sock)] = Link(sock)
+        by_descriptor[socket.fileno(sock)] = Link(sock)
 
 
+@shielded
 def find(sock: Any) -> Link | None:
     """The link of a socket, if it is connected and the core wants its bytes."""
     # A mock passes for a socket with `isinstance`.
-    link = _links.get(socket.fileno(sock)) if issubclass(type(sock), socket) else None
-    if link is None or link.is_ignored or thread.is_off or thread.is_asking:
+    link = by_descriptor.get(socket.fileno(sock)) if issubclass(type(sock), socket) else None
+    if link is None or link.is_ignored or (thread.is_off and not link.is_sending() and not link.inbox):
         return None
     try:
         if link.identity != _identity(sock):
@@ -73,10 +125,9 @@ def find(sock: Any) -> Link | None:
             return None
         if link.number == 0:
             _announce(link, socket.getpeername(sock), socket.getsockname(sock))
-    except OSError as error:
-        if error.errno is None:
-            raise
+    except OSError:
         return None
+    link.socket = ref(sock)
     return None if link.is_ignored else link
 
 
@@ -90,7 +141,8 @@ def _announce(link: Link, peer: Any, local: Any) -> None:
 
 
 def remove(sock: socket) -> None:
-    link = _links.pop(socket.fileno(sock), None)
+    with_inbox.discard(socket.fileno(sock))
+    link = by_descriptor.pop(socket.fileno(sock), None)
     if link is not None and link.number and not link.is_ignored:
         ask({"type": "close", "link": link.number})
 
@@ -101,16 +153,56 @@ def reset(sock: socket) -> OSError:
         socket.shutdown(sock, _socket.SHUT_RDWR)
     except OSError:
         pass
-    link = _links.get(socket.fileno(sock))
+    link = by_descriptor.get(socket.fileno(sock))
     if link is not None:
         link.is_ignored = True
         ask({"type": "close", "link": link.number})
+    return reset_error()
+
+
+def reset_error() -> OSError:
     return OSError(ECONNRESET, strerror(ECONNRESET))
 
 
+def deadline_of(sock: socket, flags: int, option: int) -> float | None:
+    """When a call that starts now gives up. `option` is SO_RCVTIMEO or SO_SNDTIMEO."""
+    seconds = 0 if flags & _socket.MSG_DONTWAIT else socket.gettimeout(sock)
+    if seconds is None:
+        whole, micro = memoryview(socket.getsockopt(sock, _socket.SOL_SOCKET, option, 16)).cast("l")
+        seconds = whole + (micro & 0xFFFFFFFF) / 1e6 or None
+    return None if seconds is None else monotonic() + seconds
+
+
+def lateness(sock: Any, flags: int, operation: str) -> OSError:
+    """The error of a `read` or a `write` whose deadline has passed."""
+    has_timeout = bool(socket.gettimeout(sock)) and not flags & _socket.MSG_DONTWAIT
+    if not is_tls(sock):
+        return TimeoutError("timed out") if has_timeout else OSError(EAGAIN, strerror(EAGAIN))
+    if has_timeout:
+        return TimeoutError(f"The {operation} operation timed out")
+    ssl, text = sys.modules["ssl"], f"The operation did not complete ({operation})"
+    error: OSError = (
+        ssl.SSLWantReadError(ssl.SSL_ERROR_WANT_READ, text)
+        if operation == "read"
+        else ssl.SSLWantWriteError(ssl.SSL_ERROR_WANT_WRITE, text)
+    )
+    return error
+
+
+def is_tls(sock: object) -> bool:
+    return getattr(sock, "_sslobj", None) is not None
+
+
+def bytes_of(data: Any) -> memoryview | None:
+    try:
+        return memoryview(data).cast("B")
+    except (TypeError, ValueError):
+        return None
+
+
 def _after_fork() -> None:
-    for link in _links.values():
-        link.number = 0
+    for link in by_descriptor.values():
+        link.start()
 
 
 os.register_at_fork(after_in_child=_after_fork)

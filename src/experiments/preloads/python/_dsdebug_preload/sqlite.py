@@ -6,15 +6,15 @@ program asked for, and those of its own factories are seen too.
 
 from __future__ import annotations
 
-import gc
 import sys
 from os import fsdecode
 from os.path import abspath
 
-from .calls import ok, perform
+from .calls import frozen, ok, perform
 from .gate import numbers, thread
 from .places import is_installed
-from .wrapping import call_as_caller, named_like, wrap
+from .underway import WORKING_FOLDER
+from .wrapping import call_as_caller, replace_built_in_methods, shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -43,18 +43,21 @@ def _file_of(database: Any) -> str:
 def _follow_connections() -> None:
     """Only the audit events tell of a connection that is made by calling its class."""
 
-    def hear(event: str, args: Args) -> None:
-        if event == "sqlite3.connect" or event == "sqlite3.connect/handle":
-            try:
-                if event == "sqlite3.connect":
-                    thread.database = args[0]
-                else:
-                    _connections.pop(id(args[0]), None)
-                    file = _file_of(thread.database)
-                    if not is_installed(file):
-                        _connections[id(args[0])] = next(numbers), file
-            except Exception:
-                pass  # An error here would fail the connection.
+    @shielded
+    def note(connection: object) -> None:
+        try:
+            _connections.pop(id(connection), None)
+            file = _file_of(thread.database)
+            if not is_installed(file):
+                _connections[id(connection)] = next(numbers), file
+        except Exception:
+            pass  # An error here would fail the connection.
+
+    def hear(event: str, args: Args, state: Any = thread) -> None:
+        if event == "sqlite3.connect":
+            state.database = args[0]
+        elif event == "sqlite3.connect/handle":
+            note(args[0])
 
     sys.addaudithook(hear)
 
@@ -84,10 +87,25 @@ def _report(connection: object, statement: str) -> Report | None:
     return {"type": "sql", "database": file, "connection": number, "statement": statement[:_MAX_TEXT]}
 
 
-def _replace_method(cls: type, name: str, around: Around) -> None:
-    [methods] = gc.get_referents(vars(cls))
-    if not hasattr(methods[name], "__wrapped__"):
-        methods[name] = named_like(methods[name], wrap(methods[name], around))
+def _frozen_values(values: Any) -> Any:
+    """As they are now, since another thread may reuse them during a hold."""
+
+    def copy(value: object) -> object:
+        return frozen(value) if type(value) in (bytearray, memoryview) and not _has_adapter(value) else value
+
+    if type(values) is dict:
+        return {name: copy(value) for name, value in values.items()}
+    return [copy(value) for value in values] if type(values) in (list, tuple) else values
+
+
+def _has_adapter(value: object) -> bool:
+    return any(kind in (type(value), bytes) for kind, _ in sys.modules["sqlite3"].adapters)
+
+
+def _needs(statement: str) -> tuple[int, ...]:
+    """ATTACH and VACUUM INTO may name a file by a relative path."""
+    words = statement[:_MAX_TEXT].upper()
+    return (WORKING_FOLDER,) if "ATTACH" in words or "VACUUM" in words else ()
 
 
 def patch(sqlite3: Any) -> None:
@@ -116,14 +134,19 @@ def patch(sqlite3: Any) -> None:
                 return call_as_caller(real, args, options)
             if has_values and len(args) > 2:
                 report["parameters"] = _words(args[2])
-            if is_cursor:
-                return perform(report, lambda: call_as_caller(real, args, options), outcome, failure)
-            # Depending on the version of Python, a connection passes the statement on to a cursor's method.
-            thread.statement = args[1]
-            try:
-                return perform(report, lambda: call_as_caller(real, args, options), outcome, failure)
-            finally:
-                thread.statement = None
+                args = (*args[:2], _frozen_values(args[2]), *args[3:])
+            elif len(args) > 2 and type(args[2]) in (list, tuple):
+                args = (*args[:2], [_frozen_values(row) for row in args[2]], *args[3:])
+
+            def work() -> Any:
+                # Depending on the version of Python, a connection passes the statement on to a cursor's method.
+                thread.statement = None if is_cursor else args[1]
+                try:
+                    return call_as_caller(real, args, options)
+                finally:
+                    thread.statement = None
+
+            return perform(report, work, outcome, failure, needs=_needs(args[1]), may_block=False)
 
         return around
 
@@ -134,7 +157,7 @@ def patch(sqlite3: Any) -> None:
             report = None
         if report is None:
             return real(*args, **options)
-        return perform(report, lambda: real(*args, **options), ok, fail)
+        return perform(report, lambda: real(*args, **options), ok, fail, may_block=False)
 
     def leave_block(real: Function, args: Args, options: Options) -> Any:
         def fail() -> Exception:
@@ -145,12 +168,15 @@ def patch(sqlite3: Any) -> None:
         return end("COMMIT" if args[1:2] == (None,) else "ROLLBACK", real, args, options, fail)
 
     _follow_connections()
-    for cls in (cursors, connections):
-        _replace_method(cls, "execute", on_statement(changes, has_values=True))
-        _replace_method(cls, "executemany", on_statement(changes))
-        _replace_method(cls, "executescript", on_statement(ok))
-    _replace_method(connections, "commit", lambda real, args, options: end("COMMIT", real, args, options, failure))
-    _replace_method(connections, "rollback", lambda real, args, options: end("ROLLBACK", real, args, options, failure))
-    _replace_method(connections, "__exit__", leave_block)
-    # Python caches the look-up of methods, and has not seen these change.
-    (vars(sys).get("_clear_internal_caches") or vars(sys)["_clear_type_cache"])()
+    statements = {
+        "execute": on_statement(changes, has_values=True),
+        "executemany": on_statement(changes),
+        "executescript": on_statement(ok),
+    }
+    ends: dict[str, Around] = {
+        "commit": lambda real, args, options: end("COMMIT", real, args, options, failure),
+        "rollback": lambda real, args, options: end("ROLLBACK", real, args, options, failure),
+        "__exit__": leave_block,
+    }
+    replace_built_in_methods(cursors, statements, is_shielded=True)
+    replace_built_in_methods(connections, statements | ends, is_shielded=True)

@@ -4,19 +4,25 @@ from __future__ import annotations
 
 import os
 import sys
+from _thread import interrupt_main
+from gc import get_referents
 
+from .deferral import RELAY, SHIELD, deferred, hide_frames
 from .places import PRELOAD
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from types import CodeType
-    from typing import Any
+    from typing import Any, TypeVar
 
     from .hints import Args, Around, Function, Options
 
+    Wrapped = TypeVar("Wrapped", bound=Function)
+
 _Function: Any = type(lambda: None)
-_RELAY = (lambda real, args, options: real(*args, **options)).__code__.replace(co_name="<preload>")
+_RELAY = (lambda real, args, options: real(*args, **options)).__code__.replace(co_name=RELAY)
 _relays: dict[tuple[str, int], CodeType] = {}
+_shielded_code: list[CodeType] = []
 
 
 class _Builtin:
@@ -49,10 +55,10 @@ def named_like(real: Function, function: Function) -> Function:
     return function
 
 
-def wrap(real: Function, around: Around) -> Function:
-    """A function that calls `around`, whose frames are left out of tracebacks."""
+def wrap(real: Function, around: Around, is_shielded: bool = False) -> Function:
+    """A function that calls `around`, whose frames are left out of tracebacks. For shields, see `deferral`."""
     # While Python shuts down, it sets the globals of modules to None. A closure stays.
-    is_finalizing, folder = sys.is_finalizing, PRELOAD
+    is_finalizing = sys.is_finalizing
 
     def wrapper(*args: Any, **options: Any) -> Any:
         if is_finalizing():
@@ -60,31 +66,48 @@ def wrap(real: Function, around: Around) -> Function:
         try:
             return around(real, args, options)
         except BaseException as error:
-            trace = error.__traceback__
-            while trace and (
-                trace.tb_frame.f_code.co_filename.startswith(folder) or trace.tb_frame.f_code.co_name == "<preload>"
-            ):
-                trace = trace.tb_next
-            error.__traceback__ = trace
-            del trace
+            hide_frames(error)
             raise
+        finally:
+            if deferred.signals:
+                signals, deferred.signals = deferred.signals, ()
+                [*map(interrupt_main, signals)]  # type: ignore[arg-type]
 
+    if is_shielded:
+        if not _shielded_code:
+            _shielded_code.append(wrapper.__code__.replace(co_name=SHIELD))
+        wrapper.__code__ = _shielded_code[0]
     return wrapper
 
 
-def replace(owner: Any, name: str, around: Around) -> None:
+def shielded(function: Wrapped) -> Wrapped:
+    """No signal handler of the program runs inside this function."""
+    return wrap(function, lambda real, args, options: real(*args, **options), True)  # type: ignore[return-value]
+
+
+def replace(owner: Any, name: str, around: Around, is_shielded: bool = False) -> None:
     """Replaces a function of a module or a method of a class, if this Python has it."""
     real = getattr(owner, name, None)
     if real is None:
         return
     if type(real).__name__ != "builtin_function_or_method":
-        setattr(owner, name, named_like(real, wrap(real, around)))
+        setattr(owner, name, named_like(real, wrap(real, around, is_shielded)))
         return
-    builtin: Any = _Builtin(real, wrap(real, around), owner.__name__)
+    builtin: Any = _Builtin(real, wrap(real, around, is_shielded), owner.__name__)
     setattr(owner, name, builtin)
     for functions in (os.supports_dir_fd, os.supports_fd, os.supports_follow_symlinks, os.supports_effective_ids):
         if real in functions:
             functions.add(builtin)
+
+
+def replace_built_in_methods(cls: type, arounds: dict[str, Around], is_shielded: bool = False) -> None:
+    """For a class that is written in C, whose attributes cannot be set."""
+    [methods] = get_referents(vars(cls))
+    for name, around in arounds.items():
+        if not hasattr(methods[name], "__wrapped__"):
+            methods[name] = named_like(methods[name], wrap(methods[name], around, is_shielded))
+    # Python caches the look-up of methods, and has not seen these change.
+    (vars(sys).get("_clear_internal_caches") or vars(sys)["_clear_type_cache"])()
 
 
 def call_as_caller(real: Function, args: Args, options: Options) -> Any:
@@ -102,3 +125,9 @@ def call_as_caller(real: Function, args: Args, options: Options) -> Any:
 
 def argument(args: Args, options: Options, position: int, name: str, default: Any = None) -> Any:
     return args[position] if position < len(args) else options.get(name, default)
+
+
+def with_argument(args: Args, options: Options, position: int, name: str, value: object) -> tuple[Args, Options]:
+    if position < len(args):
+        return (*args[:position], value, *args[position + 1 :]), options
+    return args, {**options, name: value}
