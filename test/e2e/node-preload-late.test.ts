@@ -60,11 +60,11 @@ describe.skipIf(process.platform === 'win32')('a held file operation of Node.js'
         const content = await fs.promises.readFile('data/file');
         await turn();
         await fs.promises.writeFile('data/new', content + ' saved');
-        fs.renameSync('data/new', 'data/file');
+        fs.renameSync(fs.realpathSync('data/new'), process.cwd() + '/data/file');
         setImmediate(() => fs.createWriteStream('data/file', { flags: 'a' }).end(' twice'));
       };
       process.chdir('scratch');
-      save();
+      const saved = save();
       // Once this read is over, so is the one before it, unless that is held.
       await fs.promises.readFile('../main.mjs');
       while (${reply} && !fs.readFileSync('../run/wire.log', 'utf8').includes('readFile main.mjs')) await turn();
@@ -72,6 +72,7 @@ describe.skipIf(process.platform === 'win32')('a held file operation of Node.js'
       await turn();
       process.chdir('..');
       release();
+      await saved;
       fs.writeFileSync('own', 'of the test');`,
       FILES,
     );

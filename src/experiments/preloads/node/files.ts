@@ -85,8 +85,7 @@ function describe(name: string, args: unknown[], form: Form): Call | undefined {
   if (operation === undefined) return undefined;
   const file = openFileOf(args[0]);
   const left = leftFolder();
-  const moved =
-    left !== undefined && operation.writes(args) ? anchor(name, args, operation.paths, left) : undefined;
+  const moved = left !== undefined ? anchor(name, args, operation.paths, left) : undefined;
   const paths = file ? [file.path] : operation.paths.map((at) => absolute((moved?.args ?? args)[at]));
   if (!paths.every((path) => path !== undefined) || !paths.some(isShared)) return undefined;
   const [path = '', dest] = paths;

@@ -44,7 +44,11 @@ export function workingFolder(): string | undefined {
 
 /** Whether the working folder is the one in which the thread began. */
 export function isAtHome(): boolean {
-  return `${absolute('.')}/` === home;
+  try {
+    return `${cwd()}/` === home;
+  } catch {
+    return false;
+  }
 }
 
 /** Returns a function that tells where the present working folder is by then. */

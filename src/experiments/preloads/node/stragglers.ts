@@ -9,7 +9,7 @@ import { AsyncResource, createHook, executionAsyncResource } from 'node:async_ho
 import timers from 'node:timers';
 import { isPromise } from 'node:util/types';
 import { isAtHome, workingFolder } from './places.ts';
-import { after, field } from './wrap.ts';
+import { after, apply, field, wrap } from './wrap.ts';
 
 /** What happens once. A socket or an interval may go on to serve other work. */
 const STEP = /^(?:FSREQ|FILEHANDLECLOSEREQ|Timeout|Immediate|TickObject|Microtask)/;
@@ -17,26 +17,37 @@ const STEP = /^(?:FSREQ|FILEHANDLECLOSEREQ|Timeout|Immediate|TickObject|Microtas
 const { setImmediate } = timers;
 /** The timers and requests that go back to a held operation, each with the working folder of that time. */
 let folders = new WeakMap<object, string>();
-/** That of the current turn of the event loop. */
+/** The promises that other work has made in the project's folder. Whoever waits with one of them knows where it is. */
+const ofProject = new WeakSet<object>();
+/** The folder of the current turn of the event loop. */
 let left: string | undefined;
+let isFollowing = false;
 
-const hook = createHook({
-  init(_id, type, _trigger, resource) {
-    if (left !== undefined && STEP.test(type) && !field(resource, '_repeat')) folders.set(resource, left);
-  },
-  before() {
-    const resource = executionAsyncResource();
-    // These run within the turn of another.
-    if (!isPromise(resource) && !(resource instanceof AsyncResource)) left = folders.get(resource);
-  },
-});
+/** Nothing is hooked until an operation is held outside the project's folder. */
+function startFollowing(): void {
+  if (isFollowing) return;
+  isFollowing = true;
+  createHook({
+    init(_id, type, _trigger, resource) {
+      if (left === undefined) {
+        if (type === 'PROMISE' && isAtHome()) ofProject.add(resource);
+      } else if (STEP.test(type) && !field(resource, '_repeat')) folders.set(resource, left);
+    },
+    before() {
+      const resource = executionAsyncResource();
+      if (ofProject.has(resource)) left = undefined;
+      // Promises and the like run within the turn of another resource.
+      else if (!isPromise(resource) && !(resource instanceof AsyncResource)) left = folders.get(resource);
+    },
+  }).enable();
+  // `path.resolve` asks it.
+  wrap(process, 'cwd', (real, self, args) => leftFolder() ?? apply(real, self, args));
+}
 
 /** Work that changes the folder itself was waited for, and means what it says. */
 export function watchFolderChanges(): void {
   after(process, 'chdir', () => {
-    if (left === undefined) return;
-    hook.disable();
-    folders = new WeakMap();
+    if (left !== undefined) folders = new WeakMap();
     left = undefined;
   });
 }
@@ -51,10 +62,11 @@ export function followHold(): () => void {
   let folder = leftFolder();
   // A change in this very turn comes before the operation ends, also without a hold.
   setImmediate(() => {
-    if (!isAtHome()) folder = workingFolder();
+    if (isAtHome()) return;
+    folder = workingFolder();
+    startFollowing();
   }).unref();
   return () => {
     left = folder;
-    if (folder !== undefined) hook.enable();
   };
 }

@@ -154,7 +154,7 @@ for (const step of program.steps) {
   await Promise.all(disturbed);
 }
 if (program.ending === 'exit' || program.ending === 'throw') {
-  const { result } = await begin(program.last);
+  const { result } = await begin(program.last).catch(() => ({}));
   if (mode !== 'held') await result;
 }
 await ENDINGS[program.ending]();
