@@ -118,7 +118,9 @@ class Children:
             if len(commands) != 1 or not isinstance(commands[0], (str, bytes)):
                 return real(*args, **options)
             # It returns only when the shell has ended, so the environment of this process cannot be lent.
-            exports = [f"export {name}={shell_quote(value)}; " for name, value in self._changes(["sh"], environ).items()]
+            exports = [
+                f"export {name}={shell_quote(value)}; " for name, value in self._changes(["sh"], environ).items()
+            ]
             return real("".join(exports) + fsdecode(commands[0]))
 
         def execute(real: Function, args: Args, options: Options) -> Any:
