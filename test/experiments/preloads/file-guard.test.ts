@@ -27,7 +27,7 @@ function experiment() {
   });
   onTestFinished(() => guard[Symbol.dispose]());
   /** @param isKilled whether the run has faults, and its process ends during a hold after these steps */
-  const run = (steps: readonly Step[], isKilled = false): void => {
+  const run = (steps: readonly Step[], isKilled = false): boolean => {
     guard.beginRun();
     if (isKilled) guard.arm();
     const speaker = new PreloadedProcess('test', process.pid, 'command', undefined);
@@ -46,9 +46,11 @@ function experiment() {
       STEPS[operation](path, other ?? argument);
       guard.endCall(writer, call);
     }
+    const isUnsafe = guard.isUnsafe(writer);
     if (isKilled) guard.hold(writer);
     speaker.loseThread();
     guard.endRun();
+    return isUnsafe;
   };
   const files = (): Record<string, string> =>
     Object.fromEntries(fs.readdirSync(home).map((name) => [name, fs.readFileSync(join(home, name), 'utf8')]));
@@ -90,6 +92,15 @@ describe.skipIf(process.platform === 'win32')('the guard of files', () => {
     run(steps);
     run(steps, true);
     expect(files()).toEqual({});
+  });
+
+  it.for([
+    [2 ** 27, true],
+    [2 ** 20, false],
+  ] as const)('tells in a run without faults whether removing %d bytes is unsafe', ([size, isUnsafe]) => {
+    const { home, run } = experiment();
+    fs.truncateSync(join(home, 'config'), size);
+    expect(run([['rm', 'config']])).toBe(isUnsafe);
   });
 
   it('knows a file that a program without a preload has replaced', () => {

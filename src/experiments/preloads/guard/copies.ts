@@ -43,9 +43,14 @@ export class Copies implements Disposable {
       stats.isFile() ? this.#copy(path) : stats.isSymbolicLink() ? fs.readlinkSync(path) : '',
     );
     if (content === undefined) return undefined;
+    this.reserve(stats);
+    return { stats, content };
+  }
+
+  /** Takes the room that a copy needs. */
+  reserve(stats: Stats): void {
     this.#room.entries--;
     this.#room.bytes -= bytesOf(stats);
-    return { stats, content };
   }
 
   discard({ stats, content }: Copy): void {

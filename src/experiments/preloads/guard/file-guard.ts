@@ -63,8 +63,8 @@ export class FileGuard implements Disposable {
   /** Notes that the run has faults. */
   arm(): void {
     if (this.#mode !== 'learning') return;
+    this[Symbol.dispose]();
     this.#mode = 'saving';
-    this.#paths.clear();
     this.#whileSaving.use(setInterval(() => this.#sample(), SAMPLE_MS).unref());
     // A server may exit amid a run. The copies are removed by a later listener.
     const repair = (): void => this.endRun();
@@ -198,7 +198,7 @@ export class FileGuard implements Disposable {
       if (stats?.isDirectory() && !guarded?.isUnsaved)
         for (const name of attempt(() => readdirSync(path)) ?? []) paths.push(join(path, name));
     }
-    if (this.#mode === 'learning' || this.#copies.fits(fresh.map(([, stats]) => stats)))
+    if (this.#copies.fits(fresh.map(([, stats]) => stats)))
       return [...known, ...fresh.map(([path, stats]) => this.#guard(path, stats, true))];
     const stats = statsOf(root);
     return stats ? [...known, this.#guard(root, stats, false)] : known;
@@ -219,9 +219,10 @@ export class FileGuard implements Disposable {
     const isCompared = this.#mode === 'learning' || this.#host.originals.habitOf(path) === 'borrowed';
     const guarded = new GuardedPath(path, stats, isCompared);
     this.#paths.set(path, guarded);
-    if (this.#mode === 'learning') return guarded;
-    guarded.copy = hasRoom ? this.#copies.save(path, stats) : undefined;
-    guarded.isUnsaved = guarded.copy === undefined;
+    if (hasRoom && this.#mode === 'saving') guarded.copy = this.#copies.save(path, stats);
+    // A run without faults copies nothing, but shows a search where it may not hold.
+    else if (hasRoom) this.#copies.reserve(stats);
+    guarded.isUnsaved = this.#mode === 'saving' ? guarded.copy === undefined : !hasRoom;
     if (guarded.isUnsaved) this.#unsaved.add(guarded);
     return guarded;
   }
