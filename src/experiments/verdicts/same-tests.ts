@@ -106,7 +106,12 @@ function lackOf(old: Tally, now: Tally): string | undefined {
   const skipped = missing.find((name) => countIn(now.names.skipped, name) > countIn(old.names.skipped, name));
   if (skipped !== undefined) return `${describe(skipped)} was skipped; run it`;
   const areAllNamed = now.ran > 0 && now.names.passed.length >= now.ran;
-  const absent = missing.find((name) => areAllNamed && countIn(now.names.passed, name) === 0);
+  // If another suite has a test of the same name, a name that is new shows that the failed one may have been renamed.
+  const known = new Set(Object.values(old.names).flat());
+  const isNew = (name: string): boolean => !known.has(name);
+  // Another reporter may word every name anew.
+  const hasNewName = now.names.passed.some(isNew) && !now.names.passed.every(isNew);
+  const absent = missing.find((name) => areAllNamed && (hasNewName || countIn(now.names.passed, name) === 0));
   if (absent !== undefined)
     return `${describe(absent)} is not among those that passed; run it under that name`;
   const lack = lackByCounts(old, now);

@@ -14,6 +14,7 @@ it.each<[string, string, RegExp]>([
   ['mocha', 'mocha-list-skip', /^Not exercised.*sells once", was skipped/],
   ['mocha-dot', 'mocha-dot-skip', /^Not exercised.*skipped 2 tests, before 1/],
   ['mocha', 'mocha-only', /^Not exercised.*is not among those that passed/],
+  ['mocha', 'mocha-rename', /^Not exercised.*is not among those that passed/],
   ['mocha', 'mocha-empty', /^Not exercised/],
   ['ava', 'ava-fix', /^Gone/],
   ['ava', 'ava-skip', /^Not exercised.*"sells once", was skipped/],
