@@ -91,6 +91,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke --resume', { timeo
     const cwd = project();
     const refusal = (...args: string[]) => spawnCommand(['provoke', '--resume', ...args], { cwd }).stderr;
     provoke(cwd, ...NEW, '--max-runs', '1', ...TEST);
+    expect(spawnCommand(['query', 'out', '--json'], { cwd }).stdout).not.toContain('isFinished');
     expect(refusal('nowhere')).toContain('no such folder');
     expect(refusal('out/plain')).toContain('it is no search');
     expect(refusal('out', '--fails-with', 'x')).toContain('--fails-with is not that of the search');

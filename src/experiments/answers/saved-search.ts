@@ -9,10 +9,11 @@ import { MIB } from '#common/quantity';
 import { maskArguments, maskSecrets } from '#common/safety/mask-secrets';
 import { mapStrings } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
+import { SEARCH_FILE } from '#formats/files/recording-manifest';
 import { runSecrets } from '../events/run-secrets.ts';
 import { timedFaultSchema } from '../faults/actions.ts';
 import { attempt } from '../machine/attempt.ts';
-import { RESUMED, SEARCH_FILE } from '../recording/folders.ts';
+import { RESUMED } from '../recording/folders.ts';
 import { progressSchema } from '../strategies/progress.ts';
 
 const FORMAT = 1;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { partitionPoint } from '#common/binary-search';
 import { errorCode, errorReason } from '#common/errors';
 import { UserError } from '#common/user-error';
-import { GIT_IGNORE, RECORDING_MANIFEST, RUN_FILES } from '#formats/files/recording-manifest';
+import { GIT_IGNORE, RECORDING_MANIFEST, RUN_FILES, SEARCH_FILE } from '#formats/files/recording-manifest';
 import { attempt } from '../machine/attempt.ts';
 import { RecordingFolder } from './folder.ts';
 
@@ -17,8 +17,7 @@ export const SUBFOLDERS = {
   services: 'services',
 } as const;
 
-/** In the folder of a search: the file from which it is resumed, and the start of the subfolders' names of its resumptions. */
-export const SEARCH_FILE = 'dsdebug-search.json';
+/** In the folder of a search, the subfolder of each resumption has this name and a number. */
 export const RESUMED = 'resumed-';
 
 /** Takes the lines of logs. */

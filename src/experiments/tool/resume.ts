@@ -4,11 +4,11 @@ import { realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { RunContext } from '#common/run-context';
 import { UserError } from '#common/user-error';
+import { SEARCH_FILE } from '#formats/files/recording-manifest';
 import { readSearch, type SavedSearch } from '../answers/saved-search.ts';
 import { type ExperimentArguments, MAX_SECONDS } from '../arguments.ts';
 import { attempt } from '../machine/attempt.ts';
 import { DEFAULT_MAX_MS } from '../provoke.ts';
-import { SEARCH_FILE } from '../recording/folders.ts';
 
 /**
  * Only the name of a system is taken from the folder, and the arguments are checked like those of any call.

@@ -14,6 +14,8 @@ export const RECORDING_MANIFEST = 'dsdebug-recording.json';
 /** The subfolder with what the command wrote into `{{run}}`. */
 export const RUN_FILES = 'files';
 export const GIT_IGNORE = '.gitignore';
+/** In the folder of a search: the file from which it is resumed. */
+export const SEARCH_FILE = 'dsdebug-search.json';
 /** Above the longest command line. */
 const MAX_MANIFEST_BYTES = 16 * 2 ** 20;
 
@@ -239,7 +241,7 @@ export function isKillNote({ message }: { readonly message: string }): boolean {
 
 /** Whether a file describes a recording or its folder, and so is no input. */
 export function isRecordingMetadata(path: string): boolean {
-  return [RECORDING_MANIFEST, GIT_IGNORE].includes(basename(path));
+  return [RECORDING_MANIFEST, GIT_IGNORE, SEARCH_FILE, `${SEARCH_FILE}.new`].includes(basename(path));
 }
 
 /**
