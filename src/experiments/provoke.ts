@@ -5,6 +5,7 @@ import { counted } from '#common/plural';
 import { UserError } from '#common/user-error';
 import { commandLines, type Wording } from './answers/command-lines.ts';
 import { explain } from './answers/explain.ts';
+import { withoutKnownSecrets } from './answers/known-secrets.ts';
 import { narrowerSearches } from './answers/narrower.ts';
 import {
   discardSearch,
@@ -213,7 +214,7 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
       isInterrupted: interruption.signal.aborted,
       breakdown,
     });
-  return { experiment, search, run, conclusion, answer };
+  return { experiment, search, run, conclusion, answer: () => withoutKnownSecrets(answer()) };
 }
 
 /** The same steps, with a call before each request for runs. */

@@ -69,3 +69,15 @@ it.skipIf(process.platform === 'win32')(
     expect(saved).not.toContain('Invented');
   },
 );
+
+it("masks a system file's secrets, and one that a failure showed before its name, in the answer", () => {
+  const files = {
+    'system.yaml': 'command: node test.mjs\nenv: { DB_PASSWORD: Invented-Otter-41 }',
+    'test.mjs': `console.log('Error: refused', process.env.DB_PASSWORD, 'and Invented-Heron-52');
+      console.log('api_key=Invented-Heron-52');
+      process.exit(1);`,
+  };
+  const { stdout, saved } = run(['record', '--system', 'system.yaml', '--repeat', '2'], files);
+  expect(stdout).toContain('Error: refused [REDACTED] and [REDACTED]');
+  expect(stdout + saved).not.toContain('Invented');
+});

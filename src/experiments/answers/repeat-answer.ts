@@ -6,6 +6,7 @@ import { counted } from '#common/plural';
 import type { RepeatedRun } from '../strategies/repeat.ts';
 import { describeRate } from '../verdicts/rate.ts';
 import { describeFaults } from './describe-faults.ts';
+import { withoutKnownSecrets } from './known-secrets.ts';
 
 const FAILURES_SHOWN = 5;
 
@@ -27,7 +28,7 @@ export function answerOfRepeats(runs: readonly RepeatedRun[], isFresh: boolean):
     (name) =>
       `Service ${name} was down from run ${runs.find(({ crashed }) => crashed.includes(name))?.number} on.`,
   );
-  return {
+  return withoutKnownSecrets({
     faults: describeFaults(runs.map(({ records }) => records)),
     injected: (runs[0]?.records ?? []).map(({ action, on, line = '' }, i) => {
       const fired = runs.filter(({ records }) => records[i]?.fired).length;
@@ -38,5 +39,5 @@ export function answerOfRepeats(runs: readonly RepeatedRun[], isFresh: boolean):
       .sort((a, b) => b.length - a.length)
       .slice(0, FAILURES_SHOWN)
       .map((same) => `${counted(same.length, 'run')} failed like "${same[0]?.line}"`),
-  };
+  });
 }

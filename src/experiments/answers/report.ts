@@ -9,6 +9,7 @@ import { renderMarkdownPage } from '#reports/markdown';
 import { formatStep, type SequenceChart } from '#reports/sequence-chart';
 import type { Found } from '../strategies/findings.ts';
 import { counterpart, explain } from './explain.ts';
+import { withoutKnownSecrets } from './known-secrets.ts';
 import {
   describeIntolerance,
   describeRates,
@@ -54,7 +55,8 @@ export function renderReport(
       ]),
     ],
   });
-  return isHtml ? renderHtmlPage(document, 'experiment') : renderMarkdownPage(document);
+  const safe = withoutKnownSecrets(document);
+  return isHtml ? renderHtmlPage(safe, 'experiment') : renderMarkdownPage(safe);
 }
 
 function blocksOf(finding: Finding, proof: Found | undefined): Block[] {

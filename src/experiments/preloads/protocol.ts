@@ -86,7 +86,7 @@ export type Report =
       /** For `open`: whether it empties a file that exists. */
       readonly truncates?: boolean;
     } & Call)
-  /** `connection` tells those of a process apart. `database` is an absolute path, or empty for one in memory. */
+  /** `connection` tells those of a process apart. `database` is an absolute path, or for one in memory empty, or `:memory:NAME` if it is shared. */
   | ({
       readonly type: 'sql';
       readonly database: string;

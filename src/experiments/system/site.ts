@@ -9,6 +9,7 @@ import { Recording } from '../recording/recording.ts';
 import { WIRE_LOG } from '../taps/wire-log.ts';
 import { Scratch } from './scratch.ts';
 import { type CommandSpec, hasTaps, isCluster, type SystemSpec } from './spec.ts';
+import { learnSystem } from './system-secrets.ts';
 
 const MAX_LANES = 8;
 
@@ -50,6 +51,7 @@ export function openSite(spec: SystemSpec, settings: SiteSettings): Site {
     follow,
     reserved: [...services.map(({ name }) => name), ...(spec.instrument || hasTaps(spec) ? [WIRE_LOG] : [])],
   });
+  learnSystem(spec);
   const logs = {
     command: recording.claim(settings.caller ?? programName(wordsOfCommand(command))),
     setup: recording.claim('setup'),

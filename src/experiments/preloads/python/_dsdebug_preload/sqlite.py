@@ -36,7 +36,10 @@ def _file_of(database: Any) -> str:
         from urllib.parse import unquote, urlsplit
 
         address = urlsplit(name)
-        name = "" if {"mode=memory", "vfs=memdb"} & set(address.query.split("&")) else unquote(address.path)
+        name, options = unquote(address.path), set(address.query.split("&"))
+        if name == ":memory:" or options & {"mode=memory", "vfs=memdb"}:
+            is_shared = "cache=shared" in options or ("vfs=memdb" in options and name.startswith("/"))
+            return f":memory:{name}" if is_shared else ""
     return "" if name in ("", ":memory:") else abspath(name)
 
 
@@ -74,9 +77,13 @@ def _word(value: Any) -> str:
     return f"({len(value)} bytes)" if kind in (bytes, bytearray) else f"({kind.__name__})"
 
 
-def _words(values: Any) -> list[str]:
+def _words(values: Any, statement: str) -> list[str]:
+    """Named values come in the order in which the statement first names them."""
     if type(values) is dict:
-        values = list(values.values())
+        import re
+
+        names = dict.fromkeys(re.findall(r"[:@$](\w+)", statement[:_MAX_TEXT]))
+        values = [values[name] for name in names if name in values]
     return [_word(value) for value in values[:_MAX_VALUES]] if type(values) in (list, tuple) else []
 
 
@@ -133,7 +140,7 @@ def patch(sqlite3: Any) -> None:
             if report is None:
                 return call_as_caller(real, args, options)
             if has_values and len(args) > 2:
-                report["parameters"] = _words(args[2])
+                report["parameters"] = _words(args[2], args[1])
                 args = (*args[:2], _frozen_values(args[2]), *args[3:])
             elif len(args) > 2 and type(args[2]) in (list, tuple):
                 args = (*args[:2], [_frozen_values(row) for row in args[2]], *args[3:])
