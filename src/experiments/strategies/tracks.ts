@@ -2,7 +2,7 @@
 
 import { firstOfEach, maxBy } from '#common/collections';
 import type { Action } from '#common/fault';
-import type { Namer } from '../events/names.ts';
+import { type Namer, ownLineOf } from '../events/names.ts';
 import { News } from '../events/news.ts';
 import { KINDS, UNTIL_MS } from '../faults/actions.ts';
 import type { Run } from '../run.ts';
@@ -74,9 +74,10 @@ function orderTracks(candidates: readonly Candidate[], { plain, nameOf }: Scenar
   );
   const quiet = candidates.map(({ point, fault }) => ({ point, fault: { ...fault, quiet_ms: quietMs } }));
   const pairs = quiet.flatMap(({ point, fault }) => {
-    const until =
-      point.rival && (fault.reply ? point.replyWeight : point.weight) > 0 ? nameOf(point.rival) : '';
-    return until === '' ? [] : { point, fault: { ...fault, until } };
+    const { rival } = point;
+    const on = rival && (fault.reply ? point.replyWeight : point.weight) > 0 ? nameOf(rival) : '';
+    const at = rival && point.selector.at && ownLineOf(rival);
+    return on === '' ? [] : { point, fault: { ...fault, until: at ? { on, at } : on } };
   });
   return [pairs, quiet].map((some) => ({
     stages: [{ attempts: singly(some), perRun, isSequential: true, isRetried: true }],
