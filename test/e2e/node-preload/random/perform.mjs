@@ -84,6 +84,8 @@ const FILE_STEPS = {
 const sockets = {};
 const sent = [];
 async function socketOf({ isSecure }) {
+  // TLS takes a turn for a write that is not held. One that came sooner would overlap it.
+  while (sockets[isSecure]?.writableLength > 0) await new Promise(setImmediate);
   if (sockets[isSecure]?.writable) return sockets[isSecure];
   const pskCallback = () => ({ psk: Buffer.alloc(16, 1), identity: 'test' });
   const secure = { ciphers: 'PSK', maxVersion: 'TLSv1.2', checkServerIdentity() {}, pskCallback };
