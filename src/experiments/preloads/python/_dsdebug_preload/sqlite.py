@@ -100,9 +100,14 @@ def _frozen_values(values: Any) -> Any:
     def copy(value: object) -> object:
         return frozen(value) if type(value) in (bytearray, memoryview) and not _has_adapter(value) else value
 
+    if type(values) not in (dict, list, tuple):
+        return values
+    # The `__conform__` of an object may look at its container.
+    if any(hasattr(type(value), "__conform__") for value in (values.values() if type(values) is dict else values)):
+        return values
     if type(values) is dict:
         return {name: copy(value) for name, value in values.items()}
-    return [copy(value) for value in values] if type(values) in (list, tuple) else values
+    return [copy(value) for value in values]
 
 
 def _has_adapter(value: object) -> bool:
