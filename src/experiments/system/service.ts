@@ -57,6 +57,8 @@ export class Service implements ServiceTarget {
   #recorded: Promise<void> | undefined;
   #isStopping = false;
   #pauses = 0;
+  /** The port to which its one tap leads. */
+  #tappedPort: number | undefined;
 
   constructor(spec: ServiceSpec, host: ServiceHost) {
     const { name, command = '', tap } = spec;
@@ -101,6 +103,11 @@ export class Service implements ServiceTarget {
     return this.#process?.pids() ?? [];
   }
 
+  /** The port of its tap, if that leads to this port. */
+  tapOf(port: number): number | undefined {
+    return port === this.#tappedPort ? this.#taps.get(this.name)?.port : undefined;
+  }
+
   /** Whether a process is one of its own. */
   has(owner: Owner): boolean {
     return this.#process?.has(owner) === true;
@@ -125,6 +132,7 @@ export class Service implements ServiceTarget {
   async launch(): Promise<() => Promise<void>> {
     const { name, command, tap, ready } = this.#spec;
     const port = tap && (tap.toPort ?? (await freePort()));
+    this.#tappedPort = port;
     const ending = (): Ending | undefined =>
       this.#record?.ended_at === undefined ? undefined : this.#record;
     const isGone = (): boolean => ending() !== undefined && this.#process?.isRunning() === false;

@@ -1,6 +1,7 @@
 /** What stays the same while the services of an experiment are started and stopped. */
 
 import { availableParallelism } from 'node:os';
+import { removeAbandoned } from '#common/temporary-folder';
 import { programName, wordsOf } from '#formats/files/program-name';
 import { Originals } from '../preloads/guard/originals.ts';
 import { Interruption } from '../processes/interruption.ts';
@@ -45,6 +46,7 @@ export interface Site extends Pick<SiteSettings, 'otlp' | 'onListening'> {
 export function openSite(spec: SystemSpec, settings: SiteSettings): Site {
   const { services, follow, command } = spec;
   const originals = spec.instrument ? new Originals(command?.folder ?? process.cwd(), follow) : undefined;
+  removeAbandoned();
   const recording = new Recording({
     ...settings,
     command: [command?.run ?? []].flat(),

@@ -1,5 +1,6 @@
 /** The running services, with their taps and the receiver of their telemetry. Two systems share nothing. */
 
+import { once } from '#common/once';
 import { UserError } from '#common/user-error';
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';
 import { Journal } from '../events/journal.ts';
@@ -54,6 +55,7 @@ export class System implements FaultHost, AsyncDisposable {
   /** Ends what belongs to one start of a cluster. */
   #ofStart = new DisposableStack();
   #preloads: Preloads | undefined;
+  #onLaunch: ((role: string) => void) | undefined;
   #otlpPort: number | undefined;
   #variables: Record<string, string> = {};
   #stoppingAt: string | undefined;
@@ -149,12 +151,13 @@ export class System implements FaultHost, AsyncDisposable {
   /** Starts a command beside the services. @throws UserError if it cannot be started */
   async launch(command: CommandSpec, options: ProgramOptions): Promise<Program> {
     if (options.role === 'command') this.#processes.beginRun();
+    this.#onLaunch?.(options.role);
     const [templates, place] = [this.#layout?.templates, { what: `"${options.role}"` }];
     const run = templates?.command(command.run, place) ?? command.run;
     const env = this.#environment({ run, env: templates?.variables(command.env, place) ?? command.env });
     const program = await startProgram(
       this.site,
-      { ...command, run },
+      { ...command, run: this.#preloads?.commandOf(run) ?? run },
       { ...options, env, delays: this.delays },
     );
     this.#programs.set(program, options.log);
@@ -172,8 +175,23 @@ export class System implements FaultHost, AsyncDisposable {
     await this.drain();
   }
 
-  /** @returns a function that ends this, and gives the connections that were not recorded */
+  /**
+   * Watches the next run of the command. The reset and the check take no part in a race, and may go around the taps.
+   * @returns a function that ends this, and gives the connections and programs that were not recorded
+   */
   watchConnections(): () => Unseen[] {
+    let end: (() => Unseen[]) | undefined;
+    this.#onLaunch = (role) => {
+      if (role === 'command') end = once(this.#watchUnseen());
+      else end?.();
+    };
+    return () => {
+      this.#onLaunch = undefined;
+      return end?.() ?? [];
+    };
+  }
+
+  #watchUnseen(): () => Unseen[] {
     const serviceOf = (pid: number): string | undefined =>
       this.services.find((service) => service.pids().includes(pid))?.name;
     return watchConnections({
@@ -181,7 +199,12 @@ export class System implements FaultHost, AsyncDisposable {
       pids: () => [...this.services, ...this.#programs.keys()].flatMap((running) => running.pids()),
       nameOf: (pid) => this.#processes.nameOf(pid) ?? serviceOf(pid),
       hasPreload: (pid) => this.#processes.nameOf(pid) !== undefined,
-      isSeen: (localPort, remotePort) => this.#isOurs(remotePort) || this.#receivers.seenPorts.has(localPort),
+      unwatched: () => this.#preloads?.unwatched ?? [],
+      tapOf: (port) => this.services.map((service) => service.tapOf(port)).find(Boolean),
+      isSeen: (localPort, remotePort) =>
+        this.#isOurs(remotePort) ||
+        this.#receivers.seenPorts.has(localPort) ||
+        this.#wire.localPorts.has(localPort),
     });
   }
 

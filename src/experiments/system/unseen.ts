@@ -10,6 +10,10 @@ import { UnseenConnections } from './unseen-connections.ts';
 
 const PROCESSES_MS = 2;
 const SOCKETS_MS = 25;
+/** Common programs that open no connections. */
+const OFFLINE = new Set(
+  'sh dash env sleep make cat cp mv rm mkdir mktemp touch grep sed dirname basename readlink'.split(' '),
+);
 
 /** What is known of the processes and ports of a system. */
 export interface WatchedSystem {
@@ -18,16 +22,20 @@ export interface WatchedSystem {
   /** Undefined for one that has only the name of its program. */
   nameOf(pid: number): string | undefined;
   hasPreload(pid: number): boolean;
-  /** Whether the connection is recorded, or leads to a port of the recorder. */
+  /** The programs of which the preloads know that they have none. */
+  unwatched(): readonly UnseenProgram[];
+  /** The port of the tap that leads to a port. */
+  tapOf(port: number): number | undefined;
+  /** Whether the connection is recorded, or is the recorder's own. */
   isSeen(localPort: number, remotePort: number): boolean;
 }
 
 /**
- * Samples `/proc`, so it finds nothing on other systems.
+ * Samples `/proc`, so on other systems it finds only what the preloads know.
  * @returns a function that ends this, and gives the programs, and the connections that led to a port of this machine
  */
 export function watchConnections(system: WatchedSystem): () => Unseen[] {
-  if (process.platform !== 'linux') return () => [];
+  if (process.platform !== 'linux') return () => [...system.unwatched()];
   const sightings = new Map<number, Sighting>();
   /** Only the first sight of a runtime counts, since a process that sets its title overwrites its environment. */
   const lost = new Map<number, UnseenProgram | undefined>();
@@ -37,6 +45,7 @@ export function watchConnections(system: WatchedSystem): () => Unseen[] {
       lost.getOrInsert(sighting.pid, withoutPreload(sighting));
   });
   census.refresh();
+  const services = new Set(sightings.keys());
   const connections = new UnseenConnections(system.isSeen);
   const senderOf = (pid: number): string => system.nameOf(pid) ?? nameOf(sightings.get(pid));
   // A sample may take longer than the interval, and the run must go on between two.
@@ -56,7 +65,18 @@ export function watchConnections(system: WatchedSystem): () => Unseen[] {
     const programs = [...lost].flatMap(([pid, program]) =>
       program && !system.hasPreload(pid) ? program : [],
     );
-    const all = [...programs, ...connections.sampled];
+    const senders = [...sightings.values()].filter(
+      ({ pid, file }) =>
+        !services.has(pid) &&
+        !connections.servers.has(pid) &&
+        !OFFLINE.has(basename(file)) &&
+        !(system.isInstrumented && variableOf(file)),
+    );
+    const links = [...connections.sampled, ...connections.findShort(senders.map(nameOf))].map((link) => {
+      const tap = system.tapOf(link.port);
+      return tap === undefined ? link : { ...link, tap };
+    });
+    const all = [...system.unwatched(), ...programs, ...links];
     return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
   };
 }
