@@ -87,8 +87,15 @@ def folders() -> None:
     assert moved(lambda: shutil.copyfile("HELD-here", Path("copy"))) == Path("copy")
     assert moved(lambda: shutil.rmtree("HELD-tree")) is None
     assert moved(lambda: os.symlink("target", "HELD-link")) is None
-    assert sorted(os.listdir("here")) == ["HELD-here", "HELD-link", "copy", "renamed"]
+    assert moved(lambda: os.system("touch HELD-system")) == 0
+    assert moved(lambda: subprocess.call(["touch", "HELD-run"])) == 0
+    names = ["HELD-here", "HELD-link", "HELD-run", "HELD-system", "copy", "renamed"]
+    assert sorted(os.listdir("here")) == names
     assert sorted(os.listdir("there")) == ["HELD-file", "HELD-there", "HELD-tree"]
+
+    os.environ["PLACE"] = "here"
+    command = "test $PLACE = here # HELD"
+    assert while_held(lambda: subprocess.call(command, shell=True), lambda: os.environ.pop("PLACE")) == 0
 
 
 def buffers_and_descriptors() -> None:

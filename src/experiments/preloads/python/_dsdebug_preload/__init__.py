@@ -15,6 +15,7 @@ from _dsdebug_start import decode
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from types import CodeType
+    from typing import Any
 
     from .hints import Patch
 
@@ -49,20 +50,35 @@ def start(code: str) -> None:
     _Loader.folder = os.path.dirname(gate_path)
     sys.path_importer_cache[__path__[0]] = FileFinder(__path__[0], (_Loader, [".py"]))
 
-    from . import causes, files, gate, imports, loops, programs, sockets, sqlite, transports
+    from . import gate
 
     if not gate.greet(gate_path, service or None):
         return
+    from . import (
+        causes,
+        exits,
+        files,
+        imports,
+        programs,
+        readiness,
+        sending,
+        signals,
+        sockets,
+        sqlite,
+        transports,
+        underway,
+    )
     from .children import Children
     from .settings import hide_put_back
 
     hide_put_back(code)
     children = Children(code)
+    of_os: list[Any] = [signals, underway, exits, readiness, sending, files, children, programs]
     patches: dict[str, list[Patch]] = {
-        "asyncio": [loops.patch, transports.patch, sockets.patch_asyncio, programs.patch_asyncio],
+        "asyncio": [transports.patch, programs.patch_asyncio],
         "fcntl": [files.patch_fcntl],
         "multiprocessing.util": [children.patch_multiprocessing],
-        "os": [files.patch_os, children.patch_os, programs.patch_os],
+        "os": [each.patch_os for each in of_os],
         "pathlib": [files.patch_pathlib],
         "shutil": [files.patch_shutil],
         "socket": [sockets.patch_socket],

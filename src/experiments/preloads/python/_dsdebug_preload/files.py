@@ -8,7 +8,7 @@ import sys
 from os import O_CREAT, O_TRUNC, close, fsdecode, fspath, getcwd
 from os.path import normpath
 
-from . import exits, readiness, sending, signals, underway
+from . import sending
 from .calls import digest, io_error, ok, perform, quietly
 from .descriptors import file_report, on_descriptor, path_of, remember, watch_raw
 from .folders import Anchor
@@ -174,8 +174,6 @@ def _is_in_read_bytes() -> bool:
 
 
 def patch_os(os: Any) -> None:
-    for module in (signals, underway, exits, readiness, sending):
-        module.patch_os(os)
     replace(io, "open", _open_stream)
     builtins.open = io.open
     replace(os, "open", _open_descriptor)

@@ -30,7 +30,3 @@ async def answer_to(loop: Any, report: Report) -> bytes:
     future = loop.create_future()
     answer = ask_in_loop(loop, report, lambda answer: future.done() or future.set_result(answer))
     return await future if answer == WAIT else answer
-
-
-def patch(_: Any) -> None:
-    """A loop needs no change."""

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from os import fsdecode, waitstatus_to_exitcode
+from os import environ, fsdecode, waitstatus_to_exitcode
+from os.path import join
 
 from .calls import as_call, code_of, done, io_error, perform, quietly
+from .folders import Folder
 from .gate import CUT, WAIT, ask, thread
+from .launchers import shell_quote
 from .loops import answer_to, ask_in_loop
 from .wrapping import argument, named_like, replace
 
@@ -36,19 +39,47 @@ def _exit(code: int) -> str:
     return next((each.name for each in Signals if each == -code), f"signal {-code}")
 
 
+class _Start:
+    """What a program is started with, as it is at the call. Another thread may change each part during a hold."""
+
+    def __init__(self, command: Any, cwd: Any, env: Any) -> None:
+        self.command = list(command) if type(command) is list else command
+        self._cwd, self._folder = cwd, Folder()
+        self._env, self._variables = env, environ.copy() if env is None else dict(env) if type(env) is dict else env
+
+    def cwd(self) -> Any:
+        base = self._folder.path_if_needed()
+        return self._cwd if base is None else base if self._cwd is None else join(base, fsdecode(self._cwd))
+
+    def env(self) -> Any:
+        return None if self._env is None and self._variables == environ.copy() else self._variables
+
+
 def patch_os(os: Any) -> None:
     def system(real: Function, args: Args, options: Options) -> Any:
         report = _report(argument(args, options, 0, "command"), True)
         if report is None:
             return real(*args, **options)
-        return perform(report, lambda: real(*args, **options), lambda it: _exit(waitstatus_to_exitcode(it)))
+        command = fsdecode(argument(args, options, 0, "command"))
+        given = _Start(command, None, None)
+
+        def work() -> Any:
+            cwd, env = given.cwd(), given.env()
+            steps = [] if cwd is None else [f"cd {shell_quote(cwd)} || exit"]
+            for name in filter(str.isidentifier, {*env, *environ}) if env is not None else ():
+                if env.get(name) != environ.get(name):
+                    steps.append(f"export {name}={shell_quote(env[name])}" if name in env else f"unset {name}")
+            return real("; ".join([*steps, command])) if steps else real(*args, **options)
+
+        return perform(report, work, lambda it: _exit(waitstatus_to_exitcode(it)))
 
     replace(os, "system", system)
 
 
 def patch_subprocess(subprocess: Any) -> None:
     """It follows the patch of `children.py`, and so reports a start as the program has asked for it."""
-    shell_at = subprocess.Popen._execute_child.__wrapped__.__code__.co_varnames.index("shell")
+    names = subprocess.Popen._execute_child.__wrapped__.__code__.co_varnames
+    cwd_at, env_at, shell_at = map(names.index, ("cwd", "env", "shell"))
 
     def start(real: Function, args: Args, options: Options) -> None:
         if len(args) <= shell_at:
@@ -58,8 +89,12 @@ def patch_subprocess(subprocess: Any) -> None:
         # asyncio has asked already, and reports the end too.
         granted, thread.granted_call = thread.granted_call, None
         call = as_call(report) if report and not granted else None
-        if call and ask(call) == CUT:
-            raise io_error()
+        if call:
+            given = _Start(args[1], args[cwd_at], args[env_at])
+            if ask(call) == CUT:
+                raise io_error()
+            changes = {1: given.command, cwd_at: given.cwd(), env_at: given.env()}
+            args = tuple(changes.get(position, value) for position, value in enumerate(args))
         call = call or granted
         try:
             quietly(real, args, options)
@@ -91,8 +126,11 @@ def patch_asyncio(asyncio: Any) -> None:
     async def start(self: Any, protocol: Any, args: Any, shell: Any, *others: Any, **options: Any) -> Any:
         report = _report(args, shell)
         call = report and as_call(report)
-        if call and await answer_to(self, call) == CUT:
-            raise io_error()
+        if call:
+            given = _Start(args, options.get("cwd"), options.get("env"))
+            if await answer_to(self, call) == CUT:
+                raise io_error()
+            options.update(cwd=given.cwd(), env=given.env())
         # The process is started before this yields to the loop.
         thread.granted_call = call
         try:

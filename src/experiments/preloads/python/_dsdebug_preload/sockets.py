@@ -73,7 +73,3 @@ def patch_ssl(ssl: Any) -> None:
     for name, around in (("send", send), ("write", send), ("read", read_tls), ("pending", pending_tls)):
         replace(ssl.SSLSocket, name, around, is_shielded=True)
     replace(ssl.SSLSocket, "unwrap", sending.after_outbox)
-
-
-def patch_asyncio(_: Any) -> None:
-    """Its sockets are seen like any others."""
