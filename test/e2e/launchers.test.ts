@@ -1,6 +1,16 @@
 // Shell lines that replace the variable of a preload.
 import { spawnSync } from 'node:child_process';
-import { chmodSync, chownSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { codesIn, decode } from '#experiments/preloads/settings';
@@ -125,7 +135,9 @@ describe.skipIf(process.platform === 'win32')('a shell line that replaces the va
   it('keeps it without a cache for the launchers', () => {
     const cwd = temporaryFolder(FILES);
     const line = `command -v node; ${NODE_LINE}`;
-    const { wire, stdout } = recordIn(cwd, ['--', 'sh', '-c', line], { DSDEBUG_CACHE: join(cwd, 'work.cjs/cache') });
+    const { wire, stdout } = recordIn(cwd, ['--', 'sh', '-c', line], {
+      DSDEBUG_CACHE: join(cwd, 'work.cjs/cache'),
+    });
     expect(wire).toContain('mkdir made');
     expect(spawnSync(stdout.trim(), ['-p', '6 * 7'], { encoding: 'utf8' }).stdout).toContain('42');
   });
@@ -133,7 +145,9 @@ describe.skipIf(process.platform === 'win32')('a shell line that replaces the va
   it('uses no launcher from a link in the place of their folder', () => {
     const [cache, other] = [temporaryFolder(), temporaryFolder()];
     symlinkSync(other, join(cache, 'dsdebug-launchers'));
-    const { stdout } = recordIn(temporaryFolder(), ['--', 'sh', '-c', 'command -v node'], { DSDEBUG_CACHE: cache });
+    const { stdout } = recordIn(temporaryFolder(), ['--', 'sh', '-c', 'command -v node'], {
+      DSDEBUG_CACHE: cache,
+    });
     expect([stdout.includes(cache), readdirSync(other)]).toEqual([false, []]);
   });
 });
@@ -142,7 +156,11 @@ describe.skipIf(process.platform === 'win32')('what a script has stored', () => 
   const STORE = `NODE=$(command -v node) PYTHON=$(command -v python3); export NODE PYTHON
     export -p | grep -E ' (NODE|PYTHON|PATH|NODE_OPTIONS|PYTHONPATH)=' > config.sh`;
   const runStored = (cwd: string, line: string) => {
-    const { stdout, stderr } = spawnSync('/bin/sh', ['-c', `. ./config.sh; ${line}`], { cwd, env: {}, encoding: 'utf8' });
+    const { stdout, stderr } = spawnSync('/bin/sh', ['-c', `. ./config.sh; ${line}`], {
+      cwd,
+      env: {},
+      encoding: 'utf8',
+    });
     return stdout + stderr;
   };
 
@@ -153,7 +171,14 @@ describe.skipIf(process.platform === 'win32')('what a script has stored', () => 
       expect(runStored(cwd, `${node} -p process.execPath`)).toBe(`${process.execPath}\n`);
     if (hasPython) expect(runStored(cwd, '"$PYTHON" -c "print(1)"; python3 -I -c "print(2)"')).toBe('1\n2\n');
     rmSync(join(cwd, 'run'), { recursive: true });
-    expect(recordIn(cwd, ['--', 'sh', '-c', `_path=$PATH; . ./config.sh; PATH=$_path NODE_OPTIONS="$NODE_OPTIONS --expose-gc" "$NODE" work.cjs`]).wire).toContain('mkdir made');
+    expect(
+      recordIn(cwd, [
+        '--',
+        'sh',
+        '-c',
+        `_path=$PATH; . ./config.sh; PATH=$_path NODE_OPTIONS="$NODE_OPTIONS --expose-gc" "$NODE" work.cjs`,
+      ]).wire,
+    ).toContain('mkdir made');
   });
 
   it.runIf(hasPython)('is the program that a parent had put first on the path', () => {
@@ -161,19 +186,26 @@ describe.skipIf(process.platform === 'win32')('what a script has stored', () => 
     spawnSync('python3', ['-m', 'venv', '--without-pip', 'venv'], { cwd });
     const code = `execSync(process.argv[1], { env: { PATH: process.cwd() + '/venv/bin:' + process.env.PATH } })`;
     recordIn(cwd, ['--', ...withChildren(code), STORE]);
-    expect(runStored(cwd, 'PATH=/none "$PYTHON" -c "import sys; print(sys.prefix)"')).toBe(`${realpathSync(cwd)}/venv\n`);
+    expect(runStored(cwd, 'PATH=/none "$PYTHON" -c "import sys; print(sys.prefix)"')).toBe(
+      `${realpathSync(cwd)}/venv\n`,
+    );
   });
 
-  it.runIf(hasPython && process.getuid?.() === 0)("loads nothing from another user's folder in the place of the gate's", () => {
-    const cwd = temporaryFolder();
-    const [code = ''] = codesIn(recordIn(cwd, ['--', 'sh', '-c', `${STORE}; echo $PYTHONPATH`]).stdout);
-    const folder = dirname(decode(code).gate);
-    mkdirSync(folder);
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    writeFileSync(decode(code).gate, '');
-    chownSync(folder, 65_534, 65_534);
-    expect(runStored(cwd, `python3 -c "import sys; print('_dsdebug_preload' in sys.modules)"`)).toBe('False\n');
-  });
+  it.runIf(hasPython && process.getuid?.() === 0)(
+    "loads nothing from another user's folder in the place of the gate's",
+    () => {
+      const cwd = temporaryFolder();
+      const [code = ''] = codesIn(recordIn(cwd, ['--', 'sh', '-c', `${STORE}; echo $PYTHONPATH`]).stdout);
+      const folder = dirname(decode(code).gate);
+      mkdirSync(folder);
+      onTestFinished(() => rmSync(folder, { recursive: true }));
+      writeFileSync(decode(code).gate, '');
+      chownSync(folder, 65_534, 65_534);
+      expect(runStored(cwd, `python3 -c "import sys; print('_dsdebug_preload' in sys.modules)"`)).toBe(
+        'False\n',
+      );
+    },
+  );
 });
 
 describe.skipIf(process.platform === 'win32')('node --permission', () => {
@@ -182,7 +214,9 @@ describe.skipIf(process.platform === 'win32')('node --permission', () => {
     ['sh', '-c', 'node --permission -p 6+36'],
     ['sh', '-c', 'NODE_OPTIONS= node --permission "--eval=console.log(42)"'],
     withChildren("spawn(process.execPath, ['--permission', '-p', '42'], { stdio: 'inherit' })"),
-    ...(hasPython ? [['python3', '-c', "import subprocess; subprocess.run(['node', '--permission', '-p', '42'])"]] : []),
+    ...(hasPython
+      ? [['python3', '-c', "import subprocess; subprocess.run(['node', '--permission', '-p', '42'])"]]
+      : []),
     withChildren("execFileSync('node', ['--permission', '-p', '42'], { stdio: 'inherit' })"),
   ])('starts: %s %s %s', (...command) => {
     expect(record(...command).stdout).toContain('42');

@@ -33,28 +33,32 @@ const hold = fc.record({
   ms: fc.constantFrom(10, 120),
 });
 
-it.skipIf(!canRun)('leaves the same files and delivers the same bytes', { timeout: RUNS * 60_000 }, async () => {
-  let held = 0;
-  const property = fc.property(
-    fc.array(step, { minLength: 12, maxLength: 20 }),
-    fc.constantFrom('return', '_exit', 'kill', 'fork'),
-    fc.array(hold, { minLength: 8, maxLength: 12 }),
-    (steps, ending, holds) => {
-      const args = [PEER, JSON.stringify(steps), ending];
-      const expected = JSON.parse(
-        execFileSync('python3', args, { cwd: temporaryFolder(), encoding: 'utf8' }),
-      );
-      for (const faults of [[], holds]) {
-        const { stdout, stderr } = recordIn(temporaryFolder(), ['python3', ...args], faults);
-        expect(JSON.parse(stdout)).toEqual(expected);
-        held += stderr.split(' fired, at ').length - 1;
-      }
-    },
-  );
-  await fc.assert(property, {
-    seed: Number(process.env.DSDEBUG_TEST_SEED ?? 1),
-    numRuns: RUNS,
-    endOnFailure: true,
-  });
-  expect(held).toBeGreaterThan(RUNS);
-});
+it.skipIf(!canRun)(
+  'leaves the same files and delivers the same bytes',
+  { timeout: RUNS * 60_000 },
+  async () => {
+    let held = 0;
+    const property = fc.property(
+      fc.array(step, { minLength: 12, maxLength: 20 }),
+      fc.constantFrom('return', '_exit', 'kill', 'fork'),
+      fc.array(hold, { minLength: 8, maxLength: 12 }),
+      (steps, ending, holds) => {
+        const args = [PEER, JSON.stringify(steps), ending];
+        const expected = JSON.parse(
+          execFileSync('python3', args, { cwd: temporaryFolder(), encoding: 'utf8' }),
+        );
+        for (const faults of [[], holds]) {
+          const { stdout, stderr } = recordIn(temporaryFolder(), ['python3', ...args], faults);
+          expect(JSON.parse(stdout)).toEqual(expected);
+          held += stderr.split(' fired, at ').length - 1;
+        }
+      },
+    );
+    await fc.assert(property, {
+      seed: Number(process.env.DSDEBUG_TEST_SEED ?? 1),
+      numRuns: RUNS,
+      endOnFailure: true,
+    });
+    expect(held).toBeGreaterThan(RUNS);
+  },
+);
