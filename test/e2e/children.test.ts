@@ -36,6 +36,8 @@ describe.skipIf(process.platform === 'win32')('a parent in Node.js', () => {
     ...(hasPython && {
       line: "await once(cp.exec(['cd . && A=b PYTHONPATH=.', python, 'child.py', name].join(' ')), 'exit')",
       'line-sync': "cp.execSync(['export PYTHONPATH=\"$PWD\";', python, 'child.py', name].join(' '))",
+      'line-twice':
+        "cp.execSync(['PYTHONPATH=. true; NODE_OPTIONS= PYTHONPATH=.', python, 'child.py', name].join(' '))",
       env: "cp.spawnSync('env', ['PYTHONPATH=.', python, 'child.py', name])",
     }),
     deleted: "delete process.env.NODE_OPTIONS; cp.spawnSync(node, ['child.cjs', name])",
@@ -96,6 +98,9 @@ describe.runIf(hasPython && process.platform !== 'win32')('a parent in Python', 
     spawn: 'os.waitpid(os.posix_spawn(python, [python, "child.py", name], {}), 0)',
     spawnve: 'os.spawnve(os.P_WAIT, python, [python, "-E", "child.py", name], {})',
     asyncio: 'asyncio.run(in_loop(name))',
+    'system-path': 'os.system(f"PYTHONPATH=. {python} child.py {name}")',
+    'shell-path': 'subprocess.run(f"cd . && PYTHONPATH=. {python} child.py {name}", shell=True)',
+    'sh-path': 'subprocess.run(["sh", "-c", f"export PYTHONPATH=\'.\'; {python} child.py {name}"])',
     system: 'os.system(f"PYTHONPATH=. python3 child.py {name}")',
     cleared: 'os.environ.clear(); subprocess.run([python, "child.py", name])',
     'cleared-system': 'os.system(f"{node} child.cjs {name}")',

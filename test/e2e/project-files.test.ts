@@ -125,6 +125,75 @@ describe.skipIf(process.platform === 'win32' || !hasPython)(
       });
     });
 
+    it('puts back a file whose writer gets its signal during a pause', async () => {
+      const worker = node(`fs.rmSync('state.json'); fs.existsSync('other'); setInterval(() => {}, 1000);`);
+      const killer = `import { execSync } from 'node:child_process';
+        execSync('node worker.mjs & until [ -e kill ]; do sleep 0.05; done; kill $!; wait');`;
+      const { start, hasFired, read, at } = project({ 'test.mjs': killer, ...worker.files });
+      const { ended } = start([
+        '--fault',
+        '{action: pause, on: "exists other", ms: 4000}',
+        '--',
+        'node',
+        'test.mjs',
+      ]);
+      await hasFired();
+      fs.writeFileSync(at('kill'), '');
+      await ended;
+      expect(read('state.json')).toBe(OLD);
+    });
+
+    describe('when a test changes back to the project during a hold', () => {
+      const leave = `process.chdir(fs.mkdtempSync(process.env.TMPDIR + '/test-')); fs.writeFileSync('state.json', '');
+        const { execSync, spawn } = await import('node:child_process');
+        const { once } = await import('node:events');
+        const net = await import('node:net');
+        const server = net.createServer((socket) => socket.end()).listen(0, '127.0.0.1').unref();
+        await once(server, 'listening');
+        setTimeout(() => process.chdir(import.meta.dirname), 100);
+        await fs.promises.writeFile('started', '');`;
+
+      it.for<[string, Worker]>([
+        ['a shell line', node(`${leave} execSync('rm state.json');`)],
+        ['a child program', node(`${leave} await once(spawn('rm', ['state.json']), 'exit');`)],
+        [
+          'a database',
+          node(`${leave} const sqlite = await import('node:sqlite');
+            new (sqlite.Database ?? sqlite.DatabaseSync)('state.json').exec('CREATE TABLE t (a)');`),
+        ],
+        [
+          'a step after a reply',
+          node(
+            `${leave} await net.connect(server.address().port, '127.0.0.1').toArray(); fs.rmSync('state.json');`,
+          ),
+        ],
+        [
+          'the next step of a Python thread',
+          python(`import tempfile, threading, time
+project, began = os.getcwd(), threading.Event()
+os.chdir(tempfile.mkdtemp())
+open('state.json', 'w').close()
+def job():
+    began.set()
+    open('started', 'w').close()
+    os.remove('state.json')
+threading.Thread(target=job).start()
+began.wait()
+time.sleep(0.5)
+os.chdir(project)`),
+        ],
+      ])('keeps %s in the folder that it has left', async ([, { files, argv }]) => {
+        const { start, read } = project(files);
+        const output = await start(['--fault', '{action: hold, on: TMP/started, ms: 1500}', '--', ...argv])
+          .ended;
+        expect([read('state.json'), /Error/.test(output), /fired, at/.test(output)]).toEqual([
+          OLD,
+          false,
+          true,
+        ]);
+      });
+    });
+
     describe('when the test kills a worker during a hold', () => {
       it.for<[string, Worker, string]>([
         ['emptied', REWRITE, 'write state.json'],
@@ -137,6 +206,21 @@ describe.skipIf(process.platform === 'win32' || !hasPython)(
           'removed',
           node(`fs.rmSync('state.json'); await fs.promises.writeFile('state.json', 'new');`),
           'writeFile',
+        ],
+        [
+          'truncated through a file object',
+          python(`with open('state.json', 'r+') as f:\n    f.truncate(0)\n    f.write('new')`),
+          'write state.json',
+        ],
+        [
+          'moved by a child program',
+          python(`os.system('true && mv state.json state.bak')\nos.path.exists('other')`),
+          'exists other',
+        ],
+        [
+          'removed by a child program',
+          node(`(await import('node:child_process')).execSync('rm -f *.json'); fs.existsSync('other');`),
+          'exists other',
         ],
         [
           'half written, while something else is held',

@@ -2,12 +2,22 @@
 
 import { basename } from 'node:path';
 import { variableOf, withStarter } from './runtimes.ts';
-import { BEFORE_CODE, type Preload, PUT_BACK, withPreload } from './settings.ts';
+import {
+  BEFORE_CODE,
+  type Preload,
+  PUT_BACK,
+  SEPARATORS,
+  VARIABLES,
+  type Variable,
+  withPreload,
+} from './settings.ts';
 
 const SHELLS = new Set(['sh', 'bash', 'dash', 'zsh']);
-const ASSIGNMENT = 'PYTHONPATH=';
-/** A value that cannot be empty. After ours, an empty one would add the working folder. */
-const VALUE = /^["']?(?:[\w./~]|\$\{?PWD\b|\$\(pwd\))/;
+/** The values that get ours in front. An empty `PYTHONPATH` would add the working folder then, and `$NODE_OPTIONS` has ours already. */
+const VALUES: Readonly<Record<Variable, RegExp>> = {
+  PYTHONPATH: /^["']?(?:[\w./~]|\$\{?PWD\b|\$\(pwd\))/,
+  NODE_OPTIONS: /^(?!"?\$\{?NODE_OPTIONS)/,
+};
 /** After one of these, only a shell can tell a command from text. */
 const QUOTING = /["'`\\(<#]/;
 
@@ -18,25 +28,33 @@ export function wordsFor(file: string, argv: readonly string[], preload: Preload
   if (SHELLS.has(name) && argv[1] === '-c' && line) return argv.toSpliced(2, 1, lineFor(line, preload));
   if (name !== 'env') return argv;
   const end = argv.findIndex((word, at) => at > 0 && !word.includes('='));
-  return argv.map((word, at) =>
-    at < end && word.startsWith(ASSIGNMENT)
-      ? ASSIGNMENT + withOurs(word.slice(ASSIGNMENT.length), preload)
-      : word,
-  );
+  return argv.map((word, at) => {
+    const variable = at < end ? VARIABLES.find((name) => word.startsWith(`${name}=`)) : undefined;
+    return variable ? `${variable}=${withOurs(variable, word.slice(variable.length + 1), preload)}` : word;
+  });
 }
 
-/** `PYTHONPATH=. .venv/bin/pytest` passes no launcher, so ours goes in front of the value that the line sets. */
+/** `PYTHONPATH=. .venv/bin/pytest` passes no launcher, so ours goes in front of each value that the line sets. */
 export function lineFor(line: string, preload: Preload): string {
-  const at = line.indexOf(ASSIGNMENT);
-  if (at < 0 || line.includes(BEFORE_CODE)) return line;
-  const [before, value] = [line.slice(0, at), line.slice(at + ASSIGNMENT.length)];
-  const words = (before.split(/[;&|\n]/).at(-1) ?? '').split(' ');
-  const isSet =
-    words.pop() === '' && words.every((word) => ['', 'export', 'env'].includes(word) || word.includes('='));
-  if (!isSet || QUOTING.test(before) || !VALUE.test(value)) return line;
-  return `${before}${ASSIGNMENT}'${withOurs('', preload).replaceAll("'", "'\\''")}':${value}`;
+  if (line.includes(BEFORE_CODE)) return line;
+  const plainEnd = QUOTING.exec(line)?.index ?? line.length;
+  let canAssign = true;
+  // Words have the even positions, and what separates them the odd ones.
+  const parts = line.slice(0, plainEnd).split(/([ ;&|\n])/);
+  const changed = parts.map((part, at) => {
+    if (at % 2 === 1) canAssign ||= part !== ' ';
+    else canAssign &&= ['', 'export', 'env'].includes(part) || part.includes('=');
+    const variable = canAssign ? VARIABLES.find((name) => part.startsWith(`${name}=`)) : undefined;
+    if (variable === undefined) return part;
+    const value = part.slice(variable.length + 1);
+    const quoted = at === parts.length - 1 ? line.slice(plainEnd) : '';
+    if (!VALUES[variable].test(value + quoted)) return part;
+    const ours = withOurs(variable, '', preload) + SEPARATORS[variable];
+    return `${variable}='${ours.replaceAll("'", "'\\''")}'${value}`;
+  });
+  return changed.join('') + line.slice(plainEnd);
 }
 
-function withOurs(value: string, { home, code }: Preload): string {
-  return withPreload('PYTHONPATH', value, { home, code: code + PUT_BACK });
+function withOurs(variable: Variable, value: string, { home, code }: Preload): string {
+  return withPreload(variable, value, { home, code: code + PUT_BACK });
 }

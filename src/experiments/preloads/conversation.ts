@@ -82,7 +82,8 @@ export class Conversation {
     lane.add(events, (answer) => {
       isAnswered = true;
       endHold?.();
-      if (report.type === 'file' && answer === ANSWERS.go) guard.beginCall(this.#writer, report.call);
+      if ((report.type === 'file' || report.type === 'run') && answer === ANSWERS.go)
+        guard.beginCall(this.#writer, report.call);
       respond(answer);
     });
     if (!isAnswered) endHold = guard.hold(this.#writer);
@@ -99,6 +100,7 @@ export class Conversation {
         guard.noteCall(this.#writer, report);
         return this.#call(report, ofFile(report, paths), thread);
       case 'run':
+        guard.noteCall(this.#writer, report);
         return this.#call(report, ofProgram(report, paths), thread);
       case 'sql': {
         const read = this.#databases.getOrInsertComputed(report.connection, () => sqliteReader(paths));

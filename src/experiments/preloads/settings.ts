@@ -39,7 +39,7 @@ export const BEFORE_CODE = '/.dsdebug/';
 /** Follows the code in a variable that a parent had left out. The child takes it out again, and sees what it was given. */
 export const PUT_BACK = '+';
 
-const SEPARATORS = { NODE_OPTIONS: ' ', PYTHONPATH: ':' } as const;
+export const SEPARATORS = { NODE_OPTIONS: ' ', PYTHONPATH: ':' } as const;
 const { lstatSync } = fs;
 
 export function encode({ gate, owner, launchers, service }: Settings): string {

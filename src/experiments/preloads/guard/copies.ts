@@ -2,10 +2,9 @@
 
 import { hash } from 'node:crypto';
 import fs, { type Stats } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { MIB } from '#common/quantity';
 import { attempt } from '../../machine/attempt.ts';
-import { realEntry } from './file-steps.ts';
 
 /** The most that one run keeps. */
 export const MAX_COPIES = { bytes: 64 * MIB, entries: 2_000 };
@@ -106,6 +105,11 @@ export function putBack(path: string, { stats, content }: Copy, movedTo: string 
 export function statsOf(path: string): Stats | undefined {
   const stats = attempt(() => fs.lstatSync(path, { throwIfNoEntry: false }));
   return stats?.isFile() || stats?.isDirectory() || stats?.isSymbolicLink() ? stats : undefined;
+}
+
+/** Resolves the links in the folders of a path, but not a link that is its last part. */
+export function realEntry(path: string): string {
+  return attempt(() => join(fs.realpathSync.native(dirname(path)), basename(path))) ?? path;
 }
 
 /** It changes when a file is written or replaced. */

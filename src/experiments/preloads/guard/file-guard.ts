@@ -12,7 +12,7 @@ import { filesWrittenBy, hasEnded } from '../../machine/process-state.ts';
 import type { PreloadedProcess } from '../processes.ts';
 import type { ReportOf } from '../protocol.ts';
 import { Copies, MAX_COPIES, putBack, statsOf, type TemporaryFolder } from './copies.ts';
-import { stepOf } from './file-steps.ts';
+import { stepOf, stepOfProgram } from './file-steps.ts';
 import { GuardedPath } from './guarded-path.ts';
 import type { Originals } from './originals.ts';
 import { type DelayState, type Exit, Writer } from './writer.ts';
@@ -101,7 +101,7 @@ export class FileGuard implements Disposable {
   }
 
   follow(speaker: PreloadedProcess): Writer {
-    const writer = new Writer(speaker.name, speaker.pid, speaker.origin === 'command');
+    const writer = new Writer(speaker.name, speaker.pid, speaker.origin === 'command', speaker.start.folder);
     this.#writers.set(speaker.pid, writer);
     speaker.onGone(() => this.#noteEnd(writer));
     return writer;
@@ -117,8 +117,8 @@ export class FileGuard implements Disposable {
   }
 
   /** Notes a call that may still be held. */
-  noteCall(writer: Writer, report: ReportOf<'file'>): void {
-    const step = stepOf(report);
+  noteCall(writer: Writer, report: ReportOf<'file' | 'run'>): void {
+    const step = report.type === 'file' ? stepOf(report) : stepOfProgram(report, () => writer.workingFolder);
     if (step === undefined) return;
     writer.calls.set(report.call, { step, hasBegun: false });
     this.#paths.get(step.target ?? '')?.writers.add(writer);
@@ -241,6 +241,8 @@ export class FileGuard implements Disposable {
     if (this.#paths.size === 0 || !this.#host.delays.areRecent) return;
     for (const writer of this.#writers.values()) {
       if (writer.isGone) continue;
+      // A signal that comes during a pause ends the process only once it continues.
+      writer.isUnheard ||= this.#host.delays.isPaused(writer.name);
       this.#sampleOf(writer);
       this.#releaseIfUnsafe(writer);
     }

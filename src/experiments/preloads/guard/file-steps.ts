@@ -1,15 +1,19 @@
 /** Says which paths a file operation may destroy or fill, by the names that Node.js and Python have for it. */
 
-import { realpathSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { globSync, realpathSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { wordsOf } from '#formats/files/program-name';
 import { attempt } from '../../machine/attempt.ts';
 import type { ReportOf } from '../protocol.ts';
+import { realEntry, statsOf } from './copies.ts';
 
 const REMOVES = new Set(['unlink', 'remove', 'rm', 'rmdir', 'rmtree']);
 const MOVES = new Set(['rename', 'replace']);
 const EMPTIES = new Set(['truncate', 'ftruncate']);
 const OVERWRITES = new Set(['writeFile', 'copyFile', 'copyfile', 'cp']);
 const ADDS = new Set(['write', 'writev', 'appendFile']);
+/** The programs without a preload that destroy the files which their operands name. */
+const DESTROYERS = new Set(['rm', 'rmdir', 'unlink', 'mv', 'cp', 'truncate']);
 
 /** Its paths are real ones, so a file has one name however a program reaches it. */
 export interface FileStep {
@@ -38,7 +42,34 @@ export function stepOf({ operation, paths, writes, truncates }: ReportOf<'file'>
   return { destroys: isDestructive ? [target] : [], target, fills };
 }
 
-/** Resolves the links in the folders of a path, but not a link that is its last part. */
-export function realEntry(path: string): string {
-  return attempt(() => join(realpathSync.native(dirname(path)), basename(path))) ?? path;
+/**
+ * The same for a start of `rm`, `mv` and the like, also in a plain shell line such as `mv a.json a.bak && rm -r data`.
+ * @param folderOf gives the working folder of the process that starts it
+ */
+export function stepOfProgram(
+  { argv }: ReportOf<'run'>,
+  folderOf: () => string | undefined,
+): FileStep | undefined {
+  const [file = '', option, line = ''] = argv;
+  const isShell = basename(file).endsWith('sh') && option === '-c';
+  const commands = isShell ? line.split(/[;&|\n]/).map(wordsOf) : [argv];
+  const known = commands.filter(([program = '']) => DESTROYERS.has(basename(program)));
+  const cwd = known.length > 0 ? folderOf() : undefined;
+  if (cwd === undefined) return undefined;
+  const steps = known.map(([program = '', ...words]): FileStep => {
+    const paths = words
+      .filter((word) => !word.startsWith('-'))
+      .flatMap((word) =>
+        isShell && word.includes('*') ? (attempt(() => globSync(word, { cwd })) ?? []) : word,
+      )
+      .map((word) => realEntry(resolve(cwd, word)));
+    const [name, [source], target] = [basename(program), paths, paths.at(-1)];
+    if ((name !== 'mv' && name !== 'cp') || source === undefined || target === undefined)
+      return { destroys: paths };
+    const [sources, isInto] = [paths.slice(0, -1), statsOf(target)?.isDirectory() === true];
+    const replaced = isInto ? sources.map((one) => join(target, basename(one))) : [target];
+    if (name === 'cp') return { destroys: replaced };
+    return { destroys: [...sources, ...replaced], source, target: replaced[0] ?? target };
+  });
+  return { ...steps[0], destroys: steps.flatMap(({ destroys }) => destroys) };
 }

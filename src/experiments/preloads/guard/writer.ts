@@ -1,6 +1,8 @@
 /** A process that may change files, and how it ended. */
 
+import { readlinkSync } from 'node:fs';
 import { nowMs } from '../../clock.ts';
+import { attempt } from '../../machine/attempt.ts';
 import type { FileStep } from './file-steps.ts';
 
 /** Processes that are killed together are seen to end this far apart. */
@@ -25,16 +27,23 @@ export class Writer {
   readonly calls = new Map<number, { readonly step: FileStep; hasBegun: boolean }>();
   /** The number of its operations that are held. */
   held = 0;
-  /** Set if it was delayed when the command ended, until it reports again. The test may have just killed it. */
+  /** Set if it was paused, or delayed when the command ended, until it reports again. The test may have just killed it. */
   isUnheard = false;
   /** Known for the command, and for a process whose parent has a preload. */
   exit: Exit | undefined;
+  readonly #firstFolder: string | undefined;
   #end: { atMs: number; wasDelayed: boolean; inDelay: boolean; afterDelay: boolean } | undefined;
 
-  constructor(name: string, pid: number, isCommand: boolean) {
+  constructor(name: string, pid: number, isCommand: boolean, firstFolder: string | undefined) {
+    this.#firstFolder = firstFolder;
     this.name = name;
     this.pid = pid;
     this.isCommand = isCommand;
+  }
+
+  /** Only Linux tells whether it has changed its folder. */
+  get workingFolder(): string | undefined {
+    return attempt(() => readlinkSync(`/proc/${this.pid}/cwd`)) ?? this.#firstFolder;
   }
 
   get isGone(): boolean {

@@ -5,6 +5,7 @@ import { changesFor, type Environment } from '../children.ts';
 import { lineFor, wordsFor } from '../commands.ts';
 import { loadsPreload, type Preload, PUT_BACK, scriptOf, withPreload } from '../settings.ts';
 import { builtin } from './builtins.ts';
+import { withLeftFolder } from './stragglers.ts';
 import { unwatched } from './unwatched.ts';
 import { apply, callThrough, field, isObject, rethrow, wrap } from './wrap.ts';
 
@@ -21,7 +22,7 @@ export function keepInPrograms(exports: unknown, preload: Preload): void {
     const envPairs = Object.entries(env).map((pair) => pair.join('='));
     try {
       return apply(real, child, [
-        { ...Object(options), envPairs, args: wordsFor(file, words.map(String), preload) },
+        { ...withLeftFolder(Object(options)), envPairs, args: wordsFor(file, words.map(String), preload) },
       ]);
     } finally {
       Reflect.set(Object(child), 'spawnargs', words);
@@ -91,7 +92,7 @@ function forSync(name: string, args: unknown[], preload: Preload): unknown[] {
     if (field(source, key) !== undefined) given[key] = `${field(source, key)}`;
   const hasShell = name === 'execSync' || Boolean(field(options, 'shell'));
   const argv = [file, ...(hasWords && Array.isArray(second) ? second.map(String) : [])];
-  const changed = { ...options, env: restored(hasShell ? ['sh'] : argv, given, preload) };
+  const changed = { ...withLeftFolder(options), env: restored(hasShell ? ['sh'] : argv, given, preload) };
   if (name === 'execSync') return [lineFor(file, preload), changed];
   if (hasShell) return [lineFor(file, preload), argv.slice(1), changed];
   return [file, wordsFor(file, argv, preload).slice(1), changed];

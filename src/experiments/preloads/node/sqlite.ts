@@ -7,6 +7,7 @@ import { MAX_REPORTED_BYTES, nextNumber } from './gate.ts';
 import { codeOf } from './outcomes.ts';
 import { absolute } from './places.ts';
 import { outcomeOfRows, parametersOf } from './sql-values.ts';
+import { keepDatabaseFolder } from './stragglers.ts';
 import { after, apply, field, isCallable, isObject } from './wrap.ts';
 
 interface Driver {
@@ -38,7 +39,7 @@ const watched = new WeakSet<object>();
 
 export function watchSqlite(): void {
   whenLoaded('sqlite', (exports) =>
-    watchDatabases(field(exports, 'DatabaseSync') ?? field(exports, 'Database'), {
+    watchDatabases(exports, field(exports, 'DatabaseSync') ? 'DatabaseSync' : 'Database', {
       pathOf(database) {
         const location = field(database, 'location');
         return (isCallable(location) && absolute(apply(location, database, []))) || '';
@@ -62,7 +63,7 @@ function watchBetterSqlite(addon: unknown): void {
     after(addon, name, (_result, _self, [given]) => {
       errorClass = given;
     });
-  watchDatabases(field(addon, 'Database'), {
+  watchDatabases(addon, 'Database', {
     pathOf: (database) => (field(database, 'memory') ? '' : (absolute(field(database, 'name')) ?? '')),
     ioError: () =>
       isCallable(errorClass)
@@ -71,8 +72,9 @@ function watchBetterSqlite(addon: unknown): void {
   });
 }
 
-function watchDatabases(databaseClass: unknown, driver: Driver): void {
-  const prototype = field(databaseClass, 'prototype');
+function watchDatabases(exports: unknown, className: string, driver: Driver): void {
+  const prototype = field(field(exports, className), 'prototype');
+  keepDatabaseFolder(exports, className);
   watchCalls(prototype, 'exec', 'sync', ([sql], database) =>
     isObject(database) && typeof sql === 'string'
       ? describe({ driver, database, sql, values: [] }, 'exec')

@@ -6,16 +6,17 @@
  */
 
 import { AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
+import { resolve } from 'node:path';
 import timers from 'node:timers';
 import { isPromise } from 'node:util/types';
 import { isAtHome, workingFolder } from './places.ts';
-import { after, apply, field, wrap } from './wrap.ts';
+import { after, apply, field, isCallable, isObject, rethrow, wrap } from './wrap.ts';
 
 /** What happens once. A socket or an interval may go on to serve other work. */
-const STEP = /^(?:FSREQ|FILEHANDLECLOSEREQ|Timeout|Immediate|TickObject|Microtask)/;
+const STEP = /^(?:FSREQ|FILEHANDLECLOSEREQ|Timeout|Immediate|TickObject|Microtask|PROMISE)/;
 
 const { setImmediate } = timers;
-/** The timers and requests that go back to a held operation, each with the working folder of that time. */
+/** The timers, requests and promises that go back to a held operation, each with the working folder of that time. */
 let folders = new WeakMap<object, string>();
 /** The promises that other work has made in the project's folder. Whoever waits with one of them knows where it is. */
 const ofProject = new WeakSet<object>();
@@ -36,8 +37,9 @@ function startFollowing(): void {
     before() {
       const resource = executionAsyncResource();
       if (ofProject.has(resource)) left = undefined;
-      // Promises and the like run within the turn of another resource.
-      else if (!isPromise(resource) && !(resource instanceof AsyncResource)) left = folders.get(resource);
+      else if (folders.has(resource)) left = folders.get(resource);
+      // Other promises and the like run within the turn of another resource.
+      else if (!isPromise(resource) && !(resource instanceof AsyncResource)) left = undefined;
     },
   }).enable();
   // `path.resolve` asks it.
@@ -55,6 +57,34 @@ export function watchFolderChanges(): void {
 /** The folder in which the current turn would have run if nothing had been held, if that is another. */
 export function leftFolder(): string | undefined {
   return left !== undefined && isAtHome() ? left : undefined;
+}
+
+/** The options of a child program, with the `cwd` that it would have had if nothing had been held. */
+export function withLeftFolder(options: object): object {
+  const [folder, cwd] = [leftFolder(), field(options, 'cwd') || '.'];
+  return folder !== undefined && typeof cwd === 'string'
+    ? { ...options, cwd: resolve(folder, cwd) }
+    : options;
+}
+
+/** Makes a class of databases open its file in the folder that it would have had. */
+export function keepDatabaseFolder(exports: unknown, name: string): void {
+  const real = field(exports, name);
+  if (!isObject(exports) || !isCallable(real)) return;
+  const value = new Proxy(real, {
+    construct(_real, args, target) {
+      const [folder, path] = [leftFolder(), args[0]];
+      const isFile =
+        typeof path === 'string' && path !== '' && path !== ':memory:' && !path.startsWith('file:');
+      try {
+        return Reflect.construct(real, folder && isFile ? args.with(0, resolve(folder, path)) : args, target);
+      } catch (error) {
+        return rethrow(error);
+      }
+    },
+  });
+  for (const key of Object.keys(exports)) if (field(exports, key) === real) Reflect.set(exports, key, value);
+  Reflect.set(real.prototype, 'constructor', value);
 }
 
 /** To be called when a hold begins. What it returns is to be called in the turn in which the operation goes on. */

@@ -65,6 +65,7 @@ def start(code: str) -> None:
         signals,
         sockets,
         sqlite,
+        stragglers,
         transports,
         underway,
     )
@@ -73,7 +74,7 @@ def start(code: str) -> None:
 
     hide_put_back(code)
     children = Children(code)
-    of_os: list[Any] = [signals, underway, exits, readiness, sending, files, children, programs]
+    of_os: list[Any] = [signals, underway, stragglers, exits, readiness, sending, files, children, programs]
     patches: dict[str, list[Patch]] = {
         "asyncio": [transports.patch, programs.patch_asyncio],
         "fcntl": [files.patch_fcntl],

@@ -12,6 +12,7 @@ from _dsdebug_start import PUT_BACK, codes_in, is_live
 
 from .launchers import shell_quote, with_launchers
 from .settings import HOME, SEPARATORS, loads_preload, with_preload, without_preload
+from .shell_lines import line_for
 from .wrapping import replace
 
 TYPE_CHECKING = False
@@ -94,6 +95,8 @@ class Children:
         parts = _split_isolated(line[1:]) if _runtime_of(line[0]) == "python" else None
         if parts and parts[1][0] != _STARTER:
             argv = [words[0], *parts[0], _STARTER, self._code, *parts[1]]
+        if line[0].rpartition("/")[2] in _SHELLS and line[1:2] == ["-c"] and len(line) > 2:
+            argv = [*words[:2], line_for(line[2], self._code + PUT_BACK), *words[3:]]
         changes = self._changes(line, given)
         if not changes:
             return start(argv, env)
@@ -121,7 +124,7 @@ class Children:
             exports = [
                 f"export {name}={shell_quote(value)}; " for name, value in self._changes(["sh"], environ).items()
             ]
-            return real("".join(exports) + fsdecode(commands[0]))
+            return real("".join(exports) + line_for(fsdecode(commands[0]), self._code + PUT_BACK))
 
         def execute(real: Function, args: Args, options: Options) -> Any:
             """Each has a path and arguments, and all but `execv` an environment."""
@@ -145,6 +148,8 @@ class Children:
             # A runtime may be unable to read its preload as another user.
             if len(args) != len(names) or given["uid"] not in (None, geteuid()):
                 return real(*args, **options)
+            if given["shell"] and isinstance(given["args"], str):
+                given["args"] = line_for(given["args"], self._code + PUT_BACK)
             file = "sh" if given["shell"] else given["executable"]
             return self._start(
                 file, given["args"], given["env"], lambda argv, env: real(*{**given, "args": argv, "env": env}.values())

@@ -78,12 +78,15 @@ def watch_raw(raw: Any, path: str) -> None:
     descriptor, is_amid_reading = raw.fileno(), False
 
     def report(operation: str, work: Callable[[], Any], outcome: Callable[[Any], str] = ok) -> Any:
-        call = file_report(operation, [path], operation == "write")
+        call = file_report(operation, [path], operation != "read")
         return perform(call, work, outcome, needs=(descriptor,), may_block=False)
 
     def write(real: Function, args: Args, options: Options) -> Any:
         args = tuple(map(frozen, args))
         return report("write", lambda: real(*args, **options))
+
+    def truncate(real: Function, args: Args, options: Options) -> Any:
+        return report("truncate", lambda: real(*args, **options))
 
     def read(real: Function, args: Args, options: Options) -> Any:
         return report("read", lambda: real(*args, **options), lambda data: digest(data or b""))
@@ -108,6 +111,6 @@ def watch_raw(raw: Any, path: str) -> None:
         finally:
             real(*args, **options)
 
-    methods = {"write": write, "read": read, "readall": read, "readinto": read_into, "close": close}
+    methods = {"write": write, "truncate": truncate, "read": read, "readall": read, "readinto": read_into, "close": close}
     for name, around in methods.items():
         setattr(raw, name, wrap(getattr(raw, name), around, is_shielded=True))

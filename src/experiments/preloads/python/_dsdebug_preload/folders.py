@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from .hints import Args, Around, Function, Options
 
 
-def _identity(folder: str) -> tuple[int, int] | None:
+def identity_of(folder: str) -> tuple[int, int] | None:
     try:
         status = stat(folder)
     except OSError:
@@ -28,7 +28,7 @@ class Folder:
 
     @shielded
     def __init__(self) -> None:
-        self._since, self._identity = monotonic(), _identity(".")
+        self._since, self._identity = monotonic(), identity_of(".")
         try:
             self._path: str | None = getcwd()
         except OSError:
@@ -37,12 +37,12 @@ class Folder:
     @shielded
     def path_if_needed(self, only_if_changed: bool = False) -> str | None:
         """None if a relative path will do. After a hold it does not: the folder may change at any moment."""
-        if _identity(".") != self._identity:
+        if identity_of(".") != self._identity:
             return self._path
         if only_if_changed or self._path is None or monotonic() - self._since < SLOW:
             return None
         # It may have been renamed.
-        return self._path if _identity(self._path) == self._identity else None
+        return self._path if identity_of(self._path) == self._identity else None
 
 
 class Anchor:

@@ -18,6 +18,7 @@ from time import sleep
 from .deferral import TICK, is_interrupted
 from .lines import CUT, GO, IGNORE, TRACE, WAIT, Bell, Line, Ticket
 from .process import STARTED
+from .stragglers import note_answer, note_report
 from .wrapping import shielded
 
 TYPE_CHECKING = False
@@ -156,7 +157,9 @@ def offer(report: Report, later: Callable[[bytes], object] | None = None) -> Tic
 
     answer = _on_main_line(exchange)
     ticket.was_held = answer == WAIT
-    if not ticket.was_held:
+    if ticket.was_held:
+        note_report(ticket)
+    else:
         ticket.answer = answer
     return ticket
 
@@ -188,13 +191,19 @@ def ask(report: Report) -> bytes:
         return GO
     if report["type"] not in _MAY_BE_HELD:
         return _on_main_line(lambda line, _: line.exchange(report))
-    answer = _ask_on_spare_line(report)
-    if answer is not None:
-        return answer
-    ticket = offer(report)
-    while not ticket.is_answered() and not is_interrupted():
-        sleep(TICK)
-    return CUT if ticket.answer == CUT else GO
+    pending = Ticket()
+    note_report(pending)
+    try:
+        answer = _ask_on_spare_line(report)
+        if answer is not None:
+            return answer
+        ticket = offer(report)
+        while not ticket.is_answered() and not is_interrupted():
+            sleep(TICK)
+        return CUT if ticket.answer == CUT else GO
+    finally:
+        pending.answer = GO
+        note_answer()
 
 
 @shielded

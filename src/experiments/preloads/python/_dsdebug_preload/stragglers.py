@@ -1,0 +1,73 @@
+"""Keeps the work that follows a held operation out of the project.
+
+A test in a temporary folder starts a thread, gives up on it, and changes back to the project. Without the hold, the
+thread's next `rmtree("data")` would have been over by then. So a change of folder first gives such a thread the time that
+it has lost.
+"""
+
+from __future__ import annotations
+
+import os
+from _thread import get_ident
+from sys import _current_frames
+from time import monotonic
+
+from .deferral import wait_until
+from .folders import identity_of
+from .lines import SLOW, Ticket
+from .wrapping import replace
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from typing import Any
+
+    from .hints import Args, Function, Options
+
+#: The thread of a pool never ends, so a change of folder waits for it this many seconds at most.
+_MAX_CATCH_UP = 3.0
+
+_HOME = identity_of(".")
+#: By thread: the seconds for which it was held since the last change of folder.
+_lost: dict[int, float] = {}
+#: By thread: its latest report that may still be held, with the time of that report.
+_latest: dict[int, tuple[float, Ticket]] = {}
+
+
+def note_report(ticket: Ticket) -> None:
+    _latest[get_ident()] = monotonic(), ticket
+
+
+def note_answer() -> None:
+    """Called when a thread that has blocked for its answer goes on."""
+    since, _ = _latest.pop(get_ident(), (monotonic(), None))
+    if monotonic() - since >= SLOW:
+        _lost[get_ident()] = _lost.get(get_ident(), 0) + monotonic() - since
+
+
+def _let_catch_up() -> None:
+    now, lost, latest = monotonic(), _lost.copy(), _latest.copy()
+    lost.pop(get_ident(), None)
+    latest.pop(get_ident(), None)
+    for ident, (since, _) in latest.items():
+        lost[ident] = lost.get(ident, 0) + now - since
+    wait_until(lambda: all(ticket.is_answered() for _, ticket in latest.values()))
+    seconds = min(max(lost.values(), default=0), _MAX_CATCH_UP)
+    wait_until(lambda: lost.keys().isdisjoint(_current_frames()), monotonic() + seconds)
+
+
+def _change_folder(real: Function, args: Args, options: Options) -> Any:
+    if (_lost or _latest) and identity_of(".") != _HOME:
+        _let_catch_up()
+    _forget()
+    return real(*args, **options)
+
+
+def _forget() -> None:
+    _lost.clear()
+    _latest.clear()
+
+
+def patch_os(module: Any) -> None:
+    for name in ("chdir", "fchdir"):
+        replace(module, name, _change_folder)
+    os.register_at_fork(after_in_child=_forget)
