@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { programWords } from '#experiments/answers/command-lines';
+import { activation, programWords } from '#experiments/answers/command-lines';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { CLI, spawnCommand } from './built-program.ts';
 
@@ -127,5 +127,13 @@ describe.runIf(process.platform !== 'win32')('a printed command begins with', ()
     expect(programWords(root, join(root, 'bin'))).toEqual(['dsdebug']);
     expect(programWords(join(root, 'app/test'), local)).toEqual(['npx', 'dsdebug']);
     expect(programWords(root, local)).toEqual(['node', CLI]);
+  });
+
+  it('the programs of a virtual environment that is active', () => {
+    const VIRTUAL_ENV = '/my app/.venv';
+    const line = `${activation({ VIRTUAL_ENV, PATH: `${VIRTUAL_ENV}/bin:/usr/bin` })}/usr/bin/env`;
+    const { stdout } = spawnSync('/bin/sh', ['-c', line], { env: { PATH: '/usr/bin' }, encoding: 'utf8' });
+    expect(stdout).toContain('PATH=/my app/.venv/bin:/usr/bin\n');
+    expect(activation({ VIRTUAL_ENV, PATH: '/usr/bin' })).toBe('');
   });
 });

@@ -16,7 +16,19 @@ const canRun =
 const name = fc.constantFrom('a', 'b', 'a/c');
 const step = fc.record({
   kind: fc.constantFrom(
-    ...['write', 'append', 'descriptor', 'signal', 'read', 'rename', 'copy', 'remove', 'mkdir', 'rmtree'],
+    ...[
+      'write',
+      'append',
+      'descriptor',
+      'unbuffered',
+      'signal',
+      'read',
+      'rename',
+      'copy',
+      'remove',
+      'mkdir',
+      'rmtree',
+    ],
     ...['exists', 'sql', 'send', 'send in loop', 'converse'],
   ),
   name: fc.constantFrom('a', 'b'),

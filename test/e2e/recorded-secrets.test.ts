@@ -52,6 +52,24 @@ it.skipIf(process.platform === 'win32')('masks the values of variables, and spar
   expect(saved).not.toContain('Invented');
 });
 
+it.skipIf(process.platform === 'win32')('masks the values of variables that only a program has', () => {
+  const script = `import { spawnSync } from 'node:child_process';
+    process.loadEnvFile('.env.test');
+    console.log('loaded', process.env.SIGNING_SECRET, process.env.PRIVATE_KEY.split('\\n')[1]);
+    const env = { CHILD_TOKEN: 'Invented' + '-Heron-42' };
+    spawnSync(process.execPath, ['-p', '"got " + Object.values(process.env)[0]'], { env, stdio: 'inherit' });
+    console.log("b'Invented-Gr\\\\xc3\\\\xbc\\\\xc3\\\\x9fe'");`;
+  const { saved } = run(
+    ['record', '--instrument', '--', 'node', 'test.mjs'],
+    { 'test.mjs': script, '.env.test': 'SIGNING_SECRET=Invented-Otter-41\n' },
+    { PRIVATE_KEY: 'Invented7Line1\nInvented7Line2', ADMIN_PASSWORD: 'Invented-Grüße' },
+  );
+  expect(saved).toContain('loaded [REDACTED] [REDACTED]\n');
+  expect(saved).toContain('got [REDACTED]');
+  expect(saved).toContain("b'[REDACTED]'");
+  expect(saved).not.toContain('Invented');
+});
+
 it.skipIf(process.platform === 'win32')(
   'masks a value in the runs before the one that shows it to be a secret',
   () => {

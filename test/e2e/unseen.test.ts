@@ -39,6 +39,18 @@ describe.runIf(process.platform === 'linux')('a search', () => {
     expect([status, text.includes('other languages')]).toEqual([2, false]);
   });
 
+  it.each([
+    ['together', 'await Promise.all([count(), count()])', true],
+    ['in turn', 'await count(); await count()', false],
+  ])('names two shell scripts that may race only if they run %s', (_, steps, isNamed) => {
+    const script = `import { exec } from 'node:child_process';
+      const count = () => new Promise((done) => exec('sleep 0.05', done));
+      ${steps};`;
+    const { status, text } = search({ 'test.mjs': script }, '--max-time', '5', '--', 'node', 'test.mjs');
+    expect(text.includes('Two runs of one program overlapped (sh)'), text).toBe(isNamed);
+    if (isNamed) expect(status).toBe(3);
+  });
+
   const SERVER = `require('net').createServer((socket) => socket.on('error', () => {}).resume().end('ok\\n')).listen(process.env.PORT, '127.0.0.1')`;
   const connect = (port: number) =>
     `bash -c 'exec 3<>/dev/tcp/127.0.0.1/${port}; echo get >&3; read _ <&3; read _ <&3; true'`;

@@ -43,7 +43,7 @@ export interface Wording {
 export function commandLines(spec: SystemSpec, folder: string, wording: Wording): CommandLines {
   const { options, operands, failsWith, cwd, isInCwd } = wording;
   const program = programWords(cwd, process.env.PATH ?? '');
-  const start = isInCwd ? '' : `cd ${shellQuote(cwd)} && `;
+  const start = (isInCwd ? '' : `cd ${shellQuote(cwd)} && `) + activation(process.env);
   const lineOf = (...words: string[]): string => start + [...program, ...words].map(shellQuote).join(' ');
   const named = failsWith === undefined ? [] : optionWords('fails-with', failsWith);
   return {
@@ -61,6 +61,13 @@ export function commandLines(spec: SystemSpec, folder: string, wording: Wording)
     searchOf: (command) => lineOf('provoke', ...options, ...named, '--', ...command),
     resumeCommand: lineOf('provoke', '--resume', pathOperand(folder)),
   };
+}
+
+/** A new shell has no active virtual environment, and would find another `pytest` or none. */
+export function activation({ VIRTUAL_ENV, CONDA_PREFIX, PATH = '' }: NodeJS.ProcessEnv): string {
+  const active = [VIRTUAL_ENV, CONDA_PREFIX].flatMap((prefix) => (prefix ? join(prefix, 'bin') : []));
+  const folders = active.filter((folder) => PATH.split(delimiter).includes(folder));
+  return folders.length === 0 ? '' : `PATH=${shellQuote(folders.join(delimiter))}:"$PATH" `;
 }
 
 /** A value that looks like an option must be joined to its own: `--fails-with=--force`. */

@@ -99,7 +99,7 @@ export function answerOf(search: Search, context: SearchContext): SearchAnswer {
 /** More runs do not help against what a search cannot see. */
 function isWorthResuming({ end }: Search, conclusion: Conclusion): boolean {
   if (conclusion.outcome === 'inconclusive')
-    return conclusion.doubts.some((doubt) => doubt !== 'connections' && doubt !== 'truncated');
+    return conclusion.doubts.some((doubt) => !['connections', 'programs', 'truncated'].includes(doubt));
   return conclusion.outcome === 'interrupted' || (conclusion.outcome === 'found' && end !== 'complete');
 }
 

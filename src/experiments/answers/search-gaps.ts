@@ -64,6 +64,8 @@ export function describeLimits({ coverage, history }: Search): string[] {
       `No fault can name ${counted(unnamed.length, 'message')}, whose first word differed between two plain runs`,
     unsafe.length > 0 &&
       `No hold was allowed at ${counted(unsafe.length, 'point')}, since it could have cost a file that existed before the search: let the test work on a copy in a temporary folder`,
+    history.opaqueRivals.size > 0 &&
+      `Two runs of one program overlapped (${[...history.opaqueRivals].join(', ')}), and only the starts and ends of such programs can be held: a race between their steps needs a server behind a tap, or a Node.js or Python program`,
     ...describeUnseen(history.unseen),
   ];
   return sentences.filter((sentence) => sentence !== false);

@@ -18,6 +18,7 @@ const DOUBTS: Readonly<Record<Doubt, string>> = {
   truncated: 'only a part of the run was seen',
   untried: 'points are untried',
   connections: 'some connections were not seen',
+  programs: 'some programs were not seen',
   unchecked: 'no run was left to look for unseen connections',
 };
 

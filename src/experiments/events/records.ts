@@ -4,7 +4,7 @@ import { maskSecrets } from '#common/safety/mask-secrets';
 import { quoteLine } from '#common/safety/quote-line';
 import { keepStart } from '#common/shorten';
 import type { MessageRecord, RecordingManifest } from '#formats/files/recording-manifest';
-import type { Event } from './event.ts';
+import { type Event, repliesIn } from './event.ts';
 import type { EventList } from './event-list.ts';
 
 /** Of a longer message, a manifest has only the start. */
@@ -39,13 +39,23 @@ export function listMessages(list: EventList): Pick<RecordingManifest, 'messages
     ({ from, to, site, words }) => `${from} ${to} ${site} ${words.slice(0, RECORDED_CHARS)}`,
   );
   const messages: MessageRecord[] = [];
+  const replies = repliesIn(list.events);
   let room = MAX_LISTED_CHARS;
   for (const [event, ...repeats] of different.values()) {
     if (event === undefined) continue;
-    const record = { ...messageRecordOf(event), ...(repeats.length > 0 && { count: 1 + repeats.length }) };
+    const record: MessageRecord = {
+      ...messageRecordOf(event),
+      ...(repeats.length > 0 && { count: 1 + repeats.length }),
+      ...([event, ...repeats].every((sent) => isError(replies.get(sent))) && { failed: true }),
+    };
     room -= JSON.stringify(record).length;
     if (room < 0) break;
     messages.push(record);
   }
   return { messages, ...((room < 0 || list.hasMoreMessages) && { more_messages: true }) };
+}
+
+/** SQLite has one code for a statement that is wrong. Its others, such as `SQLITE_BUSY`, are about the data. */
+function isError(reply: Event | undefined): boolean {
+  return reply?.outcome === 'failed' || (reply?.isLocal === true && reply.words.endsWith('SQLITE_ERROR'));
 }

@@ -1,8 +1,8 @@
-/** The other side of a race, as a manifest has it: what passed a delay, and what waited for it. */
+/** The other side of a race, as a manifest has it: what passed a delay, what waited for it, and what led up to it. */
 
 import { firstOfEach } from '#common/collections';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
-import { conflict } from '../events/conflicts.ts';
+import { conflict, sharesKey } from '../events/conflicts.ts';
 import { type Event, repliesIn } from '../events/event.ts';
 import { messageRecordOf } from '../events/records.ts';
 import { isDelay } from './actions.ts';
@@ -14,7 +14,7 @@ const MAX_LISTED = 8;
 export function recordOfRivals(
   firing: Firing,
   events: readonly Event[],
-): Pick<FaultRecord, 'rivals' | 'waiting'> {
+): Pick<FaultRecord, 'rivals' | 'waiting' | 'lead_up'> {
   const effect = isDelay(firing.fault.action) && !firing.apart ? effectOf(firing, events) : undefined;
   if (effect === undefined) return {};
   const { subject, rivals, overtakers, during, endMs } = effect;
@@ -30,7 +30,20 @@ export function recordOfRivals(
   return {
     ...(racing.length > 0 && { rivals: listed(racing) }),
     ...(waiting.length > 0 && { waiting: listed(waiting) }),
+    ...leadUpTo(subject, events),
   };
+}
+
+function leadUpTo(subject: Event, events: readonly Event[]): Pick<FaultRecord, 'lead_up'> {
+  if (subject.meaning.access !== 'write') return {};
+  const own = events.filter(
+    ({ number, from, isUnasked }) => isUnasked && from === subject.from && number < subject.number,
+  );
+  const at = own.findLastIndex((event) => event.meaning.access === 'read' && sharesKey(subject, event));
+  const read = own[at];
+  if (read === undefined) return {};
+  const [before, since] = [own.slice(0, at).slice(-MAX_LISTED), own.slice(at + 1)];
+  return { lead_up: { before: listed(before), read: messageRecordOf(read), since: listed(since) } };
 }
 
 function listed(events: readonly Event[]): MessageRecord[] {

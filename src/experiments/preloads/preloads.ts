@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { errorMessage } from '#common/errors';
 import { programName } from '#formats/files/program-name';
 import type { UnseenProgram } from '../events/unseen.ts';
+import { learnEnvFiles, learnVariables } from '../recording/settings-secrets.ts';
 import { lineFor, wordsFor } from './commands.ts';
 import { Conversation, type Shared } from './conversation.ts';
 import { preloadOf, preloadsHome, SERVICE_VARIABLE, withPreloads } from './environment.ts';
@@ -35,6 +36,8 @@ export class Preloads implements Disposable {
   /** A thread may be told to wait before its bell has arrived. */
   readonly #bells = new Map<string, PromiseWithResolvers<Socket>>();
   readonly #conversations = new WeakMap<PreloadedProcess, Conversation>();
+  /** The working folders whose files of variables were read. */
+  readonly #folders = new Set<string>();
 
   constructor(host: PreloadHost) {
     this.#host = host;
@@ -123,8 +126,17 @@ export class Preloads implements Disposable {
     socket.on('close', () => this.#bells.delete(`${report.pid} ${report.thread}`));
   }
 
+  /** A parent may give its child secrets that `dsdebug` itself does not have. */
+  #learn(variables: readonly (readonly [string, string])[], folder: string | undefined): void {
+    learnVariables(Object.fromEntries(variables.filter(([name, value]) => process.env[name] !== value)));
+    if (folder === undefined || this.#folders.has(folder)) return;
+    this.#folders.add(folder);
+    learnEnvFiles(folder);
+  }
+
   /** @returns what hears the further reports of the thread */
-  #greet(hello: ReportOf<'hello'>, socket: Socket): (report: Report) => void {
+  #greet({ variables = [], ...hello }: ReportOf<'hello'>, socket: Socket): (report: Report) => void {
+    this.#learn(variables, hello.folder);
     const { processes, isTraced } = this.#host;
     const speaker = processes.greet(hello);
     socket.write(speaker ? (isTraced ? ANSWERS.trace : ANSWERS.go) : ANSWERS.ignore);

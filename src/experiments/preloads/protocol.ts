@@ -62,6 +62,8 @@ export type Report =
       /** Its working folder, and for Python its interpreter. */
       readonly folder?: string;
       readonly interpreter?: string;
+      /** Its environment, as names and values. The core only learns the secrets in it. */
+      readonly variables?: readonly (readonly [string, string])[];
     }
   /** It gets no answer. */
   | { readonly type: 'bell'; readonly pid: number; readonly thread: number }

@@ -1,20 +1,24 @@
-/** The secrets that are known before anything runs: those in variables and commands. */
+/** The secrets that are known before a program does anything: those in its variables and its command. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { MIB } from '#common/quantity';
 import { isSecretField } from '#common/safety/mask-secrets';
 import { maskSetting } from '#common/safety/mask-settings';
 import { looksChosen, looksOpaque } from '#common/safety/secrets/cued-values';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { isSecretName } from '#common/safety/secrets/secret-names';
 import { runSecrets } from '../events/run-secrets.ts';
+import { attempt } from '../machine/attempt.ts';
 
 /** A variable that holds the name of a user or a database: `PGUSER`, `POSTGRES_DB`. */
 const OF_NAME = /(?:USER(?:_?NAME)?|LOGNAME|DATABASE(?:_NAME)?|(?:^|_)DB(?:_?NAME)?)$/i;
+const MAX_ENV_BYTES = MIB;
 const WORD = /^[\w.-]{1,64}$/;
-/** A shorter line of a value, such as a brace in JSON, is no secret by itself. */
-const KEY_LINE = /^[A-Za-z\d+/=]{32,200}$/;
+/** A line of a longer value that is a secret by itself, unlike `-----END KEY-----` or a member of JSON. */
+const KEY_LINE = /^[\w+/=.-]{8,200}$/;
 
 export function learnVariables(variables: Readonly<Record<string, string | undefined>>): void {
   const secrets = runSecrets();
@@ -29,7 +33,8 @@ export function learnVariables(variables: Readonly<Record<string, string | undef
     if (isSecretName(name) || isSecretField(name, value)) secrets.learn(value, 'named', true);
     // `APP_KEY` holds a secret, and `ROUTING_KEY` does not.
     else if (looksChosen(value) || looksOpaque(value)) secrets.learn(value, 'near', true);
-    for (const line of value.split(/\r?\n/)) if (KEY_LINE.test(line)) secrets.learn(line, 'named', true);
+    for (const line of value.split(/\r?\n/))
+      if (KEY_LINE.test(line) && line !== value) secrets.learn(line, 'named', true);
   }
 }
 
@@ -53,4 +58,17 @@ export function learnSurroundings(): void {
   for (const name of [process.cwd(), homedir(), tmpdir()].flatMap((path) => path.split(/[\\/]/)))
     runSecrets().spare(name);
   learnVariables(process.env);
+  learnEnvFiles(process.cwd());
+}
+
+/** Learns the variables of the files that a program in this folder may load, such as `.env.test`. */
+export function learnEnvFiles(folder: string): void {
+  for (const name of attempt(() => readdirSync(folder)) ?? []) {
+    if (!name.startsWith('.env') && !name.endsWith('.env')) continue;
+    const path = join(folder, name);
+    // A virtual environment may have such a name, and so may a pipe that gives its content only once.
+    const status = attempt(() => statSync(path));
+    if (status?.isFile() && status.size <= MAX_ENV_BYTES)
+      learnVariables(parseEnv(attempt(() => readFileSync(path, 'utf8')) ?? ''));
+  }
 }

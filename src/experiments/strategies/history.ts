@@ -11,6 +11,7 @@ import type { PlannedFault } from '../faults/firing.ts';
 import { repeatable } from '../faults/quiet.ts';
 import { type Failure, type Plan, perform, type Run, type Sight, type Steps } from '../run.ts';
 import { digest } from './digest.ts';
+import { opaqueRivalsIn } from './opaque-programs.ts';
 import type { Progress } from './progress.ts';
 
 /** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
@@ -56,6 +57,8 @@ export class History {
   /** Runs that are no evidence for or against a fault, such as the watched one. Their failures are still reported. */
   readonly #aside = new Set<Entry>();
   readonly #unseen = new Map<string, Unseen>();
+  /** The programs in other languages of which two ran at once in any run. */
+  readonly opaqueRivals: Set<string>;
   #hasLooked = false;
   /** For each fault of the system, its record from the last run, or from one in which it fired. */
   readonly #given: FaultRecord[] = [];
@@ -71,6 +74,7 @@ export class History {
     this.#earlierRuns = earlier?.runs ?? 0;
     this.#earlier = earlier?.unconfirmed.flatMap(entriesOf) ?? [];
     this.#noteUnseen({ unseen: earlier?.unseen ?? [] });
+    this.opaqueRivals = new Set(earlier?.opaqueRivals);
     this.lanes = lanes;
     this.#budget = budget;
   }
@@ -231,6 +235,7 @@ export class History {
   }
 
   #note(run: Run, plan: Plan | undefined): void {
+    for (const name of opaqueRivalsIn(run.events)) this.opaqueRivals.add(name);
     const { faults, failure, commandMs } = run;
     const entry = entryOf(run, plan);
     const { fired } = entry;

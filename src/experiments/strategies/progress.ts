@@ -23,6 +23,7 @@ export const progressSchema = z.object({
   /** The attempts were made without seeing these, so a later look that misses them changes nothing. */
   unseen: z.array(z.custom<Unseen>((value) => z.object({ from: z.string() }).safeParse(value).success)),
   used: z.array(action),
+  opaqueRivals: z.array(z.string()),
   hasReordered: z.boolean(),
   scales: z.array(z.tuple([action, z.number().positive().max(1)])),
   /** The causes that were proved, as `causeOf` names them, and the kinds of their failures. */

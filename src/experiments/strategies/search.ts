@@ -85,6 +85,7 @@ export class Search implements Strategy {
       rounds: this.#rounds,
       ledger: this.#ledger.saved,
       unseen: this.history.unseen,
+      opaqueRivals: [...this.history.opaqueRivals],
       used: [...used],
       hasReordered,
       scales: [...this.#scales],
@@ -108,6 +109,7 @@ export class Search implements Strategy {
       untried: points.length + unnamed.length - (tried?.size ?? 0),
       isTruncated,
       unseen: history.unseen,
+      hasOpaqueRivals: history.opaqueRivals.size > 0,
       // Every run of a cluster looks for its links.
       hasLooked: history.hasLooked || this.#options.cluster !== undefined,
     };

@@ -8,7 +8,14 @@ import { describeLeaders } from '#formats/files/injected-partitions';
 import { type FaultRecord, settingsOf } from '#formats/files/recording-manifest';
 import { durationOf, hitsProcess } from '../faults/actions.ts';
 import { narrowed, redirected } from './better-aim.ts';
-import { DIFFERENCES, differenceOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
+import {
+  DIFFERENCES,
+  differenceOf,
+  type EarlierFault,
+  hasSameEnds,
+  lineAfterRead,
+  nameOf,
+} from './same-fault.ts';
 import type { FaultedRun } from './trial.ts';
 
 const AIM_CHARS = 60;
@@ -52,6 +59,10 @@ export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[
       return `${other} hit ${quote(now.message?.text ?? '')}, which has not taken the old message's place; ${adviceOf(changed) ?? NO_SUCCESSOR}`;
     case 'other line':
       return `the ${describeAim(now)} hit the operation at ${quoteLine(now.message?.site ?? '', AIM_CHARS)}, which seems to be another than the one at ${quoteLine(old.fault.message?.site ?? '', AIM_CHARS)} before; ${adviceOf(changed) ?? 'give its new line as "at"'}`;
+    case 'before the read': {
+      const at = runs.map((run) => lineAfterRead(old, now, run)).find(Boolean);
+      return `the ${describeAim(now)} hit a write before its sender had read the data, and not the one after that; ${adviceOf({ ...settingsOf(now), at })}`;
+    }
     case 'other until': {
       const { until: _until, ...timed } = settingsOf(old.fault);
       const whole = adviceOf({ ...timed, ms: durationOf(old.fault) });

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { distinct } from '#common/collections';
 import { splitLine, untilOf } from '#common/fault';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
+import { shareKey } from '../events/keys.ts';
 import { RECORDED_CHARS } from '../events/records.ts';
 import { durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
 import { LOGGED } from '../faults/leaders.ts';
@@ -34,6 +35,7 @@ export const DIFFERENCES = [
   'still sent',
   'other message',
   'other line',
+  'before the read',
   'other until',
   'shorter',
   'bypassed',
@@ -75,6 +77,7 @@ export function differenceOf(old: EarlierFault, now: FaultRecord, run: FaultedRu
     if (!change(now.message)) return 'other message';
   } else if (now.message && !isSameMessage(old, firings, now.message, run)) return 'other message';
   if (now.on === old.fault.on && now.message && !isSameLine(old, now.message, run)) return 'other line';
+  if (lineAfterRead(old, now, run)) return 'before the read';
   if (!firings.some((firing) => lastsAsLong(firing, now))) return 'shorter';
   if (now.bypassed && firings.some(({ bypassed }) => !bypassed)) return 'bypassed';
   // If the leader is found in another way than before, the fault may have hit a follower in its place.
@@ -128,6 +131,19 @@ function isSameLine(old: EarlierFault, now: MessageRecord, run: FaultedRun): boo
   if (isInOtherFile)
     return !old.messages.some((message) => old.matches(message) && message.site === now.site);
   return aboveNow >= above && belowNow >= below;
+}
+
+/**
+ * The line of the write that the fault has missed, if a new one has taken the fault before its sender has read the data.
+ * That happens when a change first makes sure that a file or row exists.
+ */
+export function lineAfterRead(old: EarlierFault, now: FaultRecord, run: FaultedRun): string | undefined {
+  const { message: hit, lead_up: leadUp } = now;
+  if (hit === undefined || leadUp || !old.firings.every((firing) => firing.lead_up)) return undefined;
+  const own = run.messages?.listed.filter(({ from }) => from === hit.from) ?? [];
+  const read = own.findIndex(({ access, keys }) => access === 'read' && shareKey(keys, hit.keys));
+  const isLike = (message: MessageRecord): boolean => old.matches(message) && message.site !== hit.site;
+  return read < 0 ? undefined : own.slice(read).find(isLike)?.site;
 }
 
 /** A hold that its `until` has ended must have waited for the same message, of the same role, or else for its whole time. */

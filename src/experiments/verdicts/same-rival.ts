@@ -64,9 +64,10 @@ export function lackOfRival(old: EarlierFault, now: FaultRecord, run: FaultedRun
     const isInside = old.firings.some((firing) =>
       rivalsOf(firing).some((rival) => isOfRole(rival) && nameOf(rival.from) === nameOf(delayedBy(firing))),
     );
+    const doubt = isInside ? undefined : (failedRead(race) ?? retakenLock(race));
+    if (doubt) return { reason: doubt, isCertain: false };
     if (hasMet(race) || (isInside ? hasRunInside(race) : hasRunBeside(race))) continue;
-    const rival = `${quoteLine(first.from)}'s "${quoteLine(first.text, QUOTE_CHARS)}"`;
-    const reason = `the other side of the race, ${rival}, is not seen to reach the same data or to wait for it`;
+    const reason = `the other side of the race, ${quote(first)}, is not seen to reach the same data or to wait for it`;
     if (!isComplete)
       return {
         reason: `${reason}, but the recording does not list all its messages; record a shorter test`,
@@ -89,6 +90,39 @@ function rivalsOf({ until_message: awaited, rivals = [] }: FaultRecord): Message
 
 function delayedBy({ action, hit, message }: FaultRecord): string {
   return (hitsProcess(action) ? hit?.[0] : message?.from) ?? '';
+}
+
+/** A write that a constraint refuses has reached the data. A read that fails has not. */
+function failedRead(race: Race): string | undefined {
+  const { now, messages, isOfRole } = race;
+  const keys = keysOfRace(race);
+  const uses = messages.filter(
+    (message) =>
+      isOfRole(message) && nameOf(message.from) !== nameOf(delayedBy(now)) && hasKey(message, keys),
+  );
+  const [first] = uses;
+  if (!first || !uses.every(({ failed, access }) => failed && access === 'read')) return undefined;
+  return `the other side of the race, ${quote(first)}, was answered with an error; make it run as before`;
+}
+
+/**
+ * With one lock or transaction for the read and another for the write, the rival waits for this hold, and can still come
+ * between the two.
+ */
+function retakenLock({ old, now: { lead_up: leadUp } }: Race): string | undefined {
+  if (leadUp === undefined) return undefined;
+  const [earlier, taken] = [new Set(old.messages.map(kindOf)), new Set(leadUp.before.map(kindOf))];
+  const added = leadUp.since.filter((message) => !earlier.has(kindOf(message)));
+  const end = added.findIndex((message) => !taken.has(kindOf(message)));
+  const again = end < 0 ? undefined : added.slice(end).find((message) => taken.has(kindOf(message)));
+  return (
+    again &&
+    `${quote(again)} came before its read, and again between the read and the held write. If that begins a lock or a transaction, the other side can still come between the two; search again with provoke`
+  );
+}
+
+function quote({ from, text }: MessageRecord): string {
+  return `${quoteLine(from)}'s "${quoteLine(text, QUOTE_CHARS)}"`;
 }
 
 /** Whether it passed the delay again, or had a request open until its end: its own, or one that the delayed process got. */

@@ -28,6 +28,8 @@ export interface SearchFacts {
   /** Whether a plain run had more events than a run keeps. */
   readonly isTruncated: boolean;
   readonly unseen: readonly Unseen[];
+  /** Whether two runs of a program that no preload can watch were under way at once. */
+  readonly hasOpaqueRivals: boolean;
   /** Whether the run that looks for unseen connections was made, or needs not be. */
   readonly hasLooked: boolean;
 }
@@ -35,7 +37,8 @@ export interface SearchFacts {
 /** Why a search could not have shown that there is no failure. */
 export type Defect = 'breakdown' | 'failing' | 'bypass' | 'preload' | 'idle fault' | 'nothing to try';
 /** Why a search that worked has not shown it. */
-export type Doubt = 'unproved' | 'unfinished' | 'truncated' | 'untried' | 'connections' | 'unchecked';
+export type Doubt =
+  'unproved' | 'unfinished' | 'truncated' | 'untried' | 'connections' | 'programs' | 'unchecked';
 
 export type Conclusion =
   | { readonly outcome: 'found' | 'nothing found' | 'interrupted' }
@@ -61,6 +64,7 @@ export function conclude(facts: SearchFacts): Conclusion {
     ['truncated', isTruncated],
     ['untried', facts.untried > 0],
     ['connections', unseen.length > 0],
+    ['programs', facts.hasOpaqueRivals],
     ['unchecked', isComplete && !facts.hasLooked],
   ]);
   return doubts.length > 0 ? { outcome: 'inconclusive', doubts } : { outcome: 'nothing found' };

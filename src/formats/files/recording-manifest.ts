@@ -57,6 +57,8 @@ const messageRecord = z.object({
   site: z.string().optional(),
   /** In the list of a run: how often it was sent, if more than once. */
   count: z.number().optional(),
+  /** In that list: set if it was answered with an error each time. */
+  failed: z.literal(true).optional(),
 });
 export type MessageRecord = z.infer<typeof messageRecord>;
 
@@ -94,6 +96,10 @@ const faultRecord = z.object({
   /** For a delay: the messages that passed it and may have raced with it, and the requests that waited for its end. */
   rivals: z.array(messageRecord).optional(),
   waiting: z.array(messageRecord).optional(),
+  /** For a delayed write: its sender's last read of the same data, and what that sender did just before and since. */
+  lead_up: z
+    .object({ before: z.array(messageRecord), read: messageRecord, since: z.array(messageRecord) })
+    .optional(),
   /** If it did not fire: a test released it first, a fault of another action had its message, a search's other hold lasted, a partition's roles left one side empty, or a delay could have cost a file. */
   missed: z.enum(['released', 'taken', 'overlapped', 'one side', 'unsafe']).optional(),
   /** If it did not fire: the service that had no process left that it could hit. */

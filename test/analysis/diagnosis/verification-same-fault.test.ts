@@ -277,6 +277,19 @@ describe('a fault with a source line', () => {
   ])('whose operation %s', async (_, after, outcome) => {
     expect((await verify(hitting(at(9), at(3)), after)).outcome).toBe(outcome);
   });
+
+  it('must not hit a new write ahead of the read, which has taken its line', async () => {
+    const fault = firedAt({ ...OLD, line: 'agent.mjs:9' }, at(9));
+    const afterRead = { ...fault, lead_up: { before: [], read: READ, since: [] } };
+    const before = { manifest: { messages: [READ, at(9)], faults: [afterRead] } };
+    const { verdict } = await verify(before, {
+      manifest: { messages: [at(9), READ, at(11)], faults: [fault] },
+    });
+    expect(verdict).toMatch(/^Not exercised: .* before its sender had read the data/);
+    expect(suggestionIn(verdict)).toEqual({ ...OLD, at: 'agent.mjs:11' });
+    const atomic = { manifest: { messages: [at(9), READ], faults: [fault] } };
+    expect((await verify(before, atomic)).outcome).toBe('gone');
+  });
 });
 
 describe('the other side of the race', () => {
@@ -286,6 +299,9 @@ describe('the other side of the race', () => {
   const later = (messages: MessageRecord[], fault = {}, more = {}) =>
     race(PUT, [PUT, ...messages], { rivals: undefined, ...fault }, more);
   const [LOCK, CONFIG] = [message('POST /locks/lint'), message('GET /config')];
+  const UNLOCK = message('DELETE /locks/lint');
+  const locked = (...since: MessageRecord[]) =>
+    later([LOCK, by('ben', LOCK)], { lead_up: { before: [LOCK], read: READ, since } });
   const crashed = (name: string) => ({ failed_programs: [{ name, ending: 'exit 1' }] });
 
   it.each([
@@ -293,6 +309,11 @@ describe('the other side of the race', () => {
     ['only tries a lock that the fix added', later([LOCK, by('ben', LOCK)]), 'gone'],
     ['waits for a reply', later([], { waiting: [by('ben', message('BEGIN IMMEDIATE'))] }), 'gone'],
     ['runs while an unrelated program fails', later([by('ben', READ)], {}, crashed('git')), 'gone'],
+    ['has its write refused', later([{ ...by('ben'), failed: true }]), 'gone'],
+    ['has its read answered with an error', later([{ ...by('ben', READ), failed: true }]), 'not seen again'],
+    ['waits for a lock that covers the read and the write', locked(), 'gone'],
+    ['waits for a lock that is renewed after the read', locked(LOCK), 'gone'],
+    ['waits for a lock that is given up after the read', locked(UNLOCK, LOCK), 'not seen again'],
     ['sends nothing', later([READ]), 'not exercised'],
     ['stops before the shared data', later([CONFIG, by('ben', CONFIG), LOCK]), 'not exercised'],
     ['is replaced by the test', later([by('test', READ)]), 'not exercised'],

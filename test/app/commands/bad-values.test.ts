@@ -187,7 +187,7 @@ const TABLES: Table[] = [
       'ended-at': badTime('--ended-at'),
       'expires-at': ['2001-01-01', '--expires-at'],
       'ttl-hours': ['0', '--ttl-hours must be a number greater than 0 and no greater than 1000000'],
-      fault: ['{action: hold}', 'A fault is like'],
+      fault: ['{action: hold, ms: 5}', 'A fault is like'],
       supersedes: ['mem-1', 'dsdebug memory search'],
       promotes: ['mem-1', 'dsdebug memory search'],
       'superseded-by': ['mem-2', 'dsdebug memory search', UPDATE],

@@ -93,6 +93,7 @@ def perform(index: int, step: dict) -> object:
         "write": lambda: write(name, "wb", data),
         "append": lambda: write(name, "ab", data),
         "descriptor": lambda: write_unbuffered(name, data),
+        "unbuffered": lambda: open(name, "ab", buffering=0).write(bytearray(data)),
         "signal": lambda: write_under_signal(name, data),
         "read": lambda: len(Path(name).read_bytes()),
         "rename": lambda: os.replace(name, other),

@@ -9,13 +9,15 @@ const ENOUGH_CHARS = 96;
 const FILTER_BITS = 20;
 
 const MAY_BE_ESCAPED = /[%\\+]|''/;
-/** The escapes of URLs, forms, JSON (also within JSON), shells and SQL. */
-const ESCAPE = /(?:%(?:25){0,2}[\da-f]{2}){1,64}|\\{1,16}(?:u[\da-f]{4}|[nrt])?|'\\''|''|\+/gi;
+/** The escapes of URLs, forms, JSON (also within JSON), Python's bytes, shells and SQL. */
+const ESCAPE =
+  /(?:%(?:25){0,2}[\da-f]{2}){1,64}|(?:\\{1,2}x[\da-f]{2}){1,64}|\\{1,16}(?:u[\da-f]{4}|[nrt])?|'\\''|''|\+/gi;
 
 function unescaped(written: string): string {
   if (written[0] === '%') return Buffer.from(written.replace(/%(?:25(?=\w\w))*/g, ''), 'hex').toString();
   if (written[0] === "'") return "'";
   const rest = written.replaceAll('\\', '');
+  if (/^x/i.test(rest)) return Buffer.from(rest.replace(/x/gi, ''), 'hex').toString();
   if (rest.length > 1) return String.fromCharCode(Number.parseInt(rest.slice(1), 16));
   // A plus sign, a line break and a tab all become a space.
   return rest === '' ? '' : ' ';

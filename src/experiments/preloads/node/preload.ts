@@ -32,6 +32,7 @@ function start(preload: Preload): void {
     thread: threadId,
     argv: process.argv,
     folder: process.cwd(),
+    variables: Object.entries(process.env).map(([name, value = '']) => [name, value]),
     setting: process.env.NODE_OPTIONS ?? '',
     ...(service === '' ? {} : { service }),
   });

@@ -7,7 +7,7 @@ from stat import S_ISREG
 
 from .calls import digest, frozen, io_error, ok, perform
 from .underway import wait_for_users
-from .wrapping import shielded, wrap
+from .wrapping import replace_built_in_methods, shielded, wrap
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -15,6 +15,10 @@ if TYPE_CHECKING:
     from typing import Any
 
     from .hints import Args, Around, Function, Options, Report
+
+_METHODS = ("write", "truncate", "read", "readall", "readinto", "close")
+#: The attribute of an unbuffered file that has what reports its methods.
+_WATCHED = "_dsdebug_methods"
 
 #: The path, the inode by which to tell that the descriptor was reused, and whether it is a regular file.
 _paths: dict[int, tuple[str, int, bool]] = {}
@@ -70,12 +74,9 @@ def on_descriptor(operation: str, writes: bool, outcome: Callable[[Any], str] = 
     return around
 
 
-def watch_raw(raw: Any, path: str) -> None:
-    """Watches the file below a buffer, so a write is reported when it reaches the file, and not when it is buffered.
-
-    The file then refers to itself until it is closed. So something else must close it, as its buffer does.
-    """
-    descriptor, is_amid_reading = raw.fileno(), False
+def _methods_for(descriptor: int, path: str) -> dict[str, Around]:
+    """What reports each method of a file without a buffer. Each is given the bound method."""
+    is_amid_reading = False
 
     def report(operation: str, work: Callable[[], Any], outcome: Callable[[Any], str] = ok) -> Any:
         call = file_report(operation, [path], operation != "read")
@@ -104,13 +105,44 @@ def watch_raw(raw: Any, path: str) -> None:
         return size
 
     def close(real: Function, args: Args, options: Options) -> Any:
-        for name in methods:
-            vars(raw).pop(name, None)
         try:
             wait_for_users(descriptor)
         finally:
             real(*args, **options)
 
-    methods = {"write": write, "truncate": truncate, "read": read, "readall": read, "readinto": read_into, "close": close}
-    for name, around in methods.items():
+    return dict(zip(_METHODS, (write, truncate, read, read, read_into, close), strict=True))
+
+
+def watch_raw(raw: Any, path: str) -> None:
+    """Watches the file below a buffer, so a write is reported when it reaches the file, and not when it is buffered.
+
+    The file then refers to itself until it is closed. So something else must close it, as its buffer does.
+    """
+    methods = _methods_for(raw.fileno(), path)
+
+    def close(real: Function, args: Args, options: Options) -> Any:
+        for name in methods:
+            vars(raw).pop(name, None)
+        methods["close"](real, args, options)
+
+    for name, around in {**methods, "close": close}.items():
         setattr(raw, name, wrap(getattr(raw, name), around, is_shielded=True))
+
+
+def watch_unbuffered(raw: Any, path: str) -> None:
+    """Watches a file through its class, so that it is still closed when its last user drops it.
+
+    That slows every file down a little, and so begins only with the first such file.
+    """
+
+    def by_file(name: str) -> Around:
+        def around(real: Function, args: Args, options: Options) -> Any:
+            state = getattr(args[0], "__dict__", {}) if args else {}
+            methods = state.pop(_WATCHED, None) if name == "close" else state.get(_WATCHED)
+            return methods[name](real.__get__(args[0]), args[1:], options) if methods else real(*args, **options)
+
+        return around
+
+    if not hasattr(type(raw).write, "__wrapped__"):
+        replace_built_in_methods(type(raw), {name: by_file(name) for name in _METHODS}, is_shielded=True)
+    setattr(raw, _WATCHED, _methods_for(raw.fileno(), path))

@@ -10,7 +10,7 @@ from os.path import normpath
 
 from . import sending
 from .calls import digest, io_error, ok, perform, quietly
-from .descriptors import file_report, on_descriptor, path_of, remember, watch_raw
+from .descriptors import file_report, on_descriptor, path_of, remember, watch_raw, watch_unbuffered
 from .folders import Anchor
 from .gate import ask, thread
 from .origin import find_site
@@ -158,9 +158,9 @@ def _open_stream(real: Function, args: Args, options: Options) -> Any:
         stream = call_as_caller(real, args, options)
         path = path_of(stream)
     raw = _raw_of(stream)
-    # A file without a buffer is left alone, unless its caller is known to close it.
-    if path is not None and remember(raw.fileno(), path) and (raw is not stream or _is_in_read_bytes()):
-        watch_raw(raw, path)
+    if path is not None and remember(raw.fileno(), path):
+        is_closed_by_another = raw is not stream or _is_in_read_bytes()
+        (watch_raw if is_closed_by_another else watch_unbuffered)(raw, path)
     return stream
 
 

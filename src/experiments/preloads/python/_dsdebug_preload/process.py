@@ -8,4 +8,5 @@ STARTED = {
     "setting": os.environ.get("PYTHONPATH", ""),
     "folder": os.getcwd(),
     "interpreter": sys.executable,
+    "variables": [list(pair) for pair in os.environ.items()],
 }

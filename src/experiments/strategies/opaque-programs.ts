@@ -1,0 +1,31 @@
+/** Finds programs that may have raced where nothing could see it, such as two shell scripts that count in one file. */
+
+import { firstOfEach } from '#common/collections';
+import { type Event, repliesIn } from '../events/event.ts';
+import { variableOf } from '../preloads/runtimes.ts';
+
+/**
+ * The names of the programs in other languages of which two ran at once. One during which a new process reported is left
+ * out, since it may only have started that process, as `sh -c "node agent.mjs"` does.
+ */
+export function opaqueRivalsIn(events: readonly Event[]): string[] {
+  const starts = events.filter(
+    ({ isLocal, operation, words }) =>
+      isLocal && operation === 'run' && !variableOf(words.split(' ', 2)[1] ?? ''),
+  );
+  if (starts.length < 2) return [];
+  const replies = repliesIn(events);
+  const endOf = (start: Event): number => replies.get(start)?.number ?? Infinity;
+  const debuts = firstOfEach(
+    events.filter(({ isUnasked, isFromServer }) => isUnasked && !isFromServer),
+    ({ from }) => from,
+  );
+  const opaque = starts.filter(
+    (start) => !debuts.some(({ number }) => number > start.number && number < endOf(start)),
+  );
+  const names = Map.groupBy(opaque, ({ to = '' }) => to)
+    .entries()
+    .filter(([, runs]) => runs.some((run, i) => (runs[i + 1]?.number ?? Infinity) < endOf(run)))
+    .map(([name]) => name);
+  return [...names];
+}
