@@ -13,7 +13,7 @@ const PROGRAM = 'dsdebug';
 const LOCAL_PROGRAMS = join('node_modules', '.bin');
 
 /** What the runs of a failure need beside its faults. */
-export interface Conditions {
+interface Conditions {
   /** Whether each needs new services. */
   readonly isFresh: boolean;
   /** The search's own time limit, if that turned a hang into the failure. */

@@ -74,7 +74,7 @@ export function checkRandomPrograms(
       ['steps.json', JSON.stringify(program)],
       ...readdirSync(SCRIPTS).map((name) => [name, readFileSync(join(SCRIPTS, name), 'utf8')]),
       ...FOLDERS.flatMap((folder) =>
-        ['file', 'other', 'tree/leaf'].map((name) => [`work/${folder}/${name}`, `${name} of ${folder}`]),
+        ['file', 'other', 'tree/leaf'].map((name) => [`start/${folder}/${name}`, `${name} of ${folder}`]),
       ),
     ]);
     const cwd = temporaryFolder(files);

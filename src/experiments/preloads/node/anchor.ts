@@ -17,7 +17,7 @@ type Rename = (text: string) => string;
 /** These name what lies below their paths. */
 const WALKERS = ['cp', 'readdir', 'opendir'];
 
-export function isRelative(path: unknown): path is string | Uint8Array {
+function isRelative(path: unknown): path is string | Uint8Array {
   return typeof path === 'string' ? path[0] !== '/' : isUint8Array(path) && path[0] !== '/'.charCodeAt(0);
 }
 

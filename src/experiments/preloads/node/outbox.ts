@@ -11,7 +11,7 @@ export type Done = (error?: Error | null) => void;
 /** Calls back when certain bytes have been written, at once if they have. */
 export type Receipt = (done: Done) => void;
 
-export interface Parcel {
+interface Parcel {
   readonly bytes: Buffer;
   answer: Answer;
 }

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { once } from 'node:events';
+import { cpSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import { text } from 'node:stream/consumers';
 import tls from 'node:tls';
@@ -19,6 +20,8 @@ const secure = { ciphers: 'PSK', maxVersion: 'TLSv1.2', pskCallback: () => Buffe
 const servers = [net.createServer(collect), tls.createServer(secure, collect)];
 for (const server of servers) await once(server.listen(0, '127.0.0.1').unref(), 'listening');
 const ports = servers.map((server) => server.address().port);
+// A file from before the run would be put back if its remover is killed just after a hold.
+cpSync('start', 'work', { recursive: true });
 const child = spawn(process.execPath, ['../perform.mjs', process.argv[2], ...ports], { cwd: 'work' });
 const [seen, errors, end] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]);
 const outcome = {
@@ -27,4 +30,4 @@ const outcome = {
   end,
   received: await Promise.all(received),
 };
-process.getBuiltinModule('fs').writeFileSync('outcome.json', JSON.stringify(outcome));
+writeFileSync('outcome.json', JSON.stringify(outcome));
