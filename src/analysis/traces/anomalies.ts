@@ -1,8 +1,10 @@
-import { firstOfEach } from '#common/collections';
+import { firstOfEach, maxBy } from '#common/collections';
 import { highestFirst, sumBy } from '#common/counting';
 import { duration } from '#common/format-numbers';
 import { counted } from '#common/plural';
+import { isAfter, orderOf, precisionUs } from '#telemetry/spans/precision';
 import {
+  callerOf,
   durationUs,
   hasFailedChild,
   isAsyncChild,
@@ -10,6 +12,7 @@ import {
   type TraceTree,
 } from '#telemetry/spans/tree';
 import type { TraceAnomaly } from './answer-schema.ts';
+import { offsetBounds, TOLERANCE_US } from './clock-skew.ts';
 import { criticalTimes, type PathSection } from './critical-path.ts';
 import { classifyCall, type UsualWork } from './usual-work.ts';
 
@@ -20,9 +23,6 @@ const MAX_PER_TYPE = 4;
 const MIN_SLOW_US = 5000;
 const MIN_REPEATS = 5;
 const MIN_FAN_OUT = 10;
-
-/** Spans may overlap their parent by this much, since exporters round times. */
-const TOLERANCE_US = 1000;
 
 /** The anomalies of a trace, most severe first. */
 export function findAnomalies(
@@ -68,12 +68,12 @@ function errorOrigins(tree: TraceTree): TraceAnomaly[] {
     const where = unanswered && callee !== undefined ? `, calling ${callee}` : '';
     return `${nameOf(node)} failed${where}; none of its child spans failed`;
   };
-  const propagated = failed.length - origins.length;
   const groups = Map.groupBy(origins, (node) => `${summarize(node)}\n${node.span.message}`);
-  return [...groups.values()].flatMap((group, i): TraceAnomaly | [] => {
+  return [...groups.values()].slice(0, MAX_PER_TYPE).flatMap((group): TraceAnomaly | [] => {
     const [first] = group;
     if (first === undefined) return [];
-    const above = i === 0 && propagated > 0 ? ` (propagated by ${counted(propagated, 'ancestor span')})` : '';
+    const propagated = failedAbove(group).size;
+    const above = propagated > 0 ? ` (propagated by ${counted(propagated, 'ancestor span')})` : '';
     return {
       type: 'error-origin',
       severity: 'high',
@@ -82,6 +82,14 @@ function errorOrigins(tree: TraceTree): TraceAnomaly[] {
       evidence: (first.span.message ?? 'the span has error status but no message') + above,
     };
   });
+}
+
+/** The spans that failed in an unbroken line above some others. */
+function failedAbove(nodes: readonly SpanNode[]): Set<SpanNode> {
+  const above = new Set<SpanNode>();
+  for (const { parent } of nodes)
+    for (let node = parent; node?.span.error && !above.has(node); node = node.parent) above.add(node);
+  return above;
 }
 
 /** The spans with a twentieth of the critical path or more whose own time is above the usual, longest first. */
@@ -99,7 +107,7 @@ function slowSpans(usual: UsualWork, path: readonly PathSection[]): TraceAnomaly
       type: 'slow',
       severity: us > totalUs * 0.25 ? 'high' : 'medium',
       ...locate([node]),
-      summary: `${nameOf(node)} spent ${duration(ownMs)} of self time${callee === undefined ? '' : between}, ${Math.round((us / totalUs) * 100)}% of the trace`,
+      summary: `${nameOf(node)} spent ${duration(ownMs)} of self time${callee === undefined ? '' : between}, ${Math.round((us / totalUs) * 100)}% of the critical path`,
       evidence: `usually ${duration(known.medianMs)} (median of ${known.count}), at most ${duration(known.limitMs)}`,
     };
   });
@@ -137,7 +145,8 @@ function missingSpans(tree: TraceTree, usual: UsualWork): TraceAnomaly[] {
 function outsideParent(node: SpanNode): TraceAnomaly | undefined {
   const { span, parent, startUs, endUs } = node;
   if (parent === undefined) return undefined;
-  if (startUs < parent.startUs - TOLERANCE_US && span.service !== parent.span.service)
+  const isRemote = callerOf(node) !== undefined;
+  if (isRemote && offsetBounds(node, parent).high < -TOLERANCE_US)
     return {
       type: 'clock-skew',
       severity: 'low',
@@ -145,7 +154,7 @@ function outsideParent(node: SpanNode): TraceAnomaly | undefined {
       summary: `${nameOf(node)} starts ${duration((parent.startUs - startUs) / 1000)} before its caller ${parent.span.service}`,
       evidence: 'a span cannot start before its caller, so the clocks differ',
     };
-  if (endUs <= parent.endUs + TOLERANCE_US) return undefined;
+  if (endUs <= parent.endUs + Math.max(TOLERANCE_US, precisionUs([parent, node]))) return undefined;
   if (parent.span.error && !span.error && !isAsyncChild(node))
     return {
       type: 'cut-short',
@@ -160,10 +169,10 @@ function outsideParent(node: SpanNode): TraceAnomaly | undefined {
     type: 'late-async',
     severity: 'low',
     ...locate([node]),
-    summary: `${nameOf(node)} ${when} its parent ${parent.span.operation} by ${duration((lateUs - parent.endUs) / 1000)}: the parent did not wait for it, so the time after the parent ends is not on the critical path`,
+    summary: `${nameOf(node)} ${when} its parent ${parent.span.operation} by ${duration((lateUs - parent.endUs) / 1000)}; the time after the parent ends is not on the critical path`,
     evidence: isAsyncChild(node)
       ? 'asynchronous handoff (consumer or follows-from)'
-      : "it runs outside its parent's time range",
+      : `the parent did not wait for it${isRemote ? ', or their clocks differ' : ''}`,
   };
 }
 
@@ -171,41 +180,59 @@ function outsideParent(node: SpanNode): TraceAnomaly | undefined {
 function repeatedCalls(parent: SpanNode): TraceAnomaly[] {
   if (parent.children.length < 2) return [];
   return [...Map.groupBy(parent.children, nameOf).values()].flatMap(
-    (calls) => classifyRepeats(parent, calls) ?? [],
+    // An agent calls a model and the same tools many times. Its repeats are judged by their input and result.
+    (calls) => (calls.length < 2 || calls[0]?.span.step ? [] : classifyRepeats(parent, calls)),
   );
 }
 
-function classifyRepeats({ span: caller }: SpanNode, calls: readonly SpanNode[]): TraceAnomaly | undefined {
-  const [first] = calls;
-  // An agent calls a model and the same tools many times. Its repeats are judged by their input and result.
-  if (calls.length < 2 || first === undefined || first.span.step) return undefined;
-  const endedBeforeNext = calls.filter(({ endUs }, i) => (calls[i + 1]?.startUs ?? -Infinity) >= endUs - 1);
-  const retried = endedBeforeNext.filter(({ span }) => span.error).length;
-  const took = duration(sumBy(calls, durationUs) / 1000);
-  const place = { ...locate(calls), service: caller.service };
-  const repeats = `${nameOf(first)} ${calls.length} times`;
-  if (retried > 0)
-    return {
+function classifyRepeats(parent: SpanNode, calls: readonly SpanNode[]): TraceAnomaly[] {
+  const describe = (some: readonly SpanNode[], verb: string) => ({
+    place: { ...locate(some), service: parent.span.service },
+    repeats: `${parent.span.operation} ${verb} ${some[0] && nameOf(some[0])} ${some.length} times`,
+    took: duration(sumBy(some, durationUs) / 1000),
+  });
+  const found: TraceAnomaly[] = [];
+  const tasks = groupAttempts(calls);
+  const attempts = maxBy(tasks, ({ length }) => length) ?? [];
+  if (attempts.length > 1) {
+    const { place, repeats, took } = describe(attempts, 'tried');
+    found.push({
       type: 'retry',
       severity: 'medium',
       ...place,
-      summary: `${caller.operation} tried ${repeats}; the last attempt ${calls.at(-1)?.span.error ? 'failed' : 'succeeded'}`,
-      evidence: `${counted(retried, 'retry')} after a failure; all attempts together took ${took}`,
-    };
-  if (calls.length >= MIN_REPEATS && endedBeforeNext.length >= (calls.length - 1) * 0.8)
-    return {
+      summary: `${repeats}; the last attempt ${attempts.at(-1)?.span.error ? 'failed' : 'succeeded'}`,
+      evidence: `${counted(attempts.length - 1, 'retry')} after a failure; all attempts together took ${took}`,
+    });
+  }
+  if (tasks.length < MIN_REPEATS) return found;
+  const order = orderOf(calls, parent);
+  const { place, repeats, took } = describe(calls, 'calls');
+  if (order === 'sequential')
+    found.push({
       type: 'n-plus-1',
       severity: calls.length >= 4 * MIN_REPEATS ? 'medium' : 'low',
       ...place,
-      summary: `${caller.operation} calls ${repeats} sequentially`,
+      summary: `${repeats} sequentially`,
       evidence: `${took} in total; batching or parallelizing the calls would save most of it`,
-    };
-  if (calls.length < MIN_FAN_OUT) return undefined;
-  return {
-    type: 'fan-out',
-    severity: 'low',
-    ...place,
-    summary: `${caller.operation} calls ${repeats} in parallel`,
-    evidence: `${took} in total; the caller waits for the slowest`,
-  };
+    });
+  else if (order === 'parallel' && calls.length >= MIN_FAN_OUT)
+    found.push({
+      type: 'fan-out',
+      severity: 'low',
+      ...place,
+      summary: `${repeats} in parallel`,
+      evidence: `${took} in total; the caller waits for the slowest`,
+    });
+  return found;
+}
+
+/** Groups the calls of one operation, each with those that follow directly on its failure. */
+function groupAttempts(calls: readonly SpanNode[]): SpanNode[][] {
+  const tasks: SpanNode[][] = [];
+  for (const [i, call] of calls.entries()) {
+    const before = calls[i - 1];
+    if (before?.span.error && isAfter(call, before)) tasks.at(-1)?.push(call);
+    else tasks.push([call]);
+  }
+  return tasks;
 }

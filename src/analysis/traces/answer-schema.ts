@@ -202,7 +202,10 @@ export const reconstructTraceOutput = z.object({
     root: z.object(work).optional(),
   }),
   trace: trace.nullable(),
-  /** Bounds and an estimate of a callee's clock offset from its caller. Positive if the callee is ahead. */
+  /**
+   * The offset of a callee's clock from its caller's, positive if the callee is ahead. A bound that the calls do not
+   * prove is absent, and so is the estimate `skew_ms` if the clocks may agree.
+   */
   clock_skew: rows({
     caller: string,
     callee: string,

@@ -1,86 +1,92 @@
-import { median } from '#common/statistics/quantile';
+import { grouped } from '#common/format-numbers';
+import { roundingOf, roundingOfEnd } from '#telemetry/spans/precision';
 import { callerOf, durationUs, isAsyncChild, type SpanNode, type TraceTree } from '#telemetry/spans/tree';
 import type { SkewRow } from './answer-schema.ts';
-import { Reservoir } from './reservoir.ts';
 
 /** Smaller offsets are measurement noise. */
-const TOLERANCE_US = 1000;
-/** Servers end their spans shortly after the response is sent. */
-const LATE_END_US = 10_000;
+export const TOLERANCE_US = 1000;
 
+/** How far one clock is ahead of another at least and at most, in microseconds. Infinite where nothing is known. */
 interface OffsetBounds {
-  calls: number;
-  /** The largest lower bound and the smallest upper bound, in microseconds. */
   low: number;
   high: number;
-  /** The smallest lower bound: every callee span ended at least this long after its caller's. */
-  lowest: number;
-  /** The midpoint estimates of the calls that each show skew on their own. */
-  estimates: Reservoir;
 }
 
 /**
- * Measures clock skew between services. A callee's span lies within its caller's, so
- * `callee.end - caller.end <= skew <= callee.start - caller.start`. Asynchronous work, and work that outlasts its
- * caller, gives only the upper bound.
+ * What cause and effect prove about the clock of a span against that of its parent, allowing for rounded times.
+ *
+ * A child starts after its parent does. A consumer may already be polling then, so it only ends after that. A server
+ * starts before its client has a successful answer. Nothing else is certain: any other child may wait in a queue, and
+ * any child may go on working after its parent has ended.
  */
+export function offsetBounds(node: SpanNode, parent: SpanNode): OffsetBounds {
+  const [child, caller] = [node.span, parent.span];
+  const afterUs = child.startUs - caller.startUs;
+  // Log lines show when something was logged, not when it started.
+  if (child.fromLog || caller.fromLog || Number.isNaN(afterUs)) return { low: -Infinity, high: Infinity };
+  const isAnswered =
+    caller.kind === 'client' && child.kind === 'server' && !caller.error && caller.durationUs > 0;
+  return {
+    low: isAnswered && !isAsyncChild(node) ? afterUs - caller.durationUs - roundingOfEnd(parent) : -Infinity,
+    high:
+      afterUs +
+      (child.kind === 'consumer' ? durationUs(node) + roundingOfEnd(node) : roundingOf(child.startUs)),
+  };
+}
+
+/** Measures clock skew between services, by the bounds that all their calls have in common. */
 export class SkewMeter {
-  readonly #pairs = new Map<string, OffsetBounds>();
+  readonly #pairs = new Map<string, OffsetBounds & { calls: number }>();
 
   add(tree: TraceTree): void {
     for (const node of tree.nodes) {
-      const [{ span }, caller] = [node, callerOf(node)];
-      // Log lines show when something was logged, not when it started.
-      if (caller === undefined || span.fromLog || Number.isNaN(span.startUs + caller.span.startUs)) continue;
-      const [low, high] = [node.endUs - caller.endUs, node.startUs - caller.startUs];
-      const fits = low <= high && !isAsyncChild(node) && !(caller.span.error && !span.error);
-      this.#addBounds(`${caller.span.service}\n${span.service}`, fits ? low : -Infinity, high);
+      const caller = callerOf(node);
+      if (caller === undefined) continue;
+      const { low, high } = offsetBounds(node, caller);
+      if (high === Infinity) continue;
+      const key = `${caller.span.service}\n${node.span.service}`;
+      const pair = this.#pairs.getOrInsertComputed(key, () => ({ calls: 0, low, high }));
+      pair.calls += 1;
+      pair.low = Math.max(pair.low, low);
+      pair.high = Math.min(pair.high, high);
     }
-  }
-
-  #addBounds(key: string, low: number, high: number): void {
-    const bounds = this.#pairs.getOrInsertComputed(key, () => ({
-      calls: 0,
-      low,
-      high,
-      lowest: low,
-      estimates: new Reservoir(),
-    }));
-    bounds.calls += 1;
-    bounds.low = Math.max(bounds.low, low);
-    bounds.high = Math.min(bounds.high, high);
-    bounds.lowest = Math.min(bounds.lowest, low);
-    const middle = low === Number.NEGATIVE_INFINITY ? high : (low + high) / 2;
-    // A late end can be real. Only an early start shows skew on its own.
-    if (high < -TOLERANCE_US) bounds.estimates.add(middle);
   }
 
   /** All pairs, largest skew first. */
   rows(): SkewRow[] {
-    const rows = [...this.#pairs].map(([key, bounds]) => toSkewRow(key, bounds));
-    return rows.sort((a, b) => Math.abs(b.skew_ms ?? 0) - Math.abs(a.skew_ms ?? 0) || b.calls - a.calls);
+    const rows = [...this.#pairs].map(([key, pair]) => toSkewRow(key, pair));
+    return rows.sort((a, b) => provedMs(b) - provedMs(a) || b.calls - a.calls);
   }
 }
 
-function toSkewRow(key: string, bounds: OffsetBounds): SkewRow {
+/** The upper bound is the estimate, since it is off only by the way of the quickest call to its callee. */
+function toSkewRow(key: string, { calls, low, high }: OffsetBounds & { calls: number }): SkewRow {
   const [caller = '', callee = ''] = key.split('\n');
-  const low = Number.isFinite(bounds.low) ? bounds.low : bounds.high;
-  const row: SkewRow = {
+  // If no one offset explains the late starts, a queue between the two may.
+  const hasLow = low > -Infinity && low <= high;
+  const isProved = high < -TOLERANCE_US || (hasLow && low > TOLERANCE_US);
+  return {
     caller,
     callee,
-    calls: bounds.calls,
-    min_ms: toMs(Math.min(low, bounds.high)),
-    max_ms: toMs(Math.max(low, bounds.high)),
+    calls,
+    ...(hasLow && { min_ms: toMs(low) }),
+    max_ms: toMs(high),
+    ...(isProved && { skew_ms: toMs(high) }),
+    ...(isProved && low > high && { varies: true }),
   };
-  if (bounds.low <= bounds.high) {
-    const differ = bounds.high < -TOLERANCE_US || bounds.lowest > LATE_END_US;
-    if (differ)
-      row.skew_ms = toMs(Number.isFinite(bounds.low) ? (bounds.low + bounds.high) / 2 : bounds.high);
-  } else if (bounds.estimates.values.length > 0) {
-    row.varies = true;
-    row.skew_ms = toMs(median(bounds.estimates.values));
-  }
-  return row;
+}
+
+/** The least by which the two clocks of a row differ. 0 if they may agree. */
+function provedMs({ skew_ms = 0, min_ms = skew_ms }: SkewRow): number {
+  return skew_ms > 0 ? min_ms : Math.abs(skew_ms);
+}
+
+/** What is proved about one clock of a skewed pair: `at least 47,000 ms behind orders`. */
+export function describeSkew(row: SkewRow, service = row.callee): string {
+  const isCallee = service === row.callee;
+  const way = (row.skew_ms ?? 0) > 0 === isCallee ? 'ahead of' : 'behind';
+  const amount = `at least ${grouped(Math.floor(provedMs(row)))} ms`;
+  return `${row.varies ? 'at times ' : ''}${amount} ${way} ${isCallee ? row.caller : row.callee}`;
 }
 
 function toMs(us: number): number {
@@ -109,7 +115,7 @@ export function significantSkew(
   const significant = rows.filter((row) => {
     if (row.skew_ms === undefined) return false;
     const limits = tracesOf(row).map(({ duration_ms }) => duration_ms * SIGNIFICANT_SHARE);
-    return isAdjusted || Math.abs(row.skew_ms) >= Math.min(SUSPICIOUS_MS, ...limits);
+    return isAdjusted || provedMs(row) >= Math.min(SUSPICIOUS_MS, ...limits);
   });
   const example = rows.find((row) => row.skew_ms !== undefined || tracesOf(row).length > 0) ?? rows[0];
   return significant.length > 0 || example === undefined ? significant : [{ ...example, pairs: rows.length }];
@@ -120,9 +126,7 @@ export function significantSkew(
  * its peers.
  */
 export function skewedServices(rows: readonly SkewRow[]): { service: string; description: string }[] {
-  const off = rows.filter(
-    (row) => row.calls >= SUSPICIOUS_CALLS && Math.abs(row.skew_ms ?? 0) >= SUSPICIOUS_MS,
-  );
+  const off = rows.filter((row) => row.calls >= SUSPICIOUS_CALLS && provedMs(row) >= SUSPICIOUS_MS);
   const share = (service: string): number => {
     const touches = (row: SkewRow): boolean => row.caller === service || row.callee === service;
     return off.filter(touches).length / rows.filter(touches).length;
@@ -130,14 +134,7 @@ export function skewedServices(rows: readonly SkewRow[]): { service: string; des
   const found = new Map<string, string>();
   for (const row of off) {
     const culprit = share(row.caller) > share(row.callee) ? row.caller : row.callee;
-    const skewMs = culprit === row.callee ? (row.skew_ms ?? 0) : -(row.skew_ms ?? 0);
-    const other = culprit === row.callee ? row.caller : row.callee;
-    const way = skewMs > 0 ? 'ahead of' : 'behind';
-    if (!found.has(culprit))
-      found.set(
-        culprit,
-        `its clock is ${Math.abs(skewMs)} ms ${way} ${other}${row.varies === true ? ' (not constant)' : ''}`,
-      );
+    found.getOrInsert(culprit, `its clock is ${describeSkew(row, culprit)}`);
   }
   return [...found].map(([service, description]) => ({ service, description }));
 }
@@ -146,9 +143,9 @@ export function skewedServices(rows: readonly SkewRow[]): { service: string; des
 type SkewAdjustment = { shifts?: Map<SpanNode, number>; refused?: string };
 
 /**
- * Moves spans from other hosts into their parent's time range, as Jaeger and Zipkin do. A span that fits stays.
- * One that is longer than its parent starts no earlier than the parent. Any other is centered. Descendants on the
- * same host move by the same amount. Traces with a missing root or several roots are refused.
+ * Moves the spans whose times prove a skew into their parent's time range. As in Jaeger and Zipkin, one that is longer
+ * than its parent starts with the parent, and any other is centered. Descendants on the same host move by the same
+ * amount. Traces with a missing root or several roots are refused.
  */
 export function adjustSkew({ nodes, roots }: TraceTree): SkewAdjustment {
   if (roots.length !== 1) return { refused: `the trace has ${roots.length} roots` };
@@ -158,9 +155,7 @@ export function adjustSkew({ nodes, roots }: TraceTree): SkewAdjustment {
     const { parent } = node;
     if (parent === undefined) continue;
     const inherited = shifts.get(parent) ?? 0;
-    const shift = isSameMachine(node, parent)
-      ? inherited
-      : requiredShift(node, parent, parent.startUs + inherited);
+    const shift = isSameMachine(node, parent) ? inherited : requiredShift(node, parent, inherited);
     if (shift !== 0) shifts.set(node, shift);
   }
   return { shifts };
@@ -170,15 +165,10 @@ function isSameMachine({ span: a }: SpanNode, { span: b }: SpanNode): boolean {
   return a.host !== undefined && b.host !== undefined ? a.host === b.host : a.service === b.service;
 }
 
-/** The shift that puts a span inside its parent, whose adjusted start is `from`. */
-function requiredShift(node: SpanNode, parent: SpanNode, from: number): number {
-  const [start, length, parentLength] = [node.startUs, durationUs(node), durationUs(parent)];
-  const isCall = parent.span.kind === 'client' && node.span.kind === 'server';
-  // A client span without a duration is a one-way send, which arrives just afterward.
-  if (length > parentLength || (isCall && parentLength === 0))
-    return start >= from ? 0 : from - start + (isCall ? 1 : 0);
-  if (start >= from && start + length <= from + parentLength) return 0;
-  // A server that ends late responded late. Only an early start shows skew.
-  if (isCall && start >= from) return 0;
-  return from + Math.floor((parentLength - length) / 2) - start;
+/** The shift that puts a span inside its parent, which has moved by `parentShiftUs`. 0 if its clock may be right. */
+function requiredShift(node: SpanNode, parent: SpanNode, parentShiftUs: number): number {
+  const { low, high } = offsetBounds(node, parent);
+  if (low - TOLERANCE_US <= parentShiftUs && parentShiftUs <= high + TOLERANCE_US) return 0;
+  const marginUs = Math.max(0, Math.floor((durationUs(parent) - durationUs(node)) / 2));
+  return parent.startUs + parentShiftUs + marginUs - node.startUs;
 }

@@ -21,8 +21,8 @@ interface AwaitedSpan extends PathSection {
  * The walk goes backward from the end of each root to the child that finishes last, then from that child's start
  * to the sibling that finished last before it, and so on. Time that no child covers belongs to the span itself.
  * Adjacent siblings count as sequential. Children are clipped to their parent, and asynchronous children are
- * excluded. Orphans are excluded if the trace has a real root. The sections of a root do not overlap and sum to
- * its duration.
+ * excluded. Orphans are excluded if the trace has a real root. A further root counts only from the end of those
+ * that started before it. So no sections overlap, and together they never outlast the trace.
  *
  * After the last-returning-child walk of CRISP (Zhang et al., USENIX ATC '22) and the definition in Jaeger's
  * documentation.
@@ -46,9 +46,12 @@ export function criticalPath(tree: TraceTree): PathSection[] {
 /** The spans that the trace waited for. In `all`, parents come before their children. */
 function clip(tree: TraceTree): { roots: AwaitedSpan[]; all: AwaitedSpan[] } {
   const hasRealRoot = tree.roots[0]?.isOrphan === false;
-  const roots = tree.roots
-    .filter(({ isOrphan }) => !(isOrphan && hasRealRoot))
-    .map((node): AwaitedSpan => ({ node, startUs: node.startUs, endUs: node.endUs, children: [] }));
+  const candidates = tree.roots.filter(({ isOrphan }) => !(isOrphan && hasRealRoot));
+  const roots: AwaitedSpan[] = [];
+  for (const node of candidates.sort((a, b) => a.startUs - b.startUs || b.endUs - a.endUs)) {
+    const startUs = Math.max(node.startUs, roots.at(-1)?.endUs ?? -Infinity);
+    if (startUs < node.endUs) roots.push({ node, startUs, endUs: node.endUs, children: [] });
+  }
   const all = [...roots];
   for (const parent of all) {
     for (const node of parent.node.children) {

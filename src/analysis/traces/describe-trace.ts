@@ -23,6 +23,10 @@ export function formatTimestamp(us: number): string | undefined {
 export function timeExtent({ nodes }: TraceTree): { startUs: number; endUs: number } {
   if (nodes.every(({ span }) => Number.isNaN(span.startUs)))
     return { startUs: Number.NaN, endUs: Number.NaN };
+  return extentOf(nodes);
+}
+
+function extentOf(nodes: readonly SpanNode[]): { startUs: number; endUs: number } {
   return {
     startUs: nodes.reduce((us, { startUs }) => Math.min(us, startUs), Infinity),
     endUs: nodes.reduce((us, { endUs }) => Math.max(us, endUs), -Infinity),
@@ -36,12 +40,11 @@ const startField = (us: number): { start?: string } => {
 
 /** The row of a trace in the overview. The services with the most spans come first. */
 export function traceRow(tree: TraceTree, anomalyScore: number): TraceRow {
-  const extent = timeExtent(tree);
   const { traceId = '', service = '', operation = '' } = tree.roots[0]?.span ?? {};
   return {
     trace_id: traceId,
-    ...startField(extent.startUs),
-    duration_ms: durationUs(extent) / 1000 || 0,
+    ...startField(timeExtent(tree).startUs),
+    duration_ms: Math.max(0, durationUs(extentOf(tree.nodes))) / 1000,
     spans: tree.nodes.length,
     services: highestFirst(tally(tree.nodes.map(({ span }) => span.service))).map(([name]) => name),
     errors: tree.nodes.filter(({ span }) => span.error).length,

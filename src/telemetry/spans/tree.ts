@@ -1,4 +1,5 @@
 import { counted, plural } from '#common/plural';
+import { MILLISECOND_US, precisionUs, roundingOf, SECOND_US } from './precision.ts';
 import { mergePartialSpans, normalizeId, type Span } from './span.ts';
 
 /** A span in the tree of its trace. The span itself is not modified. */
@@ -10,7 +11,10 @@ export interface SpanNode {
   /** The sibling that starts next. */
   next: SpanNode | undefined;
   depth: number;
-  /** The times used in calculations, with missing values filled in and negative durations set to zero. */
+  /**
+   * The times used in calculations, with missing values filled in and negative durations set to zero. A start that was
+   * cut to a whole millisecond may be later within that millisecond.
+   */
   startUs: number;
   endUs: number;
   /** Whether its parent is named but missing. */
@@ -59,8 +63,10 @@ export function buildTree(spans: readonly Span[]): TraceTree {
     nodes.push(node);
     if (node.children.length === 0) continue;
     setTimes(node.children, node.startUs);
+    node.children.sort(byStart);
+    if (refineStarts(node)) node.children.sort(byStart);
     let next: SpanNode | undefined;
-    for (const child of node.children.sort((a, b) => a.startUs - b.startUs).toReversed()) {
+    for (const child of node.children.toReversed()) {
       child.depth = node.depth + 1;
       child.next = next;
       next = child;
@@ -179,6 +185,33 @@ function setTimes(nodes: readonly SpanNode[], defaultUs: number): void {
   }
 }
 
+const byStart = (a: SpanNode, b: SpanNode): number => a.startUs - b.startUs;
+
+/**
+ * OpenTelemetry's SDK for Node.js cuts starts to whole milliseconds, so calls of 0.4 ms in a row seem to overlap, and
+ * their parent seems to be busy between them. This moves such a child, within its millisecond and its parent, to the
+ * end of the one before. Returns whether any moved.
+ */
+function refineStarts(parent: SpanNode): boolean {
+  let [freeUs, hasMoved] = [parent.startUs, false];
+  for (const child of parent.children) {
+    const shiftUs = freeUs - child.startUs;
+    const fits = shiftUs > 0 && shiftUs < MILLISECOND_US - 1 && child.endUs + shiftUs <= parent.endUs;
+    if (fits && roundingOf(child.span.startUs) > 0) {
+      child.startUs += shiftUs;
+      child.endUs += shiftUs;
+      hasMoved = true;
+    }
+    freeUs = child.endUs;
+  }
+  return hasMoved;
+}
+
+/** Whether the starts of a trace are whole seconds, and so hide the order of some siblings. */
+function isTooCoarse(nodes: readonly SpanNode[]): boolean {
+  return precisionUs(nodes) === SECOND_US && nodes.some(({ startUs, next }) => next?.startUs === startUs);
+}
+
 function describeDefects(nodes: readonly SpanNode[]): string[] {
   let [orphans, untimed, negative, open] = [0, 0, 0, 0];
   for (const { span, isOrphan } of nodes) {
@@ -193,6 +226,8 @@ function describeDefects(nodes: readonly SpanNode[]): string[] {
     untimed > 0 && `spans without a start time: ${untimed}; each was placed at its parent's start`,
     negative > 0 && `spans that end before they start: ${negative}; treated as zero duration`,
     open > 0 && `spans that never ended or have no duration: ${open}; treated as zero duration`,
+    isTooCoarse(nodes) &&
+      'all starts are whole seconds, so the order of spans, their self times and the critical path are uncertain',
   ].filter((warning) => warning !== false);
 }
 

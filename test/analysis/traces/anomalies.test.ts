@@ -95,6 +95,45 @@ describe('anomalies of a trace', () => {
     expect(found([root, ...wide])).toEqual(['fan-out w0,w1,w2,w3,w4']);
   });
 
+  it('count only the attempts of a retry among the calls of its operation', () => {
+    const calls = times(8, (i) => ({
+      id: `q${i}`,
+      parent: 'a',
+      operation: 'select',
+      error: i === 3,
+      at: i * 10 * MS,
+      for: 9 * MS,
+    }));
+    expect(found([root, ...calls])).toEqual(['error-origin q3', 'retry q3,q4', 'n-plus-1 q0,q1,q2,q3,q4']);
+  });
+
+  it('give no order to calls whose starts are too coarse, unless their parent has no room for a row', () => {
+    const calls = times(12, (i) => ({
+      id: `q${i}`,
+      parent: 'a',
+      operation: 'get',
+      at: 7000 * MS,
+      for: 9500,
+    }));
+    const trace = (ms: number): ShortSpan[] => [{ id: 'a', at: 7000 * MS, for: ms * MS }, ...calls];
+    expect(found(trace(130))).toEqual([]);
+    expect(treeOf(...trace(130)).warnings).toEqual([expect.stringContaining('whole seconds')]);
+    expect(found(trace(12))).toEqual(['fan-out q0,q1,q2,q3,q4']);
+  });
+
+  it('count for each error only the spans that passed it on', () => {
+    const tree = treeOf(
+      { ...root, error: true },
+      { id: 'b', parent: 'a', error: true, at: 0, for: MS },
+      { id: 'c', parent: 'a', error: true, at: 0, for: MS },
+      { id: 'd', parent: 'c', error: true, at: 0, for: MS },
+    );
+    expect(findAnomalies(tree, new UsualWork(), []).map(({ evidence }) => evidence)).toEqual([
+      expect.stringContaining('by 1 ancestor span)'),
+      expect.stringContaining('by 2 ancestor spans)'),
+    ]);
+  });
+
   it('ignore a few repeated calls', () => {
     expect(
       found([

@@ -3,6 +3,7 @@ import { adjustSkew, SkewMeter, significantSkew, skewedServices } from '#analysi
 import { type ShortSpan, treeOf } from './fixtures.ts';
 
 const caller = { id: 'a', kind: 'client', at: 10_000, for: 100_000 } as const;
+const server = { id: 'b', parent: 'a', kind: 'server', service: 'db' } as const;
 
 function measured(...traces: ShortSpan[][]): ReturnType<SkewMeter['rows']> {
   const meter = new SkewMeter();
@@ -31,20 +32,20 @@ describe('clock skew', () => {
       for: 60_000,
     };
     expect(measured([caller, behind])).toEqual([
-      { caller: 'shop', callee: 'db', calls: 1, min_ms: -90, max_ms: -50, skew_ms: -70 },
+      { caller: 'shop', callee: 'db', calls: 1, min_ms: -152, max_ms: -49, skew_ms: -49 },
     ]);
   });
 
   it('is narrowed by further calls', () => {
-    const first: ShortSpan = { id: 'b', parent: 'a', service: 'db', at: 30_000, for: 60_000 };
+    const first: ShortSpan = { id: 'b', parent: 'a', kind: 'server', service: 'db', at: 30_000, for: 60_000 };
     const second: ShortSpan = { ...first, at: 15_000, for: 90_000 };
     expect(measured([caller, first], [caller, second])).toEqual([
-      { caller: 'shop', callee: 'db', calls: 2, min_ms: -5, max_ms: 5 },
+      { caller: 'shop', callee: 'db', calls: 2, min_ms: -82, max_ms: 6 },
     ]);
   });
 
   it('is marked as varying if no constant offset fits all calls', () => {
-    const right: ShortSpan = { id: 'b', parent: 'a', service: 'db', at: 20_000, for: 60_000 };
+    const right: ShortSpan = { id: 'b', parent: 'a', kind: 'server', service: 'db', at: 20_000, for: 60_000 };
     expect(measured([caller, right], [caller, { ...right, at: -900_000 }])[0]).toMatchObject({
       varies: true,
     });
@@ -59,10 +60,46 @@ describe('clock skew', () => {
       ],
     ],
     ['work that ends late', [caller, { id: 'b', parent: 'a', service: 'db', at: 10_000, for: 200_000 }]],
+    ['work that starts late', [caller, { id: 'b', parent: 'a', service: 'db', at: 2_100_000, for: 10_000 }]],
+    ['a server that works on after its answer', [caller, { ...server, at: 90_000, for: 90_000 }]],
+    ['a consumer that was polling', [caller, { ...server, kind: 'consumer', at: -900_000, for: 950_000 }]],
+    [
+      'a start in whole seconds',
+      [
+        { ...caller, at: 7_900_000 },
+        { ...server, at: 7_000_000, for: 5_000 },
+      ],
+    ],
+    [
+      'a caller from log lines',
+      [
+        { ...caller, fromLog: true },
+        { ...server, at: 0, for: 5 },
+      ],
+    ],
     ['a child of the same service', [caller, { id: 'b', parent: 'a', at: 0, for: 5 }]],
     ['log lines', [caller, { id: 'b', parent: 'a', service: 'db', fromLog: true, at: 0, for: 5 }]],
   ] as [string, ShortSpan[]][])('is not inferred from %s', (_name, spans) => {
     expect(measured(spans).every((row) => row.skew_ms === undefined)).toBe(true);
+  });
+
+  it('has no lower bound if the client failed', () => {
+    expect(
+      measured([
+        { ...caller, error: true },
+        { ...server, at: 90_500, for: 9_000 },
+      ]),
+    ).toEqual([{ caller: 'shop', callee: 'db', calls: 1, max_ms: 80.5 }]);
+  });
+
+  it('is proved by servers that start after their answer, if one offset fits them all', () => {
+    const late = (at: number): ShortSpan[] => [caller, { ...server, at, for: 50_000 }];
+    expect(skewedServices(measured(late(2_012_500), late(2_015_500), late(2_013_500)))).toEqual([
+      { service: 'db', description: 'its clock is at least 1,903 ms ahead of shop' },
+    ]);
+    expect(measured(late(2_012_500), late(7_012_500))).toEqual([
+      { caller: 'shop', callee: 'db', calls: 2, max_ms: 2002.5 },
+    ]);
   });
 
   it('blames the service that disagrees with its peers', () => {
@@ -72,7 +109,7 @@ describe('clock skew', () => {
       { ...row, caller: 'orders', callee: 'stock' },
     ];
     expect(skewedServices(rows)).toEqual([
-      { service: 'bank', description: expect.stringContaining('47000 ms behind orders') },
+      { service: 'bank', description: expect.stringContaining('at least 47,000 ms behind orders') },
     ]);
     expect(skewedServices([{ ...row, caller: 'a', callee: 'b', skew_ms: 2 }])).toEqual([]);
   });
@@ -112,6 +149,12 @@ describe('adjusting clocks', () => {
     ).toEqual([10_000, 90_000]);
   });
 
+  it('leaves work that only starts late', () => {
+    expect(adjusted(caller, { id: 'b', parent: 'a', service: 'db', at: 900_000, for: 50_000 })).toEqual([
+      10_000, 900_000,
+    ]);
+  });
+
   it('is refused where the root is missing or there are several', () => {
     expect(adjusted({ id: 'b', parent: 'gone', at: 0, for: 5 })).toContain('missing');
     expect(adjusted({ id: 'a', at: 0, for: 5 }, { id: 'b', at: 0, for: 5 })).toContain('2 roots');
@@ -123,8 +166,8 @@ describe('the skew in an answer', () => {
     caller: 'web',
     callee,
     calls: 9,
-    min_ms: -3,
-    max_ms: 3,
+    min_ms: (skew_ms ?? 0) - 0.5,
+    max_ms: skew_ms ?? 3,
     skew_ms,
   });
   const rows = [row('db', 2), row('cache', -1.5), row('mail')];

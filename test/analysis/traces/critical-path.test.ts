@@ -90,6 +90,25 @@ describe('the critical path', () => {
       path: ['a 0-8', 'b 12-15'],
     },
     {
+      shows: 'a further root only where no earlier one runs',
+      spans: [
+        { id: 'a', at: 0, for: 8 },
+        { id: 'inside', at: 2, for: 4 },
+        { id: 'b', at: 6, for: 9 },
+      ],
+      path: ['a 0-8', 'b 8-15'],
+    },
+    {
+      shows: 'each of the calls in a row whose starts are cut to milliseconds',
+      spans: [
+        { id: 'a', at: 5000, for: 1500 },
+        { id: 'b', parent: 'a', at: 5000, for: 400 },
+        { id: 'c', parent: 'a', at: 5000, for: 700 },
+        { id: 'd', parent: 'a', at: 6000, for: 400 },
+      ],
+      path: ['b 5000-5400', 'c 5400-6100', 'd 6100-6500'],
+    },
+    {
       shows: 'the path of an orphan if there is no root',
       spans: [
         { id: 'b', parent: 'gone', at: 4, for: 8 },

@@ -138,6 +138,16 @@ type Origins = readonly [Request, ...Request[]];
 
 const MAX_SAMPLED = 200;
 
+/** What all bad requests of a problem have in common. */
+const PREDICATES: Readonly<Record<FailureMode, string>> = {
+  failed: 'fail',
+  rejected: 'are rejected',
+  slow: 'are slow',
+  calls: 'make more calls',
+  queued: 'wait longer in their queue',
+  empty: 'come back empty',
+};
+
 function rowsOf(problem: CountedProblem, survey: RequestSurvey): Difference[] {
   const { failureMode, excess, counted, certainty, tested } = problem;
   const groups = largestFirst(
@@ -149,9 +159,8 @@ function rowsOf(problem: CountedProblem, survey: RequestSurvey): Difference[] {
   const origins: Origins = [example, ...alike];
   const { operation, error, file, line } = example;
   const ofOperation = excess.origins.filter((request) => request.operation === operation);
-  const { own, callee, note } = tested?.amount
-    ? UNDIVIDED
-    : (blameForSeveral(ofOperation) ?? blameFor(origins, failureMode, survey));
+  const ofSeveral = tested?.amount ? UNDIVIDED : blameForSeveral(ofOperation);
+  const { own, callee, note } = ofSeveral ?? blameFor(origins, failureMode, survey);
   const {
     measure,
     verb,
@@ -167,10 +176,22 @@ function rowsOf(problem: CountedProblem, survey: RequestSurvey): Difference[] {
     ? ''
     : ` in ${quote(operation.name)}`;
   const text = error && !tested?.amount ? ` (${groups.length > 1 ? 'such as ' : ''}"${quote(error)}")` : '';
-  const why = describeExcess(excess, counted, `${verb}${place}${note}${text}`);
   const during = counted.filter((request) => isDuring(excess, request));
   const members = new Set(excess.origins);
-  const apart = placeApart(during, (request) => tested?.bad.has(request) ?? members.has(request));
+  const isBad = (request: Request): boolean => tested?.bad.has(request) ?? members.has(request);
+  const bad = counted.includes(example) ? during.filter(isBad) : excess.origins;
+  // The details are those of one operation and callee, so they get a count of their own unless all bad requests share them.
+  const named = bad.filter(
+    (request) =>
+      request.operation === operation &&
+      (ofSeveral !== undefined || note === '' || (request.callee ?? example.callee) === example.callee),
+  );
+  const details = `${verb}${place}${note}${text}`;
+  const why =
+    named.length < bad.length
+      ? `${describeExcess(excess, counted, PREDICATES[failureMode])}; ${countOf(named)} of them ${details}`
+      : describeExcess(excess, counted, details);
+  const apart = placeApart(during, isBad);
   const harm = certainty * hurt * extentOf(excess, survey);
   const common = { measure, period: excess.period, times, why, file, line, problem: tested };
   const suffering = sufferersOf(excess.origins, failureMode);

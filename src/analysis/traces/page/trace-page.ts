@@ -13,6 +13,7 @@ import type { TraceRecord } from '#telemetry/spans/span';
 import { normalizeId, type Span } from '#telemetry/spans/span';
 import type { Flows, TraceAnswer, TraceRow } from '../answer-schema.ts';
 import { reconstructTraceInput } from '../arguments.ts';
+import { describeSkew } from '../clock-skew.ts';
 import { loadAnnotations, matchLogRecords } from '../load-annotations.ts';
 import { MIN_TRACES, type Reconstruction } from '../reconstruct-traces.ts';
 import { label } from '../render/layout.ts';
@@ -185,10 +186,8 @@ function notes({ warnings = [], omissions = [], clock_skew = [] }: TraceAnswer):
       return `Left out: ${count === undefined ? '' : `${count} `}${inPlainTerms(plain)}`;
     }),
     ...warnings.map(inPlainTerms),
-    ...clock_skew.flatMap(({ caller, callee, skew_ms }) =>
-      skew_ms === undefined
-        ? []
-        : `The clock of ${callee} is off by ${formatMs(skew_ms)} relative to ${caller}`,
+    ...clock_skew.flatMap((row) =>
+      row.skew_ms === undefined ? [] : `The clock of ${row.callee} is ${describeSkew(row)}`,
     ),
   ];
   const list = all.slice(0, MAX_NOTES).map((note) => label(note, 600));
