@@ -250,7 +250,7 @@ function noSpansError(loaded: LoadedTraces): UserError {
   const reasons = loaded.warnings.slice(0, MAX_REASONS).map((reason) => reason.slice(0, 200));
   return new UserError(
     `No spans and no records with trace ids in ${counted(loaded.files.length, 'file')}. ` +
-      'Supported inputs are OTLP, Jaeger, Zipkin v2 and Tempo JSON, OpenTelemetry console spans, CSV or TSV tables of spans, Chrome trace events, agent transcripts and exports, log lines with trace ids (fields: trace_id, traceId, traceparent, ...), and logs with vector clocks (set "parser" for a custom format). ' +
+      'Supported inputs are OTLP, Jaeger, Zipkin v2 and Tempo JSON, OpenTelemetry console spans, the debug output of its Collector (with verbosity: detailed), CSV, TSV or JSON rows of spans, Chrome trace events, agent transcripts and exports, log lines with trace ids (fields: trace_id, traceId, traceparent, ...), and logs with vector clocks (set "parser" for a custom format). ' +
       `For other logs use analyze_logs. ${reasons.join(' ')}`,
   );
 }

@@ -55,7 +55,14 @@ function describe(
   templates: readonly string[] = [],
 ): LoadedTraces {
   const { root, map, files, others } = loaded.inputs;
-  const ofRecords = listFileWarnings(loaded.fileWarnings.filter(({ name }) => !found.clockFiles.has(name)));
+  // The times of a log's own lines do not matter if it gave only the spans that are printed in it.
+  const printed = new Set(
+    spans.spanFiles.flatMap(({ file, layout }) => (layout === 'printed' ? file.name : [])),
+  );
+  for (const { file } of found.records) printed.delete(file);
+  const ofRecords = listFileWarnings(
+    loaded.fileWarnings.filter(({ name }) => !found.clockFiles.has(name) && !printed.has(name)),
+  );
   const unread = files.filter(({ name }) => loaded.unread.includes(name));
   return {
     ...spans,

@@ -110,7 +110,7 @@ function fromNode(span: JsonObject): JsonObject {
 }
 
 /** `Date.parse` drops the digits after the milliseconds. */
-function isoToNanos(value: unknown): string | undefined {
+export function isoToNanos(value: unknown): string | undefined {
   if (typeof value === 'number') return microsToNanos(value / 1000);
   const text = asString(value) ?? '';
   const micros = /\.\d{3}(\d{1,3})/.exec(text)?.[1] ?? '';

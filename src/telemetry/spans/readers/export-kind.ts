@@ -10,7 +10,8 @@ import { detectSpanLayout, isLogDocument, LOG_FIELDS } from './span-layout.ts';
 const OTLP_LIST = /"resource_?(logs|spans|metrics)"/gi;
 const OTHER_OTLP_LIST = /"resource_?(?:logs|metrics)"/i;
 /** What shows an export whose first span is too large for the probe. */
-const LIST_OF_SPANS = /"parentObservationId"|"spans"\s{0,8}:\s{0,8}\[|^[\s[]{0,40}\{\s{0,40}"trace_?id"/i;
+const LIST_OF_SPANS =
+  /"parentObservationId"|"name": ?"ParentSpanId"|"spans"\s{0,8}:\s{0,8}\[|^[\s[]{0,40}\{\s{0,40}"trace_?id"/i;
 /** The start of a line of JSON, of a comment or of a Markdown fence. */
 const NOT_TEXT = /^(?:[\s{}\],"#]|\[\s*(?:[[\]{]|$)|\/\/|```|$)/;
 /** A member of a log record that a console exporter printed on several lines. */

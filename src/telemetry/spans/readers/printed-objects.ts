@@ -8,7 +8,14 @@ const MAX_BLOCK_LINES = 20_000;
 
 /** The container that Compose or kubectl names, and the timestamp of a container runtime. */
 const PREFIX =
-  /^([\w.-]{1,128} {1,64}\| |\[pod\/\S{1,400}\] )?(?:\d{4}-[\d:.T+-]{14,30}Z? (?:std(?:out|err) F )?)?/;
+  /^([\w.-]{1,128} {1,64}\| |\[pod\/\S{1,400}\] )?(?:\d{4}-[\d:.T+-]{14,30}Z? (?:std(?:out|err) [FP] )?)?/;
+
+/** Divides a line into the name of its container, if it has one, and what the program printed. */
+export function splitPrefix(written: string): { container: string; text: string } {
+  const plain = stripEscapes(written);
+  const [prefix = '', container = ''] = PREFIX.exec(plain) ?? [];
+  return { container, text: plain.slice(prefix.length).trimEnd() };
+}
 
 /** Collects each container's lines from `{` to `}`. */
 export class PrintedObjects {
@@ -23,9 +30,7 @@ export class PrintedObjects {
   }
 
   push(written: string): void {
-    const plain = stripEscapes(written);
-    const [prefix = '', container = ''] = PREFIX.exec(plain) ?? [];
-    const text = plain.slice(prefix.length).trimEnd();
+    const { container, text } = splitPrefix(written);
     const lines = this.#open.get(container);
     if (text === '{') {
       this.#close(container);

@@ -5,12 +5,14 @@ import { quoteLine } from '#common/safety/quote-line';
 import { LineSplitter } from '#formats/files/line-splitter';
 import { readText } from '#formats/files/read-bytes';
 import type { LogFile } from '#formats/logs/event';
+import { PartialLines } from '#formats/logs/parsers/envelopes/partial-lines';
 import { hasPrintedSpan } from '#formats/logs/parsers/records/printed-span';
 import { isTraceHeader, langfuseTraceName } from '../agents/exports.ts';
 import { type ListPage, readListPage } from '../agents/langfuse-pages.ts';
 import { readStep } from '../agents/step.ts';
 import type { ServiceName, Span, SpanRecord, SpanSink } from '../span.ts';
 import { ChromeEvents, isChromeSpan, readChromeSpan } from './chrome-events.ts';
+import { CollectorSpans } from './collector-spans.ts';
 import { consoleSpanToOtlp } from './console-spans.ts';
 import { isJaegerSpan, readJaegerSpan, readProcesses } from './jaeger.ts';
 import { isOtlpSpan, readOtlpSpan, readResource } from './otlp.ts';
@@ -165,12 +167,18 @@ export async function readJsonSpans(
     else report.hasLogs = true;
   });
   const table = new TableSpans(addSpan, options.timezone ?? 'UTC', file.modifiedMs);
+  const collector = new CollectorSpans(addSpan);
+  const pushPrinted = (text: string, line: number): void => {
+    printedLine = line;
+    printed.push(text);
+    collector.push(text, line);
+  };
+  const partials = new PartialLines(pushPrinted);
   const reader =
     layout === 'printed' || layout === 'table'
       ? new LineSplitter((text, line) => {
-          printedLine = line;
           if (layout === 'table') table.push(text, line);
-          else printed.push(text);
+          else if (!partials.take(text, line)) pushPrinted(text, line);
         })
       : splitter;
   const problem = await readText(
@@ -182,7 +190,9 @@ export async function readJsonSpans(
     options,
   );
   reader.end();
+  partials.flush();
   printed.end();
+  collector.end();
   report.hasLogs ||= printed.hasOtherLines;
   const warn = (message: string): void => void report.warnings.push(`${file.name}: ${message}`);
   if (problem !== undefined) warn(problem);

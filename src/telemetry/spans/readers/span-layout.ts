@@ -7,6 +7,7 @@ import { findSpanHeader } from '#formats/logs/parsers/tables/span-columns';
 import { stripEscapes } from '#formats/logs/parsers/text/escapes';
 import { isTranscriptHead } from '../agents/transcript-head.ts';
 import { chromeLayoutOf } from './chrome-events.ts';
+import { hasCollectorSpan } from './collector-spans.ts';
 import { isConsoleSpan } from './console-spans.ts';
 import { flatSpanOf } from './flat-spans.ts';
 import { isJaegerSpan } from './jaeger.ts';
@@ -15,8 +16,8 @@ import { isZipkinSpan } from './zipkin.ts';
 
 /**
  * Where the spans of a file are: `nested` in lists named `spans`, `bare` as documents or elements of the outermost
- * lists, `in-log` on some lines of a log, `printed` by a console exporter on several lines each, or rows of a `table`.
- * `unknown` is a document that did not end within the probe. A `transcript` and an `mcp-log` have messages, from
+ * lists, `in-log` on some lines of a log, `printed` on several lines each by a console exporter or the Collector, or
+ * rows of a `table`. `unknown` is a document that did not end within the probe. A `transcript` and an `mcp-log` have messages, from
  * which spans are built. Chrome's events are in a list named `traceEvents`, or bare `events`.
  */
 export type SpanLayout =
@@ -137,8 +138,9 @@ export function isSpanLine({ fields, raw, own }: LogEvent): boolean {
   return isSpanDocument(fields);
 }
 
-/** Whether a record is a span, or is followed inside its envelope by the lines of a printed one. */
+/** Whether a record is a span, or has the lines of a printed one. */
 export function holdsSpan(event: LogEvent): boolean {
+  if (hasCollectorSpan(event.raw) || event.rest?.some(hasCollectorSpan)) return true;
   return isSpanLine(event) || (event.own?.rest !== undefined && hasPrintedSpan(event.own.rest.join('\n')));
 }
 
@@ -152,9 +154,18 @@ export function hasSpanOnlyFields(value: JsonObject): boolean {
 const needsConversion = (value: JsonObject): boolean =>
   isConsoleSpan(value) || flatSpanOf(value) !== undefined;
 
+/** The objects in `data`. ClickHouse's `JSONCompact` has lists instead, whose names are in `meta`. */
+function rowsOf({ meta, data }: JsonObject): JsonObject[] {
+  const names = objectsIn(meta).map(({ name }) => String(name));
+  if (names.length === 0 || !Array.isArray(data)) return objectsIn(data);
+  return data.map((row: unknown) =>
+    Array.isArray(row) ? Object.fromEntries(names.map((name, i) => [name, row[i]])) : membersOf(row),
+  );
+}
+
 /** Unwraps the documents of an Elasticsearch dump or search response, or a page of spans. Any other value is returned as it is. */
 export function unwrapHits(value: unknown): unknown[] {
-  const page = objectsIn(membersOf(value).data);
+  const page = rowsOf(membersOf(value));
   if (page.some(needsConversion)) return page;
   const hits = isObject(value) && isObject(value.hits) ? value.hits.hits : undefined;
   return (Array.isArray(hits) ? hits : [value]).map((hit: unknown) =>

@@ -3,6 +3,7 @@
 import { isObject, type JsonObject, parseJson } from '#common/json';
 import { counted } from '#common/plural';
 import { MS_PER_UNIT } from '#common/units';
+import { flattenFields } from '#formats/logs/fields/attributes';
 import { findSpanHeader, type SpanColumn, type SpanHeader } from '#formats/logs/parsers/tables/span-columns';
 import { epochTextToMs, epochToMs } from '#formats/logs/times/epoch';
 import { TimestampParser } from '#formats/logs/times/timestamp-parser';
@@ -19,7 +20,13 @@ import { forEachAttribute } from './span-fields.ts';
 const EMPTY = /^(?:null|nan|\\N|\[\]|\{\})$/i;
 const NO_PARENT = /^(?:root|none|nil|-1?)$/i;
 const FAILED = /^(?:(?:status_code_|statuscode\.)?error|fail(?:ed|ure)?|2(?:\.0)?)$/i;
-const DURATION = /^([\d.e+-]{1,40}) ?([nuµμm]?s)?$/;
+const DURATION = /^([\d.eE+-]{1,40}) ?([nuµμm]?s)?$/;
+/** Spreadsheets that have a decimal comma write `1,2005E+03`. */
+const COMMA_EXPONENT = /^(\d),(\d{1,20}e[+-]?\d{1,3})$/i;
+/** The Collector's table in ClickHouse, whose `Duration` is in nanoseconds. */
+const CLICKHOUSE_COLUMNS = ['Timestamp', 'TraceId', 'SpanName', 'Duration'];
+/** ClickHouse has a list in each of these columns, with an element for each event of the span. */
+const EVENT_COLUMNS = ['Events.Name', 'Events.Timestamp', 'Events.Attributes'];
 
 export class TableSpans {
   #rows: RowJoiner | undefined;
@@ -57,7 +64,7 @@ export class TableSpans {
   /** Converts an object whose members are named like columns. Undefined for any other. */
   convertObject(value: JsonObject): JsonObject | undefined {
     const row = flatSpanOf(value);
-    return row && this.#convert(row.cells, row.header);
+    return row && this.#convert(row.cells.map(withoutNull), row.header);
   }
 
   #start(first: string): void {
@@ -65,7 +72,7 @@ export class TableSpans {
     if (header === undefined) return;
     this.#rows = new RowJoiner(header.separator, (row, line, cells = splitCells(row, header.separator)) => {
       if (row === first || isEmptyRow(row)) return true;
-      const texts = cells.map(({ value }) => (EMPTY.test(value) ? '' : value));
+      const texts = cells.map(({ value }) => withoutNull(value));
       if (texts.length < header.names.length || texts.slice(header.names.length).some(Boolean))
         this.#misshapen++;
       else this.#onSpan(this.#convert(texts, header), line);
@@ -75,9 +82,11 @@ export class TableSpans {
 
   #convert(cells: readonly string[], { at, names, others, unit, separator }: SpanHeader): JsonObject {
     const cell = (column: SpanColumn): string => cells[at[column]] ?? '';
-    const time = (column: SpanColumn): string => respellNumber(cell(column), separator);
+    const time = (column: SpanColumn): string =>
+      respellNumber(cell(column), separator).replace(COMMA_EXPONENT, '$1.$2');
     const [attributes, resource] = [listed(cell('attributes'), 'tags'), listed(cell('resource'), 'resource')];
-    for (const i of others) if (cells[i]) attributes[names[i] ?? ''] = cells[i];
+    for (const i of others)
+      if (cells[i] && !EVENT_COLUMNS.includes(names[i] ?? '')) attributes[names[i] ?? ''] = cells[i];
     if (cell('pod')) resource['k8s.pod.name'] = cell('pod');
     resource['service.name'] =
       cell('service') ||
@@ -95,7 +104,7 @@ export class TableSpans {
     const endUs =
       amount === undefined || (ownUnit === undefined && at.end >= 0)
         ? this.#microsOf(time('end'))
-        : startUs + Number(amount) * microsPer(ownUnit ?? this.#guessUnit(time('start')));
+        : startUs + Number(amount) * microsPer(ownUnit ?? this.#guessUnit(time('start'), names));
     return {
       traceId: cell('trace'),
       spanId: cell('span'),
@@ -109,8 +118,21 @@ export class TableSpans {
         message: cell('message') || (isError && !isFlag ? cell('error') : undefined),
       },
       attributes,
+      events: this.#eventsOf(EVENT_COLUMNS.map((name) => cells[names.indexOf(name)] ?? '')),
       resource: { attributes: resource },
     };
+  }
+
+  #eventsOf(cells: readonly string[]): JsonObject[] {
+    const [names = [], times = [], attributes = []] = cells.map((cell): unknown[] => {
+      const list = cell === '' ? undefined : parsePrinted(cell);
+      return Array.isArray(list) ? list : [];
+    });
+    return names.map((name, i) => ({
+      name,
+      timeUnixNano: microsToNanos(this.#microsOf(String(times[i]))),
+      attributes: attributes[i],
+    }));
   }
 
   /** NaN if the text is no time. */
@@ -119,13 +141,18 @@ export class TableSpans {
     return Math.round((ms ?? (this.#times.readAt(text, 0) ? this.#times.ms : Number.NaN)) * 1000);
   }
 
-  /** The precision of the first start time. Jaeger and Zipkin count both in microseconds, ClickHouse in nanoseconds. */
-  #guessUnit(start: string): string {
+  /** The precision of the first start time, since Jaeger and Zipkin count both in microseconds. */
+  #guessUnit(start: string, names: readonly string[]): string {
     if (this.#guessedUnit !== undefined) return this.#guessedUnit;
     const digits = /:\d\d[.,](\d{1,9})/.exec(start)?.[1]?.length ?? Math.log10(Number(start)) - 9.5;
+    if (digits > 6 && CLICKHOUSE_COLUMNS.every((name) => names.includes(name))) return 'nanoseconds';
     this.#guessedUnit = digits > 6 ? 'nanoseconds' : digits > 3 ? 'microseconds' : 'milliseconds';
     return this.#guessedUnit;
   }
+}
+
+function withoutNull(cell: string): string {
+  return EMPTY.test(cell) ? '' : cell;
 }
 
 function microsPer(unit: string): number {
@@ -136,8 +163,11 @@ function microsPer(unit: string): number {
 function listed(text: string, name: string): JsonObject {
   if (text === '') return {};
   const list = text.startsWith("{'") ? parsePrinted(text) : parseJson(text);
+  // A column of ClickHouse's type JSON nests a name like `service.name`.
+  if (isObject(list))
+    return Object.fromEntries(flattenFields(list).map((field) => [field.name, field.value]));
   const attributes: JsonObject = {};
-  forEachAttribute(isObject(list) || Array.isArray(list) ? list : { [name]: text }, (key, value) => {
+  forEachAttribute(Array.isArray(list) ? list : { [name]: text }, (key, value) => {
     attributes[key] = value;
   });
   return attributes;

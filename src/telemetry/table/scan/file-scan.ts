@@ -184,6 +184,7 @@ export class FileScan implements LineSource {
           [lastStart, held] = [-1, 0];
         }
       }
+      if (shortcuts.learned !== undefined && holdsSpan(shortcuts.learned)) skip('spans', this.context);
       shortcuts.learned = undefined;
       start = stop + 1;
     }

@@ -22,6 +22,8 @@ it.each([
   { ...ids, ...times, level: 'info' },
   { ...ids, ...times, message: 'done' },
   { ...ids, time: times.start_timestamp, duration: 3, endpoint: '/cart' },
+  { ...ids, time: times.start_timestamp, duration: 3, span_name: 'get', parent_id: '1', msg: 'done' },
+  { TraceId: '37', SpanId: '92', Timestamp: times.start_timestamp, SeverityText: 'INFO', Body: 'done' },
 ])('leaves %j to the log reader', (value) => {
   expect(isSpanDocument(value)).toBe(false);
 });

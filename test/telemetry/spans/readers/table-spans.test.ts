@@ -27,6 +27,10 @@ describe('spans in a table', () => {
   it.each([
     [';', '1.200,5'],
     [',', '"1,200.5"'],
+    [',', '1.2005E+03'],
+    [',', '1.2005e3'],
+    [',', '12005E-4 s'],
+    [';', '1,2005E+03'],
   ])('have the duration that a spreadsheet saves between %s as %s', async (delimiter, duration) => {
     const start = `${HEADER}\na1,b1,,cart,get,${US},`.replaceAll(',', delimiter);
     expect((await load(`${start}${duration}\n`)).spans).toMatchObject([{ durationUs: 1_200_500 }]);
