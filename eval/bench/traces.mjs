@@ -25,7 +25,7 @@ async function measure(file) {
   const { criticalPath } = await import('../../dist/analysis/traces/critical-path.js');
   const context = { baseFolder: '/' };
   const startMs = performance.now();
-  const [{ store }] = await readTraces({ paths: [file] }, context);
+  const [{ store }] = await readTraces({ from: { paths: [file] } }, {}, context);
   const readMs = performance.now() - startMs;
   const traces = store.traceNumbers().map((number) => store.getSpans(number));
   const builtMs = performance.now();

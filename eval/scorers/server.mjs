@@ -5,7 +5,11 @@ import { join, resolve } from 'node:path';
 import { startClient } from '../bench/mcp-client.mjs';
 
 /** Over MCP these tools answer with text by default, and the scorers read fields. */
-const AS_DATA = { analyze_logs: { format: 'fields' }, query_logs: { format: 'records' } };
+const AS_DATA = {
+  analyze_logs: { format: 'fields' },
+  query_logs: { format: 'records' },
+  reconstruct_trace: { format: 'fields' },
+};
 
 /** Starts the server in a built project's `mcp.json`, with an empty memory and cache. It may read `folders`. */
 export async function startServer(projectDir, folders = [], env = {}) {

@@ -23,6 +23,17 @@ export function duration(ms: number): string {
   return ms < 5_400_000 ? `${Math.round(ms / 60_000)} min` : `${twoDigits(ms / 3_600_000)} h`;
 }
 
+/** Milliseconds without a unit, for a column: `0.581`, `8.43`, `1,204`, or `-` if unknown. */
+export function milliseconds(ms: number): string {
+  if (!Number.isFinite(ms)) return '-';
+  return Math.abs(ms) >= 100 ? grouped(Math.round(ms)) : String(Number(Number(ms.toFixed(3)).toPrecision(3)));
+}
+
+/** The numbers that open a row of a table, each aligned to the right, and the gap before its text. */
+export function columns(cells: readonly (string | number)[]): string {
+  return `${cells.map((cell) => ` ${String(cell).padStart(6)}`).join('')}  `;
+}
+
 /** The time of day in UTC, to the second: `16:32:26`. */
 export function clock(ms: number): string {
   return new Date(ms).toISOString().slice(11, 19);

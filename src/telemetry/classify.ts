@@ -43,7 +43,7 @@ export async function openInputs(
   const found =
     'paths' in from
       ? await findTelemetry(from.paths, { ...context, mayBeEmpty, keepsCopies, purpose }, readExports)
-      : { ...NOTHING_ELSE, root: from.root, files: [...from.files] };
+      : { ...NOTHING_ELSE, root: from.root, files: [...from.files], others: from.others ?? [] };
   const named = new Set('paths' in from ? from.paths.map((path) => resolve(context.baseFolder, path)) : []);
   // Rows of numbers would drown the logs beside them, unless they are what was asked for.
   const hasRecords = ({ kind, file }: OtherFile): boolean =>

@@ -87,6 +87,7 @@ describe('hostile names and lines', () => {
       ['find_differences', { paths: [FILE], where: ['level=error'] }],
       ['match_failure_pattern', { logs: `ERROR write failed: No space left on device ${TEXT}` }],
       ['reconstruct_trace', { paths: ['spans.json'], analyze_flow: true }],
+      ['reconstruct_trace', { paths: ['spans.json'], analyze_flow: true, format: 'fields' }],
       ['reconstruct_trace', { paths: ['spans.json'], visualize: 'tree', output_path: 'trace.html' }],
       ['reconstruct_trace', { paths: ['spans.json'], visualize: 'timeline', output_path: 'trace.svg' }],
       ['reconstruct_trace', { paths: ['spans.json'], visualize: 'sequence' }],

@@ -73,7 +73,7 @@ describe('dsdebug record', () => {
       child.kill(signal);
       expect((await ended).status).toBe(signal === 'SIGINT' ? 0 : null);
       expect(manifestIn(cwd).complete).toBe(signal === 'SIGINT');
-      expect((await runCommand(['trace', 'run'], { cwd })).stdout).toContain('spans: 2');
+      expect((await runCommand(['trace', 'run'], { cwd })).stdout).toContain('2 spans');
     },
   );
 

@@ -4,6 +4,7 @@ import { LRUCache } from 'lru-cache';
 import { UserError } from '#common/user-error';
 import type { LogFile } from '#formats/logs/event';
 import type { FileStamp } from '#formats/logs/file-versions';
+import type { OtherFile } from '#formats/logs/find-files';
 import type { DateOrder } from '#formats/logs/times/numeric-date';
 
 /** What an analysis was given, and the state of those files when it began. */
@@ -21,6 +22,8 @@ export interface AnalyzedFiles {
   /** The folder that file names are relative to. */
   root: string;
   files: LogFile[];
+  /** The spans and metrics of pasted text and pipes. */
+  others?: OtherFile[] | undefined;
   timezone?: string;
   nodeFrom?: string | undefined;
   /** Absent for pasted text and pipes. */

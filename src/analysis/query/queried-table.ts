@@ -62,10 +62,10 @@ export async function querySource(
 async function sourceOfAnalysis(id: string, context: QueryContext): Promise<QuerySource> {
   const analysis = context.analyses.get(id);
   if (analysis === undefined) return sourceOfSavedCall(id, context);
-  const { root, files, timezone, nodeFrom, inputs } = analysis;
+  const { root, files, others, timezone, nodeFrom, inputs } = analysis;
   if (inputs === undefined)
     return {
-      request: { from: { id, root, files }, timezone, nodeFrom },
+      request: { from: { id, root, files, others }, timezone, nodeFrom },
       isAnalyzed: true,
       describeChanges: () => undefined,
     };

@@ -10,6 +10,12 @@ import { MAX_NAMES, maskedNames, withoutIds } from './span-names.ts';
 /** The name that instrumentation gives a span whose route it does not know. */
 const ONLY_METHOD = /^(?:HTTP ?)?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)?$/;
 
+/** Stands for the operations of a service that has too many. */
+export const OTHER_OPERATIONS = 'other operations';
+
+/** The attributes of a span, whether or not they are interned. */
+export type NamedValues = readonly Pick<Request['attributes'][number], 'name' | 'value'>[];
+
 /** Gives the same object for the same operation. */
 export class OperationTable {
   readonly #names = memoize((_service: string) => new Map<string, Operation>());
@@ -34,7 +40,7 @@ export class OperationTable {
   ofSpan(
     service: string,
     name: string,
-    { attributes, callee, status }: Pick<Request, 'attributes' | 'callee' | 'status'>,
+    { attributes, callee, status }: Pick<Request, 'callee' | 'status'> & { attributes: NamedValues },
   ): Operation {
     const get = (...names: string[]): string | undefined =>
       attributes.find((attribute) => names.includes(attribute.name))?.value;
@@ -55,7 +61,7 @@ export class OperationTable {
 
   #named(service: string, given: string): Operation {
     const names = this.#names(service);
-    const name = names.has(given) || names.size < MAX_NAMES ? given : 'other operations';
+    const name = names.has(given) || names.size < MAX_NAMES ? given : OTHER_OPERATIONS;
     const operation = names.getOrInsertComputed(name, () => ({ service, name }));
     return operation;
   }

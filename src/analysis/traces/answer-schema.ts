@@ -226,6 +226,15 @@ export const reconstructTraceOutput = z.object({
   omissions,
 });
 
+/** The answer with `format: "text"`. */
+export const reconstructTracePageOutput = z.object({ verdict: string, root: string, page: string });
+
+/** Either answer, for `tools/list`, which takes one schema. */
+export const reconstructTraceToolOutput = reconstructTraceOutput
+  .partial({ summary: true, trace: true })
+  .extend({ verdict: optionalString, page: optionalString });
+
+export type TracePageAnswer = z.output<typeof reconstructTracePageOutput>;
 /** The analysis of logs with vector clocks. */
 export type CausalityAnswer =
   ExecutionAnswer | { executions: ExecutionAnswer[]; differences?: ExecutionDifferences };

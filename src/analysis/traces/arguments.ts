@@ -1,16 +1,31 @@
 import { z } from 'zod';
 import { maxBytesParam } from '#common/arguments';
 import { flag } from '#common/flags';
-import { pathsParam, timezoneParam, untilParam } from '#formats/logs/arguments';
+import { logPathsParam, timezoneParam, untilParam } from '#formats/logs/arguments';
 
 export const reconstructTraceInput = z.strictObject({
-  paths: pathsParam.describe('Trace exports or logs: files, folders, globs').register(flag, {
+  paths: logPathsParam.describe('Files, folders or globs').register(flag, {
     name: 'logs',
     value: 'GLOB',
     form: 'repeated',
     help: 'Trace exports, logs or - for standard input',
   }),
-  trace_id: z.string().describe('Trace to show; omit for an overview').optional(),
+  text: z.string().describe('Or pasted spans').optional(),
+  analysis_id: z
+    .string()
+    .describe('Or from analyze_logs')
+    .optional()
+    .register(flag, { help: 'In place of --logs: the files of an earlier analysis' }),
+  trace_id: z
+    .string()
+    .describe('Omit for an overview')
+    .optional()
+    .register(flag, { help: 'Trace to show; omit for the only trace or an overview' }),
+  format: z
+    .enum(['fields', 'text'])
+    .describe('Default text: one page')
+    .optional()
+    .register(flag, { value: 'FORMAT', help: 'With --json and text, print the page as one field' }),
   visualize: z
     .enum(['none', 'tree', 'timeline', 'sequence', 'space-time', 'html'])
     .default('none')
@@ -50,7 +65,11 @@ export const reconstructTraceInput = z.strictObject({
     .optional()
     .register(flag, { value: 'FILE' }),
   limit: z.int().min(1).max(200).default(10).describe('Maximum traces'),
-  max_bytes: maxBytesParam,
+  max_bytes: maxBytesParam
+    .unwrap()
+    .describe('Answer size, up to 40000')
+    .optional()
+    .register(flag, { help: 'Size limit of the answer, up to 40000 (default: 8000, or 16000 with --json)' }),
 });
 
 export type TraceArguments = z.output<typeof reconstructTraceInput>;

@@ -42,8 +42,11 @@ export function fitAnswer(
   selectTrace(collect);
   lists.sort((a, b) => b.weight - a.weight);
   const see = { tool: 'reconstruct_trace', arguments: followUpCall(maxBytes, call, answer) };
-  const { paths, trace_id, timezone } = call;
-  const seeLogs = { tool: 'query_logs', arguments: { paths, trace_id, timezone } };
+  const { paths, analysis_id, timezone } = call;
+  const seeLogs = {
+    tool: 'query_logs',
+    arguments: { paths, analysis_id, trace_id: answer.trace?.trace_id, timezone },
+  };
   return fitToSize(maxBytes, {
     // Rows are chosen by their size before repeats are removed, so they may add up to more than the limit.
     caps: { listBytes: 2 * maxBytes, lists: lists.length, hasCalls: true, hasDiagram: true },
@@ -192,7 +195,8 @@ function limitServices(answer: TraceAnswer, max: number): TraceAnswer {
   };
 }
 
-function followUpCall(
+/** The call that shows more than an answer of some size. */
+export function followUpCall(
   maxBytes: number,
   call: Record<string, unknown>,
   full: TraceAnswer,

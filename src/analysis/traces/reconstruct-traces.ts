@@ -1,3 +1,4 @@
+import { distinct, firstOfEach, maxBy } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { Omission } from '#common/omission';
 import { counted, countedOf } from '#common/plural';
@@ -30,6 +31,10 @@ export interface Reconstruction {
   described: DescribedTrace | undefined;
   orders: CausalOrder[];
   loaded: LoadedTraces;
+  baseline: LoadedTraces | undefined;
+  /** The traces in the time range, and those of them that the overview lists. */
+  summaries: TraceSummary[];
+  listed: TraceSummary[];
   /** Filled by `loadAnnotations`. */
   annotations: Map<Span, Annotations>;
   /** Empty unless flows or a diagram are requested. */
@@ -43,7 +48,7 @@ export interface Reconstruction {
 export const MIN_TRACES = 3;
 
 /**
- * Analyzes span exports and logs. Returns either one trace with its tree, critical path, bottlenecks and
+ * Analyzes span exports and logs. Returns either the requested or only trace with its tree, critical path, bottlenecks and
  * anomalies, or an overview of many. Adds suspect services, flows between services and the causal order of vector
  * clocks.
  * @throws UserError for problems that the caller can fix
@@ -94,21 +99,23 @@ export function reconstructTraces(
   if (survey.agents?.problems.length) answer.agent_problems = survey.agents.problems;
   const ranked = rank(survey.summaries);
   const describeListed = (index: number): DescribedTrace | undefined => {
-    const listed = ranked[index];
+    const summary = ranked[index];
     return (
-      listed &&
-      describeTrace(buildTree(loaded.store.getSpans(listed.number)), survey.usual, request.adjust_clock_skew)
+      summary &&
+      describeTrace(buildTree(loaded.store.getSpans(summary.number)), survey.usual, request.adjust_clock_skew)
     );
   };
   let described: DescribedTrace | undefined;
   const treeWarnings: string[] = [];
-  if (requested !== undefined) {
-    described = describeTrace(requested, survey.usual, request.adjust_clock_skew);
+  const listed = ranked.slice(0, request.limit);
+  if (requested !== undefined) described = describeTrace(requested, survey.usual, request.adjust_clock_skew);
+  else if (ranked.length === 1 && loaded.store.sampling === 1) described = describeListed(0);
+  if (described !== undefined) {
     described.problemIds = answer.agent_problems?.map(({ span_id }) => span_id) ?? [];
     answer.trace = described.detail;
-    answer.traces = [traceRow(requested, requestedScore(described, survey))];
+    answer.traces = [traceRow(described.tree, requestedScore(described, survey))];
   } else {
-    const rows = overview(loaded, survey, ranked.slice(0, request.limit));
+    const rows = overview(loaded, survey, listed);
     answer.traces = rows.map(({ row }) => row);
     treeWarnings.push(...groupTreeWarnings(rows));
     if (ranked.length > request.limit)
@@ -125,7 +132,7 @@ export function reconstructTraces(
   const causality = executions.length === 0 ? undefined : analyzeExecutions(executions);
   if (causality !== undefined) answer.causality = causality.answer;
   const warnings = [
-    ...(requestedId === undefined ? treeWarnings : (described?.warnings ?? [])),
+    ...(answer.trace === null ? treeWarnings : (described?.warnings ?? [])),
     ...loaded.warnings,
     ...(baseline?.warnings ?? []).map((warning) => `baseline: ${warning}`),
   ];
@@ -137,6 +144,9 @@ export function reconstructTraces(
     described,
     orders: causality?.orders ?? [],
     loaded,
+    baseline,
+    summaries: survey.summaries,
+    listed,
     annotations: new Map(),
     graph,
     edges,
@@ -197,12 +207,31 @@ function loadOmissions(
   return omissions;
 }
 
-/** Sorts traces by errors and by slowdown relative to others with the same root operation, most anomalous first. */
+/**
+ * Sorts traces by errors and by slowdown relative to others with the same root operation. The most anomalous, the
+ * slowest and a failed one lead, and then come a few of each root operation and failure.
+ */
 function rank(summaries: readonly TraceSummary[]): TraceSummary[] {
-  return [...summaries].sort(
+  const sorted = summaries.toSorted(
     (a, b) => rankScore(b) - rankScore(a) || b.durationUs - a.durationUs || a.number - b.number,
   );
+  const leaders = [
+    sorted[0],
+    maxBy(sorted, ({ extentUs }) => extentUs),
+    sorted.find(({ errors }) => errors > 0),
+  ];
+  const unusual = sorted.filter((summary) => rankScore(summary) >= UNUSUAL_SCORE);
+  const kindOf = (summary: TraceSummary): string => `${summary.rootOperation}\n${summary.failedOperation}`;
+  return distinct(
+    leaders.filter((leader) => leader !== undefined),
+    firstOfEach(unusual, kindOf),
+    firstOfEach(unusual, kindOf, 3),
+    sorted,
+  );
 }
+
+/** The score of a trace that took twice the median. Being the first of its kind gives no lesser one a place. */
+const UNUSUAL_SCORE = 1 / 3;
 
 function rankScore({ errors, slowdown }: TraceSummary): number {
   return (errors > 0 ? 1 : 0) + Math.min(3, Math.log2(Math.max(1, slowdown)) / 3);

@@ -6,7 +6,7 @@ import type { Request, Trace } from '#telemetry/requests/request';
 import { GRPC_REJECTIONS, grpcCodeOf } from '#telemetry/requests/rpc-status';
 import { normalizeId, type Span } from '#telemetry/spans/span';
 import type { SpanNode, TraceTree } from '#telemetry/spans/tree';
-import type { OperationTable } from '../requests/operations.ts';
+import type { NamedValues, OperationTable } from '../requests/operations.ts';
 import type { ExampleWeights } from './example-weights.ts';
 import { classifyCall, ownUs } from './usual-work.ts';
 
@@ -30,7 +30,7 @@ export function traceOf(
   for (const node of tree.nodes) {
     const { span } = node;
     if (Number.isNaN(span.startUs)) continue;
-    const status = statusOf(span);
+    const status = statusOf(span.details?.attributes);
     const outcome = outcomeOf(span, status);
     const { attributes = NONE, resource = NONE, file = '', line = 0 } = span.details ?? {};
     const isPoolWait = POOL_WAIT.test(span.operation);
@@ -38,8 +38,9 @@ export function traceOf(
     const callee = call?.callee;
     // A service that fails because its call was rejected is where the failure starts.
     const isPassedOn = ({ span: child }: SpanNode): boolean => {
-      const childOutcome = outcomeOf(child, statusOf(child));
-      return childOutcome === 'failed' || (childOutcome === outcome && statusOf(child) === status);
+      const childStatus = statusOf(child.details?.attributes);
+      const childOutcome = outcomeOf(child, childStatus);
+      return childOutcome === 'failed' || (childOutcome === outcome && childStatus === status);
     };
     const { request: parent, children: siblings } = parents.get(node.parent) ?? {};
     const timeMs = span.startUs / 1000;
@@ -87,9 +88,9 @@ function attributeOf({ details }: Span, name: RegExp): Attribute | undefined {
 }
 
 /** gRPC's code comes before the HTTP status, which is 200 also for a call that failed. */
-function statusOf({ details }: Span): number {
+export function statusOf(attributes: NamedValues = NONE): number {
   let http = 0;
-  for (const { name, value } of details?.attributes ?? NONE) {
+  for (const { name, value } of attributes) {
     const code = grpcCodeOf(name, value);
     if (code) return code;
     if (HTTP_STATUS.has(name)) http ||= Number(value) || 0;

@@ -5,6 +5,7 @@ import type { LoadedTraces } from '#telemetry/spans/loaded';
 import { buildTree, durationUs, type TraceTree } from '#telemetry/spans/tree';
 import type { Flows, SkewRow } from './answer-schema.ts';
 import { SkewMeter } from './clock-skew.ts';
+import { timeExtent } from './describe-trace.ts';
 import { FlowCounter } from './flows.ts';
 import type { ServiceGraph } from './service-graph.ts';
 import { type AgentReport, AgentSurvey } from './survey-agents.ts';
@@ -18,8 +19,12 @@ export interface TraceSummary {
   rootOperation: string;
   startUs: number;
   durationUs: number;
+  /** From the first start to the last end of its spans. */
+  extentUs: number;
   spans: number;
   errors: number;
+  /** The service and operation of a span in which an error began, or empty. */
+  failedOperation: string;
   /** Whether it is a transcript or an MCP log, whose steps are not requests to compare. */
   isConversation: boolean;
   /** Its duration divided by the median for its root operation. */
@@ -108,12 +113,15 @@ export function loadTree(
 function summarizeTrace(number: number, tree: TraceTree): TraceSummary {
   const [root] = tree.roots;
   const span = root?.span;
+  const failed = tree.nodes.findLast((node) => node.span.error)?.span;
   return {
     number,
     rootOperation: `${span?.service}\n${span?.operation}`,
     startUs: root?.startUs ?? 0,
     durationUs: root ? durationUs(root) : 0,
+    extentUs: durationUs(timeExtent(tree)) || 0,
     spans: tree.nodes.length,
+    failedOperation: failed ? `${failed.service}\n${failed.operation}` : '',
     errors: sumBy(tree.nodes, (node) => Number(node.span.error)),
     isConversation: span?.step?.isConversation === true,
     slowdown: 1,

@@ -1,12 +1,12 @@
 /** The input of `reconstruct_trace`. Unlike the other tools, it also builds spans from log records. */
 
 import { firstOfEach } from '#common/collections';
-import { checkTimezone } from '#formats/logs/times/parse-time';
 import { type LoggedOptions, readLoggedTraces } from '#telemetry/logged-traces';
 import type { LoadedTraces } from '#telemetry/spans/loaded';
 import { normalizeId } from '#telemetry/spans/span';
 import { MAX_SPANS } from '#telemetry/spans/span-store';
 import { listFileWarnings } from '#telemetry/table/file-warnings';
+import type { TableRequest } from '#telemetry/table/inputs';
 import { commonKindsOf } from '#telemetry/table/kinds';
 import { type SpanOptions, type Telemetry, withTelemetry } from '#telemetry/telemetry';
 import type { TableContext } from '#telemetry/with-table';
@@ -15,22 +15,21 @@ import type { TraceArguments } from './arguments.ts';
 type Logged = Awaited<ReturnType<typeof readLoggedTraces>>;
 
 /**
- * @returns the traces of the paths, and those of the baseline if there is one
+ * @returns the traces of the request, and those of the baseline if there is one
  * @throws UserError if a path or the parser cannot be used
  */
 export async function readTraces(
+  request: TableRequest,
   args: TraceArguments,
   context: TableContext,
 ): Promise<[LoadedTraces, LoadedTraces | undefined]> {
-  const timezone = checkTimezone(args.timezone);
-  const read = (paths: readonly string[], logged: LoggedOptions, options: SpanOptions) => {
+  const read = (from: TableRequest['from'], logged: LoggedOptions, options: SpanOptions) => {
     let found: Logged;
     const deriveSpans: SpanOptions['deriveSpans'] = async (loaded, spans) => {
       found = await readLoggedTraces(loaded, spans, logged, context);
     };
-    const request = { from: { paths }, timezone };
     return withTelemetry(
-      request,
+      { ...request, from },
       context,
       { ...options, maxSpans: MAX_SPANS, deriveSpans },
       async (telemetry) => ({
@@ -39,9 +38,9 @@ export async function readTraces(
       }),
     );
   };
-  const baseline = args.baseline_paths && (await read(args.baseline_paths, {}, {}));
+  const baseline = args.baseline_paths && (await read({ paths: args.baseline_paths }, {}, {}));
   const requestedId = args.trace_id === undefined ? undefined : normalizeId(args.trace_id);
-  const input = await read(args.paths, args, { requestedId, comparedWith: baseline, baseline });
+  const input = await read(request.from, args, { requestedId, comparedWith: baseline, baseline });
   const [kinds = [], baselineKinds = []] = commonKindsOf([
     input.loaded,
     ...(baseline ? [baseline.loaded] : []),

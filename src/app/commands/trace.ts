@@ -6,5 +6,9 @@ export const command = toolCommand(reconstructTraceTool, {
   summary: 'Follow requests across services: span tree, critical path, suspects, message flows, causal order',
   usage: '--logs GLOB... [--trace-id ID] [options]',
   operands: '[GLOB...]',
-  read: (input) => ({ paths: logPaths(input) }),
+  except: ['text'],
+  read: (input) => ({
+    paths: logPaths(input),
+    format: input.text('format') ?? (input.flag('json') ? undefined : 'text'),
+  }),
 });

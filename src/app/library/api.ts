@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { analyzeLogsPageOutput } from '#analysis/diagnosis/answer-schema';
 import type { KeptAnalysis } from '#analysis/diagnosis/memory/kept-analysis';
 import { createAnalysisStore } from '#analysis/query/analysis-store';
+import type { reconstructTracePageOutput } from '#analysis/traces/answer-schema';
 import { UserError } from '#common/user-error';
 import { storeLocation } from '#memory/store/location';
 import { parseSources } from '#sources/config';
@@ -99,9 +100,24 @@ export const querySql: ToolFunction<types.QuerySqlArguments, types.QuerySqlAnswe
 export const findDifferences: ToolFunction<types.FindDifferencesArguments, types.FindDifferencesAnswer> =
   toFunction(findDifferencesTool);
 
+type TracePageRequest = Omit<types.ReconstructTraceArguments, 'format'> & { format: 'text' };
+
+/** Shows one trace, or an overview of many, as one page of text. */
+export function reconstructTrace(
+  args: TracePageRequest,
+  options?: CallOptions,
+): Promise<z.input<typeof reconstructTracePageOutput>>;
 /** Reconstructs one trace, or ranks many traces and the services most likely at fault. */
-export const reconstructTrace: ToolFunction<types.ReconstructTraceArguments, types.ReconstructTraceAnswer> =
-  toFunction(reconstructTraceTool);
+export function reconstructTrace(
+  args: types.ReconstructTraceArguments,
+  options?: CallOptions,
+): Promise<types.ReconstructTraceAnswer>;
+export function reconstructTrace(
+  args: types.ReconstructTraceArguments | TracePageRequest,
+  options?: CallOptions,
+): Promise<object> {
+  return invoke(reconstructTraceTool, args, options);
+}
 
 /** Finds what changed in metrics, checks thresholds, and fits how cost grows with size. */
 export const analyzeMetrics: ToolFunction<types.AnalyzeMetricsArguments, types.AnalyzeMetricsAnswer> =

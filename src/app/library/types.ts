@@ -37,7 +37,9 @@ export type QueryLogsAnswer = z.input<typeof queryLogsOutput>;
 export type QuerySqlArguments = z.input<typeof querySqlInput>;
 export type QuerySqlAnswer = z.input<typeof querySqlOutput>;
 
-export type ReconstructTraceArguments = z.input<typeof reconstructTraceInput>;
+export type ReconstructTraceArguments = Omit<z.input<typeof reconstructTraceInput>, 'format'> & {
+  format?: 'fields' | undefined;
+};
 export type ReconstructTraceAnswer = z.input<typeof reconstructTraceOutput>;
 
 export type AnalyzeMetricsArguments = z.input<typeof analyzeMetricsInput>;

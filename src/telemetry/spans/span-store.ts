@@ -120,7 +120,8 @@ export class SpanStore implements SpanSink {
     span.peer &&= intern(this.#names, span.peer);
     const message = span.message ? this.#internMessage(span.message.slice(0, MAX_MESSAGE_CHARS)) : undefined;
     if (span.links !== undefined || message !== span.message) this.#abridged.add(id);
-    span.links = undefined;
+    // The first trace may be the only one, which is shown without being asked for.
+    if (trace !== this.#numbered[0]) span.links = undefined;
     span.message = message;
   }
 

@@ -9,7 +9,9 @@ import type { LoadedSystem } from '../system/objects/load-system.ts';
 /** Two equal requests give the same table, as long as the files do not change. */
 export interface TableRequest extends Pick<FindOptions, 'purpose'> {
   /** Paths, or for pasted and piped text that cannot be found again, its files. */
-  from: { paths: readonly string[] } | { id: string; root: string; files: readonly LogFile[] };
+  from:
+    | { paths: readonly string[] }
+    | { id: string; root: string; files: readonly LogFile[]; others?: FoundFiles['others'] | undefined };
   timezone?: string | undefined;
   dateOrder?: DateOrder | undefined;
   /** A regular expression whose first group names the node of a record. */

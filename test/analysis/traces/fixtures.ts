@@ -54,7 +54,12 @@ export async function reconstruct(
   request: Partial<TraceRequest> = {},
 ): Promise<Reconstruction> {
   const args = { ...reconstructTraceInput.parse({ paths: ['.'] }), ...request };
-  return reconstructTraces(...(await readTraces(args, { baseFolder: writeFiles(files) })), args);
+  return reconstructTraces(
+    ...(await readTraces({ from: { paths: args.paths ?? [] }, timezone: args.timezone }, args, {
+      baseFolder: writeFiles(files),
+    })),
+    args,
+  );
 }
 
 /** The answer of the tool as its caller receives it, checked against the output schema. */

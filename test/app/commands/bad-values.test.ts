@@ -121,6 +121,8 @@ const TABLES: Table[] = [
       'trace-id': ['4bf92f3577b34da0', 'Omit --trace-id to list'],
       visualize: ['timelin', '--visualize: unknown value "timelin"; did you mean timeline?'],
       baseline: missingFile,
+      'analysis-id': ['an-0', 'unknown --analysis-id "an-0"', []],
+      format: ['txt', 'did you mean text?'],
       parser: ['(', '--parser is not a valid RE2'],
       'execution-delimiter': [
         '(',

@@ -68,7 +68,7 @@ describe('reconstruct_trace', () => {
   it('gives an overview with null for the trace, then one trace, with secrets masked', async () => {
     const { server } = await serve({ 'a.json': zipkin(30, (i) => (i === 7 ? 400 : 5)) });
     const overview = answerSchema.parse(
-      (await server.call('reconstruct_trace', { paths: ['a.json'] })).structuredContent,
+      (await server.call('reconstruct_trace', { paths: ['a.json'], format: 'fields' })).structuredContent,
     );
     expect(overview.trace).toBeNull();
     expect(overview.traces[0]).toMatchObject({
@@ -81,6 +81,7 @@ describe('reconstruct_trace', () => {
       paths: ['a.json'],
       trace_id: 'abc7',
       analyze_flow: 'true',
+      format: 'fields',
     });
     const { trace } = answerSchema.parse(result.structuredContent);
     expect(trace?.span_count).toBe(3);
@@ -95,11 +96,36 @@ describe('reconstruct_trace', () => {
     expect(JSON.stringify(result)).not.toContain('abcdef123456');
   });
 
+  it('answers with a page, whether the spans are in files, pasted or analyzed', async () => {
+    const text = zipkin(1, () => 5);
+    const { server } = await serve({ 'a.json': text });
+    const analyze = async (args: Record<string, unknown>) => ({
+      analysis_id: (await server.call('analyze_logs', args)).structuredContent?.analysis_id,
+    });
+    const inputs = [{ paths: ['a.json'] }, { text }];
+    for (const args of [...inputs, await analyze({ paths: ['a.json'] }), await analyze({ text })]) {
+      const result = await server.call('reconstruct_trace', args);
+      expect(result.structuredContent, textOf(result)).toEqual({
+        verdict: expect.stringContaining('took 8 ms'),
+        root: expect.any(String),
+        page: textOf(result),
+      });
+      expect(textOf(result)).toMatch(/^\* +1\.5 +5 +5 +db SERVER db/m);
+    }
+  });
+
+  it('gives the only trace as fields without its id', async () => {
+    const { server } = await serve({ 'a.json': zipkin(1, () => 5) });
+    const result = await server.call('reconstruct_trace', { paths: ['a.json'], format: 'fields' });
+    expect(answerSchema.parse(result.structuredContent).trace?.span_count).toBe(3);
+  });
+
   it('names the culprit against a baseline', async () => {
     const { server } = await serve({ 'now.json': zipkin(30, () => 90), 'then.json': zipkin(30, () => 5) });
     const result = await server.call('reconstruct_trace', {
       paths: ['now.json'],
       baseline_paths: ['then.json'],
+      format: 'fields',
     });
     expect(answerSchema.parse(result.structuredContent).suspects[0]).toEqual(
       expect.objectContaining({ service: 'db' }),
@@ -117,7 +143,7 @@ describe('reconstruct_trace', () => {
       localEndpoint: { serviceName: `s${i % 70}` },
     }));
     const { server, folder } = await serve({ 'a.json': JSON.stringify(row) });
-    let call: Record<string, unknown> = { paths: ['a.json'], trace_id: 'big' };
+    let call: Record<string, unknown> = { paths: ['a.json'], trace_id: 'big', format: 'fields' };
     const sizes: number[] = [];
     for (let step = 0; step < 3; step++) {
       const result = await server.call('reconstruct_trace', call);
@@ -135,7 +161,12 @@ describe('reconstruct_trace', () => {
   it('writes a diagram only in allowed folders, and overwrites only its own files', async () => {
     const { server, folder } = await serve({ 'a.json': zipkin(1, () => 5), 'mine.svg': 'mine' });
     const draw = (output_path: string) =>
-      server.call('reconstruct_trace', { paths: ['a.json'], visualize: 'html', output_path });
+      server.call('reconstruct_trace', {
+        paths: ['a.json'],
+        visualize: 'html',
+        output_path,
+        format: 'fields',
+      });
     expect((await draw('mine.svg')).isError).toBe(true);
     expect(readFileSync(join(folder, 'mine.svg'), 'utf8')).toBe('mine');
     expect((await draw('../out.html')).isError).toBe(true);
@@ -150,6 +181,9 @@ describe('reconstruct_trace', () => {
     [{ trace: 'abc1' }, /unknown parameter "trace".*did you mean "trace_id"/],
     [{ visualize: 'pie' }, /"visualize"/],
     [{ paths: ['../..'] }, /outside/],
+    [{ text: '[]' }, /exactly one of "paths"/],
+    [{ paths: undefined }, /exactly one of "paths"/],
+    [{ paths: undefined, analysis_id: 'an-0' }, /unknown analysis_id/],
   ])('rejects %j with a message', async (args, message) => {
     const { server } = await serve({ 'a.json': zipkin(3, () => 5) });
     const result = await server.call('reconstruct_trace', { paths: ['a.json'], ...args });
@@ -168,8 +202,8 @@ describe('dsdebug trace', () => {
     const run = (...args: string[]) => runCommand(['trace', '--logs', join(folder, 'a.json'), ...args]);
     const tree = await run('--trace-id', 'abc1', '--visualize', '--analyze-flow');
     expect(tree).toMatchObject({ status: 0, stderr: '' });
-    expect(tree.stdout).toContain('## visualization\nformat: tree');
-    expect(tree.stdout).toContain('## flows');
+    expect(tree.stdout).toMatch(/^web SERVER web token=\[REDACTED\] took 8 ms\./);
+    expect(tree.stdout).toContain('-> db (2 calls');
     expect((await run('--trace-id', 'abc1', '--visualize', 'sequence')).stdout).toContain('sequenceDiagram');
     expect(JSON.parse((await run('--json')).stdout).traces).toHaveLength(2);
   });

@@ -69,7 +69,7 @@ describe('a file of OTLP protobuf', () => {
       c: exportOf([gauge(4)]),
     });
     execFileSync('tar', ['czf', 'all.tgz', 'a', 'b', 'c'], { cwd });
-    expect((await runCommand(['trace', 'all.tgz'], { cwd })).stdout).toContain('spans: 3');
+    expect((await runCommand(['trace', 'all.tgz'], { cwd })).stdout).toContain('3 spans');
     expect((await runCommand(['query', 'all.tgz'], { cwd })).stdout).toContain('cart is full');
     expect((await runCommand(['metrics', 'c'], { cwd })).stdout).toContain('1 series');
   });

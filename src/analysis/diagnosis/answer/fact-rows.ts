@@ -1,6 +1,7 @@
 /** The rows of a page that state facts, in the order in which they get room. */
 
 import { distinct } from '#common/collections';
+import { counted } from '#common/plural';
 import { sanitizeLine } from '#common/safety/safe-output';
 import type { Fact } from '../observed.ts';
 import type { Judged } from '../problems/judge.ts';
@@ -24,6 +25,7 @@ import { trafficRows } from './traffic-rows.ts';
 const FIRST = { facts: 2, notes: 2 };
 const FIRST_OF_TOPIC: Partial<Record<Topic, number>> = { objects: 4, tests: 5, spans: 3 };
 const MAX_REASONS = 2;
+const MAX_OPERATIONS = 8;
 
 /** The verdict has told the first sign already. */
 function verificationRows({ verification }: Diagnosis): PageRow[] {
@@ -40,6 +42,14 @@ function verificationRows({ verification }: Diagnosis): PageRow[] {
       text: () => text,
     }),
   );
+}
+
+function operationRows({ requests }: Diagnosis): PageRow[] {
+  const all = requests.operations.rows();
+  const rest = (): string =>
+    `and ${counted(all.length - MAX_OPERATIONS, 'more operation')} (see reconstruct_trace)`;
+  const texts = all.length > MAX_OPERATIONS + 1 ? [...all.slice(0, MAX_OPERATIONS), rest] : all;
+  return texts.map((text, order) => ({ section: 'operations', order, noun: 'fact', text }));
 }
 
 /** The rows before and after those that quote records. */
@@ -86,6 +96,7 @@ export function factRows(diagnosis: Diagnosis, verdict: string): { first: PageRo
       ...notes.slice(0, FIRST.notes),
       ...facts.filter(({ isEssential }) => !isEssential).sort((a, b) => a.order - b.order),
       ...trafficRows(diagnosis.run),
+      ...operationRows(diagnosis),
       ...notes.slice(FIRST.notes),
     ],
   };

@@ -19,6 +19,7 @@ export const SECTIONS = [
   'other',
   'background',
   'traffic',
+  'operations',
   'notes',
 ] as const;
 

@@ -3,6 +3,7 @@
 import { memoize } from '#common/collections';
 import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '#common/safety/markup';
 import { jsonBytes, sanitizeLine, sanitizeRow } from '#common/safety/safe-output';
+import { OPERATIONS_TITLE } from '../../requests/operation-totals.ts';
 import { describeReading } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { factRows } from './fact-rows.ts';
@@ -138,6 +139,7 @@ const TITLES: Record<Section, string> = {
   other: 'Other changes',
   background: 'Background',
   traffic: 'Folded messages',
+  operations: OPERATIONS_TITLE,
   notes: 'Notes',
 };
 

@@ -6,6 +6,7 @@ import { MIN_FACTOR } from '#common/statistics/change-test';
 import type { Trace } from '#telemetry/requests/request';
 import { type RequestColumn, serviceOfNode } from '#telemetry/table/requests/request-column';
 import type { Difference } from '../../requests/difference.ts';
+import { OperationTotals } from '../../requests/operation-totals.ts';
 import { linePeerRows } from '../../requests/peers/line-peers.ts';
 import { silenceRow } from '../../requests/peers/silence-rows.ts';
 import { findLineProblems, measurementOfLines } from '../../requests/problems/line-problems.ts';
@@ -49,6 +50,8 @@ export interface RequestFacts extends Observations<RequestFact> {
   readonly areFailuresUsual: boolean;
   /** The number of spans with a 4xx status or its gRPC equal. */
   readonly rejectedSpans: number;
+  /** The spans of the time in question, and those of the baseline. */
+  readonly operations: OperationTotals;
   /** Whether a row logs a request and its route. */
   hasRoute(row: number): boolean;
 }
@@ -102,6 +105,10 @@ export async function observeRequests(
   const empty = lines ? findEmptyResults(run, hasTime) : [];
   const usual = spans.traces.filter(({ isBaseline }) => isBaseline);
   const failedSpans = countWith('failed', currentTraces);
+  const operations = new OperationTotals();
+  for (const trace of spans.traces)
+    if (trace.isBaseline || (trace.requests[0]?.timeMs ?? 0) >= question.period.startMs)
+      operations.add(trace);
   return {
     facts: [...ofSpans.facts, ...ofLines.facts, ...changesIn(empty, run.period?.endMs ?? 0)],
     ofSpans: ofSpans.deviations,
@@ -111,6 +118,7 @@ export async function observeRequests(
     counts: { spans: spans.count, failedSpans },
     rejectedSpans: countWith('rejected', currentTraces),
     traced,
+    operations,
     hasRoute: (row) => lines?.hasRoute(row) === true,
     areFailuresUsual:
       failedSpans * usual.length <= MIN_FACTOR * countWith('failed', usual) * currentTraces.length &&

@@ -25,13 +25,13 @@ interface Analyzed {
 
 /** @param knownId of an analysis that is rebuilt. Its saved call stays as it is. */
 export async function register(
-  { paths: given, args, timezone, range, inputs: { root, files }, versions }: Analyzed,
+  { paths: given, args, timezone, range, inputs: { root, files, others }, versions }: Analyzed,
   context: RunContext,
   knownId: string | undefined,
 ): Promise<AnalyzedFiles> {
   const id = knownId ?? `an-${randomBytes(4).toString('hex')}`;
   const analyzed = { id, root, files, nodeFrom: args.node_from, ...(timezone !== undefined && { timezone }) };
-  if (versions === undefined) return analyzed;
+  if (versions === undefined) return { ...analyzed, others };
   // A pasted or piped run is not saved: it cannot be read again, and a paste's path is a digest of its text.
   const onDisk = async (given: readonly string[]): Promise<string[]> =>
     given.some(streamName) ? [] : Promise.all(given.map((path) => absolutePattern(path, context.baseFolder)));

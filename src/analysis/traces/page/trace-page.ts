@@ -27,7 +27,8 @@ const MAX_LISTED_SPANS = 300;
 const MAX_NOTES = 50;
 
 interface PageInput {
-  paths: readonly string[];
+  paths?: readonly string[] | undefined;
+  analysis_id?: string | undefined;
   timezone?: string | undefined;
 }
 
@@ -197,15 +198,17 @@ function notes({ warnings = [], omissions = [], clock_skew = [] }: TraceAnswer):
 
 /** A pipe cannot be read again, so its command has a placeholder. */
 async function commandsFor(
-  { paths, timezone }: PageInput,
+  { paths, analysis_id, timezone }: PageInput,
   baseFolder: string,
 ): Promise<(id: string) => string> {
-  const absolute = await Promise.all(
-    paths.map((path) => (streamName(path) === undefined ? absolutePattern(path, baseFolder) : 'FILE')),
-  );
+  const absolute =
+    paths &&
+    (await Promise.all(
+      paths.map((path) => (streamName(path) === undefined ? absolutePattern(path, baseFolder) : 'FILE')),
+    ));
   const flags = flagsOf(reconstructTraceInput);
   return (id) => {
-    const options = sanitize({ paths: absolute, trace_id: id, timezone, visualize: 'html' });
+    const options = sanitize({ paths: absolute, analysis_id, trace_id: id, timezone, visualize: 'html' });
     return commandLine({ tool: 'reconstruct_trace', arguments: options }, flags, []);
   };
 }

@@ -2,16 +2,22 @@ import type { RunContext } from '#common/run-context';
 import { checkOutputPath, writeOutput } from '#common/safety/output-file';
 import type { Visualization } from '../answer-schema.ts';
 import type { TraceArguments } from '../arguments.ts';
+import type { DescribedTrace } from '../describe-trace.ts';
 import type { Reconstruction } from '../reconstruct-traces.ts';
+import { SpanLabels } from '../text/span-labels.ts';
+import { SpanTree } from '../text/span-tree.ts';
 import { drawFlowSequence, drawFlowTree } from './flow-diagrams.ts';
 import { label } from './layout.ts';
 import { drawSpaceTime, spaceTimeChart, writeSpaceTime } from './space-time.ts';
-import { drawMessages, drawSequence, drawTimeline, drawTree } from './text-diagrams.ts';
+import { drawMessages, drawSequence, drawTimeline, maxLines } from './text-diagrams.ts';
 import { waterfallChart } from './waterfall.ts';
 import { drawWaterfall } from './waterfall-svg.ts';
 
 /** The part of an answer that a text diagram may take. */
-const TEXT_SHARE = 1 / 3;
+const TEXT_SHARE = { fields: 1 / 3, text: 1 / 2 };
+
+/** The arguments, with the defaults that depend on the caller. */
+type DiagramArguments = TraceArguments & { format: keyof typeof TEXT_SHARE; max_bytes: number };
 
 /**
  * Draws the requested diagram, if any, and writes its file. That gets the traces, or the space-time diagram of the
@@ -20,14 +26,14 @@ const TEXT_SHARE = 1 / 3;
  */
 export async function drawDiagram(
   found: Reconstruction,
-  args: TraceArguments,
+  args: DiagramArguments,
   path: string | undefined,
   context: RunContext,
 ): Promise<Visualization | undefined> {
   const kind = args.visualize;
   if (kind === 'none' && path === undefined) return undefined;
   const isSvg = path?.toLowerCase().endsWith('.svg') === true;
-  const text = drawText(found, kind, args.max_bytes * TEXT_SHARE);
+  const text = drawText(found, args);
   const file = path === undefined ? undefined : await drawFile(found, args, isSvg, context);
   const format = kind === 'none' ? (isSvg ? 'svg' : 'html') : kind;
   if (path === undefined || file === undefined) return { format: kind, text: text ?? emptyMessage(kind) };
@@ -41,25 +47,36 @@ function emptyMessage(kind: string): string {
     : 'nothing to draw: no spans were read (space-time draws logs with vector clocks)';
 }
 
-function drawText(found: Reconstruction, kind: string, maxBytes: number): string | undefined {
+function drawText(found: Reconstruction, args: DiagramArguments): string | undefined {
+  const { visualize: kind, format } = args;
+  const maxBytes = args.max_bytes * TEXT_SHARE[format];
+  const isRequested = args.trace_id !== undefined;
   const { answer, described, orders, graph, edges, loaded } = found;
   if (kind === 'space-time') return orders[0] && writeSpaceTime(orders[0], maxBytes);
   const hasFlows = answer.flows !== undefined && edges.length > 0;
   // Without instrumentation most traces are one request, and their order is what matters.
   const isWire = loaded.formats.size === 1 && loaded.formats.has('wire');
-  if (kind === 'sequence' && isWire && !hasFlows && answer.trace === null)
-    return drawMessages(loaded.wire, maxBytes);
+  if (kind === 'sequence' && isWire && !hasFlows && !isRequested) return drawMessages(loaded.wire, maxBytes);
   if (kind === 'sequence')
-    return hasFlows && answer.trace === null
+    return hasFlows && !isRequested
       ? drawFlowSequence(edges, maxBytes)
       : described && drawSequence(described, graph, maxBytes);
   if (kind !== 'tree' && kind !== 'timeline') return undefined;
+  // A page has the tree and the flows anyway.
+  if (format === 'text' && kind === 'tree') return described || hasFlows ? '' : undefined;
   const drawTrace = kind === 'tree' ? drawTree : drawTimeline;
-  if (!hasFlows) return described && drawTrace(described, maxBytes);
+  if (!hasFlows || format === 'text') return described && drawTrace(described, maxBytes);
   const flows = `Flows\n${drawFlowTree(edges, described ? maxBytes / 2 : maxBytes)}`;
   if (described === undefined) return flows;
   const trace = drawTrace(described, maxBytes - Buffer.byteLength(flows));
   return `${flows}\n\nTrace ${label(described.detail.trace_id)}\n${trace}`;
+}
+
+function drawTree(described: DescribedTrace, maxBytes: number): string {
+  const tree = new SpanTree(described, new SpanLabels(described.tree));
+  // A line for the hidden spans may follow each row.
+  const rows = tree.rows <= maxLines(maxBytes) ? tree.rows : Math.ceil(maxLines(maxBytes) / 2);
+  return [tree.title, ...tree.lines(rows)].join('\n');
 }
 
 async function drawFile(

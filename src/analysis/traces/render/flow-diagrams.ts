@@ -19,12 +19,17 @@ export function describeEdge({ count, errors, unanswered, p95_ms }: ServiceEdge)
   ].join(', ');
 }
 
-/** Each service with its callees below it, which are listed once. `!` marks failures. */
 export function drawFlowTree(edges: readonly ServiceEdge[], maxBytes: number): string {
   const shown = edges.slice(0, maxLines(maxBytes));
+  const hidden = edges.length - shown.length;
+  return [...flowTreeLines(shown), ...(hidden > 0 ? [`... ${counted(hidden, 'more edge')}`] : [])].join('\n');
+}
+
+/** Each service with its callees below it, which are listed once. `!` marks failures. */
+export function flowTreeLines(edges: readonly ServiceEdge[]): string[] {
   const lines: string[] = [];
   let root: string | undefined;
-  for (const { edge, depth, closesCycle } of walkEdges(shown)) {
+  for (const { edge, depth, closesCycle } of walkEdges(edges)) {
     if (depth === 0 && edge.from !== root) {
       root = edge.from;
       lines.push(`  ${label(root, 40)}`);
@@ -32,8 +37,7 @@ export function drawFlowTree(edges: readonly ServiceEdge[], maxBytes: number): s
     const arrow = `${edge.errors > 0 ? '!' : ' '} ${'   '.repeat(Math.min(depth, MAX_INDENT))}->`;
     lines.push(`${arrow} ${label(edge.to, 40)} (${describeEdge(edge)}${closesCycle ? ', loop' : ''})`);
   }
-  if (edges.length > shown.length) lines.push(`... ${counted(edges.length - shown.length, 'more edge')}`);
-  return lines.join('\n');
+  return lines;
 }
 
 /** A Mermaid sequence diagram with one arrow for each pair of services. */

@@ -11,25 +11,9 @@ import { chooseSpans, criticalSections, label } from './layout.ts';
 const BAR = 48;
 /** A rough upper bound on the size of a line. */
 const LINE_BYTES = 130;
-const MAX_INDENT = 24;
 
 export const maxLines = (maxBytes: number): number => Math.max(3, Math.floor(maxBytes / LINE_BYTES));
 const ms = (us: number): string => `${us / 1000} ms`;
-
-/** The span tree as text. `*` marks the critical path and `!` marks errors. */
-export function drawTree(described: DescribedTrace, maxBytes: number): string {
-  const critical = criticalSections(described);
-  const lines: string[] = [];
-  for (const { node, skipped } of chooseSpans(described, maxLines(maxBytes))) {
-    const { span } = node;
-    const indent = '  '.repeat(Math.min(node.depth, MAX_INDENT));
-    if (skipped > 0) lines.push(`${indent}... ${skipped} more`);
-    const marks = `${critical.has(node) ? '*' : ' '}${span.error ? '!' : ' '}`;
-    const took = ms(durationUs(node));
-    lines.push(`${marks}${indent}${label(span.service, 30)} ${label(span.operation, 50)} ${took}`);
-  }
-  return lines.join('\n');
-}
 
 /** The spans on a time axis. `#` is the critical path and `=` is other work. */
 export function drawTimeline(described: DescribedTrace, maxBytes: number): string {

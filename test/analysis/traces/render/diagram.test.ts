@@ -40,9 +40,14 @@ async function draw(
   const found = await reconstruct(files, { visualize: 'tree', ...request });
   const baseFolder = realpathSync(temporaryFolder());
   const path = name && join(baseFolder, name);
-  const shown = await drawDiagram(found, { paths: ['.'], visualize: kind, max_bytes: 15_000 }, path, {
-    baseFolder,
-  });
+  const shown = await drawDiagram(
+    found,
+    { paths: ['.'], visualize: kind, format: 'fields', ...request, max_bytes: 15_000 },
+    path,
+    {
+      baseFolder,
+    },
+  );
   return { text: shown?.text ?? '', file: shown?.path ? readFileSync(shown.path, 'utf8') : '' };
 }
 
@@ -147,9 +152,9 @@ describe('flow diagrams', () => {
 describe('text diagrams', () => {
   it('show the tree with its critical path and failures', async () => {
     const { text } = await draw('tree');
-    const [first = '', second = ''] = text.split('\n');
-    expect(first).toMatch(/^\* web GET .* 10 ms$/);
-    expect(second).toBe('*!  db load; all: #1 6 ms');
+    const [, first = '', second = ''] = text.split('\n');
+    expect(first).toMatch(/^\* +0 +10 +4 {2}web GET /);
+    expect(second).toBe('*      2      6      6    db load; all: #1  error: password=[REDACTED]');
   });
 
   it('show bars on a time axis', async () => {
@@ -193,12 +198,13 @@ describe('text diagrams', () => {
     const many = Array.from({ length: 500 }, (_, i) => ({
       ...SPANS[1],
       id: `c${i}`,
+      name: `load ${i}`,
       parentId: '1',
       timestamp: START_US + i,
     }));
     const { text } = await draw('tree', undefined, { 'a.json': [[SPANS[0], ...many]] });
     expect(Buffer.byteLength(text)).toBeLessThan(5000);
-    expect(text).toContain('more');
+    expect(text).toMatch(/… \d+ spans/);
   });
 });
 

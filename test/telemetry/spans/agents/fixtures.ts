@@ -79,7 +79,7 @@ export async function ask(tool: string, files: Record<string, string>, args: obj
   }
   const result = await (await startServer(folder)).call(tool, {
     paths: [folder],
-    ...(tool === 'analyze_logs' && { format: 'fields' }),
+    ...(['analyze_logs', 'reconstruct_trace'].includes(tool) && { format: 'fields' }),
     ...args,
   });
   expect(result.isError, textOf(result)).not.toBe(true);

@@ -1,0 +1,86 @@
+/** The durations and errors of spans by operation, as the table that the pages of `reconstruct_trace` and `analyze_logs` share. */
+
+import { distinct, maxBy } from '#common/collections';
+import { sum } from '#common/counting';
+import { columns, milliseconds } from '#common/format-numbers';
+import { quoteLine } from '#common/safety/quote-line';
+import { quantileOfSorted, sortedCopy } from '#common/statistics/quantile';
+import { nameOf, type Operation, type Trace } from '#telemetry/requests/request';
+
+interface Totals {
+  spans: number;
+  errors: number;
+  rejected: number;
+  /** Whether a reduced capture chose some of the spans, which favors failed and slow ones. */
+  hasExamples: boolean;
+  readonly durationsMs: number[];
+  readonly selfMs: number[];
+}
+
+const LEADING_FAILURES = 5;
+const MAX_NAME_CHARS = 120;
+
+export const OPERATIONS_TITLE = `${columns(['spans', 'errors', 'median', 'p95', 'max', 'self'])}Operations (times in ms; self is the median self time)`;
+
+export class OperationTotals {
+  readonly #current = new Map<Operation, Totals>();
+  readonly #baseline = new Map<Operation, Totals>();
+
+  add({ requests, isBaseline }: Trace): void {
+    for (const { operation, outcome, durationMs, ownMs, standsFor } of requests) {
+      const totals = (isBaseline ? this.#baseline : this.#current).getOrInsertComputed(operation, noTotals);
+      totals.spans += 1;
+      totals.errors += Number(outcome === 'failed');
+      totals.rejected += Number(outcome === 'rejected');
+      totals.hasExamples ||= standsFor !== undefined;
+      if (!(durationMs >= 0)) continue;
+      totals.durationsMs.push(durationMs);
+      if (ownMs >= 0) totals.selfMs.push(ownMs);
+    }
+  }
+
+  /** Words the row of each operation: first a few with the most errors, the one with the longest span, and then by their total time. */
+  rows(): (() => string)[] {
+    const byTime = Array.from(this.#current, ([operation, totals]) => ({
+      totals,
+      totalMs: sum(totals.durationsMs),
+      maxMs: maxBy(totals.durationsMs, Number) ?? 0,
+      describe: () => this.#describe(operation, totals),
+    })).sort((a, b) => b.totalMs - a.totalMs);
+    const failing = byTime
+      .filter(({ totals }) => totals.errors > 0)
+      .sort((a, b) => b.totals.errors - a.totals.errors);
+    const longest = maxBy(byTime, ({ maxMs }) => maxMs);
+    return distinct(failing.slice(0, LEADING_FAILURES), longest ? [longest] : [], byTime).map(
+      ({ describe }) => describe,
+    );
+  }
+
+  #describe(operation: Operation, { spans, errors, rejected, hasExamples, ...times }: Totals): string {
+    const before = this.#baseline.get(operation);
+    const remarks = [
+      rejected > 0 && `${rejected} rejected as client errors`,
+      hasExamples && 'examples of a reduced capture',
+      before &&
+        `baseline: median ${quantiles(before.durationsMs, [0.5])}, ${before.errors} of ${before.spans} failed`,
+      !before && this.#baseline.size > 0 && 'not in the baseline',
+    ].filter(Boolean);
+    const cells = [
+      spans,
+      errors,
+      ...quantiles(times.durationsMs, [0.5, 0.95, 1]),
+      ...quantiles(times.selfMs, [0.5]),
+    ];
+    const name = quoteLine(nameOf(operation), MAX_NAME_CHARS);
+    return `${columns(cells)}${name}${remarks.length > 0 ? ` (${remarks.join('; ')})` : ''}`;
+  }
+}
+
+function noTotals(): Totals {
+  return { spans: 0, errors: 0, rejected: 0, hasExamples: false, durationsMs: [], selfMs: [] };
+}
+
+function quantiles(valuesMs: readonly number[], shares: readonly number[]): string[] {
+  const sorted = sortedCopy(valuesMs);
+  return shares.map((share) => milliseconds(quantileOfSorted(sorted, share)));
+}

@@ -1,0 +1,88 @@
+/** The verdict and the sections for logs with vector clocks. */
+
+import { sumBy } from '#common/counting';
+import { counted } from '#common/plural';
+import { listAndCount } from '#common/shorten';
+import type { CausalityAnswer, ExecutionAnswer, ExecutionDifferences } from '../answer-schema.ts';
+import { label } from '../render/layout.ts';
+import { listSection, type Section } from './section.ts';
+
+const MAX_HOSTS = 12;
+const MOTIFS = [
+  ['request_response', 'request with a response', 'requests with a response'],
+  ['broadcast', 'broadcast', 'broadcasts'],
+  ['gather', 'gather', 'gathers'],
+] as const;
+
+export function describeCausality(causality: CausalityAnswer): { verdict: string; sections: Section[] } {
+  const { executions, differences } =
+    'executions' in causality ? causality : { executions: [causality], differences: undefined };
+  const prefixOf = ({ label: name }: ExecutionAnswer, i: number): string =>
+    executions.length > 1 ? `${name ? label(name) : `execution ${i + 1}`}: ` : '';
+  const rowsOf = (describe: (execution: ExecutionAnswer) => string[]): string[] =>
+    executions.flatMap((execution, i) =>
+      describe(execution).map((row) => prefixOf(execution, i) + label(row, 600)),
+    );
+  const violations = rowsOf(({ violations: all = [] }) => all.map(({ summary }) => summary));
+  const gaps = rowsOf(({ gaps: all = [], unreadable_clocks: unreadable }) => [
+    ...(unreadable ? [`${counted(unreadable, 'clock')} could not be read`] : []),
+    ...all,
+  ]);
+  const list = (title: string, noun: string, weight: number, rows: readonly string[]): Section =>
+    listSection(rows, { title, weight, count: (count) => counted(count, noun), describe: String });
+  const events = counted(
+    sumBy(executions, (execution) => execution.events),
+    'event',
+  );
+  const scope =
+    'executions' in causality
+      ? `in ${counted(executions.length, 'execution')}`
+      : `of ${counted(causality.hosts, 'host')}`;
+  const verdict = [
+    `${events} with vector clocks ${scope}.`,
+    violations[0]
+      ? `The clocks break their rules, as in ${violations[0]}.`
+      : 'No clock that was read breaks the rules.',
+    gaps.length > 0 && 'The log has gaps.',
+  ];
+  return {
+    verdict: verdict.filter(Boolean).join(' '),
+    sections: [
+      list('Violations of the clock rules', 'violation', 6, violations),
+      list('Gaps', 'gap', 3, gaps),
+      list('Causal order', 'row', 5, rowsOf(describeExecution)),
+      ...(differences ? [list('Differences', 'difference', 3, describeDifferences(differences))] : []),
+    ],
+  };
+}
+
+function describeExecution(execution: ExecutionAnswer): string[] {
+  const { events, messages, concurrent_pairs, longest_chain, by_host, motifs } = execution;
+  const found = MOTIFS.flatMap(([key, ...nouns]) => {
+    const { count, example = [] } = motifs[key];
+    return count > 0 ? `${counted(count, nouns[0], nouns[1])}, such as ${example.join(', ')}` : [];
+  });
+  return [
+    `${counted(events, 'event')}, ${counted(messages, 'message')}, ${counted(concurrent_pairs, 'concurrent pair')}; the longest chain has ${counted(longest_chain, 'event')}`,
+    `Events by host: ${listAndCount(by_host, MAX_HOSTS, ({ host = '', events: count }) => `${label(host, 40)} ${count}`)}`,
+    ...found,
+  ];
+}
+
+function describeDifferences({ between = [], ...only }: ExecutionDifferences): string[] {
+  const sides = [
+    [only.hosts_only_in_first, only.events_only_in_first],
+    [only.hosts_only_in_second, only.events_only_in_second],
+  ] as const;
+  return sides.flatMap(([hosts = [], events = []], i) => {
+    const name = label(between[i] ?? '');
+    return [
+      ...(hosts.length > 0
+        ? [`Hosts only in ${name}: ${listAndCount(hosts, MAX_HOSTS, (host) => label(host, 40))}`]
+        : []),
+      ...events.map(
+        ({ host = '', event = '', count }) => `${count} more in ${name}: ${label(`${host}: ${event}`, 200)}`,
+      ),
+    ];
+  });
+}
