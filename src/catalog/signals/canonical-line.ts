@@ -1,3 +1,4 @@
+import { partitionPoint } from '#common/binary-search';
 import { BACKSLASH, QUOTE, SPACE } from '#common/chars';
 
 const NO_BREAK_SPACE = 0xa0;
@@ -86,10 +87,8 @@ export class CanonicalLine {
 
   /** Converts a position in `codes` to an index in the original line. */
   indexOf(position: number): number {
-    let shift = 0;
-    for (let k = 0; k < this.#shiftCount && (this.#shiftPositions[k] ?? 0) <= position; k++)
-      shift = this.#shifts[k] ?? 0;
-    return position + shift;
+    const count = partitionPoint(this.#shiftCount, (k) => (this.#shiftPositions[k] ?? 0) <= position);
+    return position + (count === 0 ? 0 : (this.#shifts[count - 1] ?? 0));
   }
 
   /** The original text between two positions in `codes`. */

@@ -11,6 +11,8 @@ export interface CaptureValue extends Quantity {
 }
 
 const MAX_NAME_CHARS = 255;
+/** No capture is longer: neither a name in quotation marks, nor a duration of several parts. */
+export const MAX_CAPTURE_CHARS = 400;
 
 /**
  * Reads one capture from zero-terminated lower-case codes into `result`, without backtracking.

@@ -73,9 +73,9 @@ export function quotedDataStart(line: string): number {
 /**
  * Whether the text at `start` is input that the program merely echoes: a statement, prompt, request or user agent.
  * Anyone may have chosen it, so it is no evidence of a failure.
+ * @param from the line's `quotedDataStart`
  */
-export function isQuotedData(line: string, start: number): boolean {
-  const from = quotedDataStart(line);
+export function isQuotedData(line: string, start: number, from: number = quotedDataStart(line)): boolean {
   if (from >= 0 && start >= from) return true;
   const opening = quoteBefore(line, start);
   if (opening < 0) return false;

@@ -1,6 +1,7 @@
+import { sumBy } from '#common/counting';
 import { type CaptureName, literalParts, type Phrase, phraseAnchor } from '../patterns/phrase.ts';
 import { type CanonicalLine, isAlphanumeric } from './canonical-line.ts';
-import { type CaptureValue, scanCapture } from './captures.ts';
+import { type CaptureValue, MAX_CAPTURE_CHARS, scanCapture } from './captures.ts';
 
 /** Text as UTF-16 codes, or a capture. */
 type CompiledPart = Uint16Array | CaptureName;
@@ -25,6 +26,8 @@ export interface CompiledPhrase {
    * The offset of the anchor's end from the start of the first literal. Undefined if the anchor is in a later one.
    */
   anchorEnd: number | undefined;
+  /** No match is longer. */
+  maxChars: number;
 }
 
 /** Makes a parsed phrase ready for matching. */
@@ -50,6 +53,11 @@ export function compilePhrase(phrase: Phrase): CompiledPhrase {
     lead: first?.kind === 'capture' ? first.capture : undefined,
     head: toCodes(head),
     anchorEnd: longest === head ? phraseAnchor(phrase).length : undefined,
+    maxChars: sumBy(
+      segments,
+      ({ parts }) =>
+        MAX_GAP_CHARS + sumBy(parts, (part) => (typeof part === 'string' ? MAX_CAPTURE_CHARS : part.length)),
+    ),
   };
 }
 
@@ -86,13 +94,13 @@ export class PhraseFinder {
     this.#line = line;
   }
 
-  /** Looks for the leftmost match in the whole line. */
-  find(phrase: CompiledPhrase): boolean {
+  /** Looks for the leftmost match whose first literal begins in `[from, to)`. */
+  findIn(phrase: CompiledPhrase, from: number, to: number): boolean {
     this.#resetTried(phrase);
     const { codes, length } = this.#line;
     const head = phrase.head;
     const first = head[0];
-    for (let at = 0; at + head.length <= length; at++) {
+    for (let at = from; at < to && at + head.length <= length; at++) {
       if (codes[at] === first && this.#findAtHead(phrase, at)) return true;
     }
     return false;

@@ -22,27 +22,34 @@ export class PhraseIndex {
   readonly #uses: readonly PhraseUse[];
   readonly #rules: (IndexedPhrase | undefined)[];
   readonly #anchors: WordFinder;
-  /** For each phrase, the number of the last search that decided it. */
-  readonly #settled: Uint32Array;
+  /** For each phrase, the number of the last search that met its anchor, and the position up to which that has tried it. */
+  readonly #searches: Uint32Array;
+  readonly #triedTo: Float64Array;
   #search = 0;
 
   constructor(uses: readonly PhraseUse[]) {
     this.#uses = uses;
     this.#rules = uses.map(() => undefined);
     this.#anchors = new WordFinder(uses.map(({ anchor }) => anchor));
-    this.#settled = new Uint32Array(uses.length);
+    this.#searches = new Uint32Array(uses.length);
+    this.#triedTo = new Float64Array(uses.length);
   }
 
   /** Calls `onFound` for each rule that matches the line, while `finder` holds its leftmost match. */
   search(line: CanonicalLine, finder: PhraseFinder, onFound: (rule: IndexedPhrase) => void): void {
     this.#search++;
     this.#anchors.search(line.codes, line.length, (index, anchorEnd) => {
-      if (this.#settled[index] === this.#search) return;
+      const triedTo = this.#searches[index] === this.#search ? (this.#triedTo[index] ?? 0) : 0;
+      if (triedTo === Infinity) return;
       const rule = this.#rules[index] ?? this.#makeRule(index);
       if (rule === undefined) return;
-      const inHead = rule.anchorEnd !== undefined;
-      const found = inHead ? finder.findAt(rule, anchorEnd - (rule.anchorEnd ?? 0)) : finder.find(rule);
-      if (found || !inHead) this.#settled[index] = this.#search;
+      // Only the text near an anchor is tried, since a long line may have the anchors of thousands of phrases.
+      const found =
+        rule.anchorEnd === undefined
+          ? finder.findIn(rule, Math.max(triedTo, anchorEnd - rule.maxChars), anchorEnd)
+          : finder.findAt(rule, anchorEnd - rule.anchorEnd);
+      this.#searches[index] = this.#search;
+      this.#triedTo[index] = found ? Infinity : anchorEnd;
       if (found) onFound(rule);
     });
   }

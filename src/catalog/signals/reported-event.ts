@@ -1,5 +1,8 @@
 // A phrase counts only where a record reports an event, not where it advises, supposes or lists settings.
 
+import { memoize } from '#common/collections';
+import { once } from '#common/once';
+import type { TextRange } from '#common/text-range';
 import { matchesAt } from '#common/text-search';
 import { isProblem, type LogEvent } from '#formats/logs/event';
 
@@ -28,39 +31,60 @@ const SUPPOSED =
 const ADVISED =
   /(?<=(?:^|[^\w\s] ?|[A-Z] )(?:If|[Pp]lease|[Cc]onsider|[Mm]ake sure|(?:[Ee]nsure|[Vv]erify|[Cc]heck) that) [\w ,'/%-]{0,160})/y;
 
-/** Whether the text at `start` is part of a report. `lineOffset` is 0 for the first line and k for `rest[k - 1]`. */
-export function reportsEvent(
-  {
-    raw,
-    rest,
-    message,
-    level,
-  }: Pick<LogEvent, 'raw' | 'rest' | 'message'> & Partial<Pick<LogEvent, 'level'>>,
-  { lineOffset, start, isFailure }: { lineOffset: number; start: number; isFailure: boolean },
-): boolean {
-  const line = rest?.[lineOffset - 1] ?? raw;
-  const isRoutine = !isProblem(level);
-  // A log collector may turn each line of a list of settings into a record of its own.
-  const isSetting = lineOffset > 0 ? SETTING.test(line) : isRoutine && !rest && SETTING.test(message);
-  if (isSetting || SETTING_ROW.test(message)) return false;
-  if (isFailure && isRoutine && isInNestedSettings(line, start)) return false;
-  if (matchesAt(SUPPOSED, line, start) || matchesAt(ADVISED, line, start)) return false;
-  const before = line.slice(0, start);
-  if (continues(POSSIBLE_REASONS, before)) return false;
-  const isError = lineOffset === 0 && (level === 'error' || level === 'fatal');
-  if (!isError && continues(DEPRECATION, before)) return false;
-  if (lineOffset === 0 || !LIST_ITEM.test(line)) return true;
-  const heading = rest?.findLast((above, k) => k < lineOffset && /^\S/.test(above) && !LIST_ITEM.test(above));
-  return !POSSIBLE_REASONS.test(heading ?? raw);
+type Reporting = Pick<LogEvent, 'raw' | 'rest' | 'message'> & Partial<Pick<LogEvent, 'level'>>;
+
+/** Whether the phrase at `start` of a line is part of a report. */
+type LineTest = (start: number, isFailure: boolean) => boolean;
+
+/**
+ * Returns the test for each line of a record: 0 is the first line, and k is `rest[k - 1]`. A line is searched once,
+ * however many phrases it has, since minified JSON may have thousands.
+ */
+export function reportsEvent(record: Reporting): (lineOffset: number) => LineTest {
+  if (SETTING_ROW.test(record.message)) return () => () => false;
+  const reasons = once(() => listedReasons(record));
+  return memoize((lineOffset: number): LineTest => {
+    const { raw, rest, message, level } = record;
+    const line = rest?.[lineOffset - 1] ?? raw;
+    const isRoutine = !isProblem(level);
+    // A log collector may turn each line of a list of settings into a record of its own.
+    const isSetting = lineOffset > 0 ? SETTING.test(line) : isRoutine && !rest && SETTING.test(message);
+    if (isSetting || (lineOffset > 0 && LIST_ITEM.test(line) && reasons().has(lineOffset)))
+      return () => false;
+    const isError = lineOffset === 0 && (level === 'error' || level === 'fatal');
+    const asides = [partOf(line, POSSIBLE_REASONS, MESSAGE_END)];
+    if (!isError) asides.push(partOf(line, DEPRECATION, MESSAGE_END));
+    const settings = isRoutine ? partOf(line, NESTED_SETTINGS, MESSAGE_MEMBER) : undefined;
+    return (start, isFailure) =>
+      !(isFailure && isWithin(settings, start)) &&
+      !asides.some((aside) => isWithin(aside, start)) &&
+      !matchesAt(SUPPOSED, line, start) &&
+      !matchesAt(ADVISED, line, start);
+  });
 }
 
-/** Whether a text has some opening words and ends in the message that they belong to. */
-function continues(opening: RegExp, text: string): boolean {
-  const at = text.search(opening);
-  return at >= 0 && !MESSAGE_END.test(text.slice(at));
+/** The text after some opening words, up to the end of the first closing ones. Undefined without the opening words. */
+function partOf(line: string, opening: RegExp, closing: RegExp): TextRange | undefined {
+  const opened = opening.exec(line);
+  if (opened === null) return undefined;
+  const closed = closing.exec(line.slice(opened.index));
+  return {
+    start: opened.index + opened[0].length,
+    end: closed === null ? line.length : opened.index + closed.index + closed[0].length,
+  };
 }
 
-function isInNestedSettings(line: string, start: number): boolean {
-  const at = line.slice(0, start).search(NESTED_SETTINGS);
-  return at >= 0 && !MESSAGE_MEMBER.test(line.slice(at, start));
+function isWithin(part: TextRange | undefined, at: number): boolean {
+  return part !== undefined && at >= part.start && at < part.end;
+}
+
+/** The offsets of the further lines that stand below a heading such as `Possible reasons:`. */
+function listedReasons({ raw, rest = [] }: Reporting): Set<number> {
+  const offsets = new Set<number>();
+  let isBelow = POSSIBLE_REASONS.test(raw);
+  for (const [k, line] of rest.entries()) {
+    if (/^\S/.test(line) && !LIST_ITEM.test(line)) isBelow = POSSIBLE_REASONS.test(line);
+    else if (isBelow) offsets.add(k + 1);
+  }
+  return offsets;
 }

@@ -32,6 +32,9 @@ export class SignalMatcher {
   #record: MatchedRecord = { raw: '', message: '', rest: undefined };
   #text = '';
   #lineOffset = 0;
+  /** What is known of the record and of the line. Each is found out at the first phrase, since most have none. */
+  #reports: ReturnType<typeof reportsEvent> | undefined;
+  #quotedFrom: number | undefined;
   #matches: SignalMatch[] = [];
   readonly #canceled = new Set<Signal>();
   readonly #bad = new Set<Signal>();
@@ -69,6 +72,7 @@ export class SignalMatcher {
     if (isWire(record)) return [];
     const event = record.own === undefined ? record : { ...record, ...record.own };
     this.#record = event;
+    this.#reports = undefined;
     this.#matches = [];
     if (this.#canceled.size > 0) this.#canceled.clear();
     this.#matchLine(event.raw, 0);
@@ -111,6 +115,7 @@ export class SignalMatcher {
 
   #matchLine(text: string, lineOffset: number): void {
     this.#text = text;
+    this.#quotedFrom = undefined;
     this.#lineOffset = lineOffset;
     this.#line.fill(text.slice(0, MAX_SEARCHED_CHARS));
     this.#index.search(this.#line, this.#finder, this.#onFound);
@@ -126,14 +131,16 @@ export class SignalMatcher {
     const end = this.#line.indexOf(this.#finder.end);
     const text = this.#text;
     const isFailure = this.#bad.has(rule.signal);
-    if (isFailure && (isNegated(text, start, end) || isQuotedData(text, start))) return;
+    this.#quotedFrom ??= quotedDataStart(text);
+    if (isFailure && (isNegated(text, start, end) || isQuotedData(text, start, this.#quotedFrom))) return;
     if (isInPath(text, start, end)) return;
     const { level, message } = this.#record;
     // A duration in a quoted field is the program's own measurement.
     const mayQuote =
       isFailure && this.#lineOffset === 0 && isOrdinary(level) && !this.#leastMs.has(rule.signal);
     if (mayQuote && isInQuotation(text, message, start, end)) return;
-    if (!reportsEvent(this.#record, { lineOffset: this.#lineOffset, start, isFailure })) return;
+    this.#reports ??= reportsEvent(this.#record);
+    if (!this.#reports(this.#lineOffset)(start, isFailure)) return;
     const known = this.#known(rule.signal);
     if (known === undefined) {
       const match = { signal: rule.signal, lineOffset: this.#lineOffset, start, end, attrs: {} };

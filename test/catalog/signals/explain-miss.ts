@@ -90,6 +90,6 @@ function matchedSpan(phrase: Phrase, line: string): { start: number; end: number
   const canonical = new CanonicalLine();
   canonical.fill(line);
   const finder = new PhraseFinder(canonical);
-  if (!finder.find(compilePhrase(phrase))) return undefined;
+  if (!finder.findIn(compilePhrase(phrase), 0, canonical.length)) return undefined;
   return { start: canonical.indexOf(finder.start), end: canonical.indexOf(finder.end) };
 }

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { matcherOf, recordOf } from './signals-fixture.ts';
 
 const matcher = matcherOf({ failure: ['out of memory'] });
@@ -33,4 +33,19 @@ it.each([
   '{"config":{"heap":1},"msg":"out of memory"}',
 ])('finds the event in %j', (text) => {
   expect(matcher.match(recordOf(text))).toHaveLength(1);
+});
+
+it('searches a line for its asides once, however many phrases it has', () => {
+  const record = recordOf(JSON.stringify(Array(500).fill({ title: 'out of memory' })));
+  const { exec } = RegExp.prototype;
+  let searchedChars = 0;
+  const spy = vi.spyOn(RegExp.prototype, 'exec').mockImplementation(function (this: RegExp, text) {
+    if (!this.sticky) searchedChars += text.length;
+    return exec.call(this, text);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const matches = matcher.match(record);
+  const searched = searchedChars;
+  expect(matches).toHaveLength(1);
+  expect(searched).toBeLessThan(50 * record.raw.length);
 });

@@ -175,3 +175,19 @@ describe('expandErrorCode', () => {
     expect(expandErrorCode({ raw: message, message, level })).toBeUndefined();
   });
 });
+
+describe('a phrase whose longest words are not its first', () => {
+  const late = matcherOf({ 'peer-unreachable': ['no <peer> ... answered the heartbeat'] });
+  const filler = 'x '.repeat(2_000);
+
+  it('is found at any occurrence of them in a long line', () => {
+    const text = `all answered the heartbeat ${filler} no db-1 has answered the heartbeat ${filler}`;
+    expect(late.match(recordOf(text))).toMatchObject([
+      { start: text.indexOf('no db-1'), attrs: { peer: 'db-1' } },
+    ]);
+  });
+
+  it('is not found if its parts are far apart', () => {
+    expect(late.match(recordOf(`no db-1 ${filler} answered the heartbeat`))).toEqual([]);
+  });
+});
