@@ -19,7 +19,7 @@ import { compareRotations, type Rotation, readRotation } from '../files/rotation
 import { isState } from '../objects/sections.ts';
 import { findCopies } from './copies.ts';
 import type { LogFile } from './event.ts';
-import { isNonLog } from './non-logs.ts';
+import { isDocumentName, isNonLog } from './non-logs.ts';
 import { fileHead } from './parsers/probe/file-ends.ts';
 
 export const DEFAULT_MAX_FILES = 20_000;
@@ -122,7 +122,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   for (const [path, name] of streams) await opener.addStream(path, name);
   if (opener.texts.length > maxFiles) throw tooManyFiles(maxFiles);
 
-  const inputs = dropMetadata(opener.texts, problems);
+  const inputs = dropDocuments(dropMetadata(opener.texts, problems), problems);
   const others = new Map<TextFile, OtherKind>();
   const attached = new Set(inputs.filter(({ named, path }) => !named && SESSION_ATTACHMENT.test(path)));
   for (const { path } of attached)
@@ -310,14 +310,26 @@ function dropNonLogs(
   return texts.filter((file) => {
     signal?.throwIfAborted();
     const isOther = !file.named && isNonLog(file, nameOf(file));
-    if (isOther)
-      problems.addSkipped(
-        'not a log (configuration, notes, code or metrics), skipped unless passed explicitly',
-        file.path,
-        'not a log',
-      );
+    if (isOther) skipNonLog(file, problems);
     return !isOther;
   });
+}
+
+/** Drops documents, unless the caller named them. */
+function dropDocuments(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
+  return texts.filter((file) => {
+    const isDocument = !file.named && isDocumentName(file.path);
+    if (isDocument) skipNonLog(file, problems);
+    return !isDocument;
+  });
+}
+
+function skipNonLog({ path }: TextFile, problems: GroupedWarnings): void {
+  problems.addSkipped(
+    'not a log (configuration, notes, code or metrics), skipped unless passed explicitly',
+    path,
+    'not a log',
+  );
 }
 
 /**

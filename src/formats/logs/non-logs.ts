@@ -1,9 +1,15 @@
 import type { Located } from '../files/content.ts';
 import { fileHead } from './parsers/probe/file-ends.ts';
 
-/** Configuration, notes, code and keys, by extension or by their folder in a support bundle. */
-const NON_LOG_NAME =
-  /\.(?:conf|cfg|cnf|config|ini|toml|ya?ml|properties|env|hcl|tf|service|md|rst|html?|css|[cm]?js|ts|py|rb|go|rs|java|sh|sql|pem|crt|key|prom)$|(?:^|\/)(?:etc|proc|sys)\/|(?:^|\/)(?:README|LICENSE|Dockerfile|Makefile)[^/]{0,20}$/i;
+/** Documents, which may quote any log: `runbook.md`, `CHANGELOG`, `README.txt`. */
+const DOCUMENT_NAME =
+  /\.(?:md|mdx|markdown|rst|adoc|asciidoc|tex|ipynb)$|(?:^|\/)(?:README|LICENSE|CHANGELOG|CONTRIBUTING)(?:\.txt)?$/i;
+/** Configuration, code, pages and keys, by their extension. */
+const SOURCE_NAME =
+  /\.(?:conf|cfg|cnf|config|ini|toml|ya?ml|properties|env|hcl|tf|service|html?|s?css|svg|map|lock|[cm]?[jt]sx?|vue|py|rb|go|rs|java|kts?|scala|gradle|[ch](?:pp)?|cc|cs|php|swift|exs?|erl|lua|proto|sh|ps1|sql|patch|diff|snap|pem|crt|key|prom)$/i;
+/** The same by their name, or by their folder in a project or a support bundle. */
+const SOURCE_PLACE =
+  /(?:^|\/)(?:etc|proc|sys|docs?)\/|(?:^|\/)(?:README|LICENSE|Dockerfile|Makefile)[^/]{0,20}$/i;
 /** Settings and manifests in JSON: `package.json`, `tsconfig.base.json`, `appsettings.json`, `.eslintrc.json`. */
 const SETTINGS_NAME =
   /(?:(?:^|\/)(?:package|composer|\.[\w-]{1,40})|config|settings|manifest|schema|-lock)(?:\.[\w-]{1,40})?\.json[c5]?$/i;
@@ -12,18 +18,27 @@ const DOTFILE_NAME = /(?:^|\/)\.(?:[\w-]{1,40}|env\.[\w.-]{1,40})$/;
 /** The text format of Prometheus. */
 const METRICS = /^# (?:HELP|TYPE) \w/;
 const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
-/** A file is a log if this share of its first lines has a time, whatever its name: `etcd.service`, `mail.example.sh`. */
+/** A time counts within so many characters of a line. Minified code has one somewhere. */
+const MAX_HEADER_CHARS = 1_000;
+/** Despite its name, a file is a log if its first line and this share of the next have a time: `etcd.service`, `mail.example.sh`. */
 const TIMED_SHARE = 0.25;
 
+/** Whether a path is that of a document. Its examples of logs, objects and metrics are not those of any system. */
+export function isDocumentName(path: string): boolean {
+  return DOCUMENT_NAME.test(path.replaceAll('\\', '/'));
+}
+
 /**
- * Whether a text file is not a log. Configuration and notes mention failures that never happened.
+ * Whether a text file is not a log. Configuration and code mention failures that never happened.
  * @param name its path below the folder that holds all files
  */
 export function isNonLog(file: Located, name: string): boolean {
   if (/\.log$/.test(name)) return false;
   const head = fileHead(file);
-  if (![NON_LOG_NAME, SETTINGS_NAME, DOTFILE_NAME].some((pattern) => pattern.test(name)))
+  if (![SOURCE_NAME, SOURCE_PLACE, SETTINGS_NAME, DOTFILE_NAME].some((pattern) => pattern.test(name)))
     return METRICS.test(head);
-  const lines = head.split('\n').filter((line) => line.trim() !== '');
-  return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;
+  // The notes of journalctl, such as `-- Boot 3f2a --`, are no records.
+  const lines = head.split('\n').filter((line) => line.trim() !== '' && !/^-- .* --$/.test(line));
+  const areTimed = lines.map((line) => CLOCK.test(line.slice(0, MAX_HEADER_CHARS)));
+  return areTimed[0] === false || areTimed.filter(Boolean).length < lines.length * TIMED_SHARE;
 }

@@ -6,8 +6,8 @@ const NAME = '[A-Za-zÀ-ſ]{2,14}';
 const FRACTION = String.raw`(?:[.,](\d{1,9})\d{0,20}|:(\d{1,3})(?![\d:]))?`;
 /** `AM`, `pm`, `a.m.` or `p. m.` */
 const MERIDIEM = String.raw`(?:[ \xa0\u202f]?([ap])(?:m|\.[ \xa0\u202f]?m(?:\.|(?!\.)))(?![a-z\d]))?`;
-/** What stands between a date and its time of day, in several languages: `4 mars 2026 à 13:05:06`. */
-const GAP = String.raw`[ ,:_T\t-] {0,3}(?::|-- |(?:at|um|\u00e0|a las?|alle(?: ore)?|\u00e0s|om|kl\.?|klo) )?`;
+/** What stands between a date and its time of day, in several languages: `4 mars 2026 à 13:05:06`. Kibana has `@`. */
+const GAP = String.raw`[ ,:_T\t-] {0,3}(?::|-- |(?:@|at|um|\u00e0|a las?|alle(?: ore)?|\u00e0s|om|kl\.?|klo) )?`;
 /** Dots separate a time in Danish and Finnish. With a fourth number it could be an IP address. */
 const NOT_AN_ADDRESS = String.raw`(?=\d\d?:|(?<=-)|\d\d?\.\d\d\.\d\d(?!\.?\d))`;
 
@@ -41,8 +41,8 @@ const form = (date: string, clock: RegExp = CLOCK_AFTER_DATE): DateForm => ({
 const YEAR_FIRST = form(String.raw`(?<year>\d{4})([-/.])(?<month>\d\d?|${NAME})\.?\2(?<day>\d\d?)`);
 /** `31/Jan`, `31. März`, `31 de mar.` */
 const DAY_AND_NAME = String.raw`(?<day>\d\d?)(?:\. |[-/. ])(?:de )?(?<month>${NAME})\.?`;
-/** `Jan 31`, `Jan  1,`, `Jan-31-` */
-const NAME_AND_DAY = String.raw`(?<month>${NAME})\.?[ /-] ?(?<day>\d\d?)(?!\d)[,/-]? {0,6}`;
+/** `Jan 31`, `Jan  1,`, `Jan-31-`, `January 31st` */
+const NAME_AND_DAY = String.raw`(?<month>${NAME})\.?[ /-] ?(?<day>\d\d?)(?:st|nd|rd|th)?(?!\d)[,/-]? {0,6}`;
 const NAME_DAY_YEAR = form(String.raw`${NAME_AND_DAY}(?<year>\d{4})`);
 
 /** The dates that start with a digit, in the order in which they are tried. */

@@ -4,7 +4,7 @@ import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
 
 /** A date with a year, and a time of day. */
 const DATE_TIME =
-  /^(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/. ](?:\d\d?|[A-Za-z]{3})[-/. ]\d{4}|[A-Za-z]{3,9} \d\d?, \d{4})(?:[T:]|,? (?:@ )?)\d\d?:\d\d[\d:.,]{0,13}(?:\s?[AP]M)?(?: ?[A-Z]{1,5})?(?: ?[+-][\d:]{2,5})?$/;
+  /^(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/. ](?:\d\d?|[A-Za-z]{3})[-/. ]\d{4}|[A-Za-z]{3,9} \d\d?(?:,|st|nd|rd|th) \d{4})(?:[T:]|,? (?:@ )?)\d\d?:\d\d[\d:.,]{0,13}(?:\s?[AP]M)?(?: ?[A-Z]{1,5})?(?: ?[+-][\d:]{2,5})?$/;
 /** An id may be as large as an epoch number, so the name must suggest a time. */
 const EPOCH_NAME = /time|date|epoch|when|[_.](?:at|ts)$/i;
 /** A limit that a record mentions is not the time when it was written. */

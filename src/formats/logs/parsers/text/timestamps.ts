@@ -5,9 +5,9 @@ const WEEKDAY = '(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?';
 /** Distinctive enough to be found directly after another number. */
 const YEAR_FIRST = String.raw`(?:19|20)\d\d[-/.]\d\d?[-/.]\d\d?`;
 const NUMERIC_DATE = String.raw`\d\d?[-/.]\d\d?[-/.]\d{2,4}|20\d{6}|\d\d-\d\d`;
-const NAMED_DATE = String.raw`\d\d?[ /-]${MONTH}(?:[ /-]\d{4}|[/-]\d\d)?|${MONTH} {1,2}\d\d?,?(?: \d{4})?`;
+const NAMED_DATE = String.raw`\d\d?[ /-]${MONTH}(?:[ /-]\d{4}|[/-]\d\d)?|${MONTH} {1,2}\d\d?(?:st|nd|rd|th)?,?(?: \d{4})?`;
 const DATE_BEFORE_CLOCK = new RegExp(
-  String.raw`${WEEKDAY}(?:${YEAR_FIRST}|(?<!\d\.?)(?:${NUMERIC_DATE}|${NAMED_DATE})),?[ T:_-] ?$`,
+  String.raw`${WEEKDAY}(?:${YEAR_FIRST}|(?<!\d\.?)(?:${NUMERIC_DATE}|${NAMED_DATE})),?(?: @)?[ T:_-] ?$`,
 );
 const MAX_DATE_CHARS = 32;
 
