@@ -59,6 +59,10 @@ export const SHAPES = {
   'no header below one': (i) => (i % 50 ? `copied file ${i} of ${i + 97}` : `${iso(i)} INFO sync - run ${i}`),
   container: (i) => `${iso(i)} stdout F ${served(i)}`,
   CSV: (i) => (i ? `${iso(i)},INFO,api,${served(i)}` : 'time,level,service,message'),
+  'CSV with attributes, newest first': (i) =>
+    i
+      ? `${iso(-i)},INFO,web-${i % 8},r${i},${i % 97},"${served(i)}, of 8"`
+      : 'time,level,host,request_id,duration_ms,message',
   'newest first': (i) => `${iso(-i)} INFO api - ${served(i)}`,
 };
 
@@ -66,7 +70,7 @@ export const SHAPES = {
 export function writeShape(parent, name, bytes) {
   const folder = join(parent, name.replaceAll(/\W+/g, '-'));
   mkdirSync(folder, { recursive: true });
-  const file = openSync(join(folder, name === 'CSV' ? 'app.csv' : 'app.log'), 'w');
+  const file = openSync(join(folder, name.startsWith('CSV') ? 'app.csv' : 'app.log'), 'w');
   for (let [i, written] = [0, 0]; written < bytes; i += 100)
     written += writeSync(file, `${lines(100, (k) => SHAPES[name](i + k))}\n`);
   closeSync(file);

@@ -14,6 +14,7 @@ import { judgeReading } from '#formats/logs/misreading';
 import { isPartialCriLine, oversizedWarnings } from '#formats/logs/parsers/envelopes/partial-lines';
 import { type FormatContext, skip } from '#formats/logs/parsers/format';
 import { type LoneRecord, parserState, readAlone } from '#formats/logs/parsers/records/lone-record';
+import { hasLogLines } from '#formats/logs/parsers/tables/columns';
 import { mayStartTrace } from '#formats/logs/parsers/traces/joiner';
 import { documentWarnings, type TimestampWarnings } from '#formats/logs/reading-warnings';
 import { holdsSpan } from '../../spans/readers/span-layout.ts';
@@ -23,6 +24,7 @@ import { ReportMarkup } from '../xml-reports.ts';
 import type { FormOrigin } from './forms.ts';
 import { LineGroups } from './line-groups.ts';
 import { type PipelineOptions, RecordPipeline } from './record-pipeline.ts';
+import { RowShortcuts, type RowSource } from './row-shortcuts.ts';
 import type { LineSource, Shortcuts } from './shortcuts.ts';
 import { TraceFinder } from './trace-finder.ts';
 
@@ -38,9 +40,12 @@ interface Chunk {
   encoding: KnownEncoding;
 }
 
+/** Learning a shortcut takes several parses, which a table with fewer rows would not repay. */
+const MIN_TABLE_LINES = 200;
+
 const scratch = Buffer.alloc(MAX_SCANNED_BYTES);
 
-export class FileScan implements LineSource {
+export class FileScan implements LineSource, RowSource {
   readonly file: TableFile;
   readonly context: FormatContext;
   readonly streamsByHash = new HashMap<number>();
@@ -51,6 +56,8 @@ export class FileScan implements LineSource {
   readonly #groups: LineGroups;
   readonly #decoder = new LineDecoder(MAX_LINE_BYTES);
   readonly #streamsByName = new Map<string, number>();
+  /** Set for a table. Its lines take these shortcuts, and no others. */
+  #rows: RowShortcuts | undefined;
   #trial: FormatContext | undefined;
   /** A hash of the parsers' state. Undefined while no line may take a shortcut. */
   #seed: number | undefined;
@@ -87,10 +94,11 @@ export class FileScan implements LineSource {
     return this.#trial;
   }
 
-  /** Whether the lines so far may give other records in reverse: some lack a header, their times lack a year or a date, or they are rows of a table. */
+  /** Whether the lines so far may give other records in reverse: some lack a header, their times lack a year or a date, or they are rows of data. */
   get dependsOnOrder(): boolean {
-    const { sawYearless, sawDateless } = this.context.time;
-    return this.#hasFurtherLines || sawYearless || sawDateless || this.context.columns !== undefined;
+    const { time, columns } = this.context;
+    const isData = columns !== undefined && !hasLogLines(columns);
+    return this.#hasFurtherLines || time.sawYearless || time.sawDateless || isData;
   }
 
   tryLine(line: string): LoneRecord | undefined {
@@ -152,10 +160,11 @@ export class FileScan implements LineSource {
         end - start < MAX_SCANNED_BYTES &&
         (isClean || isCleanLine(bytes.subarray(start, end))) &&
         !isPartialCriLine(bytes, start, end);
-      const isRead = isScanned && shortcuts.read(bytes, start, end, seed, this);
-      const { isBare } = shortcuts;
+      const reader = this.#rows ?? shortcuts;
+      const isRead = isScanned && reader.read(bytes, start, end, seed, this);
+      const { isBare } = reader;
       let isShort =
-        isRead && shortcuts.form !== undefined && (lastStart < 0 || !isBare || (wasBare && held === 0));
+        isRead && reader.form !== undefined && (lastStart < 0 || !isBare || (wasBare && held === 0));
       if (isShort && (lastStart < 0 || held > 0)) {
         if (held === 0 || !groups.repeat(bytes, offset, lastStart, text, pipeline.joiner.doubts)) {
           if (held > 0) this.#parseBack(chunk, lastStart, line - held - 1, start);
@@ -165,9 +174,9 @@ export class FileScan implements LineSource {
         [lastStart, held] = [-1, 0];
         if (isShort || !isBare) groups.close();
         // Ending the open record uses the scanner, so the line is read again.
-        isShort &&= shortcuts.read(bytes, start, end, seed ?? 0, this);
+        isShort &&= reader.read(bytes, start, end, seed ?? 0, this);
       }
-      const { form, timeMs, stream } = shortcuts;
+      const { form, timeMs, stream } = reader;
       if (isShort && form !== undefined) {
         lastStart = start;
         wasBare = isBare;
@@ -175,7 +184,7 @@ export class FileScan implements LineSource {
         if (shortcuts.learned !== undefined) table.kept.add(table.rows - 1, shortcuts.learned, true);
       } else {
         if (lastStart >= 0 && held === 0 && !wasBare) groups.open();
-        if (!isScanned) groups.close();
+        if (!isScanned || reader !== shortcuts) groups.close();
         if (groups.extend(isRead) && lastStart >= 0) held++;
         else {
           // This line may continue those before it, which must then be parsed too.
@@ -252,8 +261,12 @@ export class FileScan implements LineSource {
     const { context } = this;
     const text = this.#decoder.decode(bytes, start, stop, line, encoding);
     this.file.pipeline.push(text, line, offset + start, encoding !== undefined && !this.#decoder.hasNul);
-    const state =
-      this.file.pipeline.needsAllLines || this.file.pipeline.isHolding ? undefined : parserState(context);
+    const { needsAllLines, isHolding } = this.file.pipeline;
+    const { columns } = context;
+    const isEarly = columns !== undefined && line < MIN_TABLE_LINES;
+    const state = needsAllLines || isHolding || isEarly ? undefined : parserState(context);
+    if (state !== undefined && columns !== undefined)
+      this.#rows ??= new RowShortcuts(columns, this.#table, this, MAX_SCANNED_BYTES);
     if (context.labels?.size !== this.#trial?.labels?.size && context.labels !== undefined)
       this.#trial = undefined;
     if (state === this.#state && context.heading === this.#heading) return;
@@ -270,7 +283,7 @@ export class FileScan implements LineSource {
     // The lines after a batch may have joined its last record.
     const part = event.rest === undefined ? parts.get(event) : undefined;
     parts.delete(event);
-    const form = this.#formOf(event, part === undefined ? 'parsed' : 'batched');
+    const { form } = this.formOf(event, part === undefined ? 'parsed' : 'batched');
     const { timeMs = Number.NaN, line } = event;
     const { rest } = event.own ?? event;
     this.#hasFurtherLines ||= mayJoinOthers(event);
@@ -280,17 +293,26 @@ export class FileScan implements LineSource {
     this.#groups.note(event);
   }
 
+  scanText(text: string): Hash {
+    const { scanner, words } = this.#shortcuts;
+    scanner.scan(scratch, 0, scratch.write(text), 0);
+    words.apply();
+    return scanner.hash;
+  }
+
   /** Scans the text of a parsed record, for its form and its values. */
-  #formOf(event: LogEvent, origin: FormOrigin): Form {
+  formOf(event: LogEvent, origin: FormOrigin = 'parsed'): { form: Form; text: string; hash: Hash } {
     const { scanner, forms, times, words } = this.#shortcuts;
-    const length = scratch.write(scannedText(event));
+    const text = scannedText(event);
+    const length = scratch.write(text);
     scanner.scan(scratch, 0, length, 0);
     if (forms.learnTextMembers(event)) scanner.scan(scratch, 0, length, 0);
     words.apply();
     const { timeMs } = event;
-    return forms.formOf(event, origin, () =>
+    const form = forms.formOf(event, origin, () =>
       timeMs === undefined ? undefined : times.find(timeMs, this.trial.time)[0],
     );
+    return { form, text, hash: scanner.hash };
   }
 
   /** The number of records in each format. */

@@ -22,7 +22,7 @@ const MAX_TIME_BYTES = 64;
 /** A line has its own time among its first slots, unless that is a JSON member. */
 const MAX_HEADER_SLOTS = 16;
 /** Times may differ by rounding, because a fraction is summed in another order. */
-const TOLERANCE_MS = 0.001;
+export const TOLERANCE_MS = 0.001;
 
 export class LineTimes {
   readonly #scanner: LineScanner;

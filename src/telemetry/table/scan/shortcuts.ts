@@ -30,8 +30,9 @@ interface Shortcut {
   variant: Variant;
 }
 
-interface Variant {
-  /** Undefined for a line that is only a part of a record. */
+/** The lines with one hash that agree in their key slots. */
+export interface Variant {
+  /** Undefined for a line that is only a part of a record, or of a row. */
   form: Form | undefined;
   /** Stands for the writer's names without the parts that are in slots. */
   writerPattern: number;
@@ -66,6 +67,7 @@ export class Shortcuts {
   readonly lineHash = new Hash();
   /** What `read` found. A line that is only a part of a record has no form. */
   form: Form | undefined;
+  variant: Variant | undefined;
   timeMs = Number.NaN;
   timePlace: TimePlace | undefined;
   stream = 0;
@@ -77,8 +79,11 @@ export class Shortcuts {
   readonly #layouts = new JsonLayouts(this.scanner, this.times);
   readonly #variants = new HashMap<Variant>();
   readonly #hash = new Hash();
+  readonly #makesForms: boolean;
 
-  constructor(table: Table) {
+  /** @param makesForms false for the messages of rows, whose forms depend on the other cells too */
+  constructor(table: Table, { makesForms = true }: { makesForms?: boolean } = {}) {
+    this.#makesForms = makesForms;
     this.forms = new Forms(table, this.scanner);
   }
 
@@ -96,6 +101,7 @@ export class Shortcuts {
     if (stream === undefined) return this.#learnStream(hash, source);
     this.timeMs = shortcut.time ? this.times.read(shortcut.time, source.context.time) : Number.NaN;
     this.timePlace = shortcut.time;
+    this.variant = variant;
     this.form = variant.form;
     this.stream = stream;
     this.isBare = shortcut.isBare;
@@ -116,14 +122,18 @@ export class Shortcuts {
     const event = this.#parse(source)?.event;
     if (event === undefined) return undefined;
     const count = this.forms.count;
-    const form = this.forms.formOf(event, 'scanned', () => shortcut.time);
-    if (form.id >= count) this.learned = event;
+    const form = this.#formOf(event, shortcut.time);
+    if (form !== undefined && form.id >= count) this.learned = event;
     const variant = { form, writerPattern: this.#writerPattern(event, shortcut.writerSlots) };
     if (this.#variants.size < MAX_CACHED) this.#variants.add(hash, variant);
     // A member that proves to have many values no longer selects a form.
-    if (form.members !== undefined)
+    if (form?.members !== undefined)
       shortcut.keySlots = shortcut.keySlots.filter((slot) => this.#isKeyMember(slot) !== false);
     return variant;
+  }
+
+  #formOf(event: LogEvent, time: TimePlace | undefined): Form | undefined {
+    return this.#makesForms ? this.forms.formOf(event, 'scanned', () => time) : undefined;
   }
 
   /** The first line of each writer still goes to the parsers, since it may confirm a prefix as a name. */
@@ -168,15 +178,17 @@ export class Shortcuts {
       const variant = { form: undefined, writerPattern: this.#writerPattern(event, writerSlots) };
       return { time, isBare, keySlots: NO_SLOTS, writerSlots, variant };
     }
-    const form = this.forms.formOf(event, 'scanned', () => time);
+    const form = this.#formOf(event, time);
     this.learned = event;
-    const slots = form.slots.map(({ index }) => index);
+    const slots =
+      form?.slots.map(({ index }) => index) ??
+      [...Array(count).keys()].filter((slot) => time === undefined || slot < time.first || slot > time.last);
     const writerSlots = this.#writerSlots(event, slots);
     const keySlots = [
       // The scanner itself tells the levels of JSON members apart.
-      ...(form.isPlainJson ? [] : this.#decidingSlots(event, slots, writerSlots, source)),
+      ...(form?.isPlainJson ? [] : this.#decidingSlots(event, slots, writerSlots, source)),
       ...this.#statusSlots(event, slots),
-      ...(form.members === undefined ? [] : slots.filter((slot) => this.#isKeyMember(slot))),
+      ...(form?.members === undefined ? [] : slots.filter((slot) => this.#isKeyMember(slot))),
     ];
     const variant = { form, writerPattern: this.#writerPattern(event, writerSlots) };
     return {

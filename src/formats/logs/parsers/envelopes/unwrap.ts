@@ -115,12 +115,21 @@ function readInner(text: string, outerMs: number | undefined, context: FormatCon
   } else if (outerOffset !== NO_ZONE && time.offset === NO_ZONE && time.ms === record.timeMs)
     minutes = shiftOfLateRecord(record.timeMs, outerMs, outerOffset, context);
   if (minutes === undefined) return record;
-  record.timeMs += minutes * MINUTE_MS;
-  // A time in whole seconds would sort the record before lines that it follows.
-  if (record.timeMs === outerMs - (outerMs % 1_000) && !ZERO_FRACTION.test(text)) record.timeMs = outerMs;
+  record.timeMs = preciseTime(record.timeMs + minutes * MINUTE_MS, outerMs, text);
   time.sawZoneless = sawZoneless;
   if (minutes !== 0 && outerOffset === NO_ZONE) context.envelopesAhead?.add(minutes);
   return record;
+}
+
+/** A time in whole seconds would sort the record before lines that it follows, so it gets the envelope's fraction. */
+function preciseTime(recordMs: number, outerMs: number, text: string): number {
+  return recordMs === outerMs - (outerMs % 1_000) && !ZERO_FRACTION.test(text) ? outerMs : recordMs;
+}
+
+/** The time that `unwrap` gives a text that states `recordMs`. Undefined unless its envelope was stamped at once. */
+export function timeInEnvelope(recordMs: number, outerMs: number, text: string): number | undefined {
+  const minutes = roundToZoneOffset(outerMs - recordMs, MAX_FORWARD_DELAY_MS);
+  return minutes === undefined ? undefined : preciseTime(recordMs + minutes * MINUTE_MS, outerMs, text);
 }
 
 /**

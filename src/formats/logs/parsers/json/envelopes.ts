@@ -223,8 +223,14 @@ function withAttributes(record: LogEvent, attributes: JsonObject): LogEvent {
   const fields = withoutMetadata(attributes);
   if (fields === undefined) return record;
   record.fields = fields;
-  const hasMessage = Object.values(fields).includes(record.message);
-  const line = hasMessage ? fields : { ['message' in fields ? 'msg' : 'message']: record.message, ...fields };
-  record.own = { raw: JSON.stringify(line), rest: undefined, lacksFields: false };
+  record.own = { raw: lineWithFields(record.message, fields), rest: undefined, lacksFields: false };
   return record;
+}
+
+/** The line that a JSON logger would have written for a message and its attributes. */
+export function lineWithFields(message: string, fields: JsonObject): string {
+  const hasMessage = Object.values(fields).includes(message);
+  return JSON.stringify(
+    hasMessage ? fields : { ['message' in fields ? 'msg' : 'message']: message, ...fields },
+  );
 }

@@ -9,6 +9,8 @@ import { readHeading } from '../envelopes/origin.ts';
 import { isContinuation } from '../envelopes/unwrap.ts';
 import type { FormatContext } from '../format.ts';
 import { readLine } from '../registry.ts';
+import { hasLogLines } from '../tables/columns.ts';
+import { recordOfRow } from '../tables/exports.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { mayStartTrace } from '../traces/joiner.ts';
 import { mayBeJsonBody, postgresDetail } from './attachments.ts';
@@ -33,7 +35,8 @@ export function readAlone(raw: string, context: FormatContext): LoneRecord | und
   if (text === '' || ((text.endsWith('=') || text.endsWith('>')) && readHeading(text, { ...context })))
     return undefined;
   Object.assign(context, BEFORE_LINE);
-  const found = readLine(text, context);
+  const { columns } = context;
+  const found = columns === undefined ? readLine(text, context) : recordOfRow(text, columns, context);
   // The first header changes how the lines without one are read, so the joiner must see it.
   const isHeaderless = context.isHeaderless === true;
   const event = isHeaderless ? (found ? undefined : readHeaderless(text)) : found;
@@ -73,11 +76,12 @@ const BEFORE_LINE: Partial<FormatContext> = {
 
 /**
  * What the parsers remember of earlier lines, as far as it changes how they read a line. Undefined if no line can be
- * read alone: in a table or a document, or where lines leave out what they share with the one before.
+ * read alone: in a document or a table without messages, or where lines leave out what they share with the one before.
  */
 export function parserState(context: FormatContext): string | undefined {
   const { columns, margin, isDocument, isReversed, lastLabels, isLabelled, namesService, selfTimed } =
     context;
-  if ((columns ?? margin ?? isDocument ?? isReversed ?? lastLabels) !== undefined) return undefined;
+  if (columns !== undefined && !hasLogLines(columns)) return undefined;
+  if ((margin ?? isDocument ?? isReversed ?? lastLabels) !== undefined) return undefined;
   return `${context.isHeaderless === true} ${context.json} ${isLabelled} ${namesService} ${selfTimed === undefined ? '' : [...selfTimed].join()}`;
 }

@@ -38,6 +38,11 @@ export interface TableHeader {
   secrets: readonly number[];
 }
 
+/** Whether each row is a line of a log in an envelope, as in `time,level,message`. */
+export function hasLogLines({ kind, isRequests }: TableHeader): boolean {
+  return kind === 'export' && isRequests !== true;
+}
+
 /** Names of the message column: first those that log stores use for the whole logged line. */
 const MESSAGE_KEYS = [
   /^(?:raw|line|content|message|log|body|textpayload)$/,

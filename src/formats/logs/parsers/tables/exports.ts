@@ -41,7 +41,7 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
 }
 
 /** Such a number is written in the same way again, so no digit of a version or an id is lost. */
-const isPlainNumber = (value: unknown): boolean =>
+export const isPlainNumber = (value: unknown): boolean =>
   Number.isFinite(Number(value)) && String(Number(value)) === value;
 
 /** The record that a JSON logger would have written for the cells of a row, so that both are analyzed alike. */
@@ -92,11 +92,7 @@ function envelopeOfRow(
   message: number,
   context: FormatContext,
 ): RowEnvelope {
-  const read = (): RowEnvelope => {
-    const labels = rowLabels(cells, header, message);
-    const outer = partsOfEnvelope(labels, context);
-    return { outer, attributes: attributesOfRow(labels, outer) };
-  };
+  const read = (): RowEnvelope => readEnvelope(cells, header, message, context);
   const known = knownEnvelopes.get(header) ?? new Map<string, RowEnvelope>();
   if (known.size >= MAX_KNOWN) return read();
   if (known.size === 0) knownEnvelopes.set(header, known);
@@ -105,6 +101,18 @@ function envelopeOfRow(
     key += i === message || header.times.includes(i) ? '\0' : `${cells[i]?.value}\0`;
   const envelope = known.getOrInsertComputed(key, () => read());
   return envelope;
+}
+
+/** What the columns beside the time and the message say about a row. */
+export function readEnvelope(
+  cells: readonly Cell[],
+  header: TableHeader,
+  message: number,
+  context: FormatContext,
+): RowEnvelope {
+  const labels = rowLabels(cells, header, message);
+  const outer = partsOfEnvelope(labels, context);
+  return { outer, attributes: attributesOfRow(labels, outer) };
 }
 
 /**
@@ -124,7 +132,7 @@ function rowLabels(cells: readonly Cell[], { keys, times }: TableHeader, message
 }
 
 /** Spaces beyond the padding of the other cells are indentation, which marks a stack frame. */
-function rowMessage(cells: readonly Cell[], column: number): string {
+export function rowMessage(cells: readonly Cell[], column: number): string {
   const cell = cells[column];
   if (cell === undefined) return '';
   if (cell.quoting !== 'none' || cell.padding < 2) return cell.value;
@@ -133,19 +141,18 @@ function rowMessage(cells: readonly Cell[], column: number): string {
   return indent < 2 ? cell.value : ' '.repeat(indent) + cell.value;
 }
 
-const TIME_OF_DAY = /^(?:\d\d?:\d\d|\d{6}$)/;
+export const TIME_OF_DAY = /^(?:\d\d?:\d\d|\d{6}$)/;
 /** Spreadsheets may add midnight to a date. */
 const MIDNIGHT = /[T ]00:00(?::00(?:\.0{1,9})?)?Z?$/;
 
 /** The first time column that can be read. A time of day is combined with the `date` column. */
-function timeOfRow(
+export function timeOfRow(
   cells: readonly Cell[],
   { keys, times }: TableHeader,
   context: FormatContext,
 ): number | undefined {
   for (const column of times) {
-    // Kibana writes `Jan 15, 2024 @ 10:30:45.123`.
-    let text = cells[column]?.value.trim().replace(' @ ', ' ') ?? '';
+    let text = cells[column]?.value.trim() ?? '';
     if (TIME_OF_DAY.test(text) && keys[column] !== 'date' && keys.includes('date')) {
       const date = cells[keys.indexOf('date')]?.value.trim().replace(MIDNIGHT, '') ?? '';
       if (date.includes(':')) continue;
