@@ -52,6 +52,8 @@ export interface SeriesOptions extends Pick<ReadMetricsOptions, 'select' | 'keep
 const MAX_SPANS = 400_000;
 /** The share of the time that spans may take while logs are waiting. */
 const EXPORTS_SHARE = 0.6;
+/** The share of the time that reading may take. An analysis takes 40 to 85 % as long as reading its logs. */
+const READING_SHARE = 2 / 3;
 
 /**
  * Calls `use` with the input of a request. The table and the spans are kept between calls. The series depend on the
@@ -182,6 +184,14 @@ export function withShare<Context extends RunContext>(context: Context, share: n
   return deadlineMs === undefined
     ? context
     : { ...context, deadlineMs: nowMs + share * (deadlineMs - nowMs) };
+}
+
+/**
+ * The context for reading an input, which leaves time to analyze what was read.
+ * @param inputs how many are still to be read, with this one
+ */
+export function forReading<Context extends RunContext>(context: Context, inputs: number = 1): Context {
+  return withShare(context, READING_SHARE / inputs);
 }
 
 function spanRequestOf({ requestedId, maxSpans = MAX_SPANS, comparedWith }: SpanOptions): SpanRequest {

@@ -26,6 +26,10 @@ const BEHAVIORS = {
     onProgress(1, 2);
     for (;;);
   },
+  offer(control) {
+    control.offer({ data: { verdict: 'so far' } });
+    BEHAVIORS.spin(control);
+  },
   write: (control, path) =>
     replaceFile(path, async (fd) => {
       writeFileSync(fd, 'half');

@@ -99,6 +99,13 @@ describe('a service in a worker', () => {
     await run('thread');
   });
 
+  it('answers with what a call has offered if it runs far past its deadline', async () => {
+    const { run } = stubService();
+    stopTimers();
+    const control = { deadlineMs: performance.now(), onProgress: () => vi.advanceTimersByTime(60_000) };
+    expect(await run('offer', control)).toMatchObject({ ok: true, answer: { data: { verdict: 'so far' } } });
+  });
+
   it('cancels only one of two calls', async () => {
     const { workers, run, begin } = stubService();
     stopTimers();

@@ -16,7 +16,7 @@ import { compileNodeFrom } from '#telemetry/table/nodes/node-from';
 import { readRequestColumn } from '#telemetry/table/requests/request-column';
 import { RequestCounts } from '#telemetry/table/requests/request-counts';
 import { TableAccess } from '#telemetry/table/table-access';
-import { type Traced, withShare, withTelemetry } from '#telemetry/telemetry';
+import { forReading, type Traced, withShare, withTelemetry } from '#telemetry/telemetry';
 import type { TableContext } from '#telemetry/with-table';
 import { rangeInTable } from '../query/query-source.ts';
 import { isEmpty } from './answer/calm-verdict.ts';
@@ -83,7 +83,7 @@ export async function diagnose(
   // Taken before reading, so that a write during the analysis counts as a change.
   const versions = await fileVersions(paths, context);
   const options = { comparedWith: (earlier ?? healthy)?.run.telemetry, baseline: healthy?.run.telemetry };
-  return withTelemetry(request, context, options, async (telemetry) => {
+  return withTelemetry(request, forReading(context), options, async (telemetry) => {
     const { loaded } = telemetry;
     const { range, warnings } = rangeInTable(requested, loaded, timezone);
     const { sinceMs = -Infinity, untilMs = Infinity } = range;
@@ -95,6 +95,9 @@ export async function diagnose(
       baseline: options.baseline,
       baselineRequests: healthy?.requests,
     };
+    const call = { paths, args, timezone, range, inputs: loaded.inputs, versions };
+    const analyzed = await register(call, context, knownId);
+    context.onRead?.(loaded, analyzed.id);
     const read = await openRun(telemetry, context);
     checkAskedTime(read, question);
     const { run, baseline } = await applyNormals(read, normals, healthy && baselineOf(healthy.run, read));
@@ -118,8 +121,6 @@ export async function diagnose(
       ...(verification && { verification }),
       ...(memories?.length && { memories }),
     };
-    const call = { paths, args, timezone, range, inputs: loaded.inputs, versions };
-    const analyzed = await register(call, context, knownId);
     const identity = {
       id: analyzed.id,
       root: analyzed.root,
@@ -166,7 +167,7 @@ async function readBaseline(
   context: AnalysisContext,
 ): Promise<{ run: Run; requests: RequestCounts }> {
   try {
-    return await withTelemetry(request, context, {}, async (telemetry) => {
+    return await withTelemetry(request, forReading(context, 2), {}, async (telemetry) => {
       const run = await openRun(telemetry, context);
       return { run, requests: new RequestCounts(run.loaded, await readRequestColumn(run.access)) };
     });
@@ -192,7 +193,7 @@ async function readEarlier(
     baselineRequests: undefined,
   };
   try {
-    return await withTelemetry(request, half, { comparedWith }, async (telemetry) => {
+    return await withTelemetry(request, forReading(half), { comparedWith }, async (telemetry) => {
       const { run, baseline } = await applyNormals(await openRun(telemetry, half), normals, undefined);
       const diagnosis = await observe(run, question, baseline);
       // The comparison reads its records again, in the second half of the time.

@@ -21,7 +21,7 @@ import {
 import { MAX_RECORD_CHARS } from '#telemetry/table/quote-record';
 import { describeFold, replicaTrafficOf, withoutFolded } from '#telemetry/table/replica-traffic';
 import { TableAccess } from '#telemetry/table/table-access';
-import { addSeries, type Telemetry, type Traced, withSpans } from '#telemetry/telemetry';
+import { addSeries, forReading, type Telemetry, type Traced, withSpans } from '#telemetry/telemetry';
 import type { TableContext } from '#telemetry/with-table';
 import { FieldCondition } from '../query/field-conditions.ts';
 import { buildAnswer } from './answer.ts';
@@ -52,8 +52,9 @@ export async function findDifferences(
       nodeFrom: args.node_from,
       keepsCopies: conditions === undefined,
     };
+    const reading = forReading(context, given.length - side);
     traced.push(
-      await withSpans(request, context, { comparedWith: traced.at(-1) }, async (input) => input).catch(
+      await withSpans(request, reading, { comparedWith: traced.at(-1) }, async (input) => input).catch(
         (error) => blame(side, error),
       ),
     );

@@ -2,6 +2,7 @@ import type { MessagePort } from 'node:worker_threads';
 import { errorMessage } from '#common/errors';
 import { watchTemporaryFiles } from '#common/safety/output-file';
 import { UserError } from '#common/user-error';
+import { answerOf } from '../tools/call-tool.ts';
 import { type FromWorker, processClockMs, type RunMessage, type ToWorker } from './messages.ts';
 import type { CallControl, Service } from './service.ts';
 
@@ -51,7 +52,10 @@ function controlOf(request: RunMessage, controller: AbortController, send: Send)
   return {
     signal: sharedSignal(controller, canceled),
     ...(wantsProgress && { onProgress }),
-    ...(deadlineMs !== undefined && { deadlineMs: deadlineMs - processClockMs() + performance.now() }),
+    ...(deadlineMs !== undefined && {
+      deadlineMs: deadlineMs - processClockMs() + performance.now(),
+      offer: (result) => send({ type: 'interim', id, output: { ok: true, answer: answerOf(result) } }),
+    }),
   };
 }
 

@@ -19,6 +19,7 @@ export interface RunMessage {
 /** What the worker sends back. A warm-up has no reply. Each call ends with one `result` or `error`, even if it was canceled. */
 export type FromWorker =
   | { type: 'progress'; id: number; done: number; total: number }
+  | { type: 'interim'; id: number; output: OutputOf<'callTool'> }
   | { type: 'result'; id: number; output: OutputOf<RequestName> }
   | { type: 'error'; id: number; message: string; isUserError: boolean }
   | { type: 'temporary-file'; path: string; exists: boolean };

@@ -29,8 +29,8 @@ export type RequestName = keyof ServiceRequests;
 export type InputOf<Name extends RequestName> = ServiceRequests[Name]['input'];
 export type OutputOf<Name extends RequestName> = ServiceRequests[Name]['output'];
 
-/** The cancellation, progress and deadline of one request. */
-export type CallControl = Pick<ToolContext, 'signal' | 'onProgress' | 'deadlineMs'>;
+/** The cancellation, progress, deadline and interim answer of one request. */
+export type CallControl = Pick<ToolContext, 'signal' | 'onProgress' | 'deadlineMs' | 'offer'>;
 
 /** Answers a server's requests, in this thread or in a worker. Independent of the MCP SDK. */
 export interface Service {

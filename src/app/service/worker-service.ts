@@ -27,6 +27,8 @@ interface PendingCall {
   resolve(output: OutputOf<RequestName>): void;
   reject(error: unknown): void;
   isCanceled: boolean;
+  /** What it has offered as its answer in case it is given up. */
+  interim?: OutputOf<RequestName>;
 }
 
 /**
@@ -87,7 +89,7 @@ export class WorkerService implements Service {
     const { promise: output, resolve, reject } = Promise.withResolvers<OutputOf<RequestName>>();
     const call: PendingCall = { request, onProgress, resolve, reject, isCanceled: false };
     const overrunInMs = Math.min((deadlineMs ?? Infinity) + MAX_OVERRUN_MS - performance.now(), MAX_TIMER_MS);
-    const overrun = setTimeout(() => this.#cancel(call, new UserError(OVERRUN)), Math.max(0, overrunInMs));
+    const overrun = setTimeout(() => this.#giveUp(call), Math.max(0, overrunInMs));
     using _canceling = signal && addAbortListener(signal, () => this.#cancel(call, signal.reason));
     this.#held.add(call);
     this.#dispatch();
@@ -115,6 +117,12 @@ export class WorkerService implements Service {
     this.#terminate();
     clearTimeout(this.#grace);
     await Promise.all(this.#exits);
+  }
+
+  /** Stops a call that has run far past its deadline. It fails only if it has offered no answer. */
+  #giveUp(call: PendingCall): void {
+    if (call.interim !== undefined) call.resolve(call.interim);
+    this.#cancel(call, new UserError(OVERRUN));
   }
 
   #cancel(call: PendingCall, reason: unknown): void {
@@ -184,6 +192,10 @@ export class WorkerService implements Service {
     if (call === undefined) return;
     if (message.type === 'progress') {
       if (!call.isCanceled) call.onProgress?.(message.done, message.total);
+      return;
+    }
+    if (message.type === 'interim') {
+      call.interim = message.output;
       return;
     }
     if (message.type === 'result') call.resolve(message.output);

@@ -1,7 +1,7 @@
 import { analyzeLogsToolOutput } from '#analysis/diagnosis/answer-schema';
 import { type AnalyzeArguments, analyzeLogsInput } from '#analysis/diagnosis/arguments';
 import { UserError } from '#common/user-error';
-import { defineTool, toolResult } from './define-tool.ts';
+import { defineTool, type ToolContext, toolResult } from './define-tool.ts';
 import { hasMemories, recallRows } from './recall.ts';
 
 export const analyzeLogsTool = defineTool({
@@ -24,11 +24,29 @@ export const analyzeLogsTool = defineTool({
     const { answer, page, report } = await diagnose(
       await inputPaths(args),
       { ...args, format },
-      { ...context, ...((await hasMemories()) && { recallMemories: recallRows }) },
+      {
+        ...context,
+        ...(await interimAnswer(context)),
+        ...((await hasMemories()) && { recallMemories: recallRows }),
+      },
     );
     return { ...toolResult(answer, report), page: (style) => renderPage(page, style) };
   },
 });
+
+/** Offers a first look at the records, so that a call has an answer whichever stage of the analysis runs late. */
+async function interimAnswer(context: ToolContext): Promise<Pick<ToolContext, 'onRead'>> {
+  const { offer } = context;
+  if (offer === undefined) return {};
+  const { firstLook } = await import('#analysis/query/first-look');
+  return {
+    onRead(loaded, id) {
+      const { verdict, lines } = firstLook(loaded, context);
+      const page = [verdict, ...lines].join('\n');
+      offer({ data: { verdict, analysis_id: id, root: loaded.inputs.root, page }, page: () => page });
+    },
+  };
+}
 
 /** The paths to read; pasted text gets one that follow-up calls can name. */
 async function inputPaths({ paths, text }: AnalyzeArguments): Promise<string[]> {

@@ -8,7 +8,7 @@ import { type MarkdownStyle, PLAIN_STYLE } from '#common/safety/markup';
 import { dropEmpty, mapStrings, sanitize, sanitizeLine } from '#common/safety/safe-output';
 import { truncateText } from '#common/shorten';
 import { UserError } from '#common/user-error';
-import type { ToolContext, ToolSpec } from './define-tool.ts';
+import type { ToolContext, ToolResult, ToolSpec } from './define-tool.ts';
 import { parseInput } from './parse-input.ts';
 
 /** Maximum size of an error message as JSON. With its envelope it stays under 2 KB. */
@@ -38,17 +38,8 @@ export async function callTool<Output extends z.ZodObject>(
 ): Promise<ToolOutcome<z.input<Output>>> {
   try {
     const result = await inProject(context, () => tool.handler(parseInput(tool, args), context));
-    const safe = sanitize(result.data);
-    // `ToolSpec` ties the handler's data to `Output`; it was only masked, and loses only empty values here.
-    const data = dropEmpty(safe) as z.input<Output> | undefined;
-    if (typeof data !== 'object' || data === null) throw new Error(`${tool.name} returned an empty answer`);
-    const styled = mapStrings(data, (text, field) => (ADVICE_FIELD.test(field) ? style.advice(text) : text));
-    // Adjacent fields could spell a tag, so the text is cleaned. Masking it again could remove a shell quote.
-    const text = cleanText(result.page?.(style) ?? renderAnswer(styled, style));
-    return {
-      ok: true,
-      answer: { data, text, ...(result.written !== undefined && { written: result.written }) },
-    };
+    // `ToolSpec` ties the handler's data to `Output`; it is only masked, and loses only empty values.
+    return { ok: true, answer: answerOf(result, style) as ToolAnswer<z.input<Output>> };
   } catch (error) {
     if (error instanceof UserError) return { ok: false, message: safeMessage(style.advice(error.message)) };
     const words = errorMessage(error);
@@ -60,6 +51,16 @@ export async function callTool<Output extends z.ZodObject>(
       unexpected: error,
     };
   }
+}
+
+/** Sanitizes and renders what a handler has found. */
+export function answerOf(result: ToolResult, style: MarkdownStyle = PLAIN_STYLE): ToolAnswer {
+  const data = dropEmpty(sanitize(result.data));
+  if (typeof data !== 'object' || data === null) throw new Error('the answer is empty');
+  const styled = mapStrings(data, (text, field) => (ADVICE_FIELD.test(field) ? style.advice(text) : text));
+  // Adjacent fields could spell a tag, so the text is cleaned. Masking it again could remove a shell quote.
+  const text = cleanText(result.page?.(style) ?? renderAnswer(styled, style));
+  return { data, text, ...(result.written !== undefined && { written: result.written }) };
 }
 
 function safeMessage(message: string): string {

@@ -12,6 +12,8 @@ export interface ToolContext extends AnalysisContext {
   sources?: readonly SourceConfig[];
   /** The systems on which the user allows experiments. */
   systems?: readonly NamedSystem[];
+  /** Takes the answer to give if the call is stopped for running far past its deadline. Absent if nothing stops it. */
+  offer?: (result: ToolResult) => void;
 }
 
 /** What a handler returns. `data` may hold raw log text, which `callTool` sanitizes. */

@@ -34,6 +34,8 @@ export class TableAccess {
   readonly loaded: LoadedTable;
   readonly reader: RecordReader;
   readonly context: RunContext;
+  /** Whether the time ran out during any `forEach`, so that whatever was derived from the rows is partial. */
+  wasCutShort = false;
   readonly #masker = new LineMasker();
 
   constructor(loaded: LoadedTable, context: RunContext) {
@@ -77,6 +79,7 @@ export class TableAccess {
       await takeTurns();
       signal?.throwIfAborted();
     }
+    this.wasCutShort ||= done < count;
     return done;
   }
 

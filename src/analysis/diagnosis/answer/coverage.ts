@@ -21,7 +21,7 @@ const MISREAD_SHARE = 0.1;
 const MAX_NAMES_CHARS = 120;
 
 /** Why the result is partial, as clauses. Empty if it is complete. */
-export function gapsOf({ run, sources, incident, tests }: Judged): string[] {
+export function gapsOf({ run, baseline, sources, incident, tests }: Judged): string[] {
   const reports = run.table.files.flatMap(({ log, report }) =>
     run.aside.files.has(log.name) || tests.reports.has(log.name) ? [] : (report ?? []),
   );
@@ -36,8 +36,9 @@ export function gapsOf({ run, sources, incident, tests }: Judged): string[] {
     ...run.loaded.gaps,
     ...limitsReached(run),
     ...(isMisread ? [`not understood: ${listAndCount(names, 1)}`] : []),
-    ...(run.unjudged > 0
-      ? [`the time ran out before the outcome of ${counted(run.unjudged, 'record')} was read`]
+    ...(run.access.wasCutShort ? ['the time budget ran out before all records were examined'] : []),
+    ...(baseline?.run?.loaded.isUnfinished
+      ? ['the baseline was not read in time; repeat the call to read on']
       : []),
     ...sources.flatMap(({ gaps = [] }) => gaps),
   ];

@@ -23,7 +23,7 @@ import { isAboutPeer } from '../run/form-signals.ts';
 import { recordsOf } from '../run/omitted.ts';
 import { failedCommands, repeatedLogs } from '../run/recordings.ts';
 import type { Run } from '../run/run.ts';
-import { nodesOf } from '../run/run.ts';
+import { endAfter, nodesOf } from '../run/run.ts';
 import { describeCalm } from './calm-verdict.ts';
 import { describeReduction, gapsOf } from './coverage.ts';
 import type { Diagnosis } from './diagnosis.ts';
@@ -271,8 +271,9 @@ function describeRows(diagnosis: Diagnosis, rows: Rows, writer: RowWriter, maxCh
 
 /** `; none in the last 4 min`, if their writers logged for that long without such a record. */
 function describeQuiet(run: Run, rows: Rows): string {
-  const [period, endMs = 0] = [periodOf(run.table, rows), run.period?.endMs];
+  const period = periodOf(run.table, rows);
   if (period === undefined || rows.length < 2 || !run.isWhole || run.omitted.records > 0) return '';
+  const endMs = endAfter(run, rows);
   const quietMs = endMs - period.endMs;
   const wentOn = nodesOf(run, rows).every((node) => endMs - (node.period?.endMs ?? 0) < quietMs / 4);
   const isLong = quietMs >= Math.max(MIN_QUIET_MS, lengthOf(period) / 2);

@@ -2,7 +2,7 @@
 
 import { firstOfEach, tally } from '#common/collections';
 import { timedRows } from '#common/time-order';
-import type { KindLog, NodeLog, Run } from '../run/run.ts';
+import { endAfter, type KindLog, type NodeLog, type Run } from '../run/run.ts';
 import { separateRuns } from '../run/separate-runs.ts';
 import type { ChangeContext } from './behavior.ts';
 
@@ -20,10 +20,8 @@ const ROUTINE_ENDS = 3;
 export function findEarlyEnds({ run, axis, phaseOf }: ChangeContext, nearMs: number): number[][] {
   if (!run.isWhole) return [];
   const distanceOf = ({ period }: NodeLog): number => Math.abs((period?.endMs ?? 0) - nearMs);
-  const early = separateRuns(run).flatMap(({ nodes, period }) =>
-    nodes.filter(
-      (node) => period && endsEarly(run, node, period.endMs, Math.max(MIN_REMAINING_MS, axis.widthMs)),
-    ),
+  const early = separateRuns(run).flatMap((part) =>
+    part.nodes.filter((node) => endsEarly(part, node, Math.max(MIN_REMAINING_MS, axis.widthMs))),
   );
   const lastKindOf = ({ rows }: NodeLog): KindLog => run.kindOf(rows.at(-1) ?? 0);
   const endings = tally(early.map(lastKindOf));
@@ -39,7 +37,8 @@ export function findEarlyEnds({ run, axis, phaseOf }: ChangeContext, nearMs: num
     });
 }
 
-function endsEarly({ table }: Run, { name, rows, period }: NodeLog, endMs: number, minMs: number): boolean {
+function endsEarly(run: Run, { name, rows, period }: NodeLog, minMs: number): boolean {
+  const [{ table }, endMs] = [run, endAfter(run, rows)];
   if (name === undefined || period === undefined || endMs - period.endMs < minMs) return false;
   const times = Array.from(timedRows(table, rows).subarray(-RECENT_RECORDS), (row) => table.timeOf(row));
   const longestMs = Math.max(...times.map((timeMs, i) => timeMs - (times[i - 1] ?? timeMs)));

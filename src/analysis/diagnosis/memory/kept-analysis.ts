@@ -3,6 +3,7 @@
 import type { Severity } from '#catalog/patterns/categories';
 import type { RecalledMemory } from '#common/answer-fields';
 import type { KnownNormal, Recognition, StoredBaseline } from '#formats/logs/templates/fingerprint';
+import type { LoadedTable } from '#telemetry/table/load-table';
 import type { TableContext } from '#telemetry/with-table';
 import type { AnalysisStore, AnalyzedFiles } from '../../query/analysis-store.ts';
 import type { FindingRow } from '../answer-schema.ts';
@@ -38,6 +39,8 @@ export function settle({ recognition, asBaseline }: KeptAnalysis): void {
 
 /** The context of a call that makes or uses analyses. */
 export interface AnalysisContext extends TableContext {
+  /** Called with the records and the id of an analysis, before they are analyzed. */
+  onRead?: (loaded: LoadedTable, id: string) => void;
   analyses: AnalysisStore<KeptAnalysis>;
   /** Whether the process ends after this call, so that nothing need be prepared for later ones. */
   isLastCall?: boolean;

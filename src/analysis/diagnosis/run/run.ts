@@ -1,6 +1,6 @@
 /** The table as the stages of a diagnosis read it: its rows by kind and by node, each in time order. */
 
-import { distinct, memoize } from '#common/collections';
+import { distinct, memoize, memoizeWeakly } from '#common/collections';
 import type { Period } from '#common/interval';
 import type { RunContext } from '#common/run-context';
 import { inTimeOrder, periodOf, type Rows, splitRows, timedRows } from '#common/time-order';
@@ -10,6 +10,7 @@ import { replicaTrafficOf, withoutFolded } from '#telemetry/table/replica-traffi
 import type { Table } from '#telemetry/table/table';
 import { TableAccess } from '#telemetry/table/table-access';
 import { withoutMarkup } from '#telemetry/table/xml-reports';
+import { mayBeZoneGap } from '#telemetry/table/zone-gaps';
 import type { Telemetry } from '#telemetry/telemetry';
 import { Clock } from './clock.ts';
 import { FormSignals } from './form-signals.ts';
@@ -55,8 +56,6 @@ export interface Run {
   readonly variant: Uint32Array;
   /** By that id. */
   readonly rowsByVariant: readonly Rows[];
-  /** How many records have a deciding value that was not read, because the time ran out. */
-  readonly unjudged: number;
   /** Without the folded messages between replicas. */
   readonly kinds: readonly KindLog[];
   readonly nodes: readonly NodeLog[];
@@ -125,7 +124,6 @@ export async function openRun(telemetry: Telemetry, context: RunContext): Promis
     rowsByForm,
     variant: split.column,
     rowsByVariant,
-    unjudged: split.unjudged,
     kinds: kinds.groups.map(unfolded).filter((log) => log.rows.length > 0),
     // A test report is no node.
     nodes: nodes.groups.filter(
@@ -199,17 +197,32 @@ export function writersOf(run: Run, rows: Iterable<number>): string[] {
   return distinct([...streamsOf(run, rows)].flatMap((stream) => run.loaded.nodes.byStream[stream] ?? []));
 }
 
+/** When the logs end, apart from those that may only seem to go on after some rows because of their zone. */
+export function endAfter(run: Run, rows: Rows): number {
+  const { table } = run;
+  const row = timedRows(table, rows).at(-1) ?? 0;
+  return table.timeOf(lastRowsOf(run).find((last) => !mayBeZoneGap(table, row, last)) ?? row);
+}
+
+/** The last record with a time of each node, the latest first. */
+const lastRowsOf = memoizeWeakly(({ table, nodes }: Run): number[] =>
+  nodes
+    .flatMap(({ rows }) => timedRows(table, rows).at(-1) ?? [])
+    .sort((a, b) => table.timeOf(b) - table.timeOf(a)),
+);
+
 /** A series of records is over once it has been absent for this many times its mean wait. */
 const WAITS_UNTIL_OVER = 3;
 const MIN_LASTING_MS = 2_000;
 
 /** Whether some records go on until the end of the logs. Never true of logs that were not read to their end. */
-export function lastsToEnd({ table, period: input, isWhole }: Run, rows: Rows): boolean {
-  const period = periodOf(table, rows);
-  if (!isWhole || period === undefined || input === undefined || rows.length < 3) return false;
+export function lastsToEnd(run: Run, rows: Rows): boolean {
+  const period = periodOf(run.table, rows);
+  if (!run.isWhole || period === undefined || rows.length < 3) return false;
   const lengthMs = period.endMs - period.startMs;
+  const quietMs = endAfter(run, rows) - period.endMs;
   return (
     lengthMs >= MIN_LASTING_MS &&
-    input.endMs - period.endMs <= Math.min(lengthMs / 4, (WAITS_UNTIL_OVER * lengthMs) / (rows.length - 1))
+    quietMs <= Math.min(lengthMs / 4, (WAITS_UNTIL_OVER * lengthMs) / (rows.length - 1))
   );
 }

@@ -41,8 +41,6 @@ export interface SplitForms {
   readonly column: Uint32Array;
   /** By their id. A form without rows has none. */
   readonly variants: readonly (Variant | undefined)[];
-  /** The number of records whose values were not read, because the time ran out. */
-  readonly unjudged: number;
 }
 
 /** A value of a form that decides, and what counts of it. */
@@ -71,8 +69,12 @@ const MAX_FURTHER_LINES = 40;
 /** @throws the reason of the signal when aborted */
 export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[]): Promise<SplitForms> {
   const { table } = access.loaded;
-  const variants: (Variant | undefined)[] = rowsByForm.map(() => undefined);
-  let [column, unjudged] = [table.form, 0];
+  // If the time runs out before a form is read, its level and its message still count.
+  const variants = rowsByForm.map((rows, id): Variant | undefined => {
+    const message = table.forms[id]?.message ?? '';
+    return rows.length === 0 ? undefined : { rows, signals: [], outcomes: [], message, endsInError: false };
+  });
+  let column = table.form;
   const readings = new Map<number, Reading>();
   const known = table.forms.length > FEW_FORMS ? new KnownMessages() : undefined;
   // In the order of the files, so that each part of them is read once.
@@ -92,10 +94,9 @@ export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[
     const rows = rowsByForm[id] ?? new Int32Array();
     const parts = new Parts(access, first);
     const indexes = new Int32Array(rows.length);
-    const visited = await access.forEach({ first: 0, end: rows.length }, (i) => {
+    await access.forEach({ first: 0, end: rows.length }, (i) => {
       indexes[i] = parts.indexOf(rows[i] ?? 0);
     });
-    unjudged += rows.length - visited;
     if (parts.readings.length === 1) continue;
     if (column === table.form) column = table.form.slice(0, table.rows);
     for (const [i, row] of rows.entries()) column[row] = indexes[i] ?? 0;
@@ -106,7 +107,7 @@ export async function splitForms(access: TableAccess, rowsByForm: readonly Rows[
       for (const row of variantRows) column[row] = variant;
     }
   }
-  return { column, variants, unjudged };
+  return { column, variants };
 }
 
 /** The variants of one form while they are found. It is given the rows in their order. */

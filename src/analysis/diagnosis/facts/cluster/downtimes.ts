@@ -4,7 +4,7 @@ import { tally } from '#common/collections';
 import { lengthOf, overlap, type Period, unionOf } from '#common/interval';
 import { rowsWithin } from '#common/time-order';
 import { injectionsOf } from '../../run/injections.ts';
-import type { NodeLog, Run } from '../../run/run.ts';
+import { endAfter, type NodeLog, type Run } from '../../run/run.ts';
 import { EXIT_SIGNALS, failsToStart, type Lifetime, MIN_LOOP } from './lifetimes.ts';
 import type { Loss } from './losses.ts';
 import type { Phases } from './phases.ts';
@@ -121,7 +121,7 @@ function endOf(
   const { node, end, next } = lifetime;
   const row = end?.row ?? next?.start?.row;
   const startMs = end?.timeMs ?? lifetime.period.endMs;
-  const endMs = next?.period.startMs ?? run.period?.endMs ?? startMs;
+  const endMs = next?.period.startMs ?? endAfter(run, lifetime.rows);
   if (row === undefined || (next === undefined && !run.isWhole)) return undefined;
   const loss = missedIn({ startMs, endMs }, next !== undefined);
   if (next === undefined) {

@@ -2,7 +2,8 @@
 
 import { lengthOf, type Period } from '#common/interval';
 import { countBefore, nextPause, rowsWithin } from '#common/time-order';
-import type { Run } from '../../run/run.ts';
+import { mayBeZoneGap } from '#telemetry/table/zone-gaps';
+import { endAfter, type Run } from '../../run/run.ts';
 import type { Lifetime } from './lifetimes.ts';
 import type { Phases } from './phases.ts';
 
@@ -51,7 +52,8 @@ export function findSilences(run: Run, lifetime: Lifetime, phases: Phases): Sile
     const row = rows[at] ?? 0;
     const isFinal = at === rows.length - 1;
     const startMs = table.timeOf(row);
-    const endMs = isFinal ? (isOpen && run.period?.endMs) || startMs : table.timeOf(rows[at + 1] ?? 0);
+    if (isFinal ? !isOpen : mayBeZoneGap(table, row, rows[at + 1] ?? 0)) continue;
+    const endMs = isFinal ? endAfter(run, rows) : table.timeOf(rows[at + 1] ?? 0);
     if (endMs - startMs < MIN_SILENCE_MS || phases.phaseOf(row) !== undefined) continue;
     const period = { startMs, endMs };
     if (run.omitted.between(lifetime.node, period) > 0) continue;
