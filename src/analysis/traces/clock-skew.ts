@@ -5,6 +5,8 @@ import type { SkewRow } from './answer-schema.ts';
 
 /** Smaller offsets are measurement noise. */
 export const TOLERANCE_US = 1000;
+/** A client's span may end a little early: with the SDK for Node.js, a server's span began 3 ms after it, on one clock. */
+const EARLY_END_US = 10_000;
 
 /** How far one clock is ahead of another at least and at most, in microseconds. Infinite where nothing is known. */
 interface OffsetBounds {
@@ -26,8 +28,9 @@ export function offsetBounds(node: SpanNode, parent: SpanNode): OffsetBounds {
   if (child.fromLog || caller.fromLog || Number.isNaN(afterUs)) return { low: -Infinity, high: Infinity };
   const isAnswered =
     caller.kind === 'client' && child.kind === 'server' && !caller.error && caller.durationUs > 0;
+  const answerUs = caller.durationUs + Math.max(EARLY_END_US, roundingOfEnd(parent));
   return {
-    low: isAnswered && !isAsyncChild(node) ? afterUs - caller.durationUs - roundingOfEnd(parent) : -Infinity,
+    low: isAnswered && !isAsyncChild(node) ? afterUs - answerUs : -Infinity,
     high:
       afterUs +
       (child.kind === 'consumer' ? durationUs(node) + roundingOfEnd(node) : roundingOf(child.startUs)),
@@ -62,8 +65,8 @@ export class SkewMeter {
 /** The upper bound is the estimate, since it is off only by the way of the quickest call to its callee. */
 function toSkewRow(key: string, { calls, low, high }: OffsetBounds & { calls: number }): SkewRow {
   const [caller = '', callee = ''] = key.split('\n');
-  // If no one offset explains the late starts, a queue between the two may.
-  const hasLow = low > -Infinity && low <= high;
+  // A queue between the two may explain a single late start, or several that no one offset fits.
+  const hasLow = low > -Infinity && low <= high && (low <= 0 || calls > 1);
   const isProved = high < -TOLERANCE_US || (hasLow && low > TOLERANCE_US);
   return {
     caller,

@@ -32,7 +32,7 @@ describe('clock skew', () => {
       for: 60_000,
     };
     expect(measured([caller, behind])).toEqual([
-      { caller: 'shop', callee: 'db', calls: 1, min_ms: -152, max_ms: -49, skew_ms: -49 },
+      { caller: 'shop', callee: 'db', calls: 1, min_ms: -160, max_ms: -49, skew_ms: -49 },
     ]);
   });
 
@@ -40,7 +40,7 @@ describe('clock skew', () => {
     const first: ShortSpan = { id: 'b', parent: 'a', kind: 'server', service: 'db', at: 30_000, for: 60_000 };
     const second: ShortSpan = { ...first, at: 15_000, for: 90_000 };
     expect(measured([caller, first], [caller, second])).toEqual([
-      { caller: 'shop', callee: 'db', calls: 2, min_ms: -82, max_ms: 6 },
+      { caller: 'shop', callee: 'db', calls: 2, min_ms: -90, max_ms: 6 },
     ]);
   });
 
@@ -62,6 +62,7 @@ describe('clock skew', () => {
     ['work that ends late', [caller, { id: 'b', parent: 'a', service: 'db', at: 10_000, for: 200_000 }]],
     ['work that starts late', [caller, { id: 'b', parent: 'a', service: 'db', at: 2_100_000, for: 10_000 }]],
     ['a server that works on after its answer', [caller, { ...server, at: 90_000, for: 90_000 }]],
+    ['one server that starts after its answer', [caller, { ...server, at: 900_000, for: 9_000 }]],
     ['a consumer that was polling', [caller, { ...server, kind: 'consumer', at: -900_000, for: 950_000 }]],
     [
       'a start in whole seconds',
@@ -95,7 +96,7 @@ describe('clock skew', () => {
   it('is proved by servers that start after their answer, if one offset fits them all', () => {
     const late = (at: number): ShortSpan[] => [caller, { ...server, at, for: 50_000 }];
     expect(skewedServices(measured(late(2_012_500), late(2_015_500), late(2_013_500)))).toEqual([
-      { service: 'db', description: 'its clock is at least 1,903 ms ahead of shop' },
+      { service: 'db', description: 'its clock is at least 1,895 ms ahead of shop' },
     ]);
     expect(measured(late(2_012_500), late(7_012_500))).toEqual([
       { caller: 'shop', callee: 'db', calls: 2, max_ms: 2002.5 },

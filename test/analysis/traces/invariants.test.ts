@@ -72,7 +72,7 @@ describe('clock skew', () => {
     return meter.rows()[0];
   }
 
-  it('is never stated or adjusted if the clocks agree', () => {
+  it('is never stated or adjusted if the clocks agree', async () => {
     const property = fc.property(...anyRun, (...run) => {
       const trees = treesOf(0, ...run);
       expect(measure(trees)).not.toHaveProperty('skew_ms');
@@ -81,22 +81,26 @@ describe('clock skew', () => {
         expect(findAnomalies(tree, new UsualWork(), []).map(({ type }) => type)).not.toContain('clock-skew');
       }
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  it('lies within its bounds, and is found if a call was answered', () => {
+  it('lies within its bounds, and is found if one of several calls was answered', async () => {
     const property = fc.property(upTo(9e6, -9e6), ...anyRun, (skewUs, ...run) => {
       const { min_ms = -Infinity, max_ms = Infinity, skew_ms } = measure(treesOf(skewUs, ...run)) ?? {};
       expect(min_ms).toBeLessThanOrEqual(skewUs / 1000);
       expect(max_ms).toBeGreaterThanOrEqual(skewUs / 1000);
-      if (Math.abs(skewUs) > 3e6 && run[0].some(({ way, wayUs }) => way === 'answered' && wayUs > 500))
+      if (
+        Math.abs(skewUs) > 3e6 &&
+        run[0].length > 1 &&
+        run[0].some(({ way, wayUs }) => way === 'answered' && wayUs > 500)
+      )
         expect(Math.sign(skew_ms ?? 0)).toBe(Math.sign(skewUs));
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 });
 
-it('the critical path never outlasts its trace', () => {
+it('the critical path never outlasts its trace', async () => {
   const anySpan = fc.record({
     parent: fc.nat(),
     link: fc.constantFrom('child', 'child', 'root', 'orphan'),
@@ -119,7 +123,7 @@ it('the critical path never outlasts its trace', () => {
     for (const { saves_ms, critical_ms } of detail.bottlenecks)
       expect(saves_ms).toBeLessThanOrEqual(critical_ms);
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
 describe('repeated calls', () => {
@@ -142,33 +146,33 @@ describe('repeated calls', () => {
   const typesOf = (tree: ReturnType<typeof treeOf>): string[] =>
     findAnomalies(tree, new UsualWork(), []).map(({ type }) => type);
 
-  it('in a row are never called parallel, however their times are rounded', () => {
+  it('in a row are never called parallel, however their times are rounded', async () => {
     const property = fc.property(anyCalls, upTo(2e6), anyExporter, (calls, startUs, exporter) => {
       const types = typesOf(inRow(calls, startUs, exporter));
       if (exporter[0] !== 1e6 && calls.length >= 80) expect(types).toEqual(['n-plus-1']);
       else expect(types).not.toContain('fan-out');
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  it('in a row leave their parent its self time, if their starts are cut to milliseconds', () => {
+  it('in a row leave their parent its self time, if their starts are cut to milliseconds', async () => {
     const property = fc.property(anyCalls, upTo(2e6), (calls, startUs) => {
       const [exact = 0, cut = 0] = [1, 1e3].flatMap((unit) =>
         inRow(calls, startUs, [unit, 1]).roots.map(selfUs),
       );
       expect(Math.abs(cut - exact)).toBeLessThan(2000);
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  it('that start together are called parallel', () => {
+  it('that start together are called parallel', async () => {
     const anyStarts = fc.array(upTo(3000), { minLength: 10, maxLength: 40 });
     const property = fc.property(anyStarts, anyExporter, (starts, exporter) => {
       const calls = starts.map((at, i) => ({ id: `c${i}`, parent: 'a', operation: 'get', at, for: 40_000 }));
       const spans = [{ id: 'a', at: 0, for: 45_000 }, ...calls].map((span) => exported(span, exporter));
       expect(typesOf(treeOf(...spans))).toEqual(['fan-out']);
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 });
 
