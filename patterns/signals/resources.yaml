@@ -527,10 +527,8 @@
     mysql:
       - 'page_cleaner: <n>ms intended loop took <ms>'
       - 'InnoDB: page_cleaner'
-      - 'A long semaphore wait'
       - 'Page cleaner took <ms> to flush'
     mongodb:
-      - 'serverStatus was very slow'
       - 'Slow WT'
     kafka:
       - 'Flushing log took'
@@ -546,7 +544,6 @@
       - 'PERIODIC-COMMIT-LOG-SYNCER'
     hadoop:
       - 'Slow BlockReceiver write data to disk cost:<ms>'
-      - 'Slow BlockReceiver write packet to mirror took <ms>'
       - 'Slow flushOrSync took <ms>'
       - 'Slow manageWriterOsCache took <ms>'
       - 'Slow sync cost: <ms>'
@@ -563,8 +560,6 @@
       - 'Journal fsync took'
     consul:
       - 'raft-boltdb: storing logs took'
-    nats:
-      - 'Internal subscription on <any> took too long'
     yugabyte:
       - 'Time spent Fsync log took a long time: real <s>s'
       - 'Time spent Append to log took a long time'
@@ -596,6 +591,10 @@
       - 'LOG:  checkpoint complete: wrote 946 buffers; write=0.020 s, sync=0.078 s, total=0.117 s'
       - 'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk'
       - '10:00:06 store: fsync latency histogram enabled'
+      - '[7] 2026/11/03 08:00:00.000101 [WRN] Internal subscription on "app.list" took too long: 4m2.1s'
+      - 'WARN datanode.DataNode: Slow BlockReceiver write packet to mirror took 912ms (threshold=300ms)'
+      - '[Warning] InnoDB: A long semaphore wait:'
+      - '{"s":"I","c":"COMMAND","msg":"serverStatus was very slow"}'
       - '2026-12-31 15:48:47 19294 [27]: sanlock daemon started 3.8.5 host 1 io_timeout 2'
 
 - signal: out-of-memory
@@ -1531,6 +1530,7 @@
       - 'duration: <ms> {statement|execute|parse|bind}'
     mysql:
       - '# Query_time: <s>'
+      - 'A long semaphore wait'
     cassandra:
       - 'operations were slow in the last'
     kubernetes:
@@ -1556,6 +1556,7 @@
       - 'latency spike'
     nats:
       - 'Readloop processing time: <ms>'
+      - 'Internal subscription on <any> took too long'
     ceph:
       - 'slow request <s> seconds old'
     tarantool:
@@ -1565,6 +1566,7 @@
     hadoop:
       - 'Slow ReadProcessor read fields took <ms>'
       - 'Slow waitForAckedSeqno took <ms>'
+      - 'Slow BlockReceiver write packet to mirror took <ms>'
       - 'Took <ms> to send a batch of'
     kafka:
       - 'Exceptionally slow controller event <any> took <ms>'

@@ -1,7 +1,7 @@
 /** Turns the diagnoses of an earlier and a later run into what the verification of a fix needs. */
 
 import { distinct } from '#common/collections';
-import { overlap } from '#common/interval';
+import { ALL_TIME, contains, overlap } from '#common/interval';
 import { lackOfDisturbance, recurs } from '#experiments/verdicts/disturbance';
 import { verifyByExperiment } from '#experiments/verdicts/gone';
 import { injectedTrigger } from '#experiments/verdicts/injected-trigger';
@@ -15,9 +15,10 @@ import {
   type Trial,
 } from '#experiments/verdicts/trial';
 import { workloadOf } from '#telemetry/system/names';
+import { itemOf } from '../differences/evidence/line-store.ts';
 import { readEvidence } from '../differences/read-evidence.ts';
 import type { EarlierProblem } from '../differences/verification/problems.ts';
-import { EARLIER, type RowTest, RunPair } from '../differences/verification/run-pair.ts';
+import { EARLIER, LATER, type RowTest, RunPair } from '../differences/verification/run-pair.ts';
 import type { Sign } from '../differences/verification/sign.ts';
 import { type Findings, MIN_REPEATS, verify } from '../differences/verification/verify.ts';
 import { describeObject, isFirm } from '../objects/find-problems.ts';
@@ -31,6 +32,7 @@ import { sideOf } from './comparisons.ts';
 import { problemsIn } from './facts/requests.ts';
 import type { Anomaly } from './facts/work/anomaly.ts';
 import { factsOf } from './observed.ts';
+import { AFTERMATH_MS } from './problems/causes.ts';
 import { disturbanceAt, disturbanceOf, findDisturbances } from './problems/disturbances.ts';
 import type { Judged } from './problems/judge.ts';
 import type { Problem } from './problems/problem.ts';
@@ -89,8 +91,9 @@ async function verifyByLogs(earlier: Judged, later: Judged, after: readonly Tria
     ...(further ? [further] : []),
     ...(!injected && logged && !recurs(logged, shownNow) ? [lackOfDisturbance(logged)] : []),
   ];
-  return verify(new RunPair(evidence, later.question.period), {
-    ...signsOf(earlier, later, isTriggerKnown),
+  const pair = new RunPair(evidence, later.question.period);
+  return verify(pair, {
+    ...signsOf(earlier, later, pair, isTriggerKnown),
     doubts,
     isTriggerKnown,
   });
@@ -107,6 +110,7 @@ function faultedRunsOf({ run }: Judged): FaultedRun[] {
 function signsOf(
   earlier: Judged,
   later: Judged,
+  pair: RunPair,
   isTriggered: boolean,
 ): Omit<Findings, 'doubts' | 'isTriggerKnown'> {
   const { episode } = earlier.incident ?? {};
@@ -121,7 +125,15 @@ function signsOf(
   const [oldFailures = [], newFailures = []] = [earlier, later].map((diagnosis) =>
     failuresOf(diagnosis).filter((fact) => !isTrigger(fact)),
   );
-  const ofFact = (fact: Failure): (EarlierProblem | Sign)[] => problemsOfFact(fact, earlier, later);
+  const isAgain = (old: Failure, now: Failure): boolean =>
+    isSame(old, now) && hasLinesOf(old, now, later, pair);
+  const ofFact = (fact: Failure): (EarlierProblem | Sign)[] =>
+    problemsOfFact(
+      fact,
+      failuresOf(later).find((other) => isAgain(fact, other)),
+      earlier,
+      later,
+    );
   const failedTest = ({ log }: Change): RowTest | undefined =>
     log.decidedBy && ((row, side) => (side === EARLIER ? earlier : later).run.hasBadValue(row));
   const ofChange = (change: Change): EarlierProblem => ({
@@ -174,7 +186,7 @@ function signsOf(
       })),
     failures: newFailures
       .filter((fact) => topicOf(fact) !== 'metrics' || earlier.sources.some(({ counts }) => counts?.series))
-      .filter((fact) => !oldFailures.some((old) => isSame(old, fact)))
+      .filter((fact) => !oldFailures.some((old) => isAgain(old, fact)))
       .map((fact) => describeFact(later.run, fact).sentence),
   };
 }
@@ -199,6 +211,18 @@ function isSame(old: Failure, now: Failure): boolean {
       now.type === 'object' && old.nodes.some((name) => now.nodes.map(workloadOf).includes(workloadOf(name)))
     );
   return topicOf(old) === topicOf(now) && subjectOf(old) === subjectOf(now);
+}
+
+/** Whether a later failure of a cluster has a line that the earlier one had too. A reset connection is no partition again. */
+function hasLinesOf({ period = ALL_TIME }: Failure, now: Failure, later: Judged, pair: RunPair): boolean {
+  const rows = partsOf(later.problems)
+    .flatMap(({ fact, evidence }) => (fact === now && CLUSTER_TOPICS.includes(topicOf(now)) ? evidence : []))
+    .filter((row) => typeof row === 'number');
+  const times = rows.flatMap((row) => pair.timesOf(pair.linesLike(itemOf(row, LATER)), EARLIER));
+  return (
+    rows.length === 0 ||
+    times.some((timeMs) => Number.isNaN(timeMs) || contains(period, timeMs, AFTERMATH_MS))
+  );
 }
 
 /** Which requests went wrong, and how. */
@@ -239,11 +263,16 @@ function lastingRise({ shifts, incident }: Judged): EarlierProblem[] {
     : [];
 }
 
-function problemsOfFact(fact: Failure, earlier: Judged, later: Judged): (EarlierProblem | Sign)[] {
+/** @param again the same failure in the later run */
+function problemsOfFact(
+  fact: Failure,
+  again: Failure | undefined,
+  earlier: Judged,
+  later: Judged,
+): (EarlierProblem | Sign)[] {
   const { type, nodes, period } = fact;
   const { sentence: what, row: text } = describeFact(earlier.run, fact);
   if (type === 'object') return objectSigns(earlier, later);
-  const again = failuresOf(later).find((other) => isSame(fact, other));
   const sign = (outcome: Sign['outcome'], after: string): Sign[] => [
     { what, before: 'found', after, outcome, sentence: again ? after : `${after}. Before: ${what}` },
   ];

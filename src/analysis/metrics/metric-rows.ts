@@ -54,7 +54,7 @@ export function anomalyRows(
         change === 'gap'
           ? readGap(anomaly, byService.get(serviceOf(series)) ?? [])
           : read(anomaly, reachOf(anomaly));
-      const isFromStart = start <= (times[0] ?? 0) && change !== 'trend';
+      const isFromStart = start <= (times[0] ?? 0) && change !== 'trend' && change !== 'spike';
       // What is high at first and then settles is warming up.
       if (!reading || (isFromStart && end !== undefined)) return [];
       const kept =

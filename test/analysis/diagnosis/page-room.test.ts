@@ -121,7 +121,7 @@ describe('a limit', () => {
   });
 
   it('on different lines is not mentioned below it', async () => {
-    expect((await diagnoseFiles(users('bye'))).verdict).toMatch(ALL_CLEAR);
+    expect((await diagnoseFiles(users('bye'))).verdict).toMatch(/^Undecided: in 300 records, no errors/);
   });
 
   it.each([

@@ -316,14 +316,14 @@ describe('words of failure that report none', () => {
     'link to db: refused',
   ])('keeps "%s"', async (message) => expect(await pageOf(among(message))).not.toMatch(/^No failure/));
 
-  it('ignores a command that Redis echoes', () =>
-    expectNothing(
-      Array.from(
-        { length: 80 },
-        (_, s) =>
-          `${1799183000 + s}.000100 [0 10.0.0.1:4000] ${s < 60 ? '"GET" "a"' : '"SET" "a" "task failed"'}\n`,
-      ).join(''),
-    ));
+  it('ignores a command that Redis echoes', async () => {
+    const commands = Array.from(
+      { length: 80 },
+      (_, s) =>
+        `${1799183000 + s}.000100 [0 10.0.0.1:4000] ${s < 60 ? '"GET" "a"' : '"SET" "a" "task failed"'}\n`,
+    );
+    expect(await pageOf(commands.join(''))).toMatch(/^Undecided: in 80 records, no errors or warnings/);
+  });
 });
 
 describe('a duration', () => {

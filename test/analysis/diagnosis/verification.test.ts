@@ -44,7 +44,11 @@ describe('an error in a step with an id', () => {
   it.each([
     ['still there', 'came 100 times', broken],
     ['still there', 'came 100 times', orders({ error: 'INFO payment failed for order' })],
-    ['still there', 'a new error took its place', orders({ error: 'ERROR could not charge order' })],
+    [
+      'not exercised',
+      'a new failure may hide the earlier one',
+      orders({ error: 'ERROR could not charge order' }),
+    ],
     ['still there', 'came 3 times', orders({ error: PAYMENT, seconds: 205 })],
     ['reduced', 'came 5 times', orders({ error: PAYMENT, oneIn: 40 })],
     ['not exercised', 'ran 150 times, and it takes 206', orders({ seconds: 150 })],
@@ -87,7 +91,7 @@ describe('an error in a step with an id', () => {
     const before = once('ERROR payment failed', 400);
     expect((await compare(before, once(''))).outcome).toBe('not seen again');
     expect((await compare(before, once('ERROR could not charge'))).verdict).toMatch(
-      /^Not exercised: a new error is about as rare/,
+      /^Not exercised: a new failure may hide the earlier one/,
     );
   });
 
@@ -216,8 +220,8 @@ describe('bad requests', () => {
     ['not seen again', 'ERROR could not refresh the list of countries', 1],
     ['not seen again', 'ERROR TypeError: cannot read properties of undefined', 1],
     ['not seen again', 'ERROR mail to the admin bounced', 2],
-    ['still there', 'ERROR mail to the admin bounced', 30],
-    ['still there', 'FATAL the ledger is lost', 1],
+    ['not exercised', 'ERROR mail to the admin bounced', 30],
+    ['not exercised', 'FATAL the ledger is lost', 1],
   ])('are %s beside "%s", %i times', async (outcome, error, times) => {
     const errors = logOf(600, (s) => s >= 400 && s < 400 + times && error);
     const lines = (requests(() => OK)['api.log'] + errors).split('\n').filter(Boolean).sort();
@@ -314,6 +318,15 @@ describe('a node that was lost', () => {
     ['not exercised', cluster(ALL, false, 150)],
   ])('is %s', async (outcome, after) => {
     expect((await compare(cluster(ALL, true), after)).outcome).toBe(outcome);
+  });
+
+  it('is not still there if other lines report the loss of a node', async () => {
+    const reworded = Object.entries(cluster(ALL, true)).map(([name, text]) => [
+      name,
+      text.replaceAll('peer db-3 is unreachable: heartbeat timed out', 'dial db-3: connection refused'),
+    ]);
+    const { verdict } = await compare(cluster(ALL, true), Object.fromEntries(reworded));
+    expect(verdict).toMatch(/^Not exercised: a new failure may hide the earlier one: .*refused/);
   });
 });
 

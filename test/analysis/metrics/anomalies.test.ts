@@ -13,6 +13,41 @@ const anomaliesOf = async (name, values, request?, fields?) =>
 
 const tooth = (i) => 200 + 10 * (i % 20);
 
+describe('the first points of a series', () => {
+  it.each([
+    [0, 0],
+    [0, 1],
+    [0, 2],
+    [1, 1],
+    [1, 2],
+    [1, 4],
+    [2, 2],
+    [2, 3],
+  ])('have a spike from point %i to point %i', async (first, last) => {
+    for (const length of [40, 200]) {
+      const values = noisy((i) => (i >= first && i <= last ? 900 : 10), 1, length);
+      expect(await anomaliesOf('latency_ms', values)).toMatchObject([
+        { change: 'spike', start: isoOf(first), end: isoOf(last) },
+      ]);
+    }
+  });
+
+  it.each([
+    ['begin at zero', (i) => (i === 0 ? 0 : 10)],
+    ['have the first of its regular peaks', (i) => (i % 20 === 1 ? 900 : 10)],
+  ])('have no anomaly if they %s', async (_, levelAt) => {
+    expect(await anomaliesOf('latency_ms', noisy(levelAt))).toEqual([]);
+  });
+
+  it.each([
+    ['step', (i) => (i < 120 ? 10 : 50)],
+    ['trend', (i) => 100 + i],
+  ])('do not hide a later %s', async (change, levelAt) => {
+    const values = noisy((i) => (i === 1 ? 9_000 : levelAt(i)));
+    expect(await anomaliesOf('heap_bytes', values)).toMatchObject([{ change }]);
+  });
+});
+
 describe('changes', () => {
   it.each([
     [

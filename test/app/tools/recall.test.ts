@@ -163,7 +163,7 @@ describe('expected lines', () => {
     expect(answer.steady).toEqual([
       expect.stringMatching(new RegExp(`20x .expected by ${id}. error: IMG-77`)),
     ]);
-    expect(answer.verdict).toMatch(new RegExp(`^No incident.* 20 lines expected by ${id}`));
+    expect(answer.verdict).toMatch(new RegExp(`^Undecided: .* 20 lines expected by ${id}`));
     expect([answer.episodes, answer.findings, answer.memories]).toEqual([undefined, undefined, undefined]);
   });
 

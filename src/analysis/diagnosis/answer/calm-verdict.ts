@@ -2,12 +2,14 @@
 
 import { distinct, maxBy } from '#common/collections';
 import { sum, sumBy } from '#common/counting';
+import { grouped } from '#common/format-numbers';
 import { contains } from '#common/interval';
 import { counted, plural } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
-import { periodOf } from '#common/time-order';
+import { periodOf, timedRows } from '#common/time-order';
+import { findRisingValue } from '#telemetry/table/rising-value';
 import type { Behavior, Change } from '../changes/change.ts';
-import { byStart, isBackground, isComplaint, isError } from '../changes/change.ts';
+import { byStart, isBackground, isComplaint, isFailure } from '../changes/change.ts';
 import type { Shift } from '../changes/shifts.ts';
 import { isLastingRise, valueWithUnit } from '../changes/shifts.ts';
 import { untilLastRise } from '../changes/totals.ts';
@@ -17,9 +19,11 @@ import { AFTERMATH_MS } from '../problems/causes.ts';
 import type { Judged } from '../problems/judge.ts';
 import { askedRows, describeAskedTime } from '../run/asked-time.ts';
 import { COMPLAINT } from '../run/error-score.ts';
+import { isPhase } from '../run/observations.ts';
 import { recordsOf } from '../run/omitted.ts';
 import type { Run } from '../run/run.ts';
-import { blindSpotOf, countsOf, describeAmount } from './coverage.ts';
+import { blindSpotOf, lackOfEvidence } from './blind-spots.ts';
+import { countsOf, describeAmount } from './coverage.ts';
 import type { RowWriter } from './row-writer.ts';
 import { describeFact, sectionOf } from './sentences/describe-fact.ts';
 import { describeShare } from './sentences/spread.ts';
@@ -58,12 +62,20 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   if (isDoubtful) return [`Nothing stands out in the ${amount} that could be read`];
   const change = run.rows.length === 0 && metrics.doubtful && describeFact(run, metrics.doubtful).row;
   const blindSpot =
-    blindSpotOf(judged) ?? (change && `the metrics do not tell whether this did harm: ${change}`);
+    blindSpotOf(judged) ??
+    (change &&
+      `the metrics do not tell whether this did harm: ${change}. Add the logs or spans of that time`);
   if (blindSpot) return [`Undecided: no error stands out in ${amount}, but ${blindSpot}`];
-  if (isEmpty(judged)) return [`Undecided: the input has no records ${describeAskedTime(question)}`.trim()];
+  if (isEmpty(judged))
+    return [
+      `Undecided: the input has no records ${describeAskedTime(question)}`.trim(),
+      'Pass files that cover the time of the problem',
+    ];
   const complaints = complaintsOf(judged);
+  const begun = describeRisingValue(run, complaints);
+  if (begun !== undefined) return [begun];
   const [excused = [], steady = []] = [true, false].map((isExcused) =>
-    complaints.filter((complaint) => isError(complaint) && complaint.behavior in EXCUSES === isExcused),
+    complaints.filter((complaint) => isFailure(complaint) && complaint.behavior in EXCUSES === isExcused),
   );
   const { failedSpans = 0 } = countsOf(judged);
   const { areFailuresUsual, rejectedSpans } = judged.requests;
@@ -72,11 +84,14 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
     rejectedSpans > 0
       ? [`${counted(rejectedSpans, 'span has', 'spans have')} a 4xx status or its gRPC equal`]
       : [];
+  const allClear = (words: string, told: string): string => {
+    const lack = lackOfEvidence(judged);
+    return lack === undefined
+      ? `${words} in ${amount}${told && `: ${told}`}`
+      : `Undecided: in ${amount}, ${told || 'nothing stands out'}. But ${lack}`;
+  };
   if (complaints.length + failedSpans + notable.length === 0)
-    return [
-      `No failure found in ${amount}${run.rows.length > 0 ? ': no errors or warnings' : ''}`,
-      ...rejections,
-    ];
+    return [allClear('No failure found', run.rows.length > 0 ? 'no errors or warnings' : ''), ...rejections];
   const records = (listed: readonly Change[]): number => sumBy(listed, ({ rows }) => recordsOf(run, rows));
   const errors = (listed: readonly Change[]): string =>
     `${counted(records(listed), 'error')} ${plural(records(listed), 'occurs', 'occur')}`;
@@ -99,12 +114,14 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
     run.rows.length > 0 &&
       describeWarnings(
         run,
-        complaints.filter((complaint) => !isError(complaint)),
+        complaints.filter((complaint) => !isFailure(complaint)),
       ),
   ];
   const told = clauses.filter(Boolean).join('; ');
   return [
-    `${chief || (failedSpans > 0 && !areFailuresUsual) ? 'No change' : 'No incident'} in ${amount}${told && `: ${told}`}`,
+    chief || (failedSpans > 0 && !areFailuresUsual)
+      ? `No change in ${amount}: ${told}`
+      : allClear('No incident', told),
     ...notable.map((fact) => `Unusual: ${describeFact(run, fact).sentence}`),
   ];
 }
@@ -131,6 +148,18 @@ function complaintsOf({ run, question, changes, tests }: Judged): Change[] {
       ? { behavior, log, rows, period: periodOf(run.table, rows) }
       : [];
   });
+}
+
+/** An error may keep its rate although one user, host or code has begun to get it. */
+function describeRisingValue(run: Run, complaints: readonly Change[]): string | undefined {
+  const [rising] = complaints
+    .values()
+    .filter((complaint) => isFailure(complaint) && !isPhase(complaint.behavior) && run.omitted.records === 0)
+    .flatMap(({ rows }) => [findRisingValue(run.access, timedRows(run.table, rows)) ?? []].flat());
+  if (rising === undefined) return undefined;
+  const { text, rows, period, earlier } = rising;
+  const value = text === undefined ? 'it' : `"${quoteLine(text, SHORT_QUOTE_CHARS)}"`;
+  return `One value has begun to fail: ${value} is in ${counted(rows.length, 'line')} like ${quoted(run, rows[0] ?? 0, SHORT_QUOTE_CHARS)} ${run.clock.during(period)}, and in ${grouped(earlier.having)} of the ${grouped(earlier.all)} before`;
 }
 
 function describeWarnings(run: Run, warnings: readonly Change[]): string {

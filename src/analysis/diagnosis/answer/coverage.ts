@@ -139,24 +139,3 @@ export function notesOf(diagnosis: Judged): string[] {
   // Plain lines were all read, and so only matter to an all-clear.
   return warningsOf(diagnosis, diagnosis.incident ? ['assumed-zone', 'plain-lines'] : ['assumed-zone']);
 }
-
-/** Why the absence of errors says little, as a clause. Undefined for ordinary logs. */
-export function blindSpotOf({ run, sources, tests }: Judged): string | undefined {
-  const half = run.rows.length / 2;
-  if (half === 0) return sources.find(({ blindSpot }) => blindSpot)?.blindSpot;
-  // A hang or a dropped packet logs nothing, so quiet logs do not make up for a snapshot that could hide one.
-  const ofState = sources.find(({ counts }) => counts?.dumps || counts?.objects)?.blindSpot;
-  if (ofState !== undefined) return ofState;
-  if (sources.some(({ counts = {} }) => (counts.spans ?? 0) + (counts.series ?? 0) > half)) return undefined;
-  const hasTotals = tests.facts.every((fact) => fact.type === 'test-totals' && fact.isComplete);
-  if (hasTotals && run.table.files.every(({ log }) => tests.files.has(log.name))) return undefined;
-  if (!run.isTimed) return 'most records have no time, so no change can be seen in them';
-  const isData = (rows: Rows): boolean => {
-    const { members, level, status } = run.table.formOf(rows[0] ?? 0);
-    return members !== undefined && level === undefined && status === undefined;
-  };
-  const data = sumBy(run.rowsByForm, (rows) => (rows.length > 0 && isData(rows) ? rows.length : 0));
-  return data > half
-    ? 'most records have neither a level nor a message, so a failure may not show as one'
-    : undefined;
-}

@@ -12,6 +12,7 @@ import { isMeasure } from '../changes/shifts.ts';
 import { factsOf } from '../observed.ts';
 import { isPhase } from '../run/observations.ts';
 import type { Run } from '../run/run.ts';
+import { lackOfEvidence } from './blind-spots.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
@@ -42,7 +43,7 @@ interface RecordRows {
 }
 
 export function recordRows(diagnosis: Diagnosis, writer: RowWriter): RecordRows {
-  const { run, changes, interest, incident, question } = diagnosis;
+  const { run, changes, interest, incident } = diagnosis;
   // The section Tests tells these. A record with further lines may say more.
   const untold = changes.filter(
     (change) => run.table.formOf(firstRow(change)).hasRest || !change.rows.every(diagnosis.tests.isOfRunner),
@@ -67,13 +68,11 @@ export function recordRows(diagnosis: Diagnosis, writer: RowWriter): RecordRows 
 
   const precursors = ofEachNodeFirst(run, diagnosis.precursors).slice(0, MOST.precursors);
   const told = new Set(precursors.map((precursor) => run.kindOf(firstRow(precursor))));
+  const isOpen = incident !== undefined || !run.isTimed || lackOfEvidence(diagnosis) !== undefined;
   const isWorthTelling = ({ behavior, log }: Change): boolean => {
     if (told.has(log)) return false;
     const isChange = behavior === 'new' || behavior === 'surge' || (behavior === 'untimed' && !run.isTimed);
-    return (
-      interest.fit(log) > 0 ||
-      (isChange && (incident !== undefined || question.symptom !== '' || !run.isTimed))
-    );
+    return interest.fit(log) > 0 || (isChange && isOpen);
   };
   const folds = foldBanners(
     diagnosis,

@@ -104,7 +104,8 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   if (surge !== undefined) return ['surge', surge];
   if (expected > 0) return ['surge'];
   if (!spans) return [atFirst];
-  return [log.isFailedWork || (log.errorScore >= ERROR && context.fit(log) > 0) ? 'failing' : 'steady'];
+  const isAsked = (log.errorScore >= ERROR || log.isBareFailure) && context.fit(log) > 0;
+  return [log.isFailedWork || isAsked ? 'failing' : 'steady'];
 }
 
 /**

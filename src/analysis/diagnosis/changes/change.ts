@@ -35,6 +35,11 @@ export function isError({ log }: Change): boolean {
   return log.errorScore >= ERROR;
 }
 
+/** An error, or a line with a time and no level that is worded as a failure. Without a time it may be of a start-up. */
+export function isFailure({ log, period }: Pick<Change, 'log' | 'period'>): boolean {
+  return log.errorScore >= ERROR || (log.isBareFailure === true && period !== undefined);
+}
+
 export function firstRow({ rows }: Pick<Change, 'rows'>): number {
   return rows[0] ?? 0;
 }

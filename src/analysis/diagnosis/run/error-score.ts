@@ -32,6 +32,8 @@ export interface Rating {
   readonly isKnownProblem: boolean;
   /** Whether it says that a request, a job, a test or a command failed, or that something crashes or restarts. */
   readonly isFailedWork: boolean;
+  /** Whether it has no level and is worded as a failure. It counts as an error, but ranks below one that has the level. */
+  readonly isBareFailure?: boolean | undefined;
 }
 
 const workWording = once(() => new RegExp(`\\b(?:${loadCatalog().words.work.join('|')})`, 'i'));
@@ -96,6 +98,7 @@ export function rateLine(
     errorScore: isSerious ? Math.max(errorScore, COMPLAINT) : errorScore,
     isKnownProblem,
     isFailedWork,
+    isBareFailure: isWorded && (level ?? status) === undefined,
   };
 }
 

@@ -56,5 +56,6 @@ export function withInnerFailure(
     ...lineRating,
     errorScore: Math.max(COMPLAINT, lineRating.errorScore, rating.errorScore),
     isFailedWork: lineRating.isFailedWork || rating.isFailedWork,
+    isBareFailure: lineRating.isBareFailure || rating.isBareFailure,
   };
 }

@@ -53,13 +53,15 @@ export function verify(pair: RunPair, findings: Findings): Verification {
   const successors = grown.filter(({ isSuccessor }) => isSuccessor);
   const [successor] = successors.map(({ what, before, after }) => `${what} came ${after}, before ${before}`);
   const errors = sumBy(successors, ({ count }) => count);
-  const isStray = errors < MIN_REPEATS && !successors.some(({ isFatal }) => isFatal);
+  const isStray =
+    errors < MIN_REPEATS &&
+    !successors.some(({ isFatal }) => isFatal) &&
+    main.every(({ count = Infinity }) => count >= MIN_FACTOR * errors);
+  // A new failure may be the old one in other words, or keep the work from reaching it. It is no sign of either.
   const replacement = (isStray ? undefined : successor) ?? failures[0]?.what;
-  const isAsRare = main.some(({ count = Infinity }) => count < MIN_FACTOR * errors);
   const doubt =
-    findings.doubts[0] ??
-    (isAsRare ? `a new error is about as rare as the fault, and may be the same: ${successor}` : undefined);
-  const { outcome: decided, sign, reason } = decide(main, further, replacement, doubt);
+    findings.doubts[0] ?? (replacement && `a new failure may hide the earlier one: ${replacement}`);
+  const { outcome: decided, sign, reason } = decide(main, further, doubt);
   const signs = firstOfEach(distinct(sign ? [sign] : [], main, further.filter(isLeft)), ({ what }) => what);
   const plain = ({ what, before, after }: BeforeAndAfter): BeforeAndAfter => ({ what, before, after });
   const isUnproved = decided === 'gone' && !findings.isTriggerKnown;
@@ -80,7 +82,6 @@ function isLeft({ outcome }: Sign): boolean {
 function decide(
   main: readonly Sign[],
   further: readonly Sign[],
-  replacement: string | undefined,
   doubt: string | undefined,
 ): { outcome: Outcome; sign?: Sign; reason?: string } {
   const [first] = main;
@@ -92,9 +93,7 @@ function decide(
     [...main, ...further].find(isLeft),
   ];
   if (left) return { outcome: 'still there', sign: left };
-  if (rest && (untested || doubt || replacement)) return { outcome: 'still there', sign: rest };
-  if (replacement)
-    return { outcome: 'still there', sign: first, reason: `a new error took its place: ${replacement}` };
+  if (rest && (untested || doubt)) return { outcome: 'still there', sign: rest };
   if (rest && first.outcome === 'gone')
     return { outcome: 'reduced', sign: first, reason: `${first.sentence}. But ${rest.sentence}` };
   if (rest) return { outcome: 'reduced', sign: rest };

@@ -107,7 +107,10 @@ export function findLevelChange(subject: Subject, tried: number): Anomaly | unde
   const sawtooth = findSawtooth(history);
   if (sawtooth && !(reference && findSawtooth(reference)))
     return fromSawtooth(subject, history, sawtooth, sensitivity) ?? thinnedSpike(subject, sensitivity);
-  const found = findShift(subject, window.values, baseline?.values, sensitivity);
+  const shift = findShift(subject, window.values, baseline?.values, sensitivity);
+  const early = earlySpike(subject, sensitivity);
+  // The return from a spike at the start looks like a step.
+  const found = early && shift && countBelow(window.times, shift.start) < HEAD_POINTS ? undefined : shift;
 
   const saturation = findSaturation(signal, window, baseline?.values);
   if (saturation !== undefined) {
@@ -119,7 +122,7 @@ export function findLevelChange(subject: Subject, tried: number): Anomaly | unde
   const main =
     found?.isSignificant && found.change !== 'trend'
       ? found
-      : (findTrend(subject, history, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? found);
+      : (findTrend(subject, history, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? early ?? found);
   return main && withRecurringLevel(main, subject);
 }
 
@@ -292,6 +295,30 @@ function findTrend(
   const change = 2 * to > from + history.values.length ? 'trend' : 'step';
   const score = scoreOf(ramp, stepSpread(history.values) / Math.SQRT2, sensitivity);
   return { signal, change, ...span, before, during, score, isSignificant: true, isOld: span.start < since };
+}
+
+/** A spike at the start of a series lies within these points, and is over by the last of them. */
+const HEAD_POINTS = SPIKE.points + 1;
+
+/**
+ * A spike among the first points. They have no level before them, so the later points are their baseline. A low start is
+ * none, since most series begin at zero.
+ */
+function earlySpike(subject: Subject, sensitivity: Sensitivity): Anomaly | undefined {
+  const { times, values } = subject.window;
+  const length = Math.min(HEAD_POINTS, values.length >> 1);
+  if (subject.baseline || length < MIN_BASELINE_POINTS) return undefined;
+  const [head, rest] = [values.subarray(0, length), values.subarray(length)];
+  const { worse } = sensitivity;
+  // Most series end the test here: many later points are as bad as any of the first.
+  const worst = Math.max(...head.subarray(0, MIN_BASELINE_POINTS).map((value) => worse * value));
+  if (rest.filter((value) => worse * value >= worst).length > SPIKE.share * rest.length) return undefined;
+  // The limit is that of a search in the whole series.
+  const tried = (sensitivity.tried * values.length) / length;
+  const found = findShift(subject, head, rest, { ...sensitivity, tried });
+  if (!found?.isSignificant || found.change !== 'spike') return undefined;
+  const { start, before, during = before } = found;
+  return countBelow(times, start) < MIN_BASELINE_POINTS && worse * (during - before) > 0 ? found : undefined;
 }
 
 /** A spike among the points that thinning dropped. */

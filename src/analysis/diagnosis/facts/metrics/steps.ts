@@ -29,7 +29,10 @@ export function findSteps(all: readonly Series[]): Observations<StepFact> {
         nodes: series.node ? [series.node] : [],
       }),
     );
-  return { facts, blindSpot: 'the metrics have too few points to tell a fault from noise' };
+  return {
+    facts,
+    blindSpot: 'the metrics have too few points to tell a fault from noise. Export a longer time',
+  };
 }
 
 /** One is added to both values, so that a step between tiny ones is small. */

@@ -42,8 +42,10 @@ export function observeDumps(run: Run, question: Question): Observations<DumpFac
 
 function blindSpotOf({ name, dump, lastingWait }: DumpedProcess): string | [] {
   const flaw = flawOf(dump);
-  if (flaw !== undefined) return `the dump of ${name} ${flaw}`;
-  return lastingWait === undefined ? [] : `${name} may hang: ${lastingWait}`;
+  if (flaw !== undefined) return `the dump of ${name} ${flaw}. Take another dump`;
+  return lastingWait === undefined
+    ? []
+    : `${name} may hang: ${lastingWait}. Check whether its work gets done`;
 }
 
 /** The only node that logs to a file. */

@@ -6,7 +6,7 @@ import { BUCKETS } from '../../changes/axis.ts';
 import type { ChangeContext } from '../../changes/behavior.ts';
 import { MIN_HISTORY } from '../../changes/behavior.ts';
 import type { Change } from '../../changes/change.ts';
-import { firstRow, isError } from '../../changes/change.ts';
+import { firstRow, isError, isFailure } from '../../changes/change.ts';
 import type { Observed } from '../../observed.ts';
 import { WARNING } from '../../run/error-score.ts';
 import { isAboutPeer } from '../../run/form-signals.ts';
@@ -44,7 +44,7 @@ export function episodeProblems(observed: Observed): Problem[] {
 export function isSerious(context: ChangeContext, change: Change): boolean {
   const { run } = context;
   const { log, rows, period } = change;
-  if (isError(change) || log.isFailedWork) return true;
+  if (isFailure(change) || log.isFailedWork) return true;
   const isRepeated = rows.length >= MIN_REPEATS;
   if (log.errorScore < WARNING) return isRepeated && statesOwnProblem(run, change);
   // Without times or a past, a warning cannot be shown to be ordinary.
