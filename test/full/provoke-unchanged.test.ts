@@ -25,7 +25,14 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
     const { status, stdout, stderr } = provoke(AGENTS, ['--json', '--max-runs', '30'], 'node', '--test');
     expect([status, JSON.parse(stdout).failures]).toMatchObject([
       1,
-      [{ faults: [{ action: 'hold', until: 'exists TMP/lint.claim' }], overtaken: true }],
+      [
+        {
+          faults: [
+            { action: 'hold', at: 'agent.mjs:9', until: { on: 'exists TMP/lint.claim', at: 'agent.mjs:8' } },
+          ],
+          overtaken: true,
+        },
+      ],
     ]);
     expect(stderr).toMatch(
       /failed with .*done 2 times.*found .*\(agent.mjs:9\) until agent-2's .*\(agent.mjs:8\)/s,
@@ -127,14 +134,11 @@ def work(name):
   });
 
   it('names a program whose script has replaced the variable of its preload', () => {
-    const files = { 'wait.mjs': 'setTimeout(() => {}, 1000)' };
-    const { status, stdout } = provoke(
-      files,
-      [],
-      'sh',
-      '-c',
-      `NODE_OPTIONS=--no-warnings '${process.execPath}' wait.mjs`,
-    );
+    const files = {
+      'wait.mjs': 'setTimeout(() => {}, 1000)',
+      'test.sh': `NODE_OPTIONS=--no-warnings '${process.execPath}' wait.mjs`,
+    };
+    const { status, stdout } = provoke(files, [], 'sh', 'test.sh');
     expect([status, stdout]).toEqual([2, expect.stringContaining('their NODE_OPTIONS was replaced: wait.')]);
   });
 
@@ -143,12 +147,12 @@ def work(name):
       ...AGENTS,
       'agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),
       'wait.mjs': 'setTimeout(() => {}, 500)',
+      'test.sh': `node agents.test.mjs && NODE_OPTIONS= '${process.execPath}' wait.mjs`,
     };
-    const script = `node agents.test.mjs && NODE_OPTIONS= '${process.execPath}' wait.mjs`;
-    const { status, stdout } = provoke(files, ['--max-runs', '4'], 'sh', '-c', script);
+    const { status, stdout } = provoke(files, ['--max-runs', '4'], 'sh', 'test.sh');
     expect([status, stdout]).toEqual([
       2,
-      expect.stringMatching(/^No all-clear.* in 4 runs.*was replaced: wait/),
+      expect.stringMatching(/^No all-clear.* in 4 runs.*was removed from their environment: wait/),
     ]);
   });
 
