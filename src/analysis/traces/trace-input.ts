@@ -8,7 +8,7 @@ import { MAX_SPANS } from '#telemetry/spans/span-store';
 import { listFileWarnings } from '#telemetry/table/file-warnings';
 import type { TableRequest } from '#telemetry/table/inputs';
 import { commonKindsOf } from '#telemetry/table/kinds';
-import { type SpanOptions, type Telemetry, withTelemetry } from '#telemetry/telemetry';
+import { forReading, type SpanOptions, type Telemetry, withTelemetry } from '#telemetry/telemetry';
 import type { TableContext } from '#telemetry/with-table';
 import type { TraceArguments } from './arguments.ts';
 
@@ -30,7 +30,7 @@ export async function readTraces(
     };
     return withTelemetry(
       { ...request, from },
-      context,
+      forReading(context, from === request.from ? 1 : 2),
       { ...options, maxSpans: MAX_SPANS, deriveSpans },
       async (telemetry) => ({
         ...telemetry,
