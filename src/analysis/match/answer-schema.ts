@@ -22,7 +22,7 @@ export const matchFailurePatternOutput = z.object({
     pattern: string,
     name: string,
     category: string,
-    /** 0..1. Below 0.6 without a quoted error, a log line or a finding, for an effect, and while errors are `unexplained`. */
+    /** 0..1. Below 0.6 without a sign of its own in a quoted error, a log line or a finding, for an effect, and while errors are `unexplained`. */
     score: number,
     /** Verbatim quotes and their source: `symptoms`, `logs:12`, or the id of a finding. */
     matched: table({ signal: string, quote: text, where: string }),
@@ -53,7 +53,7 @@ export const matchFailurePatternOutput = z.object({
       alerts: strings,
     }),
   }),
-  /** Unless the verdict is `match`: `slug: telling sign` for each pattern. */
+  /** Unless the verdict is `match`: `slug: telling sign` for each pattern. A connection gets it once. */
   catalog: strings,
   /** The first guesses and excluded causes in `symptoms`, which were not counted. */
   not_evidence: strings,

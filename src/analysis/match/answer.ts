@@ -43,7 +43,7 @@ export function fitMatches(answer: MatchAnswer, maxBytes: number): MatchAnswer {
         omitted.add({
           what: 'details of matches; ask for one "pattern", a smaller "limit" or a larger max_bytes',
         });
-      if (!caps.signs)
+      if (!caps.signs && catalog.length > 0)
         omitted.add({ what: 'the signs in the catalog; ask for one "category" or a larger max_bytes' });
       omitted.add({ what: 'slugs of the catalog; raise max_bytes', count: catalog.length - caps.slugs });
       omitted.add({ what: `lower-ranked ${plural(count, 'match')}; raise max_bytes`, count });
@@ -55,7 +55,9 @@ export function fitMatches(answer: MatchAnswer, maxBytes: number): MatchAnswer {
       return {
         ...answer,
         matches,
-        ...(!isClear && { catalog: caps.signs ? catalog : catalog.slice(0, caps.slugs).map(slugOf) }),
+        ...(catalog.length > 0 && {
+          catalog: caps.signs ? catalog : catalog.slice(0, caps.slugs).map(slugOf),
+        }),
       };
     },
     measure: (fitted) => jsonBytes(fitted) + MARGIN_BYTES,

@@ -19,11 +19,10 @@ export const matchFailurePatternInput = z.strictObject({
     .describe('From analyze_logs')
     .optional()
     .register(flag, { help: 'An earlier analysis, whose findings count as evidence' }),
-  pattern: z
-    .string()
-    .describe('Or a slug, to read in full')
-    .optional()
-    .register(flag, { value: 'SLUG', help: 'Show this pattern in full, and match nothing' }),
+  pattern: z.string().describe('Or a slug, to read in full').optional().register(flag, {
+    value: 'SLUG',
+    help: 'Show this pattern in full, or list all with "*", and match nothing',
+  }),
   category: z.enum(CATEGORIES).describe('Only this category').optional().register(flag, { value: 'AREA' }),
   limit: z.int().min(1).max(20).default(5).describe('Maximum matches'),
   max_bytes: maxBytesParam,

@@ -1,21 +1,7 @@
 import { type Catalog, findPattern } from '#catalog/patterns/catalog';
-import type { Signal } from '#catalog/patterns/names';
+import { EFFECT_SIGNALS } from '#catalog/signals/effects';
 import type { PatternEvidence } from './evidence.ts';
 import type { LoggedError } from './read-log.ts';
-
-/** What nearly any problem leads to: timeouts, failed connections and requests, retries and restarts. */
-const EFFECT_SIGNALS: ReadonlySet<string> = new Set<Signal>([
-  'request-timeout',
-  'connection-timeout',
-  'connection-refused',
-  'connection-reset',
-  'peer-unreachable',
-  'upstream-failed',
-  'request-failed',
-  'retry',
-  'process-started',
-  'process-exited',
-]);
 
 /**
  * The `supported` patterns that cause this one, if it is an effect. The list is empty for a typical effect whose

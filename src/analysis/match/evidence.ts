@@ -1,5 +1,6 @@
 import type { Catalog } from '#catalog/patterns/catalog';
 import type { PatternId, Signal } from '#catalog/patterns/names';
+import { EFFECT_SIGNALS } from '#catalog/signals/effects';
 import type { SignalHit } from './read-log.ts';
 
 /** A part of the input that supports a pattern. */
@@ -17,6 +18,8 @@ export interface PatternEvidence {
   isWording?: true;
   /** It names the pattern outright: a log signal of the largest weight, or a root cause of an analysis. */
   identifies?: 'signal' | 'finding';
+  /** It is a sign of this pattern alone: such a log signal, a sequence of log events, or a finding. */
+  isOwnSign?: true;
 }
 
 /** The fields of a finding that matching uses. */
@@ -47,6 +50,7 @@ export function findingEvidence(findings: readonly FindingEvidence[]): PatternEv
     signal: `${role} finding`,
     quote: evidence[0]?.text ?? title,
     where: id,
+    isOwnSign: true,
     ...(role === 'root-cause' && { identifies: 'finding' as const }),
   }));
 }
@@ -58,6 +62,8 @@ interface SignalWeight {
   times: number;
   /** Whether the catalog gives it the largest weight. */
   identifies: boolean;
+  /** Whether it identifies this pattern and no other, or no other pattern lists it. */
+  isOwnSign: boolean;
 }
 
 /** Weights by signal, then by pattern. */
@@ -77,11 +83,13 @@ export function weighSignals({ patterns }: Pick<Catalog, 'patterns'>): SignalWei
       const weights = bySignal.get(signal) ?? new Map<PatternId, SignalWeight>();
       const known = weights.get(id);
       if (known === undefined || known.weight < weight)
-        weights.set(id, { weight, times, identifies: weight >= MAX_SIGNAL_WEIGHT });
+        weights.set(id, { weight, times, identifies: weight >= MAX_SIGNAL_WEIGHT, isOwnSign: false });
       bySignal.set(signal, weights);
     }
   }
-  for (const weights of bySignal.values()) {
+  for (const [signal, weights] of bySignal) {
+    const [owner, rival] = [...weights.values()].filter(({ identifies }) => identifies || weights.size === 1);
+    if (owner && !rival && !EFFECT_SIGNALS.has(signal)) owner.isOwnSign = true;
     let claims = 0;
     for (const { weight } of weights.values()) claims += weight / MAX_SIGNAL_WEIGHT;
     const information = Math.log(1 + patterns.size / (1 + claims)) / Math.log(1 + patterns.size / 2);
@@ -119,7 +127,7 @@ export function signalEvidence(
     if (hit === undefined) continue;
     const count = 1 + repeats.length;
     const countFactor = 1 + PER_DOUBLING * Math.log2(count);
-    for (const [pattern, { weight, times, identifies }] of weights.get(signal) ?? []) {
+    for (const [pattern, { weight, times, identifies, isOwnSign }] of weights.get(signal) ?? []) {
       const tooRare = count < times;
       const isHarmless = nothingBad && !(identifies && isTroubled && !tooRare);
       const share = isHarmless ? NOTHING_BAD_FACTOR : tooRare ? TOO_RARE_FACTOR : 1;
@@ -130,6 +138,7 @@ export function signalEvidence(
         quote: hit.text,
         where: locate(hit),
         ...(identifies && !isHarmless && !tooRare && { identifies: 'signal' as const }),
+        ...(isOwnSign && !isHarmless && !tooRare && { isOwnSign }),
       });
     }
   }

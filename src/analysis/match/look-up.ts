@@ -1,6 +1,7 @@
-/** Answers the argument `pattern`: one pattern in full. */
+/** Answers the argument `pattern`: one pattern in full, or a line for each. */
 
 import { type Catalog, findPattern } from '#catalog/patterns/catalog';
+import type { Category } from '#catalog/patterns/categories';
 import { describeFault } from '#catalog/patterns/describe-fault';
 import type { PatternEntry } from '#catalog/patterns/pattern-schema';
 import { adviceOf, type ProjectPattern } from '#catalog/project/project-pattern';
@@ -8,9 +9,13 @@ import { nearestName } from '#common/nearest-name';
 import { quoteLine } from '#common/safety/quote-line';
 import { fitToSize } from '#common/size/fit-to-size';
 import { UserError } from '#common/user-error';
+import { fitMatches } from './answer.ts';
 import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
+import { WHOLE_CATALOG } from './catalog-once.ts';
+import { signsOf } from './list-signs.ts';
 
 const HINT = 'This pattern was asked for by name. No evidence was compared with it.';
+const CATALOG_HINT = 'No evidence was compared. Pass a slug as "pattern" for its checks and fixes.';
 const MAX_SLUG_CHARS = 60;
 /** The parts of a pattern, in the order in which they give way. */
 const PARTS = [
@@ -33,14 +38,20 @@ export function lookUpPattern(
   projectPatterns: readonly ProjectPattern[],
   slug: string,
   maxBytes: number,
+  category?: Category,
 ): MatchAnswer {
+  if (slug === WHOLE_CATALOG)
+    return fitMatches(
+      { verdict: 'none', hint: CATALOG_HINT, catalog: signsOf(catalog, projectPatterns, category) },
+      maxBytes,
+    );
   const entry = findPattern(catalog, slug);
   const ofProject = projectPatterns.find(({ id }) => id === slug);
   const whole = entry ? describeEntry(entry) : ofProject && describeProjectPattern(ofProject);
   if (whole === undefined) {
     const nearest = nearestName(slug, [...catalog.patterns.keys(), ...projectPatterns.map(({ id }) => id)]);
     throw new UserError(
-      `No pattern is called "${quoteLine(slug, MAX_SLUG_CHARS)}". ${nearest ? `Did you mean ${nearest}? ` : ''}Give "symptoms" instead: an answer without a clear match lists all slugs.`,
+      `No pattern is called "${quoteLine(slug, MAX_SLUG_CHARS)}". ${nearest ? `Did you mean ${nearest}? ` : ''}Pass "${WHOLE_CATALOG}" as "pattern" to list all slugs.`,
     );
   }
   const parts = PARTS.filter((part) => whole[part]?.length);

@@ -4,7 +4,8 @@ import { quoteEvidence } from '#common/safety/quote-line';
 import { stripEscapes } from '#formats/logs/parsers/text/escapes';
 import { fitMatches } from './answer.ts';
 import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
-import { listSigns } from './list-signs.ts';
+import { catalogOnce } from './catalog-once.ts';
+import { signsOf } from './list-signs.ts';
 import { HINTS, headOf, type MatchRequest, matchPatterns } from './match-patterns.ts';
 import type { Matcher } from './matcher.ts';
 import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS, MIN_CLEAR_SCORE } from './score.ts';
@@ -12,11 +13,15 @@ import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS, MIN_CLEAR_SCORE } from './score.ts';
 /** The score of a text that the project itself names. It ranks with the catalog's best match if that is higher. */
 const QUOTED_SCORE = 0.9;
 
-/** Like `matchPatterns`, with the patterns of a project among the matches. */
+/**
+ * Like `matchPatterns`, with the patterns of a project among the matches.
+ * @param listed the lines of the catalog that the caller already has
+ */
 export function matchWithProject(
   matcher: Matcher,
   patterns: readonly ProjectPattern[],
   request: MatchRequest,
+  listed?: ReadonlySet<string>,
 ): MatchAnswer {
   const { symptoms = '', logs = '', findings = [], category, limit, max_bytes } = request;
   const known = {
@@ -53,15 +58,14 @@ export function matchWithProject(
     ];
   });
   const { hint, catalog, ...answer } = matchPatterns(matcher, { ...known, max_bytes: Infinity });
-  const signs = [
-    ...listSigns(
-      patterns.map((pattern) => ({ ...pattern, sign: pattern.title })),
-      category,
-    ),
-    ...(catalog ?? []),
-  ];
+  const { omissions = [], ...signs } = catalogOnce(
+    signsOf(matcher.catalog, patterns, category),
+    category,
+    listed,
+  );
+  const unsure = { ...signs, omissions: [...(answer.omissions ?? []), ...omissions] };
   if (projectMatches.length === 0)
-    return fitMatches({ ...answer, ...(catalog && { hint, catalog: signs }) }, max_bytes);
+    return fitMatches({ ...answer, ...(catalog && { hint, ...unsure }) }, max_bytes);
   const others = answer.verdict === 'none' ? [] : (answer.matches ?? []);
   for (const match of projectMatches)
     if (match.score >= QUOTED_SCORE) match.score = Math.max(match.score, others[0]?.score ?? 0);
@@ -73,7 +77,7 @@ export function matchWithProject(
     {
       ...answer,
       matches,
-      ...(isClear ? { verdict: 'match' } : { verdict: 'weak', hint: HINTS.weak, catalog: signs }),
+      ...(isClear ? { verdict: 'match' } : { verdict: 'weak', hint: HINTS.weak, ...unsure }),
     },
     max_bytes,
   );

@@ -116,7 +116,8 @@ const CAUSE = { share: 0.5, gap: 3 };
 
 /**
  * Scores each pattern by the sum of its evidence: the probability that something failed and that it was this pattern.
- * The user's words can rank a pattern first, but only a quoted error, a log line or a finding makes it a clear match.
+ * The user's words can rank a pattern first, but only a quoted error, a log line or a finding makes it a clear match,
+ * and only with a sign that belongs to this pattern alone.
  * An effect ranks below its supported causes. It is no clear match, and neither is a pattern that leaves the excerpt's
  * errors unexplained.
  * @param fits see `WordFit.fit`; a pattern with neither a fit nor evidence is left out
@@ -161,6 +162,7 @@ export function scorePatterns(
     const printed = patternEvidence.reduce((sum, { weight, isWording }) => sum + (isWording ? 0 : weight), 0);
     const isClear =
       printed >= SPECIFIC.units &&
+      patternEvidence.some(({ isOwnSign, isWording }) => isOwnSign && !isWording) &&
       hasShare(pattern, SPECIFIC.share) &&
       effectOf === undefined &&
       unexplained.length === 0;

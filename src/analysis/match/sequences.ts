@@ -59,7 +59,7 @@ export function sequenceEvidence(
     { ...TWO_LEADERS, last: lastRivalLeader(hits) },
   ];
   return sequences.flatMap(({ pattern, name, weight, last }) =>
-    last ? { pattern, weight, signal: name, quote: last.text, where: locate(last) } : [],
+    last ? { pattern, weight, signal: name, quote: last.text, where: locate(last), isOwnSign: true } : [],
   );
 }
 

@@ -57,6 +57,7 @@ export function createService(
     tables: new KeptTables<TableLoad>(),
     recallNormals,
     isForModel: true,
+    listedSigns: new Set<string>(),
   };
   const mayRead = isAllowed(allowedPaths(allowed));
   /** The paths of the files that this server wrote, by URI. No other file can be read as a resource. */

@@ -8,6 +8,8 @@ import type { SourceConfig } from '#sources/source';
 export interface ToolContext extends AnalysisContext {
   /** Whether a model reads the answer, as over MCP. Some tools then default to a shorter form. */
   isForModel?: boolean;
+  /** The lines of the pattern catalog that this MCP connection has got. */
+  listedSigns?: Set<string>;
   /** The sources that the user configured. */
   sources?: readonly SourceConfig[];
   /** The systems on which the user allows experiments. */

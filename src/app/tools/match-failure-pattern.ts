@@ -37,12 +37,18 @@ export const matchFailurePatternTool = defineTool({
     const maxBytes = args.max_bytes * (1 - MEMORY_SHARE) - Buffer.byteLength(warnings.join(''));
     const answer =
       pattern === undefined
-        ? matchWithProject(loadMatcher(), project.patterns, {
-            ...args,
-            ...(analysis && { findings: analysis.findings ?? [] }),
-            max_bytes: maxBytes,
-          })
-        : lookUpPattern(loadCatalog(), project.patterns, pattern, maxBytes);
+        ? matchWithProject(
+            loadMatcher(),
+            project.patterns,
+            {
+              ...args,
+              ...(analysis && { findings: analysis.findings ?? [] }),
+              max_bytes: maxBytes,
+            },
+            context.listedSigns,
+          )
+        : lookUpPattern(loadCatalog(), project.patterns, pattern, maxBytes, args.category);
+    for (const sign of answer.catalog ?? []) context.listedSigns?.add(sign);
     if (warnings.length > 0) answer.warnings = warnings;
     if (answer.verdict !== 'none' && answer.matches !== undefined) {
       const { recallForMatches } = await import('#memory/recall');

@@ -20,6 +20,27 @@ const FLAPPING = [
   '10:01:52 seed gossip: node-2 is now UP',
 ].join('\n');
 
+describe('a sure match', () => {
+  const answer = (line: string) =>
+    match({ logs: Array(6).fill(`2026-03-01T10:00:00Z ERROR ${line}`).join('\n') });
+
+  it.each([
+    'Connection is not available, request timed out after 30000ms',
+    'raft: leadership lost while committing log',
+  ])('is not made from a sign that several patterns share: %s', (line) => {
+    expect(answer(line).verdict).toBe('weak');
+  });
+
+  it.each([
+    ['sorry, too many clients already', 'connection-exhaustion'],
+    ['deadlock detected', 'distributed-deadlock'],
+    ['write failed: No space left on device', 'disk-full'],
+  ])('is made from a sign of one pattern: %s', (line, pattern) => {
+    const { verdict, matches } = answer(line);
+    expect([verdict, matches?.[0]?.pattern]).toEqual(['match', pattern]);
+  });
+});
+
 describe('the fault of a match', () => {
   it('says what to inject, start and assert', () => {
     expect(lookUp('task-double-claim').matches?.[0]?.fault).toBe(

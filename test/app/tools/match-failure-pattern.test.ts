@@ -78,6 +78,35 @@ describe('match_failure_pattern', () => {
     expect([both.isError, textOf(both)]).toEqual([true, expect.stringContaining('alone')]);
   });
 
+  it('gives a connection the catalog once, and then the call that gives it again', async () => {
+    const { call } = await startServer(GOLDEN);
+    const match = async (args: object) => (await call('match_failure_pattern', args)).structuredContent;
+    const vague = { symptoms: 'two nodes both act as primary' };
+    expect((await match({ logs: 'ERROR write failed: No space left on device' })).catalog).toBeUndefined();
+    const { catalog } = await match(vague);
+    expect(catalog.length).toBeGreaterThan(50);
+    for (const later of [await match(vague), await match({ symptoms: 'please add a dark theme' })]) {
+      expect(later.catalog).toBeUndefined();
+      expect(later.omissions).toMatchObject([
+        { count: catalog.length, see: { tool: 'match_failure_pattern' } },
+      ]);
+      expect((await match(later.omissions[0].see.arguments)).catalog).toEqual(catalog);
+    }
+    const other = await startServer(GOLDEN);
+    expect((await other.call('match_failure_pattern', vague)).structuredContent.catalog).toEqual(catalog);
+  });
+
+  it.each([{ category: 'consensus' }, { max_bytes: 3000 }])(
+    'gives the whole catalog after an answer that had a part of it: %j',
+    async (limit) => {
+      const { call } = await startServer(GOLDEN);
+      const vague = { symptoms: 'two nodes both act as primary' };
+      await call('match_failure_pattern', { ...vague, ...limit });
+      const { catalog } = (await call('match_failure_pattern', vague)).structuredContent;
+      expect(catalog).toContainEqual(expect.stringMatching(/^disk-full: /));
+    },
+  );
+
   it('finds nothing in ordinary text', async () => {
     const { call } = await startServer(GOLDEN);
     const none = await call('match_failure_pattern', {
