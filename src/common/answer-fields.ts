@@ -110,7 +110,15 @@ export const recalledMemories = rows({
   id: string,
   title: string,
   score: number,
+  /** Stored lines that the logs have and lack, apart from their numbers. Its evidence comes first. */
+  present: strings,
+  absent: strings,
   ...secondary({
+    /** How many further lines the two lists would have. */
+    more_present: optionalNumber,
+    more_absent: optionalNumber,
+    /** The logs share only an effect with it, so their cause may be another. */
+    effect_only: optionalBoolean,
     status: optionalString,
     outcome: optionalString,
     why: optionalString,

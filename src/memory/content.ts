@@ -4,6 +4,7 @@ import { maskFields, maskSecrets } from '#common/safety/mask-secrets';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { truncateText } from '#common/shorten';
 import { UserError } from '#common/user-error';
+import { loggedLinesOf } from './fingerprint-lines.ts';
 import { identifierParts } from './search/words.ts';
 import type { MemoryOutcome, MemoryType, NewRecord } from './store/record.ts';
 import type { IndexedText } from './store/search-index.ts';
@@ -134,7 +135,7 @@ function nonBlank(value: unknown): string | undefined {
 /** Only this prefix of the content is searchable. */
 const MAX_INDEXED_CHARS = 20_000;
 
-/** The indexed text of a memory, including its system, project, links, ruled-out explanations, faults and evidence. */
+/** The indexed text of a memory, including its system, project, links, ruled-out explanations, faults and evidence. The errors of its analysis count as symptoms. */
 export function indexText(record: NewRecord): IndexedText {
   const { title, tags, links, system, project } = record;
   const content = [
@@ -144,7 +145,7 @@ export function indexText(record: NewRecord): IndexedText {
     ...record.fault.map(({ on, at = '' }) => on ?? at),
     ...record.evidence.map(({ file, text }) => `${text ?? ''} ${file}`),
   ].join('\n');
-  const symptoms = record.symptoms.join('\n');
+  const symptoms = [...record.symptoms, ...loggedLinesOf(record.fingerprint)].join('\n');
   const targets = links.flatMap(({ kind, target }) =>
     kind === 'pattern' || kind === 'module' ? [target] : [],
   );

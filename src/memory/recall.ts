@@ -1,6 +1,7 @@
 /** The memories that an analysis or a pattern match brings up, and what they say is normal. */
 
 import type { RecalledMemory } from '#common/answer-fields';
+import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import { truncateText } from '#common/shorten';
@@ -16,21 +17,26 @@ import {
   withoutPorts,
 } from '#formats/logs/templates/fingerprint';
 import { WILDCARD } from '#formats/logs/templates/message-form';
+import { type Comparison, compareLines, type SearchedLogs } from './compare-lines.ts';
 import { readMemory } from './connection.ts';
 import { contentWords, lessonOf } from './content.ts';
+import { LABELED } from './fingerprint-lines.ts';
 import { isStopWord } from './search/words.ts';
 import { searchMemory } from './search.ts';
 import { findBySeq } from './store/memories.ts';
 import type { Store } from './store/open.ts';
-import { findByTemplates, findWithNormal } from './store/recall-index.ts';
+import { findByTemplates, findEvidence, findWithNormal } from './store/recall-index.ts';
 import type { MemoryRecord } from './store/record.ts';
 import { findCandidates, rarestWords } from './store/search-index.ts';
+import { lineOfEvidence } from './stored-lines.ts';
 
 /** What is known of the current incident. */
 export interface RecallQuery {
   recognition?: Recognition | undefined;
   /** Symptoms in a person's words, or pasted lines. */
   phrasings: readonly string[];
+  /** Given while the records of the analysis can be read. */
+  logs?: SearchedLogs;
 }
 
 interface RecallHit {
@@ -42,6 +48,7 @@ interface RecallHit {
 const MAX_RECALLED = 3;
 const CANDIDATES = 20;
 const MAX_NORMALS = 200;
+const MAX_WITH_EVIDENCE = 10_000;
 /** Two incidents are the same if they share most of their changes by weight, and at least as much as one warning. */
 const MIN_OVERLAP = 0.6;
 const MIN_COMMON_WEIGHT = 4;
@@ -55,7 +62,9 @@ const MAX_REWORDED_SCORE = 0.95;
 const MAX_FORMER_CHARS = 120;
 const MIN_SCORE = 0.3;
 /** A quoted error says less than a fingerprint, and words less than an error. A pattern only fills a list. */
-const SCORE = { place: 0.65, quote: 0.6, words: 0.55, pattern: MIN_SCORE };
+const SCORE = { evidence: 0.8, place: 0.65, quote: 0.6, words: 0.55, someEvidence: 0.5, pattern: MIN_SCORE };
+/** A memory that shares only an effect and lacks evidence ranks below one whose evidence is there. */
+const EFFECT_ONLY = 0.4;
 const OTHER_SYSTEM = 0.7;
 const REFUTED = 0.7;
 
@@ -82,7 +91,7 @@ export function recallNormals(nowMs: number = Date.now()): Promise<KnownNormal[]
 
 /** Finds the memories of this incident: by its fingerprint, by errors that they quote, by their evidence, and by the symptom. */
 export async function recallMemories(
-  { recognition, phrasings }: RecallQuery,
+  { recognition, phrasings, logs }: RecallQuery,
   nowMs: number = Date.now(),
 ): Promise<RecalledMemory[]> {
   const hits = [
@@ -93,14 +102,35 @@ export async function recallMemories(
   ];
   if (hits.length === 0) return [];
   const has = templateTest(recognition?.templates ?? []);
-  const rows = hits.map((hit) => {
+  const rated = hits.map((hit) => {
     const system = hit.memory.fingerprint?.system ?? [];
-    return toRow(hit, recognition && isSameSystem(system, has, recognition.system));
+    return { ...hit, row: toRow(hit, recognition && isSameSystem(system, has, recognition.system)) };
   });
-  const best = new Map<string, RecalledMemory>();
-  for (const row of rows.sort((a, b) => b.score - a.score))
-    if (row.score >= MIN_SCORE && !best.has(row.id)) best.set(row.id, row);
-  return [...best.values()].slice(0, MAX_RECALLED);
+  const best = firstOfEach(
+    rated.filter(({ row }) => row.score >= MIN_SCORE).sort((a, b) => b.row.score - a.row.score),
+    ({ row }) => row.id,
+  ).slice(0, 2 * MAX_RECALLED);
+  const memories = best.map(({ memory }) => memory);
+  const comparisons = logs ? await compareLines(memories, logs) : [];
+  return best
+    .map(({ row, memory: { fingerprint } }, i) =>
+      withComparison(row, comparisons[i], recognition?.causes.includes(fingerprint?.cause ?? '') === true),
+    )
+    .sort((a, b) => b.score - a.score)
+    .slice(0, MAX_RECALLED);
+}
+
+/** @param isSameCause whether both analyses name the same root cause, which is more than an effect */
+function withComparison(
+  row: RecalledMemory,
+  comparison: Comparison | undefined,
+  isSameCause: boolean,
+): RecalledMemory {
+  if (comparison === undefined) return row;
+  const { isEffectOnly, lacksEvidence, ...lines } = comparison;
+  if (!isEffectOnly || isSameCause) return { ...row, ...lines };
+  const score = lacksEvidence ? Math.round(100 * EFFECT_ONLY * row.score) / 100 : row.score;
+  return { ...row, score, effect_only: true, ...lines };
 }
 
 /** A memory of what is normal records no incident. */
@@ -180,9 +210,6 @@ function wordingOf(template: string): string {
   return [...constantWords(template), ...marks].join(' ');
 }
 
-/** A label such as `twice` says what happened to an ordinary line, which means nothing without it. */
-const LABELED = /^[a-z-]{1,40} \| /;
-
 /** Returns the weight that a change has among `lines`, or 0. If only one of two lines has an error, their messages decide. */
 function weightIn(lines: readonly IncidentLine[]): (line: IncidentLine) => number {
   const find = templateFinder(lines, ({ template }) => template);
@@ -212,8 +239,8 @@ function commonShare(lines: readonly IncidentLine[], theirs: (line: IncidentLine
 const MIN_QUOTED_WORDS = 4;
 /** A quote of this many words is enough, however long the error is. */
 const LONG_QUOTE_WORDS = 8;
-/** Evidence was chosen as such, so it needs fewer words than a quote in other text. */
-const MIN_EVIDENCE_WORDS = 3;
+/** Evidence was chosen as such, so it needs fewer words than a quote in other text: three, or as many letters as "deadlock detected". */
+const MIN_EVIDENCE = { words: 3, letters: 16 };
 const PROBE_WORDS = 3;
 const MAX_QUOTE_CHARS = 80;
 
@@ -227,28 +254,37 @@ function findQuoting({ db }: Store, phrases: readonly string[][], nowMs: number)
   return findBySeq(db, seqs);
 }
 
-/** A memory without a fingerprint fits if most of its evidence lines are among those of the incident. */
-function byEvidence(store: Store, lines: readonly string[], nowMs: number): RecallHit[] {
-  const phrases = lines
-    .map((line) => constantWords(line).slice(0, LONG_QUOTE_WORDS))
-    .filter(({ length }) => length > 1);
-  return findQuoting(store, phrases, nowMs).flatMap((memory) => {
-    const quotes = memory.evidence.flatMap(({ text }) => (text ? ` ${constantWords(text).join(' ')} ` : []));
-    const found = quotes.flatMap(
-      (quote) => phrases.find((words) => quote.includes(` ${words.join(' ')} `))?.join(' ') ?? [],
-    );
-    const isTelling = new Set(found.join(' ').split(' ')).size >= MIN_EVIDENCE_WORDS;
-    if (
-      memory.fingerprint?.incident.length ||
-      !isTelling ||
-      2 * found.length <= quotes.length ||
-      !isOfIncident(memory)
-    )
-      return [];
+/** A memory fits if one of its evidence lines is among the notable records. Typical effects must be most of its evidence. */
+function byEvidence({ db }: Store, records: Recognition['lines'], nowMs: number): RecallHit[] {
+  if (records.length === 0) return [];
+  const known = new Set(records.flatMap(({ text }) => constantWords(text)));
+  const knownShare = (text = ''): number => {
+    const words = constantWords(text);
+    return words.filter((word) => known.has(word)).length / (words.length + 1);
+  };
+  // Parsing the evidence of all memories would take too long, so their words select the candidates.
+  const candidates = findEvidence(db, nowMs, MAX_WITH_EVIDENCE)
+    .map(({ seq, evidence }) => ({ seq, share: Math.max(...evidence.map(({ text }) => knownShare(text))) }))
+    .filter(({ share }) => share > 0)
+    .sort((a, b) => b.share - a.share)
+    .slice(0, CANDIDATES)
+    .map(({ seq }) => seq);
+  return findBySeq(db, candidates).flatMap((memory) => {
+    const lines = memory.evidence.flatMap((item) => lineOfEvidence(item) ?? []);
+    const found = lines.flatMap((line) => {
+      const hits = line.records.flatMap(({ test }) => records.find(({ text }) => test(text)) ?? []);
+      return hits.length === line.records.length
+        ? { ...line, isEffect: hits.every((hit) => hit.isEffect) }
+        : [];
+    });
+    const counting = 2 * found.length > lines.length ? found : found.filter(({ isEffect }) => !isEffect);
+    const words = [...new Set(counting.flatMap((line) => line.records.flatMap((record) => record.words)))];
+    const isTelling = words.length >= MIN_EVIDENCE.words || words.join('').length >= MIN_EVIDENCE.letters;
+    if (!isTelling || !isOfIncident(memory)) return [];
     return {
       memory,
-      score: SCORE.quote,
-      why: `the logs have ${found.length} of its ${counted(quotes.length, 'evidence line')}`,
+      score: SCORE.someEvidence + ((SCORE.evidence - SCORE.someEvidence) * found.length) / lines.length,
+      why: `the logs have ${found.length} of its ${counted(lines.length, 'evidence line')}`,
     };
   });
 }
@@ -339,6 +375,7 @@ export async function recallForMatches(
 }
 
 /** A row without the memory's text. */
-export function briefly({ cause, fix, snippet, why, ...row }: RecalledMemory): RecalledMemory {
+export function briefly(memory: RecalledMemory): RecalledMemory {
+  const { cause, fix, snippet, why, present, absent, more_present, more_absent, ...row } = memory;
   return row;
 }

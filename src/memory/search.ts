@@ -1,14 +1,18 @@
+import { maxBy } from '#common/collections';
+import { sumBy } from '#common/counting';
+import { truncateText } from '#common/shorten';
 import { parseTimeRange } from '#formats/logs/times/parse-time';
 import type { SearchArguments } from './arguments.ts';
 import { readMemory } from './connection.ts';
 import { contentWords } from './content.ts';
 import { modulePath, readTags } from './fields.ts';
+import { loggedLinesOf } from './fingerprint-lines.ts';
 import { readQuery, type SearchQuery } from './search/query.ts';
-import { bestSnippet, type RankedMemory, rank } from './search/rank.ts';
+import { bestSnippet, type RankedMemory, rank, significantStems } from './search/rank.ts';
 import type { MemoryFilter } from './store/filter.ts';
 import { findBySeq } from './store/memories.ts';
 import type { Store } from './store/open.ts';
-import type { MemoryRecord } from './store/record.ts';
+import { isRefuted, type MemoryRecord } from './store/record.ts';
 import {
   countHidden,
   countIndexed,
@@ -21,6 +25,7 @@ import {
 /** How many full-text matches are reranked. */
 const CANDIDATES = 100;
 const MAX_WHY_WORDS = 6;
+const MAX_WHY_CHARS = 120;
 
 /** A memory that was found, and why. */
 export interface SearchHit {
@@ -119,11 +124,29 @@ function matchingHit(
       .map(({ word }) => word)
       .join(', ');
   const without = missing.length > 0 && weak ? `; not matched: ${words(missing)}` : '';
+  const found = `${weak ? 'weak match: ' : ''}${matched.length > 0 ? words(matched) : 'partial words'}${without}`;
   return {
     memory,
     score,
     ...(weak && { weak }),
     snippet: bestSnippet(contentWords(memory.content, memory.is_json), weights),
-    why: `${weak ? 'weak match: ' : ''}${matched.length > 0 ? words(matched) : 'partial words'}${without}`,
+    why: [found, ...remarksOn(memory, weights)].join('; '),
   };
+}
+
+/** What the snippet does not show: that the query names something that was ruled out, or an error of the analysis. */
+function remarksOn(memory: MemoryRecord, weights: ReadonlyMap<string, number>): string[] {
+  const weightOf = (text: string): number =>
+    sumBy(new Set(significantStems(text)), (key) => weights.get(key) ?? 0);
+  const closest = (label: string, texts: readonly string[]): string[] => {
+    const best = maxBy(texts, weightOf);
+    return best !== undefined && weightOf(best) > 0
+      ? [`${label} "${truncateText(best, MAX_WHY_CHARS)}"`]
+      : [];
+  };
+  return [
+    ...(isRefuted(memory) ? ['its own explanation was ruled out'] : []),
+    ...closest('it ruled out', memory.ruled_out),
+    ...closest('its analysis had', loggedLinesOf(memory.fingerprint)),
+  ];
 }

@@ -99,6 +99,30 @@ describe('a database of format 2', () => {
   });
 });
 
+describe('a database of format 3', () => {
+  it('is searched by the errors of its fingerprints once it is migrated', async () => {
+    const who = user('memory-v1.db');
+    const incident = [
+      { change: 'logged', template: 'quokka checksum mismatch in <*>', weight: 1.2 },
+      { change: 'stopped', template: 'wombat rotated <*>', weight: 0.5 },
+    ];
+    const db = connect(who.path);
+    for (const { sql } of MIGRATIONS.slice(1, 3)) db.exec(sql);
+    db.run(
+      'UPDATE memories SET fingerprint = ? WHERE title = ?',
+      JSON.stringify({ incident, system: [] }),
+      FOUND,
+    );
+    db.pragma('user_version = 3');
+    db.close();
+    expect(await who.titles('quokka')).toEqual([FOUND]);
+    expect(await who.titles('wombat')).toEqual([]);
+    expect(await who.titles('firewall')).toContain(FOUND);
+    expect(await who.exported()).toMatchObject(RELEASED_LINES.map(({ id }) => ({ id })));
+    expect((await readMemory(({ db }) => db.pragma('integrity_check')))?.value).toBe('ok');
+  });
+});
+
 describe('an export', () => {
   it.each(['memory-v1.export.jsonl', 'memory-v2.export.jsonl'])(
     'of a release imports whole: %s',

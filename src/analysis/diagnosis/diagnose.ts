@@ -31,7 +31,7 @@ import type { AnalyzeArguments } from './arguments.ts';
 import { baselineOf } from './changes/baseline.ts';
 import { type AnalysisContext, type KeptAnalysis, settle } from './memory/kept-analysis.ts';
 import { applyNormals } from './memory/normals.ts';
-import { recognitionOf, recognitionOfEarlier } from './memory/recognition.ts';
+import { recognitionOf, recognitionOfEarlier, recordFinder } from './memory/recognition.ts';
 import { register } from './memory/register.ts';
 import { asBaseline } from './memory/stored-baseline.ts';
 import { observe } from './observe.ts';
@@ -111,8 +111,9 @@ export async function diagnose(
     // An analysis may be rebuilt in order to be compared.
     const isCompared = context.recallMemories !== undefined || knownId !== undefined;
     const recognition = once(() => recognitionOf(observed, named.findings, { isCompared }));
+    const logs = { find: recordFinder(run), otherFiles: loaded.inputs.others.map(({ path }) => path) };
     const memories = await context.recallMemories?.(
-      { recognition: recognition(), phrasings: [question.symptom] },
+      { recognition: recognition(), phrasings: [question.symptom], logs },
       maxBytes ?? DEFAULT_MAX_BYTES,
     );
     const diagnosis = {

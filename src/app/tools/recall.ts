@@ -85,6 +85,8 @@ async function learnFromAnalysis(
     return {
       fingerprint: {
         incident,
+        ...(expected === undefined &&
+          recognition.otherErrors.length > 0 && { errors: recognition.otherErrors }),
         cause: recognition.causes[0],
         place: recognition.place,
         system: recognition.system,

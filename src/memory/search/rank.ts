@@ -2,7 +2,7 @@ import { sumBy } from '#common/counting';
 import { truncateText } from '#common/shorten';
 import type { FullTextMatch } from '../store/search-index.ts';
 import { type QueryWord, type SearchQuery, synonyms } from './query.ts';
-import { stem, stemAll, WORD } from './words.ts';
+import { isStopWord, stem, stemAll, tokenize, WORD } from './words.ts';
 
 /** Weights of the terms that are added to BM25: query words present, adjacent word pairs, and synonyms. */
 const COVERAGE = 1;
@@ -10,6 +10,8 @@ const PAIR = 1;
 const SYNONYM = 0.7;
 /** A match is weak if it covers less than this weighted share of every phrasing. */
 const WEAK_SHARE = 0.34;
+/** A phrasing that has all the words of a symptom or an error of this length is no weak match, whatever else it has. */
+const MIN_QUOTED_WORDS = 3;
 
 export interface RankedMemory {
   seq: number;
@@ -51,7 +53,9 @@ export function rank(
       PAIR * sumBy(pairsFound, (pair) => weightOf(pair.split(' ')) / 2) +
       SYNONYM * sumBy(replaced, ({ weight }) => weight);
     const weak = query.phrasings.every(
-      (stems) => weightOf(stems.filter((key) => present.has(key))) < WEAK_SHARE * (weightOf(stems) || 1),
+      (stems) =>
+        weightOf(stems.filter((key) => present.has(key))) < WEAK_SHARE * (weightOf(stems) || 1) &&
+        !quotesLineOf(symptoms, stems),
     );
     const value = (evidence / ideal) * metadataBoost(candidate, nowMs);
     return {
@@ -64,6 +68,20 @@ export function rank(
     };
   });
   return ranked.sort((a, b) => b.value - a.value || b.seq - a.seq);
+}
+
+/** A pasted log line has a time and ids that no memory has, and such rare words would outweigh its message. */
+function quotesLineOf(lines: string, phrasing: readonly string[]): boolean {
+  return lines
+    .split(/\n| \| /)
+    .map(significantStems)
+    .some((stems) => stems.length >= MIN_QUOTED_WORDS && stems.every((key) => phrasing.includes(key)));
+}
+
+export function significantStems(text: string): string[] {
+  return tokenize(text)
+    .filter((word) => !isStopWord(word))
+    .map(stem);
 }
 
 function adjacentPairs(stems: readonly string[]): string[] {

@@ -1,9 +1,11 @@
 /** Finds the memories that may bear on an analysis, without reading the others. */
 
 import { createHash } from 'node:crypto';
+import type { z } from 'zod';
 import { constantWords, type Fingerprint, type IncidentPlace } from '#formats/logs/templates/fingerprint';
 import type { Database } from './database.ts';
 import { filterClause } from './filter.ts';
+import { memoryRow } from './record.ts';
 
 /** A run of the same incident has at least one of this many leading lines. */
 const INDEXED_LINES = 8;
@@ -68,4 +70,13 @@ export function findWithNormal(db: Database, nowMs: number, limit: number): numb
       limit,
     )
     .map(Number);
+}
+
+const evidenceRow = memoryRow.pick({ seq: true, evidence: true });
+
+/** The evidence of the current memories that have any, the newest first. */
+export function findEvidence(db: Database, nowMs: number, limit: number): z.infer<typeof evidenceRow>[] {
+  const { sql, params } = filterClause({ nowMs });
+  const query = `SELECT m.seq, m.evidence FROM memories m WHERE m.evidence <> '[]' AND ${sql} ORDER BY m.seq DESC LIMIT ?`;
+  return db.rows(evidenceRow, query, ...params, limit);
 }

@@ -125,8 +125,7 @@ describe('recall by fingerprint', () => {
 describe('recall by text', () => {
   it('finds a memory that quotes the error, but not one with a few of its words', async () => {
     const { analyze, data } = await setUp();
-    const evidence = [{ file: 'old.log', text: SEALED(3) }];
-    const { id } = await data('memory_create', { content: 'The job ran early.', evidence });
+    const { id } = await data('memory_create', { content: `The job ran early: ${SEALED(3)}` });
     await data('memory_create', { content: 'A book on posting, and a sealed window.' });
     const { memories } = await analyze({ errors: [SEALED] });
     expect(memories).toMatchObject([{ id, why: expect.stringContaining('it quotes') }]);

@@ -15,6 +15,7 @@ const RELEASED: Record<string, string> = {
   '0001-memories': '8673f1ee4fd753d01886b663a143cc6a6d70cb55086c0d4b4d83b7358185980a',
   '0002-recognition': 'd4912a459e3c812e4c6ad261bff41cccbd0caa354f2e78ddd616594d445e1b08',
   '0003-fault': '13b2603ed3e3a9fcfc180d61314b28ab42adf2786ac9e897a229e5ac938c998d',
+  '0004-searchable-errors': '8120ceefb3b7f47f2d5af73746f2b56f6ac2e4dd5393e1f13caf08fec9b51fe3',
 };
 
 describe('migrations', () => {

@@ -18,7 +18,20 @@ export function describeMemory(memory: RecalledMemory): string {
     same_system === false && 'another system',
   ];
   const lesson = [cause && `Cause: ${cause}`, fix && `Fix: ${fix}`, snippet].filter(Boolean).join(' ');
-  return `"${title}" (${facts.filter(Boolean).join(', ')})${lesson && `: "${lesson}"`}`;
+  return [
+    memory.effect_only && 'Only an effect is shared, so the cause may be another:',
+    `"${title}" (${facts.filter(Boolean).join(', ')})${lesson && `: "${lesson}"`}`,
+    listLines('Its lines in these logs, numbers aside', memory.present, memory.more_present) ||
+      (memory.why && `Listed because ${memory.why}.`),
+    listLines('Its lines not in these logs', memory.absent, memory.more_absent),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function listLines(label: string, lines: readonly string[] = [], more?: number): string {
+  const quotes = lines.map((line) => `"${line}"`).join(', ');
+  return quotes && `${label}: ${quotes}${more ? ` and ${more} more` : ''}.`;
 }
 
 /** After a fix was verified, the call that stores it. Its link gives the memory the fingerprint of the earlier run. */

@@ -2,7 +2,12 @@
 
 import type { Severity } from '#catalog/patterns/categories';
 import type { RecalledMemory } from '#common/answer-fields';
-import type { KnownNormal, Recognition, StoredBaseline } from '#formats/logs/templates/fingerprint';
+import type {
+  KnownNormal,
+  Recognition,
+  RecordFinder,
+  StoredBaseline,
+} from '#formats/logs/templates/fingerprint';
 import type { LoadedTable } from '#telemetry/table/load-table';
 import type { TableContext } from '#telemetry/with-table';
 import type { AnalysisStore, AnalyzedFiles } from '../../query/analysis-store.ts';
@@ -48,7 +53,11 @@ export interface AnalysisContext extends TableContext {
   recallNormals?: () => Promise<readonly KnownNormal[]>;
   /** Finds the memories of an incident, within their share of an answer of `maxBytes`. Absent if there are none. */
   recallMemories?: (
-    query: { recognition: Recognition; phrasings: readonly string[] },
+    query: {
+      recognition: Recognition;
+      phrasings: readonly string[];
+      logs: { find: RecordFinder; otherFiles: readonly string[] };
+    },
     maxBytes: number,
   ) => Promise<RecalledMemory[]>;
 }

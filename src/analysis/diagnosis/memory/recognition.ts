@@ -1,19 +1,24 @@
 /** What identifies the incident and the system of an analysis, without times, ids or host names. */
 
+import { isTypicalEffect } from '#catalog/signals/effects';
 import { distinct, firstOfEach } from '#common/collections';
 import { overlap, type Period } from '#common/interval';
 import {
   constantWords,
   type Fingerprint,
   type IncidentPlace,
+  type LineRole,
   MAX_INCIDENT_LINES,
   MAX_NODES,
+  MAX_OTHER_ERRORS,
   type Recognition,
+  type RecordFinder,
   withoutPorts,
 } from '#formats/logs/templates/fingerprint';
 import { WILDCARD } from '#formats/logs/templates/message-form';
 import { workloadOf } from '#telemetry/system/names';
 import { quoteRecord } from '#telemetry/table/quote-record';
+import { findRecords, searchedText } from '../../query/find-records.ts';
 import type { Measurement } from '../../requests/difference.ts';
 import type { FindingRow } from '../answer-schema.ts';
 import { type Change, firstRow, isBackground, isComplaint, isError } from '../changes/change.ts';
@@ -25,10 +30,11 @@ import { factsOf } from '../observed.ts';
 import type { Judged } from '../problems/judge.ts';
 import { partsOf } from '../problems/problem.ts';
 import { MEASURED } from '../problems/suspects.ts';
+import { COMPLAINT } from '../run/error-score.ts';
 import { isPhase } from '../run/observations.ts';
 import { failedCommands } from '../run/recordings.ts';
 import type { KindLog, Run } from '../run/run.ts';
-import { codesOfChanges } from './failure-codes.ts';
+import { codesOfChanges } from './change-codes.ts';
 import { allTemplates, detailOf, nodeDigest, usualTemplates } from './templates.ts';
 
 type FingerprintLine = Fingerprint['incident'][number];
@@ -39,8 +45,13 @@ const MAX_CHANGES = 200;
 /** The most complaints whose text is looked for in memories. */
 const MAX_QUOTED = 8;
 const MAX_LINE_CHARS = 240;
+const MAX_RECORD_CHARS = 4_000;
+/** So few records do not show what is routine. */
+const MAX_EXCERPT_RECORDS = 30;
 /** Stored fingerprints have the same scale. A complaint weighs about its error score. */
 const WEIGHT = { ordinary: 0.5, measure: 1, node: 1.3, rise: 2, brokenWork: 3, max: 4 };
+/** That of the lines of objects and dumps, which have no kind. */
+const NO_ROLE: LineRole = { isComplaint: false, isEffect: false };
 const NAME = /[\p{L}\p{N}][\p{L}\p{N}_.-]{0,200}/gu;
 
 /** The words that stored fingerprints have for these facts. */
@@ -53,7 +64,7 @@ const NODE_EVENTS: Record<Downtime['type'], string> = {
 const DEVIATIONS: Partial<Record<Anomaly['type'], string>> = { repeated: 'twice', looping: 'repeating' };
 
 interface RecognitionOptions {
-  /** Whether it will be compared with memories. Only that needs the codes of lines outside the incidents, which are many. */
+  /** Whether it will be compared with memories. Only that needs the records and codes of lines outside the incidents, which are many. */
   readonly isCompared?: boolean;
   /** Given for the earlier run of a verification: the changes of the later run. */
   readonly remaining?: readonly Change[];
@@ -108,8 +119,12 @@ export function recognitionOf(
     .flat()
     .flatMap((episode) =>
       distinct([episode.lead], episode.changes.filter(isError), episode.changes).slice(0, MAX_QUOTED),
-    )
-    .map((change) => run.access.reader.event(firstRow(change)));
+    );
+  const notable = isCompared ? changes.filter((change) => isNotable(run, change)) : [];
+  const rows = distinct([...quoted, ...notable.toSorted(byErrorScore)].map(firstRow)).slice(0, MAX_CHANGES);
+  const untold = changes.filter(
+    (change) => isError(change) && isNotable(run, change) && !told.includes(change),
+  );
   return {
     incidents,
     changes: [...incidents.flat(), ...tidy(moved, MAX_CHANGES, isCompared)],
@@ -119,12 +134,39 @@ export function recognitionOf(
     system: usualTemplates(run).map(mask),
     nodes: distinct(run.nodes.map(nodeDigest)).slice(0, MAX_NODES),
     templates: allTemplates(run).map((template) => template.slice(0, MAX_LINE_CHARS)),
-    errors: quoted.map((event) => quoteRecord(event)),
-    lines: distinct(
-      quoted.map(({ message }) => message),
-      citedMessages(run, roots[0]),
-    ),
+    errors: quoted.map((change) => quoteRecord(run.access.reader.event(firstRow(change)))),
+    otherErrors: tidy(untold.map(lineOfChange), MAX_OTHER_ERRORS, false).map(({ template }) => template),
+    lines: [...rows.map((row) => recordAt(run, row)), ...citedRecords(run, roots[0])],
   };
+}
+
+/** Looks for the stored lines of memories. What was not read may have any of them. */
+export function recordFinder(run: Run): RecordFinder {
+  return async (wanted) =>
+    (await findRecords(run.access, wanted)).map((found) => {
+      if (typeof found === 'number') return roleOf(run, found);
+      return found === 'state' ? NO_ROLE : run.isWhole ? found : 'unknown';
+    });
+}
+
+function roleOf(run: Run, row: number): LineRole {
+  if (!run.rowsByForm[run.table.form[row] ?? 0]?.includes(row)) return NO_ROLE;
+  const isComplaint = run.kindOf(row).errorScore >= COMPLAINT;
+  return { isComplaint, isEffect: isTypicalEffect(run.signals.of(row)) };
+}
+
+function recordAt(run: Run, row: number): Recognition['lines'][number] {
+  return { ...roleOf(run, row), text: searchedText(run.access, row).slice(0, MAX_RECORD_CHARS) };
+}
+
+/** An error that is logged all along, or any line of a short paste, is no change and may still be what a memory cites. */
+function isNotable(run: Run, change: Change): boolean {
+  if (change.behavior === 'usual' || isPhase(change.behavior) || change.log.expectedBy) return false;
+  return !isBackground(change) || isError(change) || run.rows.length <= MAX_EXCERPT_RECORDS;
+}
+
+function byErrorScore(a: Change, b: Change): number {
+  return b.log.errorScore - a.log.errorScore || a.rows.length - b.rows.length;
 }
 
 /** What a memory keeps of a verification: the problem of the earlier run, unless the later one still has an incident. */
@@ -272,11 +314,12 @@ function isKnownByPlace(judged: Judged): boolean {
   return measure !== 'errors' || (failure !== undefined && !episode?.changes.some(isError));
 }
 
-/** The messages of the log records that a finding cites. */
-function citedMessages({ table, access }: Run, finding: FindingRow | undefined): string[] {
-  return (finding?.evidence ?? []).slice(0, MAX_QUOTED).flatMap(({ file, line }) => {
-    const tableFile = table.files.find(({ log }) => log.name === file);
+/** The records and the lines of objects that a finding cites. */
+function citedRecords(run: Run, finding: FindingRow | undefined): Recognition['lines'] {
+  const { table } = run;
+  return (finding?.evidence ?? []).slice(0, MAX_QUOTED).map(({ file, line, text }) => {
+    const tableFile = table.files.find(({ log }) => log.name === file && log.state === undefined);
     const index = tableFile ? table.line.subarray(tableFile.firstRow, tableFile.endRow).indexOf(line) : -1;
-    return tableFile && index >= 0 ? access.reader.event(tableFile.firstRow + index).message : [];
+    return tableFile && index >= 0 ? recordAt(run, tableFile.firstRow + index) : { ...NO_ROLE, text };
   });
 }

@@ -6,6 +6,7 @@ import { memoize, tally } from '#common/collections';
 import { REDACTED } from '#common/safety/secrets/redaction';
 
 export const MAX_INCIDENT_LINES = 24;
+export const MAX_OTHER_ERRORS = 12;
 export const MAX_CODES = 4;
 export const MAX_SYSTEM_LINES = 40;
 export const MAX_NODES = 1_000;
@@ -42,6 +43,8 @@ export const fingerprintSchema = z.object({
       }),
     )
     .max(MAX_INCIDENT_LINES),
+  /** The templates of the analysis's errors outside the incident, for the search. Earlier releases did not store them, and ignore them. */
+  errors: z.array(template).max(MAX_OTHER_ERRORS).optional(),
   /** The pattern of its root cause, if the analysis named one. */
   cause: name.optional(),
   /** Earlier releases did not store it, and ignore it. */
@@ -165,9 +168,31 @@ export interface Recognition {
   nodes: string[];
   /** The messages of the key errors, as they were logged. */
   errors: string[];
-  /** The messages of the key lines and of the first root cause's evidence, at any level. */
-  lines: string[];
+  /** The templates of the errors that the first incident lacks. */
+  otherErrors: string[];
+  /** Records that are not routine, at any level. */
+  lines: (LineRole & { text: string })[];
 }
+
+/** What a record says of a failure. */
+export interface LineRole {
+  isComplaint: boolean;
+  /** It states only what nearly any fault leads to, such as a timeout. */
+  isEffect: boolean;
+}
+
+/** A record to look for in the logs. */
+export interface WantedRecord {
+  /** Words that its file must have at its place, in upper or lower case. They only make the search faster. */
+  writtenWords: readonly string[];
+  /** Whether two records that differ only in their numbers can differ in the test. */
+  dependsOnValues: boolean;
+  /** Gets all the text of a record. */
+  test(text: string): boolean;
+}
+
+/** Looks for records in the logs of an analysis. One is `unknown` if it was not found in the part that could be searched. */
+export type RecordFinder = (wanted: readonly WantedRecord[]) => Promise<(LineRole | 'absent' | 'unknown')[]>;
 
 /** What one memory says is normal. */
 export interface KnownNormal {

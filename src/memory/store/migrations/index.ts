@@ -2,6 +2,7 @@ import type { Database } from '../database.ts';
 import { memories } from './0001-memories.ts';
 import { recognition } from './0002-recognition.ts';
 import { fault } from './0003-fault.ts';
+import { searchableErrors } from './0004-searchable-errors.ts';
 
 export interface Migration {
   id: string;
@@ -9,7 +10,7 @@ export interface Migration {
 }
 
 /** All migrations, oldest first. A database's schema version is the number of migrations applied to it. */
-export const MIGRATIONS: readonly Migration[] = [memories, recognition, fault];
+export const MIGRATIONS: readonly Migration[] = [memories, recognition, fault, searchableErrors];
 
 /** Marks a file as a memory of this program: `DSDB` in ASCII. */
 export const APPLICATION_ID = 0x44534442;

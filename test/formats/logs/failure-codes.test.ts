@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { failureCodes } from '#analysis/diagnosis/memory/failure-codes';
+import { failureCodes } from '#formats/logs/failure-codes';
 
 it.each([
   ['worker 7 exited with code 137 after 20 s', '137'],

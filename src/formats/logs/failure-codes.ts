@@ -1,15 +1,7 @@
 /** The numbers that are part of a failure: exit codes, signals, error numbers and statuses. Templates leave them out. */
 
-import { distinct, memoize } from '#common/collections';
-import type { LogEvent } from '#formats/logs/event';
-import { MAX_CODES } from '#formats/logs/templates/fingerprint';
-import { quoteRecord } from '#telemetry/table/quote-record';
-import { recordBody } from '#telemetry/table/record-body';
-import type { Change } from '../changes/change.ts';
-import type { Run } from '../run/run.ts';
+import { distinct } from '#common/collections';
 
-/** So many records of a line are read. If most of them differ, the number is an id. */
-const SAMPLES = 2 * MAX_CODES;
 const MAX_CODES_IN_RECORD = 6;
 
 /** Not part of an id, an address, a time or a fraction, and neither a count nor a quantity. */
@@ -34,8 +26,6 @@ const COMPARED = new RegExp(
 const WHOLE_STATUS = new RegExp(`^${STATUS}$`);
 const ANY_NAME = new RegExp(`${NAME}\\b`, 'i');
 const NAME_CHARS = 40;
-const ANY_STATUS = '500';
-const MAX_READ_CHARS = 100_000;
 
 /** The codes in a text, in their order. */
 export function failureCodes(text: string): string[] {
@@ -47,27 +37,4 @@ export function failureCodes(text: string): string[] {
   const named = [NAMED, ERROR_NUMBER, BARE_STATUS].flatMap((pattern) => [...text.matchAll(pattern)]);
   const matches = [...named, ...compared].sort((a, b) => a.index - b.index);
   return distinct(matches.flatMap((match) => match.slice(1).filter(Boolean))).slice(0, MAX_CODES_IN_RECORD);
-}
-
-/** Whether a record has a code, or would have one with other numbers. It spares quoting the records of most forms. */
-function mayHaveCodes(event: LogEvent): boolean {
-  if (event.rest !== undefined) return true;
-  const text = recordBody(event).slice(0, MAX_READ_CHARS);
-  return [text, text.replace(/\d+/g, ANY_STATUS)].some((spelling) => failureCodes(spelling).length > 0);
-}
-
-/** The codes that the records of one line have, each entry those of a record: `137`, `200 503`. */
-export function codesOfChanges({ access }: Run, changes: readonly Change[]): string[] {
-  const rows = changes.slice(0, SAMPLES).flatMap((change) => {
-    const count = Math.min(change.rows.length, Math.ceil(SAMPLES / changes.length));
-    return Array.from(
-      { length: count },
-      (_, i) => change.rows[Math.floor((i * change.rows.length) / count)] ?? 0,
-    );
-  });
-  const hasCodes = memoize((sample: number) => mayHaveCodes(access.reader.event(sample)));
-  const codesOf = (row: number): string =>
-    hasCodes(access.sampleOf(row)) ? failureCodes(quoteRecord(access.reader.event(row))).join(' ') : '';
-  const codes = distinct(rows.map(codesOf));
-  return codes.length > MAX_CODES ? [] : codes.filter(Boolean).sort();
 }
