@@ -30,8 +30,8 @@ export function milliseconds(ms: number): string {
 }
 
 /** The numbers that open a row of a table, each aligned to the right, and the gap before its text. */
-export function columns(cells: readonly (string | number)[]): string {
-  return `${cells.map((cell) => ` ${String(cell).padStart(6)}`).join('')}  `;
+export function columns(cells: readonly (string | number)[], widths: readonly number[] = []): string {
+  return `${cells.map((cell, i) => ` ${String(cell).padStart(widths[i] ?? 6)}`).join('')}  `;
 }
 
 /** The time of day in UTC, to the second: `16:32:26`. */

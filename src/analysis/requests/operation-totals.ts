@@ -20,7 +20,9 @@ interface Totals {
 const LEADING_FAILURES = 5;
 const MAX_NAME_CHARS = 120;
 
-export const OPERATIONS_TITLE = `${columns(['spans', 'errors', 'median', 'p95', 'max', 'self'])}Operations (times in ms; self is the median self time)`;
+const WIDTHS = [6, 6, 8, 8, 8, 8];
+
+export const OPERATIONS_TITLE = `${columns(['spans', 'errors', 'median', 'p95', 'max', 'self'], WIDTHS)}Operations (self is the median self time)`;
 
 export class OperationTotals {
   readonly #current = new Map<Operation, Totals>();
@@ -72,7 +74,7 @@ export class OperationTotals {
       ...quantiles(times.selfMs, [0.5]),
     ];
     const name = quoteLine(nameOf(operation), MAX_NAME_CHARS);
-    return `${columns(cells)}${name}${remarks.length > 0 ? ` (${remarks.join('; ')})` : ''}`;
+    return `${columns(cells, WIDTHS)}${name}${remarks.length > 0 ? ` (${remarks.join('; ')})` : ''}`;
   }
 }
 
@@ -82,5 +84,7 @@ function noTotals(): Totals {
 
 function quantiles(valuesMs: readonly number[], shares: readonly number[]): string[] {
   const sorted = sortedCopy(valuesMs);
-  return shares.map((share) => milliseconds(quantileOfSorted(sorted, share)));
+  return shares.map((share) =>
+    sorted.length > 0 ? `${milliseconds(quantileOfSorted(sorted, share))} ms` : '-',
+  );
 }

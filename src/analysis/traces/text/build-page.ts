@@ -43,7 +43,7 @@ export function buildPage(
     ofSpans?.verdict,
     ofClocks?.verdict,
   ];
-  const [suspects, spans] = [suspectSection(answer), ofSpans?.sections ?? []];
+  const [suspects, spans] = [suspectSection(answer, found.baseline !== undefined), ofSpans?.sections ?? []];
   const sections = [
     ...agentSections(answer),
     ...(overview ? [suspects, ...spans] : [...spans, suspects]),

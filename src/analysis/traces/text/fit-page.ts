@@ -41,7 +41,10 @@ const MIN_ROW_BYTES = 20;
 export function fitPage(draft: Draft, maxBytes: number, isUsual: boolean): TextPage {
   const turns = draft.sections
     .flatMap((section) => {
-      const rows = Math.min(section.rows, (isUsual && section.usualRows) || maxBytes / MIN_ROW_BYTES);
+      const rows = Math.min(
+        section.rows,
+        (isUsual ? section.usualRows : undefined) ?? maxBytes / MIN_ROW_BYTES,
+      );
       return Array.from({ length: rows }, (_, row) => ({ section, at: (row + 0.5) / section.weight }));
     })
     .sort((a, b) => a.at - b.at)

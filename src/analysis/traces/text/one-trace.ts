@@ -19,7 +19,12 @@ import { SpanTree } from './span-tree.ts';
 /** Exporters round times by up to this much. */
 const ROUNDING_US = 1000;
 /** The rows of the tree show these. */
-const SHOWN_IN_TREE: ReadonlySet<TraceAnomaly['type']> = new Set(['error-origin', 'n-plus-1', 'fan-out']);
+const SHOWN_IN_TREE: ReadonlySet<TraceAnomaly['type']> = new Set([
+  'error-origin',
+  'n-plus-1',
+  'fan-out',
+  'late-async',
+]);
 /** The part of the page's size for the attributes of one span. */
 const ATTRIBUTE_SHARE = 1 / 32;
 const MAX_LOG_ROWS = 400;
@@ -86,7 +91,9 @@ function describeErrors({ tree: { nodes, roots } }: DescribedTrace, labels: Span
     `${node.span.service}\n${labels.operationOf(node)}\n${errorKindOf(node.span.message)}`;
   const others = failed.filter((node) => !hasFailedChild(node) && kindOf(node) !== kindOf(origin));
   const names = distinct(others.map((node) => labels.nameOf([node])));
-  const where = `${labels.nameOf([origin])}${quoteMessage(origin.span.message)}`;
+  const status = labels.badStatusOf(origin);
+  const where =
+    labels.nameOf([origin]) + (quoteMessage(origin.span.message) || (status ? `, with ${status}` : ''));
   const which = names.length > 0 && !isRootFailed ? 'last error' : 'error';
   // A failed child that its parent did not wait for may be the cause or the effect.
   const ofOrigin = hasFailedChild(origin) ? `Failed: ${where}.` : `The ${which} began in ${where}.`;
@@ -160,7 +167,9 @@ function detailSection(
 ): Section {
   const detailsOf = (nodes: readonly SpanNode[]): ReturnType<typeof detailSpans> =>
     detailSpans(tree, nodes, annotations, partBytes);
-  const detailed = key.filter((node) => detailsOf([node]).rows.length > 0);
+  const detailed = key.filter((node) =>
+    detailsOf([node]).rows.some((row) => describeDetails(row, node.span.message) !== ''),
+  );
   const describe = (row: SpanDetailsRow): string | [] => {
     const node = detailed.find(({ span }) => span.spanId === row.span_id && span.service === row.service);
     // A secret is also known by the name of its attribute, so a row is masked while it is still data.
@@ -171,7 +180,7 @@ function detailSection(
     title: 'Attributes and events of the key spans',
     weight: 1,
     rows: detailed.length,
-    usualRows: 3,
+    usualRows: 2,
     lines: (count) => detailsOf(detailed.slice(0, count)).rows.flatMap(describe),
     leftOut(count) {
       const { omitted } = detailsOf(detailed.slice(0, count));

@@ -8,12 +8,16 @@ import { flowTreeLines } from '../render/flow-diagrams.ts';
 import { label } from '../render/layout.ts';
 import { listSection, type Section } from './section.ts';
 
-export function suspectSection({ suspects = [], summary, trace }: TraceAnswer): Section {
+/** Suspects are about all traces, so the page of one has them only if a comparison was asked for. */
+export function suspectSection(
+  { suspects = [], summary, trace }: TraceAnswer,
+  hasBaseline: boolean,
+): Section {
   return listSection(suspects, {
     title: trace === null ? 'Suspects' : `Suspects in ${counted(summary.traces, 'trace')} of the input`,
     weight: trace === null ? 3 : 1,
-    usualRows: trace === null ? 3 : 1,
-    count: (rows) => counted(rows, 'suspect'),
+    usualRows: trace === null || hasBaseline ? 3 : 0,
+    count: (rows) => counted(rows, 'suspect') + (trace === null ? '' : ' of all traces'),
     describe(suspect) {
       const first = suspects.find(({ why }) => why === suspect.why) ?? suspect;
       const why = first === suspect ? label(suspect.why, 600) : `as for ${label(first.service, 60)}`;

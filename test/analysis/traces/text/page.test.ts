@@ -222,7 +222,7 @@ const REQUESTS = times(40, (i) => {
 }).flat();
 
 describe('the page of several traces', () => {
-  const TABLE = ' 40 4 22 22 902 2 web GET /cart\n 40 4 20 20 900 20 db read\n';
+  const TABLE = ' 40 4 22 ms 22 ms 902 ms 2 ms web GET /cart\n 40 4 20 ms 20 ms 900 ms 20 ms db read\n';
 
   it('has the failed and the slowest traces, the errors and the operations', async () => {
     const { verdict, page } = await pageOf(REQUESTS);
@@ -247,7 +247,7 @@ describe('the page of several traces', () => {
   it('compares the operations with those of a baseline', async () => {
     const files = { 'then.json': REQUESTS.slice(0, 10) };
     const { page } = await pageOf(REQUESTS, { paths: ['a.json'], baseline_paths: ['then.json'] }, files);
-    expect(page).toContain('db read (baseline: median 20, 0 of 5 failed)');
+    expect(page).toContain('db read (baseline: median 20 ms, 0 of 5 failed)');
   });
 
   it.each([2000, 3000, 5000])('fits %d bytes', async (max_bytes) => {
@@ -270,7 +270,7 @@ describe('the page of several traces', () => {
       { 'a.json': JSON.stringify(REQUESTS) },
       { format: 'text', since },
     );
-    expect(page.replace(/ +/g, ' ')).toContain(' 10 1 20 20 20 20 db read');
+    expect(page.replace(/ +/g, ' ')).toContain(' 10 1 20 ms 20 ms 20 ms 20 ms db read');
   });
 });
 
