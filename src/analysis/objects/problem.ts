@@ -3,6 +3,7 @@
 import type { PatternId } from '#catalog/patterns/names';
 import { maxBy } from '#common/collections';
 import { sanitizeLine } from '#common/safety/safe-output';
+import { omitMatches, omitQuietly } from '#common/shorten';
 import type { ApiObject, ObjectPlace } from '#formats/objects/api-object';
 import type { SystemMap } from '#telemetry/system/map';
 import type { Cluster, ClusterEvent } from '#telemetry/system/objects/cluster';
@@ -79,11 +80,10 @@ const ESCAPED_BYTES = /(?:\\(?:x[\da-f]{2}|[abfnrtv])){4,1000}/g;
 
 /** A message of the platform, masked and shortened in the middle: its start says what failed, and its end why. */
 export function brief(message: string | undefined, maxChars = MAX_MESSAGE_CHARS): string {
-  const text = sanitizeLine(message ?? '')
-    .replace(FILLER, '')
-    .replace(ESCAPED_BYTES, '…')
-    .trim()
-    .replace(/\.$/, '');
+  const text = omitMatches(omitQuietly(sanitizeLine(message ?? ''), FILLER), ESCAPED_BYTES).replace(
+    /\.$/,
+    '',
+  );
   return text.length <= maxChars ? text : `${text.slice(0, maxChars * 0.6)}…${text.slice(-maxChars * 0.4)}`;
 }
 

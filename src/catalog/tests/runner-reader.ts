@@ -1,6 +1,6 @@
 /** Follows the output of one runner, by the roles of its lines. */
 
-import { isFrame } from '#formats/logs/stack-trace';
+import { isFrame, isLocation } from '#formats/logs/stack-trace';
 import { AvaDialect } from './dialects/ava.ts';
 import type { Dialect } from './dialects/dialect.ts';
 import { MochaDialect } from './dialects/mocha.ts';
@@ -75,6 +75,7 @@ export class RunnerReader {
   #reading = 0;
   #lastLine = 0;
   #lastMessage: string | undefined;
+  #lastPrinted = '';
   #suite = '';
   #isMarked = false;
 
@@ -271,8 +272,13 @@ export class RunnerReader {
     Object.assign(test, { name, isListed: true, outcome: hasFailed ? 'failed' : this.#list });
   }
 
+  /** Keeps what a test said. Frames and quoted code would push the reason of its failure out of the last lines. */
   #print(text: string): void {
-    if (/[\p{L}\d]/u.test(text) && this.#test.output.push(text) > OUTPUT_LINES) this.#test.output.shift();
+    const [{ output }, before] = [this.#test, this.#lastPrinted];
+    this.#lastPrinted = text;
+    if (output.at(-1) === before && isLocation(before, '', text)) output.pop();
+    if (/[\p{L}\d]/u.test(text) && !isLocation(text, before) && output.push(text) > OUTPUT_LINES)
+      output.shift();
   }
 
   /** A message that is empty or ends with a colon goes on in the next line. */

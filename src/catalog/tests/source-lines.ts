@@ -1,11 +1,9 @@
 /** Tells what a test said from the source code that runners and runtimes print around a failure. */
 
-import { isFrame } from '#formats/logs/stack-trace';
+import { isFrame, POINTER } from '#formats/logs/stack-trace';
 
 /** A line of a code frame, as Vitest, Jest, Playwright, Bun and Rust print it: `>  10 | expect(…)`. */
 const NUMBERED = /^\s{0,40}(?:[>❯] {0,8})?(\d{1,7}) {0,2}[|│]/;
-/** What points at the line above it. */
-const POINTER = /^[\s|│]{0,400}[~^]{1,400}\s{0,8}$/;
 /** RSpec quotes the expression that failed. */
 const EXPRESSION = /^\s{0,40}Failure\/Error: \S/;
 /** The heading of a failed test in pytest's report, and any heading that ends its traceback. */

@@ -1,7 +1,7 @@
 import type { LogEvent } from './event.ts';
 import { unhandledErrorOffset } from './parsers/crash.ts';
 import { leadingLevel } from './parsers/text/levels.ts';
-import { linksTraces, pythonErrorOffset, startsPythonTrace } from './parsers/traces/python.ts';
+import { isPythonError, linksTraces, pythonErrorOffset, startsPythonTrace } from './parsers/traces/python.ts';
 
 /** A summary of a stack trace. */
 interface StackTrace {
@@ -39,6 +39,28 @@ export function isFrame(line: string): boolean {
 export function isTraceFiller(line: string, lineBefore: string = ''): boolean {
   const isSource = line.startsWith('    ') && lineBefore.startsWith('  File "');
   return isFrame(line) || isSource || startsPythonTrace(line) || linksTraces(line);
+}
+
+/** A frame without its indentation. `at least one replica is down` is none. */
+const BARE_FRAME =
+  /^(?:at (?:async |new )?[^\s(]{1,300}(?: \[as \S{1,80}\])? ?\(.{0,600}\)(?: in .{1,400}| ~?\[\S{1,200}\])?$|at (?:async )?\S{0,300}\.[a-z]{1,6}:\d[\d:]{0,12}$|from \S{1,300}:\d{1,7}:in |#\d{1,3} (?:\/|0x|\{main\})|\.\.\. \d{1,4} (?:more|common frames omitted)$)/;
+const PYTHON_FRAME = /^File "[^"]{1,400}", line \d/;
+const GO_LOCATION = /^\S{1,300}\.go:\d{1,7}(?: \+0x[\da-f]{1,8})?$/;
+/** What points at the line above it. */
+export const POINTER = /^[\s|│]{0,400}[~^]{1,400}\s{0,8}$/;
+
+/** Whether a line is a frame, a caret or a fixed sentence of a stack trace. A log's header may have taken its indentation. */
+export function isStackLine(line: string): boolean {
+  const text = line.trim();
+  const isFixed = startsPythonTrace(text) || linksTraces(text);
+  return isFixed || [BARE_FRAME, PYTHON_FRAME, GO_LOCATION, POINTER].some((pattern) => pattern.test(text));
+}
+
+/** Whether a line only says where a failure happened: it is a stack line, or the code that a line beside it refers to. */
+export function isLocation(line: string, before = '', after = ''): boolean {
+  const isBelowFrame = PYTHON_FRAME.test(before.trim()) && !isPythonError(line.trim());
+  const isGoCall = line.trimEnd().endsWith(')') && GO_LOCATION.test(after.trim());
+  return isStackLine(line) || isBelowFrame || isGoCall || POINTER.test(after);
 }
 
 /** Whether a line is the second of a frame of Go. The first names the function, and looks like any other text. */

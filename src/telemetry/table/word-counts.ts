@@ -1,8 +1,9 @@
 /** Counts the records of a kind by a word of theirs that has only a few values, such as a host, a state or a count. */
 
 import { soleItem } from '#common/collections';
+import { sumBy } from '#common/counting';
 import { Hash, HashMap } from './hashing.ts';
-import { compactText } from './record-body.ts';
+import { compactText, recordBody } from './record-body.ts';
 import type { Form } from './table.ts';
 import type { TableAccess } from './table-access.ts';
 import { commonWordsOf, variableWordsOf } from './variable-words.ts';
@@ -64,10 +65,17 @@ export function divisionsOf(access: TableAccess, rows: ArrayLike<number> & Itera
   const lines = cells.map(({ row }) =>
     wordsOf(access, row, new Set(positions.get(table.formOf(row))?.map((at) => table.valueAt(row, at)))),
   );
+  const texts = cells.map(({ row, count }) => [recordBody(access.reader.event(row)), count] as const);
+  // Of `db-1 lost db-2` and `db-2 lost db-1`, grep finds either word in both.
+  const isAsGrepCounts = ({ word, count }: WordCount): boolean => {
+    const whole = new RegExp(`(?<!\\w)${RegExp.escape(word)}(?!\\w)`);
+    return word === '' || sumBy(texts, ([text, records]) => (whole.test(text) ? records : 0)) === count;
+  };
   const length = Math.max(0, ...lines.map((words) => words.length));
   const divisions = Array.from({ length }, (_, at) => divisionAt(cells, lines, at) ?? [])
     .flat()
-    .filter(({ name, values }) => rows.length >= (name ? 2 * values.length : values.length + 1));
+    .filter(({ name, values }) => rows.length >= (name ? 2 * values.length : values.length + 1))
+    .filter(({ name, values }) => name !== undefined || values.every(isAsGrepCounts));
   return [...byCommonWords(access, rows), ...divisions];
 }
 

@@ -38,7 +38,7 @@ describe('a quote', () => {
 
   it('that is longer loses its fields before its words', async () => {
     const page = await pageWith(`ERROR ${prose(50)} is sealed payload=${'x'.repeat(200)} shard=4`);
-    expect(page).toContain(`${prose(50)} is sealed shard=4 …`);
+    expect(page).toContain(`${prose(50)} is sealed … shard=4`);
   });
 
   it('has no function of a frame of Go', async () => {

@@ -129,7 +129,7 @@ describe('a chain of causes', () => {
       '\tat a.B.e(B.java:3)',
     ];
     const { verdict } = await diagnoseFiles(apiWith((second) => second === 600 && trace.join('\n')));
-    expect(verdict).toContain('write error at B.java:3 | java.sql.SQLException: the tablespace is full');
+    expect(verdict).toContain('SQLException: the tablespace is full <- java.io.IOException: write error"');
   });
 });
 
@@ -292,7 +292,7 @@ describe('errors', () => {
 });
 
 describe('a paste', () => {
-  it('is shown whole and in order, with only equal lines folded', async () => {
+  it('is shown whole and in order', async () => {
     const lines = [
       'INFO using lo:127.0.0.1',
       'INFO using eth0:10.3.0.21',
@@ -305,8 +305,9 @@ describe('a paste', () => {
     );
     expect(page).toContain(
       [
-        '08:00:00-08:00:02 2x: using lo:127.0.0.1  pasted:1',
+        '08:00:00: using lo:127.0.0.1  pasted:1',
         '08:00:01: using eth0:10.3.0.21  pasted:2',
+        '08:00:02: using lo:127.0.0.1  pasted:3',
         '08:00:03 warn: gave up  pasted:4',
       ].join('\n'),
     );

@@ -56,7 +56,7 @@ describe('a folded row', () => {
 
   it('does not divide by a duration or an id', async () => {
     const row = await rowOf((s) => `INFO routed request r-${s} in ${1 + (s % 2)} ms`, 'routed');
-    expect(row).toContain('routed request r-0 in 1 ms  api.log');
+    expect(row).toContain('routed request r-0 in 1 ms (another has "r-399")  api.log');
   });
 });
 
@@ -130,8 +130,8 @@ describe('what the symptom names', () => {
 
   it.each([
     ['ord-7300 is missing', '"ord-7300" is in 1 record', 'ord-7300'],
-    ['Globex sees nothing', '"Globex" is in 1 record', 'tenant=globex'],
-    ['job 42 never ended', '"42" is in 1 record', 'job 42 '],
+    ['Globex sees nothing', '"Globex" is in 1 record (ignoring case)', 'tenant=globex'],
+    ['job 42 never ended', '"42" is in 61 records, 1 of them shown', 'job 42 '],
   ])('brings up its lines: %s', async (symptom, heading, text) => {
     const rows = sectionOf((await diagnoseFiles(files, { symptom })).page, TITLE);
     expect(rows).toEqual([heading, expect.stringContaining(text)]);

@@ -177,23 +177,23 @@ describe('errors and warnings that differ in a value', () => {
   it('show each code in the order of its onset', async () =>
     expect(
       await pageOf(
-        logOf(50, (s) => `ERROR job ${s} failed with exit code ${[1, 137, 2, 3, 9][Math.floor(s / 10)]}`),
+        logOf(150, (s) => `ERROR job ${s} failed with exit code ${[1, 137, 2, 3, 9][Math.floor(s / 30)]}`),
       ),
     ).toMatch(
-      /\(exit code: 1 in 10 from 08:00:00, 137 in 10 from 08:00:10, 2 in 10 .*, 3 in 10 .*, 9 in 10 from 08:00:40\)/,
+      /\(exit code: 1 in 30 from 08:00:00, 137 in 30 from 08:00:30, 2 in 30 .*, 3 in 30 .*, 9 in 30 from 08:02:00\)/,
     ));
 
   it('keep the other words in which they differ', async () => {
     const line = (s: number) =>
-      `ERROR the nightly export ${s} to ${['disk', 'tape', 'cloud', 'vault', 'mirror', 'cellar'][s % 6]} ended with rc=${s < 50 ? 1 : 2}`;
-    expect(await pageOf(logOf(60, line))).toMatch(/\(rc: 1 in 50 .*\) \(.*tape/);
+      `ERROR the nightly export ${s} to ${['disk', 'tape', 'cloud', 'vault', 'mirror', 'cellar'][s % 6]} ended with rc=${s < 100 ? 1 : 2}`;
+    expect(await pageOf(logOf(120, line))).toMatch(/\(rc: 1 in 100 .*\) \(.*tape/);
   });
 
   it.each([
     ['WARN slow query took 120 ms', 'WARN slow query took 190 ms'],
     ['WARN bad input, parsed in 1 ms', 'WARN bad input, parsed in 20 ms'],
   ])('quote the first otherwise: %s, %s', async (usual, odd) =>
-    expect(await pageWith(usual, odd)).toContain(`${usual.replace(/^\w+ /, '')}  api.log:1`),
+    expect(await pageWith(usual, odd)).toContain(`${usual.replace(/^\w+ /, '')} (another has "`),
   );
 });
 

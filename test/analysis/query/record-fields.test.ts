@@ -137,7 +137,7 @@ describe('the compact text of a record', () => {
     [json({ password: 'hunter two' }), 'done password="[REDACTED]"'],
     [LONG_ID, 'done id=9007199254740993'],
     ['ts=2026-11-02T10:00:00Z level=warn msg="slow disk" took=2s', 'slow disk took=2s'],
-    [ACCESS, '10.0.0.7 "GET /a/b?status=7 HTTP/1.1" 502 17 "-" "curl/8"'],
+    [ACCESS, '10.0.0.7 … "GET /a/b?status=7 HTTP/1.1" 502 17 "-" "curl/8"'],
   ])('of %s has no header', (line, expected) => {
     expect(compactText(parseRecord(line).event)).toBe(expected);
   });

@@ -153,7 +153,9 @@ describe('a log whose newest record comes first', () => {
 
   it('keeps the order of the records of one second', async () => {
     const log = logOf(1_000, (i) => `${at(1_000 - Math.floor(i / 2))} ERROR job ${1_000 - i} failed`);
-    expect((await ask('analyze_logs', { 'a.log': log })).text).toContain('job 1 failed  a.log:1000');
+    expect((await ask('analyze_logs', { 'a.log': log })).text).toContain(
+      'job 1 failed (another has "job 1000")  a.log:1000',
+    );
   });
 
   it('joins an upside-down trace that comes after a mebibyte of such lines', async () => {

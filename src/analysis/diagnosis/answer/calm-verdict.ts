@@ -9,7 +9,7 @@ import { quoteLine } from '#common/safety/quote-line';
 import { periodOf, timedRows } from '#common/time-order';
 import { findRisingValue } from '#telemetry/table/rising-value';
 import type { Behavior, Change } from '../changes/change.ts';
-import { byStart, isBackground, isComplaint, isFailure } from '../changes/change.ts';
+import { byStart, isBackground, isComplaint, isFailure, withReason } from '../changes/change.ts';
 import type { Shift } from '../changes/shifts.ts';
 import { isLastingRise, valueWithUnit } from '../changes/shifts.ts';
 import { untilLastRise } from '../changes/totals.ts';
@@ -95,7 +95,7 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const records = (listed: readonly Change[]): number => sumBy(listed, ({ rows }) => recordsOf(run, rows));
   const errors = (listed: readonly Change[]): string =>
     `${counted(records(listed), 'error')} ${plural(records(listed), 'occurs', 'occur')}`;
-  const chief = maxBy(steady, ({ rows }) => rows.length);
+  const chief = maxBy(withReason(run, steady), ({ rows }) => rows.length);
   const share =
     chief &&
     question.period.startMs === -Infinity &&

@@ -75,7 +75,7 @@ export function buildPage(diagnosis: Diagnosis, identity: Identity, maxBytes: nu
 
   const next = fix ?? aroundIncident(diagnosis, identity);
   const isPaste = run.rows.length <= MAX_PASTE_RECORDS;
-  for (const { rows: whole, isByKind } of wholeInputViews(diagnosis, writer)) {
+  for (const { rows: whole, isByKind } of wholeInputViews(diagnosis, writer, limit)) {
     const required = [...facts.first, ...whole];
     const single = isByKind
       ? [...mentionRows(diagnosis, writer), ...precedingLines(diagnosis, writer, whole)]

@@ -2,13 +2,11 @@
 
 import { distinct } from '#common/collections';
 import { duration, grouped } from '#common/format-numbers';
-import { quoteLine } from '#common/safety/quote-line';
 import { listAndCount } from '#common/shorten';
 import { mergeRows, periodOf, type Rows } from '#common/time-order';
 import { isProblem } from '#formats/logs/event';
-import { parseStackTrace } from '#formats/logs/stack-trace';
-import { quotedLineOf, quoteRecord } from '#telemetry/table/quote-record';
-import { type Form, hasWordSlots } from '#telemetry/table/table';
+import { differingValue, otherWords } from '#telemetry/table/other-values';
+import { quotedLineOf, quoteReason, quoteRecord } from '#telemetry/table/quote-record';
 import { type Change, firstRow, isBackground } from '../changes/change.ts';
 import type { Fold } from '../changes/folds.ts';
 import type { Precursor } from '../changes/just-before.ts';
@@ -26,10 +24,7 @@ import { splitByWord, type WordSplit } from './word-split.ts';
 
 const NAMES_SHOWN = 3;
 const MAX_NAMES_CHARS = 60;
-const MAX_WORDINGS = 100;
 const WORDS_SHOWN = 12;
-/** A record of a paste may have many lines, such as a table or a report. */
-const MAX_PASTED_CHARS = 2_400;
 
 export class RowWriter {
   readonly clock: Clock;
@@ -46,6 +41,11 @@ export class RowWriter {
 
   quote(row: number, maxChars?: number): string {
     return quoteRecord(quotedEvent(this.#run, row), maxChars);
+  }
+
+  /** For a sentence: a quote without frames. */
+  reason(row: number, maxChars: number): string {
+    return quoteReason(quotedEvent(this.#run, row), maxChars);
   }
 
   /** The number of all records of a kind in the time of `rows`: `9`, or `about 1,200` if some were omitted. */
@@ -84,11 +84,9 @@ export class RowWriter {
     return this.#ofKind(fold, log.rows, note);
   }
 
-  /** Records with the same text, and all its lines but the frames of a stack trace. */
-  equalRecords(rows: Rows, phase: Phase | undefined): string {
-    const event = quotedEvent(this.#run, firstRow({ rows }));
-    const quote = quoteRecord(event, parseStackTrace(event) ? undefined : MAX_PASTED_CHARS);
-    return this.#records(rows, quote, phase && NOTES[phase]);
+  /** Records that have the same text. `when` replaces their times to the second. */
+  equalRecords(rows: Rows, text: string, phase: Phase | undefined, when?: string): string {
+    return this.#records(rows, text, phase && NOTES[phase], firstRow({ rows }), when);
   }
 
   /** One record, with its time and its node. */
@@ -104,7 +102,7 @@ export class RowWriter {
     const byWord = isVaried ? this.#splitByWord(log, rows) : undefined;
     const row = (split === undefined ? byWord?.changedRow : undefined) ?? worstRow(this.#run, { log, rows });
     const words = isVaried ? this.#variants(rows, row, byWord, split) : '';
-    const others = split ? ` (${split})${words}` : words;
+    const others = split ? ` (${split})${words}` : words || this.#otherValue(rows, row);
     return this.#records(rows, this.quote(row) + others + this.#folded(fold), note, row);
   }
 
@@ -132,11 +130,11 @@ export class RowWriter {
     return ` (and ${lines}${where}${words.length > 0 ? `, with ${listAndCount(words, WORDS_SHOWN)}` : ''})`;
   }
 
-  #records(rows: Rows, text: string, note?: string, row: number = firstRow({ rows })): string {
+  #records(rows: Rows, text: string, note?: string, row: number = firstRow({ rows }), when?: string): string {
     const period = periodOf(this.#run.table, rows);
     const { level } = this.#run.table.formOf(row);
     const head = [
-      period && this.clock.span(period),
+      when ?? (period && this.clock.span(period)),
       (rows.length > 1 || note?.endsWith(' in all')) && `${this.amount(rows)}x`,
       note && `(${note})`,
       isProblem(level) && level,
@@ -162,7 +160,7 @@ export class RowWriter {
           : this.#who(rows),
       notOn.length > 0 && `(not ${listNodes(notOn)})`,
     ];
-    return this.#row(head, this.quote(row), row);
+    return this.#row(head, this.quote(row) + (type === 'rare' ? this.#otherValue(rows, row) : ''), row);
   }
 
   stop({ rows, pause, hasResumed, isOfOne }: Stop): string {
@@ -205,7 +203,7 @@ export class RowWriter {
     const told = split.split(/[\s,:]+/);
     const isCountAgain = split !== '' && byWord?.words.every((word) => /^\d+$/.test(word));
     if (byWord?.words.some((word) => !told.includes(word)) && !isCountAgain) return ` (${byWord.text})`;
-    const { words, isAll } = this.#otherWords(rows, quoted);
+    const { words, isAll } = otherWords(this.#run.table, rows, quoted);
     const others = words.filter((word) => !told.includes(word));
     const list = isAll
       ? listAndCount(others, NAMES_SHOWN)
@@ -213,19 +211,9 @@ export class RowWriter {
     return others.length === 0 ? '' : ` (others have ${list})`;
   }
 
-  /** For each other wording of a kind, its first word without digits that the quoted record lacks. */
-  #otherWords(rows: Rows, row: number): { words: string[]; isAll: boolean } {
-    const { table } = this.#run;
-    const forms = new Set<Form>([table.formOf(row)]);
-    for (let i = 0; i < rows.length && forms.size < MAX_WORDINGS; i++) forms.add(table.formOf(rows[i] ?? 0));
-    const [quoted = [], ...others] = [...forms].map(({ message }) =>
-      quoteLine(message).split(/[\s,;="'()[\]…]+/),
-    );
-    const isOther = (word: string): boolean => /^\D{2,40}$/.test(word) && !quoted.includes(word);
-    return {
-      words: distinct(others.flatMap((words) => words.find(isOther) ?? [])),
-      isAll: forms.size < MAX_WORDINGS && !forms.values().some(hasWordSlots),
-    };
+  #otherValue(rows: Rows, quoted: number): string {
+    const value = differingValue(this.#run.access, rows, quoted);
+    return value === undefined ? '' : ` (another has "${value}")`;
   }
 
   #row(head: readonly (string | false | undefined)[], text: string, row: number): string {

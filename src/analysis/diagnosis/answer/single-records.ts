@@ -24,13 +24,20 @@ export function mentionRows({ run, mentions: { ids } }: Diagnosis, writer: RowWr
       const rows = tellingRows(run, mention, Math.floor(MAX_MENTIONS / ids.length));
       const fresh = rows.filter((row) => !told.has(row));
       for (const row of fresh) told.add(row);
-      const shown = rows.length < mention.rows.length ? `, ${rows.length} of them shown` : '';
-      const heading = `"${quoteLine(mention.name, MAX_NAME_CHARS)}" is in ${counted(mention.rows.length, 'record')}${shown}`;
       return fresh.length === 0
         ? []
-        : [() => heading, ...fresh.map((row) => () => writer.record(row, QUOTE_CHARS))];
+        : [
+            () => describeMention(mention, rows.length),
+            ...fresh.map((row) => () => writer.record(row, QUOTE_CHARS)),
+          ];
     })
     .map((text, order) => ({ section: 'named', order, text }));
+}
+
+function describeMention({ name, records, isCaseIgnored }: Mention, shown: number): string {
+  const amount = records === undefined ? 'many records' : counted(records, 'record');
+  const part = shown === records ? '' : `, ${shown} of them shown`;
+  return `"${quoteLine(name, MAX_NAME_CHARS)}" is in ${amount}${isCaseIgnored ? ' (ignoring case)' : ''}${part}`;
 }
 
 /** The complaints, the last and the first record, and then one of each other kind. In time order. */

@@ -9,6 +9,7 @@ import type { Rows } from '#common/time-order';
 import { periodOf } from '#common/time-order';
 import { isAbsent, type Verification } from '#experiments/verdicts/outcome';
 import { isNoAnswer, wireMessageOf } from '#formats/logs/parsers/wire';
+import { isStackLine } from '#formats/logs/stack-trace';
 import { MIN_HISTORY } from '../changes/behavior.ts';
 import type { Change } from '../changes/change.ts';
 import { firstRow, isError } from '../changes/change.ts';
@@ -50,11 +51,11 @@ const SAME_MOMENT_MS = 1_000;
 /** A shorter time without a complaint says nothing. */
 const MIN_QUIET_MS = 10_000;
 
-/** It has the words "root cause" only if it names one, so they get a hyphen where a quoted line has them. */
+/** It has the words "root cause" only if it names one, so a quoted line that has them loses their blank. */
 export function verdictOf(diagnosis: Diagnosis, writer: RowWriter): string {
   const verdict = describeRun(diagnosis, writer);
   const isNamed = diagnosis.findings.some(({ confirmed }) => confirmed);
-  return isNamed ? verdict : verdict.replace(/(root) (cause)/gi, '$1-$2');
+  return isNamed ? verdict : verdict.replace(/(root) (cause)/gi, '$1…$2');
 }
 
 function describeRun(diagnosis: Diagnosis, writer: RowWriter): string {
@@ -98,7 +99,7 @@ function describeFailures(diagnosis: Diagnosis, writer: RowWriter): string[] {
     const words =
       said === undefined || (lead && run.kindOf(firstRow(lead)) === run.kindOf(said))
         ? ''
-        : `, with "${writer.quote(said, QUOTE_CHARS.first)}"`;
+        : `, with "${writer.reason(said, QUOTE_CHARS.first)}"`;
     return [...tests, ...failures.slice(0, 1).map((failure) => `The ${failure}${words}${others}`)];
   }
   if (tests.length > 0) return [repeats, ...tests];
@@ -106,7 +107,7 @@ function describeFailures(diagnosis: Diagnosis, writer: RowWriter): string[] {
   const isQuoted = lead !== undefined && repeatedLogs(run).has(run.table.fileOf(firstRow(lead)).log.path);
   if (row === undefined || (isQuoted && isError(lead))) return [repeats];
   const { file, line } = run.placeOf(row);
-  return [`${repeats}, first with "${writer.quote(row, QUOTE_CHARS.first)}" (${file}:${line})`];
+  return [`${repeats}, first with "${writer.reason(row, QUOTE_CHARS.first)}" (${file}:${line})`];
 }
 
 function describeFix({ outcome, sentence, worse: [worst] }: Verification): string[] {
@@ -251,7 +252,7 @@ function describeRows(diagnosis: Diagnosis, rows: Rows, writer: RowWriter, maxCh
   const [records, all] = [recordsOf(run, rows), recordsOf(run, log.rows)];
   const names = writer.names(rows);
   const worst = worstRow(run, { log, rows });
-  const quote = writer.quote(worst, maxChars);
+  const quote = writer.reason(worst, maxChars);
   const ofFirst = writer.quote(first);
   const isVaried =
     records > Math.min(rows.length, MAX_COMPARED) || rows.some((row) => writer.quote(row) !== ofFirst);
@@ -266,7 +267,12 @@ function describeRows(diagnosis: Diagnosis, rows: Rows, writer: RowWriter, maxCh
       : describeQuiet(run, rows);
   const message = wireMessageOf(run.access.reader.event(first));
   const subject = names ? `${names} ${message ? 'sent' : 'logged'}` : 'The log has';
-  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${rows.length > 1 ? many : `"${quote}"`}${explainAliases(run, quote, worst)}${during(run, periodOf(run.table, rows))}${sequel}`;
+  const what = isStackLine(quote)
+    ? 'part of a stack trace without its error'
+    : rows.length > 1
+      ? many
+      : `"${quote}"`;
+  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${what}${explainAliases(run, quote, worst)}${during(run, periodOf(run.table, rows))}${sequel}`;
 }
 
 /** `; none in the last 4 min`, if their writers logged for that long without such a record. */

@@ -1,8 +1,9 @@
 import type { Period } from '#common/interval';
 import type { Rows } from '#common/time-order';
+import { isLocation } from '#formats/logs/stack-trace';
 import { COMPLAINT, ERROR } from '../run/error-score.ts';
 import type { Phase } from '../run/observations.ts';
-import type { KindLog } from '../run/run.ts';
+import type { KindLog, Run } from '../run/run.ts';
 
 /**
  * How a kind behaves. `new`: the logs have no earlier record of it. `surge`: it is far more frequent for a time, or comes
@@ -48,4 +49,16 @@ export function firstRow({ rows }: Pick<Change, 'rows'>): number {
 export function byStart(a: Change, b: Change): number {
   const [first = 0, second = 0] = [a, b].map(({ period }) => period?.startMs ?? Number.MAX_VALUE);
   return first - second || firstRow(a) - firstRow(b);
+}
+
+/** The changes that are more than a frame, a caret or a quoted line of code, or all of them if none is. */
+export function withReason({ table }: Run, changes: readonly Change[]): readonly Change[] {
+  const telling = changes.filter((change) => {
+    const row = firstRow(change);
+    const [before, line = '', after] = [row - 1, row, row + 1].map((at) =>
+      table.stream[at] === table.stream[row] && at < table.rows ? table.formOf(at).message : '',
+    );
+    return change.log.kind.cause !== undefined || !isLocation(line, before, after);
+  });
+  return telling.length > 0 ? telling : changes;
 }

@@ -6,7 +6,7 @@ import { type Period, spanOf } from '#common/interval';
 import type { Run } from '../run/run.ts';
 import { type Axis, BUCKETS } from './axis.ts';
 import { type ChangeContext, MIN_HISTORY } from './behavior.ts';
-import { byStart, type Change, firstRow, isBackground, isComplaint, isError } from './change.ts';
+import { byStart, type Change, firstRow, isBackground, isComplaint, isError, withReason } from './change.ts';
 
 export interface Episode {
   /** In the order of their first records. */
@@ -76,15 +76,19 @@ function groupByStart({ run, axis }: ChangeContext, changes: readonly Change[]):
 }
 
 /** @param changes in the order of their first records */
-export function episodeOf({ axis, fit }: ChangeContext, changes: readonly Change[]): Episode | undefined {
+export function episodeOf(
+  { run, axis, fit }: ChangeContext,
+  changes: readonly Change[],
+): Episode | undefined {
   const onsetMs = onsetOf(axis, changes);
   const since = changes.filter(({ period }) => period === undefined || period.startMs >= onsetMs);
+  const telling = withReason(run, since);
   // An error before the onset still leads: what follows it is more likely its effect than the reverse.
-  const worst = since.reduce((most, { log }) => Math.max(most, log.errorScore), 0);
+  const worst = telling.reduce((most, { log }) => Math.max(most, log.errorScore), 0);
 
   const lead =
-    leadingError(axis, changes.filter(isError)) ??
-    since.find(({ log }) => log.errorScore >= worst - ABOUT_AS_BAD);
+    leadingError(axis, withReason(run, changes.filter(isError))) ??
+    telling.find(({ log }) => log.errorScore >= worst - ABOUT_AS_BAD);
   if (lead === undefined) return undefined;
   const periods = [lead, ...since].flatMap(({ period }) => period ?? []);
   const period = periods.length > 0 ? spanOf(periods) : undefined;

@@ -14,8 +14,12 @@ import { askedIn, stemsOf } from './wording.ts';
 export interface Mention {
   /** As the symptom spells it. Not masked. */
   readonly name: string;
-  /** Never empty. */
+  /** The records that have it as a name, and not within another word or a path. Never empty. */
   readonly rows: Rows;
+  /** How many records have its text anywhere, as `grep -ci` counts. Undefined if they are too many to count. */
+  readonly records: number | undefined;
+  /** Whether some of those have it only in another case. */
+  readonly isCaseIgnored: boolean;
 }
 
 export interface Mentions {
@@ -104,9 +108,30 @@ async function search(run: Run, wanted: readonly { name: string; regex: RegExp }
     if (hasAny(row))
       for (const { matches, found } of rare) if (found.length <= limit && matches(row)) found.push(row);
   });
-  return rare
+  const chosen = rare
     .filter(({ found }) => visited === rows.length && found.length > 0 && found.length <= limit)
     .sort((a, b) => Number(ID.test(b.name)) - Number(ID.test(a.name)) || a.found.length - b.found.length)
-    .slice(0, MAX_IDS)
-    .map(({ name, found }) => ({ name, rows: inTimeOrder(table, Int32Array.from(found)) }));
+    .slice(0, MAX_IDS);
+  return Array.fromAsync(chosen, async ({ name, found }) => ({
+    name,
+    rows: inTimeOrder(table, Int32Array.from(found)),
+    ...(await countText(run, rows, name)),
+  }));
+}
+
+async function countText({ access }: Run, rows: Rows, name: string): Promise<Omit<Mention, 'name' | 'rows'>> {
+  const lower = name.toLowerCase();
+  const has = matchText(access, { test: (line) => line.toLowerCase().includes(lower), required: [name] });
+  const hasExactly = matchText(access, { test: (line) => line.includes(name), required: [name] });
+  let [records, isCaseIgnored] = [0, false];
+  const visited = await access.forEach({ first: 0, end: rows.length }, (i) => {
+    const row = rows[i] ?? 0;
+    if (records > COMMON.records || !has(row)) return;
+    records++;
+    isCaseIgnored ||= !hasExactly(row);
+  });
+  return {
+    records: visited === rows.length && records <= COMMON.records ? records : undefined,
+    isCaseIgnored,
+  };
 }

@@ -4,7 +4,7 @@ import { firstOfEach, memoize, numbersFrom } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 import { limitFor } from '#common/statistics/change-test';
 import { describeApart, findApart, finiteOf, oddName, type Scale } from '#common/statistics/peers';
-import { quoteRecord } from '#telemetry/table/quote-record';
+import { quoteReason } from '#telemetry/table/quote-record';
 import { serviceOfNode } from '#telemetry/table/requests/request-column';
 import type { Difference } from '../../requests/difference.ts';
 import { familyOfName, groupOfName } from '../../requests/peers/names.ts';
@@ -107,7 +107,7 @@ function compare(
     period: undefined,
     isOfPeers: true,
     operation: label,
-    why: `${levels}, in lines like "${quoteRecord(quotedEvent(run, row), QUOTE_CHARS)}"`,
+    why: `${levels}, in lines like "${quoteReason(quotedEvent(run, row), QUOTE_CHARS)}"`,
     ...run.placeOf(row),
   };
 }

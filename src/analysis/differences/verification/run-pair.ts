@@ -5,7 +5,7 @@ import { contains, type Period } from '#common/interval';
 import { once } from '#common/once';
 import { baseName, isPod } from '#telemetry/system/names';
 import { commonKindsOf } from '#telemetry/table/kinds';
-import { quoteRecord } from '#telemetry/table/quote-record';
+import { quoteReason } from '#telemetry/table/quote-record';
 import type { Evidence } from '../compare.ts';
 import type { ItemKind } from '../evidence/evidence.ts';
 import { itemOf, type LineStore, rowOf } from '../evidence/line-store.ts';
@@ -76,7 +76,7 @@ export class RunPair {
   }
 
   quote(item: number): string {
-    return `"${quoteRecord(this.lines.sideOf(item).access.reader.event(rowOf(item)), QUOTE_CHARS)}"`;
+    return `"${quoteReason(this.lines.sideOf(item).access.reader.event(rowOf(item)), QUOTE_CHARS)}"`;
   }
 
   /** A route or an operation, or else a quote of the first line. */

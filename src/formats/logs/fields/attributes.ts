@@ -72,16 +72,12 @@ export function withoutMetadata(attributes: JsonObject): JsonObject | undefined 
 }
 
 const TRACE_NAME = /(?:^|\.)(?:(?:trace|span|parent(?:[_.-]?span)?)[_.-]?(?:id|flags)|traceparent)$/i;
-const TRACE_ID_IN_TEXT =
+export const TRACE_ID_IN_TEXT =
   / ?\((?:trace|span)[_.-]?id[:=] ?[\da-f-]{8,40}\)|\b(?:trace|span|parent[_.-]?span)[_.-]?id[:=] ?[\da-f-]{8,40}\b,? ?/gi;
 
 /** Whether a member holds the id of a trace or a span. */
 export function isTraceName(name: string): boolean {
   return TRACE_NAME.test(name);
-}
-
-export function withoutTraceIds(text: string): string {
-  return text.replace(TRACE_ID_IN_TEXT, '').trim();
 }
 
 /** A record with as much of its header as is known. */

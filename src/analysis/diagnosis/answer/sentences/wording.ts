@@ -3,7 +3,7 @@
 import type { Period } from '#common/interval';
 import { counted } from '#common/plural';
 import { keepStart, listAndCount } from '#common/shorten';
-import { quoteRecord } from '#telemetry/table/quote-record';
+import { quoteReason } from '#telemetry/table/quote-record';
 import type { Run } from '../../run/run.ts';
 import { quotedEvent } from '../../run/run.ts';
 import { explainAliases } from './aliases.ts';
@@ -40,7 +40,7 @@ export function during({ clock }: Run, period: Period | undefined): string {
 }
 
 export function quoted(run: Run, row: number, maxChars?: number): string {
-  const quote = quoteRecord(quotedEvent(run, row), maxChars);
+  const quote = quoteReason(quotedEvent(run, row), maxChars);
   return `"${quote}"${explainAliases(run, quote, row)}`;
 }
 

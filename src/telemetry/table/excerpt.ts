@@ -1,0 +1,42 @@
+/** The records of a small input, as a reader of its files would see them. */
+
+import { sumBy } from '#common/counting';
+import type { LogEvent } from '#formats/logs/event';
+import { quoteRest } from './quote-record.ts';
+import { compactText, headerLabels, labeledText } from './record-body.ts';
+import { stepInTime, type Table } from './table.ts';
+
+/** Merges the rows of several files by time. Each file keeps its order, even where its clock steps back. */
+export function inWrittenOrder(table: Table, rows: Iterable<number>): number[] {
+  const placed = [...Map.groupBy(rows, (row) => table.fileOf(row))].flatMap(([file, fileRows]) => {
+    const times = fileRows.sort((a, b) => stepInTime(file) * (a - b)).map((row) => table.timeOf(row));
+    let latestMs = times.find((timeMs) => !Number.isNaN(timeMs)) ?? Number.MAX_VALUE;
+    return fileRows.map((row, i) => {
+      latestMs = Math.max(latestMs, times[i] || latestMs);
+      return { row, latestMs };
+    });
+  });
+  return placed.sort((a, b) => a.latestMs - b.latestMs).map(({ row }) => row);
+}
+
+/**
+ * By row, all lines of each record, masked. The first keeps its thread or logger if its writer has several. Undefined if
+ * the different records are longer than `maxChars` together.
+ */
+export function wholeTexts(
+  table: Table,
+  events: ReadonlyMap<number, LogEvent>,
+  maxChars: number,
+): Map<number, string> | undefined {
+  const texts = new Set(events.values().map((event) => event.message + ((event.own ?? event).rest ?? '')));
+  if (sumBy(texts, ({ length }) => length) > maxChars) return undefined;
+  const labels = new Map<number | undefined, Set<string>>();
+  for (const [row, event] of events)
+    labels.getOrInsert(table.stream[row], new Set()).add(headerLabels(event));
+  return new Map(
+    events.entries().map(([row, event]) => {
+      const quote = labels.get(table.stream[row])?.size === 1 ? compactText : labeledText;
+      return [row, quote(event, maxChars).trim() + quoteRest(event, maxChars)];
+    }),
+  );
+}
