@@ -108,6 +108,20 @@ describe('the rows of a table', () => {
     expect(await shareOfShortcuts(csvOf(names, 700, cellsOf))).toBeGreaterThan(0.6);
   });
 
+  it.each(['time,level,message', 'time,level,message,step', 'time,message,step'])(
+    'stay apart below a message that begins with a level: %s',
+    async (names) => {
+      const cellsOf = (i) => {
+        const message = i % 10 === 5 ? 'ERROR IN CONTACTING RM' : `renewed lease ${i}`;
+        const row = { time: at(i / 100), level: LEVELS[i % 5], message, step: `s${i}` };
+        return names.split(',').map((name) => row[name]);
+      };
+      const text = csvOf(names, 400, cellsOf);
+      await shareOfShortcuts(text);
+      expect((await readTable({ 'sample.log': text })).rows).toHaveLength(400);
+    },
+  );
+
   it('are left to the parsers if a cell has an envelope of its own', async () => {
     const cellsOf = (i) => [
       at(i),

@@ -238,8 +238,9 @@ export function createRecordJoiner(
     if (context.isBare !== true || repeatsLastLine(open, text)) return false;
     if (open.format === 'access-log' || (found.pid ?? open.pid) !== open.pid) return false;
     if (continuesCrashReport(open, text)) return laterMs <= MAX_TRACE_DELAY_MS;
+    if (isBare || mayBeJsonBody(open)) return false;
     // The lines of a job come from many programs, and in bursts.
-    return !isBare && laterMs <= SAME_WRITE_MS && (found.format !== CI || namesException(text));
+    return laterMs <= SAME_WRITE_MS && (found.format !== CI || namesException(text));
   }
 
   /** A wrapped line has its own time or label, so its indentation alone does not make it part of the open record. */

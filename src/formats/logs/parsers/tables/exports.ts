@@ -36,6 +36,8 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
     attributes,
     context,
   );
+  // Beside a column of levels, a message such as `ERROR IN CONTACTING RM` has no header that the next rows would lack.
+  if (outer.level !== undefined && context.isTimedByEnvelope === true) context.isBare = true;
   context.messageLines = rest;
   return event.message === '' ? createEvent('export', rest.join('\n'), event) : event;
 }
