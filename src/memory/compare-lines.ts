@@ -90,18 +90,20 @@ function isSameLine(a: StoredLine, b: StoredLine): boolean {
 }
 
 /**
- * The logs share only an effect if they have none of the evidence, or only lines that nearly any fault leads to. They also
- * do if they share only complaints, and lack the ordinary line that the investigation found behind those.
+ * The logs share only an effect if they have none of the evidence. If they lack a part of it, they do if they have only
+ * lines that nearly any fault leads to, or only complaints without the ordinary line that the investigation found behind
+ * those. A memory without evidence is judged by the lines of its fingerprint.
  */
 function isEffectOnly(
   present: readonly (ComparedLine & { roles: LineRole[] })[],
   absent: readonly ComparedLine[],
 ): boolean {
   const roles = present.flatMap((line) => line.roles);
-  if (roles.length === 0) return false;
+  if (roles.length === 0 || absent.length === 0) return false;
   const cited = present.filter(({ isEvidence }) => isEvidence);
   const lacking = absent.filter(({ isEvidence }) => isEvidence);
   if (cited.length === 0 && lacking.length > 0) return true;
+  if (cited.length > 0 && lacking.length === 0) return false;
   const lacksCause = cited.every(({ wasError }) => wasError) && lacking.some(({ wasError }) => !wasError);
   return roles.every(({ isEffect, isComplaint }) => isEffect || (isComplaint && lacksCause));
 }

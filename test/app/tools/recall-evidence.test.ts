@@ -87,14 +87,35 @@ describe('the lines of a recalled memory', () => {
     expect((await analyze('friday')).memories.map(({ id }) => id)).toEqual(ids);
   });
 
-  it('are called an effect if any fault may log them, also without evidence', async () => {
+  it('are called an effect without evidence only if another of them is absent', async () => {
+    const refused = 'connect to 10.0.0.4:5432: connection refused';
     const { analyze, remember } = await setUp(
-      incident('refused', 'connect to 10.0.0.4:5432: connection refused'),
-      incident('full', DISK),
+      incident('then', refused, `INFO ${LOCK}`),
+      incident('now', refused),
     );
-    for (const path of ['refused', 'full']) await remember(path, []);
-    expect((await analyze('refused')).memories[0].effect_only).toBe(true);
-    expect((await analyze('full')).memories[0].effect_only).toBeUndefined();
+    await remember('then', []);
+    expect((await analyze('then')).memories[0].effect_only).toBeUndefined();
+    expect((await analyze('now')).memories).toMatchObject([{ effect_only: true, absent: [LOCK] }]);
+  });
+
+  it.each([
+    ['pool exhausted: 10 of 10 connections in use', 'then'],
+    ['pool exhausted: 10 of 10 connections in use', undefined],
+    ['circuit breaker opened for the payment gateway', 'then'],
+    ['connect to the ledger replica failed: connection refused', 'then'],
+  ])('are called an effect only without the evidence %j, with the link %s', async (cause, linked) => {
+    const timeout = 'checkout failed: request timed out';
+    const { analyze, remember } = await setUp(
+      incident('then', timeout, `WARN ${cause}`),
+      incident('other-error', 'report aborted: HTTP 502', `WARN ${cause}`),
+      incident('other-cause', timeout, 'WARN certificate for db expired'),
+    );
+    await remember(linked, [cause]);
+    const labels = async (path: string) =>
+      ((await analyze(path)).memories ?? []).map(({ effect_only = false }) => effect_only);
+    expect(await labels('then')).toEqual([false]);
+    expect(await labels('other-error')).toEqual([false]);
+    expect(await labels('other-cause')).not.toContain(false);
   });
 
   it.each([
