@@ -22,7 +22,7 @@ expects:
   - a large request, a backlog or many connections came just before
 contradicts:
   - memory use grew slowly and steadily over the whole run (then it is a leak)
-  - the process was killed at a low memory use (look for another limit or a manual kill)
+  - the process was killed at a low memory use, or could not create a thread (look for another limit, such as ulimit -u or pids.max, or a manual kill)
 causes: [node-crash, crash-loop, throughput-collapse, latency-spike, message-loss, process-pause, network-partition]
 confusable:
   - { pattern: memory-leak, tell: 'A leak shows steady growth over a long time; exhaustion comes with a burst of load or a large request.' }

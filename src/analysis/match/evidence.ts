@@ -115,16 +115,27 @@ const NOTHING_BAD_FACTOR = 0.34;
 export function signalEvidence(
   hits: readonly SignalHit[],
   weights: SignalWeights,
-  signals: Catalog['signals'],
+  { signals, patterns }: Pick<Catalog, 'signals' | 'patterns'>,
   locate: (hit: SignalHit) => string,
   isTroubled = false,
 ): PatternEvidence[] {
   const bySignal = Map.groupBy(hits, ({ signal }) => signal);
   const tone = (signal: Signal): string | undefined => signals.get(signal)?.tone;
   const nothingBad = !bySignal.keys().some((signal) => tone(signal) === 'bad');
+  // A line is no pattern's own if several have it as a variant: a thread may fail for lack of memory, or at a limit.
+  const isSharedVariant = (signal: Signal): boolean =>
+    !weights.has(signal) &&
+    [...patterns.values()].filter(({ reasons }) => reasons?.some((each) => each.signal === signal)).length >
+      1;
+  const sharedLines = new Set(
+    [...bySignal].flatMap(([signal, found]) =>
+      isSharedVariant(signal) ? found.map(({ line }) => line) : [],
+    ),
+  );
   const evidence: PatternEvidence[] = [];
   for (const [signal, [hit, ...repeats]] of bySignal) {
     if (hit === undefined) continue;
+    const isShared = [hit, ...repeats].every(({ line }) => sharedLines.has(line));
     const count = 1 + repeats.length;
     const countFactor = 1 + PER_DOUBLING * Math.log2(count);
     for (const [pattern, { weight, times, identifies, isOwnSign }] of weights.get(signal) ?? []) {
@@ -138,7 +149,7 @@ export function signalEvidence(
         quote: hit.text,
         where: locate(hit),
         ...(identifies && !isHarmless && !tooRare && { identifies: 'signal' as const }),
-        ...(isOwnSign && !isHarmless && !tooRare && { isOwnSign }),
+        ...(isOwnSign && !isShared && !isHarmless && !tooRare && { isOwnSign }),
       });
     }
   }

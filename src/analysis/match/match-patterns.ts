@@ -31,11 +31,16 @@ const MAX_UNMATCHED = 3;
 /** Limits on the guesses and excluded causes that the answer repeats. */
 const MAX_SET_ASIDE = 3;
 const MAX_SET_ASIDE_CHARS = 80;
-const CHOOSE = 'If a sign in the catalog fits, pass its slug as "pattern" for the checks and the fixes.';
-export const HINTS = {
-  weak: `These are only candidates. ${CHOOSE}`,
-  none: `${CHOOSE} Or pass error lines from all nodes as "logs". For log files, call analyze_logs.`,
-};
+
+/** What to do next without a match. */
+export function hintFor(verdict: 'weak' | 'none', hasCatalog: boolean): string {
+  const choose = hasCatalog
+    ? 'If a sign in the catalog fits, pass its slug as "pattern" for the checks and the fixes.'
+    : 'Pass a slug as "pattern" for its checks and fixes.';
+  return verdict === 'weak'
+    ? `These are only candidates. ${choose}`
+    : `${choose} Or pass error lines from all nodes as "logs". For log files, call analyze_logs.`;
+}
 
 /** Ranks the catalog's failure patterns by the evidence in symptoms, a log excerpt and findings. */
 export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAnswer {
@@ -66,7 +71,7 @@ export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAns
   return fitMatches(
     {
       verdict,
-      ...(verdict !== 'match' && { hint: HINTS[verdict] }),
+      ...(verdict !== 'match' && { hint: hintFor(verdict, true) }),
       ...(matches.length > 0 && { matches }),
       ...(verdict !== 'match' && { catalog: listSigns(matcher.catalog.patterns.values(), category) }),
       ...(setAside.length > 0 && {
@@ -84,7 +89,7 @@ function entryOf({ catalog }: Matcher, pattern: string): PatternEntry {
   return entry;
 }
 
-function chooseVerdict([first]: readonly ScoredPattern[]): MatchAnswer['verdict'] {
+function chooseVerdict([first]: readonly ScoredPattern[]): NonNullable<MatchAnswer['verdict']> {
   if (first === undefined || first.score < MIN_WEAK_SCORE) return 'none';
   return first.score >= MIN_CLEAR_SCORE ? 'match' : 'weak';
 }

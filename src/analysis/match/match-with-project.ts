@@ -6,7 +6,7 @@ import { fitMatches } from './answer.ts';
 import type { MatchAnswer, PatternMatch } from './answer-schema.ts';
 import { catalogOnce } from './catalog-once.ts';
 import { signsOf } from './list-signs.ts';
-import { HINTS, headOf, type MatchRequest, matchPatterns } from './match-patterns.ts';
+import { headOf, hintFor, type MatchRequest, matchPatterns } from './match-patterns.ts';
 import type { Matcher } from './matcher.ts';
 import { MAX_LOG_CHARS, MAX_SYMPTOM_CHARS, MIN_CLEAR_SCORE } from './score.ts';
 
@@ -63,9 +63,16 @@ export function matchWithProject(
     category,
     listed,
   );
-  const unsure = { ...signs, omissions: [...(answer.omissions ?? []), ...omissions] };
-  if (projectMatches.length === 0)
-    return fitMatches({ ...answer, ...(catalog && { hint, ...unsure }) }, max_bytes);
+  const unsure = (verdict: 'weak' | 'none'): MatchAnswer => ({
+    verdict,
+    hint: hintFor(verdict, signs.catalog !== undefined),
+    ...signs,
+    omissions: [...(answer.omissions ?? []), ...omissions],
+  });
+  if (projectMatches.length === 0) {
+    const { verdict = 'none' } = answer;
+    return fitMatches({ ...answer, ...(verdict !== 'match' && unsure(verdict)) }, max_bytes);
+  }
   const others = answer.verdict === 'none' ? [] : (answer.matches ?? []);
   for (const match of projectMatches)
     if (match.score >= QUOTED_SCORE) match.score = Math.max(match.score, others[0]?.score ?? 0);
@@ -77,7 +84,7 @@ export function matchWithProject(
     {
       ...answer,
       matches,
-      ...(isClear ? { verdict: 'match' } : { verdict: 'weak', hint: HINTS.weak, ...unsure }),
+      ...(isClear ? { verdict: 'match' } : unsure('weak')),
     },
     max_bytes,
   );

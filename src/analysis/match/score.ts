@@ -51,8 +51,7 @@ export function scoreRequest(
     reports.map(({ start, end }) => description.slice(start, end)),
     signals,
   ).filter(({ signal }) => !quoted.some((hit) => hit.signal === signal));
-  const inDescription = (hits: SignalHit[]) =>
-    signalEvidence(hits, signalWeights, catalog.signals, () => 'symptoms');
+  const inDescription = (hits: SignalHit[]) => signalEvidence(hits, signalWeights, catalog, () => 'symptoms');
   const inLog = ({ line }: SignalHit): string => `logs:${line}`;
   const evidence: PatternEvidence[] = [
     ...symptomEvidence(matcher, description, sentences),
@@ -60,7 +59,7 @@ export function scoreRequest(
     ...inDescription(unquoted).map(
       (each): PatternEvidence => ({ ...each, weight: each.weight * UNQUOTED_SIGNAL_FACTOR, isWording: true }),
     ),
-    ...signalEvidence(log.hits, signalWeights, catalog.signals, inLog, log.hasWarnings || reports.length > 0),
+    ...signalEvidence(log.hits, signalWeights, catalog, inLog, log.hasWarnings || reports.length > 0),
     ...sequenceEvidence(log.hits, inLog),
     ...findingEvidence(findings),
   ];

@@ -27,6 +27,9 @@ describe('a sure match', () => {
   it.each([
     'Connection is not available, request timed out after 30000ms',
     'raft: leadership lost while committing log',
+    'java.lang.OutOfMemoryError: unable to create native thread',
+    'java.lang.OutOfMemoryError: unable to create new native thread',
+    'could not fork new process for connection: Resource temporarily unavailable',
   ])('is not made from a sign that several patterns share: %s', (line) => {
     expect(answer(line).verdict).toBe('weak');
   });
@@ -34,6 +37,8 @@ describe('a sure match', () => {
   it.each([
     ['sorry, too many clients already', 'connection-exhaustion'],
     ['deadlock detected', 'distributed-deadlock'],
+    ['java.lang.OutOfMemoryError: Java heap space', 'memory-exhaustion'],
+    ['accept4: too many open files', 'connection-exhaustion'],
     ['write failed: No space left on device', 'disk-full'],
   ])('is made from a sign of one pattern: %s', (line, pattern) => {
     const { verdict, matches } = answer(line);

@@ -48,7 +48,7 @@ describe('signals', () => {
     signalEvidence(
       signals.map((signal, index) => ({ signal, line: index + 1, text: signal, stream: '' })),
       weights,
-      catalog.signals,
+      catalog,
       ({ line }) => `logs:${line}`,
     );
   const weightFor = (pattern: string, ...signals: string[]) =>

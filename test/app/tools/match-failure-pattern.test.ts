@@ -83,10 +83,12 @@ describe('match_failure_pattern', () => {
     const match = async (args: object) => (await call('match_failure_pattern', args)).structuredContent;
     const vague = { symptoms: 'two nodes both act as primary' };
     expect((await match({ logs: 'ERROR write failed: No space left on device' })).catalog).toBeUndefined();
-    const { catalog } = await match(vague);
+    const { catalog, hint } = await match(vague);
     expect(catalog.length).toBeGreaterThan(50);
+    expect(hint).toContain('catalog');
     for (const later of [await match(vague), await match({ symptoms: 'please add a dark theme' })]) {
       expect(later.catalog).toBeUndefined();
+      expect(later.hint).not.toContain('catalog');
       expect(later.omissions).toMatchObject([
         { count: catalog.length, see: { tool: 'match_failure_pattern' } },
       ]);
@@ -94,6 +96,13 @@ describe('match_failure_pattern', () => {
     }
     const other = await startServer(GOLDEN);
     expect((await other.call('match_failure_pattern', vague)).structuredContent.catalog).toEqual(catalog);
+  });
+
+  it('gives no verdict with the catalog alone', async () => {
+    const { call } = await startServer(GOLDEN);
+    const result = await call('match_failure_pattern', { pattern: '*' });
+    expect(result.structuredContent.verdict).toBeUndefined();
+    expect(textOf(result)).toMatch(/^No evidence was compared/);
   });
 
   it.each([{ category: 'consensus' }, { max_bytes: 3000 }])(
