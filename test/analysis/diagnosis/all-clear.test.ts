@@ -1,5 +1,6 @@
 // What an all-clear needs, and when steady errors are no "No change".
 import { describe, expect, it } from 'vitest';
+import { TABLE_LIMITS } from '#telemetry/table/table';
 import { seeded } from '../metrics/synthetic.ts';
 import { diagnoseFiles, logOf, timeAt } from './diagnose-files.ts';
 
@@ -96,6 +97,91 @@ describe('a line that is worded as a failure', () => {
   it('does not count for a count of zero', async () => {
     const log = logOf(300, (s) => [`INFO received file ${s}`, s % 9 === 0 && '12 uploaded, 0 failed']);
     expect(await verdictOf({ 'agent.log': log })).toMatch(ALL_CLEAR);
+  });
+});
+
+describe('a failure below the error level', () => {
+  const agent = (line: string) => logOf(200, (s) => `${s % 2 ? line : 'INFO upload done'} file=${s}`);
+
+  it.each(['INFO upload failed', 'WARN upload failed', 'INFO could not store', 'INFO sync timed out'])(
+    'counts "%s", and gives no all-clear',
+    async (line) => {
+      for (const args of [{}, { symptom: 'upload failed' }])
+        expect(await verdictOf({ 'agent.log': agent(line) }, args)).toContain(
+          `Undecided: in 200 records, 100 lines below the error level report a failure, like "${line.slice(5)} file=1"`,
+        );
+    },
+  );
+
+  it('counts a single line of a short log', async () => {
+    const log = logOf(3, (s) => `INFO ${['start', 'backup failed: permission denied', 'exit'][s]}`);
+    expect(await verdictOf({ 'cron.log': log })).toMatch(/^Undecided: in 3 records, 1 line .*"backup failed/);
+  });
+
+  it('counts milder words only if they fit the symptom, and quotes those first', async () => {
+    const files = { 'agent.log': agent('INFO client disconnected') };
+    expect(await verdictOf(files)).toMatch(ALL_CLEAR);
+    const other = { 'mail.log': logOf(200, (s) => `INFO delivery ${s % 9 ? 'failed' : 'done'}`) };
+    expect(await verdictOf({ ...files, ...other }, { symptom: 'clients get disconnected' })).toMatch(
+      /277 lines .* 100 like "client disconnected/,
+    );
+  });
+
+  it.each(['INFO 12 sent, 0 failed', 'INFO user asked: "why has my upload failed"'])(
+    'does not count %s',
+    async (line) => expect(await verdictOf({ 'agent.log': agent(line) })).toMatch(ALL_CLEAR),
+  );
+
+  it('does not count lines that the baseline has', async () => {
+    const log = agent('INFO upload failed');
+    const args = { paths: ['now'], baseline_paths: ['usual'] };
+    expect(await verdictOf({ 'now/agent.log': log, 'usual/agent.log': log }, args)).toMatch(ALL_CLEAR);
+  });
+});
+
+it('counts the steady errors of a partial result', async () => {
+  const log = logOf(900, (s) => (s % 20 ? `INFO served ${s}` : 'ERROR cache is cold'));
+  const limited = { tableLimits: { ...TABLE_LIMITS, rows: 500 } };
+  const { verdict } = await diagnoseFiles({ 'api.log': log, 'db.log': log }, {}, limited);
+  expect(verdict).toMatch(/^Partial result: .* that could be read, \d+ errors occur throughout/);
+});
+
+describe('a user who begins to fail', () => {
+  const NAMES = ['ann', 'bob', 'cy', 'dee', 'eve'];
+  const payments = (seconds: number, users: readonly string[], failing: (s: number) => number) =>
+    logOf(seconds, (s) =>
+      s % 10 ? `INFO payment ok user=${users[s % 5]}` : `ERROR payment declined user=${users[failing(s)]}`,
+    );
+  const others = (s: number) => (s / 10) % 4;
+  const compared = (now: string, usual: string) =>
+    verdictOf({ 'now/pay.log': now, 'usual/pay.log': usual }, { paths: ['now'], baseline_paths: ['usual'] });
+
+  it.each([[NAMES], [NAMES.map((_, i) => `100${i}`)]])(
+    'is named among %s at the same rate',
+    async (users) => {
+      const log = payments(1_200, users, (s) => (s < 600 ? others(s) : 4));
+      expect(await verdictOf({ 'pay.log': log })).toMatch(
+        new RegExp(`^One value has begun to fail: "${users[4]}" is in 60 lines .* 0 of the 60 before`),
+      );
+      const usual = payments(600, users, others);
+      const now = payments(600, users, () => 4);
+      expect(await compared(now, usual)).toMatch(new RegExp(`^(?!No ).*declined user=${users[4]}`));
+      expect(await compared(usual, usual)).toMatch(ALL_CLEAR);
+    },
+  );
+
+  it('is named for 15 errors among those of ever different users', async () => {
+    const log = logOf(1_200, (s) => [
+      s % 20 ? 'INFO tick' : `ERROR payment declined user=${2_000 + s}`,
+      s > 600 && s % 40 === 5 && 'ERROR payment declined user=1005',
+    ]);
+    expect(await verdictOf({ 'pay.log': log })).toMatch(/^One value .*"1005" is in 15 lines/);
+  });
+
+  it('is not a process id or a pod that differs from the baseline', async () => {
+    const log = (id: number) =>
+      logOf(900, (s) => (s % 10 ? 'INFO tick' : `ERROR no cache in process ${id} on pod-${id + (s % 3)}`));
+    expect(await compared(log(700), log(300))).toMatch(ALL_CLEAR);
   });
 });
 

@@ -1,5 +1,6 @@
 /** The verdict on a run without an incident. */
 
+import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { distinct, maxBy } from '#common/collections';
 import { sum, sumBy } from '#common/counting';
 import { grouped } from '#common/format-numbers';
@@ -27,7 +28,7 @@ import { countsOf, describeAmount } from './coverage.ts';
 import type { RowWriter } from './row-writer.ts';
 import { describeFact, sectionOf } from './sentences/describe-fact.ts';
 import { describeShare } from './sentences/spread.ts';
-import { quoted, SHORT_QUOTE_CHARS } from './sentences/wording.ts';
+import { during, quoted, SHORT_QUOTE_CHARS } from './sentences/wording.ts';
 import { worstRow } from './value-split.ts';
 
 const EXCUSES: Partial<Record<Behavior, string>> = {
@@ -38,6 +39,8 @@ const EXCUSES: Partial<Record<Behavior, string>> = {
   'planned restart': 'during a planned restart',
   injected: 'during an injected fault',
 };
+const UNKNOWN_HARM =
+  'the logs do not tell whether that did harm. Read those lines, or pass a healthy run as the baseline';
 /** Facts that rule out "No failure", although they may have done no harm. */
 const NOTABLE = ['downtime', 'loss', 'work', 'request-change', 'silent-node', 'growth'] as const;
 
@@ -59,20 +62,18 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   if (noticed !== undefined) return [`No error stands out. ${describeFact(run, noticed).sentence}`];
   const amount =
     `${describeAmount(judged, askedRows(run, question, run.rows))} ${describeAskedTime(question)}`.trim();
-  if (isDoubtful) return [`Nothing stands out in the ${amount} that could be read`];
   const change = run.rows.length === 0 && metrics.doubtful && describeFact(run, metrics.doubtful).row;
   const blindSpot =
     blindSpotOf(judged) ??
     (change &&
       `the metrics do not tell whether this did harm: ${change}. Add the logs or spans of that time`);
-  if (blindSpot) return [`Undecided: no error stands out in ${amount}, but ${blindSpot}`];
-  if (isEmpty(judged))
+  if (isEmpty(judged) && !isDoubtful && !blindSpot)
     return [
       `Undecided: the input has no records ${describeAskedTime(question)}`.trim(),
       'Pass files that cover the time of the problem',
     ];
   const complaints = complaintsOf(judged);
-  const begun = describeRisingValue(run, complaints);
+  const begun = describeRisingValue(judged, complaints);
   if (begun !== undefined) return [begun];
   const [excused = [], steady = []] = [true, false].map((isExcused) =>
     complaints.filter((complaint) => isFailure(complaint) && complaint.behavior in EXCUSES === isExcused),
@@ -84,14 +85,6 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
     rejectedSpans > 0
       ? [`${counted(rejectedSpans, 'span has', 'spans have')} a 4xx status or its gRPC equal`]
       : [];
-  const allClear = (words: string, told: string): string => {
-    const lack = lackOfEvidence(judged);
-    return lack === undefined
-      ? `${words} in ${amount}${told && `: ${told}`}`
-      : `Undecided: in ${amount}, ${told || 'nothing stands out'}. But ${lack}`;
-  };
-  if (complaints.length + failedSpans + notable.length === 0)
-    return [allClear('No failure found', run.rows.length > 0 ? 'no errors or warnings' : ''), ...rejections];
   const records = (listed: readonly Change[]): number => sumBy(listed, ({ rows }) => recordsOf(run, rows));
   const errors = (listed: readonly Change[]): string =>
     `${counted(records(listed), 'error')} ${plural(records(listed), 'occurs', 'occur')}`;
@@ -103,27 +96,55 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
     describeShare(judged, chief.rows);
   const { message } = factsOf(judged, 'failed-spans')[0]?.example ?? {};
   const spanQuote = message ? `, such as with "${quoteLine(message, SHORT_QUOTE_CHARS)}"` : '';
-  const clauses = [
+  const lesser = complaints.filter((complaint) => !isFailure(complaint));
+  const worded = lesser.filter((complaint) => reportsFailure(judged, complaint));
+  const found = [
     chief &&
       `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, worstRow(run, chief), SHORT_QUOTE_CHARS)}${share ? ` (${share})` : ''}`,
     failedSpans > 0 &&
       `${counted(failedSpans, 'span')} failed${areFailuresUsual ? ', as in the baseline' : spanQuote}`,
     excused.length > 0 &&
       `${errors(excused)} ${distinct(excused.map(({ behavior }) => EXCUSES[behavior])).join(' or ')}`,
-    steady.length + excused.length === 0 && run.rows.length > 0 && 'no errors',
-    run.rows.length > 0 &&
-      describeWarnings(
-        run,
-        complaints.filter((complaint) => !isFailure(complaint)),
-      ),
+    describeWorded(judged, worded),
+  ].filter(Boolean);
+  const isClean = complaints.length + failedSpans + notable.length === 0;
+  const clauses = [
+    ...found,
+    steady.length + excused.length + worded.length === 0 && run.rows.length > 0 && 'no errors',
+    worded.length === 0 && run.rows.length > 0 && describeWarnings(run, lesser),
   ];
-  const told = clauses.filter(Boolean).join('; ');
-  return [
-    chief || (failedSpans > 0 && !areFailuresUsual)
-      ? `No change in ${amount}: ${told}`
-      : allClear('No incident', told),
-    ...notable.map((fact) => `Unusual: ${describeFact(run, fact).sentence}`),
-  ];
+  const told = isClean && run.rows.length > 0 ? 'no errors or warnings' : clauses.filter(Boolean).join('; ');
+  if (isDoubtful)
+    return [
+      found.length > 0
+        ? `In the ${amount} that could be read, ${found.join('; ')}`
+        : `Nothing stands out in the ${amount} that could be read`,
+    ];
+  const undecided = (lack: string): string =>
+    `Undecided: in ${amount}, ${told || 'nothing stands out'}. But ${lack}`;
+  if (blindSpot) return [undecided(blindSpot)];
+  const notes = isClean ? rejections : notable.map((fact) => `Unusual: ${describeFact(run, fact).sentence}`);
+  if (chief || (failedSpans > 0 && !areFailuresUsual)) return [`No change in ${amount}: ${told}`, ...notes];
+  const lack = worded.length > 0 ? UNKNOWN_HARM : lackOfEvidence(judged);
+  const allClear = `${isClean ? 'No failure found' : 'No incident'} in ${amount}${told && `: ${told}`}`;
+  return [lack === undefined ? allClear : undecided(lack), ...notes];
+}
+
+/** Whether a complaint that is no error rules out an all-clear. Milder words than `failed`, such as `lost`, must fit the symptom. */
+function reportsFailure({ fit }: Judged, { log, behavior }: Change): boolean {
+  if (behavior in EXCUSES) return false;
+  return log.saysFailed === true || (fit(log) > 0 && isWordedAsFailure(log.kind.template));
+}
+
+/** Quotes the kind that best fits the symptom, or else the most frequent. */
+function describeWorded({ run, fit }: Judged, worded: readonly Change[]): string | undefined {
+  const [chief] = withReason(run, worded).toSorted(
+    (a, b) => fit(b.log) - fit(a.log) || b.rows.length - a.rows.length,
+  );
+  if (chief === undefined) return undefined;
+  const all = sumBy(worded, ({ rows }) => recordsOf(run, rows));
+  const part = worded.length > 1 ? `${grouped(recordsOf(run, chief.rows))} ` : '';
+  return `${counted(all, 'line')} below the error level ${plural(all, 'reports', 'report')} a failure, ${part}like ${quoted(run, worstRow(run, chief), SHORT_QUOTE_CHARS)}${during(run, chief.period)}`;
 }
 
 /** Whether a new warning begins or ends at a silence or an election. Alone, each is part of many healthy runs. */
@@ -151,11 +172,15 @@ function complaintsOf({ run, question, changes, tests }: Judged): Change[] {
 }
 
 /** An error may keep its rate although one user, host or code has begun to get it. */
-function describeRisingValue(run: Run, complaints: readonly Change[]): string | undefined {
+function describeRisingValue({ run, baseline }: Judged, complaints: readonly Change[]): string | undefined {
   const [rising] = complaints
     .values()
     .filter((complaint) => isFailure(complaint) && !isPhase(complaint.behavior) && run.omitted.records === 0)
-    .flatMap(({ rows }) => [findRisingValue(run.access, timedRows(run.table, rows)) ?? []].flat());
+    .flatMap(({ log, rows }) => {
+      const usual = baseline?.like?.(log);
+      const before = baseline?.run && usual && { access: baseline.run.access, rows: usual.rows };
+      return [findRisingValue({ access: run.access, rows: timedRows(run.table, rows) }, before) ?? []].flat();
+    });
   if (rising === undefined) return undefined;
   const { text, rows, period, earlier } = rising;
   const value = text === undefined ? 'it' : `"${quoteLine(text, SHORT_QUOTE_CHARS)}"`;

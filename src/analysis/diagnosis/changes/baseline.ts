@@ -12,6 +12,8 @@ export interface Baseline {
   expected(log: KindLog): number | undefined;
   /** The healthy run, if its files were given. */
   readonly run?: Run;
+  /** The same kind in that run. */
+  like?(log: KindLog): KindLog | undefined;
   /** If it was stored: the memory that holds it, and what differs from it besides the counts of kinds. */
   readonly source?: string;
   readonly facts?: readonly BaselineFact[];
@@ -30,16 +32,21 @@ export type BaselineFact = FactBase & { readonly template: string } & (
 
 export function baselineOf(healthy: Run, run: Run): Baseline {
   const counts = new Map<string, number>();
-  for (const { kind, rows } of healthy.kinds) increment(counts, describeKind(kind), recordsOf(healthy, rows));
-  for (const rows of healthy.rowsByVariant)
-    if (rows[0] !== undefined) increment(counts, formKey(healthy, rows[0]), rows.length);
+  const kinds = new Map<string, KindLog>();
+  const add = (key: string, log: KindLog, records: number): void => {
+    increment(counts, key, records);
+    if (log.rows.length > (kinds.get(key)?.rows.length ?? 0)) kinds.set(key, log);
+  };
+  for (const log of healthy.kinds) add(describeKind(log.kind), log, recordsOf(healthy, log.rows));
+  for (const { 0: first, length } of healthy.rowsByVariant)
+    if (first !== undefined) add(formKey(healthy, first), healthy.kindOf(first), length);
+  // The templates of two runs are mined apart, so that one line may have a wildcard in only one of them.
+  const keyOf = ({ kind, rows }: KindLog): string =>
+    counts.has(describeKind(kind)) ? describeKind(kind) : formKey(run, rows[0] ?? 0);
   return {
     run: healthy,
-    expected({ kind, rows }) {
-      // The templates of two runs are mined apart, so that one line may have a wildcard in only one of them.
-      const count = counts.get(describeKind(kind)) ?? counts.get(formKey(run, rows[0] ?? 0)) ?? 0;
-      return scaled(count, allRecords(healthy), run);
-    },
+    like: (log) => kinds.get(keyOf(log)),
+    expected: (log) => scaled(counts.get(keyOf(log)) ?? 0, allRecords(healthy), run),
   };
 }
 

@@ -32,6 +32,8 @@ export interface Rating {
   readonly isKnownProblem: boolean;
   /** Whether it says that a request, a job, a test or a command failed, or that something crashes or restarts. */
   readonly isFailedWork: boolean;
+  /** Whether it says outright that something failed, as `upload failed` does and `disconnected` does not. */
+  readonly saysFailed?: boolean;
   /** Whether it has no level and is worded as a failure. It counts as an error, but ranks below one that has the level. */
   readonly isBareFailure?: boolean | undefined;
 }
@@ -46,6 +48,7 @@ export function isAboutWork(text: string): boolean {
 /** Not a count of zero, and not a state that was left. */
 const BAD_OUTCOME =
   /(?<![\w/.-]|\b(?:0|no|from|from state) )(?:failed|timed out|crashed|restarting)\b(?!=|: ?0\b)/i;
+export const FAILED_TO = /\b(?:failed to|could not|cannot|unable to)\b/i;
 /** Whatever is numbered and fails is a piece of work, unless it is a node or a try: `payment 7 failed`, `upload f-31 timed out`. */
 const NUMBERED_WORK =
   /^(?!node|peer|host|member|server|replica|connection|attempt|retry|try)[a-z]{2,20} [a-z#_-]{0,12}\d[\w-]{0,60} (?:failed|timed out)\b/i;
@@ -61,6 +64,11 @@ export const ALWAYS_SERIOUS: readonly Signal[] = [
   'data-corruption',
 ];
 const RESTART: readonly Signal[] = ['crash-loop-noted', 'startup-failed', 'panic', 'oom-killed'];
+
+function saysFailed(text: string): boolean {
+  const outcome = BAD_OUTCOME.exec(text)?.[0].toLowerCase();
+  return (outcome !== undefined && outcome !== 'restarting') || FAILED_TO.test(text);
+}
 
 function saysWorkFailed(text: string, isError: boolean): boolean {
   const found = BAD_OUTCOME.exec(text);
@@ -86,9 +94,10 @@ export function rateLine(
   const ofStatus = status === undefined ? -Infinity : status >= 500 ? ERROR : COMPLAINT;
   const base = Math.max(level === undefined ? 0 : BY_LEVEL[level], ofStatus);
   const isKnownProblem = signals.some((signal) => loadCatalog().signals.get(signal)?.tone === 'bad');
+  const own = isOrdinary(level) ? withoutQuotations(text) : text;
   const isFailedWork =
     ofStatus === ERROR ||
-    saysWorkFailed(isOrdinary(level) ? withoutQuotations(text) : text, base >= ERROR) ||
+    saysWorkFailed(own, base >= ERROR) ||
     signals.some((signal) => RESTART.includes(signal) || (base >= ERROR && FAILED_WORK.includes(signal)));
   const isWorded = isKnownProblem || (isFailedWork && status === undefined) || isWordedAsFailure(text);
   const wording = base > 0 ? 0.5 : level === undefined ? WARNING : COMPLAINT;
@@ -98,6 +107,7 @@ export function rateLine(
     errorScore: isSerious ? Math.max(errorScore, COMPLAINT) : errorScore,
     isKnownProblem,
     isFailedWork,
+    saysFailed: status === undefined && saysFailed(own),
     isBareFailure: isWorded && (level ?? status) === undefined,
   };
 }

@@ -3,7 +3,7 @@
 import type { Signal } from '#catalog/patterns/names';
 import { memoize } from '#common/collections';
 import { isProbe } from '#formats/logs/requests/routes';
-import { COMPLAINT, ERROR } from '../../run/error-score.ts';
+import { COMPLAINT, ERROR, FAILED_TO } from '../../run/error-score.ts';
 import { isAboutPeer } from '../../run/form-signals.ts';
 import type { NodeLog, Run } from '../../run/run.ts';
 import type { PeerFinder } from './peer-finder.ts';
@@ -19,7 +19,6 @@ const UNDONE = {
 /** What is undone with one of these is the link itself, or the upkeep of the cluster. */
 const OF_LINK =
   /connect|dial|reach|contact|heartbeat|\bping|\bprob[ei]|health|peer|stream|socket|link|channel|lease|leader|raft|replica|sync|vot|gossip|watch|member|session (?:exp|clos)|\b(?:node|rpc)/i;
-const FAILED_TO = /\b(?:failed to|could not|cannot|unable to)\b/i;
 /** About a quarter of a second. Further records are taken to name what the last of their form did. */
 const MAX_PARSES = 3_000;
 
