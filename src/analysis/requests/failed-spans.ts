@@ -5,6 +5,7 @@ import { MIN_FACTOR } from '#common/statistics/change-test';
 import { shapeOf } from '#formats/logs/templates/shape';
 import { inOrder, nameOf, type Request } from '#telemetry/requests/request';
 import { type AddressMention, addressesIn, joinHostPort } from '#telemetry/system/address';
+import { addsNothing, MAX_COMPARED_CHARS, sharesText } from './error-messages.ts';
 import { familyOfName } from './peers/names.ts';
 import type { RequestSurvey } from './survey.ts';
 import { countOf, largestFirst } from './weights.ts';
@@ -23,14 +24,8 @@ export interface FailedSpans {
   readonly behavior: 'new' | 'steady' | 'usual';
 }
 
-/** A message that says only that something below has failed. */
-const ONLY_STATUS =
-  /^(?:error|failed|failure|true)?$|^(?:\w{1,20}:? ){0,8}5\d\d$|^(?:(?:http )?\d{1,3}:? )?(?:internal(?: server)?(?: error)?|bad gateway|(?:service )?unavailable|gateway time-?out|unknown)$/i;
-/** With the names of the child, these words say no more: `call to rates failed`. */
-const FILLERS = 'a an the to from in with call request rpc returned failed failure error upstream'.split(' ');
 /** Errors span the input if they cover this share of it, and chance would put them so close together this often. */
 const STEADY = { share: 0.2, chance: 0.01 };
-const MAX_COMPARED_CHARS = 600;
 const BEFORE_ADDRESS = /(?<=[a-z])(?=(?:\d{1,3}\.){3}\d{1,3}:\d)/g;
 
 /** The new before the steady, origins before their echoes, and then the most frequent and the deepest. */
@@ -40,7 +35,11 @@ export function findFailedSpans({ requests, entries, span }: RequestSurvey): Fai
   const tellers = new Map<Request, Request>();
   // Children come after their parents.
   for (const request of failed.toReversed()) {
-    const source = request.children.find((child) => child.outcome === 'failed' && repeats(request, child));
+    const below = request.error === undefined ? request.children : [];
+    const source = below.find(
+      (child) =>
+        child.outcome === 'failed' && child.isSurvived === request.isSurvived && repeats(request, child),
+    );
     const teller = (source && tellers.get(source)) ?? request;
     tellers.set(request, teller);
     if (teller !== request) echoes.getOrInsert(teller, []).push(request);
@@ -73,6 +72,7 @@ export function findFailedSpans({ requests, entries, span }: RequestSurvey): Fai
       rankOf(a) - rankOf(b) ||
       Number(b.isOrigin) - Number(a.isOrigin) ||
       countOf(b.spans) - countOf(a.spans) ||
+      Number(a.example.isSurvived) - Number(b.example.isSurvived) ||
       (depths.get(b.example) ?? 0) - (depths.get(a.example) ?? 0),
   );
 }
@@ -91,14 +91,7 @@ function kindOfSpan({ operation: { service, name }, status, message = '' }: Requ
 
 /** Whether the message of a span adds nothing to that of its failed child. */
 function repeats({ message = '' }: Request, { message: below = '', operation }: Request): boolean {
-  const [ours = '', theirs = ''] = [message, below].map((text) => text.slice(0, MAX_COMPARED_CHARS));
-  const known = new Set([...FILLERS, ...wordsIn(nameOf(operation))]);
-  if (ONLY_STATUS.test(ours) || wordsIn(ours).every((word) => known.has(word))) return true;
-  return theirs.includes(ours) || (!ONLY_STATUS.test(theirs) && ours.includes(theirs));
-}
-
-function wordsIn(text: string): string[] {
-  return text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
+  return addsNothing(message, nameOf(operation)) || sharesText(message, below);
 }
 
 /** The addresses in a message, also one with a port that lacks the space before it. */

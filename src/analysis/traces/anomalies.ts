@@ -14,6 +14,7 @@ import {
 import type { TraceAnomaly } from './answer-schema.ts';
 import { offsetBounds, TOLERANCE_US } from './clock-skew.ts';
 import { criticalTimes, type PathSection } from './critical-path.ts';
+import { isSurvived, passesErrorOn } from './error-flow.ts';
 import { classifyCall, type UsualWork } from './usual-work.ts';
 
 /** Span ids listed per anomaly. */
@@ -59,14 +60,17 @@ function locate(nodes: readonly SpanNode[]): Pick<TraceAnomaly, 'span_ids' | 'se
 
 const nameOf = ({ span }: SpanNode): string => `${span.service} ${span.operation}`;
 
-/** Errors of spans that have no failed child, grouped by operation and message. Propagated errors are only counted. */
+/** Errors of spans that pass on none from a child, grouped by operation and message. Propagated errors are only counted. */
 function errorOrigins(tree: TraceTree): TraceAnomaly[] {
   const failed = tree.nodes.filter(({ span }) => span.error);
-  const origins = failed.filter((node) => !hasFailedChild(node));
+  const origins = failed.filter((node) => !passesErrorOn(node));
   const summarize = (node: SpanNode): string => {
     const { unanswered, callee } = classifyCall(node);
     const where = unanswered && callee !== undefined ? `, calling ${callee}` : '';
-    return `${nameOf(node)} failed${where}; none of its child spans failed`;
+    const below = hasFailedChild(node)
+      ? 'it had gone on after a failed child span'
+      : 'none of its child spans failed';
+    return `${nameOf(node)} failed${where}; ${below}`;
   };
   const groups = Map.groupBy(origins, (node) => `${summarize(node)}\n${node.span.message}`);
   return [...groups.values()].slice(0, MAX_PER_TYPE).flatMap((group): TraceAnomaly | [] => {
@@ -87,8 +91,13 @@ function errorOrigins(tree: TraceTree): TraceAnomaly[] {
 /** The spans that failed in an unbroken line above some others. */
 function failedAbove(nodes: readonly SpanNode[]): Set<SpanNode> {
   const above = new Set<SpanNode>();
-  for (const { parent } of nodes)
-    for (let node = parent; node?.span.error && !above.has(node); node = node.parent) above.add(node);
+  for (const first of nodes)
+    for (
+      let node = first;
+      node.parent?.span.error && !above.has(node.parent) && !isSurvived(node);
+      node = node.parent
+    )
+      above.add(node.parent);
   return above;
 }
 

@@ -46,6 +46,8 @@ export interface Reconstruction {
 
 /** Without a baseline, fewer traces give no suspects: their own anomalies say all that there is to say. */
 export const MIN_TRACES = 3;
+/** The omission of the traces beyond `limit`. */
+export const UNLISTED_TRACES = 'less anomalous traces (raise "limit")';
 
 /**
  * Analyzes span exports and logs. Returns either the requested or only trace with its tree, critical path, bottlenecks and
@@ -120,7 +122,7 @@ export function reconstructTraces(
     treeWarnings.push(...groupTreeWarnings(rows));
     if (ranked.length > request.limit)
       omissions.push({
-        what: 'less anomalous traces (raise "limit")',
+        what: UNLISTED_TRACES,
         count: ranked.length - request.limit,
       });
     if (isDrawn) described = describeListed(0);

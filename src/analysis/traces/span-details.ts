@@ -7,11 +7,13 @@ import { leadingRows } from '#common/size/choose-rows';
 import { DECLARED_PLACES } from '#common/writer-keys';
 import type { Annotations, Attribute } from '#telemetry/spans/readers/span-annotations';
 import type { Span, TraceRecord } from '#telemetry/spans/span';
-import { hasFailedChild, type SpanNode, type TraceTree } from '#telemetry/spans/tree';
+import type { SpanNode, TraceTree } from '#telemetry/spans/tree';
 import type { EventRow, LogRow, SpanDetailsRow } from './answer-schema.ts';
 import { criticalTimes } from './critical-path.ts';
 import { type DescribedTrace, formatTimestamp, takeTop } from './describe-trace.ts';
+import { passesErrorOn } from './error-flow.ts';
 import { matchLogRecords } from './load-annotations.ts';
+import { beyondRow, isBoilerplate } from './minor-attributes.ts';
 
 const MAX_KEY_SPANS = 12;
 const MAX_ORIGINS = 4;
@@ -38,7 +40,7 @@ export function keySpans({ tree, path, detail, problemIds = [] }: DescribedTrace
     ...problemIds
       .slice(0, MAX_ORIGINS)
       .flatMap((id) => tree.nodes.find(({ span }) => span.spanId === id) ?? []),
-    ...distinct(failed.filter((node) => !hasFailedChild(node))).slice(0, MAX_ORIGINS),
+    ...distinct(failed.filter((node) => !passesErrorOn(node))).slice(0, MAX_ORIGINS),
     ...distinct(slow).slice(0, MAX_SLOW_SPANS),
     ...tree.roots.slice(0, 1),
   ]);
@@ -59,18 +61,25 @@ const IDENTITY = ['service.version', ...DECLARED_PLACES.map(({ name }) => name)]
  * showed, or an event of a more important span.
  * @param chosen most important first
  * @param partBytes the room for the attributes of a span, and that for its events
+ * @param rowOf the text that is shown for a span anyway. With it, minor attributes are left out.
  */
 export function detailSpans(
   tree: TraceTree,
   chosen: readonly SpanNode[],
   annotations: ReadonlyMap<Span, Annotations>,
   partBytes: number,
+  rowOf?: (node: SpanNode) => string,
 ): { rows: SpanDetailsRow[]; omitted: number } {
   let omitted = 0;
   const fit = <Item>(items: readonly Item[], maxBytes: number): Item[] => {
     const kept = leadingRows(items, maxBytes, (item) => item);
     omitted += items.length - kept.length;
     return kept;
+  };
+  const major = (node: SpanNode, all: Attribute[]): Attribute[] => {
+    if (rowOf === undefined) return all;
+    omitted += all.filter(isBoilerplate).length;
+    return beyondRow(all, rowOf(node)).filter((attribute) => !isBoilerplate(attribute));
   };
   const seen = new Set<string>();
   const eventsOf = (span: Span, { events }: Annotations): EventRow[] => {
@@ -113,11 +122,14 @@ export function detailSpans(
         ([key, value]) => fromAbove?.get(key) !== value && !(key === 'error' && value === `${span.error}`),
       )
       .sort(([a], [b]) => Number(OUTCOME.test(b)) - Number(OUTCOME.test(a)));
-    const attributes = fit(fresh, partBytes);
+    const attributes = fit(major(node, fresh), partBytes);
     inherited.set(node, new Map([...(fromAbove ?? []), ...attributes]));
     const process = identify(spanAnnotations.resource, span.service);
     const resource = fit(
-      process.filter(([key, value]) => fromService?.get(key) !== value),
+      major(
+        node,
+        process.filter(([key, value]) => fromService?.get(key) !== value),
+      ),
       partBytes / 2,
     );
     resources.set(span.service, new Map(process));

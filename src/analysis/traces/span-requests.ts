@@ -7,6 +7,7 @@ import { GRPC_REJECTIONS, grpcCodeOf } from '#telemetry/requests/rpc-status';
 import { normalizeId, type Span } from '#telemetry/spans/span';
 import type { SpanNode, TraceTree } from '#telemetry/spans/tree';
 import type { NamedValues, OperationTable } from '../requests/operations.ts';
+import { isSurvived } from './error-flow.ts';
 import type { ExampleWeights } from './example-weights.ts';
 import { classifyCall, ownUs } from './usual-work.ts';
 
@@ -15,7 +16,7 @@ const HTTP_STATUS: ReadonlySet<string> = new Set(['http.status_code', 'http.resp
 const ERROR_TYPE = /^(?:error|exception)\.(?:type|kind)$/;
 const POOL_WAIT = /pool.{0,20}(?:connect|acquire|checkout|borrow|wait)|(?:get|acquire)[ ._]?conn/i;
 
-/** An error belongs to the deepest span that has it. Spans without a time are left out. */
+/** An error belongs to the deepest span that it came from. Spans without a time are left out. */
 export function traceOf(
   tree: TraceTree,
   operations: OperationTable,
@@ -37,10 +38,12 @@ export function traceOf(
     const call = isPoolWait ? undefined : classifyCall(node);
     const callee = call?.callee;
     // A service that fails because its call was rejected is where the failure starts.
-    const isPassedOn = ({ span: child }: SpanNode): boolean => {
-      const childStatus = statusOf(child.details?.attributes);
-      const childOutcome = outcomeOf(child, childStatus);
-      return childOutcome === 'failed' || (childOutcome === outcome && childStatus === status);
+    const isPassedOn = (child: SpanNode): boolean => {
+      const childStatus = statusOf(child.span.details?.attributes);
+      const childOutcome = outcomeOf(child.span, childStatus);
+      return childOutcome === 'failed'
+        ? !isSurvived(child)
+        : childOutcome === outcome && childStatus === status;
     };
     const { request: parent, children: siblings } = parents.get(node.parent) ?? {};
     const timeMs = span.startUs / 1000;
@@ -56,8 +59,10 @@ export function traceOf(
       outcome,
       error: outcome !== 'ok' && !node.children.some(isPassedOn) ? errorOf(span, outcome, status) : undefined,
       message: outcome === 'failed' ? errorOf(span, outcome, status) : undefined,
+      isSurvived: parent?.isSurvived === true || isSurvived(node),
       status,
-      callee,
+      // A span that went on after its child had failed is more than a call to it.
+      callee: span.kind !== 'client' && node.children.some(isSurvived) ? undefined : callee,
       isUnanswered: call?.unanswered === true,
       isPoolWait,
       queueMs:

@@ -20,6 +20,8 @@ export interface Request {
   readonly error: string | undefined;
   /** What a failed span says of its error, wherever that arose. */
   readonly message?: string | undefined;
+  /** A span above it went on after its failure, and then failed for another reason. */
+  readonly isSurvived?: boolean;
   /** The HTTP or gRPC status of its answer, or 0. */
   readonly status: number;
   /** It waited for a connection from a pool, which is no call. */

@@ -9,8 +9,9 @@ const withQuery = (error?: string, more: object = {}) =>
 const diagnose = (count: number, rootOf: (i: number, isLate: boolean) => object, files = {}) =>
   diagnoseFiles({ 'spans.json': spansOf(count, rootOf), ...files });
 const sectionOf = (page: string, title: string) =>
-  page.split(new RegExp(`^${title}.*\n`, 'm'))[1]?.split(/^[A-Z][a-z]+(?: [a-z]+)*(?: \(.*)?$|^Read /m)[0] ??
-  '';
+  page
+    .split(new RegExp(`^${title}.*\n`, 'm'))[1]
+    ?.split(/^[A-Z][a-z]+(?: [a-z]+)*(?: \(.*)?$|^Read |^ +spans errors/m)[0] ?? '';
 
 describe('a span with an error', () => {
   it('has a row and leads the verdict, although it is one of a thousand and its request succeeds', async () => {
@@ -159,7 +160,7 @@ describe('a node without spans', () => {
     ],
     ['a job that ends', (i: number) => (i < 40 && i % 2 ? span('migrate', 'step', KIND.internal) : shop())],
   ])('is no news for %s', async (_, rootOf) => {
-    expect((await diagnose(240, rootOf)).page).toMatch(/^No failure found[^\n]*\nRead/);
+    expect((await diagnose(240, rootOf)).page).toMatch(/^No failure found[^\n]*\n +spans errors/);
   });
 });
 

@@ -281,7 +281,7 @@ describe('suspects without a baseline', () => {
     expect(always?.service).toBe('stock');
     expect(always?.score).toBeGreaterThan(0.7);
     const [once] = await rank(shop(4, (i) => (i === 1 ? { stock: { error: 'no such row' } } : {})));
-    expect(once?.why).toBe('1 of 4 stock do stock requests fail ("no such row") (not significant)');
+    expect(once?.why).toBe('1 of 4 stock do stock requests fail ("no such row")');
   });
 
   it('leave out steady errors that hit a small part of the work', async () => {

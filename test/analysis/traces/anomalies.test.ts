@@ -25,12 +25,21 @@ describe('anomalies of a trace', () => {
   it('name the deepest error and not the spans that propagate it', () => {
     expect(
       found([
-        { ...root, error: true },
+        { ...root, error: true, for: 30 * MS },
         { id: 'b', parent: 'a', error: true, at: 0, for: 10 * MS },
         { id: 'c', parent: 'b', error: true, service: 'db', at: 0, for: 5 * MS },
         { id: 'd', parent: 'a', at: 20 * MS, for: 5 * MS },
       ]),
     ).toEqual(['error-origin c']);
+  });
+
+  it('name a span that went on long after its child had failed', () => {
+    expect(
+      found([
+        { ...root, error: true },
+        { id: 'b', parent: 'a', error: true, service: 'db', at: 0, for: MS },
+      ]),
+    ).toEqual(['error-origin a', 'error-origin b']);
   });
 
   it('group equal errors', () => {
@@ -123,7 +132,7 @@ describe('anomalies of a trace', () => {
 
   it('count for each error only the spans that passed it on', () => {
     const tree = treeOf(
-      { ...root, error: true },
+      { ...root, error: true, for: 2 * MS },
       { id: 'b', parent: 'a', error: true, at: 0, for: MS },
       { id: 'c', parent: 'a', error: true, at: 0, for: MS },
       { id: 'd', parent: 'c', error: true, at: 0, for: MS },

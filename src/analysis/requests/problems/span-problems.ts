@@ -44,6 +44,8 @@ export function findSpanProblems(
   });
   const isTold = (row: Difference): boolean =>
     found.some(({ problem, tested }) => (row.problem ? tested === row.problem : isAbout(row, problem)));
+  // One trace has no rate of errors, and the rows of failed spans tell each of its errors.
+  const isRate = ({ measure }: Difference): boolean => measure !== 'errors' || survey.entries.length > 1;
   const steady = new Map<RequestProblem, Measurement>();
   for (const { problem, tested } of found) {
     if (tested !== undefined || table.some((row) => !row.isOfPeers && isAbout(row, problem))) continue;
@@ -54,7 +56,7 @@ export function findSpanProblems(
   return {
     problems: withoutRepeats(found.map(({ problem }) => problem)),
     table: table.map(fadedIfSlight),
-    further: table.filter((row) => row.isOfPeers || !isTold(row)),
+    further: table.filter((row) => row.isOfPeers || (isRate(row) && !isTold(row))),
     steady,
   };
 }

@@ -99,7 +99,7 @@ export function describeExcess(excess: Excess, counted: readonly Request[], pred
     `${when}${ratio(during)} ${quote(name)} requests ${predicate}`,
     usual.all > 0 ? `, against ${ratio(usual)} ${against}` : '',
     selectors.length > 0 ? `; only where ${selectors.map(describeSelector).join(' and ')}` : '',
-    margin < 1 ? ' (not significant)' : '',
+    margin < 1 && usual.all > 0 ? ' (not significant)' : '',
   ].join('');
 }
 

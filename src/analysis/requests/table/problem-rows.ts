@@ -227,7 +227,8 @@ function sufferersOf(origins: readonly Request[], failureMode: FailureMode): str
   const services = new Set<string>();
   for (const origin of evenSample(origins, MAX_SAMPLED))
     for (let at: Request | undefined = origin; at; at = at.queueMs === undefined ? at.parent : undefined)
-      if (!isRefusal(failureMode) || at.outcome !== 'ok') services.add(at.operation.service);
+      if (!isRefusal(failureMode) || (at.outcome !== 'ok' && at.isSurvived === origin.isSurvived))
+        services.add(at.operation.service);
   return [...services];
 }
 
@@ -237,7 +238,9 @@ const HURT = { absorbed: 0.8, empty: 0.7, queued: 0.7, rejected: 0.5, retried: 0
 function readErrors(origins: Origins): ProblemEffect {
   const [{ outcome, isPoolWait }] = origins;
   if (outcome === 'rejected') return { measure: 'rejections', verb: 'are rejected', hurt: HURT.rejected };
-  const felt = origins.filter((request) => entryOf(request).outcome !== 'ok').length / origins.length;
+  const felt =
+    origins.filter((request) => !request.isSurvived && entryOf(request).outcome !== 'ok').length /
+    origins.length;
   const hurt = HURT.absorbed + (1 - HURT.absorbed) * felt;
   return isPoolWait
     ? { measure: 'pool', verb: 'get no connection from its own pool', hurt }

@@ -26,6 +26,8 @@ export interface CausalOrder {
   violations: ClockViolation[];
   /** Descriptions of events that are missing from the log. */
   gaps: string[];
+  /** The first event at which the counter of a host is 1 again, as where another execution begins. */
+  restart: ClockEvent | undefined;
 }
 
 /** Violations listed per type. The last one carries the count of the rest. */
@@ -39,6 +41,7 @@ const MAX_VIOLATIONS_PER_TYPE = 20;
 export function causalOrder({ events }: Execution): CausalOrder {
   const byHost = Map.groupBy(events, ({ host }) => host);
   const violations = [...byHost.values()].flatMap(checkClocks);
+  const restart = findRestart(events);
   for (const hostEvents of byHost.values()) hostEvents.sort((a, b) => ownCounter(a) - ownCounter(b));
   const gaps = findGaps(events, byHost);
   const messages = findMessages(byHost, violations, gaps);
@@ -57,6 +60,7 @@ export function causalOrder({ events }: Execution): CausalOrder {
     longestChain: longestChain(ordered, messages),
     violations: limitViolations(violations),
     gaps,
+    restart,
   };
 }
 
@@ -93,6 +97,16 @@ function checkClocks(events: readonly ClockEvent[]): ClockViolation[] {
       });
   }
   return violations;
+}
+
+/** A 1 that is logged twice in a row, or only late, is no new start. */
+function findRestart(events: readonly ClockEvent[]): ClockEvent | undefined {
+  const latest = new Map<string, number>();
+  return events.find((event) => {
+    const [counter, before] = [ownCounter(event), latest.get(event.host)];
+    if (counter === 1 || before !== undefined) latest.set(event.host, counter);
+    return counter === 1 && before !== undefined && before > 1;
+  });
 }
 
 const MAX_GAP_EXAMPLES = 3;

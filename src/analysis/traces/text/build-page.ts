@@ -9,7 +9,7 @@ import { MAX_ANSWER_BYTES } from '#common/size/fit-to-size';
 import type { Visualization } from '../answer-schema.ts';
 import { formatTimestamp } from '../describe-trace.ts';
 import { followUpCall } from '../fit-answer.ts';
-import type { Reconstruction } from '../reconstruct-traces.ts';
+import { type Reconstruction, UNLISTED_TRACES } from '../reconstruct-traces.ts';
 import { label } from '../render/layout.ts';
 import { type Closing, fitPage, type TextPage } from './fit-page.ts';
 import { describeOneTrace } from './one-trace.ts';
@@ -34,8 +34,9 @@ export function buildPage(
   const { answer, described, summaries } = found;
   const limit = maxBytes ?? PAGE_BYTES;
   const overview = answer.trace === null && summaries.length > 0 ? describeOverview(found) : undefined;
-  const ofSpans = answer.trace && described ? describeOneTrace(found, described, limit) : overview;
-  const ofClocks = answer.causality && describeCausality(answer.causality);
+  const ofSpans =
+    answer.trace && described ? describeOneTrace(found, described, limit, maxBytes === undefined) : overview;
+  const ofClocks = answer.causality && describeCausality(answer.causality, found.orders);
   const [problem] = answer.agent_problems ?? [];
   const verdict = [
     describeLimit(found),
@@ -63,11 +64,17 @@ export function buildPage(
   const path = answer.visualization?.path;
   const { analyze_flow, visualize, output_path, ...ofInput } = call;
   const next = overview?.firstId && traceCall({ ...ofInput, trace_id: overview.firstId });
+  // The page lists no ordinary traces, so it does not miss them either.
+  const omissions = (answer.omissions ?? [])
+    .map((omission) =>
+      overview && omission.what === UNLISTED_TRACES ? { ...omission, count: overview.unlisted } : omission,
+    )
+    .filter(({ count }) => count !== 0);
   const closing: Closing[] = [
     { text: describeReading(found) },
     ...(path ? [{ text: `Diagram: ${path}` }] : []),
     ...(next ? [{ text: 'For the attributes and logs of a trace, pass its id:', call: next }] : []),
-    ...(answer.omissions ?? []).map(describeOmission),
+    ...omissions.map(describeOmission),
   ];
   return fitPage(
     {

@@ -6,9 +6,10 @@ import { milliseconds, percent } from '#common/format-numbers';
 import { counted, countedOf } from '#common/plural';
 import { sanitize } from '#common/safety/safe-output';
 import { listAndCount } from '#common/shorten';
-import { durationUs, hasFailedChild, isAsyncChild, type SpanNode } from '#telemetry/spans/tree';
+import { durationUs, isAsyncChild, type SpanNode } from '#telemetry/spans/tree';
 import type { LogRow, SpanDetailsRow, TraceAnomaly } from '../answer-schema.ts';
 import type { DescribedTrace } from '../describe-trace.ts';
+import { isSurvived, passesErrorOn } from '../error-flow.ts';
 import type { Reconstruction } from '../reconstruct-traces.ts';
 import { label } from '../render/layout.ts';
 import { detailSpans, keySpans, listLogs } from '../span-details.ts';
@@ -29,10 +30,12 @@ const SHOWN_IN_TREE: ReadonlySet<TraceAnomaly['type']> = new Set([
 const ATTRIBUTE_SHARE = 1 / 32;
 const MAX_LOG_ROWS = 400;
 
+/** @param isUsual whether the page has the usual size, and so leaves out minor attributes */
 export function describeOneTrace(
   found: Reconstruction,
   described: DescribedTrace,
   maxBytes: number,
+  isUsual: boolean,
 ): { verdict: string; sections: Section[] } {
   const labels = new SpanLabels(described.tree, found.annotations);
   const tree = new SpanTree(described, labels);
@@ -46,7 +49,7 @@ export function describeOneTrace(
     sections: [
       tree,
       anomalySection(described),
-      detailSection(found, described, key, labels, maxBytes * ATTRIBUTE_SHARE),
+      detailSection(found, described, key, labels, maxBytes * ATTRIBUTE_SHARE, isUsual),
       listSection(items, {
         ...logs,
         title: 'Log lines',
@@ -75,8 +78,11 @@ function describeRoot({ tree, detail }: DescribedTrace, labels: SpanLabels): str
   const result = root.span.error
     ? ` and failed${status ? ` with ${status}` : ''}`
     : status && ` and gave ${status}`;
-  const isLonger = 1000 * detail.duration_ms > 1.1 * durationUs(root) + ROUNDING_US;
-  return `${name} ${took}${result ?? ''}${isLonger ? `; the whole trace lasts ${lasts}` : ''}.`;
+  return `${name} ${took}${result ?? ''}${isOutlasted(root, detail) ? `; the whole trace lasts ${lasts}` : ''}.`;
+}
+
+function isOutlasted(root: SpanNode, { duration_ms }: DescribedTrace['detail']): boolean {
+  return 1000 * duration_ms > 1.1 * durationUs(root) + ROUNDING_US;
 }
 
 function describeErrors({ tree: { nodes, roots } }: DescribedTrace, labels: SpanLabels): string {
@@ -89,14 +95,14 @@ function describeErrors({ tree: { nodes, roots } }: DescribedTrace, labels: Span
   const origin = originOf(top, labels);
   const kindOf = (node: SpanNode): string =>
     `${node.span.service}\n${labels.operationOf(node)}\n${errorKindOf(node.span.message)}`;
-  const others = failed.filter((node) => !hasFailedChild(node) && kindOf(node) !== kindOf(origin));
+  const others = failed.filter((node) => !passesErrorOn(node) && kindOf(node) !== kindOf(origin));
   const names = distinct(others.map((node) => labels.nameOf([node])));
   const status = labels.badStatusOf(origin);
   const where =
     labels.nameOf([origin]) + (quoteMessage(origin.span.message) || (status ? `, with ${status}` : ''));
   const which = names.length > 0 && !isRootFailed ? 'last error' : 'error';
   // A failed child that its parent did not wait for may be the cause or the effect.
-  const ofOrigin = hasFailedChild(origin) ? `Failed: ${where}.` : `The ${which} began in ${where}.`;
+  const ofOrigin = passesErrorOn(origin) ? `Failed: ${where}.` : `The ${which} began in ${where}.`;
   return [
     !isRootFailed && `${countedOf(failed.length, nodes.length, 'span')} failed.`,
     origin === root && isRootFailed
@@ -108,7 +114,7 @@ function describeErrors({ tree: { nodes, roots } }: DescribedTrace, labels: Span
     .join(' ');
 }
 
-/** Follows the failed child that ended last, of those that their parent waited for. */
+/** Follows the failed child that ended last, of those that their parent waited for and did not survive. */
 function originOf(top: SpanNode, labels: SpanLabels): SpanNode {
   let origin = top;
   for (;;) {
@@ -118,7 +124,7 @@ function originOf(top: SpanNode, labels: SpanLabels): SpanNode {
     const isAwaited = (child: SpanNode): boolean =>
       durationUs(child) <= limitUs || (status !== undefined && labels.badStatusOf(child) === status);
     const causes = origin.children.filter(
-      (child) => child.span.error && !isAsyncChild(child) && isAwaited(child),
+      (child) => child.span.error && !isAsyncChild(child) && isAwaited(child) && !isSurvived(child),
     );
     const last = maxBy(causes, ({ endUs }) => endUs);
     if (last === undefined) return origin;
@@ -126,7 +132,7 @@ function originOf(top: SpanNode, labels: SpanLabels): SpanNode {
   }
 }
 
-function describeTime({ tree }: DescribedTrace, { groups }: SpanTree, labels: SpanLabels): string {
+function describeTime({ tree, detail }: DescribedTrace, { groups }: SpanTree, labels: SpanLabels): string {
   // What seems to be self time may be a wait for one of these.
   if (tree.roots.length > 1) return `${counted(tree.roots.length, 'span')} have no parent in the trace.`;
   const totalUs = sumBy(groups, ({ criticalUs }) => criticalUs);
@@ -135,7 +141,10 @@ function describeTime({ tree }: DescribedTrace, { groups }: SpanTree, labels: Sp
   const { members, criticalUs } = top;
   const hasChildren = members.some(({ children }) => children.length > 0);
   const where = `${members.length > 1 ? `${members.length} spans of ` : ''}${labels.nameOf(members)}`;
-  return `${percent(criticalUs / totalUs)} of the critical path is ${hasChildren ? 'self time of' : 'in'} ${where}.`;
+  const whole = tree.roots.some((root) => isOutlasted(root, detail))
+    ? `the top span's ${milliseconds(totalUs / 1000)} ms`
+    : 'the critical path';
+  return `${percent(criticalUs / totalUs)} of ${whole} is ${hasChildren ? 'self time of' : 'in'} ${where}.`;
 }
 
 function anomalySection({ detail, tree }: DescribedTrace): Section {
@@ -164,9 +173,11 @@ function detailSection(
   key: readonly SpanNode[],
   labels: SpanLabels,
   partBytes: number,
+  isUsual: boolean,
 ): Section {
+  const rowOf = (node: SpanNode): string => `${labels.nameOf([node])} ${labels.badStatusOf(node) ?? ''}`;
   const detailsOf = (nodes: readonly SpanNode[]): ReturnType<typeof detailSpans> =>
-    detailSpans(tree, nodes, annotations, partBytes);
+    detailSpans(tree, nodes, annotations, partBytes, isUsual ? rowOf : undefined);
   const detailed = key.filter((node) =>
     detailsOf([node]).rows.some((row) => describeDetails(row, node.span.message) !== ''),
   );

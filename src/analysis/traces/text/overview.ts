@@ -1,6 +1,6 @@
 /** The verdict and the sections for several traces. */
 
-import { distinct, firstOfEach, maxBy } from '#common/collections';
+import { distinct, firstOfEach, maxBy, memoize } from '#common/collections';
 import { columns, milliseconds } from '#common/format-numbers';
 import { counted, countedOf, plural } from '#common/plural';
 import { median } from '#common/statistics/quantile';
@@ -32,20 +32,24 @@ const USUAL_ROWS = { operations: 15, tree: 25 };
 const MIN_SUSPECT_SCORE = 0.5;
 /** Fewer traces of a root operation have no median worth stating. */
 const MIN_ALIKE = 3;
+/** A trace is slow from this multiple of its median on. */
+const SLOW_FACTOR = 1.5;
 
-/** `firstId` is that of the first trace in the list. */
+/** `firstId` is that of the trace whose tree is shown. `unlisted` counts the failed and slow traces beyond `limit`. */
 export function describeOverview(found: Reconstruction): {
   verdict: string;
   sections: Section[];
   firstId: string | undefined;
+  unlisted: number;
 } {
   const { summaries, listed, loaded, answer } = found;
   const { totals, origins } = countSpans(found);
   const byRoot = Map.groupBy(summaries, ({ rootOperation }) => rootOperation);
-  const medianMs = ({ rootOperation }: TraceSummary): number => {
+  const medianOf = memoize((rootOperation: string): number => {
     const alike = byRoot.get(rootOperation) ?? [];
     return alike.length < MIN_ALIKE ? Number.NaN : median(alike.map(({ extentUs }) => extentUs)) / 1000;
-  };
+  });
+  const medianMs = ({ rootOperation }: TraceSummary): number => medianOf(rootOperation);
   const failed = summaries.filter(({ errors }) => errors > 0).length;
   const slowest = maxBy(summaries, ({ extentUs }) => extentUs);
   const usual = slowest && medianMs(slowest) >= 0 ? ` (median ${milliseconds(medianMs(slowest))} ms)` : '';
@@ -59,19 +63,28 @@ export function describeOverview(found: Reconstruction): {
       `The slowest trace, ${rootOf(loaded, slowest).name}, lasts ${milliseconds(slowest.extentUs / 1000)} ms${usual}.`,
     suspect && suspect.score >= MIN_SUSPECT_SCORE && `First suspect: ${label(suspect.service, 60)}.`,
   ];
-  const traces = listed.toSorted(
+  // A trace without a median may be slow.
+  const isOrdinary = (summary: TraceSummary): boolean =>
+    summary.errors === 0 &&
+    summary.extentUs / 1000 <= (summary === slowest ? 1 : SLOW_FACTOR) * medianMs(summary);
+  const sorted = listed.toSorted(
     (a, b) => Math.sign(b.errors) - Math.sign(a.errors) || b.extentUs - a.extentUs,
   );
+  const traces = sorted.filter((summary) => !isOrdinary(summary));
   const leaders = firstOfEach(traces, ({ errors }) => errors > 0);
-  const first = traces[0] && found.describeListed(listed.indexOf(traces[0]));
+  const top = traces[0] ?? sorted[0];
+  const first = top && found.describeListed(listed.indexOf(top));
   return {
     verdict: verdict.filter(Boolean).join(' '),
     firstId: first?.detail.trace_id,
+    unlisted: summaries.filter((summary) => !isOrdinary(summary)).length - traces.length,
     sections: [
       listSection(traces, {
         title: `${columns(['spans', 'errors', 'lasts', 'median'])}Failed and slow traces (ms; the median is that of their root operation)`,
         weight: 4,
-        priority: distinct(leaders, listed).map((summary) => traces.indexOf(summary)),
+        priority: distinct(leaders, listed)
+          .map((summary) => traces.indexOf(summary))
+          .filter((i) => i >= 0),
         count: (rows) => counted(rows, 'listed trace'),
         describe: (summary) => describeListed(loaded, summary, medianMs(summary)),
       }),

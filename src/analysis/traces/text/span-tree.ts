@@ -6,9 +6,10 @@ import { columns, milliseconds } from '#common/format-numbers';
 import { counted } from '#common/plural';
 import { quantileOfSorted, sortedCopy } from '#common/statistics/quantile';
 import { orderOf } from '#telemetry/spans/precision';
-import { durationUs, hasFailedChild, isAsyncChild, type SpanNode, selfUs } from '#telemetry/spans/tree';
+import { durationUs, isAsyncChild, type SpanNode, selfUs } from '#telemetry/spans/tree';
 import { adjustSkew } from '../clock-skew.ts';
 import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
+import { passesErrorOn } from '../error-flow.ts';
 import { label } from '../render/layout.ts';
 import { classifyCall } from '../usual-work.ts';
 import { foldSpans, type SpanGroup } from './fold-spans.ts';
@@ -120,7 +121,7 @@ export class SpanTree implements Section {
         !this.#labels.operationOf(first).includes(callee) &&
         ` calling ${label(callee, 60)}`,
       text !== undefined &&
-        `: ${label(text, hasFailedChild(first) ? MAX_MESSAGE_CHARS / 2 : MAX_MESSAGE_CHARS)}`,
+        `: ${label(text, passesErrorOn(first) ? MAX_MESSAGE_CHARS / 2 : MAX_MESSAGE_CHARS)}`,
       texts.length > 1 && ` (and ${counted(texts.length - 1, 'message')} with other numbers)`,
     ]
       .filter(Boolean)
@@ -152,7 +153,7 @@ function prioritize(groups: readonly SpanGroup[], { detail, problemIds }: Descri
   const problems = new Set(problemIds);
   const worthOf = ({ members, criticalUs }: SpanGroup): number => {
     const [first] = members;
-    const isOrigin = (first.span.error && !hasFailedChild(first)) || problems.has(first.span.spanId);
+    const isOrigin = (first.span.error && !passesErrorOn(first)) || problems.has(first.span.spanId);
     return Number(isOrigin) + (10 * criticalUs + Math.min(totalUs, sumBy(members, selfUs)) / 10) / totalUs;
   };
   const ranked = highestFirst(groups.map((group): [SpanGroup, number] => [group, worthOf(group)])).map(

@@ -4,6 +4,7 @@ import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';
 import { listAndCount } from '#common/shorten';
 import type { CausalityAnswer, ExecutionAnswer, ExecutionDifferences } from '../answer-schema.ts';
+import type { CausalOrder } from '../causality/causal-order.ts';
 import { label } from '../render/layout.ts';
 import { listSection, type Section } from './section.ts';
 
@@ -14,7 +15,10 @@ const MOTIFS = [
   ['gather', 'gather', 'gathers'],
 ] as const;
 
-export function describeCausality(causality: CausalityAnswer): { verdict: string; sections: Section[] } {
+export function describeCausality(
+  causality: CausalityAnswer,
+  orders: readonly CausalOrder[],
+): { verdict: string; sections: Section[] } {
   const { executions, differences } =
     'executions' in causality ? causality : { executions: [causality], differences: undefined };
   const prefixOf = ({ label: name }: ExecutionAnswer, i: number): string =>
@@ -38,11 +42,14 @@ export function describeCausality(causality: CausalityAnswer): { verdict: string
     'executions' in causality
       ? `in ${counted(executions.length, 'execution')}`
       : `of ${counted(causality.hosts, 'host')}`;
+  const restart = orders.find((order) => order.restart)?.restart;
   const verdict = [
     `${events} with vector clocks ${scope}.`,
-    violations[0]
-      ? `The clocks break their rules, as in ${violations[0]}.`
-      : 'No clock that was read breaks the rules.',
+    restart
+      ? `The clock of ${label(restart.host, 40)} starts again at 1 on line ${restart.line}, so the file may hold several executions, and the violations may come from reading them as one. To separate them, pass "execution_delimiter", with a "parser" unless the file has a ShiViz header.`
+      : violations[0]
+        ? `The clocks break their rules, as in ${violations[0]}.`
+        : 'No clock that was read breaks the rules.',
     gaps.length > 0 && 'The log has gaps.',
   ];
   return {

@@ -139,7 +139,7 @@ describe('the page of one trace', () => {
       [
         { ...root, ...failing('down') },
         span(2, 1, 'cache get', 1, 5, failing('miss')),
-        span(3, 1, 'db read', 10, 5, failing('locked')),
+        span(3, 1, 'db read', 10, 985, failing('locked')),
       ],
       'The error began in db read: "locked". Also failed: cache get.',
     ],
@@ -151,6 +151,70 @@ describe('the page of one trace', () => {
     ['a root that never ended', [{ ...root, duration: undefined }], 'api GET /feed has no duration.'],
   ])('has a verdict for %s', async (_, spans, words) => {
     expect((await pageOf(spans)).verdict).toContain(words);
+  });
+
+  const order = (error: string, ms = 500) =>
+    span(1, 0, 'gw POST /orders', 0, ms, { ...failing(error), kind: 'SERVER' });
+  const miss = (atMs: number, ms = 3, error = 'cache miss') =>
+    span(2, 1, 'cache GET', atMs, ms, failing(error));
+  const select = (atMs: number, ms: number) => span(3, 1, 'db SELECT', atMs, ms);
+
+  it.each([
+    ['a long call', [order('out of stock'), miss(1), select(10, 400)]],
+    ['a short call', [order('out of stock', 9), miss(1), select(5, 3)]],
+    ['a call after a slow failure', [order('out of stock'), miss(1, 440), select(450, 40)]],
+    ['a call in parallel', [order('out of stock'), miss(1), select(2, 490)]],
+    ['work of its own', [order('out of stock'), miss(1)]],
+  ])('gives the error of a root that went on with %s', async (_, spans) => {
+    expect((await pageOf(spans)).verdict).toContain('Its error: "out of stock". Also failed: cache GET.');
+    const { verdict, suspects = [], page } = await diagnoseFiles({ 'a.json': JSON.stringify(spans) });
+    expect(verdict).toMatch(/^POST \/orders on gw failed .*"out of stock"/);
+    expect(suspects[0]?.component).toBe('gw');
+    expect(page).toContain('cache miss');
+    expect(page).not.toMatch(/affects gw|passed up|significant|traced requests/);
+  });
+
+  it.each([
+    ['repeats its message', [order('lookup: cache miss'), miss(1), select(10, 400)]],
+    ['ends with it', [order('out of stock'), select(1, 400), miss(490)]],
+    ['has only a status, and cleans up', [order('Internal Server Error', 9), miss(1), select(5, 3)]],
+    ['ends with it by its own clock', [order('out of stock'), miss(-2000, 490)]],
+    ['is the call that it answers', [{ ...order('out of stock'), kind: 'CLIENT' }, miss(1)]],
+  ])('says that an error began in a child if the root %s', async (_, spans) => {
+    expect((await pageOf(spans)).verdict).toContain('The error began in cache GET: "cache miss".');
+  });
+
+  it('blames no early child for a root without a message, or for a span in between', async () => {
+    const silent = await pageOf([order(''), miss(1), select(10, 400)]);
+    expect(silent.verdict).toContain('and failed. Also failed: cache GET.');
+    const top = span(9, 0, 'edge POST', 0, 501, failing(''));
+    const nested = await pageOf([top, { ...order('out of stock'), parentId: '9' }, miss(1)]);
+    expect(nested.verdict).toContain('began in gw POST /orders: "out of stock". Also failed: cache GET.');
+  });
+
+  it('says what a share is of if the trace outlasts its root', async () => {
+    const { verdict } = await pageOf([
+      span(1, 0, 'gw POST /orders', 0, 50),
+      span(2, 1, 'gw publish', 10, 3, { kind: 'PRODUCER' }),
+      span(3, 2, 'worker process', 900, 4000, { kind: 'CONSUMER' }),
+    ]);
+    expect(verdict).toMatch(/lasts 4,900 ms\. .* 94% of the top span's 50 ms is self time of gw/);
+  });
+
+  it('leaves out the attributes that the row or any span has, unless a size is given', async () => {
+    const tags = {
+      'http.method': 'GET',
+      'http.route': '/feed',
+      'url.scheme': 'http',
+      'network.peer.address': '10.0.0.7',
+      'url.full': 'http://api/feed?page=2',
+      list: 'feed',
+    };
+    const { page } = await pageOf([{ ...root, tags }]);
+    expect(page).toContain(': network.peer.address=10.0.0.7, url.full=http://api/feed?page=2, list=feed\n');
+    expect(page).toContain('Left out: 1 attribute or event.');
+    const larger = await pageOf([{ ...root, tags }], { max_bytes: 16_000 });
+    expect(larger.page).toContain('http.method=GET, http.route=/feed, url.scheme=http');
   });
 
   it('shows the log lines of the trace, and masks the secrets of attributes', async () => {
@@ -229,14 +293,18 @@ describe('the page of several traces', () => {
     expect(verdict).toMatch(
       /^4 of 40 traces have failed spans\. .* db read: "lock 9 is held" \(4 spans\)\. The slowest trace, web GET \/cart, lasts 902 ms \(median 22 ms\)\./,
     );
-    expect([...page.matchAll(/ (a\d+) 22:/g)].slice(0, 5).map(([, id]) => id)).toEqual([
-      'a9',
-      'a19',
-      'a29',
-      'a39',
-      'a7',
-    ]);
+    expect([...page.matchAll(/ (a\d+) 22:/g)].map(([, id]) => id)).toEqual(['a9', 'a19', 'a29', 'a39', 'a7']);
     expect(page).toContain(TABLE);
+    expect(page).not.toContain('less anomalous');
+  });
+
+  it('counts only failed and slow traces as left out, and lists none if all are alike', async () => {
+    expect((await pageOf(REQUESTS, { limit: 3 })).page).toContain(
+      'less anomalous traces (raise "limit"): 2.',
+    );
+    const { page } = await pageOf(REQUESTS.slice(0, 10));
+    expect(page).not.toContain('Failed and slow');
+    expect(page).toContain('\nTrace a0\n');
   });
 
   it('lists the slowest trace although others are more anomalous', async () => {
@@ -283,6 +351,19 @@ describe('the page of a log with vector clocks', () => {
       /^2 events with vector clocks of 2 hosts\. No clock that was read breaks the rules\./,
     );
     expect(page).toContain('2 events, 1 message, 0 concurrent pairs');
+  });
+
+  it.each([
+    [[1, 2, 1, 2], true],
+    [[1, 1, 2], false],
+    [[2, 1, 3], false],
+    [[1, 3, 2], false],
+  ])('says whether the counters %j may be of several executions', async (counters, isSeveral) => {
+    const page = await ask(counters.map((counter) => `a {"a":${counter}}\nstep\n`).join(''));
+    expect(/^.*again at 1 on line 5, .* several executions.*"execution_delimiter"/.test(page)).toBe(
+      isSeveral,
+    );
+    expect(page.includes('execution_delimiter')).toBe(isSeveral);
   });
 
   it('leads with a violation', async () => {

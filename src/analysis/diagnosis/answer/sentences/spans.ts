@@ -34,12 +34,15 @@ export function describeFailedSpans(run: Run, fact: FailedSpansFact): Wording {
   const isToOne = peers.length === 1 && callee !== undefined && peers[0]?.peerSpans.length === spans.length;
   const what =
     named(operation.name) + (isToOne && !operation.name.includes(callee) ? ` to ${named(callee)}` : '');
-  const broken = distinct(spans.map(entryOf)).filter(({ outcome }) => outcome === 'failed');
+  const broken = distinct(spans.filter(({ isSurvived }) => !isSurvived).map(entryOf)).filter(
+    ({ outcome }) => outcome === 'failed',
+  );
   const [quote = '', short = ''] = [MESSAGE_CHARS, SHORT_QUOTE_CHARS].map((chars) =>
     quoteLine(message, chars),
   );
   const share =
     broken.length > 0 &&
+    traces > 1 &&
     `${about}${count(countOf(broken))} of ${count(traces)} traced requests failed with it`;
   const aside = (...parts: (string | false)[]): string => {
     const told = parts.filter(Boolean).join('; ');
