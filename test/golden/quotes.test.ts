@@ -4,9 +4,19 @@ import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { firstOfEach } from '#common/collections';
 import { isStackLine } from '#formats/logs/stack-trace';
-import { findDifferences, matchFailurePattern, queryLogs, querySql, reconstructTrace } from '#index';
-import { diagnoseFiles, logOf } from '../analysis/diagnosis/diagnose-files.ts';
+import {
+  analyzeMetrics,
+  checkHistory,
+  compareState,
+  findDifferences,
+  matchFailurePattern,
+  queryLogs,
+  querySql,
+  reconstructTrace,
+} from '#index';
+import { diagnoseFiles, logOf, timeAt } from '../analysis/diagnosis/diagnose-files.ts';
 import { randomFrom } from '../analysis/diagnosis/random.ts';
+import { startServer } from '../app/start-server.ts';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import {
   citedTexts,
@@ -99,10 +109,9 @@ async function expectTrueQuotes(folder: string, isCompared = false): Promise<voi
   expect(listed.filter((row) => !hasQuote(row, ' ', 3))).toEqual([]);
   expect(sentenceQuotes(fields.verdict).filter(({ text }) => isStackLine(text))).toEqual([]);
 
-  const [, named] = / is in ([\d,]+) record/.exec(page) ?? [];
+  const [, named] = / is in ([\d,]+) line/.exec(page) ?? [];
   const having = grepCount(new RegExp(id, 'i'), logs);
-  if (named !== undefined && fields.summary.events === fields.summary.lines)
-    expect(Number(named)).toBe(having);
+  if (named !== undefined) expect(Number(named.replaceAll(',', ''))).toBe(having);
   for (const { notes, file, line } of rows)
     for (const [, word, count] of notes.matchAll(/(?:\(|, )(\S+) ([\d,]+)x(?=[,) ])/g)) {
       // The row's count is of its own kind and time, so all files together have at least as many.
@@ -140,6 +149,81 @@ describe('the answers of all tools', () => {
     const quotes = Array.from(`${page}\n${verdict}`.matchAll(/"([^"\n]+)"/g), ([, text]) => ({ text }));
     expect(quotes).not.toEqual([]);
     expect(quotes.filter((quote) => !isVerbatim(quote, readLogs(folder)))).toEqual([]);
+  });
+
+  it.each([
+    [
+      'a recording',
+      () =>
+        Object.fromEntries(
+          [...readLogs(join(ROOT, 'sessions/etcd-disk-full/logs'))].map(([name, lines]) => [
+            name,
+            lines.join('\n'),
+          ]),
+        ),
+    ],
+    ['long errors', () => ({ 'api.log': longErrors(1) })],
+  ])('quote %s verbatim from the memory', async (_, readFiles) => {
+    const folder = temporaryFolder(readFiles());
+    const logs = readLogs(folder);
+    const { call } = await startServer(folder);
+    const data = async (name: string, args: object) => (await call(name, args)).structuredContent;
+    const analyze = () => data('analyze_logs', { paths: [...logs.keys()], format: 'fields' });
+    const first = await analyze();
+    const evidence = citedTexts(first).slice(0, 3);
+    const links = [{ to: first.analysis_id }];
+    const { id } = await data('memory_create', { content: 'Writes were refused.', evidence, links });
+    const kept = citedTexts(await data('memory_get', { id }));
+    const [{ present }] = (await analyze()).memories;
+    expect(kept).toHaveLength(evidence.length);
+    // A line of the fingerprint has a wildcard for each value.
+    const quotes = [...kept, ...present.map((text) => ({ text: text.replaceAll('<*>', '…') }))];
+    expect(quotes.filter((quote) => !isVerbatim(quote, logs))).toEqual([]);
+  });
+
+  it('quote the values of snapshots, metrics and histories verbatim', async () => {
+    const long = (end: string) => `${'plan  of shard, '.repeat(60)}${end}${' and its lease'.repeat(60)}`;
+    const operations = [
+      ['write', 'ada  lovelace'],
+      ['write', long('ben')],
+      ['read', 'ada  lovelace'],
+    ].flatMap(([f, value], process) =>
+      ['invoke', 'ok'].map((type) => JSON.stringify({ process, type, f, value })),
+    );
+    const states = Array.from(
+      { length: 60 },
+      (_, s) => `${timeAt(s)},${s % 7},${s < 40 ? 'up' : 'link down'}`,
+    );
+    const baseFolder = temporaryFolder({
+      'a.json': JSON.stringify({ owner: 'ada  lovelace', plan: long('left') }),
+      'b.json': JSON.stringify({ owner: 'ben', plan: long('right') }),
+      'history.jsonl': operations.join('\n'),
+      'metrics.csv': ['time,load,state', ...states].join('\n'),
+    });
+    const options = { baseFolder };
+    const { differences } = await compareState({ paths: ['*.json'] }, options);
+    const history = await checkHistory({ path: 'history.jsonl', model: 'register' }, options);
+    const metrics = await analyzeMetrics({ paths: ['metrics.csv'] }, options);
+    const byTool: Quote[][] = [
+      differences.flatMap(({ values }) =>
+        values.map(({ nodes, value }) => ({ text: value, file: `${nodes[0]}.json`, line: 1 })),
+      ),
+      // An operation is its function and its value.
+      history.anomalies[0].operations.map(({ operation, line }) => ({
+        text: operation.replace(/^(write|read) /, '$1…'),
+        file: 'history.jsonl',
+        line,
+      })),
+      metrics.states.map(({ change, file, line }) => ({
+        text: / then (.+) at /.exec(change)[1],
+        file,
+        line,
+      })),
+    ];
+    for (const quotes of byTool) {
+      expect(quotes).not.toEqual([]);
+      expect(quotes.filter((quote) => !isVerbatim(quote, readLogs(baseFolder)))).toEqual([]);
+    }
   });
 
   it.each([

@@ -2,8 +2,8 @@
 
 import { sumBy } from '#common/counting';
 import type { LogEvent } from '#formats/logs/event';
-import { quoteRest } from './quote-record.ts';
-import { compactText, headerLabels, labeledText } from './record-body.ts';
+import { quoteWhole } from './quote-record.ts';
+import { headerLabels } from './record-body.ts';
 import { stepInTime, type Table } from './table.ts';
 
 /** Merges the rows of several files by time. Each file keeps its order, even where its clock steps back. */
@@ -35,8 +35,8 @@ export function wholeTexts(
     labels.getOrInsert(table.stream[row], new Set()).add(headerLabels(event));
   return new Map(
     events.entries().map(([row, event]) => {
-      const quote = labels.get(table.stream[row])?.size === 1 ? compactText : labeledText;
-      return [row, quote(event, maxChars).trim() + quoteRest(event, maxChars)];
+      const hasLabels = labels.get(table.stream[row])?.size !== 1;
+      return [row, quoteWhole(event, maxChars, hasLabels)];
     }),
   );
 }

@@ -3,10 +3,13 @@
  * the record's lines, in their order. Within a line, `…` stands wherever something between two pieces is missing.
  */
 
+import { withoutSource } from '#catalog/tests/source-lines';
 import { memoizeWeakly } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 import { omitRanges, truncateText } from '#common/shorten';
 import { isProblem, type LogEvent, lineNumberAt } from '#formats/logs/event';
+import { ownLine } from '#formats/logs/fields/record-values';
+import { linesBeforeTrailer } from '#formats/logs/parsers/crash';
 import {
   CAUSED_BY,
   isCauseLine,
@@ -23,7 +26,7 @@ import {
   linesBeyond,
   statesFailure,
 } from './failure-lines.ts';
-import { compactText, messageLineOf } from './record-body.ts';
+import { compactText, labeledText, messageLineOf } from './record-body.ts';
 import { failureOf } from './scan/forms.ts';
 import { fieldsIn, omitFields, omitFrames, omitPadding } from './shorten-quote.ts';
 
@@ -68,27 +71,36 @@ interface Parts {
  * frames, then the packages of its classes, then its fields, then the exception around its cause, and then its end.
  */
 export function quoteRecord(event: LogEvent, maxChars: number = MAX_RECORD_CHARS): string {
-  return fit(event, partsOf(event), maxChars);
+  const parts = partsOf(event);
+  return fit(parts, maxChars, () => detailsOf(event, parts));
 }
 
-/** Like `quoteRecord`, for a sentence: it says what failed and why, and has no frames. */
+/** Like `quoteRecord`, for a sentence: it says what failed and why, and has neither frames nor source code. */
 export function quoteReason(event: LogEvent, maxChars: number = MAX_RECORD_CHARS): string {
   const whole = partsOf(event);
   const parts = withoutFrames(whole);
-  if (!isStackLine(whole.head)) return fit(event, parts, maxChars);
-  return fit(
-    event,
-    { ...parts, head: parts.errors.length + parts.inner.length > 0 ? '' : whole.head },
-    maxChars,
-  );
+  const details = (): Line[] => {
+    const said = new Set(withoutSource(linesBeforeTrailer(event).map(marginAsCaret)));
+    return detailsOf(event, parts).filter(({ offset }) => said.has(restOf(event)[offset - 1] ?? ''));
+  };
+  if (!isStackLine(whole.head)) return fit(parts, maxChars, details);
+  const head = parts.errors.length + parts.inner.length > 0 ? '' : whole.head;
+  return fit({ ...parts, head }, maxChars, details);
 }
 
-/** The lines below a record's message that are not blank, frames too, each after its mark. */
-export function quoteRest(event: LogEvent, maxChars: number): string {
-  const lines = restOf(event)
-    .slice(messageLineOf(event))
-    .map((line) => quoteLine(line, maxChars).trim());
-  return lines.map((line) => line && MARKS.line + line).join('') + (event.isCut ? ' …' : '');
+/** A compiler's line without a number points at code, whatever its label: `  |   ^^^ expected i32`. */
+function marginAsCaret(line: string): string {
+  return line.startsWith(' ') && line.trimStart().startsWith('|') ? '^' : line;
+}
+
+/** All lines of a record that are not blank, frames too. The first loses its header only if it has the message. */
+export function quoteWhole(event: LogEvent, maxChars: number, hasLabels: boolean): string {
+  const first =
+    messageLineOf(event) > 0
+      ? quoteLine(ownLine(event), maxChars)
+      : (hasLabels ? labeledText : compactText)(event, maxChars);
+  const lines = [first, ...restOf(event).map((line) => quoteLine(line, maxChars))];
+  return lines.flatMap((line) => line.trim() || []).join(MARKS.line) + (event.isCut ? ' …' : '');
 }
 
 /** The lines of a record after its first, masked, without the frames of a stack trace. */
@@ -111,11 +123,12 @@ export function unquotedFailures(event: LogEvent, quote: string): FailureLine[] 
   return others.filter(({ text }) => !includesText(quote, quoteLine(text, MAX_READ_CHARS)));
 }
 
-function fit(event: LogEvent, whole: Parts, maxChars: number): string {
+/** @param readDetails gives the further lines to add if there is room */
+function fit(whole: Parts, maxChars: number, readDetails: () => Line[]): string {
   const quote = join(whole);
   if (quote.length <= maxChars) {
     let room = maxChars - quote.length;
-    const details = room < MIN_REST_CHARS ? [] : detailsOf(event, whole);
+    const details = room < MIN_REST_CHARS ? [] : readDetails();
     const shown = details.flatMap((line) => {
       const chars = room - line.mark.length;
       if (chars < 1 || includesText(quote, line.text)) return [];

@@ -9,6 +9,62 @@ const allLines = (page: string) =>
     .split('\n')
     .filter((row) => / {2}\S+:\d+$/.test(row));
 
+const PANIC = "thread 'main' panicked at src/main.rs:4:5:";
+/** Failures as programs print them, each with its reason. */
+const REPORTS: [string, string[]][] = [
+  [
+    'ValueError: bad',
+    [
+      'Traceback (most recent call last):',
+      '  File "a.py", line 3, in <module>',
+      '    go()',
+      'ValueError: bad',
+    ],
+  ],
+  [
+    'TypeError: no port',
+    [
+      '/app/x.js:3',
+      '  foo.bar();',
+      '      ^',
+      '',
+      'TypeError: no port',
+      '    at run (/app/x.js:3:7)',
+      '',
+      'Node.js v26.0.0',
+    ],
+  ],
+  [
+    'no port',
+    [PANIC, 'no port', 'note: run with `RUST_BACKTRACE=1` environment variable to display a backtrace'],
+  ],
+  [
+    'assertion failed | left: 1',
+    [
+      PANIC,
+      'assertion failed',
+      '  left: 1',
+      'stack backtrace:',
+      '   0: rust_begin_unwind',
+      '   1: app::main',
+    ],
+  ],
+  [
+    'a.c:3:5: error: expected ; before x',
+    ['a.c:3:5: error: expected ; before x', '    3 |   int x', '      |       ^'],
+  ],
+  [
+    'error[E0308]: mismatched types',
+    [
+      'error[E0308]: mismatched types',
+      '  --> src/main.rs:14:9',
+      '   |',
+      '14 |     go("a");',
+      '   |        ^^^ not a number',
+    ],
+  ],
+];
+
 describe('a quote that is too long', () => {
   const rowOf = async (message: string) =>
     (await diagnoseFiles({ 'api.log': logOf(200, (s) => (s === 190 ? `ERROR ${message}` : 'INFO tick')) }))
@@ -44,6 +100,24 @@ describe('the verdict', () => {
   ])('quotes the error of an excerpt that starts within a stack trace: %j', async (lines) => {
     const { verdict } = await pasted(prefixed(lines));
     expect(verdict).toMatch(/^The log has "[\w .:]*port is taken"/);
+  });
+
+  it.each(REPORTS)('quotes %j without source code or hints', async (reason, lines) => {
+    expect((await pasted(lines)).verdict).toContain(`${reason}"`);
+  });
+
+  it.each([
+    ['errno=11', 'errno=28', 700],
+    ['errno=28', 'errno=11', 410],
+    ['dropped=2', 'dropped=900', 700],
+    ['on db-1', 'on db-2', 410],
+  ])('quotes the usual %s, and not the one %s', async (usual, rare, at) => {
+    const log = logOf(900, (s) =>
+      s > 400 && s % 10 === 0 ? `ERROR write failed ${s === at ? rare : usual}` : 'INFO tick',
+    );
+    const { verdict, page } = await diagnoseFiles({ 'api.log': log });
+    expect(verdict).toContain(`49 lines like "write failed ${usual}"`);
+    expect(page).toMatch(new RegExp(`${rare.split(/[= ]/)[1]} (?:in 1|1x)`));
   });
 
   it('quotes no frame of an excerpt that has nothing else', async () => {
@@ -136,6 +210,22 @@ describe('a small input', () => {
     ]);
   });
 
+  it.each([
+    ...REPORTS.map(([, lines]) => [lines]),
+    [['terminate called after throwing an instance of Late', '  what():  no port']],
+    [['sst: [ERROR] parent has ended (20261103 08:00:00.674)', 'kill: no such process']],
+  ])('has every line of %j', async (lines) => {
+    const rows = allLines((await pasted(lines)).page).join('\n');
+    expect(lines.filter((line) => !rows.includes(line.trim()))).toEqual([]);
+  });
+
+  it.each([
+    ['sst: [ERROR] parent has ended (20261103 08:00:00.674)', 'parent has ended'],
+    ['sst: [ERROR] 2026-11-03 08:00:00.674', '"kill: no such process"'],
+  ])('has the message of %j in its verdict', async (line, message) => {
+    expect((await pasted([line, 'kill: no such process'])).verdict).toContain(message);
+  });
+
   it('shows every reading of a series', async () => {
     const { page } = await diagnoseFiles({ 'a.log': logOf(90, (s) => `INFO depth ${s}`) });
     expect(allLines(page)).toHaveLength(90);
@@ -204,16 +294,16 @@ describe('the count of a word of the symptom', () => {
       'invoices hang',
       'altering table invoices',
       'POST /invoices 201',
-      '"invoices" is in 62 records, 2 of them shown',
+      '"invoices" is in 62 lines, 2 of them shown',
     ],
-    ['ord-7 is lost', 'shipped ord-7', 'packed ord-70', '"ord-7" is in 62 records, 2 of them shown'],
+    ['ord-7 is lost', 'shipped ord-7', 'packed ord-70', '"ord-7" is in 62 lines, 2 of them shown'],
     [
       'ord-7 is lost',
       'shipped ord-7',
       'packed ORD-70',
-      '"ord-7" is in 62 records (ignoring case), 2 of them shown',
+      '"ord-7" is in 62 lines (ignoring case), 2 of them shown',
     ],
-    ['ord-7 is lost', 'shipped ord-7', 'packed ord-8', '"ord-7" is in 2 records\n'],
+    ['ord-7 is lost', 'shipped ord-7', 'packed ord-8', '"ord-7" is in 2 lines\n'],
   ])('is that of grep: %s, %s, %s', async (symptom, named, other, heading) => {
     const log = logOf(400, (s) => [
       `INFO beat ${s}`,
@@ -221,5 +311,14 @@ describe('the count of a word of the symptom', () => {
       s % 150 === 149 && `INFO ${named}`,
     ]);
     expect((await diagnoseFiles({ 'api.log': log }, { symptom })).page).toContain(heading);
+  });
+
+  it.each([
+    ['  waits for ord-7', '"ord-7" is in 4 lines of 2 records\n'],
+    ['  waits for ORD-7\n  holds ord-70', '"ord-7" is in 6 lines of 2 records (ignoring case)\n'],
+    ['  waits for ord-8', '"ord-7" is in 2 lines\n'],
+  ])('includes the further lines of a record: %j', async (rest, heading) => {
+    const log = logOf(400, (s) => (s % 150 === 149 ? `INFO shipped ord-7\n${rest}` : `INFO beat ${s}`));
+    expect((await diagnoseFiles({ 'api.log': log }, { symptom: 'ord-7 is lost' })).page).toContain(heading);
   });
 });

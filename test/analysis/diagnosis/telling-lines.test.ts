@@ -129,9 +129,9 @@ describe('what the symptom names', () => {
   });
 
   it.each([
-    ['ord-7300 is missing', '"ord-7300" is in 1 record', 'ord-7300'],
-    ['Globex sees nothing', '"Globex" is in 1 record (ignoring case)', 'tenant=globex'],
-    ['job 42 never ended', '"42" is in 61 records, 1 of them shown', 'job 42 '],
+    ['ord-7300 is missing', '"ord-7300" is in 1 line', 'ord-7300'],
+    ['Globex sees nothing', '"Globex" is in 1 line (ignoring case)', 'tenant=globex'],
+    ['job 42 never ended', '"42" is in 61 lines, 1 of them shown', 'job 42 '],
   ])('brings up its lines: %s', async (symptom, heading, text) => {
     const rows = sectionOf((await diagnoseFiles(files, { symptom })).page, TITLE);
     expect(rows).toEqual([heading, expect.stringContaining(text)]);
@@ -150,7 +150,7 @@ describe('what the symptom names', () => {
     const log = Array.from({ length: 400 }, (_, s) => `${line(s)}\n`).join('');
     const { page } = await diagnoseFiles({ 'api.log': log }, { symptom: 'globex sees nothing' });
     expect(sectionOf(page, TITLE)).toEqual([
-      '"globex" is in 1 record',
+      '"globex" is in 1 line',
       expect.stringMatching(/globex.*api.log:78/),
     ]);
   });

@@ -29,7 +29,7 @@ import type { RowWriter } from './row-writer.ts';
 import { describeFact, sectionOf } from './sentences/describe-fact.ts';
 import { describeShare } from './sentences/spread.ts';
 import { during, quoted, SHORT_QUOTE_CHARS } from './sentences/wording.ts';
-import { worstRow } from './value-split.ts';
+import { typicalRow } from './value-split.ts';
 
 const EXCUSES: Partial<Record<Behavior, string>> = {
   usual: 'in the baseline too',
@@ -100,7 +100,7 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const worded = lesser.filter((complaint) => reportsFailure(judged, complaint));
   const found = [
     chief &&
-      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, worstRow(run, chief), SHORT_QUOTE_CHARS)}${share ? ` (${share})` : ''}`,
+      `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, typicalRow(run, chief), SHORT_QUOTE_CHARS)}${share ? ` (${share})` : ''}`,
     failedSpans > 0 &&
       `${counted(failedSpans, 'span')} failed${areFailuresUsual ? ', as in the baseline' : spanQuote}`,
     excused.length > 0 &&
@@ -144,7 +144,7 @@ function describeWorded({ run, fit }: Judged, worded: readonly Change[]): string
   if (chief === undefined) return undefined;
   const all = sumBy(worded, ({ rows }) => recordsOf(run, rows));
   const part = worded.length > 1 ? `${grouped(recordsOf(run, chief.rows))} ` : '';
-  return `${counted(all, 'line')} below the error level ${plural(all, 'reports', 'report')} a failure, ${part}like ${quoted(run, worstRow(run, chief), SHORT_QUOTE_CHARS)}${during(run, chief.period)}`;
+  return `${counted(all, 'line')} below the error level ${plural(all, 'reports', 'report')} a failure, ${part}like ${quoted(run, typicalRow(run, chief), SHORT_QUOTE_CHARS)}${during(run, chief.period)}`;
 }
 
 /** Whether a new warning begins or ends at a silence or an election. Alone, each is part of many healthy runs. */
@@ -192,7 +192,7 @@ function describeWarnings(run: Run, warnings: readonly Change[]): string {
   const [first] = fresh;
   if (first?.period === undefined) return 'no new warnings';
   const records = sumBy(fresh, ({ rows }) => recordsOf(run, rows));
-  const example = quoted(run, worstRow(run, first), SHORT_QUOTE_CHARS);
+  const example = quoted(run, typicalRow(run, first), SHORT_QUOTE_CHARS);
   return `${counted(records, 'new warning')}, the first at ${run.clock.at(first.period.startMs)}, like ${example}`;
 }
 

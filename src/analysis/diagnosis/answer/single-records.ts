@@ -34,9 +34,10 @@ export function mentionRows({ run, mentions: { ids } }: Diagnosis, writer: RowWr
     .map((text, order) => ({ section: 'named', order, text }));
 }
 
-function describeMention({ name, records, isCaseIgnored }: Mention, shown: number): string {
-  const amount = records === undefined ? 'many records' : counted(records, 'record');
-  const part = shown === records ? '' : `, ${shown} of them shown`;
+function describeMention({ name, found, isCaseIgnored }: Mention, shown: number): string {
+  const records = found && found.records !== found.lines ? ` of ${counted(found.records, 'record')}` : '';
+  const amount = found ? counted(found.lines, 'line') + records : 'many lines';
+  const part = shown === found?.records ? '' : `, ${shown} of them shown`;
   return `"${quoteLine(name, MAX_NAME_CHARS)}" is in ${amount}${isCaseIgnored ? ' (ignoring case)' : ''}${part}`;
 }
 

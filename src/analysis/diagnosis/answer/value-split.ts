@@ -6,6 +6,7 @@ import { sumBy } from '#common/counting';
 import { duration, grouped } from '#common/format-numbers';
 import { median } from '#common/statistics/quantile';
 import { mergeRows, type Rows } from '#common/time-order';
+import { divisionsOf } from '#telemetry/table/word-counts';
 import type { Change } from '../changes/change.ts';
 import { numbersOf } from '../changes/shifts.ts';
 import { COMPLAINT } from '../run/error-score.ts';
@@ -46,9 +47,19 @@ const MAX_PARSED = 200;
 const VALUE_CHARS = 40;
 const UNREAD = 'other';
 
-/** The record to quote for a change: the first of those with the worst value. */
+/** The record to quote beside the counts of its values: the first of those with the worst value. */
 export function worstRow(run: Run, { log, rows }: Pick<Change, 'log' | 'rows'>): number {
   return splitOf(run)(log)?.worstOf(rows) ?? rows[0] ?? 0;
+}
+
+/** The record to quote after "lines like": one with the value, or else the word, that most of them have. */
+export function typicalRow(run: Run, { log, rows }: Pick<Change, 'log' | 'rows'>): number {
+  const first = rows[0] ?? 0;
+  const byValue = splitOf(run)(log)?.typicalOf(rows);
+  // The records that one failure follows may have any wording.
+  if (byValue !== undefined || log.kind.template === log.kind.cause) return byValue ?? first;
+  const values = divisionsOf(run.access, rows).flatMap((division) => division.values);
+  return values.find(({ row, count }) => row !== first && 2 * count > rows.length)?.row ?? first;
 }
 
 /** `failed: 0 in 360, 450 in 30 from 14:02:12`, of all records of the line. Undefined unless they differ. */
@@ -66,7 +77,12 @@ const splitOf = memoizeWeakly((run: Run) =>
         const { weight, size } = valueAt(row);
         return weight + size / (size + 1);
       };
-      if (text !== undefined) return { text, worstOf: memoize((rows: Rows) => maxBy(rows, errorScoreAt)) };
+      const typicalOf = (rows: Rows): number | undefined => {
+        const bands = bandsOf(run, [rows], valueAt).reverse();
+        return maxBy(bands, ({ records }) => records)?.high.row;
+      };
+      if (text !== undefined)
+        return { text, typicalOf, worstOf: memoize((rows: Rows) => maxBy(rows, errorScoreAt)) };
     }
     return undefined;
   }),

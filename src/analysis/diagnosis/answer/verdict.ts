@@ -37,7 +37,7 @@ import { describeFact, topicOf } from './sentences/describe-fact.ts';
 import { describeShare, isSpread } from './sentences/spread.ts';
 import { describeDoubts, describeFirstFailure, describePassed, hasFailedTests } from './sentences/tests.ts';
 import { during } from './sentences/wording.ts';
-import { worstRow } from './value-split.ts';
+import { typicalRow } from './value-split.ts';
 
 /** The page has the whole quote a few rows further down. */
 const QUOTE_CHARS = { first: 200, further: 140 };
@@ -251,8 +251,8 @@ function describeRows(diagnosis: Diagnosis, rows: Rows, writer: RowWriter, maxCh
   const log = run.kindOf(first);
   const [records, all] = [recordsOf(run, rows), recordsOf(run, log.rows)];
   const names = writer.names(rows);
-  const worst = worstRow(run, { log, rows });
-  const quote = writer.reason(worst, maxChars);
+  const typical = typicalRow(run, { log, rows });
+  const quote = writer.reason(typical, maxChars);
   const ofFirst = writer.quote(first);
   const isVaried =
     records > Math.min(rows.length, MAX_COMPARED) || rows.some((row) => writer.quote(row) !== ofFirst);
@@ -272,7 +272,7 @@ function describeRows(diagnosis: Diagnosis, rows: Rows, writer: RowWriter, maxCh
     : rows.length > 1
       ? many
       : `"${quote}"`;
-  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${what}${explainAliases(run, quote, worst)}${during(run, periodOf(run.table, rows))}${sequel}`;
+  return `${message && isNoAnswer(message) ? 'A tap noted' : subject} ${what}${explainAliases(run, quote, typical)}${during(run, periodOf(run.table, rows))}${sequel}`;
 }
 
 /** `; none in the last 4 min`, if their writers logged for that long without such a record. */

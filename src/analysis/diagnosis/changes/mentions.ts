@@ -16,8 +16,8 @@ export interface Mention {
   readonly name: string;
   /** The records that have it as a name, and not within another word or a path. Never empty. */
   readonly rows: Rows;
-  /** How many records have its text anywhere, as `grep -ci` counts. Undefined if they are too many to count. */
-  readonly records: number | undefined;
+  /** How many lines have its text anywhere, as `grep -ci` counts, and their records. Undefined if they are too many. */
+  readonly found: { readonly lines: number; readonly records: number } | undefined;
   /** Whether some of those have it only in another case. */
   readonly isCaseIgnored: boolean;
 }
@@ -119,19 +119,32 @@ async function search(run: Run, wanted: readonly { name: string; regex: RegExp }
   }));
 }
 
-async function countText({ access }: Run, rows: Rows, name: string): Promise<Omit<Mention, 'name' | 'rows'>> {
+async function countText(
+  { access, table }: Run,
+  rows: Rows,
+  name: string,
+): Promise<Omit<Mention, 'name' | 'rows'>> {
   const lower = name.toLowerCase();
-  const has = matchText(access, { test: (line) => line.toLowerCase().includes(lower), required: [name] });
+  const test = (line: string): boolean => line.toLowerCase().includes(lower);
+  const has = matchText(access, { test, required: [name] });
   const hasExactly = matchText(access, { test: (line) => line.includes(name), required: [name] });
-  let [records, isCaseIgnored] = [0, false];
+  let [lines, records, last, isCaseIgnored] = [0, 0, -1, false];
   const visited = await access.forEach({ first: 0, end: rows.length }, (i) => {
     const row = rows[i] ?? 0;
     if (records > COMMON.records || !has(row)) return;
-    records++;
-    isCaseIgnored ||= !hasExactly(row);
+    const event = table.formOf(row).hasRest ? access.reader.event(row) : undefined;
+    const having = (event?.rest ? [event.raw, ...event.rest] : [])
+      .map((line) => access.mask(line))
+      .filter(test);
+    // The records of a batch share one line.
+    const isOnLast =
+      last >= 0 && table.line[last] === table.line[row] && table.fileOf(last) === table.fileOf(row);
+    if (!isOnLast) lines += Math.max(1, having.length);
+    [records, last] = [records + 1, row];
+    isCaseIgnored ||= !hasExactly(row) || having.some((line) => !line.includes(name));
   });
   return {
-    records: visited === rows.length && records <= COMMON.records ? records : undefined,
+    found: visited === rows.length && records <= COMMON.records ? { lines, records } : undefined,
     isCaseIgnored,
   };
 }

@@ -91,6 +91,15 @@ function errorOffset(lines: readonly string[], from: number): number {
   return REASON_FOLLOWS.test(first) && !TRAILER.test(lines[from + 1] ?? '') ? from + 1 : from;
 }
 
+/** The further lines of a record, up to the hint or the backtrace that a runtime prints below the error of a crash. */
+export function linesBeforeTrailer(event: LogEvent): readonly string[] {
+  const { raw, rest = [] } = event.own ?? event;
+  if (event.format !== 'crash') return rest;
+  const from = errorOffset([raw, ...rest], 0);
+  const end = rest.findIndex((line, i) => i >= from && line !== '' && TRAILER.test(line));
+  return end < 0 ? rest : rest.slice(0, end);
+}
+
 const CRASH_PREFIX_CHARS = 7;
 
 /** Whether a line starts like the open crash report, which means that the restarted process crashed again. */

@@ -26,6 +26,8 @@ const LEVEL_AFTER =
 /** A timestamp followed only by a zone or by numbers is a value. */
 const WORDS_AFTER = /:\d\d:\d\d\S{0,20}[ \t|].{0,80}?(?:[a-z]{3}|[A-Z]{5}|[\u00c0-\uffff]{2})/;
 const CLOSING_BRACKET = /[\])>}]/;
+/** More words before a time that ends its line are the message, as in `sst: [ERROR] parent has ended (TIME)`. */
+const MAX_HEADER_WORDS = 3;
 
 function readCustomPrefix(text: string, context: FormatContext): ReadResult {
   // Every continuation line gets here.
@@ -45,6 +47,8 @@ function readCustomPrefix(text: string, context: FormatContext): ReadResult {
   const [, process, name, pid = process] = NAME.exec(before) ?? [];
   const isClosed = CLOSING_BRACKET.test(text[end] ?? '');
   const event = readTimed(text, isClosed ? end + 1 : end, context, name);
+  if (event.message === '' && before.split(' ').filter(Boolean).length > MAX_HEADER_WORDS)
+    event.message = text.trim();
   event.level = level ?? event.level;
   if (pid !== undefined) event.pid = Number(pid);
   return event;
