@@ -4,7 +4,7 @@ import { distinct, maxBy } from '#common/collections';
 import { sum } from '#common/counting';
 import { columns, milliseconds } from '#common/format-numbers';
 import { quoteLine } from '#common/safety/quote-line';
-import { quantileOfSorted, sortedCopy } from '#common/statistics/quantile';
+import { interpolatedMedian, quantile } from '#common/statistics/quantile';
 import { nameOf, type Operation, type Trace } from '#telemetry/requests/request';
 
 interface Totals {
@@ -29,7 +29,7 @@ export class OperationTotals {
   readonly #baseline = new Map<Operation, Totals>();
 
   add({ requests, isBaseline }: Trace): void {
-    for (const { operation, outcome, durationMs, ownMs, standsFor } of requests) {
+    for (const { operation, outcome, durationMs, selfMs, standsFor } of requests) {
       const totals = (isBaseline ? this.#baseline : this.#current).getOrInsertComputed(operation, noTotals);
       totals.spans += 1;
       totals.errors += Number(outcome === 'failed');
@@ -37,7 +37,7 @@ export class OperationTotals {
       totals.hasExamples ||= standsFor !== undefined;
       if (!(durationMs >= 0)) continue;
       totals.durationsMs.push(durationMs);
-      if (ownMs >= 0) totals.selfMs.push(ownMs);
+      if (selfMs !== undefined) totals.selfMs.push(selfMs);
     }
   }
 
@@ -64,14 +64,15 @@ export class OperationTotals {
       rejected > 0 && `${rejected} rejected as client errors`,
       hasExamples && 'examples of a reduced capture',
       before &&
-        `baseline: median ${quantiles(before.durationsMs, [0.5])}, ${before.errors} of ${before.spans} failed`,
+        `baseline: median ${withUnit(interpolatedMedian(before.durationsMs))}, ${before.errors} of ${before.spans} failed`,
       !before && this.#baseline.size > 0 && 'not in the baseline',
     ].filter(Boolean);
     const cells = [
       spans,
       errors,
-      ...quantiles(times.durationsMs, [0.5, 0.95, 1]),
-      ...quantiles(times.selfMs, [0.5]),
+      withUnit(interpolatedMedian(times.durationsMs)),
+      ...[0.95, 1].map((share) => withUnit(quantile(times.durationsMs, share))),
+      withUnit(interpolatedMedian(times.selfMs)),
     ];
     const name = quoteLine(nameOf(operation), MAX_NAME_CHARS);
     return `${columns(cells, WIDTHS)}${name}${remarks.length > 0 ? ` (${remarks.join('; ')})` : ''}`;
@@ -82,9 +83,6 @@ function noTotals(): Totals {
   return { spans: 0, errors: 0, rejected: 0, hasExamples: false, durationsMs: [], selfMs: [] };
 }
 
-function quantiles(valuesMs: readonly number[], shares: readonly number[]): string[] {
-  const sorted = sortedCopy(valuesMs);
-  return shares.map((share) =>
-    sorted.length > 0 ? `${milliseconds(quantileOfSorted(sorted, share))} ms` : '-',
-  );
+function withUnit(ms: number): string {
+  return Number.isNaN(ms) ? '-' : `${milliseconds(ms)} ms`;
 }

@@ -110,7 +110,7 @@ function slowSpans(usual: UsualWork, path: readonly PathSection[]): TraceAnomaly
     const known = usual.timeOf(node);
     if (known === undefined || ownMs <= known.limitMs) return [];
     const between = unanswered
-      ? ` calling ${callee}, which recorded no span`
+      ? ` calling ${callee}, which recorded no span for it`
       : ` before and after ${callee} handled the call`;
     return {
       type: 'slow',
@@ -143,7 +143,7 @@ function missingSpans(tree: TraceTree, usual: UsualWork): TraceAnomaly[] {
       severity: 'low',
       span_ids: [span.spanId],
       service: callee,
-      summary: `${span.service} called ${callee} (${span.operation}), which recorded no span`,
+      summary: `${span.service} called ${callee} (${span.operation}), which recorded no span for it`,
       evidence: `${callee} has spans in other traces`,
     });
   }

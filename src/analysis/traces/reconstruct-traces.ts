@@ -47,7 +47,7 @@ export interface Reconstruction {
 /** Without a baseline, fewer traces give no suspects: their own anomalies say all that there is to say. */
 export const MIN_TRACES = 3;
 /** The omission of the traces beyond `limit`. */
-export const UNLISTED_TRACES = 'less anomalous traces (raise "limit")';
+export const UNLISTED_TRACES = 'further traces (raise "limit")';
 
 /**
  * Analyzes span exports and logs. Returns either the requested or only trace with its tree, critical path, bottlenecks and
@@ -210,24 +210,23 @@ function loadOmissions(
 }
 
 /**
- * Sorts traces by errors and by slowdown relative to others with the same root operation. The most anomalous, the
- * slowest and a failed one lead, and then come a few of each root operation and failure.
+ * Sorts traces by errors and by slowdown relative to others with the same root operation. The failed ones come
+ * first, apart from the slowest of all. In both groups a few of each root operation and failure lead.
  */
 function rank(summaries: readonly TraceSummary[]): TraceSummary[] {
   const sorted = summaries.toSorted(
     (a, b) => rankScore(b) - rankScore(a) || b.durationUs - a.durationUs || a.number - b.number,
   );
-  const leaders = [
-    sorted[0],
-    maxBy(sorted, ({ extentUs }) => extentUs),
-    sorted.find(({ errors }) => errors > 0),
-  ];
+  const failed = sorted.filter(({ errors }) => errors > 0);
+  const leaders = [failed[0] ?? sorted[0], maxBy(sorted, ({ extentUs }) => extentUs)];
   const unusual = sorted.filter((summary) => rankScore(summary) >= UNUSUAL_SCORE);
   const kindOf = (summary: TraceSummary): string => `${summary.rootOperation}\n${summary.failedOperation}`;
+  const varied = (some: TraceSummary[]): TraceSummary[] =>
+    distinct(firstOfEach(some, kindOf), firstOfEach(some, kindOf, 3), some);
   return distinct(
     leaders.filter((leader) => leader !== undefined),
-    firstOfEach(unusual, kindOf),
-    firstOfEach(unusual, kindOf, 3),
+    varied(failed),
+    varied(unusual),
     sorted,
   );
 }

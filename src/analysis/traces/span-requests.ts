@@ -5,7 +5,7 @@ import { isLongPoll } from '#telemetry/requests/long-polls';
 import type { Request, Trace } from '#telemetry/requests/request';
 import { GRPC_REJECTIONS, grpcCodeOf } from '#telemetry/requests/rpc-status';
 import { normalizeId, type Span } from '#telemetry/spans/span';
-import type { SpanNode, TraceTree } from '#telemetry/spans/tree';
+import { type SpanNode, selfUs, type TraceTree } from '#telemetry/spans/tree';
 import type { NamedValues, OperationTable } from '../requests/operations.ts';
 import { isSurvived } from './error-flow.ts';
 import type { ExampleWeights } from './example-weights.ts';
@@ -13,6 +13,13 @@ import { classifyCall, ownUs } from './usual-work.ts';
 
 const NONE: readonly never[] = [];
 const HTTP_STATUS: ReadonlySet<string> = new Set(['http.status_code', 'http.response.status_code']);
+/** Micrometer names the HTTP status `status`, which may mean anything unless one of these is the `outcome`. */
+const HTTP_OUTCOMES: ReadonlySet<unknown> = new Set([
+  'SUCCESS',
+  'REDIRECTION',
+  'CLIENT_ERROR',
+  'SERVER_ERROR',
+]);
 const ERROR_TYPE = /^(?:error|exception)\.(?:type|kind)$/;
 const POOL_WAIT = /pool.{0,20}(?:connect|acquire|checkout|borrow|wait)|(?:get|acquire)[ ._]?conn/i;
 
@@ -54,6 +61,7 @@ export function traceOf(
       operation,
       timeMs,
       durationMs: span.durationUs / 1000,
+      selfMs: selfUs(node) / 1000,
       // The gap around a callee's span does not depend on the two clocks.
       ownMs: call?.gapMs ?? (isLongPoll(operation.name, status, query) ? Number.NaN : ownUs(node) / 1000),
       outcome,
@@ -98,9 +106,14 @@ export function statusOf(attributes: NamedValues = NONE): number {
   for (const { name, value } of attributes) {
     const code = grpcCodeOf(name, value);
     if (code) return code;
-    if (HTTP_STATUS.has(name)) http ||= Number(value) || 0;
+    if (HTTP_STATUS.has(name) || (name === 'status' && hasHttpOutcome(attributes)))
+      http ||= Number(value) || 0;
   }
   return http;
+}
+
+function hasHttpOutcome(attributes: NamedValues): boolean {
+  return attributes.some(({ name, value }) => name === 'outcome' && HTTP_OUTCOMES.has(value));
 }
 
 /** SDKs mark a client span as an error on any 4xx, although nothing failed. */

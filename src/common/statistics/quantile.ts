@@ -8,6 +8,12 @@ export function median(values: ArrayLike<number>): number {
   return quantile(values, 0.5);
 }
 
+/** The median for a table that readers check: of an even count, the mean of the two middle values. */
+export function interpolatedMedian(values: ArrayLike<number>): number {
+  const sorted = sortedCopy(values);
+  return (quantileOfSorted(sorted, 0.5) + (sorted[sorted.length >> 1] ?? Number.NaN)) / 2;
+}
+
 /** The quantile for a `share` from 0 to 1. NaN for an empty list. */
 export function quantile(values: ArrayLike<number>, share: number): number {
   return quantileOfSorted(sortedCopy(values), share);

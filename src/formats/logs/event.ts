@@ -142,7 +142,7 @@ export interface FileReport {
 }
 
 /** What a warning about a file says, where some answers say that in their own words or have no use for it. */
-export type WarningTopic = 'assumed-zone' | 'fitting-zone' | 'plain-lines' | 'no-times';
+export type WarningTopic = 'assumed-zone' | 'fitting-zone' | 'plain-lines' | 'misread' | 'no-times';
 
 /** Whether a level is a warning or worse. */
 export function isProblem(level: Level | undefined): boolean {

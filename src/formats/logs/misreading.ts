@@ -120,7 +120,7 @@ export function judgeReading(name: string, report: FileReport, doubts: Doubts): 
     ...report,
     misread: { file: name, reason, ...(doubt === undefined && { isPlain: true }) },
     warnings: [warning, ...report.warnings],
-    ...(doubt === undefined && { topics: new Map(report.topics).set(warning, 'plain-lines') }),
+    topics: new Map(report.topics).set(warning, doubt === undefined ? 'plain-lines' : 'misread'),
   };
 }
 

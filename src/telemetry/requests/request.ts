@@ -14,6 +14,8 @@ export interface Request {
   /** NaN if unknown. `ownMs` is the part that it did not wait for other requests of its trace. */
   readonly durationMs: number;
   readonly ownMs: number;
+  /** Of a span: the time that no child covers, as its tree shows it. `ownMs` also allows for skew and lost parents. */
+  readonly selfMs?: number;
   /** `rejected`: it was answered with a client error. */
   readonly outcome: 'ok' | 'rejected' | 'failed';
   /** Why it was not `ok`. Undefined if it only passed on the failure of a request below it. */

@@ -206,7 +206,8 @@ function detailsOf(event: LogEvent, { inner, errors }: Parts): Line[] {
     // The lines between a record and a failure that only joined it say nothing about either.
     const isJoined = inner.length > 0 && !statesFailure(event.message) && !isProblem(event.level);
     const failures = isJoined ? failureLinesOf(event).map(({ offset }) => offset) : undefined;
-    return linesOf(event, (_, offset) => failures?.includes(offset) ?? true);
+    const messageLine = messageLineOf(event);
+    return linesOf(event, (_, offset) => offset !== messageLine && (failures?.includes(offset) ?? true));
   }
   const after = restOf(event).slice(trace.causeOffset);
   const length = after.findIndex(

@@ -261,7 +261,7 @@ describe('the command line', () => {
     [query, ['@a.log', '--since', '2026-11-02'], 'set --timezone if they are local time'],
     [query, ['@a.log', '--trace-id', 'abc'], 'Change or remove --trace-id.'],
     [query, ['@a.log', '--before', '3'], '--before and --after are ignored without --around'],
-    [trace, ['@a.log', '--limit', '1'], 'less anomalous traces (raise --limit): 1'],
+    [trace, ['@a.log', '--limit', '1'], 'further traces (raise --limit): 1'],
     [trace, ['@history.edn'], 'For other logs use dsdebug analyze.'],
   ])('names flags and commands (%#)', async (command, words, expected) => {
     expect((await run(command, words)).printed).toContain(expected);

@@ -27,7 +27,10 @@ export function gapsOf({ run, baseline, sources, incident, tests }: Judged): str
   );
   // Plain lines, such as the output of a script, were all read. They only rule out an all-clear.
   const misread = reports.filter(
-    ({ misread }) => misread && !(misread.isPlain && (incident || tests.files.has(misread.file))),
+    ({ misread }) =>
+      misread &&
+      !run.aside.understood.has(misread.file) &&
+      !(misread.isPlain && (incident || tests.files.has(misread.file))),
   );
   const bytesOf = (fileReports: typeof reports): number => sumBy(fileReports, ({ bytes }) => bytes);
   const names = misread.map((report) => `${report.misread?.file} (${report.misread?.reason})`);
@@ -80,7 +83,15 @@ export function warningsOf(
 ): string[] {
   const { inputWarnings, fileWarnings } = run.loaded;
   const ofLogs = listFileWarnings(
-    fileWarnings.filter(({ name }) => !run.aside.files.has(name) && !tests.reports.has(name)),
+    fileWarnings
+      .filter(({ name }) => !run.aside.files.has(name) && !tests.reports.has(name))
+      .map(({ name, warnings }) => ({
+        name,
+        warnings: warnings.filter(
+          ({ topic }) =>
+            !(run.aside.understood.has(name) && (topic === 'misread' || topic === 'plain-lines')),
+        ),
+      })),
     without,
   );
   return [...inputWarnings, ...ofLogs, ...[question, ...sources].flatMap(({ warnings = [] }) => warnings)];

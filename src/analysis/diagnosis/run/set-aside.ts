@@ -13,6 +13,8 @@ export interface Aside {
   readonly dumps: LoadedDumps;
   /** The names of the files that hold no log. */
   readonly files: ReadonlySet<string>;
+  /** The names of the files in which only dumps puzzled the parsers: those are most of the lines, and the rest mostly has levels. */
+  readonly understood: ReadonlySet<string>;
 }
 
 /** A table that is kept between calls is searched for dumps once. */
@@ -33,20 +35,25 @@ export async function setAside(
   const rows = new Int32Array(table.rows);
   let count = 0;
   const reader = new RecordReader(table);
+  const understood = new Set<string>();
   for (const file of table.files) {
     const { log, firstRow, endRow } = file;
     const ofLog = logs.get(log.path);
     if (ofLog === undefined) continue;
     const isMixed = ofLog.state !== undefined || ofLog.dumpLines !== undefined;
+    const start = count;
     for (let row = firstRow; row < endRow; row++)
       if (file.markup ? !isMarkup(reader.linesOf(row)) : !isMixed || isOfLog(table, row, ofLog))
         rows[count++] = row;
+    if (2 * (ofLog.dumpLines?.size ?? 0) <= (file.report?.lines ?? Infinity)) continue;
+    const leveled = rows.subarray(start, count).filter((row) => table.formOf(row).level !== undefined);
+    if (2 * leveled.length >= count - start) understood.add(log.name);
   }
   // A report that embeds no text is no empty input, so its first record stands for it.
   const report = count === 0 && table.files.find(({ markup }) => markup);
   if (report) rows[count++] = report.firstRow;
   const files = new Set(table.files.flatMap(({ log }) => (logs.has(log.path) ? [] : log.name)));
-  return { rows: rows.subarray(0, count), aside: { dumps, files } };
+  return { rows: rows.subarray(0, count), aside: { dumps, files, understood } };
 }
 
 /** Above this share of records with several lines, searching a whole file is faster than reading those. */

@@ -67,7 +67,7 @@ export function blameFor(
   if (isUnanswered) {
     const calls = seen.callsTo(callee);
     if (calls.some((call) => !call.isUnanswered))
-      return divide(callee, `${calling}, which recorded no span`, OTHER_END, 1);
+      return divide(callee, `${calling}, which recorded no span for them`, OTHER_END, 1);
     // Of a callee that never records spans, such as a database, only the caller's side is known. A quick error in
     // one of its operations is its answer to a wrong request.
     const isAnswer =

@@ -128,7 +128,7 @@ function diagramSection(diagram: Visualization | undefined): Section[] {
 }
 
 function describeReading({
-  answer: { summary, trace },
+  answer: { summary, trace, agents },
   loaded,
   baseline,
   summaries,
@@ -148,7 +148,12 @@ function describeReading({
   if (trace === null)
     return `Read ${spans}${compared}: ${files}.${first ? ` The traces start from ${first} to ${last?.replace(first.slice(0, 11), '')} UTC` : ''}`;
   const start = trace.start ? `, at ${trace.start.slice(0, 23).replace('T', ' ')} UTC` : '';
-  const scope = `${counted(trace.span_count, 'span')} of ${counted(trace.services.length, 'service')}`;
+  // An agent takes the place of the service in its steps.
+  const { length } = trace.services;
+  const owners = agents
+    ? counted(length, 'service or agent', 'services or agents')
+    : counted(length, 'service');
+  const scope = `${counted(trace.span_count, 'span')} of ${owners}`;
   const isAll = summary.spans === trace.span_count && !fromLogs && !baseline;
   return `Trace ${label(trace.trace_id, 100)}${start}: ${scope}. Read ${isAll ? '' : `${spans}${compared}: `}${files}`;
 }

@@ -3,7 +3,7 @@
 import { distinct, firstOfEach, maxBy, memoize } from '#common/collections';
 import { columns, milliseconds } from '#common/format-numbers';
 import { counted, countedOf, plural } from '#common/plural';
-import { median } from '#common/statistics/quantile';
+import { interpolatedMedian } from '#common/statistics/quantile';
 import { nameOf, type Request } from '#telemetry/requests/request';
 import type { LoadedTraces } from '#telemetry/spans/loaded';
 import { buildTree } from '#telemetry/spans/tree';
@@ -47,7 +47,9 @@ export function describeOverview(found: Reconstruction): {
   const byRoot = Map.groupBy(summaries, ({ rootOperation }) => rootOperation);
   const medianOf = memoize((rootOperation: string): number => {
     const alike = byRoot.get(rootOperation) ?? [];
-    return alike.length < MIN_ALIKE ? Number.NaN : median(alike.map(({ extentUs }) => extentUs)) / 1000;
+    return alike.length < MIN_ALIKE
+      ? Number.NaN
+      : interpolatedMedian(alike.map(({ extentUs }) => extentUs)) / 1000;
   });
   const medianMs = ({ rootOperation }: TraceSummary): number => medianOf(rootOperation);
   const failed = summaries.filter(({ errors }) => errors > 0).length;

@@ -42,9 +42,11 @@ function readCustomPrefix(text: string, context: FormatContext): ReadResult {
     levelOfWord(LEVEL_AFTER.exec(after)?.[1] ?? '') ?? (SENTENCE.test(before) ? undefined : levelIn(before));
   if (level === undefined && (!found.hasDate || NOT_ONLY_NAMES.test(before) || !WORDS_AFTER.test(after)))
     return undefined;
+  const [, process, name, pid = process] = NAME.exec(before) ?? [];
+  // An envelope has dated the line, and a word alone is too weak a sign of a second header: `commitDate: `.
+  if (context.enclosingMs !== undefined && (level ?? pid) === undefined) return undefined;
   if (!readOwnTime(text, found.start, context)) return undefined;
   const { end } = context.time;
-  const [, process, name, pid = process] = NAME.exec(before) ?? [];
   const isClosed = CLOSING_BRACKET.test(text[end] ?? '');
   const event = readTimed(text, isClosed ? end + 1 : end, context, name);
   if (event.message === '' && before.split(' ').filter(Boolean).length > MAX_HEADER_WORDS)

@@ -16,13 +16,14 @@ export function hasCollectorSpan(line: string): boolean {
 }
 
 // These are not anchored, since a line may have any prefix.
-const HEADING =
+export const HEADING =
   /(?:^|\s)(Resource[A-Z][a-z]{1,8}|(?:Scope|InstrumentationLibrary)Spans|Span(?:Event|Link)?) #\d{1,9}$/;
-const FIELD =
+export const FIELD =
   /(?:^|\s)((?:Trace |Parent )?ID|Name|Kind|(?:Start|End) time|Timestamp|Status (?:code|message)) {0,13}: ?/;
 const ATTRIBUTE = /(?:^|\s)-> (\S.{0,255}?): (Str(?:ing)?|Int|Double|Bool|Map|Slice|Array|Bytes|Empty)\(/i;
 /** What follows the spans of a batch: the fields of its log record, or the next record. */
-const BATCH_END = /^\s{1,16}\{"(?:kind|resource|otelcol\.[a-z.]{1,20})": |\t(?:debug|info|warn|error)\t/i;
+export const BATCH_END =
+  /^\s{1,16}\{"(?:kind|resource|otelcol\.[a-z.]{1,20})": |\t(?:debug|info|warn|error)\t/i;
 const GO_TIME = /^(\d{4}-\d\d-\d\d) ([\d:.]{8,18}) ([+-]\d\d)(\d\d)/;
 
 /** The lines of a value, such as a stack trace, beyond which it is cut. */
@@ -71,7 +72,7 @@ export class CollectorSpans {
 }
 
 /** The text in a line of Docker's log file, or of a Collector that logs JSON. */
-function messageOf(text: string): string | undefined {
+export function messageOf(text: string): string | undefined {
   const { log, msg, message } = membersOf(parseJson(text));
   return asString(log ?? msg ?? message);
 }

@@ -88,6 +88,8 @@ function marksError(key: string, value: unknown): boolean {
   if (key === 'error')
     return value === true || (typeof value === 'string' && value !== 'false' && value !== '');
   if (key === 'otel.status_code') return value === 'ERROR';
+  // Micrometer leaves the status of such a span unset.
+  if (key === 'outcome') return value === 'SERVER_ERROR';
   if (key === 'http.status_code' || key === 'http.response.status_code') return Number(value) >= 500;
   return RPC_STATUS_NAMES.includes(key) && GRPC_SERVER_ERRORS.has(grpcCodeOf(key, value));
 }

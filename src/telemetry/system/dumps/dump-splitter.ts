@@ -149,7 +149,11 @@ export class DumpSplitter {
 }
 
 /** A line as its program wrote it, with the writer and the time that its prefix gives. */
-function unwrap(written: string): { text: string; label?: string | undefined; time?: string | undefined } {
+export function unwrap(written: string): {
+  text: string;
+  label?: string | undefined;
+  time?: string | undefined;
+} {
   if (written.startsWith('{"log":')) {
     try {
       const { log, time }: Record<string, unknown> = JSON.parse(written);

@@ -6,12 +6,13 @@ import { readText } from '#formats/files/read-bytes';
 import { readLines } from '#formats/files/read-lines';
 import type { LogFile } from '#formats/logs/event';
 
+import { CollectorBatches } from './collector-batches.ts';
 import type { Dump } from './dump.ts';
 import { DumpSplitter } from './dump-splitter.ts';
 
 export interface LoadedDumps {
   readonly dumps: Dump[];
-  /** The other files. Those that hold a dump too have `dumpLines`. */
+  /** The other files. Those that hold a dump too, or spans or metrics that a Collector printed, have `dumpLines`. */
   readonly logs: LogFile[];
   /** The files that hold nothing but dumps. */
   readonly aside: LogFile[];
@@ -39,6 +40,8 @@ const MARKERS: readonly (readonly [text: string, around?: RegExp])[] = [
   ['_event', /wait_event/],
   ['WAIT_EVENT'],
   ['Wait Event'],
+  ['ResourceSpans #'],
+  ['ResourceMetrics #'],
   // The trace of a panic has only a running goroutine.
   ['goroutine ', /goroutine (?:profile: |\d{1,12} (?:gp=[\w =]{1,80})?\[(?!running))/],
 ];
@@ -58,21 +61,29 @@ export async function loadDumps(
   let [cut, late] = [0, 0];
   for (const file of files) {
     const splitter = new DumpSplitter(file.name);
+    const batches = new CollectorBatches();
+    const push = (text: string, line: number): void => {
+      splitter.push(text, line);
+      batches.push(text, line);
+    };
     const isLate = performance.now() > options.deadlineMs;
     const isSearched = !file.state && file.bytes > 0 && !isLate && !skipped.has(file.path);
     if (isLate) late++;
-    const report =
-      isSearched && (await mayHoldDump(file, options)) && (await readLines(file, splitter.push, options));
+    const report = isSearched && (await mayHoldDump(file, options)) && (await readLines(file, push, options));
     splitter.end();
     const { dumps, lines, hasLog } = splitter;
+    if (batches.hasMetrics)
+      loaded.warnings.push(
+        `${file.name}: the metrics that the Collector printed were not analyzed. Write them with its file exporter.`,
+      );
     if (!report || dumps.length === 0) {
-      loaded.logs.push(file);
+      loaded.logs.push(batches.lines.size > 0 ? { ...file, dumpLines: batches.lines } : file);
       continue;
     }
     for (const dump of dumps) loaded.dumps.push(dump);
     loaded.lines += hasLog ? lines.size : report.lines;
     if (report.isIncomplete) cut++;
-    if (hasLog || report.isIncomplete) loaded.logs.push({ ...file, dumpLines: lines });
+    if (hasLog || report.isIncomplete) loaded.logs.push({ ...file, dumpLines: lines.union(batches.lines) });
     else {
       loaded.aside.push(file);
       loaded.warnings.push(...report.warnings);

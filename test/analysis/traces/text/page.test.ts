@@ -295,12 +295,12 @@ describe('the page of several traces', () => {
     );
     expect([...page.matchAll(/ (a\d+) 22:/g)].map(([, id]) => id)).toEqual(['a9', 'a19', 'a29', 'a39', 'a7']);
     expect(page).toContain(TABLE);
-    expect(page).not.toContain('less anomalous');
+    expect(page).not.toContain('further traces');
   });
 
   it('counts only failed and slow traces as left out, and lists none if all are alike', async () => {
     expect((await pageOf(REQUESTS, { limit: 3 })).page).toContain(
-      'less anomalous traces (raise "limit"): 2.',
+      'further traces (raise "limit"): 2.',
     );
     const { page } = await pageOf(REQUESTS.slice(0, 10));
     expect(page).not.toContain('Failed and slow');
@@ -369,5 +369,63 @@ describe('the page of a log with vector clocks', () => {
   it('leads with a violation', async () => {
     const page = await ask('b {"b":1}\nsend\na {"a":1, "b":1}\ngot it\na {"a":2}\nforgot\n');
     expect(page).toMatch(/^.* break their rules, as in line 5: the clock of a went backward/);
+  });
+});
+
+describe('the facts that both pages state', () => {
+  const analyzed = async (spans: unknown[]): Promise<string> =>
+    (await diagnoseFiles({ 'a.json': JSON.stringify(spans) })).page.replace(/ +/g, ' ');
+  const request = (i: number, ms: number, more: More = {}) =>
+    span(1, 0, 'web post', 1000 * i, ms, { ...more, trace: `a${i}` });
+
+  it.each([
+    [{ status: '504', outcome: 'SERVER_ERROR' }, 'failed with 504'],
+    [{ outcome: 'SERVER_ERROR' }, 'and failed'],
+    [{ status: '200', outcome: 'SUCCESS', exception: 'none' }, 'No span is marked as failed'],
+    [{ status: '504', outcome: 'shipped' }, 'No span is marked as failed'],
+  ])("follow Micrometer's tags: %j", async (tags, words) => {
+    const spans = [request(0, 5, { tags })];
+    expect((await pageOf(spans)).verdict).toContain(words);
+    expect((await analyzed(spans)).startsWith('No failure')).toBe(words.startsWith('No'));
+  });
+
+  it.each([
+    [[3, 13, 89, 127], 51],
+    [[80, 600], 340],
+    [[3, 13, 89], 13],
+  ])('have the median of %j', async (durations, ms) => {
+    const spans = durations.map((duration, i) => request(i, duration));
+    for (const page of [(await pageOf(spans)).page, await analyzed(spans)])
+      expect(page).toContain(`${durations.length} 0 ${ms} ms`);
+  });
+
+  it('have one self time for a span that overlaps its sibling', async () => {
+    const spans = [
+      span(1, 0, 'web get', 0, 100),
+      span(2, 1, 'web outer', 5, 90),
+      span(3, 1, 'web inner', 6, 88),
+      span(4, 3, 'web query', 7, 80),
+    ];
+    expect((await pageOf(spans)).page).toContain('5 90 90 web outer');
+    expect(await analyzed(spans)).toContain('90 ms 90 ms 90 ms 90 ms web outer');
+  });
+
+  it('count no agent as a service', async () => {
+    const tags = { 'gen_ai.operation.name': 'invoke_agent', 'gen_ai.agent.name': 'planner' };
+    const { page } = await pageOf([span(1, 0, 'web get', 0, 9), span(2, 1, 'web plan', 1, 5, { tags })]);
+    expect(page).toContain('2 spans of 2 services or agents');
+  });
+
+  it.each([
+    [6, 6],
+    [12, 9],
+  ])('list %i failed traces before slow ones', async (failed, listed) => {
+    const { page } = await pageOf([
+      ...times(failed, (i) => request(i, 1, failing('boom'))),
+      ...times(30, (i) => request(20 + i, 1)),
+      ...times(12, (i) => request(60 + i, 900 + i)),
+    ]);
+    expect(page.match(/^ 1 1 1 1 a/gm)).toHaveLength(listed);
+    expect(page).toContain('Left out: further traces (raise "limit"): ');
   });
 });

@@ -22,6 +22,17 @@ describe.each(Object.entries(SERVICES))('the log of a job on %s', (_, [first, st
     return (await readFile(text)).events.slice(1);
   };
 
+  it('keeps a date that a line only mentions in its message', async () => {
+    const lines = [
+      'commitDate: Mon Jan 15 2024 10:29:08 GMT+0000 (Coordinated Universal Time)',
+      'built_at: 2024-01-15 10:30:02 from the main branch',
+      'expires 2024-01-15 18:00:00 unless renewed',
+    ];
+    const events = await read(lines);
+    expect(events.map(({ message }) => message)).toEqual(lines);
+    expect(events.map(({ timeMs = 0 }) => timeMs % 60_000)).toEqual([1_000, 2_000, 3_000]);
+  });
+
   it('has each line as it was written, with its time', async () => {
     const lines = [
       '--- FAIL: TestPay (0.01s)',

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from '#common/json';
 import { CollectorSpans } from '#telemetry/spans/readers/collector-spans';
+import { diagnoseFiles } from '../../../analysis/diagnosis/diagnose-files.ts';
 import { answerOf } from '../../../analysis/traces/fixtures.ts';
 import { runCommand } from '../../../app/run-command.ts';
 import { temporaryFolder } from '../../../formats/files/temporary-folder.ts';
@@ -143,5 +144,44 @@ describe("the spans in the Collector's debug output", () => {
   it('need the detailed verbosity', async () => {
     const text = `${TIME}\tinfo\tResourceTraces #0 service.name=web\nScopeTraces #0 pg\nquery ${TRACE_ID} ${ROOT}\n`;
     await expect(answerOf({ 'collector.log': text })).rejects.toThrow('verbosity: detailed');
+  });
+});
+
+describe("the diagnosis of the Collector's debug output", () => {
+  const NO_ERROR = '     -> exception: Str(none)\n';
+  const TRAILER = '\t{"kind": "exporter", "name": "debug"}\n';
+  const spans = BATCH.slice(BATCH.indexOf('ResourceSpans #1')).replace('#1', '#0') + NO_ERROR;
+  const point = `NumberDataPoints #0\nData point attributes:\n${NO_ERROR}Timestamp: 2026-11-03 08:00:01 +0000 UTC\nValue: 0\n`;
+  const metrics = `ResourceMetrics #0\n${point.repeat(800)}`;
+  const printed = (batch: string): string => `${TIME}\tinfo\t${batch}${TRAILER}`;
+  const ready = `${TIME}\tinfo\tEverything is ready\n`;
+  const log = ready + printed(spans);
+
+  it.each([
+    ['alone', printed(spans), '1 span'],
+    ['in its log', log, '1 record, 1 span'],
+    ['in its JSON log', jsonLine('Everything is ready') + jsonLine(spans), '1 record, 1 span'],
+    ['in the log of a runtime', eachLine(log, (line) => `${TIME} stderr F ${line}`), '1 record, 1 span'],
+    ['from Compose', eachLine(log, (line) => `otel-1  | ${line}`), '1 record, 1 span'],
+  ])('takes a healthy span %s for no warning', async (_, text, amount) => {
+    const { page } = await diagnoseFiles({ 'a.log': text });
+    expect(page).toContain(`No failure found in ${amount}`);
+  });
+
+  it('sets metrics aside, and says so', async () => {
+    const { page } = await diagnoseFiles({ 'a.log': ready + printed(metrics) });
+    expect(page).toContain('Read 1 record,');
+    expect(page).toContain('a.log: the metrics that the Collector printed were not analyzed');
+    expect(page).not.toMatch(/not understood|Str\(none/);
+  });
+
+  it.each([
+    ['after a batch', `${log}${TIME}\terror\tqueue is full\n`],
+    ['after a batch that was cut off', `${TIME}\tinfo\t${spans}ERROR queue is full\n${log}`],
+    ['inside a batch', log.replace('Span #0', '2026-11-03 08:00:02 ERROR queue is full\nSpan #0')],
+    ['of another container', eachLine(log, (line) => `otel-1  | ${line}\nweb-1   | ERROR queue is full`)],
+  ])('keeps an error %s', async (_, text) => {
+    const { verdict } = await diagnoseFiles({ 'a.log': text });
+    expect(verdict).toContain('queue is full');
   });
 });

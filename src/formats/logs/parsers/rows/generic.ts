@@ -91,6 +91,7 @@ export const TIME_FIRST_ROWS: readonly FormatRow[] = [
   // A file name from a collector, or the prefix of Go's log package.
   {
     name: 'word-prefix',
+    isWeak: true,
     beforeTime: /(?=[a-z])(?:(?<component>[A-Za-z]{1,14})(?=\d{4}\/)|[^ ]{3,120} (?=\d{4}-))/y,
     pattern: EMPTY,
     rest: 'header',

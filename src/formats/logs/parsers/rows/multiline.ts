@@ -5,10 +5,14 @@ import { recordOfMembers } from '../json/record.ts';
 import { levelNamed } from '../text/levels.ts';
 import type { FormatRow } from './row.ts';
 
-/** Takes the level and the message from the second line. */
-function takeSecondLine(record: LogEvent, text: string): boolean {
+/** The line below the header. In an export, the line feed that ends a message leaves a blank one before it. */
+function secondLine(record: LogEvent): string | undefined {
+  return (record.own ?? record).rest?.find((line) => line.trim() !== '');
+}
+
+function readLevelAndMessage(record: LogEvent, text: string): boolean {
   const [label = '', word] = /^([A-Za-z]{3,13}):.?/.exec(text) ?? [];
-  const level = record.rest === undefined ? levelNamed(word) : undefined;
+  const level = levelNamed(word);
   if (level === undefined) return false;
   record.level = level;
   record.message = text.slice(label.length);
@@ -87,8 +91,10 @@ export const MULTILINE_ROWS: readonly FormatRow[] = [
     after: 'named-time',
     pattern:
       /(?<=[AP]M) (?<component>[\w.$]{1,200}\.[\w$<>]{1,100}(?: [\w$<>]{1,100})?|[A-Z][\w$]{0,100} [a-z<][\w$<>]{0,100})$/y,
-    takesLine: takeSecondLine,
+    takesLine: (record, text) => secondLine(record) === undefined && readLevelAndMessage(record, text),
     finish(record) {
+      // One cell of an export may hold both lines.
+      readLevelAndMessage(record, secondLine(record) ?? '');
       record.message ||= record.component ?? '';
     },
     samples: [

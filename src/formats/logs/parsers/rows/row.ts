@@ -46,6 +46,8 @@ export interface FormatRow extends BaseFormat {
   readonly rest?: 'line' | 'header' | ((text: string) => MessageParts);
   /** What that other line must have of its own, if ordinary text may look like this row's prefix. */
   readonly needs?: 'header' | 'time' | 'time and level';
+  /** Whether `beforeTime` also fits a message, such as `expires `. In an envelope with a time, it then needs a level or a component. */
+  readonly isWeak?: boolean;
   /** The `format` of the records, if they share it with those of other rows. */
   readonly family?: string;
 }
@@ -93,7 +95,14 @@ export function compileRow(row: FormatRow): LogFormat {
     const before = groupsAt(beforeTime, text, 0);
     if (before === undefined || hasUnknownLevel(before)) return undefined;
     const { time } = context;
-    return time.readAt(text, beforeTime.lastIndex) ? parseAt(text, time.end, context, before) : undefined;
+    const { ms, sawZoneless } = time;
+    const found = time.readAt(text, beforeTime.lastIndex)
+      ? parseAt(text, time.end, context, before)
+      : undefined;
+    if (!row.isWeak || context.enclosingMs === undefined || Array.isArray(found)) return found;
+    if ((found?.level ?? before.component) !== undefined) return found;
+    Object.assign(time, { ms, sawZoneless });
+    return undefined;
   }
 
   function parseAt(text: string, pos: number, context: FormatContext, before?: Groups): ReadResult {

@@ -39,7 +39,7 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
   // Beside a column of levels, a message such as `ERROR IN CONTACTING RM` has no header that the next rows would lack.
   if (outer.level !== undefined && context.isTimedByEnvelope === true) context.isBare = true;
   context.messageLines = rest;
-  return event.message === '' ? createEvent('export', rest.join('\n'), event) : event;
+  return event.message === '' && first.trim() === '' ? createEvent('export', rest.join('\n'), event) : event;
 }
 
 /** Such a number is written in the same way again, so no digit of a version or an id is lost. */

@@ -313,3 +313,30 @@ describe('a table of records', () => {
     expect(event?.line).toBe(1);
   });
 });
+
+describe('java.util.logging in an export of CloudWatch', () => {
+  const HEADER = 'Jul 20, 2023 6:37:38 PM com.example.Config <init>';
+
+  it.each([
+    ['two rows', [`${HEADER}\n`, 'SEVERE: boom\n'], [{ level: 'error', message: 'boom' }]],
+    ['two rows without line feeds', [HEADER, 'SEVERE: boom'], [{ level: 'error', message: 'boom' }]],
+    ['one row', [`${HEADER}\nSEVERE: boom\n`], [{ level: 'error', message: 'boom' }]],
+    [
+      'a header alone',
+      [`${HEADER}\n`, '2023-07-20 18:37:38 INFO done\n'],
+      [{ message: 'com.example.Config <init>' }, { message: 'done' }],
+    ],
+  ])('is read from %s', async (_, messages, expected) => {
+    const rows = messages.map((message) => `1689878258497,"${message}"\n`);
+    const { events } = await readFile(`timestamp,message\n${rows.join('')}`);
+    expect(events).toMatchObject(expected);
+  });
+});
+
+it('quotes the message of java.util.logging once', async () => {
+  const rows = ['Jul 20, 2023 6:37:38 PM com.example.Config load', 'SEVERE: no settings'].map(
+    (message) => `1689878258497,"${message}\n"\n`,
+  );
+  const { verdict } = await diagnoseFiles({ 'a.csv': `timestamp,message\n${rows.join('')}` });
+  expect(verdict).toContain('"no settings"');
+});
