@@ -16,8 +16,8 @@ import {
 } from '#common/answer-fields';
 
 export const matchFailurePatternOutput = z.object({
-  /** `match` from a score of 0.6 on, `none` below 0.4. Absent if only the catalog was asked for. */
-  verdict: z.enum(['match', 'weak', 'none']).optional(),
+  /** `match` from a score of 0.6 on, `none` below 0.4. */
+  verdict: z.enum(['match', 'weak', 'none']),
   matches: rows({
     pattern: string,
     name: string,

@@ -89,7 +89,7 @@ function entryOf({ catalog }: Matcher, pattern: string): PatternEntry {
   return entry;
 }
 
-function chooseVerdict([first]: readonly ScoredPattern[]): NonNullable<MatchAnswer['verdict']> {
+function chooseVerdict([first]: readonly ScoredPattern[]): MatchAnswer['verdict'] {
   if (first === undefined || first.score < MIN_WEAK_SCORE) return 'none';
   return first.score >= MIN_CLEAR_SCORE ? 'match' : 'weak';
 }

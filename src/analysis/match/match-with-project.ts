@@ -70,7 +70,7 @@ export function matchWithProject(
     omissions: [...(answer.omissions ?? []), ...omissions],
   });
   if (projectMatches.length === 0) {
-    const { verdict = 'none' } = answer;
+    const { verdict } = answer;
     return fitMatches({ ...answer, ...(verdict !== 'match' && unsure(verdict)) }, max_bytes);
   }
   const others = answer.verdict === 'none' ? [] : (answer.matches ?? []);

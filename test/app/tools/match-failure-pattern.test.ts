@@ -98,11 +98,11 @@ describe('match_failure_pattern', () => {
     expect((await other.call('match_failure_pattern', vague)).structuredContent.catalog).toEqual(catalog);
   });
 
-  it('gives no verdict with the catalog alone', async () => {
+  it('says that the catalog alone compares nothing', async () => {
     const { call } = await startServer(GOLDEN);
     const result = await call('match_failure_pattern', { pattern: '*' });
-    expect(result.structuredContent.verdict).toBeUndefined();
-    expect(textOf(result)).toMatch(/^No evidence was compared/);
+    expect(result.structuredContent.verdict).toBe('none');
+    expect(textOf(result)).toContain('No evidence was compared');
   });
 
   it.each([{ category: 'consensus' }, { max_bytes: 3000 }])(
