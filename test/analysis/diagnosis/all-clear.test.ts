@@ -118,6 +118,11 @@ describe('a failure below the error level', () => {
     expect(await verdictOf({ 'cron.log': log })).toMatch(/^Undecided: in 3 records, 1 line .*"backup failed/);
   });
 
+  it('is minor if it is rare', async () => {
+    const log = logOf(200, (s) => (s % 50 === 7 ? 'INFO read from socket failed' : `INFO served ${s}`));
+    expect(await verdictOf({ 'pool.log': log })).toMatch(ALL_CLEAR);
+  });
+
   it('counts milder words only if they fit the symptom, and quotes those first', async () => {
     const files = { 'agent.log': agent('INFO client disconnected') };
     expect(await verdictOf(files)).toMatch(ALL_CLEAR);

@@ -103,7 +103,7 @@ describe('a known fault', () => {
     const { page } = await diagnoseFiles(
       apiWith((second) => second === 600 && 'DEBUG write failed: No space left on device'),
     );
-    expect(page).toMatch(/^Undecided.*08:10:00: write failed: No space left on device/s);
+    expect(page).toMatch(/^No incident.*08:10:00: write failed: No space left on device/s);
   });
 });
 

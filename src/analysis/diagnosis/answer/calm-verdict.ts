@@ -39,6 +39,8 @@ const EXCUSES: Partial<Record<Behavior, string>> = {
   'planned restart': 'during a planned restart',
   injected: 'during an injected fault',
 };
+/** Healthy logs have a few lines such as `INFO read from socket failed`. One in 500 records is minor, and one in ten is not. */
+const MIN_WORDED_SHARE = 0.1;
 const UNKNOWN_HARM =
   'the logs do not tell whether that did harm. Read those lines, or pass a healthy run as the baseline';
 /** Facts that rule out "No failure", although they may have done no harm. */
@@ -97,7 +99,9 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const { message } = factsOf(judged, 'failed-spans')[0]?.example ?? {};
   const spanQuote = message ? `, such as with "${quoteLine(message, SHORT_QUOTE_CHARS)}"` : '';
   const lesser = complaints.filter((complaint) => !isFailure(complaint));
-  const worded = lesser.filter((complaint) => reportsFailure(judged, complaint));
+  const failures = lesser.filter((complaint) => reportsFailure(judged, complaint));
+  const isCommon = records(failures) >= MIN_WORDED_SHARE * askedRows(run, question, run.rows).length;
+  const worded = isCommon || failures.some(({ log }) => judged.fit(log) > 0) ? failures : [];
   const found = [
     chief &&
       `${errors(steady)} throughout, ${steady.length > 1 ? 'most often ' : ''}like ${quoted(run, typicalRow(run, chief), SHORT_QUOTE_CHARS)}${share ? ` (${share})` : ''}`,
