@@ -41,7 +41,10 @@ export function lookUpPattern(
   category?: Category,
 ): MatchAnswer {
   if (slug === WHOLE_CATALOG)
-    return fitMatches({ verdict: 'none', hint: CATALOG_HINT, catalog: signsOf(catalog, projectPatterns, category) }, maxBytes);
+    return fitMatches(
+      { verdict: 'none', hint: CATALOG_HINT, catalog: signsOf(catalog, projectPatterns, category) },
+      maxBytes,
+    );
   const entry = findPattern(catalog, slug);
   const ofProject = projectPatterns.find(({ id }) => id === slug);
   const whole = entry ? describeEntry(entry) : ofProject && describeProjectPattern(ofProject);

@@ -100,7 +100,9 @@ describe('the spans of peers', () => {
         }),
     ],
   ])('have no row for %s', async (_, rootOf) => {
-    expect((await ofSpans(180, rootOf)).page).toMatch(/^No failure found[^\n]*\nRead/);
+    expect((await ofSpans(180, rootOf)).page).toMatch(
+      /^No failure found[^\n]*\n {2}spans errors[^\n]*\n(?: +\d[^\n]*\n)+Read/,
+    );
   });
 
   it('have no row for a node that is as slow in the baseline', async () => {

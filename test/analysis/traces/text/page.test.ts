@@ -299,9 +299,7 @@ describe('the page of several traces', () => {
   });
 
   it('counts only failed and slow traces as left out, and lists none if all are alike', async () => {
-    expect((await pageOf(REQUESTS, { limit: 3 })).page).toContain(
-      'further traces (raise "limit"): 2.',
-    );
+    expect((await pageOf(REQUESTS, { limit: 3 })).page).toContain('further traces (raise "limit"): 2.');
     const { page } = await pageOf(REQUESTS.slice(0, 10));
     expect(page).not.toContain('Failed and slow');
     expect(page).toContain('\nTrace a0\n');
