@@ -103,6 +103,7 @@ describe('an argument that is only in a schema', () => {
 /** The arguments that no command sets, and why. */
 const NOT_OFFERED = {
   'analyze_logs.text': 'the path - reads pasted lines from standard input',
+  'reconstruct_trace.text': 'the path - reads pasted spans from standard input',
   'check_history.history': 'the path - reads a history from standard input',
 };
 
