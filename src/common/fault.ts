@@ -1,15 +1,15 @@
-/** A fault as its user writes it, in a system file or after `--fault`. Each action says which of these keys it takes. */
+/** What all faults have: an action, and the event that sets it off. Each action has its own settings, in `experiments/faults`. */
 
 import * as z from 'zod';
 
-export const ACTIONS = ['hold', 'cut', 'pause', 'isolate', 'kill', 'partition'] as const;
-export type Action = (typeof ACTIONS)[number];
-const MAX_MS = 3_600_000;
+export const ACTION_NAMES = ['hold', 'cut', 'pause', 'isolate', 'kill', 'partition'] as const;
+export type Action = (typeof ACTION_NAMES)[number];
 
 /** YAML reads `404` as a number. */
-const text = z.preprocess((value) => (typeof value === 'number' ? String(value) : value), z.string().min(1));
-
-const services = z.union([text, z.array(text).min(1)], { error: 'expected a name, or a list of names' });
+export const text = z.preprocess(
+  (value) => (typeof value === 'number' ? String(value) : value),
+  z.string().min(1),
+);
 
 /** `agent.mjs:9` */
 const sourceLine = text.refine(
@@ -18,7 +18,7 @@ const sourceLine = text.refine(
 );
 
 /** Chooses an event: the nth that has some words or comes from a source line, and perhaps a sender and a receiver. */
-const selectorSchema = z.strictObject({
+export const selectorSchema = z.strictObject({
   on: text.describe('Text or /regex/').optional(),
   at: sourceLine.describe('FILE:LINE').optional(),
   nth: z.int().min(1).describe('Nth match').optional(),
@@ -36,25 +36,15 @@ export function splitLine(site: string): { file: string; line: number } | undefi
     : undefined;
 }
 
-export const faultSchema = z.strictObject({
-  action: z.enum(ACTIONS).describe('Effect'),
+export const triggerSchema = z.strictObject({
+  action: z.enum(ACTION_NAMES).describe('Effect'),
   ...selectorSchema.shape,
   reply: z.boolean().describe('Hit its reply').optional(),
-  ms: z.number().min(1).max(MAX_MS).describe('Duration').optional(),
-  until: z
-    .union([text, selectorSchema], { error: 'expected a text, or a mapping of on, at, nth, from and to' })
-    .describe('Ends a hold')
-    .optional(),
-  target: services.describe('Service or role').optional(),
-  others: services.describe('Other side').optional(),
-  direction: z.enum(['in', 'out']).describe('Cut one way').optional(),
-  reset: z.boolean().describe('Close connections').optional(),
 });
-
-export type Fault = z.infer<typeof faultSchema>;
+export type Trigger = z.infer<typeof triggerSchema>;
 
 /** The event that ends a fault, in its long form. */
-export function untilOf({ until }: Pick<Fault, 'until'>): Selector | undefined {
+export function untilOf({ until }: { readonly until?: string | Selector | undefined }): Selector | undefined {
   return typeof until === 'string' ? { on: until } : until;
 }
 
@@ -67,7 +57,7 @@ export function describeSelector(
 }
 
 /** A fault as YAML on one line, which `--fault` takes. */
-export function formatFault(fault: Fault): string {
+export function formatFault(fault: Trigger): string {
   return formatMapping(fault);
 }
 

@@ -12,8 +12,8 @@ import {
   string,
   strings,
 } from '#common/answer-fields';
-import { ACTIONS, faultSchema } from '#common/fault';
-import { timedFaultSchema } from './faults/actions.ts';
+import { ACTION_NAMES } from '#common/fault';
+import { faultSchema, timedFaultSchema } from './faults/actions.ts';
 
 export const MAX_RUNS = 10_000;
 export const MAX_SECONDS = 86_400;
@@ -23,7 +23,7 @@ export const runExperimentInput = z.strictObject({
   faults: z.array(timedFaultSchema).describe('For each run').optional(),
   repeat: z.int().min(1).max(MAX_RUNS).describe('Runs; default 6').optional(),
   search: z.boolean().describe('Find faults that fail it').optional(),
-  actions: z.array(z.enum(ACTIONS)).min(1).describe('What a search tries').optional(),
+  actions: z.array(z.enum(ACTION_NAMES)).min(1).describe('What a search tries').optional(),
   fails_with: z.string().min(1).describe('Text of the wanted failure').optional(),
   seed: z.int().min(0).describe('Order of the search').optional(),
   max_time_s: z.number().positive().max(MAX_SECONDS).describe('Of the search; default 300').optional(),

@@ -9,14 +9,14 @@ import { UserError } from '#common/user-error';
 import { endedEarly } from './faults/effect.ts';
 import type { PlannedFault } from './faults/firing.ts';
 import { MovedLines } from './faults/moved-lines.ts';
-import { Lanes } from './lanes.ts';
+import { Pool } from './pool.ts';
 import type { ProcessOutcomes, RecordingFolder } from './recording/folder.ts';
 import { SUBFOLDERS } from './recording/folders.ts';
 import type { Plan, Run, Steps, Strategy } from './run.ts';
-import { type Attempt, attempt } from './runs/attempt.ts';
+import { type Execution, execute } from './runs/execution.ts';
 import { setUp } from './system/program.ts';
-import { closeSite, lanesOf, type Site } from './system/site.ts';
 import { System } from './system/system.ts';
+import { closeWorkspace, slotsOf, type Workspace } from './system/workspace.ts';
 import { FailureReader } from './verdicts/failure.ts';
 import { judgeRun } from './verdicts/judge-run.ts';
 
@@ -33,7 +33,7 @@ export interface ExperimentOptions {
 }
 
 export class Experiment {
-  readonly site: Site;
+  readonly workspace: Workspace;
   readonly strategy: Strategy;
   readonly #digits: number;
   readonly #failures: FailureReader;
@@ -54,12 +54,12 @@ export class Experiment {
   #earlierMs = 0;
   #sinceMs: number | undefined;
 
-  constructor(site: Site, strategy: Strategy, { failsWith, digits }: ExperimentOptions) {
-    this.site = site;
+  constructor(workspace: Workspace, strategy: Strategy, { failsWith, digits }: ExperimentOptions) {
+    this.workspace = workspace;
     this.strategy = strategy;
     this.#digits = digits;
     this.#failures = new FailureReader(failsWith);
-    this.#lines = new MovedLines(site.spec.faults);
+    this.#lines = new MovedLines(workspace.spec.faults);
     this.#steps = strategy.steps();
   }
 
@@ -73,11 +73,11 @@ export class Experiment {
    * @returns whether the experiment has ended @throws UserError if the system cannot run
    */
   async advance(deadlineMs: number = Infinity): Promise<boolean> {
-    const { signal } = this.site.interruption;
+    const { signal } = this.workspace.interruption;
     let isSuspended = false;
     this.#sinceMs = performance.now();
     try {
-      if (this.#next === undefined) await setUp(this.site);
+      if (this.#next === undefined) await setUp(this.workspace);
       this.#next ??= this.#steps.next();
       const startedBefore = this.#folders.size;
       const mayWait = ({ services }: Plan): boolean =>
@@ -95,7 +95,7 @@ export class Experiment {
     } finally {
       await this.#stopSystem();
       if (this.#replaced > 0)
-        rmSync(join(this.site.recording.path, REPLACED), { recursive: true, force: true });
+        rmSync(join(this.workspace.recording.path, REPLACED), { recursive: true, force: true });
       [this.#earlierMs, this.#sinceMs] = [this.activeMs, undefined];
       if (!isSuspended) this.close();
     }
@@ -103,7 +103,7 @@ export class Experiment {
 
   /** Finishes the recording. Only one that was suspended and will not go on needs this call. */
   close(): void {
-    closeSite(this.site, { ...(this.#folders.size > 0 && { run: 0 }), ...this.#servicesOutcome });
+    closeWorkspace(this.workspace, { ...(this.#folders.size > 0 && { run: 0 }), ...this.#servicesOutcome });
   }
 
   /** Moves the recordings of some runs into a subfolder, which is laid out and numbered as by `record --repeat`. */
@@ -114,7 +114,7 @@ export class Experiment {
       const name = `run-${String(run).padStart(this.#digits, '0')}`;
       const folder = this.#folders.get(number);
       folder?.moveTo(
-        join(this.site.recording.path, group, failure ? SUBFOLDERS.failed : SUBFOLDERS.passed, name),
+        join(this.workspace.recording.path, group, failure ? SUBFOLDERS.failed : SUBFOLDERS.passed, name),
       );
       if (group !== '') folder?.update({ run });
     }
@@ -122,10 +122,10 @@ export class Experiment {
 
   /** Makes those of some runs that have not ended yet, up to the first that may wait. */
   async #performAll(plans: readonly Plan[], mayWait: (plan: Plan) => boolean): Promise<void> {
-    const lanes = new Lanes(lanesOf(this.site));
+    const pool = new Pool(slotsOf(this.workspace));
     for (const plan of plans.filter((one) => !this.#ended.has(one))) {
-      if (!(await lanes.hasRoom()) || this.site.interruption.signal.aborted || mayWait(plan)) break;
-      lanes.add(
+      if (!(await pool.hasRoom()) || this.workspace.interruption.signal.aborted || mayWait(plan)) break;
+      pool.add(
         this.#perform(plan).then((run) => {
           if (run === undefined) return;
           this.#ended.set(plan, run);
@@ -133,7 +133,7 @@ export class Experiment {
         }),
       );
     }
-    await lanes.finish();
+    await pool.finish();
   }
 
   /**
@@ -160,7 +160,7 @@ export class Experiment {
 
   #replace(run: Run, plan: Plan, given: readonly PlannedFault[]): Promise<Run | undefined> {
     const folder = this.#folders.get(run.number);
-    folder?.moveTo(join(this.site.recording.path, REPLACED, String(++this.#replaced)));
+    folder?.moveTo(join(this.workspace.recording.path, REPLACED, String(++this.#replaced)));
     folder?.update({ run: 0 });
     return this.#performOnce(plan, given, run.number);
   }
@@ -171,7 +171,7 @@ export class Experiment {
     given: readonly PlannedFault[],
     replaced?: number,
   ): Promise<Run | undefined> {
-    const { spec, recording, interruption } = this.site;
+    const { spec, recording, interruption } = this.workspace;
     const startMs = performance.now();
     const asked = plan.sight ?? 'usual';
     const sight = asked === 'usual' && this.#lines.needsTrace ? 'traced' : asked;
@@ -179,24 +179,24 @@ export class Experiment {
     const hasNewServices = this.#system === undefined;
     // What services log while they start belongs to a run only if each run has its own.
     if (!spec.fresh && hasNewServices) {
-      this.#system = new System(this.site, sight);
+      this.#system = new System(this.workspace, sight);
       await this.#system.start();
     }
     if (interruption.signal.aborted) return undefined;
     recording.flush();
-    const branch = lanesOf(this.site) > 1 ? recording.branch() : undefined;
+    const branch = slotsOf(this.workspace) > 1 ? recording.branch() : undefined;
     const number = replaced ?? this.#folders.size + 1;
     const folder = branch?.folders.base ?? recording.folders.startRun();
-    const system = this.#system ?? new System({ ...this.site, recording: branch ?? recording }, sight);
+    const system = this.#system ?? new System({ ...this.workspace, recording: branch ?? recording }, sight);
     this.#folders.set(number, folder);
-    let done: Attempt | undefined;
+    let done: Execution | undefined;
     let judged: ReturnType<typeof judgeRun> | undefined;
     let ofSystem: ProcessOutcomes;
     let seen: Pick<Run, 'children' | 'unseen'>;
     try {
       if (spec.fresh) await system.start();
       const endWatch = plan.findsUnseen ? system.watchConnections() : () => [];
-      done = await this.#attempt(system, plan, given, number === 1 && !replaced).finally(endWatch);
+      done = await this.#execute(system, plan, given, number === 1 && !replaced).finally(endWatch);
       judged = judgeRun(done, this.#failures);
       seen = { children: system.childNames, unseen: endWatch() };
     } finally {
@@ -206,14 +206,15 @@ export class Experiment {
       folder.finish({ run: number, recording: this.#id, ...ofSystem, ...judged?.outcome });
     }
     if (!done.isFinished) return undefined;
-    const { outcome, events, hasMoreMessages = false, firings, bypasses } = done;
+    const { outcome, events, overflowed, firings, bypasses } = done;
     return {
       number,
       faults: plan.faults,
       firings: firings.filter(({ fault }) => plan.faults.includes(fault)),
       records: outcome.faults ?? [],
       events,
-      hasMoreMessages,
+      kinds: system.kinds,
+      overflowed,
       failure: judged.failure,
       vacuous: judged.vacuous,
       ...seen,
@@ -229,10 +230,10 @@ export class Experiment {
     };
   }
 
-  #attempt(system: System, plan: Plan, given: readonly PlannedFault[], isFirst: boolean): Promise<Attempt> {
-    const { spec, recording, interruption } = this.site;
+  #execute(system: System, plan: Plan, given: readonly PlannedFault[], isFirst: boolean): Promise<Execution> {
+    const { spec, recording, interruption } = this.workspace;
     if (spec.command === undefined) throw new UserError('the system has no "command" to run.');
-    return attempt(system, spec.command, {
+    return execute(system, spec.command, {
       faults: [...plan.faults, ...given],
       needsEvents: plan.needsEvents,
       timeoutMs: spec.timeoutMs ?? plan.timeoutMs,
@@ -246,7 +247,7 @@ export class Experiment {
   }
 
   async #stopSystem(): Promise<void> {
-    const { spec, recording } = this.site;
+    const { spec, recording } = this.workspace;
     const system = this.#system;
     if (system === undefined) return;
     recording.flush();

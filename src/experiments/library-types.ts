@@ -1,7 +1,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 /** The types of `startSystem`. They import little, which keeps the library's .d.ts files few. */
 
-import type { Fault } from '#common/fault';
+import type { Fault } from './faults/actions.ts';
 
 type Command = string | readonly string[];
 type Variables = Readonly<Record<string, string | number | boolean>>;

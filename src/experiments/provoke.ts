@@ -1,6 +1,6 @@
 /** A search from its settings to its answer, as the command line, the server and the library run it. */
 
-import { ACTIONS, type Action, formatFault } from '#common/fault';
+import { ACTION_NAMES, type Action, formatFault } from '#common/fault';
 import { counted } from '#common/plural';
 import { UserError } from '#common/user-error';
 import { commandLines, type Wording } from './answers/command-lines.ts';
@@ -23,7 +23,7 @@ import {
 } from './answers/search-answer.ts';
 import { PARTITIONS_NEED_TEXT } from './answers/search-gaps.ts';
 import { Experiment } from './experiment.ts';
-import { KINDS } from './faults/actions.ts';
+import { ACTIONS, isPartition } from './faults/actions.ts';
 import { isPossible } from './faults/check.ts';
 import { canPreload } from './preloads/environment.ts';
 import type { Steps } from './run.ts';
@@ -31,8 +31,8 @@ import type { Found } from './strategies/findings.ts';
 import type { Budget } from './strategies/history.ts';
 import type { Cluster } from './strategies/points.ts';
 import { Search } from './strategies/search.ts';
-import { lanesOf, type Site } from './system/site.ts';
 import { groupsOf, hasTaps, isCluster, type SystemSpec, startedServices } from './system/spec.ts';
+import { slotsOf, type Workspace } from './system/workspace.ts';
 import type { Conclusion } from './verdicts/search-outcome.ts';
 
 export const DEFAULT_MAX_MS = 300_000;
@@ -41,7 +41,7 @@ export interface ProvokeSettings extends Budget, Omit<Wording, 'cwd'> {
   readonly actions: readonly Action[];
   readonly seed: number;
   readonly origin: Origin;
-  /** The folder of the search. That of the site is inside it if the search is resumed. */
+  /** The folder of the search. That of the workspace is inside it if the search is resumed. */
   readonly folder: string;
   readonly earlier?: SavedSearch | undefined;
   /** Gets advice on the budget. */
@@ -86,22 +86,20 @@ export function chooseActions(
 ): readonly Action[] {
   if (system.command === undefined)
     throw new UserError('a search needs a test that passes: "command" in the system file, or -- COMMAND...');
-  const wanted = given ?? system.actions ?? ACTIONS.filter((action) => !KINDS[action].isHarmful);
-  const [isPartition, unfit] = [
-    (action: Action): boolean => KINDS[action].hits === 'links',
-    whyNoPartitions(system, failsWith),
-  ];
+  const wanted = given ?? system.actions ?? ACTION_NAMES.filter((action) => !ACTIONS[action].isHarmful);
+  const unfit = whyNoPartitions(system, failsWith);
   if (unfit !== undefined && (given?.some(isPartition) || wanted.every(isPartition)))
     throw new UserError(`${unfit}.`);
   const actions = wanted.filter((action) => isPossible(action) && !(unfit && isPartition(action)));
-  const [obstacle] = wanted.flatMap((action) => KINDS[action].obstacle?.() ?? []);
+  const [obstacle] = wanted.flatMap((action) => ACTIONS[action].obstacle?.() ?? []);
   // A system file may be shared with other machines, so it only loses the action.
   if (obstacle !== undefined && (given !== undefined || actions.length === 0))
     throw new UserError(`${obstacle}.`);
   // It would fire, and hold nothing.
   const hasTap = hasTaps(system);
   return actions.filter(
-    (action) => hasTap || !system.instrument || !(KINDS[action].hits === 'service' && KINDS[action].needsTap),
+    (action) =>
+      hasTap || !system.instrument || !(ACTIONS[action].hits === 'service' && ACTIONS[action].needsTap),
   );
 }
 
@@ -112,8 +110,8 @@ function clusterOf(spec: SystemSpec): Cluster {
   return { groups, replicas };
 }
 
-export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSearch {
-  const { spec, recording, interruption } = site;
+export function prepareSearch(workspace: Workspace, settings: ProvokeSettings): PreparedSearch {
+  const { spec, recording, interruption } = workspace;
   const { failsWith, origin, folder, earlier } = settings;
   const lines = commandLines(spec, folder, { ...settings, cwd: origin.cwd });
   if (whyNoPartitions(spec, failsWith) === PARTITIONS_NEED_TEXT)
@@ -124,7 +122,7 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
     services: startedServices(spec),
     isNamed: failsWith !== undefined,
     isInstrumented: spec.instrument === true,
-    lanes: lanesOf(site),
+    slots: slotsOf(workspace),
     cluster: isCluster(spec) ? clusterOf(spec) : undefined,
     onShortage({ maxRuns, maxMs }) {
       const { points = [] } = search.coverage ?? {};
@@ -145,7 +143,7 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
       ),
     onFound({ trials, group, failure, example, faults }) {
       experiment.file(trials, group);
-      const cause = explain(example).orders[0] ?? faults.map(formatFault).join(' with ');
+      const cause = explain(example).order ?? faults.map(formatFault).join(' with ');
       if (failsWith === undefined)
         settings.tell?.(`found "${failure.line}": ${cause}. Looking for others; Ctrl-C ends that.`);
     },
@@ -178,7 +176,7 @@ export function prepareSearch(site: Site, settings: ProvokeSettings): PreparedSe
     if (problem !== undefined) recording.report(problem);
   };
   const experiment: Experiment = new Experiment(
-    site,
+    workspace,
     {
       steps: () => beforeEach(search.steps(), save),
       get progress() {

@@ -6,11 +6,11 @@ import { loadCompiler } from './faults/matcher.ts';
 import { MovedLines } from './faults/moved-lines.ts';
 import type { Show } from './processes/recorded-process.ts';
 import type { ProcessOutcomes } from './recording/folder.ts';
-import { attempt } from './runs/attempt.ts';
+import { execute } from './runs/execution.ts';
 import { Injection } from './runs/injection.ts';
 import { setUp } from './system/program.ts';
-import { closeSite, type Site } from './system/site.ts';
 import { System } from './system/system.ts';
+import { closeWorkspace, type Workspace } from './system/workspace.ts';
 import { FailureReader } from './verdicts/failure.ts';
 import { judgeRun } from './verdicts/judge-run.ts';
 
@@ -22,14 +22,17 @@ export interface Spectator {
 }
 
 /** @returns what the manifest says of the run @throws UserError if the system cannot run */
-export async function recordOnce(site: Site, { show, onWaiting }: Spectator): Promise<ProcessOutcomes> {
-  const { spec, recording, logs } = site;
+export async function recordOnce(
+  workspace: Workspace,
+  { show, onWaiting }: Spectator,
+): Promise<ProcessOutcomes> {
+  const { spec, recording, logs } = workspace;
   const { command, timeoutMs } = spec;
   const lines = new MovedLines(spec.faults);
-  let system = new System(site);
+  let system = new System(workspace);
   let outcome: ProcessOutcomes = {};
   try {
-    await setUp(site);
+    await setUp(workspace);
     for (;;) {
       await system.start();
       if (command === undefined) {
@@ -38,7 +41,7 @@ export async function recordOnce(site: Site, { show, onWaiting }: Spectator): Pr
       }
       const linger = (): Promise<void> => system.settle(true);
       const options = { faults: lines.faults, timeoutMs, show, linger, needsEvents: false };
-      const done = await attempt(system, command, options);
+      const done = await execute(system, command, options);
       ({ outcome } = judgeRun(done, new FailureReader(undefined)));
       if (!done.isFinished || !(await lines.learn(done.events, outcome.failure !== undefined)))
         return outcome;
@@ -49,16 +52,16 @@ export async function recordOnce(site: Site, { show, onWaiting }: Spectator): Pr
       recording.discardLogs();
       for (const name of [`${logs.command}.log`, ...SIGNALS.map((signal) => `${signal}.jsonl`)])
         recording.folders.current.clear(name);
-      system = new System(site, lines.needsTrace ? 'traced' : 'usual');
+      system = new System(workspace, lines.needsTrace ? 'traced' : 'usual');
     }
   } finally {
     await system[Symbol.asyncDispose]();
-    closeSite(site, { ...system.outcome, ...outcome });
+    closeWorkspace(workspace, { ...system.outcome, ...outcome });
   }
 }
 
 async function waitForSignal(system: System, onWaiting: Spectator['onWaiting']): Promise<ProcessOutcomes> {
-  const { spec, recording, interruption } = system.site;
+  const { spec, recording, interruption } = system.workspace;
   await system.reset();
   await using injection = new Injection(system, await loadCompiler(spec.faults), spec.faults.length > 0);
   for (const fault of spec.faults) injection.arm(fault);

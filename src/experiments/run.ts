@@ -2,6 +2,7 @@
 
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Event } from './events/event.ts';
+import type { EventKind } from './events/kinds.ts';
 import type { Unseen } from './events/unseen.ts';
 import type { Firing, PlannedFault } from './faults/firing.ts';
 
@@ -56,8 +57,9 @@ export interface Run {
   readonly records: readonly FaultRecord[];
   /** The messages, and the lines of the services and the command, in the order in which they came. */
   readonly events: readonly Event[];
-  /** Whether it had more messages than `events` can keep. */
-  readonly hasMoreMessages?: boolean;
+  /** The kinds that its sources report, and those of which it had more than `events` can keep. */
+  readonly kinds: readonly EventKind[];
+  readonly overflowed: ReadonlySet<EventKind>;
   /** Undefined if it passed. */
   readonly failure: Failure | undefined;
   /** Why its pass is no evidence, if so. */

@@ -6,25 +6,24 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { keysOf, parseValue } from '#catalog/patterns/parse-settings';
-import { type Fault, faultSchema } from '#common/fault';
 import { UserError } from '#common/user-error';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import { describeFaults } from './answers/describe-faults.ts';
 import { quoteEvent } from './events/records.ts';
-import { releasableFaultSchema } from './faults/actions.ts';
+import { type Fault, faultSchema, releasableFaultSchema } from './faults/actions.ts';
 import type { ArmedFault } from './faults/armed-fault.ts';
 import { checkFault } from './faults/check.ts';
 import { type Compile, loadCompiler } from './faults/matcher.ts';
 import type { InjectedFault, RunningSystem, StartOptions } from './library-types.ts';
+import { WIRE_LOG } from './recording/wire-log.ts';
 import { Injection } from './runs/injection.ts';
 import { checkSystem } from './system/check-system.ts';
 import { runStep, setUp } from './system/program.ts';
 import { readSystemFile, readSystemObject } from './system/read-system.ts';
-import { closeSite, openSite } from './system/site.ts';
 import { groupsOf } from './system/spec.ts';
 import { System } from './system/system.ts';
+import { closeWorkspace, openWorkspace } from './system/workspace.ts';
 import { LOOPBACK } from './taps/loopback.ts';
-import { WIRE_LOG } from './taps/wire-log.ts';
 import { type AfterTest, findTestRunner } from './test-runner.ts';
 
 const REACHED_MS = 10_000;
@@ -43,18 +42,18 @@ export async function startSystem(given: unknown, { out }: StartOptions): Promis
   const compile = await loadCompiler();
   const folder = out === undefined ? mkdtempSync(join(tmpdir(), 'dsdebug-recording-')) : resolve(out);
   const say = (message: string): void => void process.stderr.write(`dsdebug: ${message}\n`);
-  const site = openSite(spec, { out: folder, isRepeated: false, caller: CALLER, say });
-  const system = new System(site);
+  const workspace = openWorkspace(spec, { out: folder, isRepeated: false, caller: CALLER, say });
+  const system = new System(workspace);
   try {
-    await setUp(site);
+    await setUp(workspace);
     await system.start();
     await system.reset();
   } catch (error) {
     await system[Symbol.asyncDispose]();
-    closeSite(site, system.outcome);
+    closeWorkspace(workspace, system.outcome);
     throw error;
   }
-  site.recording.begin();
+  workspace.recording.begin();
   return new TestedSystem(system, compile, await findTestRunner());
 }
 
@@ -69,17 +68,17 @@ class TestedSystem implements RunningSystem {
 
   constructor(system: System, compile: Compile, afterTest: AfterTest) {
     this.#afterTest = afterTest;
-    this.folder = system.site.recording.path;
+    this.folder = system.workspace.recording.path;
     this.#system = system;
     this.#compile = compile;
     this.#injection = new Injection(system, compile, true);
-    for (const fault of system.site.spec.faults) this.#injection.arm(fault);
+    for (const fault of system.workspace.spec.faults) this.#injection.arm(fault);
     process.on('exit', this.#failIfUnfired);
   }
 
   get messages(): string[] {
     const path = join(this.folder, `${WIRE_LOG}.log`);
-    this.#system.site.recording.wireLog.flush();
+    this.#system.workspace.recording.wireLog.flush();
     return existsSync(path) ? readFileSync(path, 'utf8').split('\n').slice(0, -1) : [];
   }
 
@@ -101,12 +100,12 @@ class TestedSystem implements RunningSystem {
       'the fault',
       `A fault has ${keysOf(faultSchema)}.`,
     );
-    const { spec } = this.#system.site;
+    const { spec } = this.#system.workspace;
     checkFault(fault, spec, groupsOf(spec), this.#compile);
     const armed = this.#injection.arm(fault);
     // The system may be shared by several tests, or never be stopped.
     this.#afterTest(() => {
-      const unfired = this.#stopped ? '' : describeUnfired([armed.record(this.#injection.events)]);
+      const unfired = this.#stopped ? '' : describeUnfired([armed.record(this.#injection.list.events)]);
       if (unfired !== '') throw new UserError(unfired);
     });
     const wait = (): Promise<string> => this.#waitFor(armed);
@@ -135,13 +134,13 @@ class TestedSystem implements RunningSystem {
     const limit = sleep(REACHED_MS, undefined, { signal: this.#ending.signal }).catch(() => {});
     const event = await Promise.race([armed.fired, limit]);
     if (event) return quoteEvent(event);
-    throw new UserError(describeUnfired([armed.record(this.#injection.events)]));
+    throw new UserError(describeUnfired([armed.record(this.#injection.list.events)]));
   }
 
   async #stop(): Promise<void> {
     const system = this.#system;
-    const { site } = system;
-    const { check, timeoutMs } = site.spec;
+    const { workspace } = system;
+    const { check, timeoutMs } = workspace.spec;
     process.off('exit', this.#failIfUnfired);
     await system.watchBypasses()();
     const outcome = await this.#injection.end();
@@ -150,14 +149,14 @@ class TestedSystem implements RunningSystem {
       const unfired = describeUnfired(outcome.faults ?? []);
       if (unfired !== '') throw new UserError(unfired);
       if (check)
-        await runStep(site, 'check', (onLine) =>
-          system.launch(check, { role: 'check', log: site.logs.command, timeoutMs, onLine }),
+        await runStep(workspace, 'check', (onLine) =>
+          system.launch(check, { role: 'check', log: workspace.logs.command, timeoutMs, onLine }),
         );
     } finally {
-      if (site.recording.hasTelemetry) await system.settle(true);
+      if (workspace.recording.hasTelemetry) await system.settle(true);
       await system.drain();
       await system[Symbol.asyncDispose]();
-      closeSite(site, { ...system.outcome, ...outcome });
+      closeWorkspace(workspace, { ...system.outcome, ...outcome });
     }
   }
 
@@ -165,7 +164,7 @@ class TestedSystem implements RunningSystem {
   readonly #failIfUnfired = (): void => {
     const unfired = describeUnfired(this.#injection.records());
     if (unfired === '') return;
-    this.#system.site.recording.say(unfired);
+    this.#system.workspace.recording.say(unfired);
     process.exitCode ||= 1;
   };
 }

@@ -1,10 +1,10 @@
 /** Applies a caller's fields to a memory, cleaned and masked. Invalid ones throw a `UserError`. */
 
 import { randomBytes } from 'node:crypto';
-import { parseFault } from '#catalog/patterns/parse-settings';
 import { iso } from '#common/iso';
 import { UserError } from '#common/user-error';
 import { timedFaultSchema } from '#experiments/faults/actions';
+import { parseFault } from '#experiments/faults/check';
 import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
 import { parseTime } from '#formats/logs/times/parse-time';
 import { type MemoryContent, readContent, safeStrings } from './content.ts';

@@ -1,10 +1,10 @@
 import { findPattern } from '#catalog/patterns/catalog';
 import { loadCatalog } from '#catalog/patterns/load-catalog';
-import type { Fault } from '#common/fault';
 import { cleanText } from '#common/safety/clean-text';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { truncateText } from '#common/shorten';
 import { UserError } from '#common/user-error';
+import type { Fault } from '#experiments/faults/actions';
 import { constantWords } from '#formats/logs/templates/fingerprint';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { safeLine, safeText } from './content.ts';

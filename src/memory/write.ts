@@ -1,7 +1,7 @@
-import { parseFault } from '#catalog/patterns/parse-settings';
 import { untilOf } from '#common/fault';
 import { currentRoots } from '#common/project-folders';
 import { UserError } from '#common/user-error';
+import { parseFault } from '#experiments/faults/check';
 import { matcherOf } from '#experiments/faults/matcher';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { changeMemory, readMemory } from './connection.ts';

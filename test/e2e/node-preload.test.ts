@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { writes } from '#experiments/preloads/policy';
 import type { Report } from '#experiments/preloads/protocol';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { reportsOf, runProgram, withPreload } from './node-preload/gate.ts';
@@ -219,7 +220,7 @@ describe.skipIf(process.platform === 'win32')('the preload for Node.js', () => {
     expect(status, stdout).toBe(0);
     const temporary = ofType(reports, 'temporary').map(({ path }) => path);
     const files = ofType(reports, 'file');
-    expect(files.map(({ operation, paths, writes }) => [operation, ...paths, writes])).toEqual([
+    expect(files.map((file) => [file.operation, ...file.paths, writes(file)])).toEqual([
       ['writeFile', join(cwd, 'by-library'), true],
       ['writeFile', join(cwd, 'by-typescript'), true],
       ['readFile', join(cwd, 'settings.json'), false],
@@ -228,7 +229,7 @@ describe.skipIf(process.platform === 'win32')('the preload for Node.js', () => {
       ['rm', join(cwd, 'tree'), true],
       ...['open', 'read', 'read'].map((operation) => [operation, join(cwd, 'settings.json'), false]),
     ]);
-    expect(files.slice(0, 2).map(({ site }) => site)).toEqual([
+    expect(files.slice(0, 2).map(({ site, libraries }) => site ?? libraries[0])).toEqual([
       join(cwd, 'node_modules/later/index.js:2'),
       join(cwd, 'typed.ts:3'),
     ]);

@@ -3,6 +3,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { policyFor } from '#experiments/preloads/policy';
 import type { Report } from '#experiments/preloads/protocol';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
 import { CLI, spawnCommand } from './built-program.ts';
@@ -63,7 +64,10 @@ function siteOf(program: string, code: string): string {
 export function reportsOf(python: string, args: readonly string[], files: Record<string, string>) {
   const cwd = temporaryFolder(files);
   const gate = join(import.meta.dirname, 'python-programs/gate.py');
-  const output = execFileSync(python, [gate, PRELOAD, ...args], { cwd, encoding: 'utf8' });
+  const output = execFileSync(python, [gate, PRELOAD, JSON.stringify(policyFor([cwd], [])), ...args], {
+    cwd,
+    encoding: 'utf8',
+  });
   const reports: Report[] = JSON.parse(output);
   return { cwd, reports };
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseFault } from '#catalog/patterns/parse-settings';
+import { parseFault } from '#experiments/faults/check';
 import { person, sharedFile, team } from './sharing/team.ts';
 import { temporaryMemory } from './temporary-memory.ts';
 

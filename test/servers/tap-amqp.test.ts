@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { connect } from 'amqplib';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { relayTo } from '../experiments/taps/protocols/conversation.ts';
+import { relayTo } from '../experiments/protocols/conversation.ts';
 import { HOST, plantedValues, startRabbitMq } from './support/brokers.ts';
 import { debianEnv, fromDebian } from './support/install.ts';
 import { freePort, type RunningServer, serverFolder } from './support/process.ts';

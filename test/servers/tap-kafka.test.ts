@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
-import { client, relayTo, server, transcript } from '../experiments/taps/protocols/conversation.ts';
+import { client, relayTo, server, transcript } from '../experiments/protocols/conversation.ts';
 import { plantedValues } from './support/brokers.ts';
 import { fromConda } from './support/install.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { MongoClient, type MongoClientOptions } from 'mongodb';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { relayTo } from '../experiments/taps/protocols/conversation.ts';
+import { relayTo } from '../experiments/protocols/conversation.ts';
 import { fromConda } from './support/install.ts';
 import { plantedValues } from './support/planted.ts';
 import { freePort, type RunningServer, serverFolder, startServer } from './support/process.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { connectAsync, type IClientOptions, type MqttClient } from 'mqtt';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { relayTo } from '../experiments/taps/protocols/conversation.ts';
+import { relayTo } from '../experiments/protocols/conversation.ts';
 import { HOST, listensOn, mosquittoProgram, plantedValues } from './support/brokers.ts';
 import { freePort, type RunningServer, serverFolder, startServer } from './support/process.ts';
 

@@ -8,7 +8,7 @@ import * as fc from 'fast-check';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { relayTo } from '../experiments/taps/protocols/conversation.ts';
+import { relayTo } from '../experiments/protocols/conversation.ts';
 import { fromConda } from './support/install.ts';
 import { freePort, type RunningServer, serverFolder, startServer } from './support/process.ts';
 

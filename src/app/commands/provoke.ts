@@ -1,5 +1,9 @@
+import { ACTION_NAMES } from '#common/fault';
+import { ACTIONS } from '#experiments/faults/actions';
 import type { CommandSpec } from './define-command.ts';
 import { SYSTEM_OPTIONS } from './record/options.ts';
+
+const HARMFUL = ACTION_NAMES.filter((action) => ACTIONS[action].isHarmful).join(' and ');
 
 export const command: CommandSpec = {
   name: 'provoke',
@@ -11,7 +15,7 @@ export const command: CommandSpec = {
     actions: {
       type: 'string',
       value: 'LIST',
-      help: 'What to try, of hold, pause, isolate, partition, cut and kill. The last two can harm data (default: the others; partition needs a cluster and --fails-with)',
+      help: `What to try, of ${ACTION_NAMES.join(', ')} (default: all but ${HARMFUL}, which can harm data; partition needs a cluster and --fails-with)`,
     },
     'no-instrument': { type: 'boolean', help: 'Use no preloads, although the system has no tap' },
     'fails-with': {

@@ -64,7 +64,7 @@ export type RunExperimentArguments = z.input<typeof runExperimentInput>;
 export type RunExperimentAnswer = z.input<typeof runExperimentOutput>;
 export type ProvokeArguments = Omit<RunExperimentArguments, 'search' | 'repeat'>;
 
-export type { Fault } from '#common/fault';
+export type { Fault } from '#experiments/faults/actions';
 export type {
   InjectedFault,
   RunningSystem,

@@ -1,7 +1,6 @@
 /** Reads YAML that a user wrote for one call, such as a system file or a fault. */
 
 import type * as z from 'zod';
-import { type Fault, faultSchema } from '#common/fault';
 import { UserError } from '#common/user-error';
 import { readYaml } from './read-yaml.ts';
 
@@ -37,18 +36,6 @@ export function parseValue<Schema extends z.ZodType>(
   throw new UserError(`${name} is not valid: ${problems.slice(0, PROBLEMS_SHOWN).join('; ')}. ${advice}`);
 }
 
-export function keysOf({ shape }: z.ZodObject): string {
+export function keysOf({ shape }: { readonly shape: object }): string {
   return Object.keys(shape).join(', ');
-}
-
-/**
- * @param text a mapping in YAML or JSON
- * @param name the option or parameter that gave it
- * @param schema may be stricter than the shape of a fault
- * @throws UserError that names the key that is wrong
- */
-export function parseFault(text: string, name: string, schema: z.ZodType<Fault> = faultSchema): Fault {
-  const example = `{action: hold, ms: 250, on: "PUT /tasks"}`;
-  const advice = `A fault is like '${example}', with the keys ${keysOf(faultSchema)}.`;
-  return parseSettings(schema, name, text, advice);
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { ACTIONS } from '#common/fault';
+import { ACTION_NAMES } from '#common/fault';
 import type { Category } from './categories.ts';
 import { MAX_SIGN_LINE_CHARS, signLine } from './sign-line.ts';
 import { patternName, signalName } from './signal-schema.ts';
@@ -50,7 +50,7 @@ const fault = z.strictObject({
   inject: atLeast(
     1,
     z.strictObject({
-      action: z.enum(ACTIONS),
+      action: z.enum(ACTION_NAMES),
       what: clause.describe('Continues the action: which message or service, when, and for how long'),
     }),
   ).describe('The faults of one run'),

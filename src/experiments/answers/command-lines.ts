@@ -3,9 +3,10 @@
 import { existsSync } from 'node:fs';
 import { delimiter, dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Fault, formatFault } from '#common/fault';
+import { formatFault } from '#common/fault';
 import { packageFile } from '#common/package-files';
 import { pathOperand, shellQuote } from '#common/safety/command-line';
+import type { Fault } from '../faults/actions.ts';
 import { REPEATS } from '../strategies/repeat.ts';
 import type { SystemSpec } from '../system/spec.ts';
 

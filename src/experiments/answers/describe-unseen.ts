@@ -2,6 +2,7 @@
 
 import { listFirst } from '#common/shorten';
 import type { Unseen, UnseenConnection, UnseenProgram } from '../events/unseen.ts';
+import { LANGUAGES } from '../preloads/languages.ts';
 import { tapPortFor } from '../system/spec.ts';
 
 const UNSEEN_SHOWN = 4;
@@ -26,11 +27,12 @@ function describePrograms(programs: readonly UnseenProgram[]): string[] {
 }
 
 function explain({ variable, cause = 'replaced', detail }: UnseenProgram): [reason: string, advice: string] {
+  const { separator, oldest } = LANGUAGES.find((language) => language.variable === variable) ?? {};
   switch (cause) {
     case 'replaced':
       return [
         `their ${variable} was replaced`,
-        `Keep its value at the front where a script sets it, as in ${variable}="$${variable}${variable === 'PYTHONPATH' ? ':' : ' '}…"`,
+        `Keep its value at the front where a script sets it, as in ${variable}="$${variable}${separator}…"`,
       ];
     case 'removed':
       return [
@@ -50,10 +52,7 @@ function explain({ variable, cause = 'replaced', detail }: UnseenProgram): [reas
     case 'user':
       return ['they ran as another user, who cannot reach dsdebug', 'Run them and dsdebug as the same user'];
     case 'version':
-      return [
-        `they ran on ${detail}`,
-        `Run them on ${variable === 'PYTHONPATH' ? 'CPython 3.10' : 'Node.js 22.3'} or later`,
-      ];
+      return [`they ran on ${detail}`, `Run them on ${oldest} or later`];
     case 'failed':
       return [`their preload failed with ${detail}`, 'Give taps to the servers that they talk to'];
   }

@@ -1,16 +1,16 @@
 /** Tells what happened during a partition: what the command wrote and read, and what the replicas logged of their roles. */
 
 import { firstOfEach } from '#common/collections';
-import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { keepStart } from '#common/shorten';
 import { describeLeaders, describePartition } from '#formats/files/injected-partitions';
-import { type Event, repliesIn } from '../events/event.ts';
+import { awaitsReply, type Event, isUnasked } from '../events/event.ts';
 import { withoutDigits } from '../events/meaning.ts';
 import { type Effect, isCutShort } from '../faults/effect.ts';
+import { clauseOfRoles } from '../faults/leaders.ts';
 import { testOf } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
-import { type Replies, type Step, stepOf, wordsOf } from './steps.ts';
+import { abridge, type Scene, type Step, sceneOf, stepOf, wordsOf } from './steps.ts';
 
 /** Of the requests during it, the first and the last are shown. */
 const SHOWN = { before: 1, first: 4, last: 6, after: 4, roles: 8 };
@@ -29,16 +29,24 @@ export function describeCut(effect: Effect): string {
 export function stepsOfPartition({ events }: Run, effect: Effect, held: Effect | undefined): Step[] {
   const { firing, subject, endMs } = effect;
   const { fault, hit, apart } = firing;
-  const replies = repliesIn(events);
+  const scene = sceneOf(events);
   const requests = requestsLike(subject, events);
   const later = requests.filter(({ number }) => number > subject.number);
   const [from = ''] = hit;
+  const members = new Set([
+    ...hit,
+    ...(apart ?? []),
+    ...events.flatMap((one) => (one.isBetweenReplicas ? one.from : [])),
+  ]);
+  const told = events
+    .filter(({ kind, from, number }) => kind.news === 'words' && members.has(from) && number > subject.number)
+    .map((line) => ({ timeMs: line.timeMs, from: line.from, clause: clauseOfRoles(line) ?? '' }));
   const roles = firstOfEach(
-    events.filter(({ ofRoles, number }) => ofRoles !== undefined && number > subject.number),
-    (line) => `${line.from} ${withoutDigits(line.ofRoles ?? '')}`,
+    told.filter(({ clause }) => clause),
+    ({ from, clause }) => `${from} ${withoutDigits(clause)}`,
   );
   return [
-    ...stepsOf(requests.filter(({ number }) => number < subject.number).slice(-SHOWN.before), replies),
+    ...stepsOf(requests.filter(({ number }) => number < subject.number).slice(-SHOWN.before), scene),
     {
       timeMs: subject.timeMs,
       from,
@@ -46,7 +54,7 @@ export function stepsOfPartition({ events }: Run, effect: Effect, held: Effect |
       role: 'fault',
       sides: { hit, apart: apart ?? [] },
     },
-    ...stepsOf([subject], replies).map(
+    ...stepsOf([subject], scene).map(
       (step): Step => ({
         ...step,
         text: step.text + (held ? `  [held ${held.firing.fault.ms} ms]` : ''),
@@ -55,15 +63,13 @@ export function stepsOfPartition({ events }: Run, effect: Effect, held: Effect |
     ),
     ...abridged(
       later.filter(({ timeMs }) => timeMs <= endMs),
-      replies,
+      scene,
       SHOWN.first,
       SHOWN.last,
     ),
-    ...roles.slice(0, SHOWN.roles).map((line) => ({
-      timeMs: line.timeMs,
-      from: line.from,
-      text: `logged "${quoteLine(line.ofRoles ?? '', LINE_CHARS)}"`,
-    })),
+    ...roles
+      .slice(0, SHOWN.roles)
+      .map(({ clause, ...line }) => ({ ...line, text: `logged "${quoteLine(clause, LINE_CHARS)}"` })),
     {
       timeMs: endMs,
       from,
@@ -72,7 +78,7 @@ export function stepsOfPartition({ events }: Run, effect: Effect, held: Effect |
     },
     ...abridged(
       later.filter(({ timeMs }) => timeMs > endMs),
-      replies,
+      scene,
       0,
       SHOWN.after,
     ),
@@ -81,15 +87,15 @@ export function stepsOfPartition({ events }: Run, effect: Effect, held: Effect |
 
 /** The same requests in a run without faults. */
 export function stepsWithoutPartition({ events }: Run, { firing: { fault } }: Effect): Step[] {
-  const subject = events.filter(({ isUnasked }) => isUnasked).filter(testOf(fault))[(fault.nth ?? 1) - 1];
+  const subject = events.filter(isUnasked).filter(testOf(fault))[(fault.nth ?? 1) - 1];
   if (subject === undefined) return [];
-  const [replies, requests] = [repliesIn(events), requestsLike(subject, events)];
+  const [scene, requests] = [sceneOf(events), requestsLike(subject, events)];
   return [
-    ...stepsOf(requests.filter(({ number }) => number < subject.number).slice(-SHOWN.before), replies),
-    ...stepsOf([subject], replies).map((step): Step => ({ ...step, role: 'place' })),
+    ...stepsOf(requests.filter(({ number }) => number < subject.number).slice(-SHOWN.before), scene),
+    ...stepsOf([subject], scene).map((step): Step => ({ ...step, role: 'place' })),
     ...abridged(
       requests.filter(({ number }) => number > subject.number),
-      replies,
+      scene,
       SHOWN.first,
       SHOWN.last,
     ),
@@ -99,15 +105,14 @@ export function stepsWithoutPartition({ events }: Run, { firing: { fault } }: Ef
 /** What the sender of an event has written and read, and what was pushed to it. */
 function requestsLike({ from: client }: Event, events: readonly Event[]): Event[] {
   return events.filter(
-    ({ isUnasked, from, to, meaning }) =>
-      isUnasked && (from === client || to === client) && meaning.access !== 'none',
+    (event) => isUnasked(event) && [event.from, event.to].includes(client) && event.meaning.access !== 'none',
   );
 }
 
-function stepsOf(requests: readonly Event[], replies: Replies): Step[] {
+function stepsOf(requests: readonly Event[], scene: Scene): Step[] {
   return requests.map((request) => {
-    const step = stepOf(request, replies, undefined, valueIn);
-    return request.awaitsReply && !replies.has(request)
+    const step = stepOf(request, scene, undefined, valueIn);
+    return awaitsReply(request) && !scene.replies.has(request)
       ? { ...step, text: `${step.text}  [no answer]` }
       : step;
   });
@@ -116,22 +121,12 @@ function stepsOf(requests: readonly Event[], replies: Replies): Step[] {
 /** The value that was read often follows a long header, so a long reply keeps its end. */
 function valueIn(reply: Event | undefined): string {
   if (reply === undefined) return '';
-  const text = reply.meaning.brief ?? reply.text;
+  const text = reply.meaning.brief?.() ?? reply.text;
   const isLong = text.length > REPLY_CHARS.start + REPLY_CHARS.end;
   return ` = ${quoteLine(isLong ? `${keepStart(text, REPLY_CHARS.start)}${text.slice(-REPLY_CHARS.end).toWellFormed()}` : text)}`;
 }
 
-function abridged(requests: readonly Event[], replies: Replies, first: number, last: number): Step[] {
-  const skipped = requests.slice(first, -last);
-  const [next] = skipped;
-  if (next === undefined || skipped.length < 2) return stepsOf(requests, replies);
-  return [
-    ...stepsOf(requests.slice(0, first), replies),
-    {
-      timeMs: next.timeMs,
-      from: next.isFromServer ? (next.to ?? '') : next.from,
-      text: `(${counted(skipped.length, 'message')} not shown)`,
-    },
-    ...stepsOf(requests.slice(-last), replies),
-  ];
+function abridged(requests: readonly Event[], scene: Scene, first: number, last: number): Step[] {
+  const [kept, gaps] = abridge(requests, first, last);
+  return [...stepsOf(kept, scene), ...gaps];
 }

@@ -3,17 +3,10 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { pathOperand, shellQuote } from '#common/safety/command-line';
+import { LANGUAGES } from '../preloads/languages.ts';
 import type { Point } from '../strategies/points.ts';
 
 const SHOWN = 5;
-/** How each runner is told to run one file or test. */
-const RUNNERS: Readonly<Record<string, readonly string[]>> = {
-  node: ['node', '--test'],
-  vitest: ['npx', 'vitest', 'run'],
-  jest: ['npx', 'jest'],
-  mocha: ['npx', 'mocha'],
-  pytest: ['python3', '-m', 'pytest'],
-};
 
 export interface NarrowerSearch {
   readonly test: string;
@@ -35,9 +28,9 @@ export function narrowerSearches(
   return Array.from(tests, ([name, some]) => {
     const { runner = '', assignment, folder = '.', interpreter } = some[0]?.event.test ?? {};
     const [test, home] = [fromRunner(name, folder), relative('.', folder)];
-    const [program = '', ...options] = RUNNERS[runner] ?? [];
-    const python = runner === 'pytest' && interpreter ? fromFolder(interpreter, folder) : undefined;
-    const words = [...(assignment ? ['env', assignment] : []), python ?? program, ...options, test];
+    const [program = '', ...options] = LANGUAGES.flatMap(({ runners }) => runners[runner] ?? []);
+    const own = interpreter && fromFolder(interpreter, folder);
+    const words = [...(assignment ? ['env', assignment] : []), own || program, ...options, test];
     return {
       test: home === '' ? test : `${home}/${test}`,
       conflicts: some.filter(({ rival }) => rival).length,

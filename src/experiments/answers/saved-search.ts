@@ -4,15 +4,15 @@ import { existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync }
 import { join, relative } from 'node:path';
 import * as z from 'zod';
 import { errorCode, errorReason } from '#common/errors';
-import { ACTIONS, faultSchema } from '#common/fault';
+import { ACTION_NAMES } from '#common/fault';
 import { MIB } from '#common/quantity';
 import { maskArguments, maskSecrets } from '#common/safety/mask-secrets';
 import { mapStrings } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
 import { SEARCH_FILE } from '#formats/files/recording-manifest';
 import { runSecrets } from '../events/run-secrets.ts';
-import { timedFaultSchema } from '../faults/actions.ts';
-import { attempt } from '../machine/attempt.ts';
+import { faultSchema, timedFaultSchema } from '../faults/actions.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 import { RESUMED } from '../recording/folders.ts';
 import { progressSchema } from '../strategies/progress.ts';
 
@@ -30,7 +30,7 @@ const originSchema = z.object({
     .object({
       system: z.string(),
       faults: z.array(timedFaultSchema).optional(),
-      actions: z.array(z.enum(ACTIONS)).min(1).optional(),
+      actions: z.array(z.enum(ACTION_NAMES)).min(1).optional(),
       fails_with: z.string().min(1).optional(),
       seed: z.int().min(0).optional(),
       max_time_s: z.number().positive().optional(),
@@ -44,7 +44,7 @@ const proofSchema = z.object({
   failed: z.string(),
   without: z.string(),
   overtaken: z.boolean(),
-  /** The two events whose order causes it, each with its process and its line of source. */
+  /** Its faults as a sentence. Each event has its process and its line of source. */
   order: z.string().optional(),
   sequence: z.array(z.string()),
   folder: z.string(),
@@ -123,7 +123,7 @@ export function withEarlierMasks(
 }
 
 export function discardSearch(folder: string): void {
-  attempt(() => rmSync(join(folder, SEARCH_FILE)));
+  orUndefined(() => rmSync(join(folder, SEARCH_FILE)));
 }
 
 /** @param name how the user called the folder @throws UserError if it has no search, or one that is damaged or finished */

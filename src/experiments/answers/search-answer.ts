@@ -2,12 +2,11 @@
 
 import { join } from 'node:path';
 import { distinct } from '#common/collections';
-import type { Fault } from '#common/fault';
 import { counted } from '#common/plural';
 import type { Failures } from '#common/statistics/fisher';
 import { formatStep } from '#reports/sequence-chart';
 import type { Event } from '../events/event.ts';
-import { isDelay, KINDS } from '../faults/actions.ts';
+import { type Fault, isDelay, isPartition } from '../faults/actions.ts';
 import type { Coverage } from '../strategies/coverage.ts';
 import type { Found, Intolerance } from '../strategies/findings.ts';
 import type { Search } from '../strategies/search.ts';
@@ -126,7 +125,7 @@ function ratio({ failed, runs }: Failures): string {
 /** @param out the folder that has the subfolder of its runs */
 export function proofOf(found: Found, { history }: Search, spec: SystemSpec, out: string): Proof {
   const { failure, faults, under, without, example, group } = found;
-  const { overtaken, orders, steps } = explain(example);
+  const { overtaken, order, steps, notes: legend } = explain(example);
   const isOnUsed = history.entries.some(
     (entry) => !entry.hasNewServices && entry.fired.length > 0 && entry.failure?.kind === failure.kind,
   );
@@ -134,7 +133,7 @@ export function proofOf(found: Found, { history }: Search, spec: SystemSpec, out
     !example.hasNewServices &&
       'It was proved on services that had served one plain run, and not on new ones, so repeat it without --fresh.',
     !overtaken &&
-      faults.every(({ action }) => isDelay(action) && KINDS[action].hits !== 'links') &&
+      faults.every(({ action }) => isDelay(action) && !isPartition(action)) &&
       'No message about the same key overtook it: the delay itself causes the failure, or an order of messages that share no key or pass no tap.',
   ];
   return {
@@ -143,8 +142,8 @@ export function proofOf(found: Found, { history }: Search, spec: SystemSpec, out
     failed: ratio(under),
     without: ratio(without),
     overtaken,
-    ...(orders.length > 0 && { order: orders.join('; ') }),
-    sequence: [...steps.map(formatStep), ...notes.filter((note) => note !== false)],
+    ...(order !== undefined && { order }),
+    sequence: [...steps.map(formatStep), ...legend, ...notes.filter((note) => note !== false)],
     folder: join(out, group),
     conditions: {
       isFresh: !isOnUsed && spec.services.some(({ command }) => command !== undefined),
@@ -160,7 +159,7 @@ export function describeRates({ faults, failed, without }: Finding): string {
 
 export function describeIntolerance({ action, failure, count }: Intolerance): string {
   const what = `"${failure}" (${counted(count, 'run')})`;
-  return KINDS[action].hits === 'links'
+  return isPartition(action)
     ? `Partitions cause ${what}, which counts as unavailability.`
     : `Nearly any ${action} causes ${what}, as a tight time-out would.`;
 }

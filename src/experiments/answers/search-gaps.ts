@@ -1,13 +1,15 @@
 /** Why a search may have missed a failure. The sentences have no full stop. */
 
-import { ACTIONS, type Action } from '#common/fault';
+import { ACTION_NAMES, type Action } from '#common/fault';
 import { counted } from '#common/plural';
 import { MAX_EVENTS } from '../events/event-list.ts';
-import { isDelay, KINDS } from '../faults/actions.ts';
+import { ACTIONS, isDelay, isPartition } from '../faults/actions.ts';
 import type { Coverage } from '../strategies/coverage.ts';
 import type { Search } from '../strategies/search.ts';
 import { isCluster, type SystemSpec } from '../system/spec.ts';
 import { describeUnseen } from './describe-unseen.ts';
+
+const LIST = new Intl.ListFormat('en');
 
 export const PARTITIONS_NEED_TEXT =
   'partitions need --fails-with TEXT, the words with which the scenario reports the bug, since a safe cluster fails under them too, by timing out';
@@ -36,7 +38,7 @@ export function whyNothingFired(
   if (history.unseen.length > 0 && taps.length === 0) return [];
   if (instrument && isEmpty)
     return [
-      plain.events.some(({ isLine }) => !isLine)
+      plain.events.some(({ kind }) => kind.isLogged)
         ? 'Nothing that the preloads saw was touched by another process or operation, so start the suspected operations together, on the same file, database or server'
         : 'The preloads saw no socket, file or database. If the command uses a server through a native driver or program, give that server a "tap", or pass --tap NAME=PORT:TO_PORT',
     ];
@@ -44,7 +46,7 @@ export function whyNothingFired(
     return [
       'No service has a tap, so no message was seen: give a "tap" to each server that the command talks to, or pass --tap NAME=PORT:TO_PORT',
     ];
-  if (!plain.events.some(({ isLine }) => !isLine))
+  if (!plain.events.some(({ kind }) => kind.isLogged))
     return [
       `No message passed a tap: let the command and the services connect to the tap's port (${taps.join(', ')}), and not to the server's`,
     ];
@@ -78,19 +80,18 @@ export function describeGaps(
 ): string[] {
   if (coverage === undefined) return [];
   const { instrument } = spec;
-  const { tried, points, hasReordered, used } = coverage;
-  const unused = ACTIONS.filter((action) => KINDS[action].isHarmful && !actions.includes(action));
+  const { tried, points, hasReordered, used, plain } = coverage;
+  const seen = plain.kinds.flatMap(({ name, canBeHeld }) => (canBeHeld ? name : []));
+  const unused = ACTION_NAMES.filter((action) => ACTIONS[action].isHarmful && !actions.includes(action));
   // Without services, these would only explain why the usual actions had nothing to hit.
   const idle = describeIdle(
     coverage,
-    instrument ? actions.filter((action) => KINDS[action].isHarmful) : actions,
+    instrument ? actions.filter((action) => ACTIONS[action].isHarmful) : actions,
   );
   const hasMissed = end === 'complete' && points.some((point) => !tried.has(point) && !point.event.isUnsafe);
   const other = history.entries.find(
     ({ fired, failure }) =>
-      fired.length > 0 &&
-      fired.every(({ action }) => KINDS[action].hits !== 'links') &&
-      failure?.isWanted === false,
+      fired.length > 0 && fired.every(({ action }) => !isPartition(action)) && failure?.isWanted === false,
   )?.failure;
   const sentences = [
     isCluster(spec) &&
@@ -106,7 +107,7 @@ export function describeGaps(
       !isCluster(spec) &&
       used.values().some(isDelay) &&
       'Nothing overtook any delayed message: a test that awaits each step gives a delay nothing to reorder, so start the suspected operations together',
-    `This does not rule out a race ${instrument ? 'in memory alone, in a program or driver that the preloads do not see' : 'within one process, on a connection without a tap'}, in a step that the command does not take, or one that needs ${['longer delays', ...unused].join(' or ')}`,
+    `It could delay only ${LIST.format(seen)}, so this does not rule out a race in memory, in a program or connection that was not seen, in a step that the command does not take, or one that needs ${['longer delays', ...unused].join(' or ')}`,
   ];
   return sentences.filter((sentence) => sentence !== false);
 }

@@ -1,8 +1,8 @@
 /** The first line of a search's answer. Its first words say how far the rest can be trusted. */
 
-import { type Action, type Fault, formatFault } from '#common/fault';
+import { type Action, formatFault } from '#common/fault';
 import { counted } from '#common/plural';
-import { KINDS } from '../faults/actions.ts';
+import { type Fault, isPartition } from '../faults/actions.ts';
 import type { Entry, History } from '../strategies/history.ts';
 import type { Search } from '../strategies/search.ts';
 import type { SystemSpec } from '../system/spec.ts';
@@ -97,7 +97,7 @@ function describeMiss(
   const seen = isSeen ? 'A failure was seen, but nothing was confirmed' : what;
   const count = new Set(partitionedRuns(history).map(({ fired }) => formatFaults(fired))).size;
   const actions = Array.from(used, (action) =>
-    KINDS[action].hits === 'links' && count > 0 ? counted(count, 'partition') : action,
+    isPartition(action) && count > 0 ? counted(count, 'partition') : action,
   );
   const total = counted(points.length + unnamed.length, 'point');
   return `${unproved ?? seen} in ${effort}, with ${actions.join(', ')} at ${tried?.size} of ${total}`;
@@ -140,7 +140,7 @@ function describeRest(
 }
 
 function partitionedRuns({ entries }: History): Entry[] {
-  return entries.filter(({ fired }) => fired.some(({ action }) => KINDS[action].hits === 'links'));
+  return entries.filter(({ fired }) => fired.some(({ action }) => isPartition(action)));
 }
 
 /** A safe cluster refuses or times out under a partition, so such failures are only counted. */

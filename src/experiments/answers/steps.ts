@@ -1,45 +1,82 @@
 /** Events as the steps of a sequence. */
 
+import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import type { SequenceStep } from '#reports/sequence-chart';
-import type { Event } from '../events/event.ts';
+import { type Actor, type Event, repliesIn } from '../events/event.ts';
+import { libraryLinesIn } from '../events/libraries.ts';
+import { BRIEF_CHARS } from '../events/meaning.ts';
 
-export const TEXT_CHARS = { request: 100, reply: 60 };
+export const REPLY_CHARS = 60;
 
 /** A step that has its time of day. A reply that is quoted in it came at `answeredMs`. */
 export type Step = SequenceStep & { readonly answeredMs?: number | undefined };
-export type Replies = ReadonlyMap<Event, Event>;
+
+/** What the steps of one run are worded with. */
+export interface Scene {
+  readonly replies: ReadonlyMap<Event, Event>;
+  libraryLineOf(event: Event): string | undefined;
+  /** The name of an actor, if it is not that of its process. */
+  nameOf?(actor: Actor): string | undefined;
+}
+
+export function sceneOf(events: readonly Event[]): Scene {
+  return { replies: repliesIn(events), libraryLineOf: libraryLinesIn(events) };
+}
+
+/** Its sender and its receiver, of which one is its actor. */
+export function endsOf({ from, to, actor, isFromServer }: Event, scene: Scene): Pick<Step, 'from' | 'to'> {
+  const name = scene.nameOf?.(actor);
+  return isFromServer ? { from, to: name ?? to } : { from: name ?? from, to };
+}
 
 /** @param quoteReply words its reply */
 export function stepOf(
   event: Event,
-  replies: Replies,
+  scene: Scene,
   subject?: Event,
   quoteReply: typeof replyOf = replyOf,
 ): Step {
-  const { timeMs, from, to, connection, isLine } = event;
-  const reply = replies.get(event);
-  const text = isLine
-    ? `printed "${wordsOf(event)}"`
-    : wordsOf(event, subject) + quoteReply(reply) + siteOf(event);
-  return { timeMs, from, to, connection, text, answeredMs: reply?.leftMs };
+  const { timeMs, actor, kind } = event;
+  const reply = scene.replies.get(event);
+  const text =
+    kind.news === 'words'
+      ? `printed "${wordsOf(event)}"`
+      : wordsOf(event, subject) + quoteReply(reply) + siteOf(event, scene);
+  return { timeMs, ...endsOf(event, scene), connection: actor.number, text, answeredMs: reply?.timeMs };
+}
+
+/** Keeps the first and the last of many events. @returns those, and a step that counts the others */
+export function abridge(events: readonly Event[], first: number, last: number): [Event[], Step[]] {
+  const skipped = events.slice(first, Math.max(0, events.length - last));
+  const [next] = skipped;
+  if (next === undefined || skipped.length < 2) return [[...events], []];
+  const gap = {
+    timeMs: next.timeMs,
+    from: next.actor.process,
+    text: `(${counted(skipped.length, 'event')} not shown)`,
+  };
+  return [events.toSpliced(first, skipped.length), [gap]];
 }
 
 /** If its words are cut, a key that it shares with another event follows the cut. */
 export function wordsOf({ text, meaning }: Event, other?: Event): string {
-  const words = quoteLine(meaning.brief ?? text, TEXT_CHARS.request);
+  const words = quoteLine(meaning.brief?.() ?? text, BRIEF_CHARS);
   const hidden = meaning.keys.find((key) => other?.meaning.keys.includes(key) && !words.includes(key));
-  return words.endsWith('…') && hidden ? `${words} ${quoteLine(hidden, TEXT_CHARS.reply)}` : words;
+  return words.endsWith('…') && hidden ? `${words} ${quoteLine(hidden, REPLY_CHARS)}` : words;
 }
 
 /** ` = 200 {"owner":null}`, or nothing. */
 export function replyOf(reply: Event | undefined): string {
-  return reply ? ` = ${quoteLine(reply.meaning.brief ?? reply.text, TEXT_CHARS.reply)}` : '';
+  return reply ? ` = ${quoteLine(reply.meaning.brief?.() ?? reply.text, REPLY_CHARS)}` : '';
 }
 
-/** ` (agent.mjs:14)`, or nothing. */
-export function siteOf({ site }: Event): string {
-  return site === undefined ? '' : ` (${quoteLine(site, TEXT_CHARS.request)})`;
+/** ` (agent.mjs:14 via knex/lib/lock.js:9)`, either line, or nothing. */
+export function siteOf(event: Event, { libraryLineOf }: Scene): string {
+  const lines =
+    [event.isInLibrary ? undefined : event.site, libraryLineOf(event)].filter(Boolean).join(' via ') ||
+    event.site;
+  return lines ? ` (${quoteLine(lines, 2 * BRIEF_CHARS)})` : '';
 }
 
 /** Sorts the steps, and counts their times from the first. A reply that came after the next step gets its own time. */

@@ -1,36 +1,31 @@
 /** Keeps the events of a run, in bounded memory. */
 
-import { sumBy } from '#common/counting';
 import { MIB } from '#common/quantity';
 import type { Event } from './event.ts';
 import type { Watcher } from './journal.ts';
+import type { EventKind } from './kinds.ts';
 
-/** Lines, messages and what replicas tell each other are counted apart, so that a chatty service crowds nothing else out. */
+/** Each kind, and what replicas tell each other, is counted apart, so that a chatty service crowds nothing else out. */
 export const MAX_EVENTS = 20_000;
 const MAX_CHARS = 16 * MIB;
 
 export class EventList implements Watcher {
   readonly events: Event[] = [];
-  /** Whether some messages were left out. */
-  hasMoreMessages = false;
-  readonly #room = { lines: newRoom(), messages: newRoom(), replicas: newRoom() };
+  /** The kinds of which some were left out. */
+  readonly overflowed = new Set<EventKind>();
+  readonly #room = new Map<EventKind | 'replicas', { events: number; chars: number }>();
 
   onArrival(event: Event): void {
-    const room = this.#room[event.isLine ? 'lines' : event.isBetweenReplicas ? 'replicas' : 'messages'];
+    const whole = { events: MAX_EVENTS, chars: MAX_CHARS };
+    const room = this.#room.getOrInsert(event.isBetweenReplicas ? 'replicas' : event.kind, whole);
     room.events--;
     room.chars -= event.words.length;
     if (room.events >= 0 && room.chars >= 0) this.events.push(event);
-    else this.hasMoreMessages ||= !event.isLine;
+    else this.overflowed.add(event.kind);
   }
 }
 
-/** Whether a list may have left out lines. */
-export function isFullOfLines(events: readonly Event[]): boolean {
-  const lines = events.filter(({ isLine }) => isLine);
-  // The line that no longer fitted may have been a long one.
-  return lines.length >= MAX_EVENTS || sumBy(lines, ({ words }) => words.length) > MAX_CHARS - MIB;
-}
-
-function newRoom(): { events: number; chars: number } {
-  return { events: MAX_EVENTS, chars: MAX_CHARS };
+/** Whether events that can be held were left out. */
+export function lacksSteps({ overflowed }: { readonly overflowed: ReadonlySet<EventKind> }): boolean {
+  return overflowed.values().some(({ canBeHeld }) => canBeHeld);
 }

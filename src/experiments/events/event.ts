@@ -1,8 +1,8 @@
-/** One thing that a process does to something shared: a message, a reply, or a line of output. */
+/** One step of an actor, such as a message, a call on a file or a line of output, or the reply to one. */
 
-import type { Action } from '#common/fault';
 import { nowMs } from '../clock.ts';
-import { type Decode, type Meaning, meaningOfLine, meaningOfWords } from './meaning.ts';
+import type { EventKind } from './kinds.ts';
+import { type Decode, type Meaning, meaningOfWords } from './meaning.ts';
 import { runSecrets } from './run-secrets.ts';
 
 /**
@@ -13,12 +13,25 @@ import { runSecrets } from './run-secrets.ts';
  */
 export type Wait = 'blocking' | 'optional' | 'presumed';
 
+/** A connection or a thread, whose steps have an order. A reply has the actor of its request. */
+export interface Actor {
+  /** The process that has the thread, or that opened the connection. */
+  readonly process: string;
+  /** No other actor of the system has it. `wire.log` has it after `#`. */
+  readonly number: number;
+  /** Also the one that uses a connection, if that is known. */
+  readonly thread?: number | undefined;
+}
+
 /** What its source knows of an event. */
 export interface EventFacts {
+  readonly kind: EventKind;
+  readonly actor: Actor;
+  /** Set if its actor goes on meanwhile, so that the actor's later steps can pass it. */
+  readonly isAsync?: boolean | undefined;
   readonly from: string;
-  /** The receiver, and the number of the connection. A line of output has neither. */
+  /** The receiver, or what it acts on: `files`, a database or a program. */
   readonly to?: string | undefined;
-  readonly connection?: number | undefined;
   /** Whether its sender is the end that accepted the connection. */
   readonly isFromServer?: boolean | undefined;
   /** Whether both ends are replicas of a cluster. */
@@ -27,18 +40,17 @@ export interface EventFacts {
   readonly words: string;
   /** Set for a request that awaits a reply: what it asks for, such as `HSET` or `PUT /tasks/lint`. */
   readonly operation?: string | undefined;
+  /** A reply is `blocking` if its exchange has turned out to be a stream. */
   readonly wait?: Wait | undefined;
   /** Set for a reply: the event that it answers. */
   readonly request?: Event | undefined;
-  /** `canceled` is for a tap's note that the asker stopped waiting, as it may. */
+  /** `canceled` is for the note that the asker stopped waiting, as it may. */
   readonly outcome?: 'failed' | 'rejected' | 'canceled' | undefined;
   readonly decode?: Decode | undefined;
-  /** The line of source code that caused it, such as `agent.mjs:14`. */
+  /** The line of source code that caused it, such as `agent.mjs:14`. It is a library's if the project has none. */
   readonly site?: string | undefined;
-  /** The line of a library that made it on behalf of `site`. */
-  readonly via?: string | undefined;
-  /** Tells the threads of its sender apart. */
-  readonly thread?: number | undefined;
+  /** The lines of the libraries between the project's code and the operation, the innermost first. */
+  readonly libraries?: readonly string[] | undefined;
   /** The test that was running. */
   readonly test?:
     | {
@@ -53,46 +65,13 @@ export interface EventFacts {
     | undefined;
   /** Set if a preload has reported it, and has not found a line of the project's code. */
   readonly isInLibrary?: boolean | undefined;
-  /** Set for an operation on a file, a database file or a program, and for its outcome. */
-  readonly isLocal?: boolean | undefined;
-  /** Set for the note of a connection to another machine. No fault can hit it. */
-  readonly isOutside?: boolean | undefined;
   /** Set if a delay here could cost its user a file, so that no fault may fire at it. */
   readonly isUnsafe?: boolean | undefined;
 }
 
 /** Masking and decoding wait until they are asked for, since most messages are only forwarded and logged. */
-export class Event {
-  /** From 1, in the order in which the events of a system came. */
-  readonly number: number;
-  readonly from: string;
-  readonly to: string | undefined;
-  readonly connection: number | undefined;
-  readonly isFromServer: boolean;
-  readonly isBetweenReplicas: boolean;
-  readonly words: string;
-  readonly operation: string | undefined;
-  readonly request: Event | undefined;
-  readonly outcome: EventFacts['outcome'];
-  readonly site: string | undefined;
-  readonly via: string | undefined;
-  readonly thread: number | undefined;
-  readonly test: EventFacts['test'];
-  readonly isInLibrary: boolean;
-  readonly isLocal: boolean;
-  readonly isOutside: boolean;
-  readonly isUnsafe: boolean;
-  readonly timeMs: number;
-  /** A request may turn out to be `blocking` later, when it has become a stream. */
-  wait: Wait | undefined;
-  /** When it was delivered or dropped. */
-  leftMs: number | undefined;
-  /** Set if a fault delayed or dropped it. */
-  fate: 'held' | 'cut' | undefined;
-  /** That of the first fault that fired at it as a message. */
-  action: Action | undefined;
-  /** For a line in which a replica tells of leaders or of its own role, the part that does. */
-  ofRoles: string | undefined;
+class Wording {
+  readonly #words: string;
   readonly #decode: Decode;
   readonly #secrets = runSecrets();
   #text: string | undefined;
@@ -100,34 +79,15 @@ export class Event {
   #version = 0;
   #meaning: Meaning | undefined;
 
-  constructor(number: number, facts: EventFacts, timeMs: number = nowMs()) {
-    this.number = number;
-    this.from = facts.from;
-    this.to = facts.to;
-    this.connection = facts.connection;
-    this.isFromServer = facts.isFromServer ?? false;
-    this.isBetweenReplicas = facts.isBetweenReplicas ?? false;
-    this.words = facts.words;
-    this.operation = facts.operation;
-    this.wait = facts.wait;
-    this.request = facts.request;
-    this.outcome = facts.outcome;
-    this.site = facts.site;
-    this.via = facts.via;
-    this.thread = facts.thread;
-    this.test = facts.test;
-    this.isInLibrary = facts.isInLibrary ?? false;
-    this.isLocal = facts.isLocal ?? false;
-    this.isOutside = facts.isOutside ?? false;
-    this.isUnsafe = facts.isUnsafe ?? false;
-    this.timeMs = timeMs;
-    this.#decode = facts.decode ?? (facts.to === undefined ? meaningOfLine : meaningOfWords);
+  constructor({ words, decode = meaningOfWords }: EventFacts) {
+    this.#words = words;
+    this.#decode = decode;
   }
 
   /** All its words, masked. A value that turns out to be a secret later is masked from then on. */
   get text(): string {
     if (this.#text !== undefined && this.#version === this.#secrets.version) return this.#text;
-    const text = this.#text === undefined ? this.#secrets.mask(this.words) : this.#secrets.hide(this.#text);
+    const text = this.#text === undefined ? this.#secrets.mask(this.#words) : this.#secrets.hide(this.#text);
     if (text !== this.#text) this.#meaning = undefined;
     [this.#text, this.#version] = [text, this.#secrets.version];
     return text;
@@ -138,30 +98,40 @@ export class Event {
     this.#meaning ??= this.#decode(text);
     return this.#meaning;
   }
-
-  get isLine(): boolean {
-    return this.to === undefined;
-  }
-
-  /** Whether it is a message that answers no other: a request, or what a server pushes. */
-  get isUnasked(): boolean {
-    return this.to !== undefined && this.request === undefined;
-  }
-
-  /** Whether it is not complete until a reply has come. */
-  get awaitsReply(): boolean {
-    return this.operation !== undefined && this.wait !== 'optional';
-  }
-
-  /** `worker -> db #3`, or the writer of a line. */
-  get route(): string {
-    return this.isLine ? this.from : `${this.from} -> ${this.to} #${this.connection}`;
-  }
 }
 
-/** Whether two messages go the same way on one connection, so that the later cannot pass the earlier. */
+/** It never changes. What a fault did to it is told when it departs. */
+export type Event = EventFacts &
+  Pick<Wording, 'text' | 'meaning'> & { readonly number: number; readonly timeMs: number };
+
+/** @param number from 1, in the order in which the events of a system came */
+export function newEvent(number: number, facts: EventFacts, timeMs: number = nowMs()): Event {
+  return Object.freeze(Object.assign(new Wording(facts), facts, { number, timeMs }));
+}
+
+/** Whether it can be held and answers no other: a request, a call, or what a server pushes. */
+export function isUnasked({ kind, request }: Event): boolean {
+  return kind.canBeHeld && request === undefined;
+}
+
+/** Whether it is not complete until a reply has come. */
+export function awaitsReply({ operation, wait }: Event): boolean {
+  return operation !== undefined && wait !== 'optional';
+}
+
+/** `worker -> db #3`, or the writer of a line. */
+export function routeOf({ from, to, actor }: Event): string {
+  return to === undefined ? from : `${from} -> ${to} #${actor.number}`;
+}
+
+/** Whether one actor takes both steps in turn, so that they cannot race. */
+export function isInSeries(a: Event, b: Event): boolean {
+  return a.actor.number === b.actor.number && !a.isAsync && !b.isAsync;
+}
+
+/** Whether they also go the same way, so that the later cannot pass the earlier. */
 export function isSameDirection(a: Event, b: Event): boolean {
-  return a.connection !== undefined && a.connection === b.connection && a.isFromServer === b.isFromServer;
+  return isInSeries(a, b) && !a.isFromServer === !b.isFromServer;
 }
 
 /** The reply to each request that has one. */

@@ -1,7 +1,8 @@
 /** Numbers the events of one system, and tells those who watch it. */
 
-import { nowMs } from '../clock.ts';
-import { Event, type EventFacts } from './event.ts';
+import { type Actor, type Event, type EventFacts, newEvent } from './event.ts';
+import { KINDS } from './kinds.ts';
+import { meaningOfLine } from './meaning.ts';
 import { runSecrets } from './run-secrets.ts';
 
 /** What can be done to a message that is about to be delivered. */
@@ -12,18 +13,21 @@ export interface Gate {
   cut(): void;
 }
 
+/** What a fault did to an event, or to one that it waited behind. */
+export type Fate = 'held' | 'cut';
+
 export interface Watcher {
   onArrival?(event: Event): void;
-  /** Called when it is the next to be delivered. A line of output has no gate. */
+  /** Called when it is the next to be delivered. One that cannot be held has no gate. */
   onTurn?(event: Event, gate: Gate | undefined): void;
   /** Called when it was delivered or cut. */
-  onDeparture?(event: Event): void;
+  onDeparture?(event: Event, fate: Fate | undefined): void;
 }
 
 export class Journal {
   #watchers: readonly Watcher[] = [];
   #count = 0;
-  #connections = 0;
+  #actors = 0;
 
   /** Whether a message may be held or cut. */
   get isGated(): boolean {
@@ -39,14 +43,13 @@ export class Journal {
     };
   }
 
-  /** Its number, from 1. */
-  newConnection(): number {
-    return ++this.#connections;
+  newActor(process: string, thread?: number): Actor {
+    return { process, number: ++this.#actors, thread };
   }
 
   arrive(facts: EventFacts): Event {
     runSecrets().spare(facts.from);
-    const event = new Event(++this.#count, facts);
+    const event = newEvent(++this.#count, facts);
     for (const watcher of this.#watchers) watcher.onArrival?.(event);
     return event;
   }
@@ -55,14 +58,14 @@ export class Journal {
     for (const watcher of this.#watchers) watcher.onTurn?.(event, gate);
   }
 
-  depart(event: Event): void {
-    event.leftMs = nowMs();
-    for (const watcher of this.#watchers) watcher.onDeparture?.(event);
+  depart(event: Event, fate?: Fate): void {
+    for (const watcher of this.#watchers) watcher.onDeparture?.(event, fate);
   }
 
-  /** Adds a line that a process has printed. */
-  print(writer: string, line: string): void {
-    const event = this.arrive({ from: writer, words: line });
+  /** Adds a line that a process has printed. Which of its threads did is unknown. */
+  print(from: string, words: string): void {
+    const actor = { process: from, number: 0 };
+    const event = this.arrive({ kind: KINDS.line, actor, isAsync: true, from, words, decode: meaningOfLine });
     this.turn(event, undefined);
     this.depart(event);
   }

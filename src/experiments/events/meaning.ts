@@ -13,16 +13,22 @@ export interface Meaning {
   /** The part of its text that names it, usually its operation and key. Empty if no part does. */
   readonly head: string;
   /** The same for events that differ only in their keys and ids. */
-  readonly kind: string;
+  readonly form: string;
+  /** Further names by which a fault finds it, as a script has its hash and its comment. */
+  readonly aliases?: readonly string[];
   /** Set if no decoder knows where its operation and key end, so that a shorter start of its head may do as well. */
   readonly isGuessed?: boolean;
   /** Its text without what tells a reader nothing, if it has any such part. */
-  readonly brief?: string;
+  brief?(): string;
 }
 
 /** @param text masked */
 export type Decode = (text: string) => Meaning;
 
+/** A sequence shows this much of an event's words. */
+export const BRIEF_CHARS = 140;
+/** Begins each name of a script, which is sent as its source or as its hash. */
+export const SCRIPT = 'script: ';
 /** The keys of a message are near its start. */
 const READ_CHARS = 400;
 const MIN_KEY_CHARS = 3;
@@ -39,8 +45,8 @@ export function meaningOfWords(text: string): Meaning {
   // Numbers in binary data turn into stray letters.
   const head =
     size === '' ? content.split(' ', HEAD_WORDS).join(' ') : firstRun(content, (word) => NAME.test(word));
-  const kind = withoutDigits(head.split(' ', 1)[0] ?? '');
-  return { access: 'write', keys: valuesIn(content), head, kind, isGuessed: true };
+  const form = withoutDigits(head.split(' ', 1)[0] ?? '');
+  return { access: 'write', keys: valuesIn(content), head, form, isGuessed: true };
 }
 
 /** Whether a message's words begin with its size, as those of bytes that no decoder understands do. */
@@ -52,7 +58,7 @@ export function isOpaque(text: string): boolean {
 export function meaningOfLine(text: string): Meaning {
   const start = text.slice(0, READ_CHARS);
   const head = firstRun(start, (word) => /^\D{1,40}$/.test(word) && /\p{L}/u.test(word));
-  return { access: 'none', keys: valuesIn(start.slice(start.indexOf(' ') + 1)), head, kind: head };
+  return { access: 'none', keys: valuesIn(start.slice(start.indexOf(' ') + 1)), head, form: head };
 }
 
 /** The first few words in a row that pass a test. */
@@ -78,5 +84,5 @@ export function withoutDigits(text: string): string {
 /** For what only keeps a connection going, such as a login or a ping. */
 export function meaningOfChore(text: string): Meaning {
   const [head = ''] = text.split(' ', 1);
-  return { access: 'none', keys: [], head, kind: head };
+  return { access: 'none', keys: [], head, form: head };
 }

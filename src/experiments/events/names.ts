@@ -46,24 +46,30 @@ export function namerFrom(others: readonly Event[]): Namer {
 
 /**
  * Whether a name lacks the operation or the key of a decoded message, and so fits unrelated ones: `FROM "users"` for a long
- * SELECT, or `exec` for any transaction. A script has no lasting first word, and is named by its keys.
+ * SELECT, or `exec` for any transaction.
  */
-export function isVague(name: string, { text, isLine, meaning: { keys, isGuessed } }: Event): boolean {
-  if (isLine || isGuessed || keys.length === 0 || name === '') return false;
+export function isVague(name: string, { text, meaning }: Event): boolean {
+  const { keys } = meaning;
+  if (!isDecoded(meaning) || keys.length === 0 || name === '') return false;
   const [first = '', second] = name.split(' ', 2);
   if (text.startsWith(name)) return second === undefined;
   return /^\p{L}+$/u.test(first) && !keys.includes(first);
 }
 
 /** `exec ... job:` and `exec ... job:7`: the first word, with each start of the first key. */
-function keyedNamesOf({ text, isLine, meaning: { keys, isGuessed } }: Event): string[] {
-  const [[verb = ''], [key]] = [text.slice(0, MAX_NAME_CHARS).split(' ', 1), keys];
-  if (isLine || isGuessed || key === undefined) return [];
+function keyedNamesOf({ text, meaning }: Event): string[] {
+  const [[verb = ''], [key]] = [text.slice(0, MAX_NAME_CHARS).split(' ', 1), meaning.keys];
+  if (!isDecoded(meaning) || key === undefined) return [];
   const parts = key.slice(0, MAX_NAME_CHARS).split(KEY_SEPARATOR);
   return parts
     .map((_, i) => parts.slice(0, i + 1).join(''))
     .filter((start) => /\p{L}/u.test(start) && !OPAQUE.test(start) && isKeyNamed(key, start))
     .map((start) => verb + BEFORE_KEY + start);
+}
+
+/** Whether a decoder has found its operation, and the data that it is about. */
+function isDecoded({ access, isGuessed }: Event['meaning']): boolean {
+  return access !== 'none' && !isGuessed;
 }
 
 /** The line of the project's own code that caused an event. That of a library changes with its version. */
@@ -72,12 +78,12 @@ export function ownLineOf({ site, isInLibrary }: Event): string | undefined {
 }
 
 /** The first word, and then `PUT /`, `PUT /tasks/` and `PUT /tasks/7`: the starts of its head up to each separator. */
-function startsOf({ meaning: { head, isGuessed }, text, isLine }: Event): string[] {
-  const parts = head.slice(0, MAX_NAME_CHARS).split(/(?<=[ /:?=".])/);
+function startsOf({ meaning, text }: Event): string[] {
+  const parts = meaning.head.slice(0, MAX_NAME_CHARS).split(/(?<=[ /:?=".])/);
   const opaque = parts.findIndex((part) => OPAQUE.test(part));
   const starts = parts
     .slice(0, opaque < 0 ? undefined : opaque)
     .map((_, i) => parts.slice(0, i + 1).join(''));
-  const first = isLine || isGuessed ? [] : text.slice(0, MAX_NAME_CHARS).split(' ', 1);
+  const first = isDecoded(meaning) ? text.slice(0, MAX_NAME_CHARS).split(' ', 1) : [];
   return [...first, ...starts].filter((start) => /\p{L}/u.test(start) && !OPAQUE.test(start));
 }

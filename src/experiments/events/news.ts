@@ -19,10 +19,11 @@ export class News {
   add(event: Event): boolean {
     const { request = event } = event;
     const { access } = request.meaning;
-    if (access === 'none' && !event.isLine) return false;
+    const { news } = event.kind;
+    if (news === 'never' || (news === 'data' && access === 'none')) return false;
     const words = `${request.from} ${request.text.slice(0, READ_CHARS)} ${event === request || event.text.slice(0, READ_CHARS)}`;
     // A time makes no news, and in a line of output no number does.
-    const said = words.replace(event.isLine ? /\d+/g : /\d{10,}/g, '');
+    const said = words.replace(news === 'words' ? /\d+/g : /\d{10,}/g, '');
     const last = this.#seen.get(said);
     if (this.#seen.size < MAX_REMEMBERED) this.#seen.set(said, this.#period);
     return last === undefined || (access === 'write' && last !== this.#period);

@@ -4,8 +4,9 @@ import { maskSecrets } from '#common/safety/mask-secrets';
 import { quoteLine } from '#common/safety/quote-line';
 import { keepStart } from '#common/shorten';
 import type { MessageRecord, RecordingManifest } from '#formats/files/recording-manifest';
-import { type Event, repliesIn } from './event.ts';
-import type { EventList } from './event-list.ts';
+import { type Event, isUnasked, repliesIn, routeOf } from './event.ts';
+import { type EventList, lacksSteps } from './event-list.ts';
+import { KINDS } from './kinds.ts';
 
 /** Of a longer message, a manifest has only the start. */
 export const RECORDED_CHARS = 1_000;
@@ -13,8 +14,8 @@ const MAX_KEYS = 20;
 const MAX_LISTED_CHARS = 100_000;
 
 /** `worker -> db #3: HSET job:7`, or `worker: a line of output`. */
-export function quoteEvent({ route, text }: Event): string {
-  return quoteLine(`${route}: ${text}`);
+export function quoteEvent(event: Event): string {
+  return quoteLine(`${routeOf(event)}: ${event.text}`);
 }
 
 export function messageRecordOf({ from, to, text, meaning, site }: Event): MessageRecord {
@@ -33,9 +34,7 @@ export function messageRecordOf({ from, to, text, meaning, site }: Event): Messa
 /** Each different message that is no reply, as far as there is room. Those between replicas come last. */
 export function listMessages(list: EventList): Pick<RecordingManifest, 'messages' | 'more_messages'> {
   const different = Map.groupBy(
-    list.events
-      .filter(({ isUnasked }) => isUnasked)
-      .sort((a, b) => Number(a.isBetweenReplicas) - Number(b.isBetweenReplicas)),
+    list.events.filter(isUnasked).sort((a, b) => Number(!b.isBetweenReplicas) - Number(!a.isBetweenReplicas)),
     ({ from, to, site, words }) => `${from} ${to} ${site} ${words.slice(0, RECORDED_CHARS)}`,
   );
   const messages: MessageRecord[] = [];
@@ -52,10 +51,12 @@ export function listMessages(list: EventList): Pick<RecordingManifest, 'messages
     if (room < 0) break;
     messages.push(record);
   }
-  return { messages, ...((room < 0 || list.hasMoreMessages) && { more_messages: true }) };
+  return { messages, ...((room < 0 || lacksSteps(list)) && { more_messages: true }) };
 }
 
 /** SQLite has one code for a statement that is wrong. Its others, such as `SQLITE_BUSY`, are about the data. */
 function isError(reply: Event | undefined): boolean {
-  return reply?.outcome === 'failed' || (reply?.isLocal === true && reply.words.endsWith('SQLITE_ERROR'));
+  return (
+    reply?.outcome === 'failed' || (reply?.kind === KINDS.statement && reply.words.endsWith('SQLITE_ERROR'))
+  );
 }

@@ -3,13 +3,17 @@
 import { distinct } from '#common/collections';
 import { placeIn } from './keys.ts';
 import type { Decode, Meaning } from './meaning.ts';
+import { shortStatement } from './short-statement.ts';
 
 const READ_CHARS = 4_000;
 const MAX_HEAD_CHARS = 100;
 const MAX_REMEMBERED = 50;
 /** The name of a table, with or without its schema and quotes. `FOR UPDATE` and `DO UPDATE` are followed by none. */
 const TABLE =
-  /\b(?:FROM|INTO|JOIN|COPY|TRUNCATE(?: TABLE)?|TABLE(?: IF(?: NOT)? EXISTS)?|(?<!FOR |DO |KEY )UPDATE) (?:ONLY )?(?:["`]?([\w-]{1,64})["`]?\.)?["`]?([a-z_]\w{0,63})["`]?/gi;
+  /\b(?:(?<!DISTINCT )FROM|INTO|JOIN|USING(?= \S{1,130} (?:\w{1,64} ){0,2}WHERE)|COPY|TRUNCATE(?: TABLE)?|TABLE(?: IF(?: NOT)? EXISTS)?|(?<!FOR |DO |KEY )UPDATE(?: OR \w{4,8}| LOW_PRIORITY| IGNORE){0,2}) (?:ONLY )?(?:["`]?([\w-]{1,64})["`]?\.)?["`]?([a-z_]\w{0,63})["`]?/gi;
+/** After a table and its alias, the next one of a list. A function and `LATERAL` are none. */
+const NEXT_TABLE =
+  /(?: (?:AS )?["`]?\w{1,64}["`]?)? ?, ?(?:["`]?([\w-]{1,64})["`]?\.)?["`]?(?!LATERAL\b)([a-z_]\w{0,63})(?![\w(.])["`]?/iy;
 const CHANNEL = /^(?:LISTEN|NOTIFY) "?(\w{1,64})/i;
 const WRITING = /\b(?:INSERT INTO|DELETE FROM|MERGE INTO)\b|(?<!FOR |KEY )\bUPDATE /i;
 const READS = new Set(['SELECT', 'WITH', 'VALUES', 'TABLE', 'FETCH', 'EXPLAIN', 'LISTEN']);
@@ -49,7 +53,7 @@ function placesOf(statements: readonly Executed[]): string[] | undefined {
   const places = new Set<string>();
   for (const { code, databaseOf } of statements) {
     const channels = (CHANNEL.exec(code)?.slice(1) ?? []).map((name) => ['', undefined, name]);
-    for (const [, qualifier, name = ''] of [...code.matchAll(TABLE), ...channels]) {
+    for (const [, qualifier, name = ''] of [...matchTables(code), ...channels]) {
       const database = databaseOf(qualifier);
       if (database === undefined) return undefined;
       places.add(placeIn(database, name.toLowerCase()));
@@ -68,10 +72,19 @@ function meaningOf(operation: string, code: string, text: string): Meaning {
   const head = heads.find((start) => start.length <= MAX_HEAD_CHARS && text.includes(start)) ?? verb;
   const access = READS.has(operation) && !WRITING.test(code) ? 'read' : 'write';
   const isChore = keys.length === 0 && (CHORES.has(operation) || code.toUpperCase().startsWith('SELECT 1'));
-  return { access: isChore ? 'none' : access, keys, head, kind: [operation, ...keys].join(' ') };
+  const form = [operation, ...keys].join(' ');
+  return { access: isChore ? 'none' : access, keys, head, form, brief: () => shortStatement(text) };
 }
 
 /** The names of the tables in the code of a statement, in lower case. */
 export function tablesIn(text: string): string[] {
-  return Array.from(text.matchAll(TABLE), ([, , name = '']) => name.toLowerCase());
+  return Array.from(matchTables(text), ([, , name = '']) => name.toLowerCase());
+}
+
+function* matchTables(code: string): Generator<RegExpExecArray> {
+  for (const first of code.matchAll(TABLE))
+    for (let match: RegExpExecArray | null = first; match; match = NEXT_TABLE.exec(code)) {
+      yield match;
+      NEXT_TABLE.lastIndex = match.index + match[0].length;
+    }
 }

@@ -1,7 +1,12 @@
 /** What the file of each action says: its settings, its effect, its words, and where a search tries it. */
 
-import type { Fault } from '#common/fault';
+import * as z from 'zod';
 import type { Gate } from '../events/journal.ts';
+import type { Partition } from '../taps/partitions.ts';
+
+/** The settings that several actions have. One with `ms` lasts for a time. */
+export const ms = z.number().min(1).max(3_600_000).describe('Duration').optional();
+export const target = z.string({ error: 'must be one name' }).optional();
 
 /** A process that a fault may hit. */
 export interface Target {
@@ -28,7 +33,7 @@ export interface ServiceTarget extends Target {
 
 /** An event of a plain run, as far as it decides which faults make sense there. */
 export interface Place {
-  readonly isMessage: boolean;
+  readonly canBeHeld: boolean;
   readonly hasReply: boolean;
   /** Whether its sender, and the process that opened its connection, are services that the system starts. */
   readonly isFromService: boolean;
@@ -43,13 +48,11 @@ export interface Place {
   readonly leader: string | undefined;
 }
 
-export type Variant = Pick<Fault, 'reply' | 'target'>;
+export type Variant = { readonly reply?: boolean; readonly target?: string };
 
-export const OPTIONAL_KEYS = ['ms', 'until', 'target', 'others', 'direction', 'reset'] as const;
-
-interface Settings {
-  /** The keys that it takes, beside those that choose its event. One with `ms` lasts for a time. */
-  readonly keys: readonly (typeof OPTIONAL_KEYS)[number][];
+interface Traits {
+  /** The keys that it takes, beside those that choose its event. The schema of a fault, the help and "Gone" follow them. */
+  readonly settings: z.ZodRawShape;
   /** Whether it can harm data, and so runs only on request. The others do what a slow network or machine may. */
   readonly isHarmful: boolean;
   /** Whether it works only through a tap. Otherwise it needs a process to send signals to. */
@@ -69,17 +72,24 @@ interface Settings {
 }
 
 /** The effect begins before `apply` returns, and so before the message is delivered. `over` tells when a delay ends. */
-export type ActionKind = Settings &
+export type ActionSpec = Traits &
   (
     | { readonly hits: 'message'; apply(gate: Gate, over: Promise<void>): Promise<void> }
     | { readonly hits: 'process'; apply(target: Target, over: Promise<void>): Promise<void> }
     | { readonly hits: 'service'; apply(target: ServiceTarget, over: Promise<void>): Promise<void> }
-    | { readonly hits: 'links'; apply(begin: () => Disposable, over: Promise<void>): Promise<void> }
+    | {
+        readonly hits: 'links';
+        apply(
+          cut: (how: Pick<Partition, 'direction' | 'reset'>) => Disposable,
+          over: Promise<void>,
+          settings: object,
+        ): Promise<void>;
+      }
   );
 
 /** A message, and its reply if it has one. */
-export function messageAndReply({ isMessage, hasReply }: Place): Variant[] {
-  return isMessage ? [{}, ...(hasReply ? [{ reply: true }] : [])] : [];
+export function messageAndReply({ canBeHeld, hasReply }: Place): Variant[] {
+  return canBeHeld ? [{}, ...(hasReply ? [{ reply: true }] : [])] : [];
 }
 
 /** The sender or writer, if it is a service, and else the leader of a cluster. The command's own processes are never hit. */

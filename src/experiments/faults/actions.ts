@@ -1,8 +1,8 @@
 /** The table of actions, and the schemas of the faults that they accept. */
 
-import type * as z from 'zod';
-import { type Action, type Fault, faultSchema, untilOf } from '#common/fault';
-import { type ActionKind, OPTIONAL_KEYS } from './action.ts';
+import * as z from 'zod';
+import { ACTION_NAMES, type Action, type Trigger, triggerSchema, untilOf } from '#common/fault';
+import type { ActionSpec } from './action.ts';
 import { cut } from './cut.ts';
 import { hold } from './hold.ts';
 import { isolate } from './isolate.ts';
@@ -10,17 +10,42 @@ import { kill } from './kill.ts';
 import { partition } from './partition.ts';
 import { pause } from './pause.ts';
 
-export const KINDS: Readonly<Record<Action, ActionKind>> = { hold, cut, pause, isolate, kill, partition };
+const TABLE = { hold, cut, pause, isolate, kill, partition };
+export const ACTIONS: Readonly<Record<Action, ActionSpec>> = TABLE;
+
+type Shape = (typeof TABLE)[Action]['settings'];
+type Setting = Shape extends infer One ? (One extends unknown ? keyof One : never) : never;
+/** A fault as its user writes it, in a system file or after `--fault`. */
+export type Fault = Trigger & {
+  [Key in Setting]?: z.output<Extract<Shape, Record<Key, unknown>>[Key]> | undefined;
+};
+
+/** Of two actions with the same setting, the later has the wider schema. */
+const SETTINGS: z.ZodRawShape = Object.assign({}, ...ACTION_NAMES.map((action) => ACTIONS[action].settings));
+export const faultSchema = triggerSchema.extend(
+  z.object(SETTINGS).partial().shape,
+) as z.ZodType as z.ZodType<Fault> & {
+  shape: object;
+};
 
 /** How long a fault waits for its `until` by default. It is below the time-out of common test runners. */
 export const UNTIL_MS = 2_000;
 
 export function hitsProcess(action: Action): boolean {
-  return KINDS[action].hits !== 'message';
+  return ACTIONS[action].hits !== 'message';
+}
+
+export function isPartition(action: Action): boolean {
+  return ACTIONS[action].hits === 'links';
+}
+
+/** Whether a fault of this action can wait for another event, as a hold can. */
+export function isOrdering(action: Action): boolean {
+  return 'until' in ACTIONS[action].settings;
 }
 
 export function isDelay(action: Action): boolean {
-  return KINDS[action].keys.includes('ms');
+  return 'ms' in ACTIONS[action].settings;
 }
 
 /** How long a fault lasts at most. Undefined if it takes no time, or lasts until it is released. */
@@ -34,35 +59,23 @@ function refuse(context: z.RefinementCtx, key: string, message: string): void {
 
 /** A fault that a test injects. It needs no duration, since the test can release it. */
 export const releasableFaultSchema = faultSchema.superRefine((fault, context) => {
-  const { action } = fault;
-  const problems: Record<string, string> = {
-    ms: `${action} has no duration`,
-    until: `${action} cannot wait for a message`,
-    target: `${action} acts on a message; choose it with "from" and "to"`,
-  };
-  const { keys, hits } = KINDS[action];
   const until = untilOf(fault);
   if (fault.on === undefined && fault.at === undefined)
     refuse(context, 'on', 'is missing: give the words of a message, or its source line as "at"');
   if (until && until.on === undefined && until.at === undefined)
     refuse(context, 'until', 'needs "on" or "at"');
-  for (const key of OPTIONAL_KEYS)
-    if (fault[key] !== undefined && !keys.includes(key))
-      refuse(context, key, problems[key] ?? 'is only for a partition');
-  if (hits === 'links' && fault.target === undefined)
-    refuse(
-      context,
-      'target',
-      'is missing: a partition needs the service that is cut off, such as db2 or db.leader',
-    );
-  if (hits !== 'links' && keys.includes('target') && Array.isArray(fault.target))
-    refuse(context, 'target', `must be one name for ${action}`);
+  for (const key of Object.keys(SETTINGS) as Setting[]) {
+    const owners = ACTION_NAMES.filter((action) => key in ACTIONS[action].settings).join(', ');
+    const absent = z.undefined(`is not for ${fault.action}, only for ${owners}`);
+    const { error } = z.safeParse(ACTIONS[fault.action].settings[key] ?? absent, fault[key]);
+    for (const { message } of error?.issues ?? []) refuse(context, key, message);
+  }
 });
 
 /** A fault that ends by itself. */
 export const timedFaultSchema = releasableFaultSchema.superRefine((fault, context) => {
   const { action } = fault;
-  const otherwise = KINDS[action].keys.includes('until') ? ', or "until"' : '';
+  const otherwise = isOrdering(action) ? ', or "until"' : '';
   if (isDelay(action) && durationOf(fault) === undefined)
     refuse(context, 'ms', `is missing: ${action} needs a duration${otherwise}`);
 });

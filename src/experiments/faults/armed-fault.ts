@@ -1,6 +1,6 @@
 /** One fault in one run: it waits for its event, acts, and ends. */
 
-import { untilOf } from '#common/fault';
+import { type Action, untilOf } from '#common/fault';
 import { iso } from '#common/iso';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { type FaultRecord, settingsOf } from '#formats/files/recording-manifest';
@@ -10,7 +10,7 @@ import type { Gate, Journal } from '../events/journal.ts';
 import { messageRecordOf, quoteEvent } from '../events/records.ts';
 import type { Partition } from '../taps/partitions.ts';
 import type { ServiceTarget, Target } from './action.ts';
-import { durationOf, KINDS } from './actions.ts';
+import { ACTIONS, durationOf } from './actions.ts';
 import type { Firing, PlannedFault } from './firing.ts';
 import type { Leader, Leaders } from './leaders.ts';
 import { type Compile, canMatch, testOf } from './matcher.ts';
@@ -35,13 +35,8 @@ export type TakeTurn = (end: (hasGivenWay: boolean) => void) => Disposable | und
 
 type Victims = Pick<Firing, 'hit' | 'apart' | 'leaders'>;
 
-interface Effect extends Victims {
-  readonly event: Event;
-  readonly startMs: number;
-  endMs?: number;
-  until?: Event;
-  hasGivenWay?: boolean;
-}
+/** The event that each action on a message has claimed. A message cannot be both held and cut. */
+const claims = new WeakMap<Event, Action>();
 
 export class ArmedFault {
   readonly fault: PlannedFault;
@@ -50,7 +45,7 @@ export class ArmedFault {
   readonly #host: FaultHost;
   readonly #takeTurn: TakeTurn | undefined;
   readonly #tests: Readonly<Record<'on' | 'until', (event: Event) => boolean>>;
-  readonly #firing = Promise.withResolvers<Event>();
+  readonly #begun = Promise.withResolvers<Event>();
   readonly #over = Promise.withResolvers<void>();
   readonly #watching: Disposable;
   #matches = 0;
@@ -58,14 +53,17 @@ export class ArmedFault {
   #request: Event | undefined;
   #unreachable: string | undefined;
   #missed: FaultRecord['missed'];
-  #effect: Effect | undefined;
+  #firing: Firing | undefined;
+  /** The event at which it fired, and the one that ended it. */
+  #event: Event | undefined;
+  #awaited: Event | undefined;
   #ended: Promise<void> | undefined;
 
   /** Begins to count matches at once. */
   constructor(fault: PlannedFault, host: FaultHost, compile: Compile, takeTurn?: TakeTurn) {
     this.#takeTurn = takeTurn;
     this.fault = fault;
-    this.fired = this.#firing.promise;
+    this.fired = this.#begun.promise;
     this.#host = host;
     this.#tests = {
       on: testOf(fault, compile, fault.moved?.at),
@@ -75,16 +73,7 @@ export class ArmedFault {
   }
 
   get firing(): Firing | undefined {
-    if (this.#effect === undefined) return undefined;
-    const { event, endMs, until, hasGivenWay = false } = this.#effect;
-    return {
-      ...this.#effect,
-      hasGivenWay,
-      fault: this.fault,
-      event: event.number,
-      endMs,
-      until: until?.number,
-    };
+    return this.#firing;
   }
 
   /** Like `end`, at the word of a test. */
@@ -103,7 +92,8 @@ export class ArmedFault {
   /** @param events those of the run, once it is over. They show what a fault that did not fire may have meant. */
   record(events?: readonly Event[]): FaultRecord {
     const given = maskFault(this.fault);
-    if (this.#effect === undefined)
+    const [firing, event, until] = [this.#firing, this.#event, this.#awaited];
+    if (firing === undefined || event === undefined)
       return {
         ...given,
         fired: false,
@@ -114,8 +104,7 @@ export class ArmedFault {
           nearest: nearestTo(settingsOf({ ...given, fired: false }), events),
         }),
       };
-    const { event, hit, apart, leaders, startMs, endMs, until } = this.#effect;
-    const { firing } = this;
+    const { hit, apart, leaders, startMs, endMs } = firing;
     return {
       ...given,
       fired: true,
@@ -127,7 +116,7 @@ export class ArmedFault {
       ...(leaders && { leaders }),
       message: messageRecordOf(this.#request ?? event),
       ...(until && { until_message: messageRecordOf(until) }),
-      ...(events && firing && recordOfRivals(firing, events)),
+      ...(events && recordOfRivals(firing, events)),
     };
   }
 
@@ -147,52 +136,49 @@ export class ArmedFault {
   }
 
   #serviceOf(target: string): ServiceTarget | undefined {
-    const { needsTap } = KINDS[this.fault.action];
+    const { needsTap } = ACTIONS[this.fault.action];
     return this.#host.services.find(
       ({ name, origin }) => name === target && (origin === 'service' || needsTap),
     );
   }
 
   #targetOf(target: string): Target | undefined {
-    const children = KINDS[this.fault.action].hits === 'process' ? this.#host.children : [];
+    const children = ACTIONS[this.fault.action].hits === 'process' ? this.#host.children : [];
     return this.#serviceOf(target) ?? children.find(({ name }) => name === target);
   }
 
   #fire(event: Event, gate: Gate | undefined, sender: string): void {
-    const { action, direction, reset } = this.fault;
-    const [kind, over] = [KINDS[action], this.#over.promise];
+    const { action } = this.fault;
+    const [spec, over] = [ACTIONS[action], this.#over.promise];
     const { target: inside, others, leaders } = this.#sidesAt(event);
     const [name = sender] = inside;
     const hit = <Hit extends Target>(
       target: Hit | undefined,
       apply: (target: Hit) => Promise<void>,
     ): void => {
-      if (target && (kind.needsTap || target.isReachable()))
+      if (target && (spec.needsTap || target.isReachable()))
         this.#begin(event, { hit: [target.name], leaders }, () => apply(target));
       else this.#unreachable = target?.name;
     };
     this.#watching[Symbol.dispose]();
-    if (event.isUnsafe && !kind.isHarmful) this.#missed = 'unsafe';
-    else if (kind.hits === 'links') {
+    if (event.isUnsafe && !spec.isHarmful) this.#missed = 'unsafe';
+    else if (spec.hits === 'links') {
       const outside =
         others ??
         this.#host.services.flatMap((one) =>
           inside.includes(one.name) || one.hasFinished() ? [] : one.name,
         );
-      const partition = { inside, outside, hasUnknown: others === undefined, direction, reset };
+      const sides = { inside, outside, hasUnknown: others === undefined };
       if (inside.length === 0 || outside.length === 0) this.#missed = 'one side';
       else
         this.#begin(event, { hit: inside, apart: outside, leaders }, () =>
-          kind.apply(() => this.#host.partition(partition), over),
+          spec.apply((how) => this.#host.partition({ ...sides, ...how }), over, this.fault),
         );
-    } else if (kind.hits === 'service') hit(this.#serviceOf(name), (service) => kind.apply(service, over));
-    else if (kind.hits === 'process') hit(this.#targetOf(name), (target) => kind.apply(target, over));
-    else {
-      // A message cannot be both held and cut.
-      event.action ??= action;
-      if (event.action !== action) this.#missed = 'taken';
-      else if (gate) this.#begin(event, { hit: [event.from, event.to ?? ''] }, () => kind.apply(gate, over));
-    }
+    } else if (spec.hits === 'service') hit(this.#serviceOf(name), (service) => spec.apply(service, over));
+    else if (spec.hits === 'process') hit(this.#targetOf(name), (target) => spec.apply(target, over));
+    else if (claims.getOrInsert(event, action) !== action) this.#missed = 'taken';
+    else if (gate)
+      this.#begin(event, { hit: [event.from, event.to ?? event.from] }, () => spec.apply(gate, over));
   }
 
   /** A follower that does not get the message is preferred, so that the request can still succeed. */
@@ -211,25 +197,30 @@ export class ArmedFault {
   }
 
   #begin(event: Event, victims: Victims, apply: () => Promise<void>): void {
-    const effect: Effect = { event, ...victims, startMs: nowMs() };
     const turn = this.#takeTurn?.((hasGivenWay) => {
-      effect.hasGivenWay ??= hasGivenWay;
+      this.#update({ hasGivenWay: this.#firing?.hasGivenWay ?? hasGivenWay });
       this.#over.resolve();
     });
     if (this.#takeTurn && turn === undefined) {
       this.#missed = 'overlapped';
       return;
     }
-    this.#effect = effect;
-    this.#ended = this.#last(effect, apply, turn);
-    this.#firing.resolve(event);
+    this.#event = event;
+    this.#firing = { fault: this.fault, event: event.number, ...victims, startMs: nowMs() };
+    this.#ended = this.#last(event, apply, turn);
+    this.#begun.resolve(event);
   }
 
-  async #last(effect: Effect, apply: () => Promise<void>, turn: Disposable | undefined): Promise<void> {
+  #update(changes: Partial<Firing>): void {
+    this.#firing &&= { ...this.#firing, ...changes };
+  }
+
+  async #last(held: Event, apply: () => Promise<void>, turn: Disposable | undefined): Promise<void> {
     using _turn = turn;
     const [ms, selector] = [durationOf(this.fault), untilOf(this.fault)];
     const onCompleted = (event: Event): void => {
-      effect.until ??= event;
+      this.#awaited ??= event;
+      this.#update({ until: this.#awaited.number });
       if (this.fault.whole) return;
       // The next hold may be due before this one's message has gone on.
       turn?.[Symbol.dispose]();
@@ -238,9 +229,9 @@ export class ArmedFault {
     using _timer = ms === undefined ? undefined : setTimeout(this.#over.resolve, ms);
     using _waiting =
       selector &&
-      this.#host.journal.watch(watchUntil(effect.event, this.#tests.until, selector.nth ?? 1, onCompleted));
+      this.#host.journal.watch(watchUntil(held, this.#tests.until, selector.nth ?? 1, onCompleted));
     await apply();
-    effect.endMs = nowMs();
+    this.#update({ endMs: nowMs() });
   }
 }
 

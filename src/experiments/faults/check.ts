@@ -1,15 +1,23 @@
-/** Whether a fault can fire in a system. */
+/** Reads a fault, and checks that it can fire in a system. */
 
+import type * as z from 'zod';
+import { keysOf, parseSettings } from '#catalog/patterns/parse-settings';
 import { distinct } from '#common/collections';
-import { type Action, describeSelector, type Fault, untilOf } from '#common/fault';
+import { type Action, describeSelector, untilOf } from '#common/fault';
 import { UserError } from '#common/user-error';
-import { KINDS } from './actions.ts';
+import { ACTIONS, type Fault, faultSchema } from './actions.ts';
 import type { Compile } from './matcher.ts';
 import { type Groups, hasRole, namesIn, ROLES, resolveSides } from './targets.ts';
 
+/** @param text YAML or JSON @param name the option that gave it @throws UserError that names the key that is wrong */
+export function parseFault(text: string, name: string, schema: z.ZodType<Fault> = faultSchema): Fault {
+  const advice = `A fault is like '{action: hold, ms: 250, on: "PUT /tasks"}', with the keys ${keysOf(faultSchema)}.`;
+  return parseSettings(schema, name, text, advice);
+}
+
 /** Whether this machine can do an action. */
 export function isPossible(action: Action): boolean {
-  return KINDS[action].obstacle?.() === undefined;
+  return ACTIONS[action].obstacle?.() === undefined;
 }
 
 interface CheckedSystem {
@@ -25,18 +33,18 @@ export function checkFault(
   compile: Compile,
 ): void {
   const { action, on, target, others } = fault;
-  const kind = KINDS[action];
+  const spec = ACTIONS[action];
   const refuse = (problem: string): UserError =>
     new UserError(`the ${action} ${describeSelector(fault)}: ${problem}`);
-  const obstacle = kind.obstacle?.();
+  const obstacle = spec.obstacle?.();
   if (obstacle !== undefined) throw refuse(`${obstacle}.`);
   compile(on);
   compile(untilOf(fault)?.on, 'until');
   if (!instrument && (fault.at ?? untilOf(fault)?.at) !== undefined)
     throw refuse('only the preloads know source lines. Pass --instrument, or leave out "at".');
-  const needsTap = kind.needsTap || fault.reply || fault.to !== undefined;
+  const needsTap = spec.needsTap || fault.reply || fault.to !== undefined;
   // Preloads see messages too, but cannot keep all of them from a service.
-  const isSeen = instrument === true && (kind.hits === 'message' || !kind.needsTap);
+  const isSeen = instrument === true && (spec.hits === 'message' || !spec.needsTap);
   if (needsTap && !isSeen && groups.size === 0 && services.every(({ tap }) => tap === undefined))
     throw refuse(
       'it needs messages, but no service has a "tap". Add one, pass --tap NAME=PORT, or for Node.js and Python pass --instrument.',
@@ -47,12 +55,12 @@ export function checkFault(
       const group = name.replace(/\d{1,3}$|\.(?:leader|follower)$/, '');
       if (groups.has(group)) throw refuse(`"${key}" must be one replica: ${groups.get(group)?.join(', ')}.`);
     }
-  if (kind.hits === 'message' || (kind.hits === 'process' && instrument && !hasRole(fault))) return;
+  if (spec.hits === 'message' || (spec.hits === 'process' && instrument && !hasRole(fault))) return;
   const started = services
-    .filter(({ command }) => command !== undefined || kind.needsTap)
+    .filter(({ command }) => command !== undefined || spec.needsTap)
     .map(({ name }) => name);
   const ofGroups = [...groups].flatMap(([group, replicas]) => [
-    ...(kind.hits === 'links' ? [group] : []),
+    ...(spec.hits === 'links' ? [group] : []),
     ...ROLES.slice(0, replicas.length).map((role) => `${group}.${role}`),
   ]);
   const names = distinct(started, ofGroups);
@@ -61,7 +69,7 @@ export function checkFault(
       throw refuse(
         `"${key}" must be a service that is started here${names.length > 0 ? `: ${names.join(', ')}` : ', and there is none'}.`,
       );
-  if (kind.hits !== 'links') return;
+  if (spec.hits !== 'links') return;
   // Whoever leads, a side must be left.
   const hasTwoSides = Array.from({
     length: Math.max(1, ...groups.values().map(({ length }) => length)),

@@ -1,9 +1,9 @@
-import { type ActionKind, messageAndReply } from './action.ts';
+import { type ActionSpec, messageAndReply } from './action.ts';
 
 /** Closes a connection instead of delivering its next message. An operation that a preload reports fails with an I/O error. */
-export const cut: ActionKind = {
+export const cut = {
   hits: 'message',
-  keys: [],
+  settings: {},
   isHarmful: true,
   needsTap: true,
   words: { done: 'cut' },
@@ -14,4 +14,4 @@ export const cut: ActionKind = {
     variantsAt: (place) => (place.isOpenedByService || place.isNamed ? messageAndReply(place) : []),
   },
   apply: async (gate) => gate.cut(),
-};
+} satisfies ActionSpec;

@@ -3,7 +3,7 @@
 import { tally } from '#common/collections';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import { conflict, sharesKey } from '../events/conflicts.ts';
-import { type Event, isSameDirection, repliesIn } from '../events/event.ts';
+import { awaitsReply, type Event, isSameDirection, repliesIn } from '../events/event.ts';
 import { durationOf, hitsProcess, isDelay } from './actions.ts';
 import type { Firing } from './firing.ts';
 
@@ -49,7 +49,7 @@ export function effectOf(firing: Firing, events: readonly Event[]): Effect | und
   const replies = repliesIn(events);
   const isQueued = (other: Event): boolean => isSameDirection(event, other);
   const isDone = (other: Event): boolean =>
-    !other.awaitsReply || isQueued(other) || (replies.get(other)?.timeMs ?? Infinity) <= endMs;
+    !awaitsReply(other) || isQueued(other) || (replies.get(other)?.timeMs ?? Infinity) <= endMs;
   const passed = during.filter((other) => other.meaning.access !== 'none' && isDone(other));
   const waiter = isOfProcess ? hit[0] : (event.request ?? event).from;
   const isDelayed = (other: Event): boolean => isOfProcess || other.timeMs > endMs;

@@ -1,5 +1,5 @@
-import type { Fault } from '#common/fault';
 import type { FaultRecord } from '#formats/files/recording-manifest';
+import type { Fault } from './actions.ts';
 
 /** A fault with what a search or a repeat adds to it: see `FaultRecord`. */
 export type PlannedFault = Fault & Pick<FaultRecord, 'quiet_ms' | 'whole' | 'moved'>;
@@ -16,9 +16,9 @@ export interface Firing {
   readonly leaders?: FaultRecord['leaders'];
   readonly startMs: number;
   /** Undefined while it lasts. */
-  readonly endMs: number | undefined;
+  readonly endMs?: number | undefined;
   /** The event that ended it, if its `until` came. */
-  readonly until: number | undefined;
+  readonly until?: number | undefined;
   /** Whether it was ended early for a likelier hold. */
-  readonly hasGivenWay: boolean;
+  readonly hasGivenWay?: boolean;
 }

@@ -1,9 +1,16 @@
-import { type ActionKind, messageAndReply } from './action.ts';
+import * as z from 'zod';
+import { selectorSchema, text } from '#common/fault';
+import { type ActionSpec, messageAndReply, ms } from './action.ts';
+
+const until = z
+  .union([text, selectorSchema], { error: 'expected a text, or a mapping of on, at, nth, from and to' })
+  .describe('Ends a hold')
+  .optional();
 
 /** Delays a message and what follows it in its direction, as a slow network may. */
-export const hold: ActionKind = {
+export const hold = {
   hits: 'message',
-  keys: ['ms', 'until'],
+  settings: { ms, until },
   isHarmful: false,
   needsTap: true,
   words: { done: 'held', over: 'arrives' },
@@ -13,4 +20,4 @@ export const hold: ActionKind = {
     await over;
     release();
   },
-};
+} satisfies ActionSpec;

@@ -1,15 +1,15 @@
-import { type ActionKind, sendingService } from './action.ts';
+import { type ActionSpec, ms, sendingService, target } from './action.ts';
 
 /** Holds all tapped traffic of a service, also that with its clients. The service and its timers keep running. */
-export const isolate: ActionKind = {
+export const isolate = {
   hits: 'service',
-  keys: ['ms', 'target'],
+  settings: { ms, target },
   isHarmful: false,
   needsTap: true,
   words: { done: 'isolated', over: 'is connected again' },
   search: { level: 1, perRun: 2, ms: 1_000, variantsAt: sendingService },
-  async apply(target, over) {
-    using _isolation = target.disconnect();
+  async apply(victim, over) {
+    using _isolation = victim.disconnect();
     await over;
   },
-};
+} satisfies ActionSpec;

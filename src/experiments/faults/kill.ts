@@ -1,9 +1,9 @@
-import { type ActionKind, sendingService } from './action.ts';
+import { type ActionSpec, sendingService, target } from './action.ts';
 
 /** Ends a service without warning, and starts it again at once, as a supervisor does. */
-export const kill: ActionKind = {
+export const kill = {
   hits: 'service',
-  keys: ['target'],
+  settings: { target },
   isHarmful: true,
   needsTap: false,
   words: { done: 'killed', over: 'is ready again' },
@@ -12,16 +12,16 @@ export const kill: ActionKind = {
     perRun: 1,
     // A sender dies once its request has had its effect, and a receiver as the request arrives.
     variantsAt(place) {
-      const { isMessage, isFromService, hasReply, receivingService } = place;
-      if (!isMessage) return sendingService(place);
+      const { canBeHeld, isFromService, hasReply, receivingService } = place;
+      if (!canBeHeld) return sendingService(place);
       return [
         ...(isFromService && hasReply ? [{ reply: true }] : []),
         ...(receivingService === undefined ? [] : [{ target: receivingService }]),
       ];
     },
   },
-  async apply(target) {
-    await target.crash();
-    await target.recover();
+  async apply(victim) {
+    await victim.crash();
+    await victim.recover();
   },
-};
+} satisfies ActionSpec;

@@ -4,8 +4,9 @@ import type { Signal } from '#catalog/patterns/names';
 import { catalogMatcher } from '#catalog/signals/catalog-matcher';
 import { distinct, maxBy, soleItem, tally } from '#common/collections';
 import { highestFirst } from '#common/counting';
-import type { Event } from '../events/event.ts';
+import { type Event, isUnasked } from '../events/event.ts';
 import type { Watcher } from '../events/journal.ts';
+import { KINDS } from '../events/kinds.ts';
 import { withoutDigits } from '../events/meaning.ts';
 import type { Groups } from './targets.ts';
 
@@ -38,7 +39,6 @@ export interface Leader {
 export class Leaders implements Watcher {
   readonly groups: Groups;
   readonly #replicas: ReadonlySet<string>;
-  readonly #matcher = catalogMatcher();
   /** For each replica, the line in which it last said that it leads, and the number of the last that says it does not. */
   readonly #claims = new Map<string, Event>();
   readonly #resigned = new Map<string, number>();
@@ -52,7 +52,7 @@ export class Leaders implements Watcher {
   }
 
   onArrival(event: Event): void {
-    if (event.isLine) {
+    if (event.kind === KINDS.line) {
       if (this.#replicas.has(event.from)) this.#read(event);
     } else if (this.#messages.push(event) > 2 * KEPT_MESSAGES)
       this.#messages = this.#messages.slice(-KEPT_MESSAGES);
@@ -62,14 +62,8 @@ export class Leaders implements Watcher {
   leaderOf(group: string, trigger: Event): Leader {
     const members = this.groups.get(group) ?? [];
     const writes = this.#messages
-      .filter(
-        ({ isUnasked, isFromServer, isBetweenReplicas, to = '', number }) =>
-          isUnasked &&
-          !isFromServer &&
-          !isBetweenReplicas &&
-          members.includes(to) &&
-          number <= trigger.number,
-      )
+      .filter((event) => isUnasked(event) && !event.isFromServer && !event.isBetweenReplicas)
+      .filter(({ to = '', number }) => members.includes(to) && number <= trigger.number)
       .filter(({ meaning }) => meaning.access === 'write');
     const last = writes.findLast((write) => write !== trigger);
     const clues: [() => string | undefined, string][] = [
@@ -90,12 +84,9 @@ export class Leaders implements Watcher {
   }
 
   #read(line: Event): void {
-    const raw = line.text.slice(0, READ_CHARS);
-    const matches = this.#matcher.match({ raw, message: raw, rest: undefined });
+    const matches = signalsIn(line);
     const has = (signals: readonly Signal[]): boolean =>
       matches.some(({ signal }) => signals.includes(signal));
-    const told = matches.find(({ signal }) => OF_ROLES.includes(signal));
-    if (told) line.ofRoles = clauseAt(raw, told.start);
     if (has(['role-primary'])) this.#claims.set(line.from, line);
     else if (has(RESIGNATIONS)) this.#resigned.set(line.from, line.number);
     else if (matches.some(({ signal, attrs }) => signal === 'leader-elected' && attrs.peer === undefined))
@@ -151,8 +142,16 @@ export class Leaders implements Watcher {
   }
 }
 
-/** The message of a line without its header or its other fields: what follows the last quote or bracket before a place. */
-function clauseAt(line: string, at: number): string {
+function signalsIn({ text }: Event): ReturnType<ReturnType<typeof catalogMatcher>['match']> {
+  const raw = text.slice(0, READ_CHARS);
+  return catalogMatcher().match({ raw, message: raw, rest: undefined });
+}
+
+/** If a line tells of leaders or of its writer's role, its message without its header or its other fields. */
+export function clauseOfRoles(event: Event): string | undefined {
+  const at = signalsIn(event).find(({ signal }) => OF_ROLES.includes(signal))?.start;
+  if (at === undefined) return undefined;
+  const line = event.text.slice(0, READ_CHARS);
   const start = Math.max(
     ...['"', '] ', ' # ', ' * ', ' - '].map((mark) =>
       line.slice(0, at).includes(mark) ? line.slice(0, at).lastIndexOf(mark) + mark.length : 0,

@@ -1,25 +1,32 @@
 /** The tests of a selector: the words of `on`, the source line of `at`, the sender and the receiver. */
 
 import { posix } from 'node:path';
-import { type Fault, type Selector, splitLine, untilOf } from '#common/fault';
+import { type Selector, splitLine, untilOf } from '#common/fault';
 import { isRegex, loadRegexSearch } from '#formats/logs/text-search';
 import type { Event } from '../events/event.ts';
+import { type Meaning, SCRIPT } from '../events/meaning.ts';
 import { BEFORE_KEY, isKeyNamed } from '../events/names.ts';
-import { hitsProcess } from './actions.ts';
+import { type Fault, hitsProcess } from './actions.ts';
 import { namesIn } from './targets.ts';
 
-/** @param keysOf gives the keys of the message, which are decoded only if they are needed */
-export type Matcher = (text: string, keysOf?: () => readonly string[]) => boolean;
+/** @param meaningOf gives what a decoder knows of the message, which is asked only if the text does not match */
+export type Matcher = (text: string, meaningOf?: () => Partial<Meaning>) => boolean;
 /** Without `on`, all words match. @throws UserError if it is a bad regular expression */
 export type Compile = (on: string | undefined, key?: string) => Matcher;
 
-/** Finds a text, in which case counts. `COMMIT ... stock` also finds a message by its first word and one of its keys. */
+/**
+ * Finds a text, in which case counts. `COMMIT ... stock` also finds a message by its first word and one of its keys, and
+ * a script has names that are not among its words.
+ */
 export const containing: Compile = (on = '') => {
   const [verb = '', name] = on.split(BEFORE_KEY, 2);
-  if (name === undefined) return (text) => text.includes(on);
-  return (text, keysOf) =>
-    text.includes(on) ||
-    (text.split(' ', 1)[0] === verb && keysOf?.().some((key) => isKeyNamed(key, name)) === true);
+  return (text, meaningOf) => {
+    if (text.includes(on)) return true;
+    if (on.startsWith(SCRIPT))
+      return [meaningOf?.().head, ...(meaningOf?.().aliases ?? [])].some((one) => one?.startsWith(on));
+    const isVerb = name !== undefined && text.split(' ', 1)[0] === verb;
+    return isVerb && meaningOf?.().keys?.some((key) => isKeyNamed(key, name)) === true;
+  };
 };
 
 /** @param faults all that will be compiled, if they are known. The engine is loaded only if one may need it. */
@@ -39,22 +46,20 @@ export async function matcherOf(on: string | undefined, key?: string): Promise<M
   return (await loadCompiler([{ on }]))(on, key);
 }
 
-/** Whether an event has the words that a matcher looks for. */
-export function hasWords(event: Event, matches: Matcher): boolean {
-  return matches(event.text, () => event.meaning.keys);
-}
-
 /** Whether two paths name one file. Either may lack folders at its start, as `agent.mjs` does for `src/agent.mjs`. */
 export function isSameFile(a: string, b: string): boolean {
   const [one, other] = [`/${posix.normalize(a)}`, `/${posix.normalize(b)}`];
   return one.endsWith(other) || other.endsWith(one);
 }
 
-/** Whether the project's line or the library's line that caused an event is this one. Without `at`, any is. */
-export function isAt(at: string | undefined, { site, via }: Partial<Pick<Event, 'site' | 'via'>>): boolean {
+/** Whether the project's line or a library's line that caused an event is this one. Without `at`, any is. */
+export function isAt(
+  at: string | undefined,
+  { site, libraries = [] }: Pick<Event, 'site' | 'libraries'>,
+): boolean {
   if (at === undefined) return true;
   const wanted = splitLine(at);
-  return [site, via].some((line) => {
+  return [site, ...libraries].some((line) => {
     const found = line === undefined ? undefined : splitLine(line);
     return found && wanted && found.line === wanted.line && isSameFile(found.file, wanted.file);
   });
@@ -73,7 +78,7 @@ export function testOf(
   return (event) =>
     isBetween(selector, event) &&
     (isAt(selector.at, event) || (moved !== undefined && isAt(moved, event))) &&
-    hasWords(event, matches);
+    matches(event.text, () => event.meaning);
 }
 
 /** Whether an event has the sender and the receiver that a selector asks for. */
@@ -85,7 +90,7 @@ export function isBetween(
 }
 
 /**
- * Whether an event counts for a fault's `nth` if it has the words. A line counts only for a fault that hits a process, and
+ * Whether an event counts for a fault's `nth` if it has the words. One that cannot be held counts only for a fault that hits a process, and
  * what the command's own processes do is no match for one that would hit the sender.
  */
 export function canMatch(
@@ -94,6 +99,6 @@ export function canMatch(
   isTarget: (name: string) => boolean,
 ): boolean {
   const isOfProcess = hitsProcess(fault.action);
-  if (event.isLine && (!isOfProcess || fault.reply)) return false;
+  if (!event.kind.canBeHeld && (!isOfProcess || fault.reply)) return false;
   return (!isOfProcess || namesIn(fault.target ?? event.from).every(isTarget)) && isBetween(fault, event);
 }

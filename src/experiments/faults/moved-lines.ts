@@ -4,8 +4,9 @@
  */
 
 import { distinct, maxBy, soleItem } from '#common/collections';
-import { type Fault, type Selector, splitLine, untilOf } from '#common/fault';
-import type { Event } from '../events/event.ts';
+import { type Selector, splitLine, untilOf } from '#common/fault';
+import { type Event, isUnasked } from '../events/event.ts';
+import type { Fault } from './actions.ts';
 import type { PlannedFault } from './firing.ts';
 import { isAt, isSameFile, loadCompiler, testOf } from './matcher.ts';
 
@@ -47,7 +48,7 @@ export class MovedLines {
       ];
       for (const [key, { at, ...anywhere }] of selectors) {
         if (at === undefined || key in moves) continue;
-        const matches = events.filter(({ isUnasked }) => isUnasked).filter(testOf(anywhere, compile));
+        const matches = events.filter(isUnasked).filter(testOf(anywhere, compile));
         if (matches.some((event) => isAt(at, event))) moves[key] = undefined;
         else if (hasFailed) continue;
         else if (!wasTraced && matches.some(({ isInLibrary }) => isInLibrary)) this.needsTrace = true;
@@ -67,10 +68,12 @@ export class MovedLines {
  */
 function nearestLine(at: string, matches: readonly Event[], hasWords: boolean): string | undefined {
   const { file = '', line = 0 } = splitLine(at) ?? {};
-  const inFile = distinct(matches.flatMap(({ site, via }) => [site ?? '', via ?? ''])).flatMap((site) => {
-    const place = splitLine(site);
-    return place && isSameFile(place.file, file) ? { site, offset: place.line - line } : [];
-  });
+  const inFile = distinct(matches.flatMap(({ site = '', libraries = [] }) => [site, ...libraries])).flatMap(
+    (site) => {
+      const place = splitLine(site);
+      return place && isSameFile(place.file, file) ? { site, offset: place.line - line } : [];
+    },
+  );
   const nearest = maxBy(inFile, ({ offset }) => Number(offset > 0) - 2 * Math.abs(offset));
   return nearest?.site ?? (hasWords ? soleItem(distinct(matches.map(({ site }) => site))) : undefined);
 }

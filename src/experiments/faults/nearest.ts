@@ -2,7 +2,7 @@ import { firstOfEach } from '#common/collections';
 import { type Selector, splitLine } from '#common/fault';
 import { quoteLine } from '#common/safety/quote-line';
 import { keepStart } from '#common/shorten';
-import type { Event } from '../events/event.ts';
+import { type Event, routeOf } from '../events/event.ts';
 import { likeness } from './likeness.ts';
 
 const TEXT_CHARS = 200;
@@ -18,10 +18,10 @@ export function nearestTo({ on, at }: Selector, events: readonly Event[]): strin
     at === undefined || site === undefined ? '' : ` (at ${site})`;
   return firstOfEach(events, (event) => event.words.slice(0, TEXT_CHARS) + placeOf(event))
     .map((event) => {
-      const { route, text, site = '' } = event;
+      const { text, site = '' } = event;
       const start = text.length > TEXT_CHARS ? keepStart(text, TEXT_CHARS) : text;
       return {
-        line: `${route}: ${start}${placeOf(event)}`,
+        line: `${routeOf(event)}: ${start}${placeOf(event)}`,
         score: likenessTo(on === undefined ? site : start),
       };
     })

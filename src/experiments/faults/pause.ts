@@ -1,9 +1,9 @@
-import { type ActionKind, sendingService } from './action.ts';
+import { type ActionSpec, ms, sendingService, target } from './action.ts';
 
 /** Stops a service or a child of the command and continues it, as a long garbage collection does. Its host still accepts connections. */
-export const pause: ActionKind = {
+export const pause = {
   hits: 'process',
-  keys: ['ms', 'target'],
+  settings: { ms, target },
   isHarmful: false,
   needsTap: false,
   obstacle: () =>
@@ -17,9 +17,9 @@ export const pause: ActionKind = {
     ms: 1_000,
     variantsAt: (place) => (place.isFromChild ? [{}] : sendingService(place)),
   },
-  async apply(target, over) {
-    const resume = target.suspend();
+  async apply(victim, over) {
+    const resume = victim.suspend();
     await over;
     resume();
   },
-};
+} satisfies ActionSpec;

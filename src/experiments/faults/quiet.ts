@@ -1,8 +1,8 @@
 /** The holds with which a search looks for an order: one at a time, each until nothing new happens. */
 
-import type { Fault } from '#common/fault';
 import type { Journal } from '../events/journal.ts';
 import { News } from '../events/news.ts';
+import type { Fault } from './actions.ts';
 import type { Firing } from './firing.ts';
 
 /** A hold is repeated for a power of two times this long. */

@@ -3,7 +3,8 @@
 import { firstOfEach } from '#common/collections';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
 import { conflict, sharesKey } from '../events/conflicts.ts';
-import { type Event, repliesIn } from '../events/event.ts';
+import { type Event, isUnasked, repliesIn } from '../events/event.ts';
+import { KINDS } from '../events/kinds.ts';
 import { messageRecordOf } from '../events/records.ts';
 import { isDelay } from './actions.ts';
 import { effectOf } from './effect.ts';
@@ -21,12 +22,10 @@ export function recordOfRivals(
   const replies = repliesIn(events);
   // Two reads of one key do not race.
   const racing = rivals.filter((rival) => conflict(subject, rival) || !overtakers.includes(rival));
-  const waiting = during.filter(
-    (request) =>
-      request.wait === undefined &&
-      request.operation !== 'run' &&
-      (replies.get(request)?.timeMs ?? 0) > endMs,
-  );
+  const waiting = during.filter((request) => {
+    const { wait = request.wait, timeMs = 0 } = replies.get(request) ?? {};
+    return wait === undefined && request.kind !== KINDS.program && timeMs > endMs;
+  });
   return {
     ...(racing.length > 0 && { rivals: listed(racing) }),
     ...(waiting.length > 0 && { waiting: listed(waiting) }),
@@ -37,7 +36,7 @@ export function recordOfRivals(
 function leadUpTo(subject: Event, events: readonly Event[]): Pick<FaultRecord, 'lead_up'> {
   if (subject.meaning.access !== 'write') return {};
   const own = events.filter(
-    ({ number, from, isUnasked }) => isUnasked && from === subject.from && number < subject.number,
+    (event) => isUnasked(event) && event.from === subject.from && event.number < subject.number,
   );
   const at = own.findLastIndex((event) => event.meaning.access === 'read' && sharesKey(subject, event));
   const read = own[at];

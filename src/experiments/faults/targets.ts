@@ -1,6 +1,6 @@
 /** The names by which a fault chooses services: `etcd2`, all of `etcd`, `etcd.leader` and `etcd.follower`. */
 
-import type { Fault } from '#common/fault';
+import type { Fault } from './actions.ts';
 
 /** The replicas of each service that has ports. */
 export type Groups = ReadonlyMap<string, readonly string[]>;

@@ -1,6 +1,6 @@
 /** Waits, from the start of a hold, until an operation has completed. */
 
-import { type Event, isSameDirection } from '../events/event.ts';
+import { awaitsReply, type Event, isSameDirection } from '../events/event.ts';
 import type { Watcher } from '../events/journal.ts';
 
 /**
@@ -24,7 +24,7 @@ export function watchUntil(
       } else if (event.request === awaited) onCompleted(awaited);
     },
     onDeparture(event) {
-      if (event === awaited && !event.awaitsReply) onCompleted(event);
+      if (event === awaited && !awaitsReply(event)) onCompleted(event);
     },
   };
 }

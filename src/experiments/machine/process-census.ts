@@ -1,7 +1,10 @@
 /** Notices the processes that start on Linux, also those that live for only a few milliseconds. */
 
 import { readFileSync, readlinkSync, statSync } from 'node:fs';
-import { attempt } from './attempt.ts';
+import { basename } from 'node:path';
+import { programName, UNNAMED } from '#formats/files/program-name';
+import type { Sighting } from '../events/source.ts';
+import { orUndefined } from './or-undefined.ts';
 
 /** `PF_FORKNOEXEC`: the process is still a copy of its parent. */
 const FORKED = 0x40;
@@ -9,15 +12,6 @@ const FORKED = 0x40;
 const MAX_NEW = 500;
 /** A process is looked at again for this long, since a shell or a launcher may become another program. */
 const YOUNG_MS = 1_000;
-
-export interface Sighting {
-  readonly pid: number;
-  /** The path of its executable. */
-  readonly file: string;
-  readonly argv: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
-  readonly uid: number | undefined;
-}
 
 export class ProcessCensus {
   readonly #onSighting: (sighting: Sighting) => void;
@@ -58,10 +52,10 @@ export class ProcessCensus {
     const stat = statOf(pid);
     if (stat === undefined) this.#members.delete(pid);
     if (stat === undefined || stat.isForked) return;
-    const readFile = (): string | undefined => attempt(() => readlinkSync(`/proc/${pid}/exe`));
+    const readFile = (): string | undefined => orUndefined(() => readlinkSync(`/proc/${pid}/exe`));
     const [file, line] = [readFile(), read(pid, 'cmdline')];
     if (file === undefined || line === '' || known.program === file + line) return;
-    const [environment, uid] = [read(pid, 'environ'), attempt(() => statSync(`/proc/${pid}`).uid)];
+    const [environment, uid] = [read(pid, 'environ'), orUndefined(() => statSync(`/proc/${pid}`).uid)];
     // While it ends, or becomes another program, the files do not belong together.
     if (readFile() !== file || read(pid, 'cmdline') !== line) return;
     this.#members.set(pid, { program: file + line, sinceMs: performance.now() });
@@ -72,8 +66,13 @@ export class ProcessCensus {
   }
 }
 
+export function nameOfSighting(sighting: Sighting | undefined): string {
+  const name = programName(sighting?.argv ?? []);
+  return name === UNNAMED && sighting ? basename(sighting.file) : name;
+}
+
 function lastPid(): number {
-  return Number(attempt(() => readFileSync('/proc/loadavg', 'latin1'))?.split(' ')[4] ?? 0);
+  return Number(orUndefined(() => readFileSync('/proc/loadavg', 'latin1'))?.split(' ')[4] ?? 0);
 }
 
 function statOf(pid: number): { parent: number; isForked: boolean; isThread: boolean } | undefined {
@@ -90,5 +89,5 @@ function statOf(pid: number): { parent: number; isForked: boolean; isThread: boo
 }
 
 function read(pid: number, file: string): string {
-  return attempt(() => readFileSync(`/proc/${pid}/${file}`, 'utf8')) ?? '';
+  return orUndefined(() => readFileSync(`/proc/${pid}/${file}`, 'utf8')) ?? '';
 }

@@ -2,7 +2,7 @@
 
 import { constants, lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { errorCode } from '#common/errors';
-import { attempt } from './attempt.ts';
+import { orUndefined } from './or-undefined.ts';
 
 /** Only Linux tells of one that its parent has not waited for yet. */
 export function hasEnded(pid: number): boolean {
@@ -11,16 +11,16 @@ export function hasEnded(pid: number): boolean {
   } catch (error) {
     return errorCode(error) === 'ESRCH';
   }
-  return attempt(() => readFileSync(`/proc/${pid}/stat`, 'latin1').includes(') Z ')) ?? false;
+  return orUndefined(() => readFileSync(`/proc/${pid}/stat`, 'latin1').includes(') Z ')) ?? false;
 }
 
 /** The real paths of the files that it has open for writing. Undefined without Linux's `/proc`, and for a process that has ended. */
 export function filesWrittenBy(pid: number): Set<string> | undefined {
-  const links = attempt(() => readdirSync(`/proc/${pid}/fd`))?.map((fd) => `/proc/${pid}/fd/${fd}`);
+  const links = orUndefined(() => readdirSync(`/proc/${pid}/fd`))?.map((fd) => `/proc/${pid}/fd/${fd}`);
   // A link has the permissions of its descriptor.
   const paths = links?.flatMap(
-    (link) => attempt(() => (lstatSync(link).mode & constants.S_IWUSR ? readlinkSync(link) : [])) ?? [],
+    (link) => orUndefined(() => (lstatSync(link).mode & constants.S_IWUSR ? readlinkSync(link) : [])) ?? [],
   );
   // A process that is ending loses all its descriptors at once, and so seems to have closed its files.
-  return paths && attempt(() => readdirSync(`/proc/${pid}/fd`).length) ? new Set(paths) : undefined;
+  return paths && orUndefined(() => readdirSync(`/proc/${pid}/fd`).length) ? new Set(paths) : undefined;
 }

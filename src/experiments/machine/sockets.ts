@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { memoize } from '#common/collections';
-import { attempt } from './attempt.ts';
+import { orUndefined } from './or-undefined.ts';
 import { sharedReading } from './programs.ts';
 
 /** The kernel lists a connection as `TIME_WAIT` for a minute after it was closed. */
@@ -47,13 +47,14 @@ export async function listSockets(protocol: 'tcp' | 'udp'): Promise<SocketRow[]>
 /** The same for TCP, before anything else can happen. */
 export function listSocketsNow(): SocketRow[] {
   return ['tcp', 'tcp6'].flatMap((name) =>
-    parseSockets(attempt(() => readFileSync(`/proc/net/${name}`, 'latin1')) ?? ''),
+    parseSockets(orUndefined(() => readFileSync(`/proc/net/${name}`, 'latin1')) ?? ''),
   );
 }
 
 /** The inodes of the sockets that a process has open. */
 export function socketsOf(pid: number | string): string[] {
-  return (attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? []).flatMap(
-    (fd) => /^socket:\[(\d+)\]$/.exec(attempt(() => readlinkSync(`/proc/${pid}/fd/${fd}`)) ?? '')?.[1] ?? [],
+  return (orUndefined(() => readdirSync(`/proc/${pid}/fd`)) ?? []).flatMap(
+    (fd) =>
+      /^socket:\[(\d+)\]$/.exec(orUndefined(() => readlinkSync(`/proc/${pid}/fd/${fd}`)) ?? '')?.[1] ?? [],
   );
 }

@@ -1,7 +1,7 @@
 /** The temporary folders of an experiment. They also go when this process exits, and soon after it is killed. */
 
 import { TemporaryFolder } from '#common/temporary-folder';
-import { attempt } from './attempt.ts';
+import { orUndefined } from './or-undefined.ts';
 import { runAfterExit } from './programs.ts';
 
 /** The processes that use the folder are being ended at the same time, and may write to it until then. */
@@ -11,7 +11,7 @@ const open = new Set<TemporaryFolder>();
 
 /** Their watchers stay, since the services outlive this process by a moment. */
 function removeAll(): void {
-  for (const folder of open) attempt(() => folder[Symbol.dispose]());
+  for (const folder of open) orUndefined(() => folder[Symbol.dispose]());
 }
 
 export class WatchedFolder implements Disposable {

@@ -6,17 +6,19 @@ import { maskArguments } from '#common/safety/mask-secrets';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { programName, UNNAMED } from '#formats/files/program-name';
 import type { EventFacts } from '../events/event.ts';
-import { withoutDigits } from '../events/meaning.ts';
+import { KINDS } from '../events/kinds.ts';
+import { type Decode, withoutDigits } from '../events/meaning.ts';
 import { runSecrets } from '../events/run-secrets.ts';
 import { sqlDecoder } from '../events/sql-meaning.ts';
-import { MAX_MESSAGE_BYTES } from '../taps/protocols/dissector.ts';
-import { concealed } from '../taps/protocols/secrets.ts';
-import { bindValues, statementReader } from '../taps/protocols/sql.ts';
-import { joinWords, wordsOf } from '../taps/protocols/words.ts';
+import { MAX_MESSAGE_BYTES } from '../protocols/dissector.ts';
+import { concealed } from '../protocols/secrets.ts';
+import { bindValues, statementReader } from '../protocols/sql.ts';
+import { joinWords, wordsOf } from '../protocols/words.ts';
 import { type PathNames, realPathOf } from './paths.ts';
+import { writes } from './policy.ts';
 import type { ReportOf } from './protocol.ts';
 
-export type CallFacts = Pick<EventFacts, 'to' | 'words' | 'operation' | 'decode'>;
+export type CallFacts = Pick<EventFacts, 'kind' | 'to' | 'words' | 'operation' | 'decode'>;
 
 const clean = (text: string): string => wordsOf(Buffer.from(text.slice(0, MAX_MESSAGE_BYTES)));
 
@@ -29,14 +31,16 @@ export function asName(text: string): string {
 const OF_LINKS = new Set(['lstat', 'readlink', 'remove', 'rename', 'replace', 'rm', 'symlink', 'unlink']);
 
 /** `writeFile claims/lint` */
-export function ofFile({ operation, paths, writes }: ReportOf<'file'>, names: PathNames): CallFacts {
+export function ofFile(report: ReportOf<'file'>, names: PathNames): CallFacts {
+  const { operation, paths } = report;
+  const access = writes(report) ? 'write' : 'read';
   const keys = paths.map((path) => clean(names.nameOf(path)));
   for (const key of keys) for (const folder of dirname(key).split('/')) runSecrets().spare(folder);
   const words = joinWords([operation, ...keys]);
-  const kind = withoutDigits(`${operation} ${writes} ${dirname(keys.at(-1) ?? '')}`);
-  const access = writes ? 'write' : 'read';
+  const form = withoutDigits(`${operation} ${access} ${dirname(keys.at(-1) ?? '')}`);
   const places = paths.flatMap((path) => names.placesOf(path, OF_LINKS.has(operation)));
-  return { to: 'files', words, operation, decode: (head) => ({ access, keys, places, head, kind }) };
+  const decode: Decode = (head) => ({ access, keys, places, head, form });
+  return { kind: KINDS.file, to: 'files', words, operation, decode };
 }
 
 /** `run git commit -m done`. What a program does is unknown, so all runs of one program are taken to conflict. */
@@ -57,12 +61,13 @@ export function ofProgram({ argv }: ReportOf<'run'>, names: PathNames): CallFact
   const name = programName(argv);
   const to = asName(name === UNNAMED ? basename(file) : name);
   return {
+    kind: KINDS.program,
     to,
     words: clean(joinWords(['run', basename(file), ...args])),
     operation: 'run',
     decode(text) {
       const head = text.split(' ', 3).join(' ');
-      return { access: 'write', keys: [`program ${to}`], head, kind: withoutDigits(head) };
+      return { access: 'write', keys: [`program ${to}`], head, form: withoutDigits(head) };
     },
   };
 }
@@ -92,7 +97,13 @@ export function sqliteReader(names: PathNames): (report: ReportOf<'sql'>) => Cal
     // Any table may then be in another file.
     hasAttached ||= /\bATTACH\b/i.test(code);
     const known = hasAttached ? undefined : place;
-    return { to, words: shown, operation, decode: decoderOf(operation, code, () => known) };
+    return {
+      kind: KINDS.statement,
+      to,
+      words: shown,
+      operation,
+      decode: decoderOf(operation, code, () => known),
+    };
   };
 }
 

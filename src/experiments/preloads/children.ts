@@ -1,20 +1,19 @@
 /** What a program must get at its start, so that it and its descendants have their preloads. The core and the preload for Node.js share this file. */
 
 import { basename } from 'node:path';
+import { LANGUAGES, languageOf, NODE } from './languages.ts';
 import { withLaunchers } from './launchers.ts';
-import { refusesPreload, variableOf } from './runtimes.ts';
+import { refusesPreload } from './runtimes.ts';
 import {
   codesIn,
+  type Environment,
   isLive,
   loadsPreload,
   type Preload,
   PUT_BACK,
-  VARIABLES,
   withoutPreload,
   withPreload,
 } from './settings.ts';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
 
 const SHELLS = new Set(['sh', 'bash', 'dash', 'zsh', 'make']);
 
@@ -26,13 +25,13 @@ export function changesFor(
 ): Record<string, string> {
   const changes: Record<string, string> = {};
   const putBack = { ...preload, code: preload.code + PUT_BACK };
-  for (const variable of VARIABLES) {
-    const value = env[variable] ?? '';
-    if (!loadsPreload(variable, value)) changes[variable] = withPreload(variable, value, putBack);
+  for (const language of LANGUAGES) {
+    const value = env[language.variable] ?? '';
+    if (!loadsPreload(language, value)) changes[language.variable] = withPreload(language, value, putBack);
   }
   const { NODE_OPTIONS = '', PATH } = env;
-  if (variableOf(argv[0] ?? '') === 'NODE_OPTIONS' && refusesPreload([...argv, ...NODE_OPTIONS.split(' ')]))
-    changes.NODE_OPTIONS = withoutPreload('NODE_OPTIONS', NODE_OPTIONS, preload.home);
+  if (languageOf(argv[0] ?? '') === NODE && refusesPreload([...argv, ...NODE_OPTIONS.split(' ')]))
+    changes.NODE_OPTIONS = withoutPreload(NODE, NODE_OPTIONS, preload.home);
   // The program of a nested `dsdebug` has that one's settings.
   const code = [PATH ?? '', NODE_OPTIONS].flatMap(codesIn).find(isLive) ?? preload.code;
   if (PATH && needsLaunchers(argv, env))
@@ -42,7 +41,7 @@ export function changesFor(
 
 /** A runtime keeps its `PATH`, since its preload sees what it starts. Any other program may run a shell line, as pnpm does. */
 function needsLaunchers([file = '', ...words]: readonly string[], env: Environment): boolean {
-  if (variableOf(file)) return words.some((word) => word === '--run' || word.startsWith('--run='));
+  if (languageOf(file)) return words.some((word) => word === '--run' || word.startsWith('--run='));
   // `#!/usr/bin/env node` leads to a launcher, and dash drops a variable such as `a.b`.
   return (
     SHELLS.has(basename(file)) || file.endsWith('.sh') || Object.keys(env).every((name) => /^\w+$/.test(name))

@@ -1,36 +1,24 @@
 /** Changes the words of a command where its variables alone would not load the preload. The core and the preload for Node.js share this file. */
 
 import { basename } from 'node:path';
-import { variableOf, withStarter } from './runtimes.ts';
-import {
-  BEFORE_CODE,
-  type Preload,
-  PUT_BACK,
-  SEPARATORS,
-  VARIABLES,
-  type Variable,
-  withPreload,
-} from './settings.ts';
+import { LANGUAGES, type Language, languageOf } from './languages.ts';
+import { withStarter } from './runtimes.ts';
+import { BEFORE_CODE, type Preload, PUT_BACK, withPreload } from './settings.ts';
 
 const SHELLS = new Set(['sh', 'bash', 'dash', 'zsh']);
-/** The values that get ours in front. An empty `PYTHONPATH` would add the working folder then, and `$NODE_OPTIONS` has ours already. */
-const VALUES: Readonly<Record<Variable, RegExp>> = {
-  PYTHONPATH: /^["']?(?:[\w./~]|\$\{?PWD\b|\$\(pwd\))/,
-  NODE_OPTIONS: /^(?!"?\$\{?NODE_OPTIONS)/,
-};
 /** After one of these, only a shell can tell a command from text. */
 const QUOTING = /["'`\\(<#]/;
 
 /** @param argv begins with the name under which `file` is started */
 export function wordsFor(file: string, argv: readonly string[], preload: Preload): readonly string[] {
-  if (variableOf(file)) return withStarter(file, argv, preload);
+  if (languageOf(file)) return withStarter(file, argv, preload);
   const [name, line] = [basename(file), argv[2]];
   if (SHELLS.has(name) && argv[1] === '-c' && line) return argv.toSpliced(2, 1, lineFor(line, preload));
   if (name !== 'env') return argv;
   const end = argv.findIndex((word, at) => at > 0 && !word.includes('='));
   return argv.map((word, at) => {
-    const variable = at < end ? VARIABLES.find((name) => word.startsWith(`${name}=`)) : undefined;
-    return variable ? `${variable}=${withOurs(variable, word.slice(variable.length + 1), preload)}` : word;
+    const [language, value = ''] = (at < end && assignmentIn(word)) || [];
+    return language ? `${language.variable}=${withOurs(language, value, preload)}` : word;
   });
 }
 
@@ -44,17 +32,20 @@ export function lineFor(line: string, preload: Preload): string {
   const changed = parts.map((part, at) => {
     if (at % 2 === 1) canAssign ||= part !== ' ';
     else canAssign &&= ['', 'export', 'env'].includes(part) || part.includes('=');
-    const variable = canAssign ? VARIABLES.find((name) => part.startsWith(`${name}=`)) : undefined;
-    if (variable === undefined) return part;
-    const value = part.slice(variable.length + 1);
+    const [language, value = ''] = (canAssign && assignmentIn(part)) || [];
     const quoted = at === parts.length - 1 ? line.slice(plainEnd) : '';
-    if (!VALUES[variable].test(value + quoted)) return part;
-    const ours = withOurs(variable, '', preload) + SEPARATORS[variable];
-    return `${variable}='${ours.replaceAll("'", "'\\''")}'${value}`;
+    if (!language?.values.test(value + quoted)) return part;
+    const ours = withOurs(language, '', preload) + language.separator;
+    return `${language.variable}='${ours.replaceAll("'", "'\\''")}'${value}`;
   });
   return changed.join('') + line.slice(plainEnd);
 }
 
-function withOurs(variable: Variable, value: string, { home, code }: Preload): string {
-  return withPreload(variable, value, { home, code: code + PUT_BACK });
+function assignmentIn(word: string): [Language, value: string] | undefined {
+  const language = LANGUAGES.find(({ variable }) => word.startsWith(`${variable}=`));
+  return language && [language, word.slice(language.variable.length + 1)];
+}
+
+function withOurs(language: Language, value: string, { home, code }: Preload): string {
+  return withPreload(language, value, { home, code: code + PUT_BACK });
 }

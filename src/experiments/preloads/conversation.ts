@@ -1,23 +1,23 @@
 /** The links and calls of one process. */
 
-import type { Event, EventFacts } from '../events/event.ts';
-import type { Journal } from '../events/journal.ts';
+import type { Actor, Event, EventFacts } from '../events/event.ts';
+import type { Fate } from '../events/journal.ts';
+import { KINDS } from '../events/kinds.ts';
+import { aboveDriver } from '../events/libraries.ts';
 import { meaningOfChore } from '../events/meaning.ts';
-import { dissect } from '../taps/protocols/dissect.ts';
-import type { Dissector, Message } from '../taps/protocols/dissector.ts';
+import { Connection, type Network } from '../protocols/connection.ts';
 import { type CallFacts, ofFile, ofProgram, sqliteReader, withoutChecksum } from './calls.ts';
 import type { FileGuard } from './guard/file-guard.ts';
 import { exitOf, type Writer } from './guard/writer.ts';
-import { Lane } from './lane.ts';
-import { IN_PACKAGES, type PathNames } from './paths.ts';
+import type { PathNames } from './paths.ts';
 import type { PreloadedProcess, Processes } from './processes.ts';
 import { ANSWERS, type Answer, type Origin, type Report, type ReportOf } from './protocol.ts';
+import { Queue } from './queue.ts';
 import type { Receivers } from './receivers.ts';
 import { httpTunnelOf, SocksReader, type Tunnel } from './tunnels.ts';
 
 /** What all processes of a system share. */
-export interface Shared {
-  readonly journal: Journal;
+export interface Shared extends Network {
   readonly paths: PathNames;
   readonly processes: Processes;
   readonly receivers: Receivers;
@@ -28,18 +28,18 @@ type Respond = (answer: Answer) => void;
 
 /** The events of one report, and where they wait for their turn. */
 interface Step {
-  readonly lane: Lane;
+  readonly queue: Queue;
   readonly events: readonly Event[];
+  depart(fate: Fate | undefined): void;
 }
 
 interface Link {
-  readonly connection: number;
-  readonly to: string;
+  readonly connection: Connection;
   readonly opening: ReportOf<'connect'>;
   readonly socks: SocksReader;
-  readonly dissector: Dissector;
-  readonly requests: WeakMap<Message, Event>;
-  readonly lanes: Readonly<Record<'send' | 'receive', Lane>>;
+  readonly queues: Readonly<Record<'send' | 'receive', Queue>>;
+  /** Set once the server has ended its stream. */
+  hasEnded?: boolean;
   /** Set once a proxy was asked to join it to another machine. */
   isOutside?: boolean;
 }
@@ -55,19 +55,21 @@ export class Conversation {
     { event: Event; argv: readonly string[]; test: Origin['test']; pid?: number }
   >();
   readonly #databases = new Map<number, (report: ReportOf<'sql'>) => CallFacts>();
-  /** The number under which the blocking calls of each thread appear, as those of one connection do. */
-  readonly #threads = new Map<number, number>();
+  readonly #threads = new Map<number, Actor>();
 
   constructor(speaker: PreloadedProcess, shared: Shared) {
     this.#process = speaker;
     this.#shared = shared;
     this.#writer = shared.guard.follow(speaker);
+    speaker.onGone(() => {
+      for (const link of this.#links.keys()) this.#close({ type: 'close', link });
+    });
   }
 
   hear(report: Report, thread: number, respond: Respond): void {
     this.#writer.isUnheard = false;
     if (report.type === 'connect') {
-      void this.#connect(report).then(respond);
+      void this.#connect(report, thread).then(respond);
       return;
     }
     const step = this.#read(report, thread);
@@ -75,16 +77,17 @@ export class Conversation {
     else respond(ANSWERS.go);
   }
 
-  #takeTurn(report: Report, { lane, events }: Step, respond: Respond): void {
+  #takeTurn(report: Report, { queue, events, depart }: Step, respond: Respond): void {
     const { guard } = this.#shared;
     let isAnswered = false;
     let endHold: (() => void) | undefined;
-    lane.add(events, (answer) => {
+    queue.add(events, (fate) => {
       isAnswered = true;
+      depart(fate);
       endHold?.();
-      if ((report.type === 'file' || report.type === 'run') && answer === ANSWERS.go)
+      if ((report.type === 'file' || report.type === 'run') && fate !== 'cut')
         guard.beginCall(this.#writer, report.call);
-      respond(answer);
+      respond(fate === 'cut' ? ANSWERS.cut : ANSWERS.go);
     });
     if (!isAnswered) endHold = guard.hold(this.#writer);
   }
@@ -122,65 +125,53 @@ export class Conversation {
         paths.addTemporary(report.path);
         break;
       case 'close':
-        this.#links.delete(report.link);
+        this.#close(report);
     }
     return undefined;
   }
 
-  #arrive(facts: EventFacts): Event {
-    const { journal, guard } = this.#shared;
-    return journal.arrive(guard.isUnsafe(this.#writer) ? { ...facts, isUnsafe: true } : facts);
+  get #safety(): Pick<EventFacts, 'isUnsafe'> {
+    return { isUnsafe: this.#shared.guard.isUnsafe(this.#writer) };
   }
 
-  #factsOf({
-    site,
-    via,
-    test = this.#process.test,
-  }: Origin): Pick<EventFacts, 'from' | 'site' | 'via' | 'test' | 'isInLibrary'> {
-    const isInLibrary = site === undefined || IN_PACKAGES.test(site);
+  #factsOf({ site, libraries = [], test = this.#process.test }: Origin): Partial<EventFacts> {
     const { paths, processes } = this.#shared;
+    const lines = libraries.map((line) => paths.siteOf(line));
     return {
-      from: this.#process.name,
-      site: site && paths.siteOf(site),
-      via: via && paths.siteOf(via),
+      site: site === undefined ? (aboveDriver(lines)[0] ?? lines[0]) : paths.siteOf(site),
+      libraries: lines,
       test: test && processes.describeTest(test, this.#process),
-      isInLibrary,
+      isInLibrary: site === undefined,
     };
   }
 
-  async #connect(report: ReportOf<'connect'>): Promise<Answer> {
+  async #connect(report: ReportOf<'connect'>, thread: number): Promise<Answer> {
     const { journal, receivers } = this.#shared;
-    const receiver = await receivers.find(report, this.#process.pid);
-    if (receiver === undefined) return ANSWERS.ignore;
-    const [{ name: to, isRemote }, connection] = [receiver, journal.newConnection()];
-    if (isRemote) {
-      this.#noteOutside(report, connection, 'connect', to);
-      return ANSWERS.ignore;
-    }
-    const lanes = { send: new Lane(journal), receive: new Lane(journal) };
+    const [receiver, client] = [await receivers.find(report, this.#process.pid), this.#process.name];
+    if (receiver?.isRemote)
+      this.#noteOutside(report, journal.newActor(client, thread), 'connect', receiver.name);
+    if (receiver === undefined || receiver.isRemote) return ANSWERS.ignore;
     this.#links.set(report.link, {
-      connection,
-      to,
+      connection: new Connection(this.#shared, { client, server: receiver.name }),
       opening: report,
       socks: new SocksReader(),
-      dissector: dissect(),
-      requests: new WeakMap(),
-      lanes,
+      queues: { send: new Queue(journal), receive: new Queue(journal) },
     });
     return ANSWERS.go;
   }
 
+  /** The end follows the bytes that are still held. */
+  #close({ link: number, isByServer }: ReportOf<'close'>): void {
+    const link = this.#links.get(number);
+    this.#links.delete(number);
+    link?.queues.send.add([], () => link.connection.close(isByServer || link.hasEnded ? 'server' : 'client'));
+  }
+
   /** It has no turn, so no fault hits it. */
-  #noteOutside(origin: Origin, connection: number, verb: string, to: string): void {
+  #noteOutside(origin: Origin, actor: Actor, verb: string, to: string): void {
     const { journal } = this.#shared;
-    const facts = {
-      ...this.#factsOf(origin),
-      to,
-      connection,
-      words: `${verb} ${to}`,
-      decode: meaningOfChore,
-    };
-    journal.depart(journal.arrive({ ...facts, isOutside: true }));
+    const facts = { kind: KINDS.outside, actor, from: actor.process, to, words: `${verb} ${to}` };
+    journal.depart(journal.arrive({ ...this.#factsOf(origin), ...facts, decode: meaningOfChore }));
   }
 
   /** Reads no more of a link that a proxy joins to another machine. */
@@ -188,53 +179,65 @@ export class Conversation {
     link.isOutside = true;
     const { opening, connection } = link;
     this.#shared.receivers.addTunnel(opening, this.#process.pid);
-    this.#noteOutside(report, connection, verb, `${host.slice(0, 255).replace(/[^\w.:-]/g, '_')}:${port}`);
+    this.#noteOutside(
+      report,
+      connection.actor,
+      verb,
+      `${host.slice(0, 255).replace(/[^\w.:-]/g, '_')}:${port}`,
+    );
   }
 
   #pass(report: ReportOf<'send' | 'receive'>, thread: number): Step | undefined {
     const link = this.#links.get(report.link);
     if (link === undefined) return undefined;
-    const { connection, to, dissector, requests, lanes } = link;
+    const [{ connection }, queue] = [link, link.queues[report.type]];
+    const [side, bytes] = [
+      report.type === 'send' ? 'client' : 'server',
+      Buffer.from(report.base64, 'base64'),
+    ] as const;
+    const isEnd = side === 'server' && bytes.length === 0;
     // Bytes that are not read must still not pass those that are held.
-    const unread = { lane: lanes[report.type], events: [] };
-    if (link.isOutside) return unread;
-    const isFromServer = report.type === 'receive';
-    const ends = isFromServer
-      ? { from: to, to: this.#process.name }
-      : { ...this.#factsOf(report), to, thread };
-    const bytes = Buffer.from(report.base64, 'base64');
-    const socks = isFromServer ? undefined : link.socks.read(bytes);
-    const messages = socks === 'login' ? [] : dissector.read(isFromServer ? 'server' : 'client', bytes);
+    const unread = { queue, events: [], depart() {} };
+    const socks = side === 'client' ? link.socks.read(bytes) : undefined;
+    if (link.isOutside || socks === 'login' || (isEnd && link.hasEnded)) return unread;
+    link.hasEnded ||= isEnd;
+    const messages = isEnd ? connection.dissector.end(side) : connection.dissector.read(side, bytes);
     if (report.type === 'send') {
-      const tunnels = [socks === 'login' ? undefined : socks, ...messages.map(httpTunnelOf)];
+      const tunnels = [socks, ...messages.map(httpTunnelOf)];
       const outward = tunnels.find((tunnel) => tunnel && !this.#shared.receivers.isThisMachine(tunnel.host));
       if (outward) {
         this.#leave(report, link, outward);
         return unread;
       }
     }
-    const events = messages.map((message) => {
-      const request = message.request && requests.get(message.request);
-      const event = this.#arrive({ ...message, ...ends, connection, isFromServer, request });
-      if (message.request === undefined) requests.set(message, event);
-      return event;
-    });
-    return { lane: lanes[report.type], events };
+    const origin = side === 'client' && { ...this.#factsOf(report), actor: { ...connection.actor, thread } };
+    const events = new Map(
+      messages.map((one) => [connection.arrive(side, one, { ...origin, ...this.#safety }), one]),
+    );
+    const depart = (fate: Fate | undefined): void => {
+      for (const [event, message] of events) connection.depart(event, message, fate);
+    };
+    return { queue, events: [...events.keys()], depart };
   }
 
-  #call(report: ReportOf<'file' | 'sql' | 'run'>, facts: CallFacts, thread: number): Step | undefined {
-    const { journal } = this.#shared;
-    const isBlocking = report.id === undefined && report.type !== 'run';
-    const connection = isBlocking
-      ? this.#threads.getOrInsertComputed(thread, () => journal.newConnection())
-      : journal.newConnection();
-    const event = this.#arrive({ ...this.#factsOf(report), ...facts, connection, thread, isLocal: true });
+  #call(report: ReportOf<'file' | 'sql' | 'run'>, facts: CallFacts, thread: number): Step {
+    const [{ journal }, from] = [this.#shared, this.#process.name];
+    const actor = this.#threads.getOrInsertComputed(thread, () => journal.newActor(from, thread));
+    const isAsync = report.id !== undefined || report.type === 'run';
+    const event = journal.arrive({
+      ...this.#factsOf(report),
+      ...facts,
+      ...this.#safety,
+      actor,
+      isAsync,
+      from,
+    });
     this.#calls.set(report.call, {
       event,
       argv: report.type === 'run' ? report.argv : [],
       test: report.test ?? this.#process.test,
     });
-    return { lane: new Lane(journal), events: [event] };
+    return this.#alone(event);
   }
 
   #finish({ call, outcome }: ReportOf<'done'>): Step | undefined {
@@ -244,17 +247,13 @@ export class Conversation {
     this.#calls.delete(call);
     guard.endCall(this.#writer, call);
     if (pid !== undefined) guard.noteExit(pid, exitOf(outcome));
-    const { from: to, to: from = '', connection } = request;
-    const facts = {
-      from,
-      to,
-      connection,
-      isFromServer: true,
-      isLocal: true,
-      request,
-      words: withoutChecksum(outcome),
-      decode: meaningOfChore,
-    };
-    return { lane: new Lane(journal), events: [this.#arrive(facts)] };
+    const { kind, actor, isAsync, from: to, to: from = '' } = request;
+    const reply = { isFromServer: true, request, words: withoutChecksum(outcome), decode: meaningOfChore };
+    return this.#alone(journal.arrive({ kind, actor, isAsync, from, to, ...reply, ...this.#safety }));
+  }
+
+  #alone(event: Event): Step {
+    const { journal } = this.#shared;
+    return { queue: new Queue(journal), events: [event], depart: (fate) => journal.depart(event, fate) };
   }
 }

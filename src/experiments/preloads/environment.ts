@@ -4,20 +4,11 @@ import { fileURLToPath } from 'node:url';
 import { builtFile } from '#common/package-files';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { changesFor } from './children.ts';
+import { LANGUAGES } from './languages.ts';
 import { withoutLaunchers } from './launchers.ts';
-import {
-  encode,
-  type Preload,
-  type Settings,
-  VARIABLES,
-  type Variable,
-  withoutPreload,
-  withPreload,
-} from './settings.ts';
+import { type Environment, type Preload, withoutPreload, withPreload } from './settings.ts';
 
 export const NO_PRELOADS = 'the preloads need Unix sockets that block, which Windows lacks. Use taps';
-/** With this, a service names itself to `Preloads.environmentOf`. */
-export const SERVICE_VARIABLE = 'DSDEBUG_SERVICE';
 
 export function canPreload(): boolean {
   return process.platform !== 'win32';
@@ -27,14 +18,13 @@ export function preloadsHome(): string {
   return fileURLToPath(builtFile('preloads'));
 }
 
-/** `NAME=VALUE` without our part, and masked. Undefined if the program has only inherited it from this process. */
-export function assignmentOf(variable: Variable, value: string): string | undefined {
-  const own = withoutPreload(variable, value, preloadsHome());
+/** The `NAME=VALUE` of a test runner's language, without our part, and masked. Undefined if it is that of this process. */
+export function assignmentOf(runner: string, env: Environment): string | undefined {
+  const language = LANGUAGES.find(({ runners }) => runner in runners);
+  if (language === undefined) return undefined;
+  const { variable } = language;
+  const own = withoutPreload(language, env[variable] ?? '', preloadsHome());
   return own === (process.env[variable] ?? '') ? undefined : `${variable}=${maskSecrets(own)}`;
-}
-
-export function preloadOf(settings: Settings): Preload {
-  return { home: preloadsHome(), code: encode(settings) };
 }
 
 /** It replaces the settings of an outer `dsdebug`. */
@@ -45,6 +35,6 @@ export function withPreloads(
 ): NodeJS.ProcessEnv {
   const env = { ...given };
   if (env.PATH) env.PATH = withoutLaunchers(env.PATH);
-  for (const variable of VARIABLES) env[variable] = withPreload(variable, env[variable] ?? '', preload);
+  for (const one of LANGUAGES) env[one.variable] = withPreload(one, env[one.variable] ?? '', preload);
   return { ...env, ...changesFor(argv, env, preload) };
 }

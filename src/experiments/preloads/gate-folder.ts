@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { removeAbandoned } from '#common/temporary-folder';
 import { UserError } from '#common/user-error';
-import { attempt } from '../machine/attempt.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 import { WatchedFolder } from '../machine/watched-folder.ts';
 
 /** The path of a Unix socket has at most 103 bytes on macOS, of which `/dsdebug-XXXXXX/gate` takes 20. */
@@ -14,7 +14,8 @@ const MAX_PARENT_BYTES = 83;
 export function makeGateFolder(): WatchedFolder {
   const parents = [tmpdir(), '/tmp', process.env.XDG_RUNTIME_DIR, '/var/tmp', '/dev/shm'];
   for (const parent of parents.flatMap((each) => (each ? resolve(each) : []))) {
-    const folder = Buffer.byteLength(parent) <= MAX_PARENT_BYTES && attempt(() => new WatchedFolder(parent));
+    const folder =
+      Buffer.byteLength(parent) <= MAX_PARENT_BYTES && orUndefined(() => new WatchedFolder(parent));
     if (folder) return folder;
     removeAbandoned(parent);
   }

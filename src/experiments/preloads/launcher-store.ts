@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync } fr
 import { join } from 'node:path';
 import { makePrivateFolder, ownFolder } from '#common/cache/private-folder';
 import { cacheSettings } from '#common/cache/settings';
-import { attempt } from '../machine/attempt.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 import { LAUNCHERS } from './launchers.ts';
 
 /** A virtual environment may be missing for a while, and then be made again. */
@@ -22,7 +22,7 @@ export function openLauncherStore(home: string): string {
     // Each version of the script has its own, so that a launcher never changes.
     const version = createHash('sha256').update(readFileSync(join(home, 'launcher.sh')));
     const store = join(folder, LAUNCHERS, version.digest('hex').slice(0, 8));
-    attempt(() => prune(store, ''));
+    orUndefined(() => prune(store, ''));
     return store;
   } catch {
     return '';
@@ -35,6 +35,6 @@ function prune(store: string, folder: string): void {
     const program = `${folder}/${entry.name}`;
     const isStale = !existsSync(program) && statSync(store + program).mtimeMs < Date.now() - KEPT_MS;
     if (entry.isDirectory()) prune(store, program);
-    if (isStale) attempt(() => (entry.isDirectory() ? rmdirSync : rmSync)(store + program));
+    if (isStale) orUndefined(() => (entry.isDirectory() ? rmdirSync : rmSync)(store + program));
   }
 }

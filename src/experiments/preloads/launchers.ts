@@ -1,25 +1,19 @@
 /**
  * A shell line such as `NODE_OPTIONS=--no-warnings jest` drops the preload. So each folder of `PATH` that has a runtime is
  * preceded by one with a launcher for it (`launcher.sh`), which puts the preload back. That of `/usr/bin/node` is
- * `LAUNCHERS/usr/bin/node`. It stays, since a script may store its path. The core and the preload for Node.js share this
- * file, and `python/_dsdebug_preload/launchers.py` does the same.
+ * `LAUNCHERS/usr/bin/node`. It stays, since a script may store its path. The core and the preload for Node.js share this file.
  */
 
 import fs from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { threadId } from 'node:worker_threads';
+import { LANGUAGES } from './languages.ts';
 import { BEFORE_CODE, decode, markOf, type Preload } from './settings.ts';
 
 /** In the path of every launcher. */
 export const LAUNCHERS = 'dsdebug-launchers';
 
-const NAMES = [
-  'node',
-  'python',
-  'python3',
-  'pytest',
-  ...[10, 11, 12, 13, 14, 15, 16].map((minor) => `python3.${minor}`),
-];
+const NAMES = LANGUAGES.flatMap(({ launchers }) => launchers);
 // They are taken before they are wrapped, and before a test can replace them.
 const { accessSync, constants, existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } =
   fs;

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { distinct } from '#common/collections';
 import { placeIn } from '../events/keys.ts';
+import { inPackages } from './policy.ts';
 
 const TEMPORARY = 'TMP';
 /** pytest numbers the folders of its sessions. */
 const PYTEST_FOLDER = /^pytest-of-[^/]{1,200}\/pytest-\d{1,9}(?=\/|$)/;
-export const IN_PACKAGES = /(?:node_modules|-packages)\//;
 const MAX_FOLDERS = 10_000;
 /** The clock of the file system is coarser than ours. */
 const CLOCK_MS = 50;
@@ -71,8 +71,7 @@ export class PathNames {
 
   /** A line of source code is relative to the working folder, or to the folder of packages that has it. */
   siteOf(site: string): string {
-    const inPackages = site.split(IN_PACKAGES).slice(1).at(-1);
-    return inPackages ?? below(this.#homes, site)[0]?.rest ?? this.nameOf(site);
+    return inPackages(site) ?? below(this.#homes, site)[0]?.rest ?? this.nameOf(site);
   }
 
   /** Whether a program that has no preload, such as `mktemp`, has made a folder with a random name since the start. */

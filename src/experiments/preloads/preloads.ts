@@ -3,35 +3,46 @@
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { firstOfEach } from '#common/collections';
 import { errorMessage } from '#common/errors';
 import { programName } from '#formats/files/program-name';
+import type { Journal } from '../events/journal.ts';
+import { KINDS } from '../events/kinds.ts';
+import type { Launch, Observed, Source } from '../events/source.ts';
 import type { UnseenProgram } from '../events/unseen.ts';
 import { learnEnvFiles, learnVariables } from '../recording/settings-secrets.ts';
+import { changesFor } from './children.ts';
 import { lineFor, wordsFor } from './commands.ts';
 import { Conversation, type Shared } from './conversation.ts';
-import { preloadOf, preloadsHome, SERVICE_VARIABLE, withPreloads } from './environment.ts';
+import { preloadsHome, withPreloads } from './environment.ts';
 import { makeGateFolder } from './gate-folder.ts';
+import { languageOf } from './languages.ts';
 import { openLauncherStore } from './launcher-store.ts';
-import { readNotes } from './notes.ts';
+import { policyFor } from './policy.ts';
 import type { PreloadedProcess } from './processes.ts';
-import { ANSWERS, type Answer, type Report, type ReportOf } from './protocol.ts';
-import { obstacleOf, variableOf, withStarter } from './runtimes.ts';
-import type { Preload } from './settings.ts';
+import { ANSWERS, type Answer, type Question, type Report, type ReportOf } from './protocol.ts';
+import { obstacleOf, withStarter } from './runtimes.ts';
+import { encode, type Preload, withoutPutBack } from './settings.ts';
+import { readNotes, whyUnloaded } from './unseen-programs.ts';
 
-export interface PreloadHost extends Shared {
+export interface PreloadHost extends Pick<Shared, 'paths' | 'processes' | 'receivers' | 'guard'> {
   /** Whether source lines are to be found at any cost. */
   readonly isTraced: boolean;
   onProblem(problem: string): void;
 }
 
-export class Preloads implements Disposable {
+type Hear = (report: Report | Question) => void;
+
+export class Preloads implements Source {
+  readonly kinds = [KINDS.message, KINDS.file, KINDS.statement, KINDS.program, KINDS.outside];
   readonly #host: PreloadHost;
+  #shared: Shared | undefined;
   /** Only this user can enter it. */
   readonly #folder = makeGateFolder();
   readonly #launchers = openLauncherStore(preloadsHome());
   /** The programs whose start showed that they can have no preload, by their names. */
   readonly #unwatched = new Map<string, UnseenProgram>();
-  readonly #server = createServer((socket) => this.#accept(socket));
+  readonly #server = createServer();
   readonly #sockets = new Set<Socket>();
   /** A thread may be told to wait before its bell has arrived. */
   readonly #bells = new Map<string, PromiseWithResolvers<Socket>>();
@@ -43,32 +54,42 @@ export class Preloads implements Disposable {
     this.#host = host;
   }
 
-  get path(): string {
-    return join(this.#folder.path, 'gate');
+  async start(journal: Journal): Promise<void> {
+    const shared = { ...this.#host, journal, answering: new Set<string>(), isEnding: false };
+    this.#shared = shared;
+    this.#server.on('connection', (socket) => this.#accept(socket, shared));
+    await once(this.#server.listen(this.#path), 'listening');
   }
 
-  /** The variables with which a program and its children report here. */
-  environmentOf(
-    argv: readonly string[],
-    { [SERVICE_VARIABLE]: service, ...env }: NodeJS.ProcessEnv,
-  ): NodeJS.ProcessEnv {
+  /** Most commands need only other variables. */
+  extend({ run, env, service }: Launch): Launch {
+    const [argv, preload] = [typeof run === 'string' ? ['sh'] : run, this.#preloadOf(service)];
     this.#noteStart(argv);
-    return withPreloads(argv, env, this.#preloadOf(service));
+    return {
+      run: typeof run === 'string' ? lineFor(run, preload) : wordsFor(run[0] ?? '', run, preload),
+      env: withPreloads(argv, env, preload),
+    };
   }
 
-  /** What is started in place of a command or a shell line. Most need no change. */
-  commandOf(run: string | readonly string[]): string | readonly string[] {
-    const preload = this.#preloadOf();
-    return typeof run === 'string' ? lineFor(run, preload) : wordsFor(run[0] ?? '', run, preload);
+  hasConnection(localPort: number): boolean {
+    return this.#host.receivers.seenPorts.has(localPort);
   }
 
-  /** The programs that are known to have run without their preload, however briefly. */
-  get unwatched(): UnseenProgram[] {
-    return [...this.#unwatched.values(), ...readNotes(this.#folder.path)];
+  watches(file: string): boolean {
+    return languageOf(file) !== undefined;
   }
 
-  async listen(): Promise<void> {
-    await once(this.#server.listen(this.path), 'listening');
+  /** Only the first sight of a runtime counts, since a process that sets its title overwrites its environment. */
+  unseen({ programs }: Observed): UnseenProgram[] {
+    const silent = programs.filter(
+      ({ pid, file }) => this.watches(file) && !this.#host.processes.nameOf(pid),
+    );
+    const unloaded = firstOfEach(silent, ({ pid }) => pid).flatMap((one) => whyUnloaded(one) ?? []);
+    return [...this.#unwatched.values(), ...readNotes(this.#folder.path), ...unloaded];
+  }
+
+  end(): void {
+    if (this.#shared) this.#shared.isEnding = true;
   }
 
   /** A preload whose socket closes lets everything go. */
@@ -78,26 +99,31 @@ export class Preloads implements Disposable {
     this.#folder[Symbol.dispose]();
   }
 
+  get #path(): string {
+    return join(this.#folder.path, 'gate');
+  }
+
   #preloadOf(service = ''): Preload {
-    return preloadOf({
-      gate: this.path,
+    const settings = {
+      gate: this.#path,
       owner: process.geteuid?.() ?? 0,
       launchers: this.#launchers,
       service,
-    });
+    };
+    return { home: preloadsHome(), code: encode(settings) };
   }
 
   #noteStart(argv: readonly string[]): void {
-    const variable = variableOf(argv[0] ?? '');
-    const cause = variable && obstacleOf(variable, withStarter(argv[0] ?? '', argv, this.#preloadOf()));
-    if (variable && cause)
-      this.#unwatched.set(programName(argv), { from: programName(argv), variable, cause });
+    const language = languageOf(argv[0] ?? '');
+    const cause = language && obstacleOf(language, withStarter(argv[0] ?? '', argv, this.#preloadOf()));
+    if (language && cause)
+      this.#unwatched.set(programName(argv), { from: programName(argv), variable: language.variable, cause });
   }
 
-  #accept(socket: Socket): void {
-    let hear = (report: Report): void => {
+  #accept(socket: Socket, shared: Shared): void {
+    let hear: Hear = (report) => {
       if (report.type === 'bell') this.#ring(report, socket);
-      else if (report.type === 'hello') hear = this.#greet(report, socket);
+      else if (report.type === 'hello') hear = this.#greet(report, socket, shared);
       else throw new Error('the first report is no greeting');
     };
     this.#sockets.add(socket);
@@ -134,20 +160,36 @@ export class Preloads implements Disposable {
     learnEnvFiles(folder);
   }
 
+  #answer(question: Question, { start }: PreloadedProcess, service: string | undefined): object {
+    const preload = this.#preloadOf(service);
+    if (question.type === 'policy') {
+      const variables = withoutPutBack(start.env, preload).map((pair) => pair.join('='));
+      return { ...policyFor([start.folder, start.env.TMPDIR], question.runtime), variables };
+    }
+    const { file, argv, variables } = question;
+    const changes = changesFor([file, ...argv.slice(1)], Object.fromEntries(variables), preload);
+    return {
+      argv: wordsFor(file, argv, preload),
+      variables: Object.entries(changes).map((pair) => pair.join('=')),
+    };
+  }
+
   /** @returns what hears the further reports of the thread */
-  #greet({ variables = [], ...hello }: ReportOf<'hello'>, socket: Socket): (report: Report) => void {
-    this.#learn(variables, hello.folder);
+  #greet(hello: ReportOf<'hello'>, socket: Socket, shared: Shared): Hear {
+    this.#learn(hello.variables ?? [], hello.folder);
     const { processes, isTraced } = this.#host;
     const speaker = processes.greet(hello);
     socket.write(speaker ? (isTraced ? ANSWERS.trace : ANSWERS.go) : ANSWERS.ignore);
     if (speaker === undefined) return () => void socket.write(ANSWERS.go);
     const conversation = this.#conversations.getOrInsertComputed(
       speaker,
-      () => new Conversation(speaker, this.#host),
+      () => new Conversation(speaker, shared),
     );
     speaker.threads++;
     socket.on('close', () => speaker.loseThread());
     return (report) => {
+      if (report.type === 'policy' || report.type === 'launch')
+        return void socket.write(`${JSON.stringify(this.#answer(report, speaker, hello.service))}\n`);
       if (report.type === 'run') this.#noteStart(report.argv);
       const id = 'id' in report ? report.id : undefined;
       let state: 'open' | 'waiting' | 'answered' = 'open';

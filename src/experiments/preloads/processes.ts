@@ -5,6 +5,7 @@ import type { EventFacts } from '../events/event.ts';
 import type { Target } from '../faults/action.ts';
 import { assignmentOf } from './environment.ts';
 import type { Origin, ReportOf } from './protocol.ts';
+import type { Environment } from './settings.ts';
 
 /** They only start the test, and keep logs and caches of their own. */
 const PACKAGE_MANAGER =
@@ -19,7 +20,7 @@ export class PreloadedProcess implements Target {
   /** The number of its threads that are connected. */
   threads = 0;
   /** How it was started. */
-  start: Pick<ReportOf<'hello'>, 'setting' | 'folder' | 'interpreter'> = {};
+  start: Pick<ReportOf<'hello'>, 'folder' | 'interpreter'> & { readonly env: Environment } = { env: {} };
   readonly #goneListeners: (() => void)[] = [];
 
   constructor(name: string, pid: number, origin: Target['origin'], test: Origin['test']) {
@@ -99,13 +100,13 @@ export class Processes {
   /** The first process that names a test is its runner's, since it starts the others. */
   describeTest(
     test: NonNullable<Origin['test']>,
-    { start: { setting = '', folder, interpreter } }: PreloadedProcess,
+    { start: { env, folder, interpreter } }: PreloadedProcess,
   ): EventFacts['test'] {
     return this.#tests.getOrInsertComputed(test.name, () => ({
       ...test,
       folder,
       interpreter,
-      assignment: assignmentOf(test.runner === 'pytest' ? 'PYTHONPATH' : 'NODE_OPTIONS', setting),
+      assignment: assignmentOf(test.runner, env),
     }));
   }
 
@@ -116,7 +117,14 @@ export class Processes {
   }
 
   /** Undefined for one whose operations are of no interest. */
-  greet({ pid, parent, argv, service, ...start }: ReportOf<'hello'>): PreloadedProcess | undefined {
+  greet({
+    pid,
+    parent,
+    argv,
+    service,
+    variables = [],
+    ...start
+  }: ReportOf<'hello'>): PreloadedProcess | undefined {
     const known = this.#byPid.get(pid);
     if (known?.isReachable()) return known;
     if (argv.slice(0, 2).some((word) => PACKAGE_MANAGER.test(word.slice(-100)))) return undefined;
@@ -132,7 +140,7 @@ export class Processes {
       known?.origin ?? origin,
       started?.test ?? this.#byPid.get(parent)?.test,
     );
-    greeted.start = start;
+    greeted.start = { ...start, env: Object.fromEntries(variables) };
     this.#byPid.set(pid, greeted);
     return greeted;
   }

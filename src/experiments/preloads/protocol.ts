@@ -8,9 +8,11 @@
  * A report with `id` may be answered with `wait`: only that operation waits, and the thread goes on. Its real answer comes
  * later as the line `ID ANSWER` on the thread's bell, a second socket whose only report is `bell`. Answers for one
  * direction of a link come in the order of their reports.
+ *
+ * A `Question` is answered with one line of JSON instead: an object whose members are lists of strings.
  */
 
-/** Begins the name of a file beside the gate in which a runtime says why it has no preload: see `notes.ts`. */
+/** Begins the name of a file beside the gate in which a runtime says why it has no preload: see `unseen-programs.ts`. */
 export const NOTE_PREFIX = 'unwatched-';
 
 export const ANSWERS = {
@@ -26,12 +28,12 @@ export const ANSWERS = {
 export type Answer = (typeof ANSWERS)[keyof typeof ANSWERS];
 
 export interface Origin {
-  /** The innermost line of the project's code that led to the operation, or else that of a library: `/app/agent.mjs:14`. */
+  /** The innermost line of the project's code that led to the operation: `/app/agent.mjs:14`. */
   readonly site?: string;
-  /** If that is the project's, the innermost line of a library between it and the operation. */
-  readonly via?: string;
+  /** The lines of the libraries between it and the operation, the innermost first. */
+  readonly libraries?: readonly string[];
   /** The test that is running, as its runner's command line takes it: an absolute path, or a node id of pytest. */
-  readonly test?: { readonly runner: 'node' | 'vitest' | 'jest' | 'mocha' | 'pytest'; readonly name: string };
+  readonly test?: { readonly runner: string; readonly name: string };
 }
 
 interface Waiting {
@@ -57,12 +59,10 @@ export type Report =
       readonly thread: number;
       readonly argv: readonly string[];
       readonly service?: string;
-      /** The value of the variable that loaded the preload: `NODE_OPTIONS` or `PYTHONPATH`. */
-      readonly setting?: string;
       /** Its working folder, and for Python its interpreter. */
       readonly folder?: string;
       readonly interpreter?: string;
-      /** Its environment, as names and values. The core only learns the secrets in it. */
+      /** Its environment, as names and values. It is not recorded. */
       readonly variables?: readonly (readonly [string, string])[];
     }
   /** It gets no answer. */
@@ -75,18 +75,17 @@ export type Report =
       readonly address: Address;
       readonly localPort?: number;
     } & Origin)
-  /** Before bytes are sent, and before those that have come are given to the program. Under TLS they are in the clear. */
+  /** Before bytes are sent, and before those that have come are given to the program. Under TLS they are in the clear. To receive none is the end of the stream. */
   | ({ readonly type: 'send'; readonly link: number; readonly base64: string } & Origin & Waiting)
   | ({ readonly type: 'receive'; readonly link: number; readonly base64: string } & Origin & Waiting)
-  | { readonly type: 'close'; readonly link: number }
+  | { readonly type: 'close'; readonly link: number; readonly isByServer?: boolean }
   /** Absolute paths, the source before the destination. `operation` has no `Sync`: `writeFile`, `exists`, `open`. */
   | ({
       readonly type: 'file';
       readonly operation: string;
       readonly paths: readonly string[];
-      readonly writes: boolean;
-      /** For `open`: whether it empties a file that exists. */
-      readonly truncates?: boolean;
+      /** For `open`, as the program gave them: `r+`, or the bits of the system. */
+      readonly flags?: string | number;
     } & Call)
   /** `connection` tells those of a process apart. `database` is an absolute path, or for one in memory empty, or `:memory:NAME` if it is shared. */
   | ({
@@ -107,5 +106,25 @@ export type Report =
    * the size and a short hash of what was read, as in `12 bytes 3fa2c1`. It never has content.
    */
   | ({ readonly type: 'done'; readonly call: number; readonly outcome: string } & Waiting);
+
+export type Question =
+  /** After the first `hello` of a runtime, with its own files and folders. The answer is a `Policy`, and the `variables` to set, of which the empty ones are removed. */
+  | { readonly type: 'policy'; readonly runtime: readonly string[] }
+  /** Before a program is started. The answer has the `argv` to use, and the `variables` to set, each as `NAME=VALUE`. */
+  | {
+      readonly type: 'launch';
+      readonly file: string;
+      readonly argv: readonly string[];
+      readonly variables: readonly (readonly [string, string])[];
+    };
+
+/** A path is left out if the first of the `folders` that has it begins with `-`, or if below that it is in `packages`. */
+export interface Policy {
+  /** Such as `-/usr/lib/` and `+/app/`. The last is `+/`. */
+  readonly folders: readonly string[];
+  readonly packages: readonly string[];
+  /** The starts of the packages whose own operations are left out. */
+  readonly tools: readonly string[];
+}
 
 export type ReportOf<Type extends Report['type']> = Extract<Report, { readonly type: Type }>;

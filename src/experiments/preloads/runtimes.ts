@@ -1,20 +1,13 @@
-/** What the command line of Node.js or Python means for its preload. `launcher.sh` and `python/_dsdebug_preload/children.py` decide alike. */
+/** What the command line of Node.js or Python means for its preload. `launcher.sh` decides alike. */
 
-import { basename } from 'node:path';
-import type { Preload, Variable } from './settings.ts';
+import { type Language, languageOf, PYTHON } from './languages.ts';
+import type { Preload } from './settings.ts';
 
 const PERMISSION = '--permission';
 const EVAL_OPTIONS = ['-e', '-p', '-pe', '--eval', '--print'];
 export const STARTER = '/python/isolated.py';
 /** Python's options that take no value, and then perhaps one that does, with that value. */
 const PYTHON_OPTIONS = /^-([bBdEiIOPqRsSuv]*)(?:([cmWX])(.*))?$/s;
-
-/** The variable that loads a program's preload. Undefined if the file is no runtime. */
-export function variableOf(file: string): Variable | undefined {
-  const name = basename(file);
-  if (name === 'node' || name === 'nodejs') return 'NODE_OPTIONS';
-  return /^(?:python|pypy)(?:\d[\d.]{0,6}t?)?$/.test(name) ? 'PYTHONPATH' : undefined;
-}
 
 /** Node.js lets a script under `--permission` read its preloads, but not code on the command line, which then does not start. */
 export function refusesPreload(words: readonly string[]): boolean {
@@ -25,10 +18,10 @@ export function refusesPreload(words: readonly string[]): boolean {
 
 /** The option that keeps a runtime from loading its preload, or that from reaching the core. */
 export function obstacleOf(
-  variable: Variable,
+  language: Language,
   words: readonly string[],
 ): 'permission' | 'isolated' | undefined {
-  if (variable === 'PYTHONPATH') {
+  if (language === PYTHON) {
     const program = splitIsolated(words)?.program;
     return program && !program[0]?.endsWith(STARTER) && runsProgram(words) ? 'isolated' : undefined;
   }
@@ -38,12 +31,7 @@ export function obstacleOf(
 
 /** False if the runtime only tells about itself, or starts a script of `package.json`. */
 export function runsProgram([file = '', ...words]: readonly string[]): boolean {
-  const others = [
-    '-h',
-    '--help',
-    '--version',
-    ...(variableOf(file) === 'PYTHONPATH' ? ['-V', '-VV'] : ['-v', '--run']),
-  ];
+  const others = languageOf(file)?.idleOptions ?? [];
   const end = words.findIndex((word) => !word.startsWith('-'));
   return !words
     .slice(0, end < 0 ? undefined : end)
@@ -74,7 +62,7 @@ export function withStarter(
   argv: readonly string[],
   { home, code }: Preload,
 ): readonly string[] {
-  const { options = [], program = [] } = (variableOf(file) === 'PYTHONPATH' && splitIsolated(argv)) || {};
+  const { options = [], program = [] } = (languageOf(file) === PYTHON && splitIsolated(argv)) || {};
   const [starter, first = '-'] = [home + STARTER, program[0]];
   const isKnown = first === '-c' || first === '-m' ? program.length > 1 : !first.startsWith('-');
   return isKnown && first !== starter ? [...options, starter, code, ...program] : argv;

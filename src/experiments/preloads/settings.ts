@@ -14,6 +14,7 @@
 import { Buffer } from 'node:buffer';
 import fs from 'node:fs';
 import { dirname } from 'node:path';
+import { LANGUAGES, type Language, PYTHON } from './languages.ts';
 
 export interface Settings {
   /** The path of the core's socket. */
@@ -32,14 +33,12 @@ export interface Preload {
   readonly code: string;
 }
 
-export const VARIABLES = ['NODE_OPTIONS', 'PYTHONPATH'] as const;
-export type Variable = (typeof VARIABLES)[number];
+export type Environment = Readonly<Record<string, string | undefined>>;
 
 export const BEFORE_CODE = '/.dsdebug/';
 /** Follows the code in a variable that a parent had left out. The child takes it out again, and sees what it was given. */
 export const PUT_BACK = '+';
 
-export const SEPARATORS = { NODE_OPTIONS: ' ', PYTHONPATH: ':' } as const;
 const { lstatSync } = fs;
 
 export function encode({ gate, owner, launchers, service }: Settings): string {
@@ -77,27 +76,30 @@ export function scriptOf(preload: Preload): string {
   return `${markOf(preload)}/../../node.cjs`;
 }
 
-function partOf(variable: Variable, preload: Preload): string {
-  return variable === 'PYTHONPATH'
-    ? `${markOf(preload)}/../../python`
-    : `--require ${JSON.stringify(scriptOf(preload))}`;
-}
-
 /** Ours comes first: the program's own preloads see the functions that they would call, and no `sitecustomize` hides ours. */
-export function withPreload(variable: Variable, value: string, preload: Preload): string {
-  const own = withoutPreload(variable, value, preload.home);
-  return partOf(variable, preload) + (own && SEPARATORS[variable] + own);
+export function withPreload(language: Language, value: string, preload: Preload): string {
+  const own = withoutPreload(language, value, preload.home);
+  return language.load(`${markOf(preload)}/../..`) + (own && language.separator + own);
 }
 
-export function withoutPreload(variable: Variable, value: string, home: string): string {
-  const separator = SEPARATORS[variable];
+export function withoutPreload({ load, separator }: Language, value: string, home: string): string {
   return codesIn(value).reduce((rest, code) => {
-    const part = partOf(variable, { home, code });
+    const part = load(`${markOf({ home, code })}/../..`);
     return rest === part ? '' : rest.replaceAll(part + separator, '').replaceAll(separator + part, '');
   }, value);
 }
 
 /** Whether this value loads a preload that reports to a running core, which may be a nested `dsdebug`. */
-export function loadsPreload(variable: Variable, value: string): boolean {
-  return codesIn(variable === 'PYTHONPATH' ? (value.split(':', 1)[0] ?? '') : value).some(isLive);
+export function loadsPreload(language: Language, value: string): boolean {
+  return codesIn(language === PYTHON ? (value.split(':', 1)[0] ?? '') : value).some(isLive);
+}
+
+/** The variables in which a parent has put a preload back, each with the value that the program was given. */
+export function withoutPutBack(env: Environment, { home, code }: Preload): [string, string][] {
+  return LANGUAGES.flatMap((language) => {
+    const value = env[language.variable] ?? '';
+    return codesIn(value).includes(code + PUT_BACK)
+      ? [[language.variable, withoutPreload(language, value, home)]]
+      : [];
+  });
 }

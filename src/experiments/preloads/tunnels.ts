@@ -1,6 +1,6 @@
 /** Reads where a client asks a proxy to connect it: with HTTP's `CONNECT` or a full URL, or with SOCKS. */
 
-import type { Message } from '../taps/protocols/dissector.ts';
+import type { Message } from '../protocols/dissector.ts';
 
 export interface Tunnel {
   /** A name or an IP address, without brackets. */

@@ -6,7 +6,7 @@ import { partitionPoint } from '#common/binary-search';
 import { errorCode, errorReason } from '#common/errors';
 import { UserError } from '#common/user-error';
 import { GIT_IGNORE, RECORDING_MANIFEST, RUN_FILES, SEARCH_FILE } from '#formats/files/recording-manifest';
-import { attempt } from '../machine/attempt.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 import { RecordingFolder } from './folder.ts';
 
 /** The subfolders of a repeated command. `services` has what they log before the first run and after the last. */
@@ -116,7 +116,7 @@ export class Folders implements Sink {
 
   /** Removes what runs side by side have left of their common folder, if they all were finished. */
   tidy(): void {
-    attempt(() => rmdirSync(join(this.#path, SUBFOLDERS.unfinished)));
+    orUndefined(() => rmdirSync(join(this.#path, SUBFOLDERS.unfinished)));
   }
 
   /** What arrives from now on belongs to no run, until the next one starts. */

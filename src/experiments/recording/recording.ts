@@ -3,12 +3,12 @@
 import { parse } from 'node:path';
 import { errorReason } from '#common/errors';
 import { beginLearning, runSecrets } from '../events/run-secrets.ts';
-import { WIRE_LOG, WireLog } from '../taps/wire-log.ts';
 import type { ProcessOutcomes } from './folder.ts';
 import { Folders } from './folders.ts';
 import { FollowedFile } from './followed-file.ts';
 import { type ExportCounts, noExports } from './receiver/receiver.ts';
 import { learnCommand, learnSurroundings } from './settings-secrets.ts';
+import { WIRE_LOG, WireLog } from './wire-log.ts';
 
 const MAX_PROBLEMS_SHOWN = 20;
 

@@ -11,7 +11,7 @@ import { looksChosen, looksOpaque } from '#common/safety/secrets/cued-values';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { isSecretName } from '#common/safety/secrets/secret-names';
 import { runSecrets } from '../events/run-secrets.ts';
-import { attempt } from '../machine/attempt.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 
 /** A variable that holds the name of a user or a database: `PGUSER`, `POSTGRES_DB`. */
 const OF_NAME = /(?:USER(?:_?NAME)?|LOGNAME|DATABASE(?:_NAME)?|(?:^|_)DB(?:_?NAME)?)$/i;
@@ -63,12 +63,12 @@ export function learnSurroundings(): void {
 
 /** Learns the variables of the files that a program in this folder may load, such as `.env.test`. */
 export function learnEnvFiles(folder: string): void {
-  for (const name of attempt(() => readdirSync(folder)) ?? []) {
+  for (const name of orUndefined(() => readdirSync(folder)) ?? []) {
     if (!name.startsWith('.env') && !name.endsWith('.env')) continue;
     const path = join(folder, name);
     // A virtual environment may have such a name, and so may a pipe that gives its content only once.
-    const status = attempt(() => statSync(path));
+    const status = orUndefined(() => statSync(path));
     if (status?.isFile() && status.size <= MAX_ENV_BYTES)
-      learnVariables(parseEnv(attempt(() => readFileSync(path, 'utf8')) ?? ''));
+      learnVariables(parseEnv(orUndefined(() => readFileSync(path, 'utf8')) ?? ''));
   }
 }

@@ -2,7 +2,7 @@
 
 import { maxBy } from '#common/collections';
 import type { Action } from '#common/fault';
-import { hitsProcess, KINDS } from '../faults/actions.ts';
+import { ACTIONS, hitsProcess } from '../faults/actions.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { canMatch } from '../faults/matcher.ts';
 import type { Point } from './points.ts';
@@ -35,14 +35,14 @@ export function candidatesOf(
   return points
     .flatMap((point) =>
       actions.flatMap((action) =>
-        KINDS[action].search.variantsAt(point.place).map((variant) => {
+        ACTIONS[action].search.variantsAt(point.place).map((variant) => {
           const aim = { action, ...(ms && { ms }), ...point.selector };
           const counts = { ...aim, ...variant };
           const nth = point
             .matches()
             .filter((event) => canMatch(counts, event, (name) => isTarget(name, action))).length;
           // A reply that is lost matters most after a write, and one that is late after a read.
-          const ofReply = KINDS[action].isHarmful ? point.weight - 0.5 : point.replyWeight;
+          const ofReply = ACTIONS[action].isHarmful ? point.weight - 0.5 : point.replyWeight;
           const score =
             (variant.reply ? ofReply : point.weight) -
             Math.log2(point.rank + 1) / 2 -

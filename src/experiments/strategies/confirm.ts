@@ -1,6 +1,6 @@
 /** Checks that some faults are the cause of a failure, by runs with and without them. */
 
-import type { Fault } from '#common/fault';
+import type { Fault } from '../faults/actions.ts';
 import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Comparison, isCertain, isHopeless, isProved, LEAST_PAIRS } from '../verdicts/found.ts';
@@ -65,10 +65,10 @@ export function* compare(
   const newPair = (): (readonly Fault[])[] => (random() < 0.5 ? [[], faults] : [faults, []]);
   const waiting: (readonly Fault[])[] = [];
   for (;;) {
-    const pairs = history.lanes === 1 ? 1 : trials.length === 0 ? LEAST_PAIRS : Math.ceil(history.lanes / 2);
+    const pairs = history.slots === 1 ? 1 : trials.length === 0 ? LEAST_PAIRS : Math.ceil(history.slots / 2);
     if (waiting.length === 0) waiting.push(...Array.from({ length: pairs }, newPair).flat());
     const runs =
-      history.lanes === 1
+      history.slots === 1
         ? [yield* history.trial(waiting.shift() ?? [], start)]
         : yield* history.together(waiting.splice(0));
     for (const run of runs) (run.faults.length === 0 ? controls : trials).push(run);

@@ -1,6 +1,6 @@
 /** Follows a failure up, from the run that had it to a proof. */
 
-import type { Fault } from '#common/fault';
+import type { Fault } from '../faults/actions.ts';
 import { effectsOf } from '../faults/effect.ts';
 import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';

@@ -1,11 +1,10 @@
 /** The runs of a search so far. It asks for further ones within the budget, and decides how their services start. */
 
 import { sumBy } from '#common/counting';
-import type { Fault } from '#common/fault';
 import type { Failures } from '#common/statistics/fisher';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Unseen } from '../events/unseen.ts';
-import { durationOf, KINDS } from '../faults/actions.ts';
+import { ACTIONS, durationOf, type Fault } from '../faults/actions.ts';
 import { TIMER_SLACK_MS } from '../faults/effect.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { repeatable } from '../faults/quiet.ts';
@@ -48,7 +47,7 @@ export class SearchEnded extends Error {
 
 export class History {
   /** How many runs can go side by side. */
-  readonly lanes: number;
+  readonly slots: number;
   readonly #budget: Budget;
   #entries: Entry[] = [];
   /** The runs of the search that this one resumes, as far as they tell of failures that are still unexplained. */
@@ -70,12 +69,12 @@ export class History {
   #needsRestart = false;
   #isAlwaysFresh = false;
 
-  constructor(budget: Budget, lanes: number, earlier?: Progress) {
+  constructor(budget: Budget, slots: number, earlier?: Progress) {
     this.#earlierRuns = earlier?.runs ?? 0;
     this.#earlier = earlier?.unconfirmed.flatMap(entriesOf) ?? [];
     this.#noteUnseen({ unseen: earlier?.unseen ?? [] });
     this.opaqueRivals = new Set(earlier?.opaqueRivals);
-    this.lanes = lanes;
+    this.slots = slots;
     this.#budget = budget;
   }
 
@@ -252,7 +251,7 @@ export class History {
       this.#isAlwaysFresh ||
       failure !== undefined ||
       run.crashed.length > 0 ||
-      fired.some(({ action }) => KINDS[action].isHarmful);
+      fired.some(({ action }) => ACTIONS[action].isHarmful);
     if (faults.length === 0 && failure === undefined) {
       this.#plainMs = commandMs;
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);

@@ -45,7 +45,7 @@ export class Ledger {
   enter(points: readonly Point[]): void {
     const counts = new Map<string, number>();
     for (const point of points) {
-      const selector = JSON.stringify([point.selector, point.event.isLine]);
+      const selector = JSON.stringify([point.selector, !point.event.kind.canBeHeld]);
       increment(counts, selector);
       this.#keys.set(point, digest([selector, counts.get(selector)]));
     }

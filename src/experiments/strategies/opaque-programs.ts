@@ -1,8 +1,9 @@
 /** Finds programs that may have raced where nothing could see it, such as two shell scripts that count in one file. */
 
 import { firstOfEach } from '#common/collections';
-import { type Event, repliesIn } from '../events/event.ts';
-import { variableOf } from '../preloads/runtimes.ts';
+import { type Event, isUnasked, repliesIn } from '../events/event.ts';
+import { KINDS } from '../events/kinds.ts';
+import { languageOf } from '../preloads/languages.ts';
 
 /**
  * The names of the programs in other languages of which two ran at once. One during which a new process reported is left
@@ -10,14 +11,14 @@ import { variableOf } from '../preloads/runtimes.ts';
  */
 export function opaqueRivalsIn(events: readonly Event[]): string[] {
   const starts = events.filter(
-    ({ isLocal, operation, words }) =>
-      isLocal && operation === 'run' && !variableOf(words.split(' ', 2)[1] ?? ''),
+    ({ kind, request, words }) =>
+      kind === KINDS.program && !request && !languageOf(words.split(' ', 2)[1] ?? ''),
   );
   if (starts.length < 2) return [];
   const replies = repliesIn(events);
   const endOf = (start: Event): number => replies.get(start)?.number ?? Infinity;
   const debuts = firstOfEach(
-    events.filter(({ isUnasked, isFromServer }) => isUnasked && !isFromServer),
+    events.filter((event) => isUnasked(event) && !event.isFromServer),
     ({ from }) => from,
   );
   const opaque = starts.filter(

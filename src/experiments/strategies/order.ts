@@ -1,11 +1,10 @@
 /** Turns a hold of some milliseconds into an order of two events: hold this until that has completed. */
 
 import { distinct, firstOfEach } from '#common/collections';
-import type { Fault } from '#common/fault';
 import { conflict } from '../events/conflicts.ts';
-import type { Event } from '../events/event.ts';
+import { type Event, isUnasked } from '../events/event.ts';
 import { isVague, ownLineOf } from '../events/names.ts';
-import { KINDS, UNTIL_MS } from '../faults/actions.ts';
+import { type Fault, isOrdering, UNTIL_MS } from '../faults/actions.ts';
 import { type Effect, effectsOf } from '../faults/effect.ts';
 import { testOf } from '../faults/matcher.ts';
 import { repeatable } from '../faults/quiet.ts';
@@ -21,9 +20,7 @@ const READ_BACK_MS = 50;
  * @returns the faults with that order, and then with the latest. Empty if there is no such hold, or it has no rival.
  */
 export function* findOrders(inquiry: Inquiry, failed: Run): Steps<(readonly Fault[])[]> {
-  const [effect, ...others] = effectsOf(failed).filter(({ firing }) =>
-    KINDS[firing.fault.action].keys.includes('until'),
-  );
+  const [effect, ...others] = effectsOf(failed).filter(({ firing }) => isOrdering(firing.fault.action));
   if (effect === undefined || others.length > 0) return [];
   const lasting = effect.rivals.filter((rival, i) => !isReadBack(rival, effect.rivals[i + 1]));
   const rivals = lasting.slice(0, MAX_RIVALS).concat(lasting.slice(-1));
@@ -69,7 +66,7 @@ function untilFor({ nameOf }: Inquiry, { events }: Run, { event }: Effect, rival
   const selector = { on, ...(at !== undefined && { at }) };
   const between = events.filter(({ number }) => number > event.number && number < rival.number);
   const earlier = between.filter(testOf(selector));
-  const own = between.filter(({ from, isUnasked }) => from === rival.from && isUnasked);
+  const own = between.filter((other) => other.from === rival.from && isUnasked(other));
   const lastChange = own.findLastIndex((other) => other.text !== rival.text && conflict(other, rival));
   if (own.slice(lastChange + 1).some(({ text }) => text === rival.text)) return undefined;
   return earlier.length > 0 ? { ...selector, nth: earlier.length + 1 } : at === undefined ? on : selector;

@@ -1,8 +1,8 @@
 /** The partitions that a search tries in a cluster, in their order. */
 
 import { firstOfEach } from '#common/collections';
-import type { Fault } from '#common/fault';
 import { withoutDigits } from '../events/meaning.ts';
+import type { Fault } from '../faults/actions.ts';
 import { canMatch } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
 import type { Attempt } from './candidates.ts';
@@ -70,23 +70,23 @@ function rolesOf(group: string, replicas: readonly string[]): string[] {
 }
 
 /**
- * First the second write of the earliest kind that repeats: what comes once is set-up, and one write has then gone well.
- * Then the same of the other kinds, and other writes.
+ * First the second write of the earliest form that repeats: what comes once is set-up, and one write has then gone well.
+ * Then the same of the other forms, and other writes.
  */
 function triggersAmong(points: readonly Point[], services: ReadonlySet<string>): Point[] {
   const requests = points.filter(
-    ({ event }) => !event.isLine && !event.isFromServer && !services.has(event.from),
+    ({ event }) => event.kind.canBeHeld && !event.isFromServer && !services.has(event.from),
   );
   const writes = requests.filter(({ event }) => event.meaning.access === 'write');
   // A write may be sent to each replica, or be tried again.
   const different = firstOfEach(writes.length > 0 ? writes : requests, ({ event }) => event.text);
-  const kinds = [...Map.groupBy(different, ({ event }) => event.meaning.kind).values()];
-  // Over HTTP, one kind may have several operations, such as a put and a read that is posted.
-  const repeated = kinds.flatMap((kind) => {
+  const forms = [...Map.groupBy(different, ({ event }) => event.meaning.form).values()];
+  // Over HTTP, one form may have several operations, such as a put and a read that is posted.
+  const repeated = forms.flatMap((form) => {
     const operations = repeating(
-      Map.groupBy(kind, ({ event }) => withoutDigits(event.meaning.head)).values(),
+      Map.groupBy(form, ({ event }) => withoutDigits(event.meaning.head)).values(),
     );
-    return operations.length > 0 ? operations : repeating([kind]);
+    return operations.length > 0 ? operations : repeating([form]);
   });
   const [main = different] = repeated;
   return [

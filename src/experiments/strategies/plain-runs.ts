@@ -24,7 +24,7 @@ export interface PlainRuns {
 export function* runPlain(history: History, isInstrumented: boolean): Steps<PlainRuns> {
   const runs: Run[] = [];
   for (;;) {
-    const isPair = runs.length === 0 && history.lanes > 1 && history.left.maxRuns > 1;
+    const isPair = runs.length === 0 && history.slots > 1 && history.left.maxRuns > 1;
     runs.push(...(isPair ? yield* history.together([[], []]) : [yield* history.explore([])]));
     const vacuous = runs.at(-1)?.vacuous;
     if (vacuous !== undefined)

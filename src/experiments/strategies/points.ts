@@ -4,7 +4,8 @@ import { memoize, tally } from '#common/collections';
 import { increment } from '#common/counting';
 import type { Selector } from '#common/fault';
 import { conflict, neighborsIn } from '../events/conflicts.ts';
-import { type Event, repliesIn } from '../events/event.ts';
+import { type Event, isInSeries, isUnasked, repliesIn } from '../events/event.ts';
+import { KINDS } from '../events/kinds.ts';
 import { isOpaque } from '../events/meaning.ts';
 import { type Namer, ownLineOf } from '../events/names.ts';
 import { News } from '../events/news.ts';
@@ -15,9 +16,9 @@ import type { Run } from '../run.ts';
 
 /** The messages, and the lines, that get every sort of fault. Further ones are spare. */
 export const MAX_POINTS = 2_000;
-/** Later events of one kind are spare too, since they mostly have the same race as the first ones. */
-const MAX_OF_KIND = 8;
-/** Of each kind, at which the leader of a cluster is hit. */
+/** Later events of one form are spare too, since they mostly have the same race as the first ones. */
+const MAX_OF_FORM = 8;
+/** Of each form, at which the leader of a cluster is hit. */
 const FIRST_WRITES = 2;
 const MIN_SERIES = 3;
 const LAST_OF_SET_UP = 2;
@@ -28,8 +29,8 @@ export interface Point {
   /** What a fault needs to find it, without the count. */
   readonly selector: Omit<Selector, 'nth'> & { readonly on: string };
   readonly place: Place;
-  /** Points of one kind differ only in their keys. `rank` counts them from 0. */
-  readonly kind: string;
+  /** Points of one form differ only in their keys. `rank` counts them from 0. */
+  readonly form: string;
   readonly rank: number;
   /** Higher for what is likelier to matter: of the event, and of its reply. */
   readonly weight: number;
@@ -73,9 +74,7 @@ export function findPoints(
   { services, isNamed, cluster }: Cast,
 ): Points {
   const replies = repliesIn(events);
-  const messages = events.filter(
-    ({ isUnasked, isOutside, isBetweenReplicas }) => isUnasked && !isOutside && !isBetweenReplicas,
-  );
+  const messages = events.filter((event) => isUnasked(event) && !event.isBetweenReplicas);
   const neighborsOf = neighborsIn(messages);
   const having = memoize((on: string) => events.filter(testOf({ on })));
   const havingInOther = memoize((on: string) => other.events.filter(testOf({ on })));
@@ -88,35 +87,33 @@ export function findPoints(
   const ranks = new Map<string, number>();
   const [unnamed, said]: [Event[], News] = [[], new News()];
   const pointAt = (event: Event): Point | [] => {
-    const { from, to = '', isLine, isFromServer, meaning } = event;
+    const { from, to = '', kind, isFromServer, meaning } = event;
     const selector = selectorOf(event, nameOf(event), needsSender);
     const [group] =
       cluster?.groups.entries().find(([, replicas]) => replicas.length > 1 && replicas.includes(to)) ?? [];
-    const kind = `${event.test?.name} ${selector?.from} ${group ?? to} ${meaning.kind}`;
-    const rank = ranks.get(kind) ?? 0;
-    const isSpare = rank >= MAX_OF_KIND && selector?.to === undefined;
+    const form = `${event.test?.name} ${selector?.from} ${group ?? to} ${meaning.form}`;
+    const rank = ranks.get(form) ?? 0;
+    const isSpare = rank >= MAX_OF_FORM && selector?.to === undefined;
     // A line that keeps coming with other numbers is like a poll.
-    if (isLine && !said.add(event) && isSpare) return [];
-    const neighbors = isLine ? [] : neighborsOf(event);
-    const others = neighbors.filter(
-      (other) => other.connection !== event.connection && conflict(event, other),
-    );
+    if (!kind.canBeHeld && !said.add(event) && isSpare) return [];
+    const neighbors = kind.canBeHeld ? neighborsOf(event) : [];
+    const others = neighbors.filter((other) => !isInSeries(event, other) && conflict(event, other));
     // A file that nobody else touches is not shared.
-    if (event.isLocal && others.length === 0) return [];
+    if (kind.needsConflict && others.length === 0) return [];
     if (selector === undefined) {
       if (meaning.access !== 'none') unnamed.push(event);
       return [];
     }
     const later = others.filter(({ number }) => number > event.number);
     const rival = later.find((other) => other.from !== from) ?? later[0];
-    increment(ranks, kind);
+    increment(ranks, form);
     const line = ownLineOf(event);
     const at = linesInOther(selector.on).has(line) ? line : undefined;
     return {
       event,
       selector: { ...selector, ...(at !== undefined && { at }) },
       place: {
-        isMessage: !isLine,
+        canBeHeld: kind.canBeHeld,
         hasReply: replies.has(event),
         isFromService: services.has(from),
         isFromChild: children.has(from) && rank === 0,
@@ -128,7 +125,7 @@ export function findPoints(
             ? `${group}.leader`
             : undefined,
       },
-      kind,
+      form,
       rank,
       weight: weightOf(event, neighbors, rival),
       replyWeight:
@@ -144,7 +141,7 @@ export function findPoints(
     };
   };
   const lines = events.filter(
-    ({ isLine, from }) => isLine && services.has(from) && !cluster?.replicas.has(from),
+    ({ kind, from }) => !kind.canBeHeld && services.has(from) && !cluster?.replicas.has(from),
   );
   const points = [withoutPolls(messages, replies), lines].flatMap((some) => {
     let room = MAX_POINTS;
@@ -171,9 +168,9 @@ function endOfSetUp(messages: readonly Event[], replies: ReadonlyMap<Event, Even
   const [first] = messages;
   const end = messages.findIndex(
     (event, i) =>
-      event.operation === 'run' ||
+      event.kind === KINDS.program ||
       event.from !== first?.from ||
-      event.thread !== first.thread ||
+      event.actor.thread !== first.actor.thread ||
       (replies.get(event)?.number ?? 0) > (messages[i + 1]?.number ?? Infinity),
   );
   // A thread that has just been started shows only later.
@@ -206,7 +203,7 @@ function selectorOf(
 /** The likeliest is a write after its sender has read the key, which another process then uses too. */
 function weightOf(event: Event, neighbors: readonly Event[], rival: Event | undefined): number {
   const { access } = event.meaning;
-  if (access === 'none') return event.isLine ? WEIGHT.line : WEIGHT.chore;
+  if (access === 'none') return event.kind.news === 'words' ? WEIGHT.line : WEIGHT.chore;
   const ofRival = rival === undefined ? 0 : rival.from === event.from ? 0.5 : 1;
   const wasRead = neighbors.some(
     ({ number, from, meaning }) => number < event.number && from === event.from && meaning.access === 'read',

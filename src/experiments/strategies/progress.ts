@@ -1,13 +1,13 @@
 /** What a search hands on to the one that resumes it. It has no command, and failures are known by digests of their kinds. */
 
 import * as z from 'zod';
-import { ACTIONS } from '#common/fault';
+import { ACTION_NAMES } from '#common/fault';
 import type { Unseen } from '../events/unseen.ts';
 import { timedFaultSchema } from '../faults/actions.ts';
 import { FATES } from './ledger.ts';
 
 const count = z.int().min(0);
-const action = z.enum(ACTIONS);
+const action = z.enum(ACTION_NAMES);
 /** More runs than a search makes in a day. */
 const runs = count.max(1_000_000);
 

@@ -2,6 +2,7 @@
 
 import { sumBy } from '#common/counting';
 import { conflict } from '../events/conflicts.ts';
+import { isInSeries } from '../events/event.ts';
 import type { Attempt } from './candidates.ts';
 import type { Fates } from './ledger.ts';
 
@@ -35,23 +36,23 @@ interface Queue extends Omit<Stage, 'attempts'> {
 }
 
 /** The queues of one track. The last has the attempts that run alone. */
-interface Lane extends Omit<Track, 'stages'> {
+interface OpenTrack extends Omit<Track, 'stages'> {
   readonly queues: readonly Queue[];
   readonly alone: Queue;
 }
 
 export class Schedule {
-  readonly #lanes: readonly Lane[];
+  readonly #tracks: readonly OpenTrack[];
   readonly #fates: Fates;
   readonly #isTried: (attempt: Attempt) => boolean;
-  #turn: Lane[] = [];
+  #turn: OpenTrack[] = [];
   #runs = 0;
 
   /** @param fates has those of earlier runs, and gets the new ones @param isTried whether an attempt needs no run of its own any more */
   constructor(tracks: readonly Track[], fates: Fates, isTried: (attempt: Attempt) => boolean) {
     this.#fates = fates;
     this.#isTried = isTried;
-    this.#lanes = tracks.map(({ stages, ...track }) => {
+    this.#tracks = tracks.map(({ stages, ...track }) => {
       const alone: Queue = { attempts: [], perRun: 1, isSequential: true, isRetried: false };
       const queues = stages.map((stage) => {
         const byFate = Map.groupBy(stage.attempts, (attempt) => fates.get(attempt));
@@ -64,28 +65,30 @@ export class Schedule {
 
   /** The runs that are left if no attempt comes back, and how long their faults delay. */
   get left(): { runs: number; delayMs: number } {
-    return this.#estimate(this.#lanes.flatMap(({ queues }) => queues));
+    return this.#estimate(this.#tracks.flatMap(({ queues }) => queues));
   }
 
   /** The same for the tracks that begin at once, up to their first stage. */
   get opening(): { runs: number; delayMs: number } {
     return this.#estimate(
-      this.#lanes.flatMap(({ queues, fromRun }) => (fromRun === 0 ? queues.slice(0, 1) : [])),
+      this.#tracks.flatMap(({ queues, fromRun }) => (fromRun === 0 ? queues.slice(0, 1) : [])),
     );
   }
 
   next(): Batch | undefined {
-    for (const { alone } of this.#lanes)
+    for (const { alone } of this.#tracks)
       alone.attempts = alone.attempts.filter((attempt) => !this.#isTried(attempt));
-    const open = this.#lanes.filter(({ queues }) => queues.some(({ attempts }) => attempts.length > 0));
-    this.#turn = this.#turn.filter((lane) => open.includes(lane));
+    const open = this.#tracks.filter(({ queues }) => queues.some(({ attempts }) => attempts.length > 0));
+    this.#turn = this.#turn.filter((track) => open.includes(track));
     if (this.#turn.length === 0) {
       const due = open.filter(({ fromRun }) => fromRun <= this.#runs);
-      this.#turn = (due.length > 0 ? due : open).flatMap((lane) => Array<Lane>(lane.share).fill(lane));
+      this.#turn = (due.length > 0 ? due : open).flatMap((track) =>
+        Array<OpenTrack>(track.share).fill(track),
+      );
     }
-    const lane = this.#turn.shift();
-    const queue = lane?.queues.find(({ attempts }) => attempts.length > 0);
-    if (lane === undefined || queue === undefined) return undefined;
+    const track = this.#turn.shift();
+    const queue = track?.queues.find(({ attempts }) => attempts.length > 0);
+    if (track === undefined || queue === undefined) return undefined;
     const attempts = queue.isSequential ? queue.attempts.slice(0, queue.perRun) : compatible(queue);
     queue.attempts = queue.attempts.filter((attempt) => !attempts.includes(attempt));
     this.#runs++;
@@ -101,7 +104,7 @@ export class Schedule {
             isShared && queue.isRetried && (masked.includes(attempt) || missed.includes(attempt));
           const fate = again.includes(attempt) ? 'missed' : isOpen ? 'alone' : 'settled';
           this.#fates.set(attempt, fate);
-          if (fate === 'alone') lane.alone.attempts.push(attempt);
+          if (fate === 'alone') track.alone.attempts.push(attempt);
         }
       },
     };
@@ -120,17 +123,10 @@ export class Schedule {
 /** The first attempts that do not cancel each other, as delays of both sides of a race would. */
 function compatible({ attempts, perRun }: Queue): Attempt[] {
   const chosen: Attempt[] = [];
-  const cancel = (these: Attempt, those: Attempt): boolean =>
-    these
-      .slice(0, 1)
-      .some(({ point: a }) =>
-        those
-          .slice(0, 1)
-          .some(
-            ({ point: b }) =>
-              a.kind === b.kind || (a.event.connection !== b.event.connection && conflict(a.event, b.event)),
-          ),
-      );
+  const cancel = (these: Attempt, those: Attempt): boolean | undefined => {
+    const [a, b] = [these[0]?.point, those[0]?.point];
+    return a && b && (a.form === b.form || (!isInSeries(a.event, b.event) && conflict(a.event, b.event)));
+  };
   for (const attempt of attempts) {
     if (chosen.length === perRun) break;
     if (!chosen.some((other) => cancel(other, attempt))) chosen.push(attempt);

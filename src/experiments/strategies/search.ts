@@ -1,11 +1,11 @@
 /** Looks for the smallest fault that makes a passing command fail. */
 
 import { firstOfEach } from '#common/collections';
-import type { Action, Fault } from '#common/fault';
+import type { Action } from '#common/fault';
 import { counted } from '#common/plural';
-import { isFullOfLines } from '../events/event-list.ts';
+import { lacksSteps } from '../events/event-list.ts';
 import { type Namer, namerFrom } from '../events/names.ts';
-import { isDelay, KINDS } from '../faults/actions.ts';
+import { ACTIONS, type Fault, isDelay, isOrdering, isPartition } from '../faults/actions.ts';
 import { effectOf } from '../faults/effect.ts';
 import type { Firing } from '../faults/firing.ts';
 import { hasRole } from '../faults/targets.ts';
@@ -25,7 +25,7 @@ import type { Progress } from './progress.ts';
 import { seededRandom } from './random.ts';
 import { type Batch, Schedule, type Track } from './schedule.ts';
 import { provePartition, quickestFirst } from './smallest-partition.ts';
-import { isOrdering, mildestAt, planRest, planTracks, type Scenario } from './tracks.ts';
+import { mildestAt, planRest, planTracks, type Scenario } from './tracks.ts';
 
 /** So many failures in a row that are of no interest may hide others, so the delays are halved, down to `MIN_MS`. */
 const MASKING_FAILURES = 3;
@@ -40,7 +40,7 @@ export interface SearchOptions extends Budget, Cast {
   readonly seed: number;
   readonly isInstrumented: boolean;
   /** How many runs can go side by side. */
-  readonly lanes?: number;
+  readonly slots?: number;
   /** That of the search which this one resumes. */
   readonly earlier?: Progress | undefined;
   /** Called when the first attempts at all points would take more than the budget. */
@@ -69,8 +69,8 @@ export class Search implements Strategy {
   constructor(options: SearchOptions) {
     this.#options = options;
     this.#random = seededRandom(options.seed);
-    const { lanes = 1, earlier } = options;
-    this.history = new History(options, lanes, earlier);
+    const { slots = 1, earlier } = options;
+    this.history = new History(options, slots, earlier);
     this.findings = new Findings(this.history, earlier);
     this.#ledger = new Ledger(earlier?.ledger);
     this.#scales = new Map(earlier?.scales);
@@ -163,7 +163,6 @@ export class Search implements Strategy {
   /** Makes the plain runs, and plans the others. */
   *#survey(): Steps<{ coverage: Coverage; scenario: Scenario }> {
     const { actions, services, isNamed, isInstrumented, cluster, earlier } = this.#options;
-    const isPartition = (action: Action): boolean => KINDS[action].hits === 'links';
     const { passed, onReuse } = yield* runPlain(this.history, isInstrumented);
     const [other, plain] = passed;
     this.#nameOf = namerFrom(other.events);
@@ -178,7 +177,7 @@ export class Search implements Strategy {
       isTarget: (name, action) =>
         services.has(name) ||
         hasRole({ target: name }) ||
-        (KINDS[action].hits === 'process' && plain.children.has(name)),
+        (ACTIONS[action].hits === 'process' && plain.children.has(name)),
       random: this.#random,
     };
     const tracks = planTracks(main, scenario);
@@ -193,9 +192,7 @@ export class Search implements Strategy {
       points,
       unnamed,
       hasIdlePoints: points.length < all.length,
-      isTruncated:
-        passed.some(({ hasMoreMessages }) => hasMoreMessages) ||
-        (services.size > 0 && isFullOfLines(plain.events)),
+      isTruncated: passed.some(lacksSteps) || (services.size > 0 && plain.overflowed.size > 0),
       candidates: [
         ...partitions.flatMap((attempt) => attempt.slice(0, 1)),
         ...tracks.flatMap(({ stages: [first] }) => first?.attempts.flat() ?? []),
@@ -257,7 +254,7 @@ export class Search implements Strategy {
         run = yield* reproduce(inquiry, faults);
       }
       if (run?.failure === undefined) continue;
-      if (faults.some(({ action }) => KINDS[action].hits === 'links')) yield* this.#pursuePartition(run);
+      if (faults.some(({ action }) => isPartition(action))) yield* this.#pursuePartition(run);
       else if (isWanted) yield* this.#mayMask(run, run.failure, coverage);
       else yield* this.#pursue(run, run.failure, 'new', coverage);
     }
@@ -280,7 +277,7 @@ export class Search implements Strategy {
     const { history, findings } = this;
     const { partitions, used } = coverage;
     this.#checkBudget();
-    const attempts = partitions.splice(0, Math.min(history.lanes, history.left.maxRuns));
+    const attempts = partitions.splice(0, Math.min(history.slots, history.left.maxRuns));
     const runs = yield* history.together(attempts.map((attempt) => attempt.map(({ fault }) => fault)));
     for (const [i, { firings, failure }] of runs.entries()) {
       const attempt = attempts[i] ?? [];
@@ -290,7 +287,7 @@ export class Search implements Strategy {
         if (candidate === attempt[0]) this.#noteTried(candidate, coverage);
       }
       // A safe cluster refuses or times out under a partition.
-      if (failure?.isWanted === false && firings.some(({ fault }) => KINDS[fault.action].hits === 'links')) {
+      if (failure?.isWanted === false && firings.some(({ fault }) => isPartition(fault.action))) {
         const known = findings.intoleranceOf(failure.kind, ['partition']);
         findings.addIntolerance(failure, 'partition', (known?.count ?? 0) + 1);
       }
@@ -403,7 +400,7 @@ export class Search implements Strategy {
 
 /** A hold until things are quiet has none if nothing passed it. */
 function hasEffect(firing: Firing, run: Run): boolean {
-  return firing.fault.quiet_ms === undefined || run.hasMoreMessages === true || wasOvertaken(firing, run);
+  return firing.fault.quiet_ms === undefined || lacksSteps(run) || wasOvertaken(firing, run);
 }
 
 function wasOvertaken(firing: Firing, { events }: Run): boolean {

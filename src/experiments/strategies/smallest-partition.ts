@@ -1,7 +1,7 @@
 /** Makes a partition that caused a failure as small as it can be, and proves it. */
 
 import { firstOfEach } from '#common/collections';
-import type { Fault } from '#common/fault';
+import type { Fault } from '../faults/actions.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Confirmation, compare } from './confirm.ts';
 import { type Inquiry, shows } from './inquiry.ts';

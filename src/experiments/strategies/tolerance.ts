@@ -1,15 +1,16 @@
 /** Tells a race from a command that tolerates hardly any delay, as with a tight time-out. */
 
 import { firstOfEach } from '#common/collections';
-import type { Action, Fault } from '#common/fault';
+import type { Action } from '#common/fault';
 import { conflict } from '../events/conflicts.ts';
+import type { Fault } from '../faults/actions.ts';
 import { effectsOf } from '../faults/effect.ts';
 import type { Steps } from '../run.ts';
 import { isIntolerance } from '../verdicts/found.ts';
 import type { Candidate } from './candidates.ts';
 import type { Inquiry } from './inquiry.ts';
 
-/** The runs in which the delays are moved to other kinds of point. A flaky command fails a few in a row by chance. */
+/** The runs in which the delays are moved to points of other forms. A flaky command fails a few in a row by chance. */
 const MOVED_RUNS = { usual: 3, flaky: 7 };
 
 /**
@@ -31,7 +32,7 @@ export function* failuresElsewhere(
       candidates.filter(
         (other) => other.fault.action === wanted && other.point.weight >= 0 && !isSame(other),
       ),
-      ({ point, fault }) => `${point.kind} ${fault.reply}`,
+      ({ point, fault }) => `${point.form} ${fault.reply}`,
     ).sort((a, b) => a.point.event.number - b.point.event.number);
   // A process may have no other point, but a hold delays its messages as well.
   const others = othersOf(othersOf(action).length < faults.length ? 'hold' : action);

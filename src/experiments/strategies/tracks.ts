@@ -2,16 +2,17 @@
 
 import { firstOfEach, maxBy } from '#common/collections';
 import type { Action } from '#common/fault';
+import { KINDS } from '../events/kinds.ts';
 import { type Namer, ownLineOf } from '../events/names.ts';
 import { News } from '../events/news.ts';
-import { KINDS, UNTIL_MS } from '../faults/actions.ts';
+import { ACTIONS, isOrdering, UNTIL_MS } from '../faults/actions.ts';
 import type { Run } from '../run.ts';
 import { type Attempt, type Candidate, candidatesOf, type Planning, withPartners } from './candidates.ts';
 import type { Point } from './points.ts';
 import type { Stage, Track } from './schedule.ts';
 
-/** The points of a kind that get a duration, a cut or a kill before any later one. */
-const FIRST_OF_KIND = 3;
+/** The points of a form that get a duration, a cut or a kill before any later one. */
+const FIRST_OF_FORM = 3;
 /** Quiet must last longer than the scenario's own pauses. Longer ones are left to the durations. */
 const QUIET = { minMs: 130, maxMs: 700, factor: 1.5 };
 /** The holds of one run may about double its time. */
@@ -30,7 +31,7 @@ export interface Scenario extends Planning {
 }
 
 export function planTracks(points: readonly Point[], scenario: Scenario): Track[] {
-  const levels = [...Map.groupBy(scenario.actions, (action) => KINDS[action].search.level)]
+  const levels = [...Map.groupBy(scenario.actions, (action) => ACTIONS[action].search.level)]
     .sort(([a], [b]) => a - b)
     .map(([, actions]) => actions);
   return [
@@ -39,15 +40,10 @@ export function planTracks(points: readonly Point[], scenario: Scenario): Track[
   ];
 }
 
-/** Whether a fault of this action can wait for another message, as a hold can. */
-export function isOrdering(action: Action): boolean {
-  return KINDS[action].keys.includes('until');
-}
-
 /** The mildest of some actions that can fire at a point. */
 export function mildestAt({ place }: Point, actions: readonly Action[]): Action | undefined {
-  const possible = actions.filter((action) => KINDS[action].search.variantsAt(place).length > 0);
-  return maxBy(possible, (action) => -KINDS[action].search.level);
+  const possible = actions.filter((action) => ACTIONS[action].search.variantsAt(place).length > 0);
+  return maxBy(possible, (action) => -ACTIONS[action].search.level);
 }
 
 /** The mildest fault at each of some points that are still untried. A reply is held too if it may become stale. */
@@ -59,7 +55,7 @@ export function planRest(points: readonly Point[], scenario: Scenario): Track[] 
       const needed = holds.filter(({ point, fault }) => !fault.reply || point.replyWeight > 0);
       return orderTracks(needed, scenario).slice(-1);
     }
-    const attempts = singly(candidatesOf(some, [action], KINDS[action].search.ms, scenario));
+    const attempts = singly(candidatesOf(some, [action], ACTIONS[action].search.ms, scenario));
     const stage = { attempts: firstOfEach(attempts, ([one]) => one?.point), perRun: 1 };
     return { stages: [{ ...stage, isSequential: true, isRetried: false }], fromRun: 0, share: 1 };
   });
@@ -89,11 +85,13 @@ function orderTracks(candidates: readonly Candidate[], { plain, nameOf }: Scenar
 function quietOf({ events }: Run): number {
   const news = new News();
   // The time that a program takes to start or to run is no pause.
-  const times = events.flatMap((event) => (news.add(event) && !event.isLine ? event : []));
+  const times = events.flatMap((event) => (news.add(event) && event.kind.canBeHeld ? event : []));
   const gaps = times.map((event, i) => {
     const before = times[i - 1];
     // Of a request that repeats, only the answer is new.
-    return !before || before.operation === 'run' ? 0 : (event.request ?? event).timeMs - before.timeMs;
+    return !before || (before.kind === KINDS.program && !before.request)
+      ? 0
+      : (event.request ?? event).timeMs - before.timeMs;
   });
   const longest = gaps.reduce((most, gap) => Math.max(most, gap), 0);
   return Math.round(Math.min(QUIET.maxMs, Math.max(QUIET.minMs, QUIET.factor * longest)));
@@ -106,7 +104,7 @@ function levelTrack(
   milder: readonly (readonly Action[])[],
   scenario: Scenario,
 ): Track {
-  const { search, isHarmful, keys } = KINDS[actions[0] ?? 'hold'];
+  const { search, isHarmful } = ACTIONS[actions[0] ?? 'hold'];
   const { ms, perRun } = search;
   const stageOf = (attempts: readonly Attempt[], size: number = perRun): Stage => ({
     attempts,
@@ -117,12 +115,12 @@ function levelTrack(
   const at = (some: readonly Point[], duration: number | undefined = ms): Stage =>
     stageOf(singly(candidatesOf(some, actions, duration, scenario)));
   const [early = [], late = []] = [true, false].map((isEarly) =>
-    points.filter(({ rank }) => rank < FIRST_OF_KIND === isEarly),
+    points.filter(({ rank }) => rank < FIRST_OF_FORM === isEarly),
   );
   const leading = points.filter(({ rank, weight }) => rank === 0 && weight >= 0);
   const partners = milder.length > 0 ? candidatesOf(points, actions, ms, scenario) : [];
   const together = milder.toReversed().map((first) => {
-    const firsts = candidatesOf(leading, first, KINDS[first[0] ?? 'hold'].search.ms, scenario);
+    const firsts = candidatesOf(leading, first, ACTIONS[first[0] ?? 'hold'].search.ms, scenario);
     return { ...stageOf(withPartners(firsts, partners), Math.ceil(perRun / 2)), isRetried: false };
   });
   const longer = durationsAfter(ms, scenario).map((duration) =>
@@ -132,7 +130,7 @@ function levelTrack(
     ),
   );
   // The search for an order has had every point.
-  const later = keys.includes('until') ? [] : [at(late)];
+  const later = actions.some(isOrdering) ? [] : [at(late)];
   return {
     stages: [at(early), ...longer, ...together, ...later],
     // What was asked for gets its share from the start.

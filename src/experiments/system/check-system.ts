@@ -3,7 +3,7 @@ import { checkFault } from '../faults/check.ts';
 import { loadCompiler, matcherOf } from '../faults/matcher.ts';
 import { checkShellLine } from '../machine/shell.ts';
 import { canPreload, NO_PRELOADS } from '../preloads/environment.ts';
-import { WIRE_LOG } from '../taps/wire-log.ts';
+import { WIRE_LOG } from '../recording/wire-log.ts';
 import { type CommandSpec, groupsOf, hasTaps, isCluster, STEPS, type SystemSpec } from './spec.ts';
 import { Templates } from './templates.ts';
 

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { RUN_FILES } from '#formats/files/recording-manifest';
 import { type ReservedPort, reservePort } from '../taps/loopback.ts';
 import { Scratch } from './scratch.ts';
-import type { Site } from './site.ts';
 import { Templates } from './templates.ts';
+import type { Workspace } from './workspace.ts';
 
 export interface PortPair {
   readonly service: string;
@@ -22,19 +22,19 @@ export class Layout implements Disposable {
   readonly #scratch = new Scratch();
   readonly #reserved: readonly ReservedPort[];
 
-  static async choose(site: Site): Promise<Layout> {
+  static async choose(workspace: Workspace): Promise<Layout> {
     const [ports, reserved]: [PortPair[], ReservedPort[]] = [[], []];
-    for (const { name: service, replica } of site.spec.services)
+    for (const { name: service, replica } of workspace.spec.services)
       for (const name of replica?.ports ?? []) {
         const [tap, listen] = [await reservePort(), await reservePort()];
         reserved.push(tap, listen);
         ports.push({ service, name, tap: tap.port, listen: listen.port });
       }
-    return new Layout(site, ports, reserved);
+    return new Layout(workspace, ports, reserved);
   }
 
-  private constructor(site: Site, ports: readonly PortPair[], reserved: readonly ReservedPort[]) {
-    const { spec, recording, shared } = site;
+  private constructor(workspace: Workspace, ports: readonly PortPair[], reserved: readonly ReservedPort[]) {
+    const { spec, recording, shared } = workspace;
     const run = join(recording.folders.current.absolutePath, RUN_FILES);
     this.ports = ports;
     this.#reserved = reserved;

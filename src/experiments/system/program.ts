@@ -3,15 +3,15 @@
 import { quoteLine } from '#common/safety/quote-line';
 import { UserError } from '#common/user-error';
 import { describeEnding, type Ending, type RecordingManifest } from '#formats/files/recording-manifest';
-import { attempt } from '../machine/attempt.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 import { startTree } from '../processes/process-tree.ts';
 import { type RecordedProcess, recordOutput, type Show } from '../processes/recorded-process.ts';
 import { OutputLog } from '../recording/output-log.ts';
 import type { Delays } from './delays.ts';
-import { type Site, wordsOfCommand } from './site.ts';
 import type { CommandSpec } from './spec.ts';
 import { Templates } from './templates.ts';
 import { uncachedVariables } from './test-caches.ts';
+import { type Workspace, wordsOfCommand } from './workspace.ts';
 
 /** The exit status that `timeout` gives. */
 const TIMED_OUT = 124;
@@ -48,11 +48,11 @@ export function baseEnvironment(): NodeJS.ProcessEnv {
 
 /** @throws UserError if it cannot be started */
 export async function startProgram(
-  site: Site,
+  workspace: Workspace,
   command: CommandSpec,
   options: ProgramOptions,
 ): Promise<Program> {
-  const { recording, interruption } = site;
+  const { recording, interruption } = workspace;
   const { role, timeoutMs, show, delays } = options;
   const tree = await startTree(command.run, {
     env: options.env ?? { ...baseEnvironment(), ...command.env },
@@ -97,7 +97,7 @@ export async function startProgram(
 
 /** Runs a step without which there is no run. @throws UserError if it fails, unless a signal ended it */
 export async function runStep(
-  site: Site,
+  workspace: Workspace,
   role: string,
   start: (onLine: (line: string) => void) => Promise<Program>,
 ): Promise<void> {
@@ -107,31 +107,31 @@ export async function runStep(
   });
   const ending = await program.ended;
   await program.stop();
-  if (ending.exit_status === 0 || site.interruption.signal.aborted) return;
+  if (ending.exit_status === 0 || workspace.interruption.signal.aborted) return;
   const words = lastLine === '' ? '' : `; its last line is "${quoteLine(lastLine)}"`;
   throw new UserError(
-    `"${role}" ${describeEnding(ending)}${words}. Its output is in ${site.recording.folders.current.path}.`,
+    `"${role}" ${describeEnding(ending)}${words}. Its output is in ${workspace.recording.folders.current.path}.`,
   );
 }
 
 /** In a cluster it runs in the shared folder, without the variables that name a port or a run. */
-function inShared(setup: CommandSpec, { spec, shared }: Site): CommandSpec {
+function inShared(setup: CommandSpec, { spec, shared }: Workspace): CommandSpec {
   if (shared === undefined) return setup;
   const [templates, place] = [
     new Templates(spec, { folders: { folder: spec.home, shared: shared.path } }),
     { what: '"setup"' },
   ];
   const known = Object.entries(setup.env ?? {}).map(([name, value]) =>
-    attempt(() => templates.variables({ [name]: value }, place)),
+    orUndefined(() => templates.variables({ [name]: value }, place)),
   );
   return { run: templates.command(setup.run, place), folder: shared.path, env: Object.assign({}, ...known) };
 }
 
 /** Runs the system's `setup`, if it has one. @throws UserError if that fails */
-export async function setUp(site: Site): Promise<void> {
-  if (site.spec.setup === undefined) return;
-  const setup = inShared(site.spec.setup, site);
-  await runStep(site, 'setup', (onLine) =>
-    startProgram(site, setup, { role: 'setup', log: site.logs.setup, onLine }),
+export async function setUp(workspace: Workspace): Promise<void> {
+  if (workspace.spec.setup === undefined) return;
+  const setup = inShared(workspace.spec.setup, workspace);
+  await runStep(workspace, 'setup', (onLine) =>
+    startProgram(workspace, setup, { role: 'setup', log: workspace.logs.setup, onLine }),
   );
 }

@@ -1,7 +1,7 @@
 /** The keys of a system file. */
 
 import * as z from 'zod';
-import { ACTIONS } from '#common/fault';
+import { ACTION_NAMES } from '#common/fault';
 import { MAX_SECONDS } from '../arguments.ts';
 import { timedFaultSchema } from '../faults/actions.ts';
 import { MAX_PORT, parseTap, SERVICE_NAME } from './spec.ts';
@@ -82,5 +82,5 @@ export const systemSchema = z.strictObject({
   follow: either(line, z.array(line), 'a file, or a list of files').optional(),
   timeout: seconds.optional(),
   ready_timeout: seconds.optional(),
-  actions: z.array(z.enum(ACTIONS)).optional(),
+  actions: z.array(z.enum(ACTION_NAMES)).optional(),
 });

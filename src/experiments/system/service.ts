@@ -7,8 +7,8 @@ import { UserError } from '#common/user-error';
 import { wordsOf } from '#formats/files/program-name';
 import { describeEnding, type Ending, type ServiceRecord } from '#formats/files/recording-manifest';
 import type { Journal } from '../events/journal.ts';
+import type { Launch } from '../events/source.ts';
 import type { ServiceTarget } from '../faults/action.ts';
-import { SERVICE_VARIABLE } from '../preloads/environment.ts';
 import { startTree } from '../processes/process-tree.ts';
 import { type RecordedProcess, recordOutput } from '../processes/recorded-process.ts';
 import { OutputLog } from '../recording/output-log.ts';
@@ -18,10 +18,10 @@ import { type NameClient, Tap } from '../taps/tap.ts';
 import type { Wire } from '../taps/wire.ts';
 import type { Layout, PortPair } from './layout.ts';
 import { Readiness } from './readiness.ts';
-import type { Site } from './site.ts';
-import { type CommandSpec, type ServiceSpec, STOP_TIMEOUT_MS } from './spec.ts';
+import { type ServiceSpec, STOP_TIMEOUT_MS } from './spec.ts';
 import { HOST } from './templates.ts';
 import { instanceVariable } from './variables.ts';
+import type { Workspace } from './workspace.ts';
 
 /** The wait for the exit of a process that may belong to another user, and so cannot be ended. */
 const EXIT_MS = 1_000;
@@ -30,7 +30,7 @@ const REPLICA_STOP_MS = 300;
 
 /** What the services of a system share. */
 export interface ServiceHost {
-  readonly site: Site;
+  readonly workspace: Workspace;
   readonly journal: Journal;
   readonly wire: Wire;
   readonly nameClient: NameClient;
@@ -38,8 +38,8 @@ export interface ServiceHost {
   readonly layout: Layout | undefined;
   /** How long it may take to get ready. */
   readonly readyTimeoutMs: number;
-  /** All the variables of a process that has some of its own. */
-  environment(command: CommandSpec): NodeJS.ProcessEnv;
+  /** Adds the variables of the system and its sources. */
+  extend(launch: Launch): Launch;
 }
 
 export class Service implements ServiceTarget {
@@ -57,8 +57,6 @@ export class Service implements ServiceTarget {
   #recorded: Promise<void> | undefined;
   #isStopping = false;
   #pauses = 0;
-  /** The port to which its one tap leads. */
-  #tappedPort: number | undefined;
 
   constructor(spec: ServiceSpec, host: ServiceHost) {
     const { name, command = '', tap } = spec;
@@ -70,7 +68,7 @@ export class Service implements ServiceTarget {
     const newTap = (port: number): Tap => new Tap(name, port, host.wire, host.nameClient);
     if (tap) this.#taps.set(name, newTap(tap.port));
     for (const pair of this.#ports) this.#taps.set(`${name}.${pair.name}`, newTap(pair.tap));
-    this.#log = new OutputLog(host.site.recording.folders, name, wordsOf(command), (line) => {
+    this.#log = new OutputLog(host.workspace.recording.folders, name, wordsOf(command), (line) => {
       this.#readiness?.addLine(line);
       host.journal.print(name, line);
     });
@@ -103,11 +101,6 @@ export class Service implements ServiceTarget {
     return this.#process?.pids() ?? [];
   }
 
-  /** The port of its tap, if that leads to this port. */
-  tapOf(port: number): number | undefined {
-    return port === this.#tappedPort ? this.#taps.get(this.name)?.port : undefined;
-  }
-
   /** Whether a process is one of its own. */
   has(owner: Owner): boolean {
     return this.#process?.has(owner) === true;
@@ -132,11 +125,10 @@ export class Service implements ServiceTarget {
   async launch(): Promise<() => Promise<void>> {
     const { name, command, tap, ready } = this.#spec;
     const port = tap && (tap.toPort ?? (await freePort()));
-    this.#tappedPort = port;
     const ending = (): Ending | undefined =>
       this.#record?.ended_at === undefined ? undefined : this.#record;
     const isGone = (): boolean => ending() !== undefined && this.#process?.isRunning() === false;
-    const readiness = new Readiness(this.#spec, this.#host.site.interruption, {
+    const readiness = new Readiness(this.#spec, this.#host.workspace.interruption, {
       ending,
       isGone,
       timeoutMs: this.#host.readyTimeoutMs,
@@ -198,7 +190,7 @@ export class Service implements ServiceTarget {
     try {
       await (await this.launch())();
     } catch (error) {
-      this.#host.site.recording.say(`after the kill, ${errorMessage(error)}`);
+      this.#host.workspace.recording.say(`after the kill, ${errorMessage(error)}`);
     }
   }
 
@@ -212,22 +204,17 @@ export class Service implements ServiceTarget {
     const place = { what: `service ${name}`, service: this.#spec };
     const folder = replica ? layout?.folderOf(name) : this.#spec.folder;
     const variables = layout?.templates.variables(this.#spec.env, place) ?? this.#spec.env;
-    const given = this.#host.environment({ run: command, env: { ...variables, [SERVICE_VARIABLE]: name } });
+    const line = layout?.templates.command(command, place) ?? command;
+    const { run, env: given } = this.#host.extend({ run: line, env: variables ?? {}, service: name });
     const env = { ...given, ...instanceVariable(name, given), ...(port && { PORT: String(port) }) };
     // Some development servers exit at the end of their input, so it stays open.
-    const tree = await startTree(layout?.templates.command(command, place) ?? command, {
-      env,
-      folder,
-      stdin: 'pipe',
-      hasTerminal: true,
-      graceMs,
-    });
+    const tree = await startTree(run, { env, folder, stdin: 'pipe', hasTerminal: true, graceMs });
     this.#isStopping = false;
     this.#record = { name, command: maskSecrets(command), ...(replica && { group: replica.group }) };
     const record = this.#record;
     this.#process = recordOutput(tree, this.#log);
     this.#recorded = this.#process.exited.then((ending) => this.#onExit(record, ending));
-    this.#host.site.recording.begin();
+    this.#host.workspace.recording.begin();
   }
 
   /** Whether its data is thrown away, so that it need not shut down in order. */
@@ -251,14 +238,14 @@ export class Service implements ServiceTarget {
     const event = `service ${name} ${isDaemon ? 'goes on as a daemon' : describeEnding(ending)}`;
     // One that ends by design, as a migration does, would be announced in every run.
     if (!isDaemon)
-      this.#host.site.recording[hasFailed ? 'say' : 'report'](event + this.#readiness?.lastWords);
+      this.#host.workspace.recording[hasFailed ? 'say' : 'report'](event + this.#readiness?.lastWords);
     this.#log.note(`${hasFailed ? 'ERROR' : 'INFO'} dsdebug: ${event}`);
   }
 
   #noteKill(): void {
     const seconds = (this.#spec.stopTimeoutMs ?? STOP_TIMEOUT_MS) / 1_000;
     if (this.#record) this.#record = { ...this.#record, killed_after: seconds };
-    this.#host.site.recording.report(
+    this.#host.workspace.recording.report(
       `service ${this.name} did not shut down within ${seconds} s of SIGTERM and was killed, so it may have lost data. If it needs longer, raise its "stop_timeout" in a system file.`,
     );
   }

@@ -1,6 +1,7 @@
 /** A system under test, as its user describes it: its services, its commands and its faults. */
 
-import type { Action, Fault } from '#common/fault';
+import type { Action } from '#common/fault';
+import type { Fault } from '../faults/actions.ts';
 
 export const MAX_PORT = 65_535;
 /** The name of a service is also that of a file, and a value in a list of attributes. */

@@ -1,12 +1,16 @@
-/** The running services, with their taps and the receiver of their telemetry. Two systems share nothing. */
+/** The running services, with the sources of their events and the receiver of their telemetry. Two systems share nothing. */
 
+import { distinct } from '#common/collections';
 import { once } from '#common/once';
 import { UserError } from '#common/user-error';
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';
+import type { FaultRecord } from '#formats/files/recording-manifest';
 import { Journal } from '../events/journal.ts';
+import type { EventKind } from '../events/kinds.ts';
+import type { Launch, Source } from '../events/source.ts';
 import type { Unseen } from '../events/unseen.ts';
 import type { Target } from '../faults/action.ts';
-import type { FaultHost } from '../faults/armed-fault.ts';
+import type { ArmedFault, FaultHost } from '../faults/armed-fault.ts';
 import { Leaders } from '../faults/leaders.ts';
 import { FileGuard } from '../preloads/guard/file-guard.ts';
 import type { Originals } from '../preloads/guard/originals.ts';
@@ -27,16 +31,16 @@ import { Layout } from './layout.ts';
 import { baseEnvironment, type Program, type ProgramOptions, runStep, startProgram } from './program.ts';
 import { Scratch } from './scratch.ts';
 import { Service } from './service.ts';
-import type { Site } from './site.ts';
 import { type CommandSpec, groupsOf, isCluster } from './spec.ts';
-import { watchConnections } from './unseen.ts';
+import { watchUnseen } from './unseen.ts';
 import { exporterVariables, exporterWarnings } from './variables.ts';
+import type { Workspace } from './workspace.ts';
 
 const FOLLOW_MS = 50;
 const PATIENCE = { factor: 4, minMs: 15_000 };
 
 export class System implements FaultHost, AsyncDisposable {
-  readonly site: Site;
+  readonly workspace: Workspace;
   readonly sight: Sight;
   readonly journal = new Journal();
   readonly delays: Delays = new Delays(() => this.guard);
@@ -50,11 +54,10 @@ export class System implements FaultHost, AsyncDisposable {
   /** The commands that are running, each with the name of its log. */
   readonly #programs = new Map<Program, string>();
   readonly #processes: Processes;
-  readonly #receivers: Receivers;
   #layout: Layout | undefined;
   /** Ends what belongs to one start of a cluster. */
   #ofStart = new DisposableStack();
-  #preloads: Preloads | undefined;
+  #sources: readonly Source[] = [];
   #onLaunch: ((role: string) => void) | undefined;
   #otlpPort: number | undefined;
   #variables: Record<string, string> = {};
@@ -62,16 +65,12 @@ export class System implements FaultHost, AsyncDisposable {
   #stopped: Promise<void> | undefined;
 
   /** Starts nothing yet. Its owner disposes of it also if `start` fails, and its `outcome` then tells why. */
-  constructor(site: Site, sight: Sight = 'usual') {
-    const { recording, spec, logs } = site;
-    this.site = site;
+  constructor(workspace: Workspace, sight: Sight = 'usual') {
+    const { recording, spec, logs } = workspace;
+    this.workspace = workspace;
     this.sight = sight;
-    this.#wire = new Wire(this.journal, new Set([...groupsOf(spec).values()].flat()));
+    this.#wire = new Wire(new Set([...groupsOf(spec).values()].flat()));
     this.#processes = new Processes(logs.command, new Set(spec.services.map(({ name }) => name)));
-    this.#receivers = new Receivers({
-      isOurs: (port) => this.#isOurs(port),
-      nameListener: async (port) => this.#nameOf(await findOwner({ local: port, remote: 0 })),
-    });
     this.#receiver = new Receiver(
       recording.folders,
       (problem) => recording.report(problem),
@@ -87,6 +86,10 @@ export class System implements FaultHost, AsyncDisposable {
     return this.#processes.childNames;
   }
 
+  get kinds(): EventKind[] {
+    return distinct(this.#sources.flatMap(({ kinds }) => kinds));
+  }
+
   /** What makes a program send its telemetry here. */
   get variables(): Readonly<Record<string, string>> {
     return this.#variables;
@@ -94,7 +97,7 @@ export class System implements FaultHost, AsyncDisposable {
 
   /** What the manifest says about all but the command. */
   get outcome(): ProcessOutcomes {
-    const { interruption, recording } = this.site;
+    const { interruption, recording } = this.workspace;
     const services = this.services.flatMap(({ record }) => record ?? []);
     return {
       ...(interruption.at !== undefined && { interrupted_at: interruption.at }),
@@ -106,22 +109,35 @@ export class System implements FaultHost, AsyncDisposable {
 
   /** Starts each service once the one before it is ready. A cluster gets a second try. @throws UserError if a port is taken, or one does not get ready */
   async start(): Promise<void> {
-    const { recording, interruption, otlp = { host: '127.0.0.1', port: 0 }, spec, originals } = this.site;
-    const { longestMs } = this.site.starts;
+    const {
+      recording,
+      interruption,
+      otlp = { host: '127.0.0.1', port: 0 },
+      spec,
+      originals,
+    } = this.workspace;
+    const { longestMs } = this.workspace.starts;
     // A cluster that has formed before does not get the whole time for its first try.
     const patienceMs =
       1_000 * Math.ceil(Math.max(PATIENCE.minMs, PATIENCE.factor * (longestMs ?? Infinity)) / 1_000);
     await this.#arrange(Math.min(spec.readyTimeoutMs, isCluster(spec) ? patienceMs : Infinity));
     const endpoint = await this.#receiver.listen(otlp.host, otlp.port);
     this.#otlpPort = Number(new URL(endpoint).port);
-    this.site.onListening?.(endpoint);
-    if (originals && this.sight !== 'none') await this.#startPreloads(originals);
+    this.workspace.onListening?.(endpoint);
+    const preloads = originals && this.sight !== 'none' ? [this.#newPreloads(originals)] : [];
+    this.#sources = [this.#wire, ...preloads, ...(this.workspace.newSources?.() ?? [])];
+    for (const source of this.#sources) {
+      this.#resources.defer(() => source[Symbol.dispose]?.());
+      await source.start(this.journal);
+    }
     const env = { ...process.env, ...spec.env };
     for (const warning of exporterWarnings(endpoint, env)) recording.report(warning);
     this.#variables = exporterVariables(endpoint, env);
     this.#resources.use(setInterval(() => recording.flush(), FOLLOW_MS));
     this.#resources.use(
-      this.journal.watch({ onDeparture: (event) => event.isLine || recording.wireLog.add(event) }),
+      this.journal.watch({
+        onDeparture: (event, fate) => event.kind.isLogged && recording.wireLog.add(event, fate),
+      }),
     );
     this.#resources.use(
       interruption.listen((_, isForced) => {
@@ -148,16 +164,32 @@ export class System implements FaultHost, AsyncDisposable {
     return this.#wire.partition(partition);
   }
 
+  beginRun(): void {
+    this.delays.beginRun();
+    this.guard?.beginRun();
+  }
+
+  onArmed(fault: ArmedFault): void {
+    this.delays.add(fault);
+    this.guard?.arm();
+  }
+
+  save(faults: readonly FaultRecord[]): void {
+    this.workspace.recording.folders.current.update({ faults });
+  }
+
   /** Starts a command beside the services. @throws UserError if it cannot be started */
   async launch(command: CommandSpec, options: ProgramOptions): Promise<Program> {
     if (options.role === 'command') this.#processes.beginRun();
     this.#onLaunch?.(options.role);
     const [templates, place] = [this.#layout?.templates, { what: `"${options.role}"` }];
-    const run = templates?.command(command.run, place) ?? command.run;
-    const env = this.#environment({ run, env: templates?.variables(command.env, place) ?? command.env });
+    const { run, env } = this.#extend({
+      run: templates?.command(command.run, place) ?? command.run,
+      env: templates?.variables(command.env, place) ?? command.env ?? {},
+    });
     const program = await startProgram(
-      this.site,
-      { ...command, run: this.#preloads?.commandOf(run) ?? run },
+      this.workspace,
+      { ...command, run },
       { ...options, env, delays: this.delays },
     );
     this.#programs.set(program, options.log);
@@ -166,10 +198,10 @@ export class System implements FaultHost, AsyncDisposable {
 
   /** Runs the system's `reset`, if it has one. @throws UserError if that fails */
   async reset(): Promise<void> {
-    const { spec, logs } = this.site;
+    const { spec, logs } = this.workspace;
     const { reset, timeoutMs } = spec;
     if (reset === undefined) return;
-    await runStep(this.site, 'reset', (onLine) =>
+    await runStep(this.workspace, 'reset', (onLine) =>
       this.launch(reset, { role: 'reset', log: logs.reset, timeoutMs, onLine }),
     );
     await this.drain();
@@ -192,19 +224,12 @@ export class System implements FaultHost, AsyncDisposable {
   }
 
   #watchUnseen(): () => Unseen[] {
-    const serviceOf = (pid: number): string | undefined =>
-      this.services.find((service) => service.pids().includes(pid))?.name;
-    return watchConnections({
-      isInstrumented: this.#preloads !== undefined,
+    return watchUnseen({
+      sources: this.#sources,
       pids: () => [...this.services, ...this.#programs.keys()].flatMap((running) => running.pids()),
-      nameOf: (pid) => this.#processes.nameOf(pid) ?? serviceOf(pid),
-      hasPreload: (pid) => this.#processes.nameOf(pid) !== undefined,
-      unwatched: () => this.#preloads?.unwatched ?? [],
-      tapOf: (port) => this.services.map((service) => service.tapOf(port)).find(Boolean),
-      isSeen: (localPort, remotePort) =>
-        this.#isOurs(remotePort) ||
-        this.#receivers.seenPorts.has(localPort) ||
-        this.#wire.localPorts.has(localPort),
+      nameOf: (pid) =>
+        this.#processes.nameOf(pid) ?? this.services.find((one) => one.pids().includes(pid))?.name,
+      isOurs: (port) => this.#isOurs(port),
     });
   }
 
@@ -225,8 +250,8 @@ export class System implements FaultHost, AsyncDisposable {
       const sentences =
         named.length > 0
           ? named
-          : describeSilent(groupsOf(this.site.spec), services, (name) => this.#wire.partnersOf(name));
-      for (const sentence of sentences) this.site.recording.report(`${sentence}.`);
+          : describeSilent(groupsOf(this.workspace.spec), services, (name) => this.#wire.partnersOf(name));
+      for (const sentence of sentences) this.workspace.recording.report(`${sentence}.`);
       return sentences;
     };
   }
@@ -239,7 +264,7 @@ export class System implements FaultHost, AsyncDisposable {
   /** Lets the connections to the taps arrive, and saves all that is held back. */
   async drain(): Promise<void> {
     await Promise.all(this.services.map((service) => service.drain()));
-    this.site.recording.flush();
+    this.workspace.recording.flush();
   }
 
   /** Stops the services, the last first, and then stops receiving. */
@@ -253,7 +278,7 @@ export class System implements FaultHost, AsyncDisposable {
       await this.delays.end();
       this.#stoppingAt = new Date().toISOString();
     }
-    this.#wire.end();
+    for (const source of this.#sources) source.end?.();
     await this.#stopServices();
     this.guard?.endRun();
     this.#resources.dispose();
@@ -262,23 +287,23 @@ export class System implements FaultHost, AsyncDisposable {
 
   /** Gives the services their ports and folders. @throws UserError if a port is taken */
   async #arrange(readyTimeoutMs: number): Promise<void> {
-    const { site, journal } = this;
-    if (isCluster(site.spec)) {
+    const { workspace, journal } = this;
+    if (isCluster(workspace.spec)) {
       this.#ofStart = new DisposableStack();
-      this.#layout = this.#ofStart.use(await Layout.choose(site));
-      this.leaders = new Leaders(groupsOf(site.spec));
+      this.#layout = this.#ofStart.use(await Layout.choose(workspace));
+      this.leaders = new Leaders(groupsOf(workspace.spec));
       this.#ofStart.use(journal.watch(this.leaders));
     }
     const host = {
-      site,
+      workspace,
       journal,
       readyTimeoutMs,
       wire: this.#wire,
       layout: this.#layout,
-      environment: (command: CommandSpec) => this.#environment(command),
+      extend: (launch: Launch) => this.#extend(launch),
       nameClient: (client: Client) => this.#nameClient(client),
     };
-    this.services = site.spec.services.map((service) => new Service(service, host));
+    this.services = workspace.spec.services.map((service) => new Service(service, host));
     for (const service of this.services) await service.checkPorts();
   }
 
@@ -287,7 +312,7 @@ export class System implements FaultHost, AsyncDisposable {
   }
 
   async #startServices(): Promise<void> {
-    const { interruption, starts } = this.site;
+    const { interruption, starts } = this.workspace;
     const startMs = performance.now();
     for (const group of this.#groups) {
       const waits: (() => Promise<void>)[] = [];
@@ -299,12 +324,12 @@ export class System implements FaultHost, AsyncDisposable {
 
   async #stopServices(): Promise<void> {
     for (const group of this.#groups.toReversed()) await Promise.all(group.map((service) => service.stop()));
-    this.site.recording.flush();
+    this.workspace.recording.flush();
     this.#ofStart.dispose();
   }
 
-  async #startPreloads(originals: Originals): Promise<void> {
-    const { spec, recording } = this.site;
+  #newPreloads(originals: Originals): Preloads {
+    const { spec, recording } = this.workspace;
     const paths = new PathNames(spec.command?.folder ?? process.cwd());
     this.guard = this.#resources.use(
       new FileGuard({
@@ -315,26 +340,27 @@ export class System implements FaultHost, AsyncDisposable {
         report: (sentence) => recording.report(sentence),
       }),
     );
-    const preloads = new Preloads({
-      journal: this.journal,
+    return new Preloads({
       paths,
       guard: this.guard,
       processes: this.#processes,
-      receivers: this.#receivers,
+      receivers: new Receivers({
+        isOurs: (port) => this.#isOurs(port),
+        nameListener: async (port) => this.#nameOf(await findOwner({ local: port, remote: 0 })),
+      }),
       isTraced: this.sight === 'traced',
       onProblem: (problem) => recording.report(problem),
     });
-    this.#preloads = this.#resources.use(preloads);
-    await preloads.listen();
   }
 
   #isOurs(port: number): boolean {
     return port === this.#otlpPort || this.services.some(({ taps }) => taps.some((tap) => tap.port === port));
   }
 
-  #environment({ run, env }: CommandSpec): NodeJS.ProcessEnv {
-    const all = { ...baseEnvironment(), ...this.#variables, ...env };
-    return this.#preloads?.environmentOf(typeof run === 'string' ? ['sh'] : run, all) ?? all;
+  #extend(given: Launch): Launch {
+    let launch: Launch = { ...given, env: { ...baseEnvironment(), ...this.#variables, ...given.env } };
+    for (const source of this.#sources) launch = { ...launch, ...source.extend?.(launch) };
+    return launch;
   }
 
   /** One that is not found has its address. */
@@ -348,7 +374,7 @@ export class System implements FaultHost, AsyncDisposable {
   /** A service has its name, and any other process that of its program. */
   #nameOf(owner: Owner | undefined): string | undefined {
     if (owner === undefined) return undefined;
-    if (owner.pid === process.pid) return this.site.logs.command;
+    if (owner.pid === process.pid) return this.workspace.logs.command;
     const known =
       this.#processes.nameOf(owner.pid) ?? this.services.find((service) => service.has(owner))?.name;
     if (known !== undefined) return known;

@@ -3,7 +3,8 @@
 import type { Socket } from 'node:net';
 import type { Event } from '../events/event.ts';
 import type { Gate, Journal } from '../events/journal.ts';
-import { type Dissector, MAX_MESSAGE_BYTES, type Message, type Side } from './protocols/dissector.ts';
+import type { Connection } from '../protocols/connection.ts';
+import { MAX_MESSAGE_BYTES, type Message, type Side } from '../protocols/dissector.ts';
 
 /** The sender is not read while more than this waits. */
 const MAX_QUEUED_BYTES = 256 * 1024;
@@ -13,23 +14,19 @@ const NO_BYTES = Buffer.alloc(0);
 
 /** What the two flows of a connection share. */
 export interface Link {
-  readonly number: number;
-  readonly names: Readonly<Record<Side, string>>;
+  readonly connection: Connection;
   readonly sockets: Readonly<Record<Side, Socket>>;
-  readonly dissector: Dissector;
-  readonly requests: WeakMap<Message, Event>;
   readonly journal: Journal;
   readonly isBetweenReplicas: boolean;
   /** Set if a partition has closed it. */
   isReset?: boolean;
   /** What a partition does to bytes that go this way, if anything. */
   blockOf(from: string, to: string): 'hold' | 'reset' | undefined;
-  /** Called when a message was delivered or cut. */
-  onDeparture(event: Event, message: Message): void;
 }
 
 /** Bytes, which may complete a message, or the way in which the sender ended. */
-type Item = { bytes: Buffer; event?: Event; message?: Message; hadTurn?: boolean } | 'end' | 'reset';
+type Item = Piece | 'end' | 'reset';
+type Piece = { bytes: Buffer; event?: Event; message?: Message; hadTurn?: boolean; stalls?: number };
 
 export class Flow implements Gate {
   readonly #side: Side;
@@ -41,6 +38,8 @@ export class Flow implements Gate {
   #queue: Item[] = [];
   #queuedBytes = 0;
   #holds = 0;
+  /** How often the queue has had to wait. A message was held if this has grown since it came. */
+  #stalls = 0;
   /** The start of a message, and the timer that gives up waiting for its rest. */
   #start: Buffer[] = [];
   #startBytes = 0;
@@ -49,8 +48,8 @@ export class Flow implements Gate {
 
   constructor(link: Link, side: Side) {
     const other = side === 'client' ? 'server' : 'client';
-    this.#from = link.names[side];
-    this.#to = link.names[other];
+    this.#from = link.connection.names[side];
+    this.#to = link.connection.names[other];
     this.#link = link;
     this.#side = side;
     this.#source = link.sockets[side];
@@ -105,35 +104,25 @@ export class Flow implements Gate {
   #deliver(item: Item): boolean {
     const block = this.#link.blockOf(this.#from, this.#to);
     if (this.#holds > 0 || block === 'hold') {
-      this.#markHeld();
+      this.#stalls++;
       return false;
     }
     if (typeof item === 'string') {
       this.#close(item);
       return true;
     }
-    const { bytes, event, message, hadTurn } = item;
+    const { bytes, event, message, hadTurn, stalls } = item;
     if (block === 'reset') this.reset();
     else if (event && !hadTurn) {
       item.hadTurn = true;
       this.#link.journal.turn(event, this);
       if (!this.#target.destroyed && this.#holds > 0) return this.#deliver(item);
     }
-    if (event && this.#target.destroyed) event.fate = 'cut';
+    const fate = this.#target.destroyed ? 'cut' : stalls === this.#stalls ? undefined : 'held';
     this.#queuedBytes -= bytes.length;
     if (!this.#target.destroyed && bytes.length > 0) this.#target.write(bytes);
-    if (event && message) this.#link.onDeparture(event, message);
+    if (event && message) this.#link.connection.depart(event, message, fate);
     return true;
-  }
-
-  /** What waits behind a held message is held too. Those that came earlier are marked already. */
-  #markHeld(): void {
-    for (let i = this.#queue.length - 1; i >= 0; i--) {
-      const item = this.#queue[i];
-      if (typeof item !== 'object' || item.event === undefined) continue;
-      if (item.event.fate !== undefined || item.event.leftMs !== undefined) return;
-      item.event.fate = 'held';
-    }
   }
 
   /** An end leaves the other direction open. A reset follows the bytes that are still to be written. */
@@ -145,8 +134,7 @@ export class Flow implements Gate {
   }
 
   #receive(chunk: Buffer): void {
-    const { dissector } = this.#link;
-    const messages = dissector.read(this.#side, chunk);
+    const messages = this.#link.connection.dissector.read(this.#side, chunk);
     if (messages.length === 0 && this.#shouldLinger(chunk)) {
       this.#start.push(chunk);
       this.#startBytes += chunk.length;
@@ -160,9 +148,8 @@ export class Flow implements Gate {
 
   #shouldLinger({ length }: Buffer): boolean {
     const isSmall = this.#startBytes + length < MAX_MESSAGE_BYTES;
-    return (
-      this.#mayLinger && isSmall && this.#link.journal.isGated && this.#link.dissector.isInMessage(this.#side)
-    );
+    const { journal, connection } = this.#link;
+    return this.#mayLinger && isSmall && journal.isGated && connection.dissector.isInMessage(this.#side);
   }
 
   #stopLingering(): void {
@@ -172,13 +159,14 @@ export class Flow implements Gate {
   }
 
   #finish(how: 'end' | 'reset'): void {
-    this.#enqueue(NO_BYTES, how === 'end' ? this.#link.dissector.end(this.#side) : []);
+    this.#enqueue(NO_BYTES, how === 'end' ? this.#link.connection.dissector.end(this.#side) : []);
     this.#queue.push(how);
     this.pump();
   }
 
   /** Queues a chunk, after the bytes that lingered, in one piece for each message. */
   #enqueue(chunk: Buffer, messages: readonly Message[]): void {
+    const { connection, isBetweenReplicas } = this.#link;
     const offset = this.#startBytes;
     const all = offset > 0 ? Buffer.concat([...this.#start, chunk]) : chunk;
     clearTimeout(this.#timer);
@@ -189,30 +177,10 @@ export class Flow implements Gate {
     if (at > 0) this.#queue.push({ bytes: all.subarray(0, at) });
     for (const [i, message] of messages.entries()) {
       const end = Math.max(at, startOf(messages[i + 1]));
-      const event = this.#arrive(message);
-      this.#queue.push({ bytes: all.subarray(at, end), event, message });
+      const event = connection.arrive(this.#side, message, { isBetweenReplicas });
+      this.#queue.push({ bytes: all.subarray(at, end), event, message, stalls: this.#stalls });
       at = end;
     }
     this.#queuedBytes += all.length;
-  }
-
-  #arrive(message: Message): Event {
-    const { journal, number, requests, isBetweenReplicas } = this.#link;
-    const { words, operation, wait, request, outcome, decode } = message;
-    const event = journal.arrive({
-      from: this.#from,
-      to: this.#to,
-      connection: number,
-      isFromServer: this.#side === 'server',
-      isBetweenReplicas,
-      words,
-      operation,
-      wait,
-      request: request && requests.get(request),
-      outcome,
-      decode,
-    });
-    if (request === undefined) requests.set(message, event);
-    return event;
   }
 }

@@ -48,6 +48,7 @@ export class Tap {
       try {
         await once(server.listen(this.port, host, BACKLOG), 'listening');
         this.port = (server.address() as AddressInfo).port;
+        this.#wire.tapPorts.set(to.port, this.port);
         // A failure to accept, as when descriptors run out, only concerns that connection.
         server.on('error', () => {});
       } catch (error) {

@@ -1,57 +1,64 @@
 /** All tapped connections of a system. */
 
-import type { EventFacts } from '../events/event.ts';
 import type { Journal } from '../events/journal.ts';
+import { KINDS } from '../events/kinds.ts';
+import type { Observed, Source } from '../events/source.ts';
+import type { Unseen } from '../events/unseen.ts';
+import { Connection, type Network } from '../protocols/connection.ts';
+import type { Side } from '../protocols/dissector.ts';
 import { Flow, type Link } from './flow.ts';
-import { OpenRequests } from './open-requests.ts';
 import { blockOf, type Partition } from './partitions.ts';
-import { dissect } from './protocols/dissect.ts';
-import type { Side } from './protocols/dissector.ts';
 
-export class Wire {
+export class Wire implements Source {
+  readonly kinds = [KINDS.message];
   /** The local ports of the connections that this process has made to the services. */
   readonly localPorts = new Set<number>();
-  #isEnding = false;
-  /** The servers that have answered a request. */
-  readonly #answering = new Set<string>();
-  readonly #journal: Journal;
+  /** The ports of the taps, by those to which they lead. */
+  readonly tapPorts = new Map<number, number>();
   readonly #flows = new Map<Link, Flow[]>();
   readonly #partitions = new Set<Partition>();
   /** For each process, those with which it has had a connection. */
   readonly #partners = new Map<string, Set<string>>();
   readonly #replicas: ReadonlySet<string>;
+  #network: Network | undefined;
 
-  constructor(journal: Journal, replicas: ReadonlySet<string> = new Set()) {
-    this.#journal = journal;
+  constructor(replicas: ReadonlySet<string> = new Set()) {
     this.#replicas = replicas;
   }
 
+  async start(journal: Journal): Promise<void> {
+    this.#network = { journal, answering: new Set(), isEnding: false };
+  }
+
+  hasConnection(localPort: number): boolean {
+    return this.localPorts.has(localPort);
+  }
+
+  /** A tap could have had any of them. One that leads where a tap does has gone around it. */
+  unseen({ connections }: Observed): Unseen[] {
+    return connections.map((connection) => {
+      const tap = this.tapPorts.get(connection.port);
+      return tap === undefined ? connection : { ...connection, tap };
+    });
+  }
+
+  end(): void {
+    if (this.#network) this.#network.isEnding = true;
+  }
+
   /** Forwards between two open sockets until both are closed. */
-  join(names: Link['names'], sockets: Link['sockets']): void {
-    const journal = this.#journal;
+  join(names: Connection['names'], sockets: Link['sockets']): void {
+    if (this.#network === undefined) throw new Error('a tap was opened before its source had started');
     if (this.#replicas.size > 0) {
       this.#partners.getOrInsert(names.client, new Set()).add(names.server);
       this.#partners.getOrInsert(names.server, new Set()).add(names.client);
     }
-    const open = new OpenRequests(() => this.#answering.has(names.server));
-    const report = (note: EventFacts): void => {
-      if (!this.#isEnding) journal.depart(journal.arrive(note));
-    };
     const link: Link = {
-      number: journal.newConnection(),
-      names,
+      connection: new Connection(this.#network, names),
       sockets,
-      dissector: dissect(),
-      requests: new WeakMap(),
-      journal,
+      journal: this.#network.journal,
       isBetweenReplicas: this.#replicas.has(names.client) && this.#replicas.has(names.server),
       blockOf: (from, to) => blockOf(this.#partitions, from, to),
-      onDeparture: (event, message) => {
-        const note = open.note(event, message);
-        if (event.request) this.#answering.add(names.server);
-        journal.depart(event);
-        if (note) report(note);
-      },
     };
     this.#flows.set(link, [new Flow(link, 'client'), new Flow(link, 'server')]);
     let closer: Side | undefined;
@@ -62,7 +69,7 @@ export class Wire {
       sockets[side].on('close', () => {
         closer ??= side;
         if (sockets.client.destroyed && sockets.server.destroyed && this.#flows.delete(link))
-          for (const note of open.close(link.isReset ? 'partition' : closer)) report(note);
+          link.connection.close(link.isReset ? 'partition' : closer);
       });
     }
     this.#resetIfCutOff(link);
@@ -71,11 +78,6 @@ export class Wire {
   /** In a cluster, the processes with which one has had a connection. */
   partnersOf(name: string): string[] {
     return [...(this.#partners.get(name) ?? [])];
-  }
-
-  /** Notes that the processes are being stopped. A request that stays unanswered from now on says nothing. */
-  end(): void {
-    this.#isEnding = true;
   }
 
   /** Stops the traffic between two sides, also that of new connections, until the result is disposed of. */
@@ -92,7 +94,7 @@ export class Wire {
 
   /** If only one direction is stopped, a connection lasts until something is sent that way. */
   #resetIfCutOff(link: Link): void {
-    const { client, server } = link.names;
+    const { client, server } = link.connection.names;
     if (link.blockOf(client, server) === 'reset' && link.blockOf(server, client) === 'reset')
       this.#flows.get(link)?.[0]?.reset();
   }

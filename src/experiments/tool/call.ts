@@ -10,7 +10,7 @@ const PROGRESS_MS = 1_000;
 /** Progress counts seconds. @returns whether the experiment has ended @throws UserError if the system cannot run */
 export async function advanceInCall(experiment: Experiment, context: RunContext): Promise<boolean> {
   const { deadlineMs, signal, onProgress } = context;
-  const { interruption } = experiment.site;
+  const { interruption } = experiment.workspace;
   using resources = new DisposableStack();
   const cancel = (): void => {
     interruption.send('SIGTERM');

@@ -13,8 +13,8 @@ import { Experiment } from '../experiment.ts';
 import { chooseActions, DEFAULT_MAX_MS, prepareSearch } from '../provoke.ts';
 import { SUBFOLDERS } from '../recording/folders.ts';
 import { digitsFor, REPEATS, Repeat } from '../strategies/repeat.ts';
-import { openSite, type Site } from '../system/site.ts';
 import type { SystemSpec } from '../system/spec.ts';
+import { openWorkspace, type Workspace } from '../system/workspace.ts';
 import { advanceInCall } from './call.ts';
 
 const MAX_BYTES = 16_000;
@@ -49,10 +49,14 @@ export function prepare(
   const say = (message: string): void => void (warnings.size < MAX_WARNINGS && warnings.add(message));
   const advice: string[] = [];
   const path = resolve(root, folder);
-  const site = openSite(system, { out: earlier ? resumedFolderIn(path) : path, isRepeated: true, say });
+  const workspace = openWorkspace(system, {
+    out: earlier ? resumedFolderIn(path) : path,
+    isRepeated: true,
+    say,
+  });
   const searching = (): Work => {
     const given = (args.faults ?? []).flatMap((fault) => ['--fault', formatFault(fault)]);
-    const { experiment, run, answer } = prepareSearch(site, {
+    const { experiment, run, answer } = prepareSearch(workspace, {
       actions,
       failsWith: args.fails_with,
       seed: args.seed ?? 1,
@@ -73,7 +77,7 @@ export function prepare(
       answer: () => ofSearch(answer(), name, args, root, folder),
     };
   };
-  const work = args.search ? searching() : repeating(site, args.repeat ?? REPEATS, folder);
+  const work = args.search ? searching() : repeating(workspace, args.repeat ?? REPEATS, folder);
   return {
     folder,
     experiment: work.experiment,
@@ -135,12 +139,12 @@ function ofSearch(
   return { ...answer, failures, folder, unconfirmed: answer.unconfirmed.map(underRoot), next_steps: steps };
 }
 
-function repeating(site: Site, wanted: number, folder: string): Work {
+function repeating(workspace: Workspace, wanted: number, folder: string): Work {
   const repeat = new Repeat(wanted);
-  const experiment = new Experiment(site, repeat, { digits: digitsFor(wanted) });
+  const experiment = new Experiment(workspace, repeat, { digits: digitsFor(wanted) });
   const answer = (): ExperimentAnswer => {
     const { runs, failed, passed } = repeat;
-    const { summary, failedWith, faults, injected } = answerOfRepeats(runs, site.spec.fresh);
+    const { summary, failedWith, faults, injected } = answerOfRepeats(runs, workspace.spec.fresh);
     const [paths, baseline_paths] = [SUBFOLDERS.failed, SUBFOLDERS.passed].map((name) => [
       `${folder}/${name}`,
     ]);

@@ -7,7 +7,7 @@ import { UserError } from '#common/user-error';
 import { SEARCH_FILE } from '#formats/files/recording-manifest';
 import { readSearch, type SavedSearch } from '../answers/saved-search.ts';
 import { type ExperimentArguments, MAX_SECONDS } from '../arguments.ts';
-import { attempt } from '../machine/attempt.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 import { DEFAULT_MAX_MS } from '../provoke.ts';
 
 /**
@@ -22,7 +22,7 @@ export function readResumed(
   const refusal = (why: string): UserError => new UserError(`"${folder}" cannot be resumed: ${why}.`);
   const path = resolve(baseFolder, folder);
   const isAllowed = (one: string): boolean =>
-    mayRead?.(attempt(() => realpathSync.native(one)) ?? one) !== false;
+    mayRead?.(orUndefined(() => realpathSync.native(one)) ?? one) !== false;
   if (!isAllowed(path) || !isAllowed(join(path, SEARCH_FILE)))
     throw refusal('it is outside the allowed folders');
   const saved = readSearch(path, folder);

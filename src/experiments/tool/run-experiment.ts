@@ -1,7 +1,7 @@
 /** `run_experiment`: repeats or searches a system that the user named. A process runs one experiment at a time. */
 
 import { join } from 'node:path';
-import { ACTIONS, type Action } from '#common/fault';
+import { ACTION_NAMES, type Action } from '#common/fault';
 import { unknownValue } from '#common/nearest-name';
 import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
@@ -9,7 +9,7 @@ import { HOW_TO_ALLOW } from '#common/safety/allowed-paths';
 import { UserError } from '#common/user-error';
 import type { SavedSearch } from '../answers/saved-search.ts';
 import type { ExperimentAnswer, ExperimentArguments } from '../arguments.ts';
-import { KINDS } from '../faults/actions.ts';
+import { ACTIONS, isPartition } from '../faults/actions.ts';
 import { isPossible } from '../faults/check.ts';
 import { instrumented } from '../provoke.ts';
 import { checkSystem } from '../system/check-system.ts';
@@ -112,7 +112,7 @@ function checkArguments(args: ExperimentArguments, system: SystemSpec, file: str
 }
 
 function allowedActions({ actions = [] }: SystemSpec): Action[] {
-  return ACTIONS.filter((action) => !KINDS[action].isHarmful || actions.includes(action));
+  return ACTION_NAMES.filter((action) => !ACTIONS[action].isHarmful || actions.includes(action));
 }
 
 function listSystems(systems: readonly NamedSystem[]): ExperimentAnswer {
@@ -128,8 +128,7 @@ function listSystems(systems: readonly NamedSystem[]): ExperimentAnswer {
               (tap ?? replica) ? `${name} (tapped)` : name,
             ),
             actions: allowedActions(named.system).filter(
-              (action) =>
-                isPossible(action) && (KINDS[action].hits !== 'links' || named.system.services.length > 1),
+              (action) => isPossible(action) && (!isPartition(action) || named.system.services.length > 1),
             ),
           },
     ),

@@ -1,8 +1,8 @@
 /** Finds the fault that repeats an earlier one in runs where that one misses. */
 
 import { distinct, soleItem } from '#common/collections';
-import type { Fault } from '#common/fault';
 import { type MessageRecord, settingsOf } from '#formats/files/recording-manifest';
+import type { Fault } from '../faults/actions.ts';
 import { isAt, matcherOf } from '../faults/matcher.ts';
 import { sharedStart } from './heads.ts';
 import { changeOf, type EarlierFault, hasSameEnds, nameOf } from './same-fault.ts';
@@ -48,7 +48,7 @@ export async function redirected(old: EarlierFault, runs: readonly FaultedRun[])
             (from ?? message.from) === message.from &&
             (to ?? message.to) === message.to &&
             isAt(at, message) &&
-            matches(message.text),
+            matches(message.text, () => message),
         );
         // Equal messages are listed once, so any of the first few may be the nth.
         return matched.length > 0 && matched.slice(0, nth).every(isSuccessor);

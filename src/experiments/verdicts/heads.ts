@@ -1,9 +1,11 @@
 /** Compares the words that name messages, across runs. */
 
 import type { MessageRecord } from '#formats/files/recording-manifest';
+import { SCRIPT } from '../events/meaning.ts';
 
 /** A head without its ids, which differ from run to run. */
 export function kindOf({ head }: Pick<MessageRecord, 'head'>): string {
+  if (head.startsWith(SCRIPT)) return head;
   return head.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
 }
 

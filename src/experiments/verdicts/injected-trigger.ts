@@ -90,7 +90,7 @@ async function earlierFaults(runs: readonly FaultedRun[]): Promise<EarlierFault[
       messages: same.flatMap(({ run }) => run.messages?.listed ?? []),
       runs: same.map(({ run }) => run),
       roles: first.run.roles ?? new Map(),
-      matches: ({ text, keys }) => matches(text, () => keys),
+      matches: (message) => matches(message.text, () => message),
     });
   }
   return faults;

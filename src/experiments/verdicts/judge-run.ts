@@ -3,6 +3,7 @@
 import { firstOfEach } from '#common/collections';
 import type { CrashRecord } from '#formats/files/recording-manifest';
 import type { Event } from '../events/event.ts';
+import { KINDS } from '../events/kinds.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import type { Run } from '../run.ts';
 import type { FailureReader } from './failure.ts';
@@ -38,7 +39,7 @@ export function judgeRun(
 
 function failedProgramsIn(events: readonly Event[]): CrashRecord[] {
   const crashes = events.flatMap(({ request, from: name, words: ending }) =>
-    request?.isLocal && request.operation === 'run' && !ORDINARY_ENDINGS.has(ending) ? { name, ending } : [],
+    request?.kind === KINDS.program && !ORDINARY_ENDINGS.has(ending) ? { name, ending } : [],
   );
   return firstOfEach(crashes, ({ name, ending }) => `${name} ${ending}`).slice(0, MAX_CRASHES);
 }

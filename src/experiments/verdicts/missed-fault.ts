@@ -1,12 +1,12 @@
 /** Says why some runs do not repeat an earlier fault, and which fault would. */
 
 import { distinct, maxBy } from '#common/collections';
-import { describeSelector, type Fault, formatFault } from '#common/fault';
+import { describeSelector, formatFault } from '#common/fault';
 import { shellQuote } from '#common/safety/command-line';
 import { quoteLine } from '#common/safety/quote-line';
 import { describeLeaders } from '#formats/files/injected-partitions';
 import { type FaultRecord, settingsOf } from '#formats/files/recording-manifest';
-import { durationOf, hitsProcess } from '../faults/actions.ts';
+import { durationOf, type Fault, hitsProcess } from '../faults/actions.ts';
 import { narrowed, redirected } from './better-aim.ts';
 import {
   DIFFERENCES,

@@ -6,7 +6,7 @@ import { splitLine, untilOf } from '#common/fault';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
 import { shareKey } from '../events/keys.ts';
 import { RECORDED_CHARS } from '../events/records.ts';
-import { durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
+import { ACTIONS, durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
 import { LOGGED } from '../faults/leaders.ts';
 import { isSameFile } from '../faults/matcher.ts';
 import { hasRole } from '../faults/targets.ts';
@@ -47,6 +47,8 @@ type Ends = Pick<MessageRecord, 'from' | 'to'>;
 
 /** The times in a manifest are whole milliseconds, and a timer may be as early. */
 const ROUNDING_MS = 2;
+/** Of these settings, it counts how long a fault lasted and whom it hit. Every other one must be the same. */
+const COMPARED_BY_EFFECT = ['ms', 'until', 'target', 'others'];
 const ADDRESS = /^(?:[\d.]{7,15}|[\da-f[]{0,5}:[\da-f:.\]]{1,45}):\d{1,5}$/i;
 
 /** Undefined if it repeats the earlier fault. @param run the one in which it fired */
@@ -194,22 +196,12 @@ export function changeOf(
 
 /** The first match between two processes is the same however it is narrowed to them, and a later one is not. */
 function isAimedAlike(old: FaultRecord, now: FaultRecord): boolean {
-  const aimOf = ({
-    action,
-    nth = 1,
-    reply = false,
-    from,
-    to,
-    target,
-    direction,
-    reset = false,
-  }: FaultRecord): unknown[] => [
-    action,
-    reply,
-    direction,
-    reset,
-    ...(nth === 1 ? [] : [nth, from, to, target]),
-  ];
+  const aimOf = (record: FaultRecord): unknown[] => {
+    const { action, nth = 1, reply = false, from, to, target } = record;
+    const own = Object.keys(ACTIONS[action].settings).filter((key) => !COMPARED_BY_EFFECT.includes(key));
+    const values = own.map((key) => Reflect.get(record, key) ?? false);
+    return [action, reply, ...values, ...(nth === 1 ? [] : [nth, from, to, target])];
+  };
   return isDeepStrictEqual(aimOf(old), aimOf(now));
 }
 

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import * as z from 'zod';
 import { memoize } from '#common/collections';
-import { type Fault, faultSchema } from '#common/fault';
+import { selectorSchema, triggerSchema } from '#common/fault';
 import type { Period } from '#common/interval';
 import { asNumber, asString, elementsOf, isObject, type JsonObject, objectsIn } from '#common/json';
 import type { Failures } from '#common/statistics/fisher';
@@ -62,9 +62,20 @@ const messageRecord = z.object({
 });
 export type MessageRecord = z.infer<typeof messageRecord>;
 
-/** A fault that was to be injected into a run, with the keys that its user gave. Secrets in its texts are masked. */
+const names = z.union([z.string(), z.array(z.string())]).optional();
+/** The keys that the user of a fault gave, as far as readers interpret them. Other settings of an action are kept too. */
+const storedFault = triggerSchema.extend({
+  ms: z.number().optional(),
+  until: z.union([z.string(), selectorSchema]).optional(),
+  target: names,
+  others: names,
+  direction: z.enum(['in', 'out']).optional(),
+  reset: z.boolean().optional(),
+});
+
+/** A fault that was to be injected into a run. Secrets in its texts are masked. */
 const faultRecord = z.object({
-  ...faultSchema.shape,
+  ...storedFault.shape,
   /** Empty if it has only a source line. */
   on: z.string(),
   /** The `at` that its user gave. In a manifest, `at` is the message at which it fired. */
@@ -113,8 +124,10 @@ const faultRecord = z.object({
 export type FaultRecord = z.infer<typeof faultRecord>;
 
 /** The keys of a fault that its user gave. */
-export function settingsOf({ on, at: _message, line, ...record }: FaultRecord): Fault {
-  const settings = Object.fromEntries(Object.entries(record).filter(([key]) => key in faultSchema.shape));
+export function settingsOf({ on, at: _message, line, ...record }: FaultRecord): z.infer<typeof storedFault> {
+  const settings = Object.fromEntries(
+    Object.entries(record).filter(([key]) => key in storedFault.shape || !(key in faultRecord.shape)),
+  );
   return { action: record.action, ...(on && { on }), ...(line && { at: line }), ...settings };
 }
 
@@ -361,7 +374,7 @@ function describe(file: Located, savedIn: (root: string) => Failures): Recording
     isRepeat: manifest.run !== undefined,
     ...(hasRun && { commandRun: commandRunOf(manifest, folder, savedIn) }),
     faults: objectsIn(manifest.faults)
-      .flatMap((fault) => faultRecord.safeParse(fault).data ?? [])
+      .flatMap((fault) => faultRecord.loose().safeParse(fault).data ?? [])
       .map(withMessage),
     ...(readyMs !== undefined && { readyMs }),
     ...(teardown.startMs <= teardown.endMs && { teardown }),

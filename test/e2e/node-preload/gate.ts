@@ -3,6 +3,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { NODE } from '#experiments/preloads/languages';
+import { policyFor } from '#experiments/preloads/policy';
 import type { Answer, Report } from '#experiments/preloads/protocol';
 import { encode, withPreload as withOption } from '#experiments/preloads/settings';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
@@ -11,7 +13,7 @@ const home = join(import.meta.dirname, '../../../dist/preloads');
 
 export function withPreload(env: NodeJS.ProcessEnv, gate: string): NodeJS.ProcessEnv {
   const code = encode({ gate, owner: process.geteuid?.() ?? 0, launchers: '', service: '' });
-  return { ...env, NODE_OPTIONS: withOption('NODE_OPTIONS', env.NODE_OPTIONS ?? '', { home, code }) };
+  return { ...env, NODE_OPTIONS: withOption(NODE, env.NODE_OPTIONS ?? '', { home, code }) };
 }
 
 interface Ended {
@@ -45,8 +47,9 @@ export async function reportsOf(
     createInterface(socket)
       .on('error', () => {})
       .on('line', (line) => {
-        reports.push(JSON.parse(line));
-        socket.write(answer(JSON.parse(line)));
+        const report = JSON.parse(line);
+        if (report.type === 'policy') socket.write(`${JSON.stringify(policyFor([cwd], report.runtime))}\n`);
+        else socket.write(answer(reports[reports.push(report) - 1]));
       }),
   );
   await once(server.listen(path), 'listening');

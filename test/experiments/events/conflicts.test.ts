@@ -4,18 +4,19 @@ import { join } from 'node:path';
 import { serialize } from 'bson';
 import { describe, expect, it } from 'vitest';
 import { neighborsIn, sharesKey } from '#experiments/events/conflicts';
-import { Event } from '#experiments/events/event';
+import type { Event } from '#experiments/events/event';
 import { type CallFacts, ofFile, sqliteReader } from '#experiments/preloads/calls';
 import { PathNames } from '#experiments/preloads/paths';
-import { dissect } from '#experiments/taps/protocols/dissect';
+import { dissect } from '#experiments/protocols/dissect';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
-import { client, server, type Turn } from '../taps/protocols/conversation.ts';
-import { littleEndian, login, packet } from '../taps/protocols/mysql-packets.ts';
-import { command, pg } from '../taps/protocols/samples.ts';
+import { client, server, type Turn } from '../protocols/conversation.ts';
+import { littleEndian, login, packet } from '../protocols/mysql-packets.ts';
+import { command, pg } from '../protocols/samples.ts';
+import { sampleEvent } from './sample-event.ts';
 
 let count = 0;
 const eventOf = (facts: Partial<CallFacts>): Event =>
-  new Event(++count, { from: 'app', to: 'db', words: '', ...facts });
+  sampleEvent(++count, { from: 'app', to: 'db', words: '', ...facts });
 
 function areRelated(a: Event, b: Event): boolean {
   expect(neighborsIn([a, b])(a).includes(b)).toBe(sharesKey(a, b));
@@ -39,7 +40,6 @@ describe('files', () => {
             type: 'file',
             call: 1,
             operation: 'writeFile',
-            writes: true,
             paths: paths.map((path) => join(home, path)),
           },
           names,

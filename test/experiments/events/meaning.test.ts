@@ -1,15 +1,19 @@
 // What the decoders say that messages read and write.
+import { hash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { Event } from '#experiments/events/event';
+import type { Event } from '#experiments/events/event';
 import { shareKey } from '#experiments/events/keys';
+import { BRIEF_CHARS } from '#experiments/events/meaning';
 import { namerFrom } from '#experiments/events/names';
-import { containing, hasWords } from '#experiments/faults/matcher';
-import { dissect } from '#experiments/taps/protocols/dissect';
+import { sqlDecoder } from '#experiments/events/sql-meaning';
+import { testOf } from '#experiments/faults/matcher';
+import { dissect } from '#experiments/protocols/dissect';
+import { sampleEvent } from './sample-event.ts';
 
 function sent(...chunks: (string | Buffer)[]): Event {
   const dissector = dissect();
   const { words, decode } = chunks.flatMap((chunk) => dissector.read('client', Buffer.from(chunk))).at(-1);
-  return new Event(1, { from: 'app', to: 'db', words, decode });
+  return sampleEvent(1, { from: 'app', to: 'db', words, decode });
 }
 
 const http = (line: string, body = '') =>
@@ -45,12 +49,19 @@ describe('a decoder', () => {
       'XREADGROUP GROUP g c STREAMS orders',
     ],
     [redis('MULTI; SET a 1; INCR b; EXEC'), 'write', ['a', 'b'], 'EXEC'],
+    [sql('UPDATE OR IGNORE stock SET n = 1'), 'write', ['stock'], 'UPDATE OR IGNORE stock'],
     [
-      resp(['EVAL', 'return redis.call("get", KEYS[1])', '1', 'lock:a', 'ann']),
+      sql('UPDATE LOW_PRIORITY IGNORE a, b SET x = 1, y = 2'),
       'write',
-      ['lock:a'],
-      '1 lock:a',
+      ['a', 'b'],
+      'UPDATE LOW_PRIORITY IGNORE a',
     ],
+    [sql('SELECT 2 FROM orders o, stock s WHERE a'), 'read', ['orders', 'stock'], 'SELECT 2 FROM orders'],
+    [sql('SELECT 2 FROM a AS x,shop."B", unnest(c) ORDER BY d, e'), 'read', ['a', 'b'], 'SELECT 2 FROM a'],
+    [sql('SELECT 2 FROM a ORDER BY d, e'), 'read', ['a'], 'SELECT 2 FROM a'],
+    [sql('SELECT 2 FROM a WHERE b IS DISTINCT FROM c'), 'read', ['a'], 'SELECT 2 FROM a'],
+    [sql('DELETE FROM a USING b x WHERE a.id = x.id'), 'write', ['a', 'b'], 'DELETE FROM a'],
+    [sql('TRUNCATE jobs, locks'), 'write', ['jobs', 'locks'], 'TRUNCATE jobs'],
     [redis('AUTH Zq7sample9Value3'), 'none', [], 'AUTH'],
     [
       sql('SELECT n FROM public."Stock" WHERE id = 1 FOR UPDATE'),
@@ -92,6 +103,68 @@ it.each([
   expect(namerFrom([other])(event)).toBe(name);
 });
 
+describe('a script', () => {
+  const [TAKE, PLAIN] = ['--[[\n  Take the next job. It is locked.\n]]\nreturn 1', 'return 2'];
+  const [take, plain] = [TAKE, PLAIN].map((source) => hash('sha1', source));
+  const call = (verb: string, script: string) => [verb, script, '2', 'wait', 'active', 'ann'];
+
+  it('is named by its comment, or else by its hash, however it is sent', () => {
+    const events = [
+      resp(call('EVAL', TAKE)),
+      resp(call('EVAL', TAKE), call('evalsha', take)),
+      resp(['SCRIPT', 'LOAD', TAKE], call('EVALSHA', take)),
+      resp(call('EVAL', PLAIN)),
+      resp(call('EVALSHA', plain)),
+    ];
+    const [comment, short] = ['Take the next job', plain.slice(0, 8)];
+    expect(events.map((event) => [namerFrom([event])(event), event.meaning.brief()])).toEqual([
+      ...['EVAL', 'evalsha', 'EVALSHA'].map((verb) => [
+        `script: ${comment}`,
+        `${verb} "${comment}" 2 wait active ann`,
+      ]),
+      ...['EVAL', 'EVALSHA'].map((verb) => [`script: ${short}`, `${verb} ${short}… 2 wait active ann`]),
+    ]);
+  });
+
+  it('is found by either name, and no other with the same keys is', () => {
+    const events = [
+      resp(call('EVAL', TAKE)),
+      resp(call('EVAL', TAKE), call('EVALSHA', take)),
+      resp(call('EVALSHA', take)),
+      resp(call('EVAL', PLAIN)),
+    ];
+    for (const on of ['script: Take the next job', `script: ${take.slice(0, 8)}`])
+      expect(events.map(testOf({ on }))).toEqual([true, true, true, false]);
+  });
+});
+
+describe('a long statement', () => {
+  const list = (word: string) => Array.from({ length: 9 }, (_, i) => `"jobs"."${word}_${i}"`).join(', ');
+
+  it.each([
+    [
+      `SELECT ${list('column')} FROM "jobs" WHERE "state" = 'new' FOR UPDATE`,
+      /^SELECT .*… FROM jobs WHERE state = 'new' FOR UPDATE$/,
+    ],
+    [
+      `/* ${'x'.repeat(99)} */ update jobs set ${list('a')} where id = 7 returning ${list('b')}`,
+      /^update jobs set .*… where id = 7 returning/,
+    ],
+    [
+      `INSERT INTO jobs (${list('a')}) VALUES (${list('b')}) ON CONFLICT DO NOTHING`,
+      /^INSERT INTO jobs \(.*VALUES .* ON CONFLICT DO NOTHING$/,
+    ],
+    [
+      `DELETE FROM jobs WHERE id IN (SELECT ${list('a')} FROM done WHERE n > 1)`,
+      /^DELETE FROM jobs WHERE id IN \(SELECT .*FROM done WHERE n > 1\)$/,
+    ],
+  ])('keeps its verb, its table and its condition: %#', (statement, short) => {
+    const brief = sqlDecoder()('SELECT', statement, () => 'db')(statement).brief();
+    expect(brief).toMatch(short);
+    expect(brief.length).toBeLessThanOrEqual(BRIEF_CHARS);
+  });
+});
+
 describe('a name', () => {
   const columns = Array.from({ length: 12 }, (_, i) => `"u"."column_${'abcdefghijkl'[i]}"`).join(', ');
   const select = (table: string) => sql(`SELECT ${columns} FROM "${table}" u`);
@@ -117,15 +190,9 @@ describe('a name', () => {
       'COMMIT ... stock',
       [sql('BEGIN', 'UPDATE orders SET n = 1', 'COMMIT')],
     ],
-    [
-      redis('evalsha 0a 2 wait active'),
-      redis('eval x 2 wait active'),
-      'wait active',
-      [redis('lpush wait 1')],
-    ],
   ])('has the operation and its key, and fits no unrelated message: %#', (event, other, name, unrelated) => {
     expect(namerFrom([other])(event)).toBe(name);
-    const fits = (one: Event) => hasWords(one, containing(name));
+    const fits = (one: Event) => testOf({ on: name })(one);
     expect([fits(event), fits(other), unrelated.some(fits)]).toEqual([true, true, false]);
   });
 });

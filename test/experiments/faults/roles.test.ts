@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Event } from '#experiments/events/event';
 import { Leaders } from '#experiments/faults/leaders';
 import { resolveSides } from '#experiments/faults/targets';
+import { sampleEvent } from '../events/sample-event.ts';
 
 const groups = new Map([['db', ['db1', 'db2', 'db3']]]);
 
@@ -10,7 +10,7 @@ function leaderAfter(steps) {
   const leaders = new Leaders(groups);
   const events = steps.map((step, i) => {
     const [, from, to, words] = /^(\w+)(?:>(\w+))?: (.*)$/.exec(step);
-    return new Event(i + 1, { from, to, words, isBetweenReplicas: to !== undefined && from !== 'test' }, i);
+    return sampleEvent(i + 1, { from, to, words, isBetweenReplicas: to !== undefined && from !== 'test' }, i);
   });
   for (const event of events) leaders.onArrival(event);
   const { name, why } = leaders.leaderOf('db', events.at(-1));

@@ -1,8 +1,8 @@
 // What is decided by the name of the platform alone. `test/servers/windows.test.ts` runs Node.js for Windows.
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { parseFault } from '#catalog/patterns/parse-settings';
 import { type Action, formatFault } from '#common/fault';
 import { additionFor, assignmentFor, quoteFor } from '#common/safety/shell-syntax';
+import { parseFault } from '#experiments/faults/check';
 import { sharedReading } from '#experiments/machine/programs';
 import { forShell } from '#experiments/machine/shell';
 import { chooseActions } from '#experiments/provoke';

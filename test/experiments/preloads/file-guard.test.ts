@@ -40,7 +40,6 @@ function experiment() {
         call,
         operation,
         paths: other ? [path, other] : [path],
-        writes: true,
       });
       guard.beginCall(writer, call);
       STEPS[operation](path, other ?? argument);

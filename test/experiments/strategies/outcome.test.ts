@@ -2,6 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { commandLines } from '#experiments/answers/command-lines';
+import { KINDS } from '#experiments/events/kinds';
 import { NO_SYSTEM } from '#experiments/system/spec';
 import { searchSimulated } from './simulation.ts';
 
@@ -44,12 +45,12 @@ describe('nothing found', () => {
       seed: fc.nat(1_000),
       parts: fc.array(part, { minLength: 1, maxLength: 4 }),
     });
-    const property = fc.property(cases, ({ count, racyAt: at, failsAt, parts, ...options }) => {
+    const property = fc.asyncProperty(cases, async ({ count, racyAt: at, failsAt, parts, ...options }) => {
       const racyAt = at < count ? at : -1;
       const scenario = rows({ count, racyAt, spoil: ({ disk }) => disk.runs === failsAt && 'unlucky' });
-      let after: ReturnType<typeof searchSimulated> | undefined;
+      let after: Awaited<ReturnType<typeof searchSimulated>> | undefined;
       for (const one of parts) {
-        after = searchSimulated(scenario, { ...options, ...one, after });
+        after = await searchSimulated(scenario, { ...options, ...one, after });
         const { outcome, verdict, all, points, failures, unconfirmed, runs } = after;
         const failed = all.filter(({ failure }) => failure);
         outcomes.add(outcome);
@@ -73,14 +74,19 @@ describe('nothing found', () => {
     expect(outcomes).toEqual(new Set(['found', 'nothing found', 'inconclusive', undefined]));
   });
 
-  it('is not the answer to a race at the twelfth message of a kind', () => {
-    expect(searchSimulated(rows({ count: 14, racyAt: 11 })).failures).toMatchObject([
+  it('is not the answer to a race at the twelfth message of a kind', async () => {
+    expect((await searchSimulated(rows({ count: 14, racyAt: 11 }))).failures).toMatchObject([
       { failure: 'stale row' },
     ]);
   });
 
   it.each([
-    ['more messages than a run keeps', () => ({ hasMoreMessages: true }), 'inconclusive', /20,000/],
+    [
+      'more messages than a run keeps',
+      () => ({ overflowed: new Set([KINDS.message]) }),
+      'inconclusive',
+      /20,000/,
+    ],
     ['an unseen connection', () => ({ unseen: [{ from: 'go', port: 80 }] }), 'inconclusive', /port 80/],
     [
       'a lost preload',
@@ -94,27 +100,27 @@ describe('nothing found', () => {
       'inconclusive',
       /at 3 of 4 points/,
     ],
-  ])('is not the answer to %s', (_, alter, outcome, verdict) => {
-    const answer = searchSimulated(rows(), { alter });
+  ])('is not the answer to %s', async (_, alter, outcome, verdict) => {
+    const answer = await searchSimulated(rows(), { alter });
     expect([answer.outcome, answer.verdict]).toEqual([outcome, expect.stringMatching(verdict)]);
   });
 
-  it('needs the last run, which must pass and must not be interrupted', () => {
-    const { runs, outcome } = searchSimulated(rows());
-    expect([outcome, searchSimulated(rows(), { signalAt: runs }).outcome]).toEqual([
+  it('needs the last run, which must pass and must not be interrupted', async () => {
+    const { runs, outcome } = await searchSimulated(rows());
+    expect([outcome, (await searchSimulated(rows(), { signalAt: runs })).outcome]).toEqual([
       'nothing found',
       undefined,
     ]);
-    expect(searchSimulated(rows(), { maxRuns: runs - 1 }).verdict).toMatch(
+    expect((await searchSimulated(rows(), { maxRuns: runs - 1 })).verdict).toMatch(
       /^Inconclusive: no run was left to look/,
     );
-    expect(searchSimulated(rows({ spoil: ({ isWatched }) => isWatched && 'too slow' }))).toMatchObject({
+    expect(await searchSimulated(rows({ spoil: ({ isWatched }) => isWatched && 'too slow' }))).toMatchObject({
       outcome: 'inconclusive',
       unconfirmed: [{ failure: 'too slow', faults: [], folder: `run-${runs}` }],
     });
   });
 
-  it('allows another failure than the named one only if nearly any delay causes it', () => {
+  it('allows another failure than the named one only if nearly any delay causes it', async () => {
     const impatient = (isUrgent) => () => {
       let isLate = false;
       function* api() {
@@ -125,8 +131,8 @@ describe('nothing found', () => {
     };
     const search = (isUrgent) => searchSimulated(impatient(isUrgent), { failsWith: 'sold twice' });
     const late = [{ failure: 'no answer in time' }];
-    expect(search(() => true)).toMatchObject({ outcome: 'nothing found', intolerant: late });
-    expect(search((command) => command === 'GET tax:de')).toMatchObject({
+    expect(await search(() => true)).toMatchObject({ outcome: 'nothing found', intolerant: late });
+    expect(await search((command) => command === 'GET tax:de')).toMatchObject({
       outcome: 'inconclusive',
       unconfirmed: late,
     });
@@ -134,41 +140,46 @@ describe('nothing found', () => {
 });
 
 describe('the command that repeats a failure', () => {
-  it.each([true, false])('has the time limit of the search if the run hung until then: %s', (isHang) => {
-    const alter = ({ failure }, { timeoutMs }) => (failure && isHang ? { commandMs: timeoutMs } : {});
-    const [{ faults, conditions }] = searchSimulated(rows({ racyAt: 1 }), {
-      failsWith: 'stale',
-      alter,
-    }).proofs;
-    const wording = { options: [], operands: [], failsWith: undefined, cwd: '/', isInCwd: true };
-    const line = commandLines(NO_SYSTEM, 'out', wording).commandOf(faults, conditions);
-    expect(/ --timeout 1[5-7] /.test(line)).toBe(isHang);
-  });
+  it.each([true, false])(
+    'has the time limit of the search if the run hung until then: %s',
+    async (isHang) => {
+      const alter = ({ failure }, { timeoutMs }) => (failure && isHang ? { commandMs: timeoutMs } : {});
+      const [{ faults, conditions }] = (
+        await searchSimulated(rows({ racyAt: 1 }), {
+          failsWith: 'stale',
+          alter,
+        })
+      ).proofs;
+      const wording = { options: [], operands: [], failsWith: undefined, cwd: '/', isInCwd: true };
+      const line = commandLines(NO_SYSTEM, 'out', wording).commandOf(faults, conditions);
+      expect(/ --timeout 1[5-7] /.test(line)).toBe(isHang);
+    },
+  );
 });
 
 describe('a resumed search', () => {
   const faulted = ({ all }) => all.filter(({ faults }) => faults.length > 0).length;
 
-  it('lists what is untried, and finishes in steps of one attempt without repeating any', () => {
+  it('lists what is untried, and finishes in steps of one attempt without repeating any', async () => {
     const scenario = rows({ count: 12 });
-    let after = searchSimulated(scenario, { maxRuns: 3 });
+    let after = await searchSimulated(scenario, { maxRuns: 3 });
     expect([after.points.untried.length, after.resume_command]).toEqual([5, 'resume']);
     for (let i = 0; i < 200 && after.outcome === 'inconclusive'; i++)
-      after = searchSimulated(scenario, { maxRuns: 3, after });
+      after = await searchSimulated(scenario, { maxRuns: 3, after });
     expect([after.outcome, after.resume_command]).toEqual(['nothing found', undefined]);
-    expect(faulted(after)).toBeLessThanOrEqual(1.2 * faulted(searchSimulated(scenario)));
+    expect(faulted(after)).toBeLessThanOrEqual(1.2 * faulted(await searchSimulated(scenario)));
   });
 
-  it('proves an unconfirmed failure first, and does not prove it again', () => {
+  it('proves an unconfirmed failure first, and does not prove it again', async () => {
     const scenario = rows({ racyAt: 1 });
-    const seenAt = searchSimulated(scenario).all.find(({ failure }) => failure).number;
-    const first = searchSimulated(scenario, { maxRuns: seenAt });
-    const second = searchSimulated(scenario, { after: first, maxRuns: 25 });
+    const seenAt = (await searchSimulated(scenario)).all.find(({ failure }) => failure).number;
+    const first = await searchSimulated(scenario, { maxRuns: seenAt });
+    const second = await searchSimulated(scenario, { after: first, maxRuns: 25 });
     expect([first.unconfirmed.length, second.all[seenAt + 2].faults]).toEqual([
       1,
       first.unconfirmed[0].faults,
     ]);
-    const third = searchSimulated(scenario, { after: second });
+    const third = await searchSimulated(scenario, { after: second });
     expect(third).toMatchObject({ outcome: 'found', found: [], failures: second.failures, unconfirmed: [] });
   });
 });

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { Event } from '#experiments/events/event';
+import { KINDS } from '#experiments/events/kinds';
 import { findPoints } from '#experiments/strategies/points';
+import { sampleEvent } from '../events/sample-event.ts';
 
 /** Each step is a write, with the facts that differ from those of the main thread. It is answered unless it `overlaps`. */
 function setUpIn(steps, services = []) {
   const [events, open] = [[], []];
-  const add = (facts) => events[events.push(new Event(events.length + 1, facts, 0)) - 1];
+  const add = (facts) => events[events.push(sampleEvent(events.length + 1, facts, 0)) - 1];
   for (const [i, { overlaps, ...facts }] of steps.entries()) {
     const words = `write file${i}`;
     open.push(add({ from: 'test', to: 'db', thread: 0, connection: i, words, operation: 'write', ...facts }));
@@ -23,7 +24,7 @@ function setUpIn(steps, services = []) {
 describe('the steps before anything else runs', () => {
   const alone = [{}, {}, {}, {}];
 
-  it.each([{ thread: 1 }, { from: 'agent' }, { operation: 'run' }, { overlaps: true }])(
+  it.each([{ thread: 1 }, { from: 'agent' }, { kind: KINDS.program }, { overlaps: true }])(
     'end shortly before %o',
     (next) => expect(setUpIn([...alone, next, {}])).toEqual(['write file0', 'write file1']),
   );
@@ -35,7 +36,7 @@ describe('the steps before anything else runs', () => {
 
 describe('no message is dropped', () => {
   function pointsIn(words, nameOf = ({ text }) => text) {
-    const events = words.map((one, i) => new Event(i + 1, { from: 'test', to: 'db', words: one }, 0));
+    const events = words.map((one, i) => sampleEvent(i + 1, { from: 'test', to: 'db', words: one }, 0));
     const run = { events, children: new Set() };
     return findPoints(run, run, nameOf, { services: new Set(), isNamed: false });
   }

@@ -45,8 +45,8 @@ const impatient = (isUrgent) => () => {
 };
 
 describe('a race', () => {
-  it.each(seeds(10))('is found as an order of two events, with seed %i', (seed) => {
-    const { failures, runs } = searchSimulated(shop(), { seed, failsWith: 'sold twice' });
+  it.each(seeds(10))('is found as an order of two events, with seed %i', async (seed) => {
+    const { failures, runs } = await searchSimulated(shop(), { seed, failsWith: 'sold twice' });
     expect(failures).toMatchObject([
       { faults: [{ until: 'GET seat:7', ms: 2000 }], failed: '4 of 4', without: '0 of 4', overtaken: true },
     ]);
@@ -57,8 +57,9 @@ describe('a race', () => {
     expect(runs).toBeLessThan(20);
   });
 
-  it('is proved by runs that all start on new services, in no fixed order', () => {
-    const proofs = seeds(10).map((seed) => searchSimulated(shop(), { seed }).found[0]);
+  it('is proved by runs that all start on new services, in no fixed order', async () => {
+    const proofs = [];
+    for (const seed of seeds(10)) proofs.push((await searchSimulated(shop(), { seed })).found[0]);
     expect(
       proofs.flatMap(({ trials, controls }) => [...trials, ...controls]).map(({ uses }) => uses),
     ).toEqual(Array(80).fill(0));
@@ -68,9 +69,9 @@ describe('a race', () => {
     expect(new Set(orders.map(String)).size).toBeGreaterThan(3);
   });
 
-  it('that needs used services is proved after one plain run each', () => {
+  it('that needs used services is proved after one plain run each', async () => {
     const scenario = (world) => shop({ isRacy: world.uses > 1 })(world);
-    const { found, failures } = searchSimulated(scenario, { failsWith: 'sold twice' });
+    const { found, failures } = await searchSimulated(scenario, { failsWith: 'sold twice' });
     expect([...found[0].trials, ...found[0].controls].map(({ uses }) => uses)).toEqual(Array(8).fill(1));
     expect([failures[0].command, failures[0].sequence.at(-1)]).toEqual([
       'record',
@@ -78,15 +79,15 @@ describe('a race', () => {
     ]);
   });
 
-  it('is found although the test also fails by itself, with the stronger proof', () => {
+  it('is found although the test also fails by itself, with the stronger proof', async () => {
     const scenario = shop({ spoil: ({ disk }) => disk.runs % 4 === 1 && SOLD_TWICE });
-    const [{ under, without }] = searchSimulated(scenario, { failsWith: 'sold twice' }).found;
+    const [{ under, without }] = (await searchSimulated(scenario, { failsWith: 'sold twice' })).found;
     expect([under.failed, under.runs >= 7, without.runs]).toEqual([under.runs, true, under.runs]);
   });
 
   it.each(seeds(5))(
     'of one of two readers names that reader, whichever comes first, with seed %i',
-    (seed) => {
+    async (seed) => {
       const scenario = ({ random }) => {
         let isLate = false;
         const reader = (isUrgent) =>
@@ -98,30 +99,35 @@ describe('a race', () => {
           };
         return { a: reader(true), b: reader(false), verdict: () => isLate && 'a was late' };
       };
-      expect(searchSimulated(scenario, { seed, failsWith: 'a was late' }).failures).toMatchObject([
+      expect((await searchSimulated(scenario, { seed, failsWith: 'a was late' })).failures).toMatchObject([
         { faults: [{ on: 'INCR turn', from: 'a', nth: 2 }], failed: '4 of 4' },
       ]);
     },
   );
 
-  it.each([200, 400, 900])('between two tasks of one process is found if they are %i ms apart', (gapMs) => {
-    const scenario = ({ data }) => {
-      let wins = 0;
-      data.clear();
-      const task = (delay) =>
-        function* () {
-          yield delay;
-          if ((yield 'GET claim').value) return;
-          yield 'SET claim 1';
-          wins++;
-        };
-      return { 'app#1': task(0), 'app#2': task(gapMs), verdict: () => wins > 1 && 'twice' };
-    };
-    expect(searchSimulated(scenario, { failsWith: 'twice' }).failures).toMatchObject([{ failed: '4 of 4' }]);
-  });
+  it.each([200, 400, 900])(
+    'between two tasks of one process is found if they are %i ms apart',
+    async (gapMs) => {
+      const scenario = ({ data }) => {
+        let wins = 0;
+        data.clear();
+        const task = (delay) =>
+          function* () {
+            yield delay;
+            if ((yield 'GET claim').value) return;
+            yield 'SET claim 1';
+            wins++;
+          };
+        return { 'app#1': task(0), 'app#2': task(gapMs), verdict: () => wins > 1 && 'twice' };
+      };
+      expect((await searchSimulated(scenario, { failsWith: 'twice' })).failures).toMatchObject([
+        { failed: '4 of 4' },
+      ]);
+    },
+  );
 
-  it('is not reported once it is fixed', () => {
-    expect(searchSimulated(correct())).toMatchObject({
+  it('is not reported once it is fixed', async () => {
+    expect(await searchSimulated(correct())).toMatchObject({
       verdict: expect.stringMatching(/^No failure found/),
       outcome: 'nothing found',
       failures: [],
@@ -137,25 +143,25 @@ describe('a test that fails by chance', () => {
     [0.5, 'unlucky'],
     [0.2, undefined],
     [0.7, undefined],
-  ])('at a rate of %f has a fault blamed in at most 7 of 200 searches (%s)', (rate, failsWith) => {
+  ])('at a rate of %f has a fault blamed in at most 7 of 200 searches (%s)', async (rate, failsWith) => {
     const scenario = correct(({ random }) => random() < rate && 'unlucky');
-    const blamed = seeds(200).filter((seed) => {
+    let blamed = 0;
+    for (const seed of seeds(200)) {
       try {
-        const { failures, intolerant } = searchSimulated(scenario, { seed, failsWith, maxRuns: 150 });
-        return failures.length + intolerant.length > 0;
+        const { failures, intolerant } = await searchSimulated(scenario, { seed, failsWith, maxRuns: 150 });
+        if (failures.length + intolerant.length > 0) blamed++;
       } catch (error) {
         expect(error.message).toContain('failed in all 6 runs without any fault');
-        return false;
       }
-    });
-    expect(blamed.length).toBeLessThanOrEqual(7);
+    }
+    expect(blamed).toBeLessThanOrEqual(7);
   });
 
-  it('loses a weak proof when the failure later comes by itself', () => {
+  it('loses a weak proof when the failure later comes by itself', async () => {
     // After the proof, another failure is followed up, and its controls fail like the race.
     const spoil = ({ disk, isPlain }) => disk.runs > 16 && (isPlain ? SOLD_TWICE : 'timed out');
-    const early = searchSimulated(shop({ spoil }), { maxRuns: 16 });
-    const late = searchSimulated(shop({ spoil }), { maxRuns: 32 });
+    const early = await searchSimulated(shop({ spoil }), { maxRuns: 16 });
+    const late = await searchSimulated(shop({ spoil }), { maxRuns: 32 });
     const isFound = ({ failures }) => failures.some(({ failure }) => failure === SOLD_TWICE);
     expect([isFound(early), isFound(late)]).toEqual([true, false]);
     expect(late.unconfirmed.map(({ failure }) => failure)).toContain(SOLD_TWICE);
@@ -163,22 +169,22 @@ describe('a test that fails by chance', () => {
 });
 
 describe('a test that leaves something behind', () => {
-  it('in its services is said to fail the second time, and gets new ones', () => {
-    const { verdict, failures, all } = searchSimulated(correct(({ uses }) => uses > 1 && 'ann exists'));
+  it('in its services is said to fail the second time, and gets new ones', async () => {
+    const { verdict, failures, all } = await searchSimulated(correct(({ uses }) => uses > 1 && 'ann exists'));
     expect(verdict).toMatch(
       /^Inconclusive.*passes on new services and fails the second time, with "ann exists"/,
     );
     expect([failures, all.slice(6).filter(({ uses }) => uses > 0)]).toEqual([[], []]);
   });
 
-  it('still has its race found, with a command that restarts the services', () => {
-    const { failures } = searchSimulated(shop({ spoil: ({ uses }) => uses > 1 && 'ann exists' }));
+  it('still has its race found, with a command that restarts the services', async () => {
+    const { failures } = await searchSimulated(shop({ spoil: ({ uses }) => uses > 1 && 'ann exists' }));
     expect(failures).toMatchObject([{ failure: SOLD_TWICE, command: 'record --fresh' }]);
   });
 
-  it.each([3, 4, 5])('with which use %i of its services fails has no fault blamed', (use) => {
+  it.each([3, 4, 5])('with which use %i of its services fails has no fault blamed', async (use) => {
     for (const seed of seeds(10)) {
-      const { failures, intolerant } = searchSimulated(
+      const { failures, intolerant } = await searchSimulated(
         correct(({ uses }) => uses >= use && 'pool is full'),
         { seed },
       );
@@ -186,8 +192,8 @@ describe('a test that leaves something behind', () => {
     }
   });
 
-  it('on the disk ends the search without an all-clear', () => {
-    expect(searchSimulated(correct(({ disk }) => disk.runs > 2 && 'the spool is full'))).toMatchObject({
+  it('on the disk ends the search without an all-clear', async () => {
+    expect(await searchSimulated(correct(({ disk }) => disk.runs > 2 && 'the spool is full'))).toMatchObject({
       verdict: expect.stringContaining('passed at first, and has now failed 12 times in a row'),
       failures: [],
       intolerant: [],
@@ -197,16 +203,16 @@ describe('a test that leaves something behind', () => {
 });
 
 describe('a time-out', () => {
-  it('of one call keeps its duration, and no unrelated message is named as its cause', () => {
-    const [found] = searchSimulated(impatient((command) => command === 'GET rate:eur')).failures;
+  it('of one call keeps its duration, and no unrelated message is named as its cause', async () => {
+    const [found] = (await searchSimulated(impatient((command) => command === 'GET rate:eur'))).failures;
     expect(found).toMatchObject({ overtaken: false, faults: [{ on: 'GET rate:eur', ms: 500 }] });
     expect(found.faults[0].until).toBeUndefined();
     expect(found.sequence.at(-1)).toContain('the delay itself causes the failure');
     expect(found.sequence.join()).not.toMatch(/heartbeat|health|; \d+ messages? overtook/);
   });
 
-  it('of every call is listed apart, after a plain run has passed', () => {
-    const { failures, intolerant, all } = searchSimulated(() => {
+  it('of every call is listed apart, after a plain run has passed', async () => {
+    const { failures, intolerant, all } = await searchSimulated(() => {
       const { monitor: _, ...rest } = impatient(() => true)();
       return rest;
     });
@@ -216,17 +222,17 @@ describe('a time-out', () => {
 });
 
 describe('the answer', () => {
-  it('shows a failure that came once as unconfirmed, with its run', () => {
+  it('shows a failure that came once as unconfirmed, with its run', async () => {
     const scenario = correct(({ disk }) => disk.runs === 3 && 'stale read');
-    expect(searchSimulated(scenario, { failsWith: 'stale read' })).toMatchObject({
+    expect(await searchSimulated(scenario, { failsWith: 'stale read' })).toMatchObject({
       verdict: expect.stringMatching(/^Inconclusive.*A failure was seen, but nothing was confirmed/),
       failures: [],
       unconfirmed: [{ failure: 'stale read', folder: 'run-3', faults: expect.any(Array) }],
     });
   });
 
-  it('gives no all-clear if no message passed a tap', () => {
-    expect(searchSimulated(() => ({}))).toMatchObject({
+  it('gives no all-clear if no message passed a tap', async () => {
+    expect(await searchSimulated(() => ({}))).toMatchObject({
       verdict: expect.stringMatching(/^Nothing was injected.*connect to the tap's port \(6379 for db\)/),
       isVoid: true,
     });

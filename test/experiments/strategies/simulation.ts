@@ -1,103 +1,94 @@
-// A system in virtual time: processes that are generators, one store, and holds. A search of it takes milliseconds.
-import { untilOf } from '#common/fault';
+// A system in virtual time: processes that are generators, and one store. It is a source of events like any other, so the
+// real faults act on it. A search of it takes a fraction of a second.
+import { setImmediate as settled } from 'node:timers/promises';
 import { answerOf, conclusionOf, proofOf } from '#experiments/answers/search-answer';
-import { Event } from '#experiments/events/event';
-import { News } from '#experiments/events/news';
-import { durationOf } from '#experiments/faults/actions';
+import { Journal } from '#experiments/events/journal';
+import { KINDS } from '#experiments/events/kinds';
+import type { Source } from '#experiments/events/source';
+import { containing } from '#experiments/faults/matcher';
+import { Queue } from '#experiments/preloads/queue';
+import { respDecoder } from '#experiments/protocols/resp-meaning';
+import { Injection } from '#experiments/runs/injection';
 import { progressSchema } from '#experiments/strategies/progress';
 import { seededRandom } from '#experiments/strategies/random';
 import { Search } from '#experiments/strategies/search';
 import { NO_SYSTEM } from '#experiments/system/spec';
-import { respDecoder } from '#experiments/taps/protocols/resp-meaning';
+import { useVirtualClock } from './virtual-clock.ts';
 
-/**
- * `scenario(world)` gives the processes of one run by their names (`app#2` is a task of `app`), and `verdict()` if the run can fail. A process yields a
- * number to sleep, or a command such as `GET stock`, and gets `{ value, ms }`.
- */
-function simulate(scenario, faults, world) {
-  const { verdict, ...processes } = scenario(world);
-  const [events, firings, queue, waiting] = [[], [], [], []];
-  const matches = faults.map(() => 0);
-  let now = 0;
-  const at = (time, step) => queue.push({ time, step });
-  const news = new News();
-  /** The hold that lasts until things are quiet, and when something new last happened. */
-  let [active, newsMs] = [undefined, 0];
+/** A process yields a number to sleep, or a command such as `GET stock`, and gets `{ value, ms }`. */
+class Simulation implements Source {
+  readonly kinds = [KINDS.message];
+  running = 0;
+  journal: Journal;
+  data: Map<string, unknown>;
 
-  function add(facts) {
-    const event = new Event(events.length + 1, facts, now);
-    events.push(event);
-    if (news.add(event)) newsMs = now;
-    return event;
+  async start(journal: Journal) {
+    this.journal = journal;
   }
 
-  function deliver(event, go) {
-    const [fault] = faults.filter((one, i) => {
-      const subject = one.reply ? event.request : event;
-      return (
-        subject?.text.includes(one.on) &&
-        (one.from ?? subject.from) === subject.from &&
-        ++matches[i] === (one.nth ?? 1)
-      );
-    });
-    const isOverlapped = fault?.quiet_ms && active && faults.indexOf(active.fault) < faults.indexOf(fault);
-    if (fault === undefined || isOverlapped) return at(now + 1, go);
-    const firing = { fault, event: event.number, hit: [event.from, event.to], startMs: now };
-    const release = (until, hasGivenWay = false) => {
-      if (firing.endMs !== undefined) return;
-      Object.assign(firing, { endMs: now, until, hasGivenWay });
-      if (active?.fault === fault) active = undefined;
-      at(now + 1, go);
+  unseen() {
+    return [];
+  }
+
+  /** `app#2` is a second connection of `app`. */
+  spawn(name: string, process: Generator) {
+    const actor = this.journal.newActor(name.split('#')[0]);
+    const resume = (answer = undefined) => {
+      const { value: words, done } = process.next(answer);
+      if (done) this.running--;
+      else if (typeof words === 'number') setTimeout(resume, words);
+      else this.ask(actor, words, resume);
     };
-    const endIfQuiet = () =>
-      now >= newsMs + fault.quiet_ms ? release() : at(newsMs + fault.quiet_ms, endIfQuiet);
-    firings.push(firing);
-    if (fault.until) waiting.push({ ...untilOf(fault), seen: 0, after: event.number, release });
-    if (fault.quiet_ms) {
-      active?.release(undefined, true);
-      news.beginPeriod();
-      [active, newsMs] = [{ fault, release }, now];
-      endIfQuiet();
-    }
-    return at(now + durationOf(fault), release);
+    this.running++;
+    resume();
   }
 
-  function resume(from, connection, process, answer) {
-    const { value: words, done } = process.next(answer);
-    const next = (result) => resume(from, connection, process, result);
-    if (done) return;
-    if (typeof words === 'number') return void at(now + words, next);
+  ask(actor, words, resume) {
     const [operation, key, stored] = words.split(' ');
     const decode = respDecoder()(operation, words.split(' '));
-    const request = add({ from, to: 'db', connection, words, operation, decode });
-    deliver(request, () => {
-      if (operation === 'SET') world.data.set(key, stored);
-      if (operation === 'INCR') world.data.set(key, Number(world.data.get(key) ?? 0) + 1);
-      const value = world.data.get(key);
-      const reply = add({ from: 'db', to: from, connection, isFromServer: true, words: `${value}`, request });
-      for (const hold of waiting)
-        if (request.number > hold.after && words.includes(hold.on) && ++hold.seen === (hold.nth ?? 1))
-          hold.release(request.number);
-      deliver(reply, () => next({ value, ms: now - request.timeMs }));
+    this.send({ actor, from: actor.process, to: 'db', words, operation, decode }, (request) => {
+      if (operation === 'SET') this.data.set(key, stored);
+      if (operation === 'INCR') this.data.set(key, Number(this.data.get(key) ?? 0) + 1);
+      const value = this.data.get(key);
+      const reply = { actor, from: 'db', to: actor.process, isFromServer: true, words: `${value}`, request };
+      this.send(reply, () => resume({ value, ms: Date.now() - request.timeMs }));
     });
   }
 
-  for (const [i, [name, process]] of Object.entries(processes).entries())
-    resume(name.split('#')[0], i + 1, process());
-  while (queue.length > 0) {
-    const [{ time, step }] = queue.sort((a, b) => a.time - b.time).splice(0, 1);
-    now = time;
-    step();
+  /** The network takes a millisecond. */
+  send(facts, deliver) {
+    const event = this.journal.arrive({ kind: KINDS.message, ...facts });
+    new Queue(this.journal).add([event], (fate) => {
+      this.journal.depart(event, fate);
+      setTimeout(deliver, 1, event);
+    });
   }
-  firings.sort((a, b) => faults.indexOf(a.fault) - faults.indexOf(b.fault));
-  return { events, firings, line: verdict?.(), ms: events.at(-1)?.timeMs ?? 0 };
+}
+
+/** `scenario(world)` gives the processes of one run by their names, and `verdict()` if the run can fail. */
+async function simulate(scenario, faults, world) {
+  const { verdict, ...processes } = scenario(world);
+  const [journal, source] = [new Journal(), Object.assign(new Simulation(), { data: world.data })];
+  const host = { journal, services: [], children: [], beginRun() {}, onArmed() {}, save() {} };
+  using clock = useVirtualClock();
+  await source.start(journal);
+  await using injection = new Injection(host, containing, true);
+  for (const fault of faults) injection.arm(fault);
+  for (const [name, process] of Object.entries(processes)) source.spawn(name, process());
+  while (source.running > 0) {
+    clock.runNextTimer();
+    // A fault ends in a promise.
+    if (injection.firings.some(({ endMs }) => endMs === undefined)) await settled();
+  }
+  const { list, firings } = injection;
+  return { ...list, kinds: source.kinds, firings, line: verdict?.(), ms: list.events.at(-1)?.timeMs ?? 0 };
 }
 
 /**
  * The world has the store's `data` and the number of its `uses`, which a restart resets, and a `disk` that stays.
  * `after` is the result of a search to resume, `signalAt` the run that a signal cuts short, and `alter` changes each run.
  */
-export function searchSimulated(
+export async function searchSimulated(
   scenario,
   {
     seed = 1,
@@ -128,7 +119,7 @@ export function searchSimulated(
     const uses = world.uses++;
     world.disk.runs++;
     Object.assign(world, { isPlain: faults.length === 0, isWatched: plan.findsUnseen === true });
-    const { line, ms, ...seen } = simulate(scenario, faults, world);
+    const { line, ms, ...seen } = await simulate(scenario, faults, world);
     const failure = line ? { line, kind: line, isWanted: line.includes(failsWith ?? '') } : undefined;
     const number = runs.length + 1;
     const rest = {

@@ -79,7 +79,7 @@ describe('a wrong cluster', () => {
     [fault({ target: 'db1', from: 'db9' }), '"from" must be one replica'],
     [fault({ action: 'pause', target: 'db' }), '"target" must be a service'],
     [fault({ action: 'pause', target: ['db1'] }), 'must be one name'],
-    [fault({ action: 'hold', direction: 'in' }), 'is only for a partition'],
+    [fault({ action: 'hold', direction: 'in' }), 'is not for hold, only for partition'],
   ])('is refused before anything starts (%#)', (given, message) =>
     expect(check(given)).rejects.toThrow(message),
   );

@@ -14,8 +14,9 @@ async function tapped(serve: (socket: Socket) => void) {
   const server = createServer({ allowHalfOpen: true }, (socket) => serve(socket.on('error', () => {})));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const [journal, delivered] = [new Journal(), []];
-  journal.watch({ onDeparture: (event) => delivered.push(event) });
-  const wire = new Wire(journal);
+  journal.watch({ onDeparture: (event, fate) => delivered.push({ ...event, fate }) });
+  const wire = new Wire();
+  await wire.start(journal);
   const tap = new Tap('db', await freePort(), wire, async () => 'app');
   await tap.open({ host: '127.0.0.1', port: server.address().port });
   onTestFinished(() => {

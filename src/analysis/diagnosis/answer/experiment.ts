@@ -5,7 +5,7 @@ import { describeSelector, untilOf } from '#common/fault';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { describeMoves, whyUnfired } from '#experiments/answers/describe-faults';
-import { durationOf, hitsProcess, isDelay, KINDS } from '#experiments/faults/actions';
+import { ACTIONS, durationOf, hitsProcess, isDelay } from '#experiments/faults/actions';
 import { TIMER_SLACK_MS } from '#experiments/faults/effect';
 import { describePartition } from '#formats/files/injected-partitions';
 import { type FaultRecord, type RecordingState, settingsOf } from '#formats/files/recording-manifest';
@@ -92,7 +92,7 @@ export function describeInjected(judged: Judged): string[] {
     const what = [
       ...(fault.apart
         ? [describeSides(fired), 'for']
-        : [KINDS[action].words.done, quoteLine(whom.join(' or '))]),
+        : [ACTIONS[action].words.done, quoteLine(whom.join(' or '))]),
       isDelay(action) && describeDuration(fault, fired),
     ].filter(Boolean);
     const notes = [

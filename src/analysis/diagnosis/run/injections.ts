@@ -3,7 +3,7 @@
 import type { Signal } from '#catalog/patterns/names';
 import { memoizeWeakly } from '#common/collections';
 import { contains, overlap, type Period } from '#common/interval';
-import { durationOf, hitsProcess, KINDS } from '#experiments/faults/actions';
+import { ACTIONS, durationOf, hitsProcess } from '#experiments/faults/actions';
 import { type FaultRecord, isKillNote } from '#formats/files/recording-manifest';
 import { isGivenUp, isNoAnswer, isWire, wireMessageOf } from '#formats/logs/parsers/wire';
 import { replicaTrafficOf } from '#telemetry/table/replica-traffic';
@@ -46,7 +46,7 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
       const startMs = Date.parse(fault.fired_at ?? '');
       // A fault without an end outlasted its run, unless it takes no time.
       const lastMs =
-        KINDS[fault.action].words.over === undefined
+        ACTIONS[fault.action].words.over === undefined
           ? startMs
           : (teardown?.endMs ?? startMs + (durationOf(fault) ?? 0));
       const endMs = Date.parse(fault.ended_at ?? '') || lastMs;
@@ -70,7 +70,7 @@ export const injectionsOf: (run: Run) => Injections = memoizeWeakly((run: Run): 
       ? hits(injection, message.from) || hits(injection, message.to)
       : at.split(' ', 4)[3] === `#${message.connection}:`;
     // A delay closes no connection, but may make the asker give up.
-    return isHit && (KINDS[action].isHarmful || isGivenUp(message));
+    return isHit && (ACTIONS[action].isHarmful || isGivenUp(message));
   };
   return {
     periods,

@@ -1,6 +1,11 @@
 /** The options that describe a system and its recording. */
 
+import { ACTIONS } from '#experiments/faults/actions';
 import type { CommandSpec } from '../define-command.ts';
+
+const ACTION_HELP = Object.entries(ACTIONS)
+  .map(([name, { settings }]) => `${name} (${Object.keys(settings).join(', ') || 'none'})`)
+  .join(', ');
 
 export const SYSTEM_OPTIONS: CommandSpec['options'] = {
   out: { type: 'string', value: 'FOLDER', help: 'A new or empty folder (default: recording-DATE-TIME)' },
@@ -39,7 +44,7 @@ export const SYSTEM_OPTIONS: CommandSpec['options'] = {
   fault: {
     type: 'string',
     value: 'FAULT',
-    help: `Inject a hold, cut, pause, isolate, kill or partition, such as '{action: hold, ms: 250, on: "PUT /tasks"}'; repeatable`,
+    help: `Inject a fault, such as '{action: hold, ms: 250, on: "PUT /tasks"}'; repeatable. The actions and their settings: ${ACTION_HELP}`,
   },
   follow: { type: 'string', value: 'FILE', help: 'Save what is appended to this log file; repeatable' },
   instrument: {

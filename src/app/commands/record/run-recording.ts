@@ -29,11 +29,11 @@ async function recordOne(settings: RecordSettings, terminal: Terminal): Promise<
     settings,
     false,
     terminal,
-    (): string => `Recording: ${describeCounts(site.recording)}`,
+    (): string => `Recording: ${describeCounts(workspace.recording)}`,
   );
-  const { site, status, say } = session;
+  const { workspace, status, say } = session;
   const outcome = await session.run(() =>
-    recordOnce(site, {
+    recordOnce(workspace, {
       show(name, chunk, done) {
         if (process[name].isTTY) status.yieldTo(chunk);
         // Unlike 'drain', the callback also follows a write that failed.
@@ -53,8 +53,8 @@ async function recordOne(settings: RecordSettings, terminal: Terminal): Promise<
     say(`the ${outcome.check_failed ? 'check' : 'command'} ${describeEnding(outcome)}`);
   if (outcome.replayed)
     say('the command only replayed a cached result. Turn off the cache of the test runner.');
-  const isWritten = reportRecording(site.recording);
-  if (!site.recording.folders.base.isEmpty)
+  const isWritten = reportRecording(workspace.recording);
+  if (!workspace.recording.folders.base.isEmpty)
     terminal.err(`Next: dsdebug analyze ${shellQuote(pathOperand(settings.out))}\n`);
   const isCutShort = settings.system.command !== undefined && outcome.exit_status === undefined;
   return outcome.exit_status || (isWritten ? (isCutShort ? INTERRUPTED : 0) : 2);
@@ -65,9 +65,9 @@ async function recordMany(settings: RecordSettings, wanted: number, terminal: Te
   const repeat: Repeat = new Repeat(wanted, ({ failure, folder }) => {
     if (failure) session.say(`${basename(folder.path)} ${failure.ending} (${repeat.progress})`);
   });
-  const experiment = new Experiment(session.site, repeat, { digits: digitsFor(wanted) });
+  const experiment = new Experiment(session.workspace, repeat, { digits: digitsFor(wanted) });
   await session.run(() => experiment.advance());
-  const isWritten = reportRecording(session.site.recording);
+  const isWritten = reportRecording(session.workspace.recording);
   await printRepeats(repeat, settings, terminal);
   if (repeat.failed > 0) return 1;
   if (!isWritten || isUnexposed(repeat.runs)) return 2;

@@ -1,7 +1,7 @@
 /** Runs `dsdebug provoke`. */
 
 import { constants } from 'node:os';
-import { ACTIONS, type Action } from '#common/fault';
+import { ACTION_NAMES, type Action } from '#common/fault';
 import { unknownValue } from '#common/nearest-name';
 import { checkOutputPath, writeOutput } from '#common/safety/output-file';
 import { mapStrings, sanitizeLine } from '#common/safety/safe-output';
@@ -48,7 +48,7 @@ export async function provoke(typed: CommandInput, terminal: Terminal): Promise<
   const out = resumed ? resumedFolderIn(resumed.folder) : given.out;
   const recording = { ...given, out, otlp: isMoved ? { ...given.otlp, port: 0 } : given.otlp };
   const session = new Session(recording, true, terminal, (): string => search.progress);
-  const prepared = prepareSearch(session.site, {
+  const prepared = prepareSearch(session.workspace, {
     ...settings,
     origin,
     folder: resumed?.folder ?? out,
@@ -59,7 +59,7 @@ export async function provoke(typed: CommandInput, terminal: Terminal): Promise<
   });
   const { experiment, search } = prepared;
   let signal: NodeJS.Signals | undefined;
-  using _listening = session.site.interruption.listen((name) => {
+  using _listening = session.workspace.interruption.listen((name) => {
     signal ??= name;
   });
   await session.run(() => prepared.run(() => experiment.advance()));
@@ -99,8 +99,8 @@ function readSearch(
 function readActions(input: CommandInput): Action[] | undefined {
   const names = input.all('actions').flatMap((list) => list.split(','));
   const actions = names.map((name) => {
-    const action = ACTIONS.find((known) => known === name.trim());
-    if (action === undefined) throw new UserError(unknownValue('--actions', name, ACTIONS));
+    const action = ACTION_NAMES.find((known) => known === name.trim());
+    if (action === undefined) throw new UserError(unknownValue('--actions', name, ACTION_NAMES));
     return action;
   });
   return actions.length > 0 ? actions : undefined;

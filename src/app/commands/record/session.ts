@@ -1,8 +1,8 @@
 /** An experiment on the command line: its messages, its line of progress, and the signals that interrupt it. */
 
 import { setFlagsFromString } from 'node:v8';
-import { openSite, type Site } from '#experiments/system/site';
 import { hasTaps } from '#experiments/system/spec';
+import { openWorkspace, type Workspace } from '#experiments/system/workspace';
 import type { Terminal } from '../define-command.ts';
 import type { RecordSettings } from './settings.ts';
 import { StatusLine } from './status-line.ts';
@@ -11,7 +11,7 @@ import { StatusLine } from './status-line.ts';
 const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGBREAK'];
 
 export class Session {
-  readonly site: Site;
+  readonly workspace: Workspace;
   readonly status: StatusLine;
   readonly say: (message: string) => void;
 
@@ -33,13 +33,13 @@ export class Session {
       if (!isAnnounced) this.say(`recording into ${out}; OTLP endpoint ${endpoint}`);
       isAnnounced = true;
     };
-    this.site = openSite(system, { out, otlp, isRepeated, say: this.say, onListening });
+    this.workspace = openWorkspace(system, { out, otlp, isRepeated, say: this.say, onListening });
   }
 
   /** Shows the progress during some work, and passes signals on to it. */
   async run<Result>(work: () => Promise<Result>): Promise<Result> {
-    const { site, status } = this;
-    const onSignal = (signal: NodeJS.Signals): void => site.interruption.send(signal);
+    const { workspace, status } = this;
+    const onSignal = (signal: NodeJS.Signals): void => workspace.interruption.send(signal);
     // The program's handler exits when the output is closed (`| head`), but a recording goes on without showing it.
     for (const stream of [process.stdout, process.stderr])
       stream.removeAllListeners('error').on('error', () => {});

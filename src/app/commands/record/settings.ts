@@ -1,13 +1,13 @@
 /** Checks the options of `dsdebug record`. */
 
 import { resolve, sep } from 'node:path';
-import { parseFault } from '#catalog/patterns/parse-settings';
 import { distinct } from '#common/collections';
 import { maskArguments } from '#common/safety/mask-secrets';
 import { UserError } from '#common/user-error';
 import { optionWords } from '#experiments/answers/command-lines';
 import { MAX_RUNS, MAX_SECONDS } from '#experiments/arguments';
 import { timedFaultSchema } from '#experiments/faults/actions';
+import { parseFault } from '#experiments/faults/check';
 import { checkSystem } from '#experiments/system/check-system';
 import { readSystemFile } from '#experiments/system/read-system';
 import {

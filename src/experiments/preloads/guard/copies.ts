@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import fs, { type Stats } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { MIB } from '#common/quantity';
-import { attempt } from '../../machine/attempt.ts';
+import { orUndefined } from '../../machine/or-undefined.ts';
 
 /** The most that one run keeps. */
 export const MAX_COPIES = { bytes: 64 * MIB, entries: 2_000 };
@@ -38,7 +38,7 @@ export class Copies implements Disposable {
 
   /** Undefined if it cannot be read, or the disk is full. */
   save(path: string, stats: Stats): Copy | undefined {
-    const content = attempt(() =>
+    const content = orUndefined(() =>
       stats.isFile() ? this.#copy(path) : stats.isSymbolicLink() ? fs.readlinkSync(path) : '',
     );
     if (content === undefined) return undefined;
@@ -53,7 +53,7 @@ export class Copies implements Disposable {
   }
 
   discard({ stats, content }: Copy): void {
-    if (stats.isFile()) attempt(() => fs.rmSync(content));
+    if (stats.isFile()) orUndefined(() => fs.rmSync(content));
     this.#room.entries++;
     this.#room.bytes += bytesOf(stats);
   }
@@ -96,20 +96,20 @@ export function putBack(path: string, { stats, content }: Copy, movedTo: string 
     else fs.symlinkSync(content, path);
   }
   // Only root may give a file away.
-  attempt(() => fs.lchownSync(path, stats.uid, stats.gid));
+  orUndefined(() => fs.lchownSync(path, stats.uid, stats.gid));
   if (!stats.isSymbolicLink()) fs.chmodSync(path, stats.mode);
-  attempt(() => fs.lutimesSync(path, stats.atimeMs / 1_000, stats.mtimeMs / 1_000));
+  orUndefined(() => fs.lutimesSync(path, stats.atimeMs / 1_000, stats.mtimeMs / 1_000));
 }
 
 /** Undefined unless there is a file, a link or a folder. */
 export function statsOf(path: string): Stats | undefined {
-  const stats = attempt(() => fs.lstatSync(path, { throwIfNoEntry: false }));
+  const stats = orUndefined(() => fs.lstatSync(path, { throwIfNoEntry: false }));
   return stats?.isFile() || stats?.isDirectory() || stats?.isSymbolicLink() ? stats : undefined;
 }
 
 /** Resolves the links in the folders of a path, but not a link that is its last part. */
 export function realEntry(path: string): string {
-  return attempt(() => join(fs.realpathSync.native(dirname(path)), basename(path))) ?? path;
+  return orUndefined(() => join(fs.realpathSync.native(dirname(path)), basename(path))) ?? path;
 }
 
 /** It changes when a file is written or replaced. */
@@ -119,10 +119,10 @@ export function versionOf(stats: Stats | undefined): string | undefined {
 
 /** It is equal for files of equal content. Large ones are only compared by their size. */
 export function fingerprintOf(path: string, stats: Stats): string | undefined {
-  if (!stats.isFile()) return attempt(() => fs.readlinkSync(path));
+  if (!stats.isFile()) return orUndefined(() => fs.readlinkSync(path));
   return stats.size > MAX_HASHED_BYTES
     ? String(stats.size)
-    : attempt(() => hash('sha256', fs.readFileSync(path)));
+    : orUndefined(() => hash('sha256', fs.readFileSync(path)));
 }
 
 function bytesOf(stats: Stats): number {

@@ -7,7 +7,7 @@ import { readdirSync, type Stats } from 'node:fs';
 import { join } from 'node:path';
 import { errorReason } from '#common/errors';
 import { nowMs } from '../../clock.ts';
-import { attempt } from '../../machine/attempt.ts';
+import { orUndefined } from '../../machine/or-undefined.ts';
 import { filesWrittenBy, hasEnded } from '../../machine/process-state.ts';
 import type { PreloadedProcess } from '../processes.ts';
 import type { ReportOf } from '../protocol.ts';
@@ -196,7 +196,7 @@ export class FileGuard implements Disposable {
       else if (stats) fresh.push([path, stats]);
       if (fresh.length > MAX_COPIES.entries) break;
       if (stats?.isDirectory() && !guarded?.isUnsaved)
-        for (const name of attempt(() => readdirSync(path)) ?? []) paths.push(join(path, name));
+        for (const name of orUndefined(() => readdirSync(path)) ?? []) paths.push(join(path, name));
     }
     if (this.#copies.fits(fresh.map(([, stats]) => stats)))
       return [...known, ...fresh.map(([path, stats]) => this.#guard(path, stats, true))];

@@ -3,7 +3,8 @@
 import { globSync, realpathSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { wordsOf } from '#formats/files/program-name';
-import { attempt } from '../../machine/attempt.ts';
+import { orUndefined } from '../../machine/or-undefined.ts';
+import { truncates, writes } from '../policy.ts';
 import type { ReportOf } from '../protocol.ts';
 import { realEntry, statsOf } from './copies.ts';
 
@@ -27,18 +28,19 @@ export interface FileStep {
   readonly fills?: boolean;
 }
 
-export function stepOf({ operation, paths, writes, truncates }: ReportOf<'file'>): FileStep | undefined {
+export function stepOf(report: ReportOf<'file'>): FileStep | undefined {
+  const { operation, paths } = report;
   const [first, last] = [paths[0], paths.at(-1)];
-  if (!writes || first === undefined || last === undefined) return undefined;
+  if (!writes(report) || first === undefined || last === undefined) return undefined;
   if (REMOVES.has(operation)) return { destroys: [realEntry(first)] };
   if (MOVES.has(operation)) {
     const [source, target] = [realEntry(first), realEntry(last)];
     return { destroys: [source, target], source, target };
   }
   const fills = OVERWRITES.has(operation) || ADDS.has(operation);
-  const isDestructive = truncates === true || EMPTIES.has(operation) || OVERWRITES.has(operation);
+  const isDestructive = truncates(report) || EMPTIES.has(operation) || OVERWRITES.has(operation);
   if (!fills && !isDestructive && operation !== 'open') return undefined;
-  const target = attempt(() => realpathSync.native(last)) ?? realEntry(last);
+  const target = orUndefined(() => realpathSync.native(last)) ?? realEntry(last);
   return { destroys: isDestructive ? [target] : [], target, fills };
 }
 
@@ -60,7 +62,7 @@ export function stepOfProgram(
     const paths = words
       .filter((word) => !word.startsWith('-'))
       .flatMap((word) =>
-        isShell && word.includes('*') ? (attempt(() => globSync(word, { cwd })) ?? []) : word,
+        isShell && word.includes('*') ? (orUndefined(() => globSync(word, { cwd })) ?? []) : word,
       )
       .map((word) => realEntry(resolve(cwd, word)));
     const [name, [source], target] = [basename(program), paths, paths.at(-1)];

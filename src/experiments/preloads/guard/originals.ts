@@ -2,7 +2,7 @@
 
 import { readdirSync, realpathSync, type Stats } from 'node:fs';
 import { join } from 'node:path';
-import { attempt } from '../../machine/attempt.ts';
+import { orUndefined } from '../../machine/or-undefined.ts';
 
 const MAX_LISTED = 10_000;
 const MAX_REMEMBERED = 200_000;
@@ -27,10 +27,10 @@ export class Originals {
    * @param logs the followed files. They do not count, since old lines that were put back would be recorded as new.
    */
   constructor(home: string, logs: readonly string[]) {
-    for (const log of logs) this.#existed.set(attempt(() => realpathSync.native(log)) ?? log, false);
-    const folders = [attempt(() => realpathSync.native(home)) ?? home];
+    for (const log of logs) this.#existed.set(orUndefined(() => realpathSync.native(log)) ?? log, false);
+    const folders = [orUndefined(() => realpathSync.native(home)) ?? home];
     for (const folder of folders)
-      for (const entry of attempt(() => readdirSync(folder, { withFileTypes: true })) ?? []) {
+      for (const entry of orUndefined(() => readdirSync(folder, { withFileTypes: true })) ?? []) {
         if (this.#existed.size >= MAX_LISTED) return;
         const path = join(folder, entry.name);
         this.#existed.getOrInsert(path, true);

@@ -2,7 +2,7 @@
 
 import { readlinkSync } from 'node:fs';
 import { nowMs } from '../../clock.ts';
-import { attempt } from '../../machine/attempt.ts';
+import { orUndefined } from '../../machine/or-undefined.ts';
 import type { FileStep } from './file-steps.ts';
 
 /** Processes that are killed together are seen to end this far apart. */
@@ -43,7 +43,7 @@ export class Writer {
 
   /** Only Linux tells whether it has changed its folder. */
   get workingFolder(): string | undefined {
-    return attempt(() => readlinkSync(`/proc/${this.pid}/cwd`)) ?? this.#firstFolder;
+    return orUndefined(() => readlinkSync(`/proc/${this.pid}/cwd`)) ?? this.#firstFolder;
   }
 
   get isGone(): boolean {

@@ -22,10 +22,10 @@ interface Frame {
   readonly callSite: NodeJS.CallSite;
 }
 
-/** The innermost frames that say who is calling. */
+/** The innermost frame of the project, and those of the libraries below it, the innermost first. */
 export interface Caller {
   readonly project?: Frame | undefined;
-  readonly library?: Frame | undefined;
+  readonly libraries?: readonly Frame[];
 }
 
 /** The parts of the runtime that use files and programs for themselves. */
@@ -33,12 +33,12 @@ const HOUSEKEEPING =
   /^node:internal\/(?:modules\/|source_map\/|test_runner\/|assert\/|errors\/|main\/(?:test_runner|watch_mode))/;
 /** These make one operation out of several. Streams and `glob` are known by their steps alone. */
 const COMPOSITE = /^node:(?:fs$|internal\/fs\/(?!streams|glob|sync_write_stream))/;
-const FRAMES = 24;
+const FRAMES = 40;
 const TRACED_FRAMES = 100;
 
 const scripts = new Map<string, Script>();
-/** With `trace`: the line of the project that each promise, timer or request goes back to. */
-let causes: WeakMap<object, Frame> | undefined;
+/** With `trace`: the lines that each promise, timer or request goes back to. */
+let causes: WeakMap<object, Caller> | undefined;
 let isInTool = false;
 
 /**
@@ -48,19 +48,17 @@ let isInTool = false;
 export function findCaller(isStepHidden = true): Caller | undefined {
   const callSites = captureStack(FRAMES);
   if (callSites === undefined) return undefined;
-  let library: Frame | undefined;
+  const libraries: Frame[] = [];
   for (const callSite of callSites) {
     const { file, owner } = scriptOf(callSite);
-    if (owner === 'project') return { project: { file, callSite }, library };
+    if (owner === 'project') return { project: { file, callSite }, libraries };
     if (owner === 'tool') return undefined;
-    // It only passes calls on, so its caller says more.
-    if (owner === 'library' && library?.file.includes('/graceful-fs/')) library = { file, callSite };
-    if (library) continue;
+    if (owner === 'library') libraries.push({ file, callSite });
+    if (libraries.length > 0) continue;
     if (owner === 'housekeeping' || (owner === 'fs' && isStepHidden && !callSite.isAsync())) return undefined;
-    if (owner === 'library') library = { file, callSite };
   }
   if (isInTool || onlyCoordinatesTests()) return undefined;
-  return { project: causes && findCause(causes), library };
+  return causes ? findCause(causes) : { libraries };
 }
 
 /** Runs the callback of a tool's operation. What a library does in it is the tool's too, though no frame says so. */
@@ -74,33 +72,33 @@ export function asTool<Result>(run: () => Result): Result {
   }
 }
 
-export function originOf({ project, library }: Caller): Origin {
-  const inLibrary = library && `${library.file}:${library.callSite.getLineNumber()}`;
-  const site = project ? sourceLine(project) : inLibrary;
-  const test = runningTest();
-  return { ...(site && { site }), ...(project && inLibrary && { via: inLibrary }), ...(test && { test }) };
+export function originOf({ project, libraries = [] }: Caller): Origin {
+  const [site, test] = [project && sourceLine(project), runningTest()];
+  const lines = new Set(libraries.map(({ file, callSite }) => `${file}:${callSite.getLineNumber()}`));
+  return { ...(site && { site }), ...(lines.size > 0 && { libraries: [...lines] }), ...(test && { test }) };
 }
 
 /** From now on the project's line is known across callbacks, at the price of a stack for each of them. */
 export function traceCallers(): void {
-  const known = new WeakMap<object, Frame>();
+  const known = new WeakMap<object, Caller>();
   causes = known;
   const hook = createHook({
     init(_id, _type, _trigger, resource) {
       if (!isOpen()) hook.disable();
-      const cause = findCause(known);
-      if (cause) known.set(resource, cause);
-      else known.delete(resource);
+      known.set(resource, findCause(known));
     },
   }).enable();
 }
 
-function findCause(known: WeakMap<object, Frame>): Frame | undefined {
+function findCause(known: WeakMap<object, Caller>): Caller {
+  const libraries: Frame[] = [];
   for (const callSite of captureStack(TRACED_FRAMES) ?? []) {
     const { file, owner } = scriptOf(callSite);
-    if (owner === 'project') return { file, callSite };
+    if (owner === 'project') return { project: { file, callSite }, libraries };
+    if (owner === 'library') libraries.push({ file, callSite });
   }
-  return known.get(executionAsyncResource());
+  const { project, libraries: earlier = [] } = known.get(executionAsyncResource()) ?? {};
+  return { project, libraries: [...libraries, ...earlier].slice(0, TRACED_FRAMES) };
 }
 
 function scriptOf(callSite: NodeJS.CallSite): Script {

@@ -69,7 +69,7 @@ export function watchCalls(owner: unknown, name: string, form: Form, describe: D
 
 function callSync(call: Call, real: Callable, self: unknown, args: unknown[]): unknown {
   const isCut = ask(call.report) === ANSWERS.cut;
-  const result = attempt(isCut ? call.cut : () => apply(real, self, args));
+  const result = resultOf(isCut ? call.cut : () => apply(real, self, args));
   return unwrap(decide(call, result, ask(doneOf(call, result))), call);
 }
 
@@ -92,7 +92,7 @@ function callWithCallback(call: Call, real: Callable, self: unknown, args: unkno
     });
   }
   const begin = (work: () => unknown): void => {
-    const result = attempt(work);
+    const result = resultOf(work);
     // It is too late to throw.
     if ('error' in result) nextTick(finish, result.error);
   };
@@ -102,12 +102,12 @@ function callWithCallback(call: Call, real: Callable, self: unknown, args: unkno
     if (result) settle(result);
     else begin(() => apply(real, self, (kept?.resume() ?? args).with(at, finish)));
   });
-  if (answer === ANSWERS.cut) return settle(attempt(call.cut));
+  if (answer === ANSWERS.cut) return settle(resultOf(call.cut));
   if (answer === ANSWERS.wait) {
     // Invalid arguments are refused at once, and only the real function knows which those are.
     const trial =
       held &&
-      attempt(() =>
+      resultOf(() =>
         apply(
           real,
           self,
@@ -117,7 +117,7 @@ function callWithCallback(call: Call, real: Callable, self: unknown, args: unkno
     if (trial && 'error' in trial && /^ERR_(?:INVALID|OUT_OF)/.test(codeOf(trial.error))) refusal = trial;
     return refusal && unwrap(refusal, call);
   }
-  const result = attempt(() => apply(real, self, args.with(at, finish)));
+  const result = resultOf(() => apply(real, self, args.with(at, finish)));
   if ('error' in result) ask(doneOf(call, result));
   return unwrap(result, call);
 }
@@ -143,10 +143,10 @@ function callForPromise(call: Call, real: Callable, self: unknown, args: unknown
     );
   let adopt: (promise: Promise<unknown>) => void;
   const [answer, held] = askToBegin(call, (known, kept) =>
-    adopt(follow(known ?? attempt(() => apply(real, self, kept?.resume() ?? args)))),
+    adopt(follow(known ?? resultOf(() => apply(real, self, kept?.resume() ?? args)))),
   );
   if (answer !== ANSWERS.wait)
-    return follow(attempt(answer === ANSWERS.cut ? call.cut : () => apply(real, self, args)));
+    return follow(resultOf(answer === ANSWERS.cut ? call.cut : () => apply(real, self, args)));
   return new RealPromise((resolve) => {
     adopt = resolve;
   });
@@ -159,7 +159,7 @@ function askToBegin(call: Call, resume: (known: Result | undefined, held?: Held)
   let cancel: (() => void) | undefined;
   const answer = askOrWait(call.report, (late) => {
     cancel?.();
-    resume(known ?? (late === ANSWERS.cut ? attempt(call.cut) : undefined), held);
+    resume(known ?? (late === ANSWERS.cut ? resultOf(call.cut) : undefined), held);
   });
   if (answer !== ANSWERS.wait || call.hold === undefined) return [answer];
   const kept = unwatched(call.hold);
@@ -169,8 +169,8 @@ function askToBegin(call: Call, resume: (known: Result | undefined, held?: Held)
     finishNow &&
     atExit(() => {
       // The thread lives on if a listener throws, or a test has replaced the exit.
-      known ??= attempt(finishNow);
-      attempt(() => kept.end(known !== undefined && 'value' in known));
+      known ??= resultOf(finishNow);
+      resultOf(() => kept.end(known !== undefined && 'value' in known));
     });
   return [answer, kept];
 }
@@ -182,7 +182,7 @@ function askToEnd(
   result: Result,
   deliver: (decided: Result) => void,
 ): void {
-  if (held) attempt(() => held.end('value' in result));
+  if (held) resultOf(() => held.end('value' in result));
   const conclude = (answer: Answer, wasHeld: boolean): void => {
     const decided = decide(call, result, answer);
     deliver(
@@ -198,7 +198,7 @@ function restore(value: unknown, call: Call, held?: Held): unknown {
   return call.restore ? call.restore(restored) : restored;
 }
 
-function attempt(work: () => unknown): Result {
+function resultOf(work: () => unknown): Result {
   try {
     return { value: unwatched(work) };
   } catch (error) {
@@ -207,7 +207,7 @@ function attempt(work: () => unknown): Result {
 }
 
 function doneOf(call: Call, result: Result): ReportOf<'done'> {
-  const worded = attempt(() =>
+  const worded = resultOf(() =>
     'error' in result ? (call.failed ?? codeOf)(result.error) : call.succeeded?.(result.value),
   );
   const outcome = 'value' in worded && typeof worded.value === 'string' ? worded.value : 'ok';
@@ -217,8 +217,8 @@ function doneOf(call: Call, result: Result): ReportOf<'done'> {
 /** What the program gets, given the answer to `done`. */
 function decide(call: Call, result: Result, answer: Answer): Result {
   if (answer !== ANSWERS.cut) return result;
-  if ('value' in result) attempt(() => call.discard?.(result.value));
-  return attempt(call.cut);
+  if ('value' in result) resultOf(() => call.discard?.(result.value));
+  return resultOf(call.cut);
 }
 
 function unwrap(result: Result, call: Call): unknown {

@@ -1,9 +1,17 @@
 /** Puts the preloads back wherever this thread starts a program or a worker, also into an environment that was filtered. */
 
 import { SHARE_ENV } from 'node:worker_threads';
-import { changesFor, type Environment } from '../children.ts';
+import { changesFor } from '../children.ts';
 import { lineFor, wordsFor } from '../commands.ts';
-import { loadsPreload, type Preload, PUT_BACK, scriptOf, withPreload } from '../settings.ts';
+import { NODE } from '../languages.ts';
+import {
+  type Environment,
+  loadsPreload,
+  type Preload,
+  PUT_BACK,
+  scriptOf,
+  withPreload,
+} from '../settings.ts';
 import { builtin } from './builtins.ts';
 import { withLeftFolder } from './stragglers.ts';
 import { unwatched } from './unwatched.ts';
@@ -50,10 +58,10 @@ export function keepInWorkers(preload: Preload): void {
   const change = (options: object): object | undefined => {
     const [env, execArgv] = [field(options, 'env') ?? process.env, field(options, 'execArgv')];
     const value = String(field(env === SHARE_ENV ? process.env : env, 'NODE_OPTIONS') ?? '');
-    if (loadsPreload('NODE_OPTIONS', value)) return undefined;
+    if (loadsPreload(NODE, value)) return undefined;
     if (Array.isArray(execArgv)) return { execArgv: ['--require', scriptOf(putBack), ...execArgv] };
     if (!isObject(field(options, 'env'))) return undefined;
-    return { env: { ...Object(env), NODE_OPTIONS: withPreload('NODE_OPTIONS', value, putBack) } };
+    return { env: { ...Object(env), NODE_OPTIONS: withPreload(NODE, value, putBack) } };
   };
   threads.Worker = new Proxy(threads.Worker, {
     construct(real, args, target) {

@@ -1,28 +1,24 @@
 /** What each function of `node:fs` does to which of its arguments. */
 
-import { constants } from 'node:fs';
 import { digest } from './outcomes.ts';
 import { field } from './wrap.ts';
 
 export interface Operation {
   /** The positions of the arguments that are paths, descriptors or handles. */
   readonly paths: readonly number[];
-  writes(args: readonly unknown[]): boolean;
-  truncates?(args: readonly unknown[]): boolean;
   /** Whether its second argument is what it writes. */
   readonly hasData?: boolean;
   /** If it can create a file, the position of the argument that has the mode. */
   readonly modeAt?: number;
-  /** Whether it takes several turns of the event loop, so that an exit cuts it short. */
-  readonly hasSteps?: boolean;
+  /** Whether an exit lets it finish, and leaves a change. One that takes several turns of the event loop is cut short. */
+  readonly outlastsExit?: boolean;
   outcome?(result: unknown, args: readonly unknown[]): string;
 }
 
-const READ: Operation = { paths: [0], writes: () => false };
-const WRITE: Operation = { paths: [0], writes: () => true };
+const READ: Operation = { paths: [0] };
+const WRITE: Operation = { paths: [0], outlastsExit: true };
 const TRANSFER: Operation = { ...WRITE, paths: [0, 1] };
 const CONTENT: Operation = { ...READ, outcome: (content) => digest(content as string) };
-const WRITING_FLAGS = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC;
 
 const all = (names: string, operation: Operation): Record<string, Operation> =>
   Object.fromEntries(names.split(' ').map((name) => [name, operation]));
@@ -32,10 +28,10 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   ...all('readFile readlink', CONTENT),
   ...all('writeFile appendFile', { ...WRITE, hasData: true, modeAt: 2 }),
   ...all('write writev', { ...WRITE, hasData: true }),
-  ...all('truncate rm', { ...WRITE, hasSteps: true }),
+  ...all('truncate rm', { ...WRITE, outlastsExit: false }),
   ...all('ftruncate rmdir unlink utimes lutimes futimes chmod lchmod fchmod chown lchown fchown', WRITE),
   ...all('rename link copyFile', TRANSFER),
-  cp: { ...TRANSFER, hasSteps: true },
+  cp: { ...TRANSFER, outlastsExit: false },
   mkdir: { ...WRITE, modeAt: 1 },
   // The target of a symbolic link is its content.
   symlink: { ...WRITE, paths: [1] },
@@ -46,18 +42,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     outcome: (entries) =>
       digest((entries as unknown[]).map((entry) => field(entry, 'name') ?? entry).join('\n')),
   },
-  open: {
-    paths: [0],
-    modeAt: 2,
-    writes: ([, flags]) =>
-      typeof flags === 'number'
-        ? (flags & WRITING_FLAGS) !== 0
-        : typeof flags === 'string' && /[wa+]/.test(flags),
-    truncates: ([, flags]) =>
-      typeof flags === 'number'
-        ? (flags & constants.O_TRUNC) !== 0
-        : typeof flags === 'string' && flags.includes('w'),
-  },
+  open: { ...WRITE, modeAt: 2 },
 };
 
 /** The methods of a `FileHandle`, under the names of the functions that do the same to a descriptor. */

@@ -7,7 +7,7 @@ import { type Call, type Form, watchCalls } from './calls.ts';
 import { noteOpen, openFileOf, watchClosing } from './descriptors.ts';
 import { HANDLE_METHODS, OPERATIONS } from './file-operations.ts';
 import { ask, nextNumber } from './gate.ts';
-import { holdFileCall, signalOf } from './held-file-call.ts';
+import { flagsOf, holdFileCall, signalOf } from './held-file-call.ts';
 import { systemError } from './outcomes.ts';
 import { absolute, isShared } from './places.ts';
 import { leftFolder, watchFolderChanges } from './stragglers.ts';
@@ -108,8 +108,7 @@ function describe(name: string, args: unknown[], form: Form): Call | undefined {
       call: nextNumber(),
       operation: name,
       paths,
-      writes: operation.writes(args),
-      ...(operation.truncates?.(args) && { truncates: true }),
+      ...(name === 'open' && { flags: flagsOf(args) }),
       ...origin,
     },
     neverFails: name === 'exists',

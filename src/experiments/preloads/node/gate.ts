@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import { Socket } from 'node:net';
 import timers from 'node:timers';
 import { threadId } from 'node:worker_threads';
-import { ANSWERS, type Answer, type Report } from '../protocol.ts';
+import { ANSWERS, type Answer, type Question, type Report } from '../protocol.ts';
 import { isExiting } from './exit.ts';
 import { codeOf } from './outcomes.ts';
 import { followHold } from './stragglers.ts';
@@ -85,6 +85,19 @@ export function ask(report: Report): Answer {
   }
   closeGate();
   return ANSWERS.go;
+}
+
+/** It throws if the core has gone. */
+export function inquire(question: Question): unknown {
+  const [fd, chunk] = [gate?.fd ?? -1, Buffer.alloc(2 ** 14)];
+  let answer = Buffer.alloc(0);
+  send(fd, lineOf(question));
+  while (answer.at(-1) !== 0x0a) {
+    const size = uninterrupted(() => readSync(fd, chunk, 0, chunk.length, null));
+    if (size === 0) throw new Error('the gate has closed');
+    answer = Buffer.concat([answer, chunk.subarray(0, size)]);
+  }
+  return JSON.parse(answer.toString());
 }
 
 function exchange({ fd }: Line, report: Report): Answer {
@@ -168,7 +181,7 @@ function release(id: number, answer: Answer): void {
   if (waiting.size === 0) bell?.socket.unref();
 }
 
-function lineOf(report: Report): Buffer {
+function lineOf(report: Report | Question): Buffer {
   return Buffer.from(`${stringify(report)}\n`);
 }
 

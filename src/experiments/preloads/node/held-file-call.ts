@@ -4,6 +4,7 @@ import { Buffer } from 'node:buffer';
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDate } from 'node:util/types';
+import { truncates, writes } from '../policy.ts';
 import { anchor } from './anchor.ts';
 import type { Held } from './calls.ts';
 import { keepOpen, type OpenFile } from './descriptors.ts';
@@ -61,8 +62,10 @@ export function holdFileCall(
   }
 
   const twin = unwrapped[`${name}Sync`];
-  const isFinishedAtExit =
-    operation.writes(args) && !operation.hasSteps && !operation.truncates?.(args) && !isAborted && !hasStream;
+  // Only a file that is created outlasts its opening. One that was emptied at an exit would never be filled.
+  const opening = { operation: name, flags: flagsOf(args) };
+  const isMoot = name === 'open' && (!writes(opening) || truncates(opening));
+  const isFinishedAtExit = operation.outlastsExit && !isMoot && !isAborted && !hasStream;
   return {
     resume,
     harmless: args.map((arg, at) => {
@@ -89,6 +92,11 @@ export function holdFileCall(
       return originals.get(value) ?? restoreNames(value);
     },
   };
+}
+
+/** Those of a call of `open`. */
+export function flagsOf([, flags]: readonly unknown[]): string | number {
+  return typeof flags === 'string' || typeof flags === 'number' ? flags : 'r';
 }
 
 /** That among the options of a call. */

@@ -152,8 +152,9 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     push(real, args) {
       const [chunk] = args;
       const arrival: Arrival = { push: real, args, answer: ANSWERS.go };
-      if (Buffer.isBuffer(chunk) && isReported())
-        arrival.answer = askOrWait({ type: 'receive', link, base64: chunk.toString('base64') }, (late) => {
+      const base64 = Buffer.isBuffer(chunk) ? chunk.toString('base64') : '';
+      if ((base64 !== '' || chunk === null) && isReported())
+        arrival.answer = askOrWait({ type: 'receive', link, base64 }, (late) => {
           arrival.answer = late;
           deliver();
         });
@@ -179,7 +180,12 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     },
 
     _destroy(real, args) {
-      if (isConnected ? isReported() : state === 'reported') ask({ type: 'close', link });
+      if (isConnected ? isReported() : state === 'reported')
+        ask({
+          type: 'close',
+          link,
+          isByServer: /^(?:ECONNRESET|EPIPE)$/.test(String(field(args[0], 'code'))),
+        });
       state = 'ignored';
       inbox.length = 0;
       if (!outbox.isEmpty() && !field(socket, 'resetAndClosing')) {

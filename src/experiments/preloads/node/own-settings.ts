@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
-import { codesIn, isLive, type Preload, PUT_BACK, VARIABLES, withoutPreload } from '../settings.ts';
+import { codesIn, isLive, type Preload, PUT_BACK, withoutPutBack } from '../settings.ts';
 import { PRELOAD_FILE } from './wrap.ts';
 
 /** A worker inherits this, whatever its environment is. */
@@ -17,11 +17,9 @@ export function takeSettings(): Preload | undefined {
   const code = codes.find(isLive)?.replace(PUT_BACK, '');
   if (code === undefined) return undefined;
   setEnvironmentData(INHERITED, code);
-  const isPutBack = (value = ''): boolean => codesIn(value).includes(code + PUT_BACK);
-  if (isPutBack(execArgv[1])) execArgv.splice(0, 2);
-  for (const variable of VARIABLES.filter((name) => isPutBack(env[name]))) {
-    env[variable] = withoutPreload(variable, env[variable] ?? '', home);
-    if (env[variable] === '') delete env[variable];
-  }
+  if (codesIn(execArgv[1] ?? '').includes(code + PUT_BACK)) execArgv.splice(0, 2);
+  for (const [variable, value] of withoutPutBack(env, { home, code }))
+    if (value === '') delete env[variable];
+    else env[variable] = value;
   return { home, code };
 }

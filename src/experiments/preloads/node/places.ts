@@ -5,20 +5,15 @@ import fs from 'node:fs';
 import { isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isUint8Array } from 'node:util/types';
+import type { Policy } from '../protocol.ts';
 import { field } from './wrap.ts';
-
-const PACKAGES = '/node_modules/';
-const SYSTEM =
-  /^\/(?:proc|sys|dev(?!\/shm\/)|etc|s?bin|lib(?:64)?|System|Library|nix\/store|usr\/(?:local\/)?(?:s?bin|lib(?:64|exec)?|share|include))\//;
-/** Test runners, and what compiles or measures code for them. */
-const TOOL =
-  /^(?:@(?:vitest|jest|babel|swc|swc-node|istanbuljs|cspotcode|tapjs)\/|(?:jest|istanbul|babel)-|(?:vitest|vite|vite-node|tinypool|jest|mocha|ava|tap|c8|nyc|tsx|ts-node|ts-jest|jiti|esbuild|rolldown|pirates|source-map-support|v8-compile-cache)\/)/;
 
 /** A test may replace `process.cwd`, or count its calls. */
 const { cwd } = process;
 const { native: realpath } = fs.realpathSync;
 const { statSync } = fs;
 const home = `${absolute('.') ?? ''}/`;
+let policy: Policy = { folders: [], packages: [], tools: [] };
 
 /** The absolute path that an argument of `node:fs` names, if it names one. */
 export function absolute(name: unknown): string | undefined {
@@ -58,20 +53,28 @@ export function keepFolder(): () => string {
   return () => (absolute('.') === folder && identity() === before && workingFolder()) || folder;
 }
 
-/** Whether a race can be about this file. The working folder counts wherever it lies. */
+export function setPolicy(given: Policy): void {
+  policy = given;
+}
+
+/** Whether the core wants to hear of this file. */
 export function isShared(path: string): boolean {
-  const rest = belowHome(`${path}/`);
-  if (rest !== undefined) return !rest.includes(PACKAGES);
-  return !(`${path}/`.includes(PACKAGES) || SYSTEM.test(`${path}/`) || path === process.execPath);
+  return ruleOf(path)[0] === '+' && inPackages(path) === undefined;
 }
 
 export function ownerOfCode(file: string): 'project' | 'library' | 'tool' {
-  const path = belowHome(file) ?? file;
-  const at = path.lastIndexOf(PACKAGES);
-  if (at < 0) return 'project';
-  return TOOL.test(path.slice(at + PACKAGES.length)) ? 'tool' : 'library';
+  const name = inPackages(file);
+  if (name === undefined) return 'project';
+  return policy.tools.some((tool) => name.startsWith(tool)) ? 'tool' : 'library';
 }
 
-function belowHome(path: string): string | undefined {
-  return home !== '//' && home !== '/' && path.startsWith(home) ? path.slice(home.length - 1) : undefined;
+function ruleOf(path: string): string {
+  return policy.folders.find((rule) => `${path}/`.startsWith(rule.slice(1))) ?? '+/';
+}
+
+/** The rest of a path after the last folder of packages in it. */
+function inPackages(path: string): string | undefined {
+  const rest = `${path}/`.slice(ruleOf(path).length - 2);
+  const folder = policy.packages.find((name) => rest.includes(name));
+  return folder && rest.slice(rest.lastIndexOf(folder) + folder.length);
 }

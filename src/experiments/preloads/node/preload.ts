@@ -2,14 +2,15 @@
 
 import { syncBuiltinESMExports } from 'node:module';
 import { isInternalThread, threadId } from 'node:worker_threads';
-import { ANSWERS } from '../protocol.ts';
+import { ANSWERS, type Policy } from '../protocol.ts';
 import { decode, type Preload } from '../settings.ts';
 import { whenLoaded } from './builtins.ts';
 import { traceCallers } from './callers.ts';
 import { keepInExecve, keepInPrograms, keepInWorkers } from './children.ts';
 import { watchFiles } from './files.ts';
-import { ask, closeGate, openGate } from './gate.ts';
+import { ask, closeGate, inquire, openGate } from './gate.ts';
 import { takeSettings } from './own-settings.ts';
+import { setPolicy } from './places.ts';
 import { watchPrograms } from './programs.ts';
 import { watchTests } from './running-test.ts';
 import { watchSockets } from './sockets.ts';
@@ -33,7 +34,6 @@ function start(preload: Preload): void {
     argv: process.argv,
     folder: process.cwd(),
     variables: Object.entries(process.env).map(([name, value = '']) => [name, value]),
-    setting: process.env.NODE_OPTIONS ?? '',
     ...(service === '' ? {} : { service }),
   });
   // A package manager only passes the preloads on.
@@ -41,6 +41,7 @@ function start(preload: Preload): void {
     closeGate();
     return;
   }
+  setPolicy(inquire({ type: 'policy', runtime: [process.execPath] }) as Policy);
   if (answer === ANSWERS.trace) traceCallers();
   watchTests();
   watchFiles();

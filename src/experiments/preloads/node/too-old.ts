@@ -1,4 +1,4 @@
-/** Runs in place of the preload in a Node.js that lacks what it needs, and leaves a note: see `../notes.ts`. */
+/** Runs in place of the preload in a Node.js that lacks what it needs, and leaves a note: see `../unseen-programs.ts`. */
 
 import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';

@@ -37,7 +37,7 @@ def is_live(code):
 
 def leave_note(code, cause, detail, argv):
     # type: (str, str, str, list[str]) -> None
-    """Tells the core why this process runs without its preload: see ../notes.ts."""
+    """Tells the core why this process runs without its preload: see ../unseen-programs.ts."""
     try:
         with open(os.path.dirname(decode(code)[0]) + "/unwatched-" + str(os.getpid()), "w") as note:
             note.write("\0".join([cause, detail] + argv))

@@ -50,12 +50,13 @@ def start(code: str) -> None:
     _Loader.folder = os.path.dirname(gate_path)
     sys.path_importer_cache[__path__[0]] = FileFinder(__path__[0], (_Loader, [".py"]))
 
-    from . import gate
+    from . import gate, places
 
     if not gate.greet(gate_path, service or None):
         return
     from . import (
         causes,
+        children,
         exits,
         files,
         imports,
@@ -69,11 +70,13 @@ def start(code: str) -> None:
         transports,
         underway,
     )
-    from .children import Children
-    from .settings import hide_put_back
 
-    hide_put_back(code)
-    children = Children(code)
+    places.policy.update(gate.inquire({"type": "policy", "runtime": places.RUNTIME}))
+    # What a parent has put back is taken out of the program's sight.
+    for name, _, value in (pair.partition("=") for pair in places.policy.get("variables", ())):
+        os.environ[name] = value
+        if not value:
+            del os.environ[name]
     of_os: list[Any] = [signals, underway, stragglers, exits, readiness, sending, files, children, programs]
     patches: dict[str, list[Patch]] = {
         "asyncio": [transports.patch, programs.patch_asyncio],

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from .gate import thread
 from .origin import find_site, task_site
-from .places import is_installed
 from .wrapping import replace
 
 TYPE_CHECKING = False
@@ -16,7 +15,7 @@ if TYPE_CHECKING:
 
 def _project_site() -> str | None:
     site = find_site()[0].get("site")
-    return site if isinstance(site, str) and not is_installed(site) else None
+    return site if isinstance(site, str) else None
 
 
 def patch_asyncio(asyncio: Any) -> None:

@@ -24,8 +24,8 @@ _WATCHED = "_dsdebug_methods"
 _paths: dict[int, tuple[str, int, bool]] = {}
 
 
-def file_report(operation: str, paths: list[str], writes: bool) -> Report:
-    return {"type": "file", "operation": operation, "paths": paths, "writes": writes}
+def file_report(operation: str, paths: list[str]) -> Report:
+    return {"type": "file", "operation": operation, "paths": paths}
 
 
 def remember(descriptor: int, path: str) -> bool:
@@ -51,7 +51,7 @@ def path_of(file: Any) -> str | None:
     return None
 
 
-def on_descriptor(operation: str, writes: bool, outcome: Callable[[Any], str] = ok, waits: bool = False) -> Around:
+def on_descriptor(operation: str, outcome: Callable[[Any], str] = ok, waits: bool = False) -> Around:
     """`waits` is for a call that may block even on a regular file."""
 
     def around(real: Function, args: Args, options: Options) -> Any:
@@ -63,7 +63,7 @@ def on_descriptor(operation: str, writes: bool, outcome: Callable[[Any], str] = 
             data = [frozen(part) for part in args[1]] if type(args[1]) in (list, tuple) else frozen(args[1])
             args = (args[0], data, *args[2:])
         return perform(
-            file_report(operation, [path], writes),
+            file_report(operation, [path]),
             lambda: real(*args, **options),
             outcome,
             lambda: io_error(path),
@@ -79,7 +79,7 @@ def _methods_for(descriptor: int, path: str) -> dict[str, Around]:
     is_amid_reading = False
 
     def report(operation: str, work: Callable[[], Any], outcome: Callable[[Any], str] = ok) -> Any:
-        call = file_report(operation, [path], operation != "read")
+        call = file_report(operation, [path])
         return perform(call, work, outcome, needs=(descriptor,), may_block=False)
 
     def write(real: Function, args: Args, options: Options) -> Any:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import builtins
 import io
 import sys
-from os import O_CREAT, O_TRUNC, close, fsdecode, fspath, getcwd
+from os import close, fsdecode, fspath, getcwd
 from os.path import normpath
 
 from . import sending
@@ -24,9 +24,8 @@ if TYPE_CHECKING:
 
     from .hints import Args, Around, Function, Options
 
-_READS = ("stat", "lstat", "readlink")
-_WRITES = ("mkdir", "rmdir", "remove", "unlink", "truncate", "utime", "chmod", "chown", "mkfifo")
-_write_to_file = on_descriptor("write", True)
+_ON_PATH = "stat lstat readlink mkdir rmdir remove unlink truncate utime chmod chown mkfifo"
+_write_to_file = on_descriptor("write")
 
 
 @shielded
@@ -57,12 +56,12 @@ def _names(names: list[Any]) -> str:
     return digest("\n".join(sorted(map(fsdecode, names))).encode(errors="replace"))
 
 
-def _on_path(operation: str, writes: bool, outcome: Callable[[Any], str] = ok, default: str | None = None) -> Around:
+def _on_path(operation: str, outcome: Callable[[Any], str] = ok, default: str | None = None) -> Around:
     def around(real: Function, args: Args, options: Options) -> Any:
         path = _watched(argument(args, options, 0, "path", default), options.get("dir_fd"))
         if path is None:
             return real(*args, **options)
-        report = file_report(operation, [path], writes)
+        report = file_report(operation, [path])
         anchor = Anchor(args, options, (0, "path", "dir_fd"), default=default)
         return perform(
             report,
@@ -78,7 +77,7 @@ def _on_path(operation: str, writes: bool, outcome: Callable[[Any], str] = ok, d
 
 def _on_test(operation: str) -> Around:
     """These functions answer False after any I/O error."""
-    report = _on_path(operation, False, _truth)
+    report = _on_path(operation, _truth)
 
     def around(real: Function, args: Args, options: Options) -> Any:
         try:
@@ -98,7 +97,7 @@ def _on_pair(operation: str) -> Around:
             return real(*args, **options)
         # The source of a symbolic link is its content, and need not be a path.
         source = operation != "symlink" and _absolute(argument(args, options, 0, "src"), options.get("src_dir_fd"))
-        report = file_report(operation, [source, target] if source else [target], True)
+        report = file_report(operation, [source, target] if source else [target])
         places = [(0, "src", "src_dir_fd"), (1, "dst", "dst_dir_fd")] if source else [(1, "dst", "dir_fd")]
         anchor = Anchor(args, options, *places)
         return perform(
@@ -118,8 +117,7 @@ def _open_descriptor(real: Function, args: Args, options: Options) -> Any:
     flags = argument(args, options, 1, "flags")
     if path is None or not isinstance(flags, int):
         return real(*args, **options)
-    report = file_report("open", [path], bool(flags & (O_CREAT | O_TRUNC)))
-    report["truncates"] = bool(flags & O_TRUNC)
+    report = {**file_report("open", [path]), "flags": int(flags)}
     anchor = Anchor(args, options, (0, "path", "dir_fd"))
     descriptor = perform(
         report, lambda: anchor.call(quietly, real), ok, lambda: io_error(path), close, needs=anchor.descriptors
@@ -144,8 +142,7 @@ def _open_stream(real: Function, args: Args, options: Options) -> Any:
     path = _watched(file) if argument(args, options, 7, "opener") is None else None
     if path is not None and isinstance(mode, str):
         paths = [path]
-        report = file_report("open", paths, "r" not in mode)
-        report["truncates"] = "w" in mode
+        report = {**file_report("open", paths), "flags": mode}
         anchor = Anchor(args, options, (0, "file", ""))
         stream = perform(
             report, lambda: anchor.call(call_as_caller, real), ok, lambda: io_error(*paths), lambda it: it.close()
@@ -177,18 +174,18 @@ def patch_os(os: Any) -> None:
     replace(io, "open", _open_stream)
     builtins.open = io.open
     replace(os, "open", _open_descriptor)
-    for name in _READS + _WRITES:
-        replace(os, name, _on_path(name, name in _WRITES))
+    for name in _ON_PATH.split():
+        replace(os, name, _on_path(name))
     for name in ("rename", "replace", "link", "symlink"):
         replace(os, name, _on_pair(name))
     replace(os, "access", _on_test("access"))
-    replace(os, "listdir", _on_path("listdir", False, _names, "."))
-    replace(os, "scandir", _on_path("scandir", False, ok, "."))
+    replace(os, "listdir", _on_path("listdir", _names, "."))
+    replace(os, "scandir", _on_path("scandir", ok, "."))
     for name in ("write", "pwrite", "writev"):
         replace(os, name, _write)
     for name in ("read", "pread"):
-        replace(os, name, on_descriptor("read", False, digest))
-    replace(os, "ftruncate", on_descriptor("truncate", True))
+        replace(os, name, on_descriptor("read", digest))
+    replace(os, "ftruncate", on_descriptor("truncate"))
     generic = sys.modules["genericpath"]
     for name in ("exists", "lexists", "isfile", "isdir", "islink"):
         replace(os.path, name, _on_test(name))
@@ -202,17 +199,17 @@ def patch_pathlib(pathlib: Any) -> None:
     # Since 3.14 these call `os.path`.
     if sys.version_info < (3, 14):
         for name, operation in (("exists", "exists"), ("is_file", "isfile"), ("is_dir", "isdir")):
-            replace(pathlib.Path, name, _on_path(operation, False, _truth))
+            replace(pathlib.Path, name, _on_path(operation, _truth))
 
 
 def patch_shutil(shutil: Any) -> None:
     replace(shutil, "copyfile", _on_pair("copyfile"))
-    replace(shutil, "rmtree", _on_path("rmtree", True))
+    replace(shutil, "rmtree", _on_path("rmtree"))
 
 
 def patch_fcntl(fcntl: Any) -> None:
     def lock(name: str) -> Around:
-        take, release = on_descriptor(name, True, waits=True), on_descriptor("unlock", True)
+        take, release = on_descriptor(name, waits=True), on_descriptor("unlock")
         return lambda real, args, options: (release if args[1:2] == (fcntl.LOCK_UN,) else take)(real, args, options)
 
     for name in ("flock", "lockf"):

@@ -16,7 +16,7 @@ from os import getpid, getppid
 from time import sleep
 
 from .deferral import TICK, is_interrupted
-from .lines import CUT, GO, IGNORE, TRACE, WAIT, Bell, Line, Ticket
+from .lines import CUT, GO, IGNORE, TRACE, WAIT, Bell, Line, Ticket, lists_in
 from .process import STARTED
 from .stragglers import note_answer, note_report
 from .wrapping import shielded
@@ -204,6 +204,12 @@ def ask(report: Report) -> bytes:
     finally:
         pending.answer = GO
         note_answer()
+
+
+@shielded
+def inquire(question: Report) -> dict[str, list[str]]:
+    """Empty if the core has gone."""
+    return lists_in(_on_main_line(lambda line, _: line.inquire(question)).decode())
 
 
 @shielded

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from _json import encode_basestring_ascii
+from _json import encode_basestring_ascii, scanstring
 from _socket import AF_UNIX, socket
 from _thread import allocate_lock, start_new_thread
 from select import POLLIN
@@ -31,6 +31,20 @@ def _json(value: object) -> str:
     return str(value).lower()
 
 
+def lists_in(text: str) -> dict[str, list[str]]:
+    """Reads an object of JSON whose members are lists of strings. The module `json` takes too long to import."""
+    lists: dict[str, list[str]] = {}
+    items: list[str] = []
+    end = 0
+    while (start := text.find('"', end)) >= 0:
+        item, end = scanstring(text, start + 1)
+        if text[end] == ":":
+            items = lists[item] = []
+        else:
+            items.append(item)
+    return lists
+
+
 class Line(PrivateSocket):
     """A blocking socket to the core."""
 
@@ -55,6 +69,16 @@ class Line(PrivateSocket):
             return self.recv(1)
         except (OSError, ValueError):
             return b""
+
+    def inquire(self, question: Report) -> bytes:
+        """Empty if the line has ended."""
+        answer = part = self.exchange(question)
+        try:
+            while part and not part.endswith(b"\n"):
+                answer += (part := self.recv(1 << 16))
+        except (OSError, ValueError):
+            return b""
+        return part and answer
 
 
 class Ticket:

@@ -11,12 +11,14 @@ from _weakref import ref
 from binascii import b2a_base64
 from errno import EAGAIN, ECONNRESET
 from os import fstat, strerror
+from select import POLLIN
 from time import monotonic
 
 from .deferral import wait_until
 from .gate import CUT, IGNORE, ask, numbers, thread
 from .origin import find_site, with_origin
 from .outbox import Outbox
+from .private import is_ready
 from .wrapping import shielded
 
 TYPE_CHECKING = False
@@ -29,6 +31,7 @@ if TYPE_CHECKING:
 
 #: The most bytes in one report.
 PIECE = 1 << 20
+_PEEK = _socket.MSG_PEEK | _socket.MSG_DONTWAIT
 
 
 class Link:
@@ -144,7 +147,14 @@ def remove(sock: socket) -> None:
     with_inbox.discard(socket.fileno(sock))
     link = by_descriptor.pop(socket.fileno(sock), None)
     if link is not None and link.number and not link.is_ignored:
-        ask({"type": "close", "link": link.number})
+        ask({"type": "close", "link": link.number, "isByServer": _has_peer_left(sock)})
+
+
+def _has_peer_left(sock: socket) -> bool:
+    try:
+        return is_ready(socket.fileno(sock), POLLIN, 0) and not socket.recv(sock, 1, _PEEK)
+    except OSError:
+        return True
 
 
 def reset(sock: socket) -> OSError:

@@ -7,7 +7,7 @@ from _contextvars import ContextVar
 from sys import _getframe
 
 from .gate import thread
-from .places import PRELOAD, STANDARD_LIBRARY, is_installed
+from .places import PRELOAD, STANDARD_LIBRARY, is_installed, policy
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -21,7 +21,6 @@ task_site: ContextVar[str | None] = ContextVar("task_site", default=None)
 _PROJECT, _LIBRARY, _RUNTIME, _TOOL, _LOOP = range(5)
 #: The parts of the standard library that load modules or read their source.
 _LOADERS = ("importlib", "zipimport", "pkgutil", "linecache", "inspect", "sysconfig", "unittest/loader")
-_RUNNERS = ("_pytest", "pytest_cov", "xdist", "execnet", "coverage")
 #: Where pytest calls a test or a fixture. These may be a package's, as with `--pyargs`.
 _TEST_CALLERS = ("pytest_pyfunc_call", "call_fixture_func", "_teardown_yield_fixture", "runtest")
 
@@ -32,7 +31,7 @@ _environment = os.environb
 def _classify(file: str) -> int:
     _, is_package, name = file.rpartition("-packages/")
     if is_package:
-        return _TOOL if name.partition("/")[0] in _RUNNERS else _LIBRARY
+        return _TOOL if name.startswith(tuple(policy["tools"])) else _LIBRARY
     if file == f"{STANDARD_LIBRARY}asyncio/events.py":
         return _LOOP
     if file.startswith((STANDARD_LIBRARY, "<frozen ")):
@@ -46,35 +45,32 @@ def _line(frame: FrameType) -> str:
     return f"{frame.f_code.co_filename}:{frame.f_lineno}"
 
 
-def _origin(project: str | None, library: str | None) -> Report:
-    if project and library:
-        return {"site": project, "via": library}
-    site = project or library
-    return {"site": site} if site else {}
+def _origin(project: str | None, libraries: list[str]) -> Report:
+    return {"site": project, "libraries": libraries} if project else {"libraries": libraries}
 
 
 def find_site() -> tuple[Report, bool]:
     """The lines of a report, and whether the operation is the business of the module loader or the test runner."""
     frame: FrameType | None = _getframe(1)
-    library = None
+    libraries: list[str] = []
     while frame is not None:
         code = frame.f_code
         kind = _kinds.get(code.co_filename)
         if kind is None:
             kind = _kinds[code.co_filename] = _classify(code.co_filename)
         if kind == _PROJECT:
-            return _origin(_line(frame), library), False
+            return _origin(_line(frame), libraries), False
         if kind == _TOOL:
             if code.co_name not in _TEST_CALLERS:
-                return _origin(None, library), True
+                return _origin(None, libraries), True
             break
         # The line that runs an event loop says nothing about its tasks.
         if kind == _LOOP and code.co_name == "_run":
             break
-        if kind == _LIBRARY and library is None:
-            library = _line(frame)
+        if kind == _LIBRARY:
+            libraries.append(_line(frame))
         frame = frame.f_back
-    return _origin(thread.work_site or task_site.get(), library), False
+    return _origin(thread.work_site or task_site.get(), libraries), False
 
 
 def with_origin(report: Report, lines: Report) -> Report:

@@ -6,9 +6,9 @@ from os import environ, fsdecode, waitstatus_to_exitcode
 from os.path import join
 
 from .calls import as_call, code_of, done, io_error, perform, quietly
+from .children import shell_quote
 from .folders import Folder
 from .gate import CUT, WAIT, ask, thread
-from .launchers import shell_quote
 from .loops import answer_to, ask_in_loop
 from .wrapping import argument, named_like, replace
 

@@ -39,8 +39,8 @@ def _look(link: Link, sock: Any, size: int, flags: int) -> bool:
     _take_answer(link)
     if link.coming is None and link.cleared < size:
         data = interruptible(socket.recv, (sock, size, MSG_PEEK | flags & MSG_DONTWAIT), {})
-        if len(data) > link.cleared:
-            link.coming = offer(link.report("receive", data[link.cleared :])), len(data) - link.cleared
+        if len(data) > link.cleared or not data:
+            link.coming = offer(link.report("receive", data[link.cleared :])), max(0, len(data) - link.cleared)
             _take_answer(link)
         return bool(data)
     return True
@@ -150,7 +150,7 @@ def read_tls(real: Function, args: Args, options: Options) -> Any:
             link.readers -= 1
         if link.inbox:
             links.with_inbox.add(socket.fileno(sock))
-            link.cleared, link.coming = 0, (offer(link.report("receive", link.inbox)), 0)
+        link.cleared, link.coming = 0, (offer(link.report("receive", link.inbox)), 0)
     _wait(link, sock, 0, deadline)
     run_handlers()
     data, link.inbox = link.inbox[:size], link.inbox[size:]

@@ -99,9 +99,8 @@ class _Protocol:
             self._protocol.buffer_updated(size)
 
     def eof_received(self) -> Any:
-        if not self._channel.incoming:
+        if self._channel.admit(b"", self._protocol.eof_received):
             return self._protocol.eof_received()
-        self._channel.incoming.append(_Step(self._protocol.eof_received, GO))
         # TLS has no half-open connections.
         return False
 

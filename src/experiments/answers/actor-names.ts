@@ -1,0 +1,49 @@
+/** Tells apart the threads or the connections of a process that races with itself: `app/a` and `app/b`. */
+
+import { distinct } from '#common/collections';
+import type { Actor, Event } from '../events/event.ts';
+
+/** For each such process, what its actors differ in. */
+export type Splits = ReadonlyMap<string, 'thread' | 'number'>;
+
+/** @param racing the delayed events, and those that raced with them */
+export function splitsAmong(racing: readonly Event[]): Splits {
+  const byProcess = Map.groupBy(
+    racing.filter(({ kind }) => kind.canBeHeld),
+    ({ actor }) => actor.process,
+  );
+  return new Map(
+    byProcess.entries().flatMap(([name, events]) => {
+      const differs = (key: keyof Actor): boolean =>
+        distinct(events.flatMap(({ actor }) => actor[key] ?? [])).length > 1;
+      const key = (['thread', 'number'] as const).find(differs);
+      return key ? [[name, key] as const] : [];
+    }),
+  );
+}
+
+/** The letters follow the order of the events, so that two runs give the same actor the same name. */
+export function actorNamesIn(shown: readonly Event[], splits: Splits): (actor: Actor) => string | undefined {
+  const idOf = (actor: Actor): number | undefined =>
+    splits.has(actor.process) ? actor[splits.get(actor.process) ?? 'number'] : undefined;
+  const actors = shown
+    .filter(({ kind }) => kind.canBeHeld)
+    .sort((a, b) => a.number - b.number)
+    .map(({ actor }) => actor);
+  return (actor) => {
+    const ids = distinct(
+      actors.flatMap((other) => (other.process === actor.process ? (idOf(other) ?? []) : [])),
+    );
+    const at = ids.indexOf(idOf(actor) ?? Number.NaN);
+    return at < 0 ? undefined : `${actor.process}/${at < 26 ? String.fromCharCode(0x61 + at) : at + 1}`;
+  };
+}
+
+/** `app/a and app/b are threads of app.` */
+export function describeSplits(splits: Splits): string[] {
+  return Array.from(
+    splits,
+    ([name, key]) =>
+      `${name}/a and ${name}/b are two ${key === 'thread' ? 'threads' : 'connections'} of ${name}.`,
+  );
+}

@@ -1,0 +1,52 @@
+/** Does some jobs side by side, as far as the cores allow. */
+
+import { cpus } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { sumBy } from '#common/counting';
+
+/** A further job begins once the cores were idle for this share of this time. Starting is the busiest part of a run. */
+const ROOM = { idleShare: 0.35, loopShare: 0.5, ms: 250 };
+
+/** So many run even on a busy machine. */
+const SURE_SLOTS = 2;
+
+export class Pool {
+  readonly #most: number;
+  readonly #running = new Set<Promise<void>>();
+  readonly #errors: unknown[] = [];
+
+  constructor(most: number) {
+    this.#most = most;
+  }
+
+  /** Waits until another job may begin. @returns false if one has failed */
+  async hasRoom(): Promise<boolean> {
+    while (this.#running.size > 0 && this.#errors.length === 0) {
+      if (this.#running.size >= this.#most) await Promise.race(this.#running);
+      else if ((await idleShare()) >= ROOM.idleShare || this.#running.size < SURE_SLOTS) break;
+    }
+    return this.#errors.length === 0;
+  }
+
+  add(job: Promise<void>): void {
+    const running = job
+      .catch((error) => void this.#errors.push(error))
+      .finally(() => this.#running.delete(running));
+    this.#running.add(running);
+  }
+
+  /** Waits for all jobs. @throws the first error of one */
+  async finish(): Promise<void> {
+    await Promise.all(this.#running);
+    if (this.#errors.length > 0) throw this.#errors[0];
+  }
+}
+
+async function idleShare(): Promise<number> {
+  const idleMs = (): number => sumBy(cpus(), ({ times }) => times.idle) / cpus().length;
+  const [before, startMs, loop] = [idleMs(), performance.now(), performance.eventLoopUtilization()];
+  await sleep(ROOM.ms);
+  // All taps share this thread, and a late heartbeat would be a fault of our own making.
+  const isBusy = performance.eventLoopUtilization(loop).utilization > ROOM.loopShare;
+  return isBusy ? 0 : (idleMs() - before) / (performance.now() - startMs);
+}

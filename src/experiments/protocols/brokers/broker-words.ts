@@ -1,0 +1,41 @@
+/** What the protocols of message brokers share: names, named values, and the meaning of a message. */
+
+import type { Decode, Meaning } from '../../events/meaning.ts';
+import { namesSecret, veiled } from '../secrets.ts';
+import { joinWords } from '../words.ts';
+
+const MAX_NAMES_IN_HEAD = 3;
+/** Where a name goes on differently in each run: a queue that RabbitMQ has named, a UUID, or a long number. */
+const RANDOM_PART = /(?<=amq\.gen-|amq\.rabbitmq\.reply-to\.).|(?=[a-f]{0,7}\d)[\da-f]{8}/i;
+
+/**
+ * @param names the topics, queues or exchanges that follow the verb in the words
+ * @param keys what it is about, if not just those
+ */
+export function brokerDecoder(
+  access: Meaning['access'],
+  verb: string,
+  names: readonly string[],
+  keys: readonly string[] = names,
+): Decode {
+  return (text) => {
+    const named = joinWords([verb, ...(access === 'none' ? [] : names.slice(0, MAX_NAMES_IN_HEAD))]);
+    const head = named.slice(0, RANDOM_PART.exec(named)?.index).trimEnd();
+    return {
+      access,
+      keys: access === 'none' ? [] : [...new Set(keys)].filter(Boolean),
+      head: text.includes(head) ? head : verb,
+      form: head.replace(/\d/g, ''),
+    };
+  };
+}
+
+/** A header or a property, masked if it is named like a secret. */
+export function pairWords(name: string, value: string): string {
+  return value === '' ? '' : `${name}=${veiled(namesSecret(name), value)}`;
+}
+
+/** A name or a text on one line. */
+export function oneLine(text: string): string {
+  return text.replace(/[\p{Cc} ]+/gu, ' ').trim();
+}
