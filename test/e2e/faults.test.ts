@@ -224,7 +224,7 @@ describe('a system that cannot be used', () => {
     [`${TAPPED}faults:\n  - { action: hold, on: GET }`, [], /system.yaml:4: faults\[0\].ms: is missing/],
     [TAPPED, ['--fault', '{action: delay, on: GET}'], /action: must be one of hold, cut/],
     [TAPPED, ['--fault', '{action: cut, on: GET, after: 3}'], /unknown key "after"/],
-    [TAPPED, ['--fault', '{action: cut, on: GET, ms: 3}'], /ms: cut has no duration/],
+    [TAPPED, ['--fault', '{action: cut, on: GET, ms: 3}'], /ms: is not for cut/],
     [TAPPED, ['--fault', '{action: cut, on: "/(/"}'], /"on" is not a valid RE2/],
     [
       TAPPED,

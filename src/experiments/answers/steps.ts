@@ -37,13 +37,13 @@ export function stepOf(
   subject?: Event,
   quoteReply: typeof replyOf = replyOf,
 ): Step {
-  const { timeMs, actor, kind } = event;
+  const { timeMs, actor, kind, call = actor.number } = event;
   const reply = scene.replies.get(event);
   const text =
     kind.news === 'words'
       ? `printed "${wordsOf(event)}"`
       : wordsOf(event, subject) + quoteReply(reply) + siteOf(event, scene);
-  return { timeMs, ...endsOf(event, scene), connection: actor.number, text, answeredMs: reply?.timeMs };
+  return { timeMs, ...endsOf(event, scene), connection: call, text, answeredMs: reply?.timeMs };
 }
 
 /** Keeps the first and the last of many events. @returns those, and a step that counts the others */

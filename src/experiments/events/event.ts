@@ -27,8 +27,8 @@ export interface Actor {
 export interface EventFacts {
   readonly kind: EventKind;
   readonly actor: Actor;
-  /** Set if its actor goes on meanwhile, so that the actor's later steps can pass it. */
-  readonly isAsync?: boolean | undefined;
+  /** Set for a call during which its thread goes on. It takes the place of the actor's number, which a reply shares. */
+  readonly call?: number | undefined;
   readonly from: string;
   /** The receiver, or what it acts on: `files`, a database or a program. */
   readonly to?: string | undefined;
@@ -120,13 +120,13 @@ export function awaitsReply({ operation, wait }: Event): boolean {
 }
 
 /** `worker -> db #3`, or the writer of a line. */
-export function routeOf({ from, to, actor }: Event): string {
-  return to === undefined ? from : `${from} -> ${to} #${actor.number}`;
+export function routeOf({ from, to, actor, call = actor.number }: Event): string {
+  return to === undefined ? from : `${from} -> ${to} #${call}`;
 }
 
 /** Whether one actor takes both steps in turn, so that they cannot race. */
 export function isInSeries(a: Event, b: Event): boolean {
-  return a.actor.number === b.actor.number && !a.isAsync && !b.isAsync;
+  return (a.call ?? a.actor.number) === (b.call ?? b.actor.number);
 }
 
 /** Whether they also go the same way, so that the later cannot pass the earlier. */

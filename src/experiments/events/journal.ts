@@ -27,7 +27,7 @@ export interface Watcher {
 export class Journal {
   #watchers: readonly Watcher[] = [];
   #count = 0;
-  #actors = 0;
+  #numbers = 0;
 
   /** Whether a message may be held or cut. */
   get isGated(): boolean {
@@ -44,7 +44,12 @@ export class Journal {
   }
 
   newActor(process: string, thread?: number): Actor {
-    return { process, number: ++this.#actors, thread };
+    return { process, number: this.newNumber(), thread };
+  }
+
+  /** For an actor or a call. */
+  newNumber(): number {
+    return ++this.#numbers;
   }
 
   arrive(facts: EventFacts): Event {
@@ -65,7 +70,7 @@ export class Journal {
   /** Adds a line that a process has printed. Which of its threads did is unknown. */
   print(from: string, words: string): void {
     const actor = { process: from, number: 0 };
-    const event = this.arrive({ kind: KINDS.line, actor, isAsync: true, from, words, decode: meaningOfLine });
+    const event = this.arrive({ kind: KINDS.line, actor, from, words, decode: meaningOfLine });
     this.turn(event, undefined);
     this.depart(event);
   }

@@ -223,13 +223,13 @@ export class Conversation {
   #call(report: ReportOf<'file' | 'sql' | 'run'>, facts: CallFacts, thread: number): Step {
     const [{ journal }, from] = [this.#shared, this.#process.name];
     const actor = this.#threads.getOrInsertComputed(thread, () => journal.newActor(from, thread));
-    const isAsync = report.id !== undefined || report.type === 'run';
+    const call = report.id !== undefined || report.type === 'run' ? journal.newNumber() : undefined;
     const event = journal.arrive({
       ...this.#factsOf(report),
       ...facts,
       ...this.#safety,
       actor,
-      isAsync,
+      call,
       from,
     });
     this.#calls.set(report.call, {
@@ -240,16 +240,16 @@ export class Conversation {
     return this.#alone(event);
   }
 
-  #finish({ call, outcome }: ReportOf<'done'>): Step | undefined {
+  #finish({ call: number, outcome }: ReportOf<'done'>): Step | undefined {
     const { journal, guard } = this.#shared;
-    const { event: request, pid } = this.#calls.get(call) ?? {};
+    const { event: request, pid } = this.#calls.get(number) ?? {};
     if (request === undefined) return undefined;
-    this.#calls.delete(call);
-    guard.endCall(this.#writer, call);
+    this.#calls.delete(number);
+    guard.endCall(this.#writer, number);
     if (pid !== undefined) guard.noteExit(pid, exitOf(outcome));
-    const { kind, actor, isAsync, from: to, to: from = '' } = request;
+    const { kind, actor, call, from: to, to: from = '' } = request;
     const reply = { isFromServer: true, request, words: withoutChecksum(outcome), decode: meaningOfChore };
-    return this.#alone(journal.arrive({ kind, actor, isAsync, from, to, ...reply, ...this.#safety }));
+    return this.#alone(journal.arrive({ kind, actor, call, from, to, ...reply, ...this.#safety }));
   }
 
   #alone(event: Event): Step {
