@@ -1,8 +1,10 @@
 /** Finds the descendants of a command on Linux and macOS: by their process group, and by a mark that they inherit. */
 
-import { openSync, readdirSync, readFileSync, readlinkSync, unlinkSync } from 'node:fs';
+import { openSync, readdirSync, unlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { orUndefined } from './or-undefined.ts';
+import { readProc, readProcLink, statOf } from './proc-files.ts';
 import { outputNow } from './programs.ts';
 
 /** Descendants inherit this variable, which identifies those that leave the process group. */
@@ -17,20 +19,19 @@ export const WITH_ENVIRONMENT = 'eww';
 
 /** Opens a new file that is deleted at once. Undefined without `/proc` or a folder for it, and only the variable marks. */
 export function openMarker(mark: string): number | undefined {
-  if (readStat('self') === undefined) return undefined;
+  if (statOf('self') === undefined) return undefined;
   const path = join(tmpdir(), mark);
-  try {
+  return orUndefined(() => {
     const fd = openSync(path, 'wx', 0o600);
     unlinkSync(path);
     return fd;
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 /** Needs Linux's `/proc`. */
 export function isMarked(pid: string, mark: string): boolean {
-  return hasMarker(pid, mark) || readProcess(pid, 'environ').includes(`${MARK}=${mark}`);
+  const hasMarker = readProcLink(`${pid}/fd/${MARK_FD}`)?.includes(mark);
+  return hasMarker || readProc(`${pid}/environ`).includes(`${MARK}=${mark}`);
 }
 
 /** Most processes are older than this one, and need not be read again. An id is taken to keep its process for this long. */
@@ -46,13 +47,13 @@ export function findDescendants(
   mark: string,
   among?: readonly number[],
 ): number[] | undefined {
-  const sinceTicks = readStat('self')?.startTicks;
+  const sinceTicks = statOf('self')?.startTicks;
   if (sinceTicks === undefined) return findWithPs(group, mark);
   if (performance.now() > older.untilMs)
     Object.assign(older, { pids: new Set(), untilMs: performance.now() + OLDER_MS });
   return (among?.map(String) ?? readdirSync('/proc'))
     .filter((name) => {
-      const stat = /^\d+$/.test(name) && !older.pids.has(name) ? readStat(name) : undefined;
+      const stat = /^\d+$/.test(name) && !older.pids.has(name) ? statOf(name) : undefined;
       if (stat && stat.startTicks < sinceTicks) older.pids.add(name);
       if (stat === undefined || stat.isZombie || stat.startTicks < sinceTicks) return false;
       return stat.group === group || isMarked(name, mark);
@@ -69,28 +70,4 @@ function findWithPs(group: number, mark: string): number[] | undefined {
       const isOurs = Number(own) === group || row.includes(`${MARK}=${mark}`);
       return isOurs && Number(pid) > 0 && !state.startsWith('Z') ? Number(pid) : [];
     });
-}
-
-function hasMarker(pid: string, mark: string): boolean {
-  try {
-    return readlinkSync(`/proc/${pid}/fd/${MARK_FD}`).includes(mark);
-  } catch {
-    return false;
-  }
-}
-
-function readStat(pid: string): { isZombie: boolean; group: number; startTicks: number } | undefined {
-  const text = readProcess(pid, 'stat');
-  // The fields follow the program's name, which is in parentheses and may hold anything.
-  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
-  if (text === '') return undefined;
-  return { isZombie: fields[0] === 'Z', group: Number(fields[2]), startTicks: Number(fields[19]) };
-}
-
-function readProcess(pid: string, file: string): string {
-  try {
-    return readFileSync(`/proc/${pid}/${file}`, 'latin1');
-  } catch {
-    return '';
-  }
 }

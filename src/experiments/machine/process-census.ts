@@ -1,13 +1,12 @@
 /** Notices the processes that start on Linux, also those that live for only a few milliseconds. */
 
-import { readFileSync, readlinkSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { programName, UNNAMED } from '#formats/files/program-name';
 import type { Sighting } from '../events/source.ts';
 import { orUndefined } from './or-undefined.ts';
+import { readProc, readProcLink, statOf } from './proc-files.ts';
 
-/** `PF_FORKNOEXEC`: the process is still a copy of its parent. */
-const FORKED = 0x40;
 /** The most ids that one look examines. A machine that starts more is too busy to follow. */
 const MAX_NEW = 500;
 /** A process is looked at again for this long, since a shell or a launcher may become another program. */
@@ -52,12 +51,11 @@ export class ProcessCensus {
     const stat = statOf(pid);
     if (stat === undefined) this.#members.delete(pid);
     if (stat === undefined || stat.isForked) return;
-    const readFile = (): string | undefined => orUndefined(() => readlinkSync(`/proc/${pid}/exe`));
-    const [file, line] = [readFile(), read(pid, 'cmdline')];
+    const [file, line] = [readProcLink(`${pid}/exe`), readProc(`${pid}/cmdline`)];
     if (file === undefined || line === '' || known.program === file + line) return;
-    const [environment, uid] = [read(pid, 'environ'), orUndefined(() => statSync(`/proc/${pid}`).uid)];
+    const [environment, uid] = [readProc(`${pid}/environ`), orUndefined(() => statSync(`/proc/${pid}`).uid)];
     // While it ends, or becomes another program, the files do not belong together.
-    if (readFile() !== file || read(pid, 'cmdline') !== line) return;
+    if (readProcLink(`${pid}/exe`) !== file || readProc(`${pid}/cmdline`) !== line) return;
     this.#members.set(pid, { program: file + line, sinceMs: performance.now() });
     const pairs = environment
       .split('\0')
@@ -72,22 +70,5 @@ export function nameOfSighting(sighting: Sighting | undefined): string {
 }
 
 function lastPid(): number {
-  return Number(orUndefined(() => readFileSync('/proc/loadavg', 'latin1'))?.split(' ')[4] ?? 0);
-}
-
-function statOf(pid: number): { parent: number; isForked: boolean; isThread: boolean } | undefined {
-  const text = read(pid, 'stat');
-  // The fields follow the program's name, which is in parentheses and may hold anything.
-  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
-  if (text === '') return undefined;
-  // A thread sends its parent no signal when it ends.
-  return {
-    parent: Number(fields[1]),
-    isForked: (Number(fields[6]) & FORKED) !== 0,
-    isThread: fields[35] === '-1',
-  };
-}
-
-function read(pid: number, file: string): string {
-  return orUndefined(() => readFileSync(`/proc/${pid}/${file}`, 'utf8')) ?? '';
+  return Number(readProc('loadavg').split(' ')[4] ?? 0);
 }

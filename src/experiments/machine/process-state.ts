@@ -1,8 +1,9 @@
 /** Whether a process runs, and which files it has open. */
 
-import { constants, lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { constants, lstatSync, readdirSync, readlinkSync } from 'node:fs';
 import { errorCode } from '#common/errors';
 import { orUndefined } from './or-undefined.ts';
+import { statOf } from './proc-files.ts';
 
 /** Only Linux tells of one that its parent has not waited for yet. */
 export function hasEnded(pid: number): boolean {
@@ -11,7 +12,7 @@ export function hasEnded(pid: number): boolean {
   } catch (error) {
     return errorCode(error) === 'ESRCH';
   }
-  return orUndefined(() => readFileSync(`/proc/${pid}/stat`, 'latin1').includes(') Z ')) ?? false;
+  return statOf(pid)?.isZombie ?? false;
 }
 
 /** The real paths of the files that it has open for writing. Undefined without Linux's `/proc`, and for a process that has ended. */

@@ -3,6 +3,7 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { orUndefined } from './or-undefined.ts';
 
 const LIMITS = { timeout: 10_000, maxBuffer: 64 * 2 ** 20, windowsHide: true, encoding: 'utf8' } as const;
 
@@ -23,11 +24,7 @@ export async function outputOf(program: string, args: readonly string[]): Promis
 
 /** Like `outputOf`, for what must be done before a message is delivered. */
 export function outputNow(program: string, args: readonly string[]): string | undefined {
-  try {
-    return execFileSync(program, args, { ...LIMITS, stdio: ['ignore', 'pipe', 'ignore'] });
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => execFileSync(program, args, { ...LIMITS, stdio: ['ignore', 'pipe', 'ignore'] }));
 }
 
 /**

@@ -1,9 +1,10 @@
 /** The sockets of this machine, as Linux lists them in `/proc`. Other systems have none there. */
 
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { memoize } from '#common/collections';
 import { orUndefined } from './or-undefined.ts';
+import { readProc, readProcLink } from './proc-files.ts';
 import { sharedReading } from './programs.ts';
 
 /** The kernel lists a connection as `TIME_WAIT` for a minute after it was closed. */
@@ -46,15 +47,12 @@ export async function listSockets(protocol: 'tcp' | 'udp'): Promise<SocketRow[]>
 
 /** The same for TCP, before anything else can happen. */
 export function listSocketsNow(): SocketRow[] {
-  return ['tcp', 'tcp6'].flatMap((name) =>
-    parseSockets(orUndefined(() => readFileSync(`/proc/net/${name}`, 'latin1')) ?? ''),
-  );
+  return ['tcp', 'tcp6'].flatMap((name) => parseSockets(readProc(`net/${name}`)));
 }
 
 /** The inodes of the sockets that a process has open. */
 export function socketsOf(pid: number | string): string[] {
   return (orUndefined(() => readdirSync(`/proc/${pid}/fd`)) ?? []).flatMap(
-    (fd) =>
-      /^socket:\[(\d+)\]$/.exec(orUndefined(() => readlinkSync(`/proc/${pid}/fd/${fd}`)) ?? '')?.[1] ?? [],
+    (fd) => /^socket:\[(\d+)\]$/.exec(readProcLink(`${pid}/fd/${fd}`) ?? '')?.[1] ?? [],
   );
 }

@@ -6,6 +6,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { TemporaryFolder } from '#common/temporary-folder';
+import { orUndefined } from './or-undefined.ts';
 
 /** The last line of the script's output. Its host exits with 0 even after an error. */
 export const DONE = 'done';
@@ -94,15 +95,13 @@ export function hostArguments(file: string, words: readonly string[]): string[] 
 
 /** Writes the script on first use. Undefined if there is no folder for it. */
 export function scriptFile(): string | undefined {
-  try {
+  return orUndefined(() => {
     if (folder === undefined) process.once('exit', removeScript);
     if (folder === undefined || !existsSync(folder.path)) folder = new TemporaryFolder();
     const path = join(folder.path, 'processes.js');
     if (!existsSync(path)) writeFileSync(path, SCRIPT);
     return path;
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 /** Keeps the script's file when this process exits, and leaves it to the next run. @returns a function that ends this */
@@ -112,9 +111,6 @@ export function holdScript(): () => void {
 }
 
 function removeScript(): void {
-  try {
-    if (holds === 0) folder?.[Symbol.dispose]();
-  } catch {
-    // It is only a temporary file.
-  }
+  // It is only a temporary file, so a failure does not matter.
+  if (holds === 0) orUndefined(() => folder?.[Symbol.dispose]());
 }

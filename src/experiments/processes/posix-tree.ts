@@ -3,6 +3,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findDescendants, isMarked, MARK, MARK_FD, WITH_ENVIRONMENT } from '../machine/marked-processes.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 import { endingOf, type Stop, type TreeControl } from './tree-control.ts';
 
 /** How long a process may take to go after SIGKILL. */
@@ -95,9 +96,5 @@ export function controlGroup(child: ChildProcess, pid: number, mark: string, gra
 
 /** False if there is no such process, or it belongs to another user. */
 function send(id: number, signal: NodeJS.Signals | 0): boolean {
-  try {
-    return process.kill(id, signal);
-  } catch {
-    return false;
-  }
+  return orUndefined(() => process.kill(id, signal)) ?? false;
 }

@@ -36,15 +36,11 @@ export function recordOutput(tree: ProcessTree, log: OutputLog, show?: Show): Re
   const drain = (waitMs: number): Promise<unknown> =>
     Promise.all(streams.map(({ from, ended }) => waitForEnd(from, ended, waitMs)));
   return {
+    ...tree,
     exited: tree.exited.then(async (ending) => {
       await drain(AFTER_EXIT_MS);
       return ending;
     }),
-    signal: tree.signal,
-    signalAll: tree.signalAll,
-    has: tree.has,
-    pids: tree.pids,
-    isRunning: tree.isRunning,
     async stop() {
       const stop = await tree.stop();
       await drain(AFTER_STOP_MS);

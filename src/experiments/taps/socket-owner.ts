@@ -5,6 +5,7 @@ import { LRUCache } from 'lru-cache';
 import { distinct, memoize } from '#common/collections';
 import { wordsOf } from '#formats/files/program-name';
 import { WITH_ENVIRONMENT } from '../machine/marked-processes.ts';
+import { statOf } from '../machine/proc-files.ts';
 import { inSystem32, outputOf, sharedReading } from '../machine/programs.ts';
 import { readSockets, socketsOf } from '../machine/sockets.ts';
 import { listProcesses, type WindowsProcess } from '../machine/windows-processes.ts';
@@ -35,16 +36,12 @@ const KNOWN_MS = 1_000;
 const DESCRIBED_MS = 3_000;
 
 /** Undefined if the process has ended, or belongs to another user. */
-export async function findOwner(
+export function findOwner(
   ports: Ports,
   platform: NodeJS.Platform = process.platform,
 ): Promise<Owner | undefined> {
-  try {
-    if (platform === 'linux') return await fromProc(ports);
-    return await (platform === 'win32' ? fromNetstat(ports) : fromLsof(ports));
-  } catch {
-    return undefined;
-  }
+  const find = platform === 'linux' ? fromProc : platform === 'win32' ? fromNetstat : fromLsof;
+  return find(ports).catch(() => undefined);
 }
 
 /** Those that opened the last connections are likely to open the next. */
@@ -70,14 +67,13 @@ async function fromProc({ local, remote }: Ports): Promise<Owner | undefined> {
     readdirSync('/proc').filter(Number).findLast(hasSocket);
   if (pid === undefined) return undefined;
   recentPids = distinct([pid], recentPids).slice(0, RECENT_OWNERS);
-  const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-  // The fields follow the program's name, which is in parentheses and may hold anything.
-  const [, , group] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  const stat = statOf(pid);
+  if (stat === undefined) return undefined;
   const command = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0').filter(Boolean);
   // A process that sets its title has it in one piece.
   return {
     pid: Number(pid),
-    leaders: [Number(group)],
+    leaders: [stat.group],
     command: command.length > 1 ? command : wordsOf(command[0]),
   };
 }
