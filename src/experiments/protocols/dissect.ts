@@ -5,15 +5,14 @@ import { Input, NO_BYTES, type Protocol } from './input.ts';
 
 /** Runs the parsers of a protocol. Once either fails, the rest of the connection is chunks. */
 function parse(protocol: Protocol): Dissector {
-  const inputs = { client: new Input(), server: new Input() };
-  const parsers = { client: protocol.client(inputs.client), server: protocol.server(inputs.server) };
+  const inputs = { client: new Input(protocol.client), server: new Input(protocol.server) };
   let fallback: Dissector | undefined;
 
   function read(side: Side, chunk?: Buffer): Message[] {
     if (fallback) return fallback.read(side, chunk ?? NO_BYTES);
     const messages: Message[] = [];
     try {
-      inputs[side].feed(parsers[side], chunk, messages);
+      inputs[side].feed(chunk, messages);
     } catch {
       fallback = chunks(protocol.hidesUnparsed);
       const { start } = inputs[side];

@@ -6,7 +6,7 @@ import type { Message } from './dissector.ts';
 import type { RequestFacts } from './http-request.ts';
 import { type Input, NO_BYTES, type Parser } from './input.ts';
 import { errorWords, namesSecret } from './secrets.ts';
-import { joinWords, sizeWords, wordsOf } from './words.ts';
+import { joinWords, setOf, sizeWords, wordsOf } from './words.ts';
 
 const STATUSES = [
   'OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND ALREADY_EXISTS PERMISSION_DENIED',
@@ -14,14 +14,7 @@ const STATUSES = [
   'UNAUTHENTICATED',
 ].flatMap((names) => names.split(' '));
 /** The statuses that OpenTelemetry counts as errors of the server. */
-const FAULTS = new Set([
-  'UNKNOWN',
-  'DEADLINE_EXCEEDED',
-  'UNIMPLEMENTED',
-  'INTERNAL',
-  'UNAVAILABLE',
-  'DATA_LOSS',
-]);
+const FAULTS = setOf('UNKNOWN DEADLINE_EXCEEDED UNIMPLEMENTED INTERNAL UNAVAILABLE DATA_LOSS');
 
 /** The wire does not say which methods are streams, and a stream may be silent. These names say so. */
 const WAITING_METHOD = /^(?:Watch|Subscribe|Listen|Observe|Tail|LongPoll|Stream|Streaming)(?![a-z])|Stream$/;

@@ -20,12 +20,8 @@ export function httpRequestMeaning(text: string): Meaning {
   const [method = '', target = '', version = ''] = text.split(' ', 3);
   const [path = ''] = target.split('?', 1);
   const all = path.split('/').filter(Boolean);
-  const segments = all.slice(
-    Math.max(
-      0,
-      all.findIndex((segment) => !PREFIX.test(segment)),
-    ),
-  );
+  const firstOwn = all.findIndex((segment) => !PREFIX.test(segment));
+  const segments = all.slice(Math.max(0, firstOwn));
   const key = `/${segments.slice(0, 2).join('/')}`;
   const isProbe = segments.length <= 2 && segments.some((segment) => PROBE.test(segment));
   const isSafe = SAFE_METHODS.has(method);

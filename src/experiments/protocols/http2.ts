@@ -58,7 +58,7 @@ class Half {
   private readonly body = new Body();
   private isSkipping = false;
   private isText = false;
-  private readonly grpc: { input: Input; parser: Parser } | undefined;
+  private readonly grpc: Input | undefined;
   private readonly input: Input;
   private readonly stream: Stream;
 
@@ -71,11 +71,7 @@ class Half {
     this.status = Number(fields.get(':status'));
     this.encoding = fields.get('content-encoding');
     if (/^application\/grpc(?:$|[+;])/.test(type) && (method || this.status === 200)) {
-      const data = new Input();
-      const parser = readGrpc(data, fields.get('grpc-encoding'), (words, namesSecret) =>
-        this.emit(words, namesSecret),
-      );
-      this.grpc = { input: data, parser };
+      this.grpc = new Input((data) => readGrpc(data, fields.get('grpc-encoding'), this.emit.bind(this)));
       this.head = method ? `gRPC ${path}` : '';
       if (method) this.facts = grpcRequestFacts(path, fields.get('grpc-timeout'));
     } else {
@@ -94,7 +90,7 @@ class Half {
 
   add(bytes: Buffer): void {
     this.parts?.add(bytes);
-    if (this.grpc) this.grpc.input.feed(this.grpc.parser, bytes, []);
+    if (this.grpc) this.grpc.feed(bytes, []);
     else if (!this.isSkipping) {
       this.body.add(bytes);
       this.isSkipping = this.body.size >= MAX_MESSAGE_BYTES;

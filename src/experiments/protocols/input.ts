@@ -35,20 +35,25 @@ export class Input {
   /** What a read left out, to be skipped after the parser has used the part that it got. */
   private skippedBytes = 0;
   private skipsLine = false;
+  private readonly parser: Parser;
+
+  constructor(read: (input: Input) => Parser) {
+    this.parser = read(this);
+  }
 
   get isInMessage(): boolean {
     return this.complete !== undefined;
   }
 
   /** Gives the parser a chunk, or the end of the bytes, and lets it add to `messages`. Throws if the parser does. */
-  feed(parser: Parser, chunk: Buffer | undefined, messages: Message[]): void {
+  feed(chunk: Buffer | undefined, messages: Message[]): void {
     this.chunk = chunk ?? NO_BYTES;
     this.isEnded = chunk === undefined;
     this.at = 0;
     this.start = 0;
     this.earlierStart = undefined;
     this.messages = messages;
-    parser.next();
+    this.parser.next();
     this.chunk = NO_BYTES;
   }
 

@@ -5,11 +5,10 @@ import { type Meaning, meaningOfChore, withoutDigits } from '../events/meaning.t
 import type { Message } from './dissector.ts';
 import type { Input, Protocol } from './input.ts';
 import { type Line, readLines } from './read-lines.ts';
-import { setOf } from './resp-meaning.ts';
 import { maskCommand } from './resp-words.ts';
 import { errorWords, namesSecret, veiled } from './secrets.ts';
 import { Unanswered } from './unanswered.ts';
-import { joinWords } from './words.ts';
+import { joinWords, setOf } from './words.ts';
 
 export const MEMCACHED_COMMAND =
   /^(?:gets?|gats?|set|add|replace|append|prepend|cas|delete|incr|decr|touch|stats|version|verbosity|flush_all|lru_crawler|m[gsdane])\b/;

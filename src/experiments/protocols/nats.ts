@@ -15,7 +15,7 @@ const DATA = /^(?:H?PUB|[HRL]?MSG) (?:[^ ]+ ){1,12}(\d+)$/i;
 const INBOX = /^_(?:INBOX|R_)/;
 const JETSTREAM = /^\$JS\.(?:API\.[A-Z_]{1,20}\.[A-Z_]{1,20}|[A-Z]{1,20}\.)/;
 
-function meaningOf(text: string): Meaning {
+function decode(text: string): Meaning {
   const words = text.split(' ', 3);
   const [verb = ''] = words;
   if (!/^(?:H?PUB|[HRL]?MSG|SUB)$/i.test(verb)) return meaningOfChore(text);
@@ -49,7 +49,6 @@ export function nats(): Protocol {
   }
 
   function onLine(side: Side, input: Input, { text, data }: Line): void {
-    const decode = meaningOf;
     const verb = text.split(' ', 1)[0]?.toUpperCase();
     if (data !== undefined)
       input.emit(joinWords([text, veiled(isSecretPublication(text, data), data)]), { decode });

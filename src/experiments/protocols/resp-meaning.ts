@@ -3,8 +3,7 @@
 import { placeIn, resourceOf } from '../events/keys.ts';
 import { type Decode, type Meaning, withoutDigits } from '../events/meaning.ts';
 import { namesOfScript } from './resp-scripts.ts';
-
-export const setOf = (...lists: string[]): Set<string> => new Set(lists.flatMap((list) => list.split(' ')));
+import { setOf } from './words.ts';
 
 const READS = setOf(
   'GET MGET GETRANGE STRLEN LCS EXISTS TYPE TTL PTTL EXPIRETIME PEXPIRETIME DUMP OBJECT KEYS SCAN DBSIZE RANDOMKEY WATCH',

@@ -1,7 +1,7 @@
 /** The commands of Redis and Valkey that wait by design, or that may get no reply. */
 
 import type { Message } from './dissector.ts';
-import { setOf } from './resp-meaning.ts';
+import { setOf } from './words.ts';
 
 const SECONDS_LAST = setOf('BLPOP BRPOP BRPOPLPUSH BLMOVE BZPOPMIN BZPOPMAX');
 const SECONDS_FIRST = setOf('BLMPOP BZMPOP');

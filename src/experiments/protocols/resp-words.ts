@@ -2,9 +2,9 @@
 
 import type { Evidence } from '#common/safety/known-secrets';
 import { REDACTED } from '#common/safety/secrets/redaction';
-import { keysOf, setOf } from './resp-meaning.ts';
+import { keysOf } from './resp-meaning.ts';
 import { errorWords, evidenceOf, learnLogin, learnPayload, namesSecret, veiled } from './secrets.ts';
-import { joinWords } from './words.ts';
+import { joinWords, setOf } from './words.ts';
 
 const SECRET_SETTING = /^(?:requirepass|masterauth|primaryauth|auth-pass|sentinel-pass|tls-[a-z-]*-pass)$/i;
 /** Their arguments are names, places and times. */

@@ -66,14 +66,8 @@ function isSecretPart(part: string): boolean {
 
 /** `named` if a key or a field ends with the name of a secret, so that its value is that secret, as for `user:7:api_key`. */
 export function evidenceOf(name: string = ''): Evidence {
-  return isSecretPart(
-    name
-      .slice(-MAX_NAME_CHARS)
-      .split(/[\s:/.]/)
-      .at(-1) ?? '',
-  )
-    ? 'named'
-    : 'near';
+  const parts = name.slice(-MAX_NAME_CHARS).split(/[\s:/.]/);
+  return isSecretPart(parts.at(-1) ?? '') ? 'named' : 'near';
 }
 
 /** Some values, or the mask in their place. None of them is learned, since most are harmless. */

@@ -5,6 +5,7 @@
 
 import { runSecrets, runTables } from '../events/run-secrets.ts';
 import { isSecretParameter, learnRow, namesSecret } from './secrets.ts';
+import { setOf } from './words.ts';
 
 /** A name in lower case or a sign, the content of a string or a number, or the index of a parameter. */
 export type Token = { readonly word: string } | { readonly value: string } | { readonly parameter: number };
@@ -24,13 +25,9 @@ export interface Columns {
 }
 
 const TOKEN = /[$?]\d{1,5}|\?|(?<!:)[:@$][a-z_]\w{0,63}|["`[]([^"`\]]{1,128})["`\]]|[\w$]{1,128}|[(),;=]/gi;
-const CONSTRAINTS = new Set(
-  'constraint primary foreign unique check key index exclude fulltext like'.split(' '),
-);
+const CONSTRAINTS = setOf('constraint primary foreign unique check key index exclude fulltext like');
 /** They come between a column and its value, or before the name of a table. */
-const FILLERS = new Set(
-  '= ( like to with into only if not exists ignore or replace abort fail rollback'.split(' '),
-);
+const FILLERS = setOf('= ( like to with into only if not exists ignore or replace abort fail rollback');
 const HASHES = /^(?:crypt|md5|sha\d{0,3}|digest|lower|upper|trim|hex)$/;
 
 /** Returns a function that splits the code between the strings of one statement. */

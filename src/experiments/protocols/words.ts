@@ -49,3 +49,8 @@ export function joinWords(parts: readonly (string | undefined)[]): string {
 export function sizeWords(count: number): string {
   return count === 1 ? '1 byte' : `${count} bytes`;
 }
+
+/** The names in some lists, which have spaces between them. */
+export function setOf(...lists: string[]): ReadonlySet<string> {
+  return new Set(lists.join(' ').split(' '));
+}

@@ -1,6 +1,6 @@
 /** What the protocols of message brokers share: names, named values, and the meaning of a message. */
 
-import type { Decode, Meaning } from '../../events/meaning.ts';
+import { type Decode, type Meaning, withoutDigits } from '../../events/meaning.ts';
 import { namesSecret, veiled } from '../secrets.ts';
 import { joinWords } from '../words.ts';
 
@@ -25,7 +25,7 @@ export function brokerDecoder(
       access,
       keys: access === 'none' ? [] : [...new Set(keys)].filter(Boolean),
       head: text.includes(head) ? head : verb,
-      form: head.replace(/\d/g, ''),
+      form: withoutDigits(head),
     };
   };
 }

@@ -1,25 +1,24 @@
 /** MQTT inside WebSocket, where a packet may span several messages and a message may hold several packets. */
 
 import type { Message, Side } from '../dissector.ts';
-import { Input, NO_BYTES, type Parser } from '../input.ts';
+import { Input, NO_BYTES } from '../input.ts';
 import { sizeWords } from '../words.ts';
 import { isMqttConnect, mayBeMqttConnect, mqtt } from './mqtt.ts';
 
 const FILLER = Buffer.alloc(16 * 1024);
 
 export class MqttTunnel {
-  readonly #inputs = { client: new Input(), server: new Input() };
   readonly #missing = { client: 0, server: 0 };
   readonly #emitted = new WeakMap<Message, Message>();
-  #parsers: Record<Side, Parser> | undefined;
+  #inputs: Record<Side, Input> | undefined;
   /** What the client has sent of a CONNECT, as far as one can tell. */
   #early = NO_BYTES;
   #hasFailed = false;
 
   /** Emits the packets that a message completes. @returns false if it is not known to be MQTT */
   read(outer: Input, side: Side, bytes: Buffer): boolean {
-    if (this.#parsers) {
-      this.#forward(outer, side, this.#parsers[side], bytes);
+    if (this.#inputs) {
+      this.#forward(outer, side, this.#inputs[side], bytes);
       return true;
     }
     if (side === 'server') return false;
@@ -27,27 +26,26 @@ export class MqttTunnel {
     this.#early = mayBeMqttConnect(early) ? Buffer.from(early) : NO_BYTES;
     // MQTT.js sends each field by itself, from the first byte on. Two such bytes are also a message of Protobuf.
     if (!isMqttConnect(early)) return this.#early.length > 0 && (early !== bytes || bytes.length === 1);
-    const protocol = mqtt();
-    const { client, server } = this.#inputs;
-    this.#parsers = { client: protocol.client(client), server: protocol.server(server) };
-    this.#forward(outer, side, this.#parsers.client, early);
+    const { client, server } = mqtt();
+    this.#inputs = { client: new Input(client), server: new Input(server) };
+    this.#forward(outer, side, this.#inputs.client, early);
     return true;
   }
 
   /** Notes that the end of a long message was not kept. @param count undefined if its size is not known */
   skip(side: Side, count: number | undefined): void {
-    if (!this.#parsers) return;
+    if (!this.#inputs) return;
     this.#missing[side] = count ?? 0;
     this.#hasFailed ||= count === undefined;
   }
 
-  #forward(outer: Input, side: Side, parser: Parser, bytes: Buffer): void {
+  #forward(outer: Input, side: Side, inner: Input, bytes: Buffer): void {
     const messages: Message[] = [];
     try {
       // Zeros stand in for the rest of a long packet. Where another packet began, they fail the parser.
       for (let left = this.#missing[side]; left > 0 && !this.#hasFailed; left -= FILLER.length)
-        this.#inputs[side].feed(parser, FILLER.subarray(0, left), messages);
-      if (!this.#hasFailed) this.#inputs[side].feed(parser, bytes, messages);
+        inner.feed(FILLER.subarray(0, left), messages);
+      if (!this.#hasFailed) inner.feed(bytes, messages);
     } catch {
       this.#hasFailed = true;
     }

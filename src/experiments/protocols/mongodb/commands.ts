@@ -1,13 +1,14 @@
 /** The words of MongoDB's commands, and what they read and write. Their keys are their collections. */
 
 import { distinct } from '#common/collections';
+import { elementsOf } from '#common/json';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import { placeIn } from '../../events/keys.ts';
 import { type Decode, type Meaning, meaningOfChore } from '../../events/meaning.ts';
 import { runSecrets } from '../../events/run-secrets.ts';
 import { namesSecret } from '../secrets.ts';
-import { joinWords } from '../words.ts';
-import { type Document, documentOf, listOf } from './documents.ts';
+import { joinWords, setOf } from '../words.ts';
+import { type Document, documentOf } from './documents.ts';
 import { type Cursor, changesOf, cursors, type Namespace, noteChanges, noteOpening } from './sessions.ts';
 import { fieldWords, holdsSecretName, nameWords, valueWords, without } from './values.ts';
 
@@ -25,22 +26,21 @@ export interface Command {
   readonly decode: Decode;
 }
 
-const names = (list: string): ReadonlySet<string> => new Set(list.split(' '));
-const HELLOS = names('hello isMaster ismaster');
-const LOGINS = names('saslStart saslContinue authenticate getnonce copydb copydbSaslStart copydbgetnonce');
-const CHORES = names(
-  'ping buildInfo buildinfo endSessions startSession refreshSessions killCursors logout connectionStatus whatsmyuri ' +
-    'getParameter getLog getCmdLineOpts hostInfo serverStatus currentOp atlasVersion replSetHeartbeat replSetGetStatus ' +
-    'replSetUpdatePosition',
+const HELLOS = setOf('hello isMaster ismaster');
+const LOGINS = setOf('saslStart saslContinue authenticate getnonce copydb copydbSaslStart copydbgetnonce');
+const CHORES = setOf(
+  'ping buildInfo buildinfo endSessions startSession refreshSessions killCursors logout connectionStatus whatsmyuri',
+  'getParameter getLog getCmdLineOpts hostInfo serverStatus currentOp atlasVersion replSetHeartbeat replSetGetStatus',
+  'replSetUpdatePosition',
 );
-const READS = names(
+const READS = setOf(
   'find getMore aggregate count distinct explain listCollections listIndexes listDatabases collStats dbStats usersInfo',
 );
-const ENDS = names('commitTransaction abortTransaction');
+const ENDS = setOf('commitTransaction abortTransaction');
 /** What drivers add to every command, and what only says how results are packed. */
-const NOISE = names(
-  'lsid $clusterTime $db $readPreference $audit $client $configTime $topologyTime txnNumber autocommit recoveryToken ' +
-    'apiVersion apiStrict apiDeprecationErrors cursor batchSize singleBatch',
+const NOISE = setOf(
+  'lsid $clusterTime $db $readPreference $audit $client $configTime $topologyTime txnNumber autocommit recoveryToken',
+  'apiVersion apiStrict apiDeprecationErrors cursor batchSize singleBatch',
 );
 const MAX_NAME_CHARS = 255;
 
@@ -70,7 +70,7 @@ export function readCommand(body: Document): Command {
     argument ? valueWords(argument, isSecret) : '',
     fieldWords(fields, isSecret),
   ]);
-  const isWaiting = body.awaitData === true || '$changeStream' in documentOf(listOf(body.pipeline)[0]);
+  const isWaiting = body.awaitData === true || '$changeStream' in documentOf(elementsOf(body.pipeline)[0]);
   const cursor = { isSecret, isWaiting };
   if (name === 'find' || name === 'aggregate') noteOpening(`${session} ${collection}`, cursor);
   const transaction = body.autocommit === false && `${session} ${valueWords(body.txnNumber).slice(0, 20)}`;
@@ -131,7 +131,7 @@ function collectionsOf(
   collection: string | undefined,
   body: Document,
 ): Record<'read' | 'written', Namespace[]> {
-  const stages = listOf(body.pipeline).map(documentOf);
+  const stages = elementsOf(body.pipeline).map(documentOf);
   const named = (values: readonly unknown[]): Namespace[] =>
     values.flatMap((value) => {
       const { db = body.$db, coll = value } = documentOf(value);
@@ -142,7 +142,7 @@ function collectionsOf(
     (stage) => documentOf(stage.$lookup ?? stage.$graphLookup).from ?? stage.$unionWith,
   );
   const filled = stages.map((stage) => stage.$out ?? documentOf(stage.$merge).into ?? stage.$merge);
-  const listed = listOf(body.nsInfo).map((info) => {
+  const listed = elementsOf(body.nsInfo).map((info) => {
     const { ns } = documentOf(info);
     return typeof ns === 'string'
       ? { db: ns.split('.', 1)[0], coll: ns.slice(ns.indexOf('.') + 1) }

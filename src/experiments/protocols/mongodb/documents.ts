@@ -44,10 +44,6 @@ export function documentOf(value: unknown): Document {
   return isDocument(value) ? value : {};
 }
 
-export function listOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
-}
-
 /** The size that a document or a section states, which is infinite if the bytes end before that. */
 export function sizeAt(bytes: Buffer, at: number): number {
   if (at + 4 > bytes.length) return Infinity;

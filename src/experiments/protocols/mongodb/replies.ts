@@ -1,11 +1,12 @@
 /** The words of MongoDB's replies. */
 
+import { elementsOf } from '#common/json';
 import { REDACTED } from '#common/safety/secrets/redaction';
 import type { Message } from '../dissector.ts';
 import { concealed, errorWords } from '../secrets.ts';
-import { joinWords, wordsOf } from '../words.ts';
+import { joinWords, setOf, wordsOf } from '../words.ts';
 import type { Command } from './commands.ts';
-import { type Document, documentOf, listOf } from './documents.ts';
+import { type Document, documentOf } from './documents.ts';
 import { cursors } from './sessions.ts';
 import { fieldWords, valueWords, without } from './values.ts';
 
@@ -14,10 +15,9 @@ export interface Reply extends Pick<Message, 'words' | 'outcome'> {
   readonly hasDocuments?: boolean;
 }
 
-const NOISE = new Set(
-  'ok $clusterTime operationTime opTime electionId $configTime $topologyTime $gleStats lastCommittedOpTime recoveryToken $replData $oplogQueryData cursor'.split(
-    ' ',
-  ),
+const NOISE = setOf(
+  'ok $clusterTime operationTime opTime electionId $configTime $topologyTime $gleStats lastCommittedOpTime',
+  'recoveryToken $replData $oplogQueryData cursor',
 );
 const ROLE = ['isWritablePrimary', 'ismaster', 'secondary', 'setName', 'primary'];
 const CHANGE_NOISE = new Set(['_id', 'clusterTime', 'wallTime', 'lsid', 'txnNumber', 'collectionUUID']);
@@ -32,7 +32,7 @@ export function readReply(body: Document, command: Command | undefined, isWhole:
   const isSecret = command ? command.isSecret === true : true;
   const { firstBatch, nextBatch, id } = documentOf(body.cursor);
   const batch = firstBatch ?? nextBatch;
-  const errors = errorsOf(body, command?.name === 'bulkWrite' ? listOf(batch) : []);
+  const errors = errorsOf(body, command?.name === 'bulkWrite' ? elementsOf(batch) : []);
   if (errors.length > 0) {
     const words = errors.map((error) => errorText(error, isSecret)).join(', ');
     const isRejected = errors.every(({ code }) => CANCELED.has(code));
@@ -67,7 +67,7 @@ function errorsOf(body: Document, results: readonly unknown[]): Document[] {
   const concern = body.writeConcernError ? [body.writeConcernError] : [];
   return [
     ...results.map(documentOf).filter(hasFailed),
-    ...[...listOf(body.writeErrors), ...concern].map(documentOf),
+    ...[...elementsOf(body.writeErrors), ...concern].map(documentOf),
   ];
 }
 

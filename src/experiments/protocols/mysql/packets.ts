@@ -2,6 +2,7 @@
 
 import { MAX_MESSAGE_BYTES } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
+import { LenientCursor } from '../lenient-cursor.ts';
 
 /** A packet of this length goes on in the next one. */
 const FULL_LENGTH = 0xff_ff_ff;
@@ -12,22 +13,16 @@ const INTEGER_SIZES: Readonly<Record<number, number>> = { 252: 2, 253: 3, 254: 8
 /** The first byte of a server's packet. */
 export const MARK = { ok: 0, moreData: 1, localFile: 0xfb, end: 0xfe, error: 0xff } as const;
 
-/** The start of a packet's content. Reading past its end gives zeros and empty strings. */
-export class Packet {
-  readonly bytes: Buffer;
+/** The start of a packet's content. */
+export class Packet extends LenientCursor {
   /** Of all its content, of which `bytes` may be only a part. */
   readonly length: number;
   readonly sequence: number;
-  private at = 0;
 
   constructor(bytes: Buffer, length: number = bytes.length, sequence: number = 0) {
-    this.bytes = bytes;
+    super(bytes);
     this.length = length;
     this.sequence = sequence;
-  }
-
-  get isRead(): boolean {
-    return this.at >= this.bytes.length;
   }
 
   /** The next byte, which stays unread. */
@@ -38,12 +33,6 @@ export class Packet {
   /** Whether it ends a list of rows or columns. A row that begins with the same byte fills its packet. */
   get isEnd(): boolean {
     return this.bytes[0] === MARK.end && this.length < FULL_LENGTH;
-  }
-
-  take(count: number = Infinity): Buffer {
-    const from = this.at;
-    this.at = Math.min(from + count, this.bytes.length);
-    return this.bytes.subarray(from, this.at);
   }
 
   integer(size: number): number {
@@ -69,12 +58,6 @@ export class Packet {
   /** A length-encoded string. */
   string(): Buffer {
     return this.take(this.count());
-  }
-
-  /** A string that ends with a zero. */
-  terminated(): Buffer {
-    const end = this.bytes.indexOf(0, this.at);
-    return end < 0 ? this.take() : this.take(end + 1 - this.at).subarray(0, -1);
   }
 }
 

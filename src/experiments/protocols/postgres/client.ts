@@ -47,7 +47,7 @@ export function isStartup(bytes: Buffer): boolean {
 /** The parameters of a StartupMessage are names and values in turn. The database is by default named like the user. */
 function noteLogin(parameters: Buffer, session: Session): void {
   const [fields, values] = [new Fields(parameters), new Map<string, string>()];
-  while (!fields.isEnded) values.set(fields.string().toString(), fields.string().toString());
+  while (!fields.isRead) values.set(fields.terminated().toString(), fields.terminated().toString());
   session.database = values.get('database') || values.get('user');
   for (const name of ['user', 'database']) runSecrets().spare(values.get(name) ?? '');
 }
@@ -103,26 +103,26 @@ class Request {
   add(type: string, bytes: Buffer): void {
     const { statements, portals, unanswered, isReplicating } = this.#session;
     const fields = new Fields(bytes);
-    if (type === 'Q') this.#run(this.#show(this.#read(fields.string())));
+    if (type === 'Q') this.#run(this.#show(this.#read(fields.terminated())));
     else if (type === 'P') {
-      const name = fields.string().toString('latin1');
+      const name = fields.name();
       this.#parsed = {
-        statement: this.#show(this.#read(fields.string())),
+        statement: this.#show(this.#read(fields.terminated())),
         types: fields.list(() => fields.number(4)),
       };
       statements.set(name, this.#parsed);
     } else if (type === 'B') this.#bind(fields);
     else if (type === 'D') {
       const isOfPortal = fields.take(1).toString() === 'P';
-      const name = fields.string().toString('latin1');
+      const name = fields.name();
       this.described.push(isOfPortal ? portals.get(name)?.prepared : statements.get(name));
     } else if (type === 'E') {
-      const portal = portals.get(fields.string().toString('latin1'));
+      const portal = portals.get(fields.name());
       this.executed.push(portal);
       this.isSecret ||= portal?.isSecret ?? true;
     } else if (type === 'p') {
       // Only a password in the clear, or its hash, is one string. The messages of SASL are not.
-      if (bytes.indexOf(0) === bytes.length - 1) runSecrets().learn(fields.string().toString(), 'named');
+      if (bytes.indexOf(0) === bytes.length - 1) runSecrets().learn(fields.terminated().toString(), 'named');
       this.parts.push('PasswordMessage', REDACTED);
     } else if (type === 'd' && isReplicating) this.parts.push('StandbyStatus');
     else if (type === 'd' || type === 'f')
@@ -130,9 +130,7 @@ class Request {
   }
 
   #bind(fields: Fields): void {
-    const [portal = '', name = ''] = [fields.string(), fields.string()].map((text) =>
-      text.toString('latin1'),
-    );
+    const [portal, name] = [fields.name(), fields.name()];
     const prepared = this.#session.statements.get(name);
     const statement = prepared?.statement ?? this.#read(Buffer.from(`EXECUTE ${name}`, 'latin1'));
     if (prepared === undefined || prepared !== this.#parsed) this.#show(statement);

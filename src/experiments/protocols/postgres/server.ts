@@ -70,7 +70,7 @@ class Reply {
     if (type === 'd') return bytes.toString('latin1', 0, 1) === 'w' ? walWords(bytes) : 'Keepalive';
     if (type !== 'A') return NAMES[type] ?? '';
     fields.number(4);
-    const [channel, payload] = [wordsOf(fields.string()), wordsOf(fields.string())];
+    const [channel, payload] = [wordsOf(fields.terminated()), wordsOf(fields.terminated())];
     return joinWords(['NotificationResponse', channel, veiled(namesSecret(channel), payload)]);
   }
 
@@ -89,7 +89,7 @@ class Reply {
       return;
     }
     this.#columns = fields.list(() => {
-      const name = fields.string().toString();
+      const name = fields.terminated().toString();
       fields.take(6);
       const column = { name, type: fields.number(4) };
       fields.take(6);
@@ -97,11 +97,7 @@ class Reply {
     });
     if (prepared) prepared.columns = this.#columns;
     const statement = prepared?.statement ?? this.#batch?.statement;
-    if (statement)
-      noteResult(
-        statement,
-        this.#columns.map(({ name }) => name),
-      );
+    if (statement) noteResult(statement, namesOf(this.#columns));
   }
 
   #row(fields: Fields): string {
@@ -111,14 +107,15 @@ class Reply {
       portal?.formats ?? ((i) => columns[i]?.isBinary === true),
       (i) => columns[i]?.type,
     );
-    const shown = veiledByName(
-      columns.map(({ name }) => name),
-      values,
-    );
+    const shown = veiledByName(namesOf(columns), values);
     // A client that knows the columns does not ask for their names.
     const isUnnamed = columns.length === 0 && portal?.prepared && usesSecretTable(portal.prepared.statement);
     return this.#isSecret || isUnnamed ? REDACTED : joinWords(shown);
   }
+}
+
+function namesOf(columns: readonly Column[]): string[] {
+  return columns.map(({ name }) => name);
 }
 
 /** The severity, code, message and detail of an error or a notice. */

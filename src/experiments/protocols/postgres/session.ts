@@ -3,6 +3,7 @@
 import { LRUCache } from 'lru-cache';
 import type { Message } from '../dissector.ts';
 import type { Input, Parser } from '../input.ts';
+import { LenientCursor } from '../lenient-cursor.ts';
 import type { Statement } from '../sql.ts';
 import { Unanswered } from '../unanswered.ts';
 import { wordsOf } from '../words.ts';
@@ -74,41 +75,22 @@ export function* readContent(input: Input): Parser<Buffer> {
   return yield* input.payload(length - 4);
 }
 
-/** Reads the fields of a message in turn. Past the end of one that was cut short, they are empty or 0. */
-export class Fields {
-  readonly #bytes: Buffer;
-  #at = 0;
-
-  constructor(bytes: Buffer) {
-    this.#bytes = bytes;
-  }
-
-  get isEnded(): boolean {
-    return this.#at >= this.#bytes.length;
-  }
-
-  take(length: number): Buffer {
-    this.#at += length;
-    return this.#bytes.subarray(this.#at - length, this.#at);
-  }
-
-  /** Up to its zero byte. */
-  string(): Buffer {
-    const end = this.#bytes.indexOf(0, this.#at);
-    const text = this.take((end < 0 ? Math.max(this.#at, this.#bytes.length) : end) - this.#at);
-    this.#at++;
-    return text;
+/** The fields of a message. */
+export class Fields extends LenientCursor {
+  /** That of a statement or a portal. */
+  name(): string {
+    return this.terminated().toString('latin1');
   }
 
   number(size: 2 | 4): number {
-    this.#at += size;
-    return this.#at > this.#bytes.length ? 0 : this.#bytes.readUIntBE(this.#at - size, size);
+    this.at += size;
+    return this.at > this.bytes.length ? 0 : this.bytes.readUIntBE(this.at - size, size);
   }
 
   /** A count, and that many items. */
   list<Item>(read: (index: number) => Item): Item[] {
     const items: Item[] = [];
-    for (let count = this.number(2); items.length < count && !this.isEnded;) items.push(read(items.length));
+    for (let count = this.number(2); items.length < count && !this.isRead;) items.push(read(items.length));
     return items;
   }
 
