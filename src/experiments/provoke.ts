@@ -141,9 +141,9 @@ export function prepareSearch(workspace: Workspace, settings: ProvokeSettings): 
       settings.tell?.(
         `run ${number} failed with "${failure?.line}". Looking for the cause, and for a proof.`,
       ),
-    onFound({ trials, group, failure, example, faults }) {
+    onFound({ trials, group, failure, example, controls, faults }) {
       experiment.file(trials, group);
-      const cause = explain(example).order ?? faults.map(formatFault).join(' with ');
+      const cause = explain({ example, controls }).order ?? faults.map(formatFault).join(' with ');
       if (failsWith === undefined)
         settings.tell?.(`found "${failure.line}": ${cause}. Looking for others; Ctrl-C ends that.`);
     },

@@ -11,6 +11,7 @@ import { ACTIONS, durationOf, hitsProcess, isDelay } from '../faults/actions.ts'
 import { type Effect, effectsOf, isCutShort } from '../faults/effect.ts';
 import { testOf } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
+import type { Found } from '../strategies/findings.ts';
 import { actorNamesIn, describeSplits, type Splits, splitsAmong } from './actor-names.ts';
 import { describeCut, stepsOfPartition, stepsWithoutPartition } from './explain-partition.ts';
 import { around, eventsAbout } from './racing-events.ts';
@@ -41,8 +42,8 @@ export interface Explanation {
   readonly notes: readonly string[];
 }
 
-export function explain(run: Run): Explanation {
-  const [effects, plain] = [effectsOf(run), sceneOf(run.events)];
+export function explain({ example: run, controls }: Pick<Found, 'example' | 'controls'>): Explanation {
+  const [effects, plain] = [effectsOf(run), sceneOf(run.events, controls[0]?.events)];
   const [first, held] = effects;
   if (first?.firing.apart) {
     const order = describeCut(first) + (held ? `; hold that message for ${held.firing.fault.ms} ms` : '');

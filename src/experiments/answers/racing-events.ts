@@ -8,6 +8,7 @@ import { abridge, type Scene, type Step } from './steps.ts';
 
 /** Of more events than these before, during and after a fault, the others are only counted. */
 const SHOWN = { before: 12, during: 12, after: 20 };
+const MAX_WORDS = 200;
 
 /** The events that share a key with some topics, and what a stream tells of those keys. A poll is there once for each answer. */
 export function eventsAbout(
@@ -23,11 +24,14 @@ export function eventsAbout(
   return events.filter((event) => {
     if (!isUnasked(event)) return false;
     const { actor, text, meaning, isFromServer, operation } = event;
-    const isAbout = topics.some((topic) => sharesKey(topic, event));
-    if (isFromServer)
-      return (
-        isAbout || streams.has(actor.number) || text.split(/[\s"',]/, 200).some((word) => names.has(word))
-      );
+    const words = text.split(/[\s"',]/, MAX_WORDS);
+    // A check of the catalog has a table's name only as a value.
+    const isCheck =
+      meaning.access === 'read' &&
+      !keys.some((key) => meaning.keys.includes(key)) &&
+      keys.some((key) => words.includes(key));
+    const isAbout = isCheck || topics.some((topic) => sharesKey(topic, event));
+    if (isFromServer) return isAbout || streams.has(actor.number) || words.some((word) => names.has(word));
     if (operation !== undefined) streams[isAbout ? 'add' : 'delete'](actor.number);
     if (!isAbout || meaning.access !== 'read') return isAbout;
     const poll = `${actor[splits.get(actor.process) ?? 'process']} ${text} ${replies.get(event)?.text}`;

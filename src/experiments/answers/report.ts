@@ -84,7 +84,7 @@ function chartOf({ sequence }: Finding, { example, controls }: Found): Block[] {
       {
         title: 'With the fault: it fails',
         hasFailed: true,
-        steps: explain(example).steps,
+        steps: explain({ example, controls }).steps,
       },
       ...(steps.length > 0 ? [{ title: 'Without it: it passes', hasFailed: false, steps }] : []),
     ],

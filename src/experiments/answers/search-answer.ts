@@ -125,7 +125,7 @@ function ratio({ failed, runs }: Failures): string {
 /** @param out the folder that has the subfolder of its runs */
 export function proofOf(found: Found, { history }: Search, spec: SystemSpec, out: string): Proof {
   const { failure, faults, under, without, example, group } = found;
-  const { overtaken, order, steps, notes: legend } = explain(example);
+  const { overtaken, order, steps, notes: legend } = explain(found);
   const isOnUsed = history.entries.some(
     (entry) => !entry.hasNewServices && entry.fired.length > 0 && entry.failure?.kind === failure.kind,
   );

@@ -20,8 +20,9 @@ export interface Scene {
   nameOf?(actor: Actor): string | undefined;
 }
 
-export function sceneOf(events: readonly Event[]): Scene {
-  return { replies: repliesIn(events), libraryLineOf: libraryLinesIn(events) };
+/** @param others those of another run, which may have got further */
+export function sceneOf(events: readonly Event[], others: readonly Event[] = []): Scene {
+  return { replies: repliesIn(events), libraryLineOf: libraryLinesIn([...events, ...others]) };
 }
 
 /** Its sender and its receiver, of which one is its actor. */

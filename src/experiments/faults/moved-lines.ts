@@ -51,7 +51,7 @@ export class MovedLines {
         const matches = events.filter(isUnasked).filter(testOf(anywhere, compile));
         if (matches.some((event) => isAt(at, event))) moves[key] = undefined;
         else if (hasFailed) continue;
-        else if (!wasTraced && matches.some(({ isInLibrary }) => isInLibrary)) this.needsTrace = true;
+        else if (!wasTraced && matches.some((event) => mayHide(event, at))) this.needsTrace = true;
         else {
           const line = nearestLine(at, matches, anywhere.on !== undefined);
           if (line !== undefined) [moves[key], hasMoved] = [line, true];
@@ -60,6 +60,11 @@ export class MovedLines {
     }
     return hasMoved || this.needsTrace !== wasTraced;
   }
+}
+
+/** Whether tracing may find this line behind an event: one of the project, or a further one of its library. */
+function mayHide({ isInLibrary, libraries = [] }: Event, at: string): boolean {
+  return isInLibrary === true || libraries.some((line) => line.startsWith(`${at.split('/', 1)[0]}/`));
 }
 
 /**

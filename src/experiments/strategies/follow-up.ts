@@ -1,5 +1,6 @@
 /** Follows a failure up, from the run that had it to a proof. */
 
+import { aboveDriver } from '../events/libraries.ts';
 import type { Fault } from '../faults/actions.ts';
 import { effectsOf } from '../faults/effect.ts';
 import { repeatable } from '../faults/quiet.ts';
@@ -53,13 +54,16 @@ function timedFaultsOf({ firings }: Run): Fault[] {
   return firings.map((firing) => repeatable({ ...firing, until: undefined }));
 }
 
-/** Finding the project's line behind a library's callbacks slows a program down, so only this last run does it. */
+/** Finding the lines behind a library's callbacks slows a program down, so only this last run does it. */
 function* trace({ history, kind, start }: Inquiry, { faults, trials }: Confirmation): Steps<Run | undefined> {
   const events = trials
     .slice(0, 1)
     .flatMap(effectsOf)
     .flatMap(({ subject, awaited }) => [subject, awaited]);
-  if (!events.some((event) => event?.isInLibrary) || history.left.maxRuns < 2) return undefined;
+  const isHidden = events.some(
+    (event) => event?.isInLibrary || aboveDriver(event?.libraries ?? []).length > 0,
+  );
+  if (!isHidden || history.left.maxRuns < 2) return undefined;
   const run = yield* history.trial(faults, start, 'traced');
   return shows(run, kind) ? run : undefined;
 }

@@ -1,6 +1,6 @@
 // What the answer shows of a race.
 import { describe, expect, it } from 'vitest';
-import { counterpart, explain } from '#experiments/answers/explain';
+import { counterpart, explain as explainFound } from '#experiments/answers/explain';
 import { libraryLinesIn } from '#experiments/events/libraries';
 import { httpRequestMeaning, partMeaning } from '#experiments/protocols/http-meaning';
 import { formatStep } from '#reports/sequence-chart';
@@ -25,6 +25,7 @@ function runOf(lines: readonly string[], fault = {}, more = (_i) => ({})) {
   return { events, firings: [firing] };
 }
 
+const explain = (example) => explainFound({ example, controls: [] });
 const textsOf = (steps) => steps.map((step) => formatStep(step).slice(10));
 const LOST_UPDATE = [
   'app#3 GET /n',

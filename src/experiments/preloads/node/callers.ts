@@ -48,6 +48,13 @@ let isInTool = false;
 export function findCaller(isStepHidden = true): Caller | undefined {
   const callSites = captureStack(FRAMES);
   if (callSites === undefined) return undefined;
+  const caller = callerIn(callSites, isStepHidden);
+  const cause = caller && causes && findCause(causes);
+  // A fault finds its event by the line that it has without `trace`.
+  return cause ? { ...cause, project: caller.project ?? cause.project } : caller;
+}
+
+function callerIn(callSites: readonly NodeJS.CallSite[], isStepHidden: boolean): Caller | undefined {
   const libraries: Frame[] = [];
   for (const callSite of callSites) {
     const { file, owner } = scriptOf(callSite);
@@ -58,7 +65,7 @@ export function findCaller(isStepHidden = true): Caller | undefined {
     if (owner === 'housekeeping' || (owner === 'fs' && isStepHidden && !callSite.isAsync())) return undefined;
   }
   if (isInTool || onlyCoordinatesTests()) return undefined;
-  return causes ? findCause(causes) : { libraries };
+  return { libraries };
 }
 
 /** Runs the callback of a tool's operation. What a library does in it is the tool's too, though no frame says so. */
@@ -90,9 +97,11 @@ export function traceCallers(): void {
   }).enable();
 }
 
+/** The frames that await an operation skip a chain of `then`, so its cause takes their place. */
 function findCause(known: WeakMap<object, Caller>): Caller {
   const libraries: Frame[] = [];
   for (const callSite of captureStack(TRACED_FRAMES) ?? []) {
+    if (callSite.isAsync()) break;
     const { file, owner } = scriptOf(callSite);
     if (owner === 'project') return { project: { file, callSite }, libraries };
     if (owner === 'library') libraries.push({ file, callSite });
