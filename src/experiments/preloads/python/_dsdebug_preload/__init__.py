@@ -15,9 +15,8 @@ from _dsdebug_start import decode
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from types import CodeType
-    from typing import Any
 
-    from .hints import Patch
+    from .hints import Any, Patch
 
 
 class _Loader(SourceFileLoader):

@@ -14,10 +14,7 @@ from .wrapping import shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from .hints import Args, Function, Options, Report
+    from .hints import Any, Args, Callable, Function, Options, Report
 
 #: A larger buffer is not copied. The kernel too reads it only bit by bit.
 _MAX_COPY = 64 << 20

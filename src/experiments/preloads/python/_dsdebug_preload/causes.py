@@ -8,9 +8,7 @@ from .wrapping import replace
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any
-
-    from .hints import Args, Function, Options
+    from .hints import Any, Args, Function, Options
 
 
 def _project_site() -> str | None:

@@ -11,9 +11,8 @@ from .wrapping import replace
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
-    from typing import Any
 
-    from .hints import Args, Function, Options
+    from .hints import Any, Args, Function, Options
 
 #: The lock under which the environment of this process is lent to a child. A fork gets a new one.
 _locks = [RLock()]

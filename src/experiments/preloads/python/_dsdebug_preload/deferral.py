@@ -19,11 +19,9 @@ from .places import PRELOAD
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
     from types import FrameType
-    from typing import Any
 
-    from .hints import Args, Function, Options
+    from .hints import Any, Args, Callable, Function, Options
 
 #: The names of the frames of a shielded function, and of those that stand in for a line of the program.
 SHIELD, RELAY = "<shielded>", "<preload>"

@@ -11,10 +11,7 @@ from .wrapping import replace_built_in_methods, shielded, wrap
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from .hints import Args, Around, Function, Options, Report
+    from .hints import Any, Args, Around, Callable, Function, Options, Report
 
 _METHODS = ("write", "truncate", "read", "readall", "readinto", "close")
 #: The attribute of an unbuffered file that has what reports its methods.

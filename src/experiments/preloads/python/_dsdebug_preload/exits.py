@@ -11,9 +11,7 @@ from .wrapping import call_as_caller, replace
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any
-
-    from .hints import Args, Function, Options
+    from .hints import Any, Args, Function, Options
 
 #: The seconds that a daemon thread gets to catch up after its hold, so that it can fill the file that it has opened.
 _CATCHING_UP = 0.25

@@ -19,10 +19,7 @@ from .wrapping import argument, call_as_caller, replace, shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from .hints import Args, Around, Function, Options
+    from .hints import Any, Args, Around, Callable, Function, Options
 
 _ON_PATH = "stat lstat readlink mkdir rmdir remove unlink truncate utime chmod chown mkfifo"
 _write_to_file = on_descriptor("write")
@@ -56,21 +53,24 @@ def _names(names: list[Any]) -> str:
     return digest("\n".join(sorted(map(fsdecode, names))).encode(errors="replace"))
 
 
+def _perform(operation: str, paths: list[str], anchor: Anchor, real: Function, outcome: Callable[[Any], str]) -> Any:
+    return perform(
+        file_report(operation, paths),
+        lambda: anchor.call(quietly, real),
+        outcome,
+        lambda: io_error(paths[-1]),
+        needs=anchor.descriptors,
+        may_block=operation in ("rmtree", "copyfile"),
+    )
+
+
 def _on_path(operation: str, outcome: Callable[[Any], str] = ok, default: str | None = None) -> Around:
     def around(real: Function, args: Args, options: Options) -> Any:
         path = _watched(argument(args, options, 0, "path", default), options.get("dir_fd"))
         if path is None:
             return real(*args, **options)
-        report = file_report(operation, [path])
         anchor = Anchor(args, options, (0, "path", "dir_fd"), default=default)
-        return perform(
-            report,
-            lambda: anchor.call(quietly, real),
-            outcome,
-            lambda: io_error(path),
-            needs=anchor.descriptors,
-            may_block=operation == "rmtree",
-        )
+        return _perform(operation, [path], anchor, real, outcome)
 
     return around
 
@@ -97,17 +97,9 @@ def _on_pair(operation: str) -> Around:
             return real(*args, **options)
         # The source of a symbolic link is its content, and need not be a path.
         source = operation != "symlink" and _absolute(argument(args, options, 0, "src"), options.get("src_dir_fd"))
-        report = file_report(operation, [source, target] if source else [target])
         places = [(0, "src", "src_dir_fd"), (1, "dst", "dst_dir_fd")] if source else [(1, "dst", "dir_fd")]
         anchor = Anchor(args, options, *places)
-        return perform(
-            report,
-            lambda: anchor.call(quietly, real),
-            ok,
-            lambda: io_error(target),
-            needs=anchor.descriptors,
-            may_block=operation == "copyfile",
-        )
+        return _perform(operation, [source, target] if source else [target], anchor, real, ok)
 
     return around
 

@@ -10,9 +10,7 @@ from .wrapping import argument, shielded, with_argument
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any
-
-    from .hints import Args, Around, Function, Options
+    from .hints import Any, Args, Around, Function, Options
 
 
 def identity_of(folder: str) -> tuple[int, int] | None:

@@ -23,9 +23,7 @@ from .wrapping import shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from .hints import Report
+    from .hints import Callable, Report
 
 __all__ = ["CUT", "GO", "IGNORE", "WAIT", "Ticket"]
 

@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from typing import Any
 
+__all__ = ["Any", "Args", "Around", "Callable", "Function", "Options", "Patch", "Report"]
+
 Args = tuple[Any, ...]
 Options = dict[str, Any]
 Function = Callable[..., Any]

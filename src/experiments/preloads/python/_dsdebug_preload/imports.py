@@ -10,9 +10,8 @@ from .wrapping import shielded
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
-    from typing import Any
 
-    from .hints import Patch
+    from .hints import Any, Patch
 
 
 @shielded

@@ -12,9 +12,7 @@ from .private import NO_SIGPIPE, PrivateSocket, is_ready, moved_high
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from .hints import Report
+    from .hints import Callable, Report
 
 GO, WAIT, CUT, IGNORE, TRACE = b"g", b"w", b"c", b"i", b"t"
 #: An answer that takes this many seconds is taken for a hold.

@@ -24,10 +24,9 @@ from .wrapping import shielded
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from collections.abc import Sized
-    from typing import Any
 
     from .gate import Ticket
-    from .hints import Report
+    from .hints import Any, Report
 
 #: The most bytes in one report.
 PIECE = 1 << 20

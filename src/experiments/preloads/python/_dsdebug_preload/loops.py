@@ -6,10 +6,7 @@ from .gate import WAIT, offer
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from .hints import Report
+    from .hints import Any, Callable, Report
 
 
 def ask_in_loop(loop: Any, report: Report, later: Callable[[bytes], object]) -> bytes:

@@ -14,9 +14,7 @@ from .wrapping import argument, named_like, replace
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any
-
-    from .hints import Args, Function, Options, Report
+    from .hints import Any, Args, Function, Options, Report
 
 #: The attribute of a process or its transport that has the call, until its end is reported.
 _CALL = "_dsdebug_call"

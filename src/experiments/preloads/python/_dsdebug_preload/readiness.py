@@ -13,10 +13,7 @@ from .wrapping import argument, replace, replace_built_in_methods
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from .hints import Args, Around, Function, Options
+    from .hints import Any, Args, Around, Callable, Function, Options
 
     #: The events of `poll`, by descriptor.
     Events = dict[int, int]

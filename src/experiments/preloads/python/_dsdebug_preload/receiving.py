@@ -18,9 +18,7 @@ from .wrapping import argument, shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any
-
-    from .hints import Args, Around, Function, Options
+    from .hints import Any, Args, Around, Function, Options
     from .links import Link
 
 #: Asks for the number of bytes in a socket. `termios` has it, but is not always there.

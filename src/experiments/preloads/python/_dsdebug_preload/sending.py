@@ -18,10 +18,7 @@ from .wrapping import argument, replace
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from .hints import Args, Function, Options
+    from .hints import Any, Args, Callable, Function, Options
     from .links import Link
     from .outbox import Outbox
 

@@ -9,9 +9,7 @@ from .wrapping import replace
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any
-
-    from .hints import Args, Function, Options
+    from .hints import Any, Args, Function, Options
 
 #: Their handlers do nothing. They count the bytes on the wakeup descriptor, where a deferred signal appears twice.
 _LOOPS = ("asyncio.unix_events", "uvloop.loop")

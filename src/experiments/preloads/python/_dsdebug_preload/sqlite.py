@@ -18,10 +18,7 @@ from .wrapping import call_as_caller, replace_built_in_methods, shielded
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from .hints import Args, Around, Function, Options, Report
+    from .hints import Any, Args, Around, Callable, Function, Options, Report
 
 _MAX_TEXT = 65_536
 _MAX_VALUES = 1_000

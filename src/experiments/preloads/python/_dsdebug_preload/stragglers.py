@@ -19,9 +19,7 @@ from .wrapping import argument, replace
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any
-
-    from .hints import Args, Function, Options
+    from .hints import Any, Args, Function, Options
 
 #: The thread of a pool never ends, so a change of folder waits for it this many seconds at most.
 _MAX_CATCH_UP = 3.0

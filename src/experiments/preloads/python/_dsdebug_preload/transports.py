@@ -12,10 +12,7 @@ from .wrapping import argument, replace
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from .hints import Args, Function, Options
+    from .hints import Any, Args, Callable, Function, Options
 
 
 class _Step:

@@ -19,10 +19,7 @@ from .wrapping import argument, replace
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from .hints import Args, Around, Function, Options
+    from .hints import Any, Args, Around, Callable, Function, Options
 
 #: Stands for the working folder among the descriptors that a call needs.
 WORKING_FOLDER = -100
