@@ -161,18 +161,8 @@ export function prepareSearch(workspace: Workspace, settings: ProvokeSettings): 
     conclusionOf(search, { isInterrupted: interruption.signal.aborted, breakdown });
   const save = (): void => {
     const isFinished = search.end === 'complete' && ['found', 'nothing found'].includes(conclusion().outcome);
-    const progress = search.saved;
-    const problem = saveSearch(
-      folder,
-      {
-        origin,
-        isFinished,
-        activeMs: activeMs(),
-        proofs: proofs(),
-        progress,
-      },
-      earlier,
-    );
+    const saved = { origin, isFinished, activeMs: activeMs(), proofs: proofs(), progress: search.saved };
+    const problem = saveSearch(folder, saved, earlier);
     if (problem !== undefined) recording.report(problem);
   };
   const experiment: Experiment = new Experiment(

@@ -22,13 +22,11 @@ export function* confirmOrder(inquiry: Inquiry, failed: Run): Steps<Confirmation
   const { history, kind } = inquiry;
   // A delay is there to fall back on, so an order must not miss.
   const isMiss = (run: Run): boolean => !keepsOrder(run) || (!shows(run, kind) && !history.isFlaky(kind));
-  const compareWith = (faults: readonly Fault[]): Steps<Confirmation | undefined> =>
-    compare(inquiry, faults, isMiss);
   const hadOrder = failed.firings.some(({ until }) => until !== undefined);
-  const asPlanned = hadOrder ? yield* compareWith(failed.firings.map(repeatable)) : undefined;
+  const asPlanned = hadOrder ? yield* compare(inquiry, failed.firings.map(repeatable), isMiss) : undefined;
   if (asPlanned) return asPlanned;
   for (const ordered of yield* findOrders(inquiry, failed)) {
-    const confirmed = yield* compareWith(ordered);
+    const confirmed = yield* compare(inquiry, ordered, isMiss);
     if (confirmed) return confirmed;
   }
   return undefined;

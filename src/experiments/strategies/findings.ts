@@ -23,11 +23,7 @@ export interface Found extends Confirmation {
   readonly group: string;
 }
 
-export interface Intolerance {
-  readonly action: Action;
-  readonly failure: string;
-  count: number;
-}
+export type Intolerance = Omit<Progress['intolerant'][number], 'kind'>;
 
 /** A failure that came under some faults, or under none, with its rate and the folder of one such run. */
 export type Occurrence = Progress['unconfirmed'][number];
@@ -36,7 +32,7 @@ export class Findings {
   readonly #history: History;
   /** By `causeOf`. */
   readonly #found = new Map<string, Found>();
-  readonly #intolerant = new Map<string, Intolerance & { readonly kind: string }>();
+  readonly #intolerant = new Map<string, Progress['intolerant'][number]>();
   readonly #confirmations = new Map<string, number>();
   /** What the search that this one resumes has proved. */
   readonly #earlier: Progress['proved'];
@@ -65,11 +61,7 @@ export class Findings {
   }
 
   get intolerant(): Intolerance[] {
-    return Array.from(this.#intolerant.values(), ({ action, failure, count }) => ({
-      action,
-      failure,
-      count,
-    }));
+    return Array.from(this.#intolerant.values(), ({ kind: _kind, ...intolerance }) => intolerance);
   }
 
   /**

@@ -8,7 +8,7 @@ import type { Run, Steps } from '../run.ts';
 import type { Candidate } from './candidates.ts';
 import { type Confirmation, confirmDelays, confirmOrder } from './confirm.ts';
 import { type Inquiry, shows } from './inquiry.ts';
-import { shrink } from './shrink.ts';
+import { shrink, timedFaultsOf } from './shrink.ts';
 import { failuresElsewhere } from './tolerance.ts';
 
 export type Result =
@@ -48,10 +48,6 @@ export function* findIntolerance(
     const elsewhere = yield* failuresElsewhere(inquiry, faults, others);
     return elsewhere > 0 ? { faults, elsewhere } : undefined;
   });
-}
-
-function timedFaultsOf({ firings }: Run): Fault[] {
-  return firings.map((firing) => repeatable({ ...firing, until: undefined }));
 }
 
 /** Finding the lines behind a library's callbacks slows a program down, so only this last run does it. */

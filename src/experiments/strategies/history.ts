@@ -58,13 +58,16 @@ export class History {
   readonly #unseen = new Map<string, Unseen>();
   /** The programs in other languages of which two ran at once in any run. */
   readonly opaqueRivals: Set<string>;
-  #hasLooked = false;
+  /** Whether a run has looked for connections that are not recorded. */
+  hasLooked = false;
+  /** The most that a run has said about links that no partition cuts. */
+  bypasses: readonly string[] = [];
+  /** How long the last run took that passed without a fault. */
+  plainMs = 0;
   /** For each fault of the system, its record from the last run, or from one in which it fired. */
   readonly #given: FaultRecord[] = [];
-  #bypasses: readonly string[] = [];
   #runs = 0;
   #elapsedMs = 0;
-  #plainMs = 0;
   #longestPlainMs: number | undefined;
   #needsRestart = false;
   #isAlwaysFresh = false;
@@ -72,7 +75,7 @@ export class History {
   constructor(budget: Budget, slots: number, earlier?: Progress) {
     this.#earlierRuns = earlier?.runs ?? 0;
     this.#earlier = earlier?.unconfirmed.flatMap(entriesOf) ?? [];
-    this.#noteUnseen({ unseen: earlier?.unseen ?? [] });
+    this.#noteUnseen(earlier?.unseen ?? []);
     this.opaqueRivals = new Set(earlier?.opaqueRivals);
     this.slots = slots;
     this.#budget = budget;
@@ -88,19 +91,9 @@ export class History {
     return [...this.#unseen.values()];
   }
 
-  /** Whether a run has looked for such connections. */
-  get hasLooked(): boolean {
-    return this.#hasLooked;
-  }
-
   /** Whether it has made runs, and all have failed. */
   get hasNeverPassed(): boolean {
     return this.#entries.length > 0 && this.#entries.every(({ failure }) => failure);
-  }
-
-  /** The most that a run has said about links that no partition cuts. */
-  get bypasses(): readonly string[] {
-    return this.#bypasses;
   }
 
   get entries(): readonly Entry[] {
@@ -115,11 +108,6 @@ export class History {
   /** Those in which no fault fired. */
   get plain(): Entry[] {
     return this.entries.filter(({ fired }) => fired.length === 0);
-  }
-
-  /** How long the last run took that passed without a fault. */
-  get plainMs(): number {
-    return this.#plainMs;
   }
 
   get left(): Budget {
@@ -200,17 +188,11 @@ export class History {
   *findUnseen(): Steps {
     if (this.left.maxRuns <= 0) return;
     const services = this.#needsRestart ? 'new' : 'any';
-    const plan = {
-      faults: [],
-      group: 'watched',
-      needsEvents: false,
-      findsUnseen: true,
-      timeoutMs: this.#timeoutOf([]),
-    };
-    const run = withDigest(yield* perform({ ...plan, services }));
+    const plan = { ...this.#planOf([], services), group: 'watched', needsEvents: false, findsUnseen: true };
+    const run = withDigest(yield* perform(plan));
     this.#runs++;
-    this.#hasLooked = true;
-    this.#noteUnseen(run);
+    this.hasLooked = true;
+    this.#noteUnseen(run.unseen);
     if (run.failure) this.#aside.add(entryOf(run, plan));
   }
 
@@ -229,7 +211,7 @@ export class History {
     return { faults, services, group, needsEvents: true, timeoutMs: this.#timeoutOf(faults) };
   }
 
-  #noteUnseen({ unseen }: Pick<Run, 'unseen'>): void {
+  #noteUnseen(unseen: readonly Unseen[]): void {
     for (const one of unseen) this.#unseen.set(JSON.stringify(one), one);
   }
 
@@ -239,12 +221,12 @@ export class History {
     const entry = entryOf(run, plan);
     const { fired } = entry;
     this.#runs++;
-    this.#noteUnseen(run);
+    this.#noteUnseen(run.unseen);
     for (const [i, record] of run.records.slice(faults.length).entries())
       if (!this.#given[i]?.fired) this.#given[i] = record;
     // Peers may only be silent because a fault has ended the run early.
-    if (fired.length === 0 && run.bypasses.join().length > this.#bypasses.join().length)
-      this.#bypasses = run.bypasses;
+    if (fired.length === 0 && run.bypasses.join().length > this.bypasses.join().length)
+      this.bypasses = run.bypasses;
     this.#entries.push(entry);
     // A failure may leave a service stuck, or its data broken.
     this.#needsRestart =
@@ -253,7 +235,7 @@ export class History {
       run.crashed.length > 0 ||
       fired.some(({ action }) => ACTIONS[action].isHarmful);
     if (faults.length === 0 && failure === undefined) {
-      this.#plainMs = commandMs;
+      this.plainMs = commandMs;
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
     }
   }

@@ -4,20 +4,14 @@ import { increment } from '#common/counting';
 import type { Attempt, Candidate } from './candidates.ts';
 import { digest } from './digest.ts';
 import type { Point } from './points.ts';
+import type { Progress } from './progress.ts';
 
-/** `missed` did not fire in one run with others, `alone` waits for a run of its own, and `settled` needs no further run. */
-export const FATES = ['missed', 'alone', 'settled'] as const;
-export type Fate = (typeof FATES)[number];
+type SavedLedger = Progress['ledger'];
+type Fate = SavedLedger['attempts'][string];
 
 export interface Fates {
   get(attempt: Attempt): Fate | undefined;
   set(attempt: Attempt, fate: Fate): void;
-}
-
-export interface SavedLedger {
-  readonly attempts: Record<string, Fate>;
-  readonly unmasked: string[];
-  readonly tried: string[];
 }
 
 export class Ledger {

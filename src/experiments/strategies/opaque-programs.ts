@@ -24,9 +24,7 @@ export function opaqueRivalsIn(events: readonly Event[]): string[] {
   const opaque = starts.filter(
     (start) => !debuts.some(({ number }) => number > start.number && number < endOf(start)),
   );
-  const names = Map.groupBy(opaque, ({ to = '' }) => to)
-    .entries()
+  return [...Map.groupBy(opaque, ({ to = '' }) => to)]
     .filter(([, runs]) => runs.some((run, i) => (runs[i + 1]?.number ?? Infinity) < endOf(run)))
     .map(([name]) => name);
-  return [...names];
 }

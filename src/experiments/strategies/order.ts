@@ -24,11 +24,8 @@ export function* findOrders(inquiry: Inquiry, failed: Run): Steps<(readonly Faul
   if (effect === undefined || others.length > 0) return [];
   const lasting = effect.rivals.filter((rival, i) => !isReadBack(rival, effect.rivals[i + 1]));
   const rivals = lasting.slice(0, MAX_RIVALS).concat(lasting.slice(-1));
-  const untils = firstOfEach(
-    rivals.flatMap((rival) => untilFor(inquiry, failed, effect, rival) ?? []),
-    (until) => JSON.stringify(until),
-  );
-  const all = untils.map((until) =>
+  const untils = rivals.flatMap((rival) => untilFor(inquiry, failed, effect, rival) ?? []);
+  const all = firstOfEach(untils, JSON.stringify).map((until) =>
     failed.firings.map((firing) => {
       const fault = repeatable(firing);
       return firing === effect.firing ? { ...fault, ms: Math.max(UNTIL_MS, fault.ms ?? 0), until } : fault;

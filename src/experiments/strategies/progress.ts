@@ -4,7 +4,6 @@ import * as z from 'zod';
 import { ACTION_NAMES } from '#common/fault';
 import type { Unseen } from '../events/unseen.ts';
 import { timedFaultSchema } from '../faults/actions.ts';
-import { FATES } from './ledger.ts';
 
 const count = z.int().min(0);
 const action = z.enum(ACTION_NAMES);
@@ -16,7 +15,8 @@ export const progressSchema = z.object({
   /** The rounds that were made for the points that the others left untried. */
   rounds: count,
   ledger: z.object({
-    attempts: z.record(z.string(), z.enum(FATES)),
+    /** `missed` did not fire in one run with others, `alone` waits for a run of its own, and `settled` needs no further run. */
+    attempts: z.record(z.string(), z.enum(['missed', 'alone', 'settled'])),
     unmasked: z.array(z.string()),
     tried: z.array(z.string()),
   }),

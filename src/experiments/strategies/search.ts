@@ -53,15 +53,17 @@ export interface SearchOptions extends Budget, Cast {
 export class Search implements Strategy {
   readonly history: History;
   readonly findings: Findings;
+  /** Undefined until the plain runs are over. */
+  coverage: Readonly<Coverage> | undefined;
+  /** `complete` if all that was planned was tried, or the named failure was found. Undefined while it could go on. */
+  end: 'complete' | SearchEnded['reason'] | undefined;
   readonly #options: SearchOptions;
   readonly #random: () => number;
   /** For each action, what is left of its durations. */
   readonly #scales: Map<Action, number>;
   readonly #ledger: Ledger;
   readonly #seen = new Set<string>();
-  #coverage: Coverage | undefined;
   #nameOf: Namer = () => '';
-  #end: 'complete' | SearchEnded['reason'] | undefined;
   #isConfirming = false;
   #masking = 0;
   #rounds: number;
@@ -79,7 +81,7 @@ export class Search implements Strategy {
 
   /** What a later search needs to go on from here. */
   get saved(): Progress {
-    const { used = [], hasReordered = false } = this.#coverage ?? this.#options.earlier ?? {};
+    const { used = [], hasReordered = false } = this.coverage ?? this.#options.earlier ?? {};
     return {
       runs: this.history.runs,
       rounds: this.#rounds,
@@ -96,11 +98,11 @@ export class Search implements Strategy {
   /** What its verdict depends on, apart from what ended it from outside. */
   get facts(): Omit<SearchFacts, 'isInterrupted' | 'hasBrokenDown'> {
     const { history, findings } = this;
-    const { points = [], unnamed = [], tried, used, isTruncated = false } = this.#coverage ?? {};
+    const { points = [], unnamed = [], tried, used, isTruncated = false } = this.coverage ?? {};
     return {
       proved: findings.proved.length,
       unproved: findings.unconfirmed.length,
-      isComplete: this.#end === 'complete',
+      isComplete: this.end === 'complete',
       hasFired: Boolean(used?.size),
       hasNeverPassed: history.hasNeverPassed,
       failingStreak: history.failingStreak,
@@ -115,21 +117,11 @@ export class Search implements Strategy {
     };
   }
 
-  /** Undefined until the plain runs are over. */
-  get coverage(): Readonly<Coverage> | undefined {
-    return this.#coverage;
-  }
-
-  /** `complete` if all that was planned was tried, or the named failure was found. Undefined while it could go on. */
-  get end(): 'complete' | SearchEnded['reason'] | undefined {
-    return this.#end;
-  }
-
   /** `Run 9: 12 of 40 points tried, 0 found, about 35 s left` */
   get progress(): string {
     const run = `Run ${this.history.runs + 1}`;
-    if (this.#coverage === undefined) return `${run}: without faults, to learn the messages`;
-    const { tried, points, schedule, partitions } = this.#coverage;
+    if (this.coverage === undefined) return `${run}: without faults, to learn the messages`;
+    const { tried, points, schedule, partitions } = this.coverage;
     if (partitions.length > 0 && !this.#isConfirming)
       return `${run}: ${counted(partitions.length, 'partition')} left to try`;
     const leftMs = Math.max(0, Math.min(this.#costOf(schedule.left).maxMs, this.history.left.maxMs));
@@ -147,12 +139,12 @@ export class Search implements Strategy {
       yield* this.#follow(coverage);
       yield* this.#tryRest(coverage, scenario);
       yield* this.#revisit(coverage, ({ isWanted }) => !isWanted);
-      this.#end = 'complete';
+      this.end = 'complete';
     } catch (error) {
       if (!(error instanceof SearchEnded)) throw error;
-      this.#end = error.reason;
+      this.end = error.reason;
     }
-    if (this.#coverage && this.findings.proved.length === 0 && !this.#options.cluster)
+    if (this.coverage && this.findings.proved.length === 0 && !this.#options.cluster)
       yield* this.history.findUnseen();
   }
 
@@ -203,7 +195,7 @@ export class Search implements Strategy {
       used: new Set(earlier?.used),
       hasReordered: earlier?.hasReordered ?? false,
     };
-    this.#coverage = coverage;
+    this.coverage = coverage;
     const [needed, left] = [this.#costOf(schedule.opening), this.history.left];
     if (
       partitions.length === 0 &&
@@ -215,9 +207,8 @@ export class Search implements Strategy {
   }
 
   #scheduleOf(tracks: readonly Track[], round: number): Schedule {
-    const ledger = this.#ledger;
-    return new Schedule(tracks, ledger.fatesIn(round), (attempt) =>
-      attempt.every((candidate) => ledger.isUnmasked(candidate)),
+    return new Schedule(tracks, this.#ledger.fatesIn(round), (attempt) =>
+      attempt.every((candidate) => this.#ledger.isUnmasked(candidate)),
     );
   }
 

@@ -2,6 +2,7 @@
 
 import { sumBy } from '#common/counting';
 import { conflict } from '../events/conflicts.ts';
+import type { Fault } from '../faults/actions.ts';
 import { effectOf } from '../faults/effect.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { repeatable } from '../faults/quiet.ts';
@@ -39,9 +40,13 @@ export function* shrink<Result>(
   return yield* examine((yield* asOneDelay(inquiry, smallest)) ?? smallest);
 }
 
+export function timedFaultsOf({ firings }: Run): Fault[] {
+  return firings.map((firing) => repeatable({ ...firing, until: undefined }));
+}
+
 /** Delays that only add up, as before a time-out, can be replaced by one of them that lasts as long as all. */
-function* asOneDelay(inquiry: Inquiry, { firings }: Run): Steps<Run | undefined> {
-  const delays = firings.map((firing) => repeatable({ ...firing, until: undefined }));
+function* asOneDelay(inquiry: Inquiry, run: Run): Steps<Run | undefined> {
+  const delays = timedFaultsOf(run);
   if (delays.some(({ ms }) => ms === undefined)) return undefined;
   for (const delay of delays) {
     const failed = yield* reproduce(inquiry, [{ ...delay, ms: sumBy(delays, ({ ms = 0 }) => ms) }]);
@@ -52,16 +57,13 @@ function* asOneDelay(inquiry: Inquiry, { firings }: Run): Steps<Run | undefined>
 
 /** Best is one that a conflicting message passed, and whose words the failure has. Of equals, the nearest to the failure. */
 function likeliestFirst({ firings, events, failure }: Run): PlannedFault[] {
-  const named = new Set(failure?.line.match(/\w{3,100}/g));
+  const wordsIn = (text = ''): string[] => text.match(/\w{3,100}/g) ?? [];
+  const named = new Set(wordsIn(failure?.line));
   return firings
     .map((firing) => {
       const { subject, rivals = [], during = [] } = effectOf(firing, events) ?? {};
       const isDirect = subject !== undefined && rivals.some((rival) => conflict(subject, rival));
-      const isNamed =
-        subject?.text
-          .slice(0, 200)
-          .match(/\w{3,100}/g)
-          ?.some((word) => named.has(word)) ?? false;
+      const isNamed = wordsIn(subject?.text.slice(0, 200)).some((word) => named.has(word));
       const score =
         2 * Number(isDirect) + Math.min(1, rivals.length) + Math.min(1, during.length) + Number(isNamed);
       return { firing, score };

@@ -34,9 +34,8 @@ export function* provePartition(
     },
     ...holds.map((hold) => ({ ...hold, ms: rounded(Math.min(1, share) * (hold.ms ?? 0)) })),
   ];
-  const sides = narrowerSides(partition, cluster);
   let [shortest, others]: [number, Fault['others']] = [1, undefined];
-  for (let untried = sides, isOpen = true; isOpen; untried = []) {
+  for (let untried = narrowerSides(partition, cluster), isOpen = true; isOpen; untried = []) {
     const from = shortest;
     const shares = SHARES.map((share) => from * share).filter((share) => share * lastedMs > STEP_MS / 2);
     const runs = yield* history.together([
@@ -51,9 +50,7 @@ export function* provePartition(
   }
   const share = Math.max(MARGIN * shortest, shortest + STALL_MS / lastedMs);
   let best: Confirmation | undefined;
-  for (const faults of firstOfEach([timed(share, others), timed(share), failed.faults], (some) =>
-    JSON.stringify(some),
-  )) {
+  for (const faults of firstOfEach([timed(share, others), timed(share), failed.faults], JSON.stringify)) {
     const confirmed = yield* compare(inquiry, faults);
     if (confirmed && confirmed.under.failed === confirmed.under.runs) return confirmed;
     best = confirmed ?? best;

@@ -114,21 +114,17 @@ function levelTrack(
   });
   const at = (some: readonly Point[], duration: number | undefined = ms): Stage =>
     stageOf(singly(candidatesOf(some, actions, duration, scenario)));
-  const [early = [], late = []] = [true, false].map((isEarly) =>
-    points.filter(({ rank }) => rank < FIRST_OF_FORM === isEarly),
+  const { early = [], late = [] } = Object.groupBy(points, ({ rank }) =>
+    rank < FIRST_OF_FORM ? 'early' : 'late',
   );
-  const leading = points.filter(({ rank, weight }) => rank === 0 && weight >= 0);
+  const likely = early.filter(({ weight }) => weight >= 0);
+  const leading = likely.filter(({ rank }) => rank === 0);
   const partners = milder.length > 0 ? candidatesOf(points, actions, ms, scenario) : [];
   const together = milder.toReversed().map((first) => {
     const firsts = candidatesOf(leading, first, ACTIONS[first[0] ?? 'hold'].search.ms, scenario);
     return { ...stageOf(withPartners(firsts, partners), Math.ceil(perRun / 2)), isRetried: false };
   });
-  const longer = durationsAfter(ms, scenario).map((duration) =>
-    at(
-      early.filter(({ weight }) => weight >= 0),
-      duration,
-    ),
-  );
+  const longer = durationsAfter(ms, scenario).map((duration) => at(likely, duration));
   // The search for an order has had every point.
   const later = actions.some(isOrdering) ? [] : [at(late)];
   return {

@@ -2,15 +2,9 @@
 
 import { listFirst } from '#common/shorten';
 import type { Groups } from '../faults/targets.ts';
-import {
-  ESTABLISHED,
-  LISTENING,
-  listSockets,
-  type SocketRow,
-  socketsOf,
-  TIME_WAIT,
-} from '../machine/sockets.ts';
+import { ESTABLISHED, LISTENING, listSockets, socketsOf, TIME_WAIT } from '../machine/sockets.ts';
 import type { PortPair } from './layout.ts';
+import { connectionOf } from './unseen-connections.ts';
 
 const SAMPLE_MS = 1_000;
 const SHOWN = 12;
@@ -66,8 +60,6 @@ export function watchBypasses(cluster: WatchedCluster): () => Promise<string[]> 
   const note = (advice: string, link: string): void => void found.getOrInsert(advice, new Set()).add(link);
   const announce = (group: string | undefined, port: string): string =>
     `Let ${group} announce {{${port}}} to its peers and clients, and only listen on {{${port}.listen}}`;
-  const connectionOf = ({ localPort, remotePort }: SocketRow): string =>
-    [localPort, remotePort].sort().join();
   /** Those from before the command, and those that a sample has seen open. */
   const known = new Set<string>();
   const earlier = listSockets('tcp').then((rows) => rows.map(connectionOf));
@@ -118,7 +110,7 @@ export function watchBypasses(cluster: WatchedCluster): () => Promise<string[]> 
     clearInterval(timer);
     await sample();
     return Array.from(found, ([advice, links]) => {
-      const names = listFirst([...links].sort(), SHOWN, String);
+      const names = listFirst([...links].sort(), SHOWN);
       return advice === ''
         ? `No partition cuts UDP, on which these services listen: ${names}. If they gossip over it, turn that off or move it to TCP`
         : `These links go around the taps, so no fault touches them: ${names}. ${advice}`;

@@ -5,6 +5,7 @@ import { nowMs } from '../clock.ts';
 import { isDelay } from '../faults/actions.ts';
 import type { ArmedFault } from '../faults/armed-fault.ts';
 import type { Firing } from '../faults/firing.ts';
+import type { FileGuard } from '../preloads/guard/file-guard.ts';
 import { postponeWatchers } from '../processes/posix-tree.ts';
 
 /** For this long after a delay, its operation and the steps that follow may still be due. */
@@ -12,22 +13,14 @@ const RECENT_MS = 250;
 /** They count as done once no file was written for `quietMs`. */
 const CATCH_UP = { quietMs: 150, mostMs: 1_500, pollMs: 10 };
 
-/** What is known of the processes that may have been delayed. */
-export interface Writers {
-  /** When one of them last changed a file. It is now while such a call is under way. */
-  readonly lastWriteMs: number;
-  /** Notes that signals follow a delay, so that a process which ends from now on may have been cut short. */
-  noteSignal(): void;
-}
-
 export class Delays {
-  readonly #writers: () => Writers | undefined;
+  readonly #guard: () => FileGuard | undefined;
   #faults: ArmedFault[] = [];
   #ending: Promise<void> | undefined;
   #isPostponing = false;
 
-  constructor(writers: () => Writers | undefined) {
-    this.#writers = writers;
+  constructor(guard: () => FileGuard | undefined) {
+    this.#guard = guard;
   }
 
   get areActive(): boolean {
@@ -78,9 +71,9 @@ export class Delays {
   async #catchUp(): Promise<void> {
     const startMs = nowMs();
     const endedMs = Math.max(...this.#firings.map(({ endMs = startMs }) => endMs));
-    const quietAt = (): number => Math.max(endedMs, this.#writers()?.lastWriteMs ?? 0) + CATCH_UP.quietMs;
+    const quietAt = (): number => Math.max(endedMs, this.#guard()?.lastWriteMs ?? 0) + CATCH_UP.quietMs;
     while (nowMs() < Math.min(quietAt(), startMs + CATCH_UP.mostMs)) await sleep(CATCH_UP.pollMs);
-    this.#writers()?.noteSignal();
+    this.#guard()?.noteSignal();
   }
 
   async #postponeWatchers(): Promise<void> {

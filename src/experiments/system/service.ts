@@ -45,13 +45,16 @@ export interface ServiceHost {
 export class Service implements ServiceTarget {
   readonly name: string;
   readonly origin: 'service' | 'server';
+  /** The replicas of one service start together. */
+  readonly group: string;
+  /** Its state, for the manifest. Undefined until it is started, and for a server that is only tapped. */
+  record: ServiceRecord | undefined;
   readonly #spec: ServiceSpec;
   readonly #host: ServiceHost;
   readonly #log: OutputLog;
   /** By their names: `db`, or for a replica `etcd1.peer`. */
   readonly #taps = new Map<string, Tap>();
   readonly #ports: readonly PortPair[];
-  #record: ServiceRecord | undefined;
   #readiness: Readiness | undefined;
   #process: RecordedProcess | undefined;
   #recorded: Promise<void> | undefined;
@@ -62,6 +65,7 @@ export class Service implements ServiceTarget {
     const { name, command = '', tap } = spec;
     this.name = name;
     this.origin = spec.command === undefined ? 'server' : 'service';
+    this.group = spec.replica?.group ?? name;
     this.#spec = spec;
     this.#host = host;
     this.#ports = host.layout?.ports.filter(({ service }) => service === name) ?? [];
@@ -74,18 +78,8 @@ export class Service implements ServiceTarget {
     });
   }
 
-  /** Its state, for the manifest. Undefined until it is started, and for a server that is only tapped. */
-  get record(): ServiceRecord | undefined {
-    return this.#record;
-  }
-
   get taps(): { name: string; port: number }[] {
     return Array.from(this.#taps, ([name, { port }]) => ({ name, port }));
-  }
-
-  /** The replicas of one service start together. */
-  get group(): string {
-    return this.#spec.replica?.group ?? this.name;
   }
 
   /** A daemon counts if it still has the mark of the command that started it. */
@@ -94,7 +88,7 @@ export class Service implements ServiceTarget {
   }
 
   hasFinished(): boolean {
-    return this.#record?.exit_status === 0 && !this.#record.stopped && !this.isReachable();
+    return this.record?.exit_status === 0 && !this.record.stopped && !this.isReachable();
   }
 
   pids(): number[] {
@@ -125,8 +119,7 @@ export class Service implements ServiceTarget {
   async launch(): Promise<() => Promise<void>> {
     const { name, command, tap, ready } = this.#spec;
     const port = tap && (tap.toPort ?? (await freePort()));
-    const ending = (): Ending | undefined =>
-      this.#record?.ended_at === undefined ? undefined : this.#record;
+    const ending = (): Ending | undefined => (this.record?.ended_at === undefined ? undefined : this.record);
     const isGone = (): boolean => ending() !== undefined && this.#process?.isRunning() === false;
     const readiness = new Readiness(this.#spec, this.#host.workspace.interruption, {
       ending,
@@ -195,11 +188,8 @@ export class Service implements ServiceTarget {
   }
 
   async #launch(command: string, port: number | undefined): Promise<void> {
-    const {
-      name,
-      replica,
-      stopTimeoutMs: graceMs = this.#isDisposable ? REPLICA_STOP_MS : STOP_TIMEOUT_MS,
-    } = this.#spec;
+    const { name, replica, stopTimeoutMs } = this.#spec;
+    const graceMs = stopTimeoutMs ?? (replica ? REPLICA_STOP_MS : STOP_TIMEOUT_MS);
     const { layout } = this.#host;
     const place = { what: `service ${name}`, service: this.#spec };
     const folder = replica ? layout?.folderOf(name) : this.#spec.folder;
@@ -210,8 +200,8 @@ export class Service implements ServiceTarget {
     // Some development servers exit at the end of their input, so it stays open.
     const tree = await startTree(run, { env, folder, stdin: 'pipe', hasTerminal: true, graceMs });
     this.#isStopping = false;
-    this.#record = { name, command: maskSecrets(command), ...(replica && { group: replica.group }) };
-    const record = this.#record;
+    this.record = { name, command: maskSecrets(command), ...(replica && { group: replica.group }) };
+    const record = this.record;
     this.#process = recordOutput(tree, this.#log);
     this.#recorded = this.#process.exited.then((ending) => this.#onExit(record, ending));
     this.#host.workspace.recording.begin();
@@ -229,7 +219,7 @@ export class Service implements ServiceTarget {
   #onExit(record: ServiceRecord, ending: Ending): void {
     const { name } = this;
     const ended = { ...record, ended_at: new Date().toISOString(), ...ending };
-    this.#record = this.#isStopping ? { ...ended, stopped: true } : ended;
+    this.record = this.#isStopping ? { ...ended, stopped: true } : ended;
     if (this.#isStopping) return;
     const hasFailed = ending.exit_status !== 0;
     // One that exits with 0 may have left a daemon.
@@ -244,7 +234,7 @@ export class Service implements ServiceTarget {
 
   #noteKill(): void {
     const seconds = (this.#spec.stopTimeoutMs ?? STOP_TIMEOUT_MS) / 1_000;
-    if (this.#record) this.#record = { ...this.#record, killed_after: seconds };
+    if (this.record) this.record = { ...this.record, killed_after: seconds };
     this.#host.workspace.recording.report(
       `service ${this.name} did not shut down within ${seconds} s of SIGTERM and was killed, so it may have lost data. If it needs longer, raise its "stop_timeout" in a system file.`,
     );

@@ -32,6 +32,7 @@ import { baseEnvironment, type Program, type ProgramOptions, runStep, startProgr
 import { Scratch } from './scratch.ts';
 import { Service } from './service.ts';
 import { type CommandSpec, groupsOf, isCluster } from './spec.ts';
+import { HOST } from './templates.ts';
 import { watchUnseen } from './unseen.ts';
 import { exporterVariables, exporterWarnings } from './variables.ts';
 import type { Workspace } from './workspace.ts';
@@ -48,6 +49,8 @@ export class System implements FaultHost, AsyncDisposable {
   guard: FileGuard | undefined;
   services: readonly Service[] = [];
   leaders: Leaders | undefined;
+  /** What makes a program send its telemetry here. */
+  variables: Readonly<Record<string, string>> = {};
   readonly #wire: Wire;
   readonly #receiver: Receiver;
   readonly #resources = new DisposableStack();
@@ -60,7 +63,6 @@ export class System implements FaultHost, AsyncDisposable {
   #sources: readonly Source[] = [];
   #onLaunch: ((role: string) => void) | undefined;
   #otlpPort: number | undefined;
-  #variables: Record<string, string> = {};
   #stoppingAt: string | undefined;
   #stopped: Promise<void> | undefined;
 
@@ -90,11 +92,6 @@ export class System implements FaultHost, AsyncDisposable {
     return distinct(this.#sources.flatMap(({ kinds }) => kinds));
   }
 
-  /** What makes a program send its telemetry here. */
-  get variables(): Readonly<Record<string, string>> {
-    return this.#variables;
-  }
-
   /** What the manifest says about all but the command. */
   get outcome(): ProcessOutcomes {
     const { interruption, recording } = this.workspace;
@@ -109,19 +106,12 @@ export class System implements FaultHost, AsyncDisposable {
 
   /** Starts each service once the one before it is ready. A cluster gets a second try. @throws UserError if a port is taken, or one does not get ready */
   async start(): Promise<void> {
-    const {
-      recording,
-      interruption,
-      otlp = { host: '127.0.0.1', port: 0 },
-      spec,
-      originals,
-    } = this.workspace;
-    const { longestMs } = this.workspace.starts;
+    const { recording, interruption, otlp, spec, originals, starts } = this.workspace;
     // A cluster that has formed before does not get the whole time for its first try.
     const patienceMs =
-      1_000 * Math.ceil(Math.max(PATIENCE.minMs, PATIENCE.factor * (longestMs ?? Infinity)) / 1_000);
+      1_000 * Math.ceil(Math.max(PATIENCE.minMs, PATIENCE.factor * (starts.longestMs ?? Infinity)) / 1_000);
     await this.#arrange(Math.min(spec.readyTimeoutMs, isCluster(spec) ? patienceMs : Infinity));
-    const endpoint = await this.#receiver.listen(otlp.host, otlp.port);
+    const endpoint = await this.#receiver.listen(otlp?.host ?? HOST, otlp?.port ?? 0);
     this.#otlpPort = Number(new URL(endpoint).port);
     this.workspace.onListening?.(endpoint);
     const preloads = originals && this.sight !== 'none' ? [this.#newPreloads(originals)] : [];
@@ -132,7 +122,7 @@ export class System implements FaultHost, AsyncDisposable {
     }
     const env = { ...process.env, ...spec.env };
     for (const warning of exporterWarnings(endpoint, env)) recording.report(warning);
-    this.#variables = exporterVariables(endpoint, env);
+    this.variables = exporterVariables(endpoint, env);
     this.#resources.use(setInterval(() => recording.flush(), FOLLOW_MS));
     this.#resources.use(
       this.journal.watch({
@@ -358,7 +348,7 @@ export class System implements FaultHost, AsyncDisposable {
   }
 
   #extend(given: Launch): Launch {
-    let launch: Launch = { ...given, env: { ...baseEnvironment(), ...this.#variables, ...given.env } };
+    let launch: Launch = { ...given, env: { ...baseEnvironment(), ...this.variables, ...given.env } };
     for (const source of this.#sources) launch = { ...launch, ...source.extend?.(launch) };
     return launch;
   }

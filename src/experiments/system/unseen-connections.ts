@@ -22,7 +22,7 @@ export class UnseenConnections {
   /** The ports on which they do. */
   readonly #ports = new Set<number>();
   /** Those from before the run, and those whose sender is known. */
-  readonly #known = new Set(listSocketsNow().map(keyOf));
+  readonly #known = new Set(listSocketsNow().map(connectionOf));
   readonly #open = new Map<string, UnseenConnection & { localPort: number }>();
 
   constructor(isSeen: IsSeen) {
@@ -42,7 +42,7 @@ export class UnseenConnections {
         this.#ports.add(localPort);
       }
       if (state !== ESTABLISHED || !listening.has(port) || pid === undefined) continue;
-      this.#known.add(keyOf(row));
+      this.#known.add(connectionOf(row));
       if (!this.#isSeen(localPort, port))
         this.#open.getOrInsertComputed(inode, () => ({ from: nameOf(pid), port, localPort }));
     }
@@ -66,13 +66,13 @@ export class UnseenConnections {
     return listSocketsNow().flatMap((row) => {
       const { state, localPort, remotePort } = row;
       const [port, other] = this.#ports.has(remotePort) ? [remotePort, localPort] : [localPort, remotePort];
-      const isNew = state === TIME_WAIT && this.#ports.has(port) && !this.#known.has(keyOf(row));
+      const isNew = state === TIME_WAIT && this.#ports.has(port) && !this.#known.has(connectionOf(row));
       return isNew && !this.#isSeen(other, port) ? { from, port } : [];
     });
   }
 }
 
 /** The same for both ends of a connection. */
-function keyOf({ localPort, remotePort }: SocketRow): string {
+export function connectionOf({ localPort, remotePort }: SocketRow): string {
   return [localPort, remotePort].sort().join();
 }

@@ -1,5 +1,6 @@
 /** Runs an experiment for the time of one call, with its progress and its cancellation. */
 
+import { addAbortListener } from 'node:events';
 import type { RunContext } from '#common/run-context';
 import type { Experiment } from '../experiment.ts';
 
@@ -16,8 +17,7 @@ export async function advanceInCall(experiment: Experiment, context: RunContext)
     interruption.send('SIGTERM');
     resources.use(setTimeout(() => interruption.send('SIGKILL'), CANCEL_GRACE_MS));
   };
-  signal?.addEventListener('abort', cancel);
-  resources.defer(() => signal?.removeEventListener('abort', cancel));
+  if (signal) resources.use(addAbortListener(signal, cancel));
   const report = (): void =>
     onProgress?.(Math.round(experiment.activeMs) / 1_000, 0, experiment.strategy.progress);
   resources.use(setInterval(report, PROGRESS_MS));

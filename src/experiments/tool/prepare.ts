@@ -79,9 +79,8 @@ export function prepare(
   };
   const work = args.search ? searching() : repeating(workspace, args.repeat ?? REPEATS, folder);
   return {
+    ...work,
     folder,
-    experiment: work.experiment,
-    advance: work.advance,
     answer(isFinished) {
       const answer = work.answer();
       // Advice on the budget is of no use once a failure is found.

@@ -7,7 +7,6 @@ import { counted } from '#common/plural';
 import type { RunContext } from '#common/run-context';
 import { HOW_TO_ALLOW } from '#common/safety/allowed-paths';
 import { UserError } from '#common/user-error';
-import type { SavedSearch } from '../answers/saved-search.ts';
 import type { ExperimentAnswer, ExperimentArguments } from '../arguments.ts';
 import { ACTIONS, isPartition } from '../faults/actions.ts';
 import { isPossible } from '../faults/check.ts';
@@ -49,9 +48,9 @@ async function run(
   systems: readonly NamedSystem[],
   context: RunContext,
 ): Promise<ExperimentAnswer> {
-  const prepared = await (args.resume === undefined
-    ? replace(args, systems, context)
-    : resumed(args.resume, args, systems, context));
+  // One that the end of a call has suspended goes on where it is. Any other search goes on from its folder.
+  const prepared =
+    current && current.folder === args.resume ? current : await replace(args, systems, context);
   current = undefined;
   context.signal?.throwIfAborted();
   const isFinished = await prepared.advance(context);
@@ -60,24 +59,13 @@ async function run(
   return prepared.answer(isFinished);
 }
 
-/** One that the end of a call has suspended goes on where it is. Any other search goes on from its folder. */
-async function resumed(
-  folder: string,
+async function replace(
   given: ExperimentArguments,
   systems: readonly NamedSystem[],
   context: RunContext,
 ): Promise<Prepared> {
-  if (current?.folder === folder) return current;
-  const { args, saved } = readResumed(folder, given, context);
-  return await replace(args, systems, context, { folder, saved });
-}
-
-async function replace(
-  args: ExperimentArguments,
-  systems: readonly NamedSystem[],
-  context: RunContext,
-  earlier?: { folder: string; saved: SavedSearch },
-): Promise<Prepared> {
+  const { args, saved } =
+    given.resume === undefined ? { args: given } : readResumed(given.resume, given, context);
   const names = systems.map(({ name }) => name);
   const named = systems.find(({ name }) => name === args.system);
   if (args.system === undefined)
@@ -89,12 +77,12 @@ async function replace(
   const system = { ...base, faults: [...named.system.faults, ...(args.faults ?? [])] };
   await checkSystem(system);
   const time = new Date().toISOString().slice(0, -1).replace(/[-:.]/g, '').replace('T', '-');
-  const folder = earlier?.folder ?? `recording-${time}`;
-  if (!earlier && context.mayRead?.(join(context.roots?.[0] ?? context.baseFolder, folder)) === false)
+  const folder = given.resume ?? `recording-${time}`;
+  if (!saved && context.mayRead?.(join(context.roots?.[0] ?? context.baseFolder, folder)) === false)
     throw new UserError(`The server has no allowed folder, so it cannot save a recording. ${HOW_TO_ALLOW}`);
   current?.experiment.close();
   current = undefined;
-  return prepare({ ...named, system }, args, context.baseFolder, folder, earlier?.saved);
+  return prepare({ ...named, system }, args, context.baseFolder, folder, saved);
 }
 
 function checkArguments(args: ExperimentArguments, system: SystemSpec, file: string): void {

@@ -27,13 +27,13 @@ export async function injectedTrigger(earlier: readonly FaultedRun[]): Promise<I
   return {
     present: ` under the same ${name}`,
     absent: ` without the same ${name}`,
-    isIn: (run) => pair(needed, run).missed.length === 0,
+    isIn: (run) => pair(needed, run).repeats.size === needed.length,
     furtherIn: (runs) => describeFurther(runs.flatMap((run) => pair([...needed, ...optional], run).further)),
     lackOfRivalIn: (run) =>
       Array.from(pair(needed, run).repeats, ([old, now]) => lackOfRival(old, now, run)).find(Boolean),
     async lackIn(runs) {
       const misses = needed.flatMap((old) => {
-        const lacking = runs.filter((run) => pair(needed, run).missed.includes(old));
+        const lacking = runs.filter((run) => !pair(needed, run).repeats.has(old));
         return lacking.length > 0 || runs.length === 0 ? describeMiss(old, lacking) : [];
       });
       return (await Promise.all(misses)).join('; and ');
@@ -58,17 +58,15 @@ function firedIn({ faults }: FaultedRun): FaultRecord[] {
 function pair(
   faults: readonly EarlierFault[],
   run: FaultedRun,
-): { missed: EarlierFault[]; further: FaultRecord[]; repeats: Map<EarlierFault, FaultRecord> } {
+): { further: FaultRecord[]; repeats: Map<EarlierFault, FaultRecord> } {
   const further = firedIn(run);
-  const missed: EarlierFault[] = [];
   const repeats = new Map<EarlierFault, FaultRecord>();
   for (const old of faults) {
     const index = further.findIndex((now) => differenceOf(old, now, run) === undefined);
     const [now] = index < 0 ? [] : further.splice(index, 1);
     if (now) repeats.set(old, now);
-    else missed.push(old);
   }
-  return { missed, further, repeats };
+  return { further, repeats };
 }
 
 async function earlierFaults(runs: readonly FaultedRun[]): Promise<EarlierFault[]> {
@@ -79,9 +77,9 @@ async function earlierFaults(runs: readonly FaultedRun[]): Promise<EarlierFault[
     }),
   );
   const faults: EarlierFault[] = [];
-  for (const [first, ...others] of Map.groupBy(firings, ({ key }) => key).values()) {
+  for (const same of Map.groupBy(firings, ({ key }) => key).values()) {
+    const [first] = same;
     if (first === undefined) continue;
-    const same = [first, ...others];
     // Masking may have broken a regular expression, and then nothing shows that its message is no longer sent.
     const matches = await matcherOf(first.fault.on).catch(() => () => true);
     faults.push({

@@ -125,12 +125,9 @@ function isSameLine(old: EarlierFault, now: MessageRecord, run: FaultedRun): boo
     const lines = distinct(places.flatMap((place) => (place.file === file ? place.line : [])));
     return [lines.filter((other) => other < line).length, lines.filter((other) => other > line).length];
   };
-  const [[above, below], [aboveNow, belowNow]] = [
-    rankOf(before, old.messages),
-    rankOf(now, run.messages?.listed ?? []),
-  ];
-  const isInOtherFile = !isInFileOf(old.fault, now);
-  if (isInOtherFile)
+  const [above, below] = rankOf(before, old.messages);
+  const [aboveNow, belowNow] = rankOf(now, run.messages?.listed ?? []);
+  if (!isInFileOf(old.fault, now))
     return !old.messages.some((message) => old.matches(message) && message.site === now.site);
   return aboveNow >= above && belowNow >= below;
 }

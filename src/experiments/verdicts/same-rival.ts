@@ -30,6 +30,10 @@ interface Race {
   readonly rivals: readonly MessageRecord[];
   readonly now: FaultRecord;
   readonly messages: readonly MessageRecord[];
+  /** Those of the rivals and of the delayed message, without their ids, which differ from run to run. */
+  readonly keys: readonly string[];
+  /** The kinds of the messages of the earlier runs. */
+  readonly earlier: ReadonlySet<string>;
   isOfRole(message: MessageRecord): boolean;
 }
 
@@ -58,9 +62,13 @@ export function lackOfRival(old: EarlierFault, now: FaultRecord, run: FaultedRun
   }
   if (run.messages === undefined) return undefined;
   const { listed: messages, isComplete } = run.messages;
+  const delayed = [...old.firings, now].flatMap(({ message }) => message ?? []);
+  const earlier = new Set(old.messages.map(kindOf));
   for (const first of firstOfEach(rivals, roleFor)) {
     const isOfRole = (message: MessageRecord): boolean => roleFor(message) === roleFor(first);
-    const race = { old, now, messages, rivals: rivals.filter(isOfRole), isOfRole };
+    const own = rivals.filter(isOfRole);
+    const keys = distinct([...own, ...delayed].flatMap(keysOf));
+    const race = { old, now, messages, rivals: own, keys, earlier, isOfRole };
     const isInside = old.firings.some((firing) =>
       rivalsOf(firing).some((rival) => isOfRole(rival) && nameOf(rival.from) === nameOf(delayedBy(firing))),
     );
@@ -93,9 +101,7 @@ function delayedBy({ action, hit, message }: FaultRecord): string {
 }
 
 /** A write that a constraint refuses has reached the data. A read that fails has not. */
-function failedRead(race: Race): string | undefined {
-  const { now, messages, isOfRole } = race;
-  const keys = keysOfRace(race);
+function failedRead({ now, messages, keys, isOfRole }: Race): string | undefined {
   const uses = messages.filter(
     (message) =>
       isOfRole(message) && nameOf(message.from) !== nameOf(delayedBy(now)) && hasKey(message, keys),
@@ -109,9 +115,9 @@ function failedRead(race: Race): string | undefined {
  * With one lock or transaction for the read and another for the write, the rival waits for this hold, and can still come
  * between the two.
  */
-function retakenLock({ old, now: { lead_up: leadUp } }: Race): string | undefined {
+function retakenLock({ earlier, now: { lead_up: leadUp } }: Race): string | undefined {
   if (leadUp === undefined) return undefined;
-  const [earlier, taken] = [new Set(old.messages.map(kindOf)), new Set(leadUp.before.map(kindOf))];
+  const taken = new Set(leadUp.before.map(kindOf));
   const added = leadUp.since.filter((message) => !earlier.has(kindOf(message)));
   const end = added.findIndex((message) => !taken.has(kindOf(message)));
   const again = end < 0 ? undefined : added.slice(end).find((message) => taken.has(kindOf(message)));
@@ -126,9 +132,7 @@ function quote({ from, text }: MessageRecord): string {
 }
 
 /** Whether it passed the delay again, or had a request open until its end: its own, or one that the delayed process got. */
-function hasMet(race: Race): boolean {
-  const { now, isOfRole } = race;
-  const keys = keysOfRace(race);
+function hasMet({ now, keys, isOfRole }: Race): boolean {
   const passed = [...(now.rivals ?? []), ...(now.until_message ? [now.until_message] : [])];
   return (
     passed.some((message) => isOfRole(message) && hasKey(message, keys)) ||
@@ -137,9 +141,7 @@ function hasMet(race: Race): boolean {
 }
 
 /** For a rival in another process: whether it used the data of the race, or something that the fix gave both, such as a lock. */
-function hasRunBeside(race: Race): boolean {
-  const { old, now, messages, isOfRole } = race;
-  const [keys, earlier] = [keysOfRace(race), new Set(old.messages.map(kindOf))];
+function hasRunBeside({ now, messages, keys, earlier, isOfRole }: Race): boolean {
   const isDelayed = ({ from }: MessageRecord): boolean => nameOf(from) === nameOf(delayedBy(now));
   const added = messages.filter((message) => !earlier.has(kindOf(message)));
   const ofDelayed = added.filter(isDelayed);
@@ -156,15 +158,13 @@ function hasRunBeside(race: Race): boolean {
  * For a rival in the delayed process, whose messages have the same sender: whether its operation came as often as before.
  * Otherwise an operation must have come for each of the two sides, or a new one in the place of the rival's.
  */
-function hasRunInside(race: Race): boolean {
-  const { old, now, rivals, messages, isOfRole } = race;
+function hasRunInside({ old, now, rivals, messages, keys, earlier, isOfRole }: Race): boolean {
   const countIn = (some: readonly MessageRecord[], kind: string): number =>
     sumBy(some, (message) => (isOfRole(message) && kindOf(message) === kind ? (message.count ?? 1) : 0));
   const kinds = distinct(rivals.map(kindOf));
   const needed = (kind: string): number =>
     Math.max(1, Math.min(MAX_COUNT, ...old.runs.map((run) => countIn(run.messages?.listed ?? [], kind))));
   if (kinds.some((kind) => countIn(messages, kind) >= needed(kind))) return true;
-  const [keys, earlier] = [keysOfRace(race), new Set(old.messages.map(kindOf))];
   const delayed = now.message && kindOf(now.message);
   const isReplaced = kinds.every((kind) => countIn(messages, kind) === 0);
   return messages.some((message) => {
@@ -172,12 +172,6 @@ function hasRunInside(race: Race): boolean {
     if (!isOfRole(message) || (earlier.has(kind) && kind !== delayed)) return false;
     return countIn(messages, kind) > 1 || (isReplaced && kind !== delayed && hasKey(message, keys));
   });
-}
-
-/** Without their ids, which differ from run to run. */
-function keysOfRace({ old, now, rivals }: Race): string[] {
-  const delayed = [...old.firings, now].flatMap(({ message }) => message ?? []);
-  return distinct([...rivals, ...delayed].flatMap(keysOf));
 }
 
 function keysOf({ keys }: MessageRecord): string[] {

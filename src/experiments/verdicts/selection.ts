@@ -1,6 +1,5 @@
 /** Whether the runs that were given are all that were recorded. */
 
-import { sumBy } from '#common/counting';
 import type { Failures } from '#common/statistics/fisher';
 import { hasFailed, type Trial } from './trial.ts';
 
@@ -17,19 +16,13 @@ export function selectionOf(earlier: readonly Trial[], later: readonly Trial[]):
 
 /** The runs of the same recordings that were not passed to the analysis. Those that only a gap in the numbers shows count as passed. */
 export function leftOutOf(trials: readonly Trial[]): Failures {
-  const recordings = Map.groupBy(
-    trials.filter(({ series }) => series),
-    ({ series }) => series?.id,
-  );
-  const lack = (total: (series: NonNullable<Trial['series']>) => number, isIn: (trial: Trial) => boolean) =>
-    sumBy(recordings.values(), (given) => {
-      const most = given.reduce((max, { series }) => Math.max(max, series ? total(series) : 0), 0);
-      return Math.max(0, most - given.filter(isIn).length);
-    });
-  const runs = lack(
-    ({ number, saved }) => Math.max(number, saved.runs),
-    () => true,
-  );
-  const failed = lack(({ saved }) => saved.failed, hasFailed);
+  let [runs, failed] = [0, 0];
+  for (const given of Map.groupBy(trials, ({ series }) => series?.id).values()) {
+    const all = given.flatMap(({ series }) => series ?? []);
+    const total = all.reduce((most, { number, saved }) => Math.max(most, number, saved.runs), 0);
+    const totalFailed = all.reduce((most, { saved }) => Math.max(most, saved.failed), 0);
+    runs += Math.max(0, total - given.length);
+    failed += Math.max(0, totalFailed - given.filter(hasFailed).length);
+  }
   return { failed: Math.min(failed, runs), runs };
 }

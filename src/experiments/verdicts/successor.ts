@@ -23,7 +23,11 @@ export function successorOf(
   messages: readonly MessageRecord[],
   earlier: readonly MessageRecord[] = [],
 ): MessageRecord | undefined {
-  return nearestBy(ranking(old, earlier), old, messages);
+  const [rankOf, likenessTo] = [ranking(old, earlier), likeness(old.text)];
+  return maxBy(
+    messages.filter((now) => rankOf(now) > 0),
+    (now) => rankOf(now) + likenessTo(now.text),
+  );
 }
 
 /** Returns a test for the successor, and for the messages that differ from it only in their ids and values. */
@@ -33,26 +37,12 @@ export function successorTest(
   earlier: readonly MessageRecord[],
 ): (message: MessageRecord) => boolean {
   const rankOf = ranking(old, earlier);
-  const best = nearestBy(rankOf, old, messages);
+  const best = successorOf(old, messages, earlier);
   return (now) => best !== undefined && kindOf(now) === kindOf(best) && rankOf(now) === rankOf(best);
 }
 
 /** 0 for a message that cannot be the successor. */
-type Ranking = (message: MessageRecord) => number;
-
-function nearestBy(
-  rankOf: Ranking,
-  old: Predecessor,
-  messages: readonly MessageRecord[],
-): MessageRecord | undefined {
-  const likenessTo = likeness(old.text);
-  return maxBy(
-    messages.filter((now) => rankOf(now) > 0),
-    (now) => rankOf(now) + likenessTo(now.text),
-  );
-}
-
-function ranking(old: Predecessor, earlier: readonly MessageRecord[]): Ranking {
+function ranking(old: Predecessor, earlier: readonly MessageRecord[]): (message: MessageRecord) => number {
   const { text, head = text, access = 'write', keys = [], site } = old;
   const isKey = (key: string): boolean => (keys.length > 0 ? shareKey(keys, [key]) : hasWhole(text, key));
   const isResource = (name: string): boolean =>

@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto';
 import fs, { type Stats } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { sumBy } from '#common/counting';
 import { MIB } from '#common/quantity';
 import { orUndefined } from '../../machine/or-undefined.ts';
 
@@ -32,8 +33,7 @@ export class Copies implements Disposable {
 
   /** Whether there is room for all of them. */
   fits(all: readonly Stats[]): boolean {
-    const bytes = all.reduce((sum, stats) => sum + bytesOf(stats), 0);
-    return all.length <= this.#room.entries && bytes <= this.#room.bytes;
+    return all.length <= this.#room.entries && sumBy(all, bytesOf) <= this.#room.bytes;
   }
 
   /** Undefined if it cannot be read, or the disk is full. */

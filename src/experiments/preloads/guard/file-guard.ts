@@ -6,6 +6,7 @@
 import { readdirSync, type Stats } from 'node:fs';
 import { join } from 'node:path';
 import { errorReason } from '#common/errors';
+import { listAndCount } from '#common/shorten';
 import { nowMs } from '../../clock.ts';
 import { orUndefined } from '../../machine/or-undefined.ts';
 import { filesWrittenBy, hasEnded } from '../../machine/process-state.ts';
@@ -49,6 +50,7 @@ export class FileGuard implements Disposable {
     this.#copies = new Copies(host.newFolder);
   }
 
+  /** When a process last changed a file. It is now while such a call is under way. */
   get lastWriteMs(): number {
     const isBusy = this.#writers.values().some(({ isGone, calls }) => !isGone && calls.size > 0);
     return isBusy ? nowMs() : this.#lastWriteMs;
@@ -107,6 +109,7 @@ export class FileGuard implements Disposable {
     return writer;
   }
 
+  /** Notes that signals follow a delay, so that a process which ends from now on may have been cut short. */
   noteSignal(): void {
     this.#cutMs = Math.min(this.#cutMs, nowMs());
   }
@@ -284,8 +287,7 @@ export class FileGuard implements Disposable {
       this.#forget(guarded);
     }
     if (names.length === 0) return;
-    const more = names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '';
-    const listed = names.toSorted().slice(0, MAX_NAMED).join(', ') + more;
+    const listed = listAndCount(names.toSorted(), MAX_NAMED);
     report(`${DAMAGE} ${listed} ${STATES}, so ${names.length > 1 ? 'they were' : 'it was'} put back.`);
   }
 }
