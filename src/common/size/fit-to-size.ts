@@ -59,7 +59,7 @@ export function fitToSize<Caps extends object, Answer extends { omissions?: Omis
   return fitting ?? resorts.at(-1) ?? best.answer;
 }
 
-interface Attempt<Answer> {
+interface Sized<Answer> {
   answer: Answer;
   fits: boolean;
 }
@@ -69,15 +69,15 @@ function search<Caps extends object, Answer extends { omissions?: Omission[] | u
   policy: SizePolicy<Caps, Answer>,
   maxBytes: number,
   isDeliverable: (answer: Answer) => boolean,
-): Attempt<Answer> {
-  const attempt = (caps: Caps): Attempt<Answer> => {
+): Sized<Answer> {
+  const sized = (caps: Caps): Sized<Answer> => {
     const answer = buildAnswer(policy, caps);
     if ((policy.measure?.(answer, caps) ?? 0) > maxBytes) return { answer, fits: false };
     return { answer, fits: isDeliverable(answer) };
   };
 
   let { caps } = policy;
-  let best = attempt(caps);
+  let best = sized(caps);
   for (const reduction of policy.reductions) {
     if (best.fits) break;
     if (isSearch(reduction)) {
@@ -85,14 +85,14 @@ function search<Caps extends object, Answer extends { omissions?: Omission[] | u
       const from = Number(caps[shrink]);
       // The last value that fits is the largest. If none does, the last one tried is `to`.
       partitionPoint(from - to, (i) => {
-        const next = attempt({ ...caps, [shrink]: to + i });
+        const next = sized({ ...caps, [shrink]: to + i });
         if (next.fits || !best.fits) best = next;
         return next.fits;
       });
       caps = { ...caps, [shrink]: Math.min(from, to) };
     } else {
       const lowered = applyLevel(caps, reduction);
-      if (lowered !== caps) best = attempt(lowered);
+      if (lowered !== caps) best = sized(lowered);
       caps = lowered;
     }
   }

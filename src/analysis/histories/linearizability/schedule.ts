@@ -74,13 +74,13 @@ export interface ScheduledOperation {
 /**
  * Steps in completion order. At position k, all steps that completed earlier are linearized. `pending` from
  * `from[k]` to `from[k + 1]` lists the steps in flight when step k completed, in completion order, with the
- * read-only ones from `readsFrom[k]` on. Concurrent steps have distinct lanes, so a set of pending steps is a
+ * read-only ones from `readsFrom[k]` on. Concurrent steps have distinct bits, so a set of pending steps is a
  * small bit set.
  */
 export interface Schedule {
   steps: readonly ScheduledOperation[];
-  lanes: Int32Array;
-  laneCount: number;
+  bits: Int32Array;
+  bitCount: number;
   from: Int32Array;
   readsFrom: Int32Array;
   pending: Int32Array;
@@ -95,19 +95,19 @@ export function buildSchedule(all: readonly ScheduledOperation[]): Schedule | un
   );
   const steps = needed.filter(({ endedAt }) => endedAt !== Infinity).sort((a, b) => a.endedAt - b.endedAt);
   const byCall = steps.map((_step, i) => i).sort((a, b) => calledAt(steps, a) - calledAt(steps, b));
-  const lanes = new Int32Array(steps.length);
+  const bits = new Int32Array(steps.length);
   const from = new Int32Array(steps.length + 1);
   const readsFrom = new Int32Array(steps.length);
   const pending: number[] = [];
   const active: number[] = [];
   const free: number[] = [];
-  let laneCount = 0;
+  let bitCount = 0;
   let called = 0;
   for (const [position, step] of steps.entries()) {
     for (; called < byCall.length; called++) {
       const index = byCall[called] ?? 0;
       if (calledAt(steps, index) > step.endedAt) break;
-      lanes[index] = free.pop() ?? laneCount++;
+      bits[index] = free.pop() ?? bitCount++;
       let at = active.length;
       while (at > 0 && (active[at - 1] ?? 0) > index) at -= 1;
       active.splice(at, 0, index);
@@ -118,13 +118,13 @@ export function buildSchedule(all: readonly ScheduledOperation[]): Schedule | un
     readsFrom[position] = pending.length;
     for (const index of active) if (steps[index]?.isReadOnly === true) pending.push(index);
     active.shift();
-    free.push(lanes[position] ?? 0);
+    free.push(bits[position] ?? 0);
   }
   from[steps.length] = pending.length;
   return {
     steps,
-    lanes,
-    laneCount,
+    bits,
+    bitCount,
     from,
     readsFrom,
     pending: Int32Array.from(pending),

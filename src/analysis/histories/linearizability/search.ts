@@ -2,10 +2,10 @@ import { IndeterminateCounts, type Schedule, type Transitions } from './schedule
 
 export type SearchOutcome = 'found' | 'impossible' | 'timeout' | 'out-of-memory';
 
-/** Offsets in a stack frame. The frame's last two slots follow the lanes. */
+/** Offsets in a stack frame. The frame's last two slots follow the bits of the steps. */
 const POSITION = 0;
 const STATE = 1;
-const LANES = 2;
+const BITS = 2;
 const POINTS_PER_LIMIT_CHECK = 2048;
 const MAX_STATES = 6;
 
@@ -43,9 +43,9 @@ export class LinearizationSearch {
     this.isRelaxed = isRelaxed;
     this.#transitions = transitions;
     this.#counts = new IndeterminateCounts(schedule.indeterminate);
-    const words = Math.max(1, Math.ceil(schedule.laneCount / 32));
-    this.#width = LANES + words + 2;
-    this.#visited = new TupleSet(LANES + words);
+    const words = Math.max(1, Math.ceil(schedule.bitCount / 32));
+    this.#width = BITS + words + 2;
+    this.#visited = new TupleSet(BITS + words);
     this.#stack = new Int32Array(this.#width * 256);
     this.#stack[STATE] = initial;
     this.#linearizeReads(0);
@@ -76,7 +76,7 @@ export class LinearizationSearch {
 
   /** Tries the remaining choices of the top frame, and backtracks if there are none. */
   #advance(): void {
-    const { from, readsFrom, pending, steps, lanes, indeterminate } = this.schedule;
+    const { from, readsFrom, pending, steps, bits, indeterminate } = this.schedule;
     const top = this.#depth - 1;
     const base = top * this.#width;
     const position = this.#at(top, POSITION);
@@ -90,12 +90,12 @@ export class LinearizationSearch {
     for (let choice = this.#stack[choiceAt] ?? 0; choice < choices; choice++) {
       let next = state;
       let used = this.#at(top, this.#width - 2);
-      let lane = -1;
+      let bit = -1;
       let actionId = -1;
       if (choice < inFlight) {
         const index = pending[first + choice] ?? 0;
-        lane = lanes[index] ?? 0;
-        if (this.#isDone(base, lane)) continue;
+        bit = bits[index] ?? 0;
+        if (this.#isDone(base, bit)) continue;
         actionId = steps[index]?.actionId ?? 0;
         next = this.#transitions.next(state, actionId);
       } else if (choice < choices - 1) {
@@ -105,15 +105,15 @@ export class LinearizationSearch {
         next = this.#transitions.next(state, actionId);
         // An indeterminate step that changes nothing can be treated as never having happened.
         if (next === state) continue;
-      } else if (step?.optional === true) lane = lanes[position] ?? 0;
+      } else if (step?.optional === true) bit = bits[position] ?? 0;
       else continue;
       if (next < 0) continue;
       // So can those that are overwritten before anything has seen them.
       if (seen < top && actionId >= 0 && this.#transitions.next(this.#at(seen, STATE), actionId) === next)
         used = this.#at(seen, this.#width - 2);
-      if (lane < 0 && !this.isRelaxed) used = this.#counts.use(used, choice - inFlight);
+      if (bit < 0 && !this.isRelaxed) used = this.#counts.use(used, choice - inFlight);
       this.#stack[choiceAt] = choice + 1;
-      if (this.#push(next, used, lane)) return;
+      if (this.#push(next, used, bit)) return;
     }
     this.#depth -= 1;
   }
@@ -128,7 +128,7 @@ export class LinearizationSearch {
   }
 
   /** Pushes the point that a choice leads to, unless it was already visited. */
-  #push(state: number, used: number, lane: number): boolean {
+  #push(state: number, used: number, bit: number): boolean {
     const width = this.#width;
     const base = this.#depth * width;
     if (base + width > this.#stack.length) this.#stack = doubleCapacity(this.#stack);
@@ -136,7 +136,7 @@ export class LinearizationSearch {
     this.#stack[base + STATE] = state;
     this.#stack[base + width - 2] = used;
     this.#stack[base + width - 1] = 0;
-    if (lane >= 0) this.#flip(base, lane);
+    if (bit >= 0) this.#flip(base, bit);
     this.#linearizeReads(base);
     if (!this.#isNew(base, used)) return false;
     this.#depth += 1;
@@ -158,20 +158,20 @@ export class LinearizationSearch {
 
   /** Linearizes the reads that match the state, and advances past linearized steps. */
   #linearizeReads(base: number): void {
-    const { from, readsFrom, pending, steps, lanes } = this.schedule;
+    const { from, readsFrom, pending, steps, bits } = this.schedule;
     const state = this.#stack[base + STATE] ?? 0;
     let position = this.#stack[base + POSITION] ?? 0;
     for (; position < steps.length; position++) {
       for (let i = readsFrom[position] ?? 0; i < (from[position + 1] ?? 0); i++) {
         const index = pending[i] ?? 0;
         const step = steps[index];
-        const lane = lanes[index] ?? 0;
-        if (step === undefined || this.#isDone(base, lane)) continue;
-        if (this.#transitions.next(state, step.actionId) >= 0) this.#flip(base, lane);
+        const bit = bits[index] ?? 0;
+        if (step === undefined || this.#isDone(base, bit)) continue;
+        if (this.#transitions.next(state, step.actionId) >= 0) this.#flip(base, bit);
       }
-      const lane = lanes[position] ?? 0;
-      if (!this.#isDone(base, lane)) break;
-      this.#flip(base, lane);
+      const bit = bits[position] ?? 0;
+      if (!this.#isDone(base, bit)) break;
+      this.#flip(base, bit);
     }
     this.#stack[base + POSITION] = position;
     if (position > this.reached) {
@@ -182,13 +182,13 @@ export class LinearizationSearch {
       this.states.push(state);
   }
 
-  #isDone(base: number, lane: number): boolean {
-    return ((this.#stack[base + LANES + (lane >>> 5)] ?? 0) & (1 << (lane & 31))) !== 0;
+  #isDone(base: number, bit: number): boolean {
+    return ((this.#stack[base + BITS + (bit >>> 5)] ?? 0) & (1 << (bit & 31))) !== 0;
   }
 
-  #flip(base: number, lane: number): void {
-    const at = base + LANES + (lane >>> 5);
-    this.#stack[at] = (this.#stack[at] ?? 0) ^ (1 << (lane & 31));
+  #flip(base: number, bit: number): void {
+    const at = base + BITS + (bit >>> 5);
+    this.#stack[at] = (this.#stack[at] ?? 0) ^ (1 << (bit & 31));
   }
 }
 

@@ -20,8 +20,8 @@ const SPACE = 32;
 /**
  * Hashes a line to its shape, an integer below 2^53. Every token with a digit counts as a wildcard.
  * Wildcards separated by `:`, `,`, `/` or `, ` count as one, so a list of numbers has one shape for any
- * length. One pass without allocation: tokens are hashed by cyclic polynomials (Cohen 1997) and mixed in two
- * lanes.
+ * length. One pass without allocation: tokens are hashed by cyclic polynomials (Cohen 1997) and mixed into two
+ * halves.
  */
 export function shapeOf(text: string): number {
   const length = scratch.write(text, 0, MAX_LENGTH, 'utf8');
@@ -29,8 +29,8 @@ export function shapeOf(text: string): number {
   // A module constant would be looked up again for each byte.
   const bytes = scratch;
   const table = TABLE;
-  let laneA = EMPTY_HASH;
-  let laneB = 0x2f0b4a87;
+  let low = EMPTY_HASH;
+  let high = 0x2f0b4a87;
   let afterWildcard = false;
   let at = 0;
   while (at < length) {
@@ -58,11 +58,11 @@ export function shapeOf(text: string): number {
       afterWildcard = true;
     } else afterWildcard = false;
     const mixed = word ^ Math.imul(separators, 0x9e3779b1);
-    laneA = (extendHash(laneA, mixed) + 1) | 0;
-    laneB = Math.imul(((laneB << 13) | (laneB >>> 19)) ^ mixed, 0x5bd1e995);
+    low = (extendHash(low, mixed) + 1) | 0;
+    high = Math.imul(((high << 13) | (high >>> 19)) ^ mixed, 0x5bd1e995);
   }
-  laneB = Math.imul(laneB ^ (laneB >>> 15), 0x2c1b3c6d);
-  return (laneB >>> 11) * 0x1_0000_0000 + ((laneA ^ (laneA >>> 16)) >>> 0);
+  high = Math.imul(high ^ (high >>> 15), 0x2c1b3c6d);
+  return (high >>> 11) * 0x1_0000_0000 + ((low ^ (low >>> 16)) >>> 0);
 }
 
 function makeTable(): Int32Array {
