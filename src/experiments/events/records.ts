@@ -31,6 +31,11 @@ export function messageRecordOf({ from, to, text, meaning, site }: Event): Messa
   };
 }
 
+/** A manifest does not store the kind. Only a line of output has no receiver and touches no data. */
+export function isLineRecord({ to, access }: MessageRecord): boolean {
+  return to === undefined && access === 'none';
+}
+
 /** Each different message that is no reply, as far as there is room. Those between replicas come last. */
 export function listMessages(list: EventList): Pick<RecordingManifest, 'messages' | 'more_messages'> {
   const different = Map.groupBy(

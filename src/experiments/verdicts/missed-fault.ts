@@ -6,6 +6,7 @@ import { shellQuote } from '#common/safety/command-line';
 import { quoteLine } from '#common/safety/quote-line';
 import { describeLeaders } from '#formats/files/injected-partitions';
 import { type FaultRecord, settingsOf } from '#formats/files/recording-manifest';
+import { isLineRecord } from '../events/records.ts';
 import { durationOf, type Fault, hitsProcess } from '../faults/actions.ts';
 import { narrowed, redirected } from './better-aim.ts';
 import {
@@ -109,7 +110,7 @@ function adviceOf(fault: Fault | undefined): string | undefined {
 /** `worker -> db`, or `db (at worker -> db)` for a fault that acts on a process. */
 function describeHit({ action, message, hit = [] }: FaultRecord): string {
   const route = [message?.from, message?.to].flatMap((end) => nameOf(end) ?? []).join(' -> ');
-  const place = message?.to === undefined ? `a line of ${route}` : route;
+  const place = message && isLineRecord(message) ? `a line of ${route}` : route;
   return quoteLine(hitsProcess(action) ? `${hit.join(', ')} (at ${place})` : route);
 }
 

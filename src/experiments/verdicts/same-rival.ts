@@ -8,6 +8,7 @@ import { sumBy } from '#common/counting';
 import { quoteLine } from '#common/safety/quote-line';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
 import { shareKey } from '../events/keys.ts';
+import { isLineRecord } from '../events/records.ts';
 import { hitsProcess } from '../faults/actions.ts';
 import { kindOf } from './heads.ts';
 import { type EarlierFault, nameOf, roleOf } from './same-fault.ts';
@@ -93,7 +94,7 @@ export function lackOfRival(old: EarlierFault, now: FaultRecord, run: FaultedRun
 
 /** The message that a hold waited for is the rival. Without one, any that conflicted may be. */
 function rivalsOf({ until_message: awaited, rivals = [] }: FaultRecord): MessageRecord[] {
-  return (awaited ? [awaited] : rivals).filter(({ to, keys }) => to !== undefined && keys.length > 0);
+  return (awaited ? [awaited] : rivals).filter((rival) => !isLineRecord(rival) && rival.keys.length > 0);
 }
 
 function delayedBy({ action, hit, message }: FaultRecord): string {

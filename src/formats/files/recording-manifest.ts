@@ -45,7 +45,7 @@ export interface ServiceRecord extends Ending {
 /** A message, or a line of output, as its decoder understood it. Its texts are masked. */
 const messageRecord = z.object({
   from: z.string(),
-  /** Absent for a line of output. */
+  /** Absent for a line of output, and for any other event without a receiver. */
   to: z.string().optional(),
   /** Its first 1,000 characters. */
   text: z.string(),
@@ -387,7 +387,7 @@ function describe(file: Located, savedIn: (root: string) => Failures): Recording
 }
 
 /**
- * Gives a fault of an earlier build the `message` that its `at` tells. Its keys are unknown, and it is taken for a write,
+ * Gives a fault of an earlier build the `message` that its `at` tells. Its keys are unknown, and a message is taken for a write,
  * which is what a race usually holds. With `reply`, `at` is the answer, and only `on` is known of the request.
  */
 function withMessage(fault: FaultRecord): FaultRecord {
@@ -397,7 +397,10 @@ function withMessage(fault: FaultRecord): FaultRecord {
   const ends = route.replace(/ #\d{1,15}$/, '').split(' -> ');
   const [from = '', to] = reply ? ends.toReversed() : ends;
   const text = reply ? on : words.join(': ');
-  return { ...fault, message: { from, ...(to && { to }), text, head: on, keys: [], access: 'write' } };
+  return {
+    ...fault,
+    message: { from, ...(to && { to }), text, head: on, keys: [], access: to ? 'write' : 'none' },
+  };
 }
 
 function processOf(folder: string, name: string, record: JsonObject): ProcessState {
