@@ -6,7 +6,7 @@ import type { Event } from './event.ts';
 
 const MAX_NAME_CHARS = 100;
 /** A hash, a time or a masked value names nothing for a reader, even if it is the same in each run. */
-const OPAQUE = /[\da-f]{20}|\d{10}|\[REDACTED\]/;
+export const OPAQUE = /[\da-f]{20}|\d{10}|\[REDACTED\]/;
 const TWO_WORDS = /\w\W{1,9}\w/;
 
 /** In `COMMIT ... stock`, what stands between a message's first word and one of its keys. */
@@ -24,7 +24,9 @@ export function isKeyNamed(key: string, name: string): boolean {
 /** @param others the events of another run */
 export function namerFrom(others: readonly Event[]): Namer {
   const uses = tally(
-    others.flatMap((event) => (event.request ? [] : distinct(startsOf(event), keyedNamesOf(event)))),
+    others.flatMap((event) =>
+      event.request ? [] : distinct(startsOf(event), keyedNamesOf(event), event.meaning.aliases ?? []),
+    ),
   );
   return (event) => {
     const known = startsOf(event).filter((start) => uses.has(start));

@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { type Meaning, SCRIPT } from '../events/meaning.ts';
+import { OPAQUE } from '../events/names.ts';
 import { runSecrets } from '../events/run-secrets.ts';
 
 /** The first line of a comment at its start, up to the end of its sentence. */
@@ -19,16 +20,18 @@ export function noteScript(source: Buffer): string {
 }
 
 /**
+ * Its name always has its hash, since scripts may begin with the same comment, such as a license.
  * @param isSent whether this connection has sent its source. Only then is its comment sure to be known in every run.
  * @param rest its masked keys and arguments
  */
 export function namesOfScript(sha: string, isSent: boolean, verb: string, rest: string): Partial<Meaning> {
   const [known, short] = [comments.get(sha), sha.slice(0, HASH_CHARS)];
   const comment = known && runSecrets().mask(known);
+  const name = SCRIPT + (comment && !OPAQUE.test(comment) ? `${comment} (${short})` : short);
   return {
-    head: SCRIPT + ((isSent && comment) || short),
+    head: isSent ? name : SCRIPT + short,
     form: SCRIPT + short,
-    aliases: [SCRIPT + short, SCRIPT + (comment ?? short)],
-    brief: () => `${verb} ${comment ? `"${comment}"` : `${short}…`}${rest}`,
+    aliases: [name, SCRIPT + short, SCRIPT + (comment ?? short)],
+    brief: () => `${verb} ${comment ? `"${comment}" ` : ''}${short}…${rest}`,
   };
 }
