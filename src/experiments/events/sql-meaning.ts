@@ -4,16 +4,17 @@ import { distinct } from '#common/collections';
 import { placeIn } from './keys.ts';
 import type { Decode, Meaning } from './meaning.ts';
 import { shortStatement } from './short-statement.ts';
+import { boundariesIn } from './sql-clauses.ts';
 
 const READ_CHARS = 4_000;
 const MAX_HEAD_CHARS = 100;
 const MAX_REMEMBERED = 50;
-/** The name of a table, with or without its schema and quotes. `FOR UPDATE` and `DO UPDATE` are followed by none. */
+/**
+ * The name of a table, with or without its schema and quotes. `FOR UPDATE` and `DO UPDATE` are followed by none, and a
+ * function in a list is none.
+ */
 const TABLE =
-  /\b(?:(?<!DISTINCT )FROM|INTO|JOIN|USING(?= \S{1,130} (?:\w{1,64} ){0,2}WHERE)|COPY|TRUNCATE(?: TABLE)?|TABLE(?: IF(?: NOT)? EXISTS)?|(?<!FOR |DO |KEY )UPDATE(?: OR \w{4,8}| LOW_PRIORITY| IGNORE){0,2}) (?:ONLY )?(?:["`]?([\w-]{1,64})["`]?\.)?["`]?([a-z_]\w{0,63})["`]?/gi;
-/** After a table and its alias, the next one of a list. A function and `LATERAL` are none. */
-const NEXT_TABLE =
-  /(?: (?:AS )?["`]?\w{1,64}["`]?)? ?, ?(?:["`]?([\w-]{1,64})["`]?\.)?["`]?(?!LATERAL\b)([a-z_]\w{0,63})(?![\w(.])["`]?/iy;
+  /(?:\b(?:FROM|INTO|JOIN|USING(?= \S{1,130} (?:\w{1,64} ){0,2}WHERE)|COPY|TRUNCATE(?: TABLE)?|TABLE(?: IF(?: NOT)? EXISTS)?|(?<!FOR |DO |KEY |ON )UPDATE(?: OR \w{4,8}| LOW_PRIORITY| IGNORE){0,2}) |, ?(?![\w.]{1,130}\())(?:ONLY )?(?:["`]?([\w-]{1,64})["`]?\.)?["`]?(?!LATERAL\b)([a-z_]\w{0,63})["`]?/gi;
 const CHANNEL = /^(?:LISTEN|NOTIFY) "?(\w{1,64})/i;
 const WRITING = /\b(?:INSERT INTO|DELETE FROM|MERGE INTO)\b|(?<!FOR |KEY )\bUPDATE /i;
 const READS = new Set(['SELECT', 'WITH', 'VALUES', 'TABLE', 'FETCH', 'EXPLAIN', 'LISTEN']);
@@ -64,7 +65,7 @@ function placesOf(statements: readonly Executed[]): string[] | undefined {
 
 function meaningOf(operation: string, code: string, text: string): Meaning {
   const keys = distinct(tablesIn(code), CHANNEL.exec(code)?.slice(1) ?? []);
-  const [table] = code.matchAll(TABLE);
+  const [table] = matchTables(code);
   const [verb = '', object] = code.split(' ', 2);
   const heads = table
     ? [code.slice(0, table.index + table[0].length), table[0]]
@@ -81,10 +82,15 @@ export function tablesIn(text: string): string[] {
   return Array.from(matchTables(text), ([, , name = '']) => name.toLowerCase());
 }
 
+/** `FROM` and a comma also stand before what is no table, which may be the keyword before the next. */
 function* matchTables(code: string): Generator<RegExpExecArray> {
-  for (const first of code.matchAll(TABLE))
-    for (let match: RegExpExecArray | null = first; match; match = NEXT_TABLE.exec(code)) {
-      yield match;
-      NEXT_TABLE.lastIndex = match.index + match[0].length;
-    }
+  const boundaries = new Set(boundariesIn(code).map(({ index }) => index));
+  for (let at = 0; ;) {
+    TABLE.lastIndex = at;
+    const match = TABLE.exec(code);
+    if (match === null) return;
+    const isTable = boundaries.has(match.index) || !/^(?:FROM|,)/i.test(match[0]);
+    at = match.index + (isTable ? match[0].length : 1);
+    if (isTable) yield match;
+  }
 }

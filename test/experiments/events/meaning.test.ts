@@ -5,7 +5,7 @@ import type { Event } from '#experiments/events/event';
 import { shareKey } from '#experiments/events/keys';
 import { BRIEF_CHARS } from '#experiments/events/meaning';
 import { namerFrom } from '#experiments/events/names';
-import { sqlDecoder } from '#experiments/events/sql-meaning';
+import { sqlDecoder, tablesIn } from '#experiments/events/sql-meaning';
 import { testOf } from '#experiments/faults/matcher';
 import { dissect } from '#experiments/protocols/dissect';
 import { sampleEvent } from './sample-event.ts';
@@ -108,7 +108,7 @@ describe('a script', () => {
   const [take, plain] = [TAKE, PLAIN].map((source) => hash('sha1', source));
   const call = (verb: string, script: string) => [verb, script, '2', 'wait', 'active', 'ann'];
 
-  it('is named by its comment, or else by its hash, however it is sent', () => {
+  it('is named by its comment, if any, and by its hash, however it is sent', () => {
     const events = [
       resp(call('EVAL', TAKE)),
       resp(call('EVAL', TAKE), call('evalsha', take)),
@@ -119,11 +119,31 @@ describe('a script', () => {
     const [comment, short] = ['Take the next job', plain.slice(0, 8)];
     expect(events.map((event) => [namerFrom([event])(event), event.meaning.brief()])).toEqual([
       ...['EVAL', 'evalsha', 'EVALSHA'].map((verb) => [
-        `script: ${comment}`,
-        `${verb} "${comment}" 2 wait active ann`,
+        `script: ${comment} (${take.slice(0, 8)})`,
+        `${verb} "${comment}" ${take.slice(0, 8)}… 2 wait active ann`,
       ]),
       ...['EVAL', 'EVALSHA'].map((verb) => [`script: ${short}`, `${verb} ${short}… 2 wait active ann`]),
     ]);
+  });
+
+  it.each(['-- Copyright 2024 Acme Inc. MIT', '--[[ Part of Acme ]]', '-- Built at 1700000000 by Acme'])(
+    'shares no name with another that begins with %s',
+    (comment) => {
+      const events = [1, 2].map((n) => resp(call('EVAL', `${comment}\nreturn ${n}`)));
+      const found = events.map(namerFrom(events)).map((on) => events.map(testOf({ on })));
+      expect(found).toEqual([
+        [true, false],
+        [false, true],
+      ]);
+    },
+  );
+
+  it('keeps its hash in its name if another run sends its source on another connection', () => {
+    const [sent, called] = [resp(call('EVAL', TAKE)), resp(call('EVALSHA', take))];
+    for (const on of [namerFrom([sent])(called), namerFrom([called])(sent)]) {
+      expect(on).toContain(take.slice(0, 8));
+      expect([sent, called].map(testOf({ on }))).toEqual([true, true]);
+    }
   });
 
   it('is found by either name, and no other with the same keys is', () => {
@@ -138,7 +158,29 @@ describe('a script', () => {
   });
 });
 
+it.each([
+  ['SELECT * FROM orders o JOIN a ON a.id = o.id, stock s', 'orders a stock'],
+  ['SELECT * FROM orders JOIN a USING (b, c), stock ORDER BY d, e', 'orders a stock'],
+  ['SELECT * FROM (SELECT b, c FROM a) x, stock s', 'a stock'],
+  ['SELECT * FROM unnest(x, y) u, stock s, LATERAL (SELECT 1) z', 'unnest stock'],
+  ['SELECT extract(epoch from updated_at), b FROM stock', 'stock'],
+  ['SELECT substring(a FROM b), trim(BOTH f(c) FROM d) FROM stock', 'stock'],
+  ['SELECT extract(day FROM (SELECT b FROM a)), "c(" FROM stock', 'a stock'],
+  // What is left of `SELECT a, 'b' FROM stock`.
+  ['SELECT a, FROM stock', 'stock'],
+  ['SELECT DISTINCT ON (a) a, b FROM stock WINDOW v AS (), w AS ()', 'stock'],
+  ['INSERT INTO a SELECT b FROM stock ON DUPLICATE KEY UPDATE c = 1, d = 2', 'a stock'],
+  ['CREATE TABLE stock (a int REFERENCES b ON UPDATE CASCADE, c int)', 'stock'],
+  ['DROP TABLE IF EXISTS a, stock; ALTER TABLE b ADD c int, ADD d int', 'a stock b'],
+])('the tables of %s are %s', (code, tables) => {
+  expect(tablesIn(code).join(' ')).toBe(tables);
+});
+
 describe('a long statement', () => {
+  const joins = (count: number) =>
+    Array.from({ length: count }, (_, i) => `LEFT JOIN shipping_address_${i} ON a${i}.id = jobs.id`).join(
+      ' ',
+    );
   const list = (word: string) => Array.from({ length: 9 }, (_, i) => `"jobs"."${word}_${i}"`).join(', ');
 
   it.each([
@@ -157,6 +199,26 @@ describe('a long statement', () => {
     [
       `DELETE FROM jobs WHERE id IN (SELECT ${list('a')} FROM done WHERE n > 1)`,
       /^DELETE FROM jobs WHERE id IN \(SELECT .*FROM done WHERE n > 1\)$/,
+    ],
+    [
+      `SELECT jobs.n FROM jobs ${joins(3)} WHERE jobs.id = 7`,
+      /^SELECT … FROM jobs .*_0 .*_1 .*_2 .*… WHERE jobs.id = 7$/,
+    ],
+    [
+      `SELECT ${list('a')} FROM jobs ${joins(9)} WHERE jobs.id = 7`,
+      /^SELECT … FROM jobs … WHERE jobs.id = 7$/,
+    ],
+    [
+      `WITH x AS (SELECT 1 FROM a ${joins(9)} WHERE b) UPDATE jobs SET n = 1 WHERE id IN (${list('a')}, ${list('b')})`,
+      /^WITH … UPDATE jobs … WHERE id IN \(jobs.a_0, .*…$/,
+    ],
+    [
+      `SELECT ${list('a')}, extract(epoch from at), count(*) FILTER (WHERE b) FROM jobs WHERE id = 7`,
+      /^SELECT [^(]*… FROM jobs WHERE id = 7$/,
+    ],
+    [
+      `UPDATE jobs SET ${list('a')}, b = 'left where it\\'s from, for now', c = $$ from d $$ WHERE id = 7`,
+      /^UPDATE jobs SET [^']*… WHERE id = 7$/,
     ],
   ])('keeps its verb, its table and its condition: %#', (statement, short) => {
     const brief = sqlDecoder()('SELECT', statement, () => 'db')(statement).brief();
