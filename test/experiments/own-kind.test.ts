@@ -102,6 +102,6 @@ it('has its race found, proved and explained', async () => {
   expect(failures[0].order).toMatch(
     /^hold bank\/a's store balance (?:until|for \d+ ms, in which) bank\/b's \w+ balance/,
   );
-  expect(failures[0].sequence).toContain('bank/a and bank/b are two threads of bank.');
+  expect(failures[0].sequence).toContain('bank/a and bank/b are threads of bank.');
   expect(() => readFileSync(join(failures[0].folder, 'failed/run-001/wire.log'))).toThrow('ENOENT');
 });

@@ -1,6 +1,7 @@
 /** Tells apart the threads or the connections of a process that races with itself: `app/a` and `app/b`. */
 
 import { distinct } from '#common/collections';
+import { plural } from '#common/plural';
 import type { Actor, Event } from '../events/event.ts';
 
 /** For each such process, what its actors differ in. */
@@ -39,11 +40,13 @@ export function actorNamesIn(shown: readonly Event[], splits: Splits): (actor: A
   };
 }
 
-/** `app/a and app/b are threads of app.` */
-export function describeSplits(splits: Splits): string[] {
-  return Array.from(
-    splits,
-    ([name, key]) =>
-      `${name}/a and ${name}/b are two ${key === 'thread' ? 'threads' : 'connections'} of ${name}.`,
-  );
+/** `app/a and app/b are threads of app.` It has each name that the events get. */
+export function describeSplits(shown: readonly Event[], splits: Splits): string[] {
+  const nameOf = actorNamesIn(shown, splits);
+  return Array.from(splits, ([process, key]) => {
+    const own = shown.filter(({ actor }) => actor.process === process).sort((a, b) => a.number - b.number);
+    const names = distinct(own.flatMap(({ actor }) => nameOf(actor) ?? []));
+    const noun = key === 'thread' ? 'thread' : 'connection';
+    return `${new Intl.ListFormat('en').format(names)} ${plural(names.length, `is a ${noun}`, `are ${noun}s`)} of ${process}.`;
+  });
 }

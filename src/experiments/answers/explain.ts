@@ -57,11 +57,15 @@ export function explain({ example: run, controls }: Pick<Found, 'example' | 'con
     overtaken: effects.some((effect) => causesOf(effect).length > 0),
     order: effects.map((effect) => orderOf(effect, scene)).join('; ') || undefined,
     steps: fromZero([
-      ...shown.map((event) => stepOf(event, scene, subjects[0])),
+      ...shown.map((event) => {
+        const step = stepOf(event, scene, subjects[0]);
+        const waits = effects.some((effect) => waitsBehind(effect, event));
+        return waits ? { ...step, text: `${step.text}  [waits behind the held one]` } : step;
+      }),
       ...parts.flatMap(([, gaps]) => gaps),
       ...effects.flatMap((effect) => marksOf(effect, scene, effects.length > 1)),
     ]),
-    notes: describeSplits(splits),
+    notes: describeSplits([...subjects, ...shown], splits),
   };
 }
 
@@ -147,14 +151,21 @@ function eventsAround(
   return [distinct(shown, awaited ? [awaited] : []), gaps];
 }
 
+/** Whether an event came during a hold, on the same connection and in the same direction, and so could not pass. */
+function waitsBehind({ firing: { fault }, event, during }: Effect, other: Event): boolean {
+  const isHold = isDelay(fault.action) && !hitsProcess(fault.action);
+  return isHold && isSameDirection(event, other) && during.includes(other);
+}
+
 /** `; 2 messages overtook it`. Those that wait behind a held one on its connection cannot. */
 function describeCauses(effect: Effect): string {
-  const causes = causesOf(effect);
-  const queued = causes.filter((cause) => isSameDirection(effect.event, cause)).length;
-  return [
-    causes.length > queued ? `; ${counted(causes.length - queued, 'message')} overtook it` : '',
-    queued > 0 ? `; ${counted(queued, 'message')} had been sent behind it` : '',
-  ].join('');
+  const groups = Map.groupBy(causesOf(effect), (cause) =>
+    isSameDirection(effect.event, cause) ? 'had been sent behind it' : 'overtook it',
+  );
+  return Array.from(groups, ([words, causes]) => {
+    const noun = causes.every(({ kind }) => kind === KINDS.message) ? 'message' : 'event';
+    return `; ${counted(causes.length, noun)} ${words}`;
+  }).join('');
 }
 
 /** The steps of the fault itself: where it began, and how it ended. */

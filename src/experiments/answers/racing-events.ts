@@ -10,7 +10,10 @@ import { abridge, type Scene, type Step } from './steps.ts';
 const SHOWN = { before: 12, during: 12, after: 20 };
 const MAX_WORDS = 200;
 
-/** The events that share a key with some topics, and what a stream tells of those keys. A poll is there once for each answer. */
+/**
+ * The events that share a key with some topics, and what a stream tells of those keys. Between two writes, a poll is
+ * there once for each answer.
+ */
 export function eventsAbout(
   topics: readonly Event[],
   events: readonly Event[],
@@ -31,6 +34,7 @@ export function eventsAbout(
       !keys.some((key) => meaning.keys.includes(key)) &&
       keys.some((key) => words.includes(key));
     const isAbout = isCheck || topics.some((topic) => sharesKey(topic, event));
+    if (isAbout && meaning.access === 'write') polls.clear();
     if (isFromServer) return isAbout || streams.has(actor.number) || words.some((word) => names.has(word));
     if (operation !== undefined) streams[isAbout ? 'add' : 'delete'](actor.number);
     if (!isAbout || meaning.access !== 'read') return isAbout;

@@ -2,6 +2,10 @@
 
 import { maxBy, tally } from '#common/collections';
 import type { Event } from './event.ts';
+import { type EventKind, KINDS } from './kinds.ts';
+
+/** The package that makes such an event is a driver. */
+const OF_DRIVERS: readonly EventKind[] = [KINDS.message, KINDS.statement];
 
 /** Without the innermost package and its relatives, such as `pg` and `pg-pool`. */
 export function aboveDriver(lines: readonly string[]): string[] {
@@ -12,7 +16,8 @@ export function aboveDriver(lines: readonly string[]): string[] {
 /**
  * Returns a function that gives the first line above the driver that the fewest forms of step share: that of
  * `knex/…/table-creator.js`, and neither that of `pg/lib/query.js` nor of the helper that runs every query. If the
- * project calls the innermost package itself, a line of that one counts unless other forms have it too.
+ * project calls a package that is no driver, such as one that locks files, a line of that one counts unless other forms
+ * have it too.
  */
 export function libraryLinesIn(events: readonly Event[]): (event: Event) => string | undefined {
   const byForm = Map.groupBy(
@@ -22,7 +27,7 @@ export function libraryLinesIn(events: readonly Event[]): (event: Event) => stri
   const uses = tally(
     [...byForm.values()].flatMap((same) => [...new Set(same.flatMap((one) => one.libraries ?? []))]),
   );
-  return ({ libraries = [] }) =>
+  return ({ kind, libraries = [] }) =>
     maxBy(aboveDriver(libraries), (line) => -(uses.get(line) ?? 0)) ??
-    libraries.find((line) => uses.get(line) === 1);
+    (OF_DRIVERS.includes(kind) ? undefined : libraries.find((line) => uses.get(line) === 1));
 }

@@ -1,6 +1,7 @@
 // What the answer shows of a race.
 import { describe, expect, it } from 'vitest';
 import { counterpart, explain as explainFound } from '#experiments/answers/explain';
+import { KINDS } from '#experiments/events/kinds';
 import { libraryLinesIn } from '#experiments/events/libraries';
 import { httpRequestMeaning, partMeaning } from '#experiments/protocols/http-meaning';
 import { formatStep } from '#reports/sequence-chart';
@@ -41,8 +42,8 @@ describe('two actors of one process', () => {
     const failing = runOf(LOST_UPDATE);
     const { order, steps, notes } = explain(failing);
     expect(order).toBe("hold app/a's PUT /n 1 for 250 ms, in which app/b's GET /n passes it");
-    expect(steps.map(({ from }) => from).join(' ')).toBe('app/a app/a app/b app/b api');
-    expect(notes).toEqual(['app/a and app/b are two connections of app.']);
+    expect(steps.map(({ from }) => from).join(' ')).toBe('app/a app/a app/b app/b api app/a');
+    expect(notes).toEqual(['app/a and app/b are connections of app.']);
     const passing = runOf(['app#1 GET /n', 'app#1 PUT /n 1', 'app#2 GET /n', 'app#2 PUT /n 2']);
     expect(
       counterpart(failing, passing)
@@ -55,7 +56,13 @@ describe('two actors of one process', () => {
     const lines = ['app#1 GET /n', '!app#2 PUT /n 1', 'app#3 GET /n', 'app#4 PUT /n 1', '.'];
     const { steps, notes } = explain(runOf(lines, {}, (i) => ({ thread: i < 2 ? 9 : 5 })));
     expect(steps.map(({ from }) => from).join(' ')).toBe('app/a app/a app/b app/b api');
-    expect(notes).toEqual(['app/a and app/b are two threads of app.']);
+    expect(notes).toEqual(['app/a and app/b are threads of app.']);
+  });
+
+  it('are all in the note, also one that only prepares the race', () => {
+    const { order, notes } = explain(runOf(['app#1 PUT /n 0', ...LOST_UPDATE]));
+    expect(order).toMatch(/^hold app\/b's .* app\/c's/);
+    expect(notes).toEqual(['app/a, app/b, and app/c are connections of app.']);
   });
 
   it('have one name if the race is between two processes', () => {
@@ -100,6 +107,41 @@ describe('the sequence', () => {
     );
   });
 
+  it.each([
+    ['ben#2 PUT /n 0', 2],
+    ['ada#1 DELETE /n', 2],
+    ['ben#2 PUT /other 0', 1],
+    ['ben#2 GET /n', 1],
+  ])('has a read again only after a write on its keys: %s', (between, count) => {
+    const { steps } = explain(runOf(['ada#1 GET /n', between, 'ada#1 GET /n', '!ada#1 PUT /n 1', '.']));
+    expect(steps.filter(({ from, text }) => from === 'ada' && text === 'GET /n')).toHaveLength(count);
+  });
+
+  it.each([
+    [{}, ['PUT /n 2  [waits behind the held one]']],
+    [{ action: 'pause' }, []],
+  ])('marks what waits on the connection of a held message: %o', (fault, marked) => {
+    const lines = [
+      '!ada#1 PUT /n 1',
+      'ada#1 PUT /n 2',
+      '<ada#1 data: n',
+      'ben#2 PUT /n 3',
+      '.',
+      'ada#1 PUT /n 4',
+    ];
+    const texts = explain(runOf(lines, fault)).steps.map(({ text }) => text);
+    expect(texts.filter((text) => text.includes('waits'))).toEqual(marked);
+  });
+
+  it.each([
+    [KINDS.message, '1 message'],
+    [KINDS.file, '1 event'],
+    [{ ...KINDS.file, name: 'timers' }, '1 event'],
+  ])('calls only a message a message: %#', (kind, count) => {
+    const { steps } = explain(runOf(['!ada#1 PUT /n 1', 'ben#2 GET /n', '.'], {}, () => ({ kind })));
+    expect(steps.at(-1).text).toContain(`; ${count} overtook it`);
+  });
+
   it('counts what it leaves out of a long run', () => {
     const many = Array.from({ length: 50 }, (_, i) => `ben#2 PUT /n ${i}`);
     expect(textsOf(explain(runOf([...many, '!ada#1 PUT /n a', '.'])).steps)[0]).toBe(
@@ -130,11 +172,12 @@ describe("the library's line", () => {
     expect(linesOf(...lines.map(through))).toEqual(lines);
   });
 
-  it('is none if the project calls the driver itself, and the innermost if there is no driver', () => {
-    expect(linesOf(DRIVER, DRIVER, ['locks/index.js:4', 'locks/index.js:40'])).toEqual([
-      undefined,
-      undefined,
-      'locks/index.js:4',
-    ]);
+  it.each([
+    [KINDS.message, DRIVER, undefined],
+    [KINDS.statement, ['better-sqlite3/lib/methods/wrappers.js:9'], undefined],
+    [KINDS.file, ['locks/index.js:4', 'locks/index.js:40'], 'locks/index.js:4'],
+  ])('is never that of a driver, and the innermost if there is no driver: %#', (kind, libraries, line) => {
+    const event = sampleEvent(1, { kind, from: 'a', to: 'b', words: 'a', site: 'a.mjs:1', libraries });
+    expect(libraryLinesIn([event])(event)).toBe(line);
   });
 });
