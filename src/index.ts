@@ -16,5 +16,6 @@ export {
   runExperiment,
   startSystem,
 } from '#app/library/api';
+export { race } from '#app/library/race';
 export type * from '#app/library/types';
 export { UserError } from '#common/user-error';

@@ -48,7 +48,7 @@ const LAYERS = {
     ['engine', 'arguments.ts', 'tables.ts', 'values.ts'],
   ],
   experiments: [
-    ['tool', 'start-system.ts', 'record-once.ts'],
+    ['tool', 'race', 'start-system.ts', 'record-once.ts'],
     ['provoke.ts', 'library-types.ts', 'test-runner.ts'],
     ['answers', 'experiment.ts'],
     ['strategies', 'runs'],
@@ -73,6 +73,8 @@ const ENTRY_POINTS = [
   'analysis/sql/run/sql-worker.ts',
   'experiments/preloads/node/preload.ts',
   'experiments/preloads/node/too-old.ts',
+  'experiments/preloads/node/local.ts',
+  'experiments/race/race-functions.ts',
   'catalog/patterns/compile-catalog.ts',
   'analysis/match/compile-terms.ts',
 ];
@@ -111,7 +113,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:(https|dgram|tls)$/, /^$/, 'all requests go through one client'],
   [
     /^node:net$/,
-    /^(telemetry\/system\/address|sources\/proxy|experiments\/(recording\/(recorder|receiver\/shared-port)|taps\/[\w-]+|preloads\/(preloads|receivers|node\/(gate|link|sockets))))\.ts$/,
+    /^(telemetry\/system\/address|sources\/proxy|experiments\/(recording\/(recorder|receiver\/shared-port)|taps\/[\w-]+|preloads\/(preloads|receivers|node\/(socket-core|link|sockets|earlier-sockets))))\.ts$/,
     'only a recording uses sockets',
   ],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],

@@ -84,17 +84,21 @@ export interface Run {
 }
 
 /** Asks for some runs at a time, and gets them in the same order as the value of its `yield`. In a cluster they go side by side. */
-export type Steps<Result = void> = Generator<readonly Plan[], Result, readonly Run[]>;
+export type Steps<Result = void, Asked = Plan, Made = Run> = Generator<
+  readonly Asked[],
+  Result,
+  readonly Made[]
+>;
 
-export function* perform(plan: Plan): Steps<Run> {
+export function* perform<Asked = Plan, Made = Run>(plan: NoInfer<Asked>): Steps<Made, Asked, Made> {
   const [run] = yield [plan];
   if (run === undefined) throw new Error('a plan got no run');
   return run;
 }
 
 /** From earlier runs to the next faults, without I/O. So it can be tried on a simulated system. */
-export interface Strategy {
-  steps(): Steps;
+export interface Strategy<Asked = Plan, Made = Run> {
+  steps(): Steps<void, Asked, Made>;
   /** A line for the user. */
   readonly progress: string;
 }

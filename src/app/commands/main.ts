@@ -18,6 +18,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec | C
   fetch: () => import('./fetch.ts'),
   record: () => import('./record.ts'),
   provoke: () => import('./provoke.ts'),
+  race: () => import('./race.ts'),
   templates: () => import('./templates.ts'),
   memory: () => import('./memory.ts'),
   doctor: () => import('./doctor.ts'),

@@ -72,6 +72,14 @@ export type {
   StartOptions,
   SystemDescription,
 } from '#experiments/library-types';
+export type {
+  RaceError,
+  RaceFinding,
+  RaceOptions,
+  RaceOutcome,
+  RaceReport,
+  RaceResult,
+} from '#experiments/race/types';
 
 export type MemoryCreateArguments = z.input<typeof parameters.memoryCreateInput>;
 export type MemoryCreateAnswer = z.input<typeof answers.memoryCreateOutput>;

@@ -65,7 +65,7 @@ export interface EventFacts {
     | undefined;
   /** Set if a preload has reported it, and has not found a line of the project's code. */
   readonly isInLibrary?: boolean | undefined;
-  /** Set if a delay here could cost its user a file, so that no fault may fire at it. */
+  /** Set if no fault may fire at it: a delay could cost its user a file, or would block the thread of the core. */
   readonly isUnsafe?: boolean | undefined;
 }
 

@@ -8,7 +8,7 @@ import { meaningOfChore } from '../events/meaning.ts';
 import { Connection, type Network } from '../protocols/connection.ts';
 import { type CallFacts, ofFile, ofProgram, sqliteReader, withoutChecksum } from './calls.ts';
 import type { FileGuard } from './guard/file-guard.ts';
-import { exitOf, type Writer } from './guard/writer.ts';
+import { guardProcess, type ProcessGuard } from './guard/process-guard.ts';
 import type { PathNames } from './paths.ts';
 import type { PreloadedProcess, Processes } from './processes.ts';
 import { ANSWERS, type Answer, type Origin, type Report, type ReportOf } from './protocol.ts';
@@ -21,7 +21,7 @@ export interface Shared extends Network {
   readonly paths: PathNames;
   readonly processes: Processes;
   readonly receivers: Receivers;
-  readonly guard: FileGuard;
+  readonly guard?: FileGuard;
 }
 
 type Respond = (answer: Answer) => void;
@@ -47,7 +47,7 @@ interface Link {
 export class Conversation {
   readonly #process: PreloadedProcess;
   readonly #shared: Shared;
-  readonly #writer: Writer;
+  readonly #guard: ProcessGuard | undefined;
   readonly #links = new Map<number, Link>();
   /** Those that are not done, each with the arguments and the id of the program if it runs one. */
   readonly #calls = new Map<
@@ -56,20 +56,25 @@ export class Conversation {
   >();
   readonly #databases = new Map<number, (report: ReportOf<'sql'>) => CallFacts>();
   readonly #threads = new Map<number, Actor>();
+  /** Whether the report that is being read blocks the thread of the core. */
+  #isBlocking = false;
 
   constructor(speaker: PreloadedProcess, shared: Shared) {
     this.#process = speaker;
     this.#shared = shared;
-    this.#writer = shared.guard.follow(speaker);
+    this.#guard = shared.guard && guardProcess(shared.guard, speaker);
     speaker.onGone(() => {
       for (const link of this.#links.keys()) this.#close({ type: 'close', link });
     });
   }
 
   hear(report: Report, thread: number, respond: Respond): void {
-    this.#writer.isUnheard = false;
+    this.#guard?.hear(report);
+    this.#isBlocking = this.#process.pid === process.pid && !('id' in report);
     if (report.type === 'connect') {
-      void this.#connect(report, thread).then(respond);
+      const naming = this.#shared.receivers.learnName(report);
+      if (naming) void naming.then(() => respond(this.#connect(report, thread)));
+      else respond(this.#connect(report, thread));
       return;
     }
     const step = this.#read(report, thread);
@@ -78,7 +83,6 @@ export class Conversation {
   }
 
   #takeTurn(report: Report, { queue, events, depart }: Step, respond: Respond): void {
-    const { guard } = this.#shared;
     let isAnswered = false;
     let endHold: (() => void) | undefined;
     queue.add(events, (fate) => {
@@ -86,24 +90,22 @@ export class Conversation {
       depart(fate);
       endHold?.();
       if ((report.type === 'file' || report.type === 'run') && fate !== 'cut')
-        guard.beginCall(this.#writer, report.call);
+        this.#guard?.begin(report.call);
       respond(fate === 'cut' ? ANSWERS.cut : ANSWERS.go);
     });
-    if (!isAnswered) endHold = guard.hold(this.#writer);
+    if (!isAnswered) endHold = this.#guard?.hold();
   }
 
   /** Undefined for a report that no fault can act on. */
   #read(report: Report, thread: number): Step | undefined {
-    const { paths, processes, receivers, guard } = this.#shared;
+    const { paths, processes, receivers } = this.#shared;
     switch (report.type) {
       case 'send':
       case 'receive':
         return this.#pass(report, thread);
       case 'file':
-        guard.noteCall(this.#writer, report);
         return this.#call(report, ofFile(report, paths), thread);
       case 'run':
-        guard.noteCall(this.#writer, report);
         return this.#call(report, ofProgram(report, paths), thread);
       case 'sql': {
         const read = this.#databases.getOrInsertComputed(report.connection, () => sqliteReader(paths));
@@ -131,7 +133,7 @@ export class Conversation {
   }
 
   get #safety(): Pick<EventFacts, 'isUnsafe'> {
-    return { isUnsafe: this.#shared.guard.isUnsafe(this.#writer) };
+    return { isUnsafe: this.#isBlocking || this.#guard?.isUnsafe() };
   }
 
   #factsOf({ site, libraries = [], test = this.#process.test }: Origin): Partial<EventFacts> {
@@ -145,14 +147,14 @@ export class Conversation {
     };
   }
 
-  async #connect(report: ReportOf<'connect'>, thread: number): Promise<Answer> {
+  #connect(report: ReportOf<'connect'>, thread: number): Answer {
     const { journal, receivers } = this.#shared;
-    const [receiver, client] = [await receivers.find(report, this.#process.pid), this.#process.name];
+    const [receiver, client] = [receivers.find(report, this.#process.pid), this.#process.name];
     if (receiver?.isRemote)
       this.#noteOutside(report, journal.newActor(client, thread), 'connect', receiver.name);
     if (receiver === undefined || receiver.isRemote) return ANSWERS.ignore;
     this.#links.set(report.link, {
-      connection: new Connection(this.#shared, { client, server: receiver.name }),
+      connection: new Connection(this.#shared, { client, server: receiver.name }, report.isUnderway),
       opening: report,
       socks: new SocksReader(),
       queues: { send: new Queue(journal), receive: new Queue(journal) },
@@ -241,12 +243,11 @@ export class Conversation {
   }
 
   #finish({ call: number, outcome }: ReportOf<'done'>): Step | undefined {
-    const { journal, guard } = this.#shared;
+    const { journal } = this.#shared;
     const { event: request, pid } = this.#calls.get(number) ?? {};
     if (request === undefined) return undefined;
     this.#calls.delete(number);
-    guard.endCall(this.#writer, number);
-    if (pid !== undefined) guard.noteExit(pid, exitOf(outcome));
+    this.#guard?.end(number, outcome, pid);
     const { kind, actor, call, from: to, to: from = '' } = request;
     const reply = { isFromServer: true, request, words: withoutChecksum(outcome), decode: meaningOfChore };
     return this.#alone(journal.arrive({ kind, actor, call, from, to, ...reply, ...this.#safety }));

@@ -12,6 +12,8 @@
  * A `Question` is answered with one line of JSON instead: an object whose members are lists of strings.
  */
 
+import type { AsyncLocalStorage } from 'node:async_hooks';
+
 /** Begins the name of a file beside the gate in which a runtime says why it has no preload: see `unseen-programs.ts`. */
 export const NOTE_PREFIX = 'unwatched-';
 
@@ -34,13 +36,13 @@ export interface Origin {
   readonly libraries?: readonly string[];
   /** The test that is running, as its runner's command line takes it: an absolute path, or a node id of pytest. */
   readonly test?: { readonly runner: string; readonly name: string };
+  /** The thread that has caused it, if threads share their sockets. By default it is the one that said `hello`. */
+  readonly thread?: number;
 }
 
 interface Waiting {
   /** Unique in its thread. */
   readonly id?: number;
-  /** The thread that reports, if threads share their sockets. By default it is the one that said `hello`. */
-  readonly thread?: number;
 }
 
 /** Links and calls are numbered by their process, so that another thread can go on with one. */
@@ -74,6 +76,8 @@ export type Report =
       readonly link: number;
       readonly address: Address;
       readonly localPort?: number;
+      /** Set if it was open before the watch began, so that its first bytes are missing. */
+      readonly isUnderway?: boolean;
     } & Origin)
   /** Before bytes are sent, and before those that have come are given to the program. Under TLS they are in the clear. To receive none is the end of the stream. */
   | ({ readonly type: 'send'; readonly link: number; readonly base64: string } & Origin & Waiting)
@@ -128,3 +132,27 @@ export interface Policy {
 }
 
 export type ReportOf<Type extends Report['type']> = Extract<Report, { readonly type: Type }>;
+
+/** A core that runs in the thread that it watches. It gets the same reports by a call, and can hold only those with `id`. */
+export interface LocalCore {
+  /** That of its own code. */
+  readonly folder: string;
+  readonly policy: Policy;
+  /** The number of the operation whose work is running. Reports have it as their `thread`. */
+  readonly strands: AsyncLocalStorage<number | undefined>;
+  /** If it returns `wait`, then `later` gets the real answer. */
+  hear(report: Report, later: (answer: Answer) => void): Answer;
+  /** The words and variables with which to start a program. Undefined leaves them as they are. */
+  launch(argv: readonly string[], env: Variables): { argv: readonly string[]; env: Variables } | undefined;
+  /** Told of work whose steps cannot be reported. */
+  onUnseen(what: 'worker' | 'http2'): void;
+}
+
+type Variables = Readonly<Record<string, string | undefined>>;
+
+export interface LocalWatch {
+  /** Spares no effort to find the `site` of each operation, until the returned function is called. */
+  trace(): () => void;
+  /** Lets all go that is held, and takes back every change to the runtime. */
+  stop(): Promise<void>;
+}

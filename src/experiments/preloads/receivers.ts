@@ -10,7 +10,7 @@ export interface ReceiverHost {
   /** Whether a tap or the receiver of telemetry has this port. */
   isOurs(port: number): boolean;
   /** The name of the process that listens there, if it can be found. */
-  nameListener(port: number): Promise<string | undefined>;
+  nameListener?(port: number): Promise<string | undefined>;
 }
 
 export class Receivers {
@@ -48,23 +48,24 @@ export class Receivers {
     this.#tunnels.add(connectionOf(report, pid));
   }
 
-  /** Undefined for a link that is recorded in another way. @param pid of the process that has made it */
-  async find(
-    report: ReportOf<'connect'>,
-    pid: number,
-  ): Promise<{ name: string; isRemote: boolean } | undefined> {
-    const { address, localPort } = report;
+  /** Looks for the process that listens at the other end. Undefined if there is nothing to wait for. */
+  learnName({ address, localPort }: ReportOf<'connect'>): Promise<void> | undefined {
     if (localPort !== undefined) this.seenPorts.add(localPort);
+    if ('path' in address || this.#names.has(keyOf(address))) return undefined;
+    const { host, port } = address;
+    if (!this.isThisMachine(host) || this.#host.isOurs(port)) return undefined;
+    return this.#host.nameListener?.(port).then((name) => this.add(address, name ?? `localhost:${port}`));
+  }
+
+  /** Undefined for a link that is recorded in another way. @param pid of the process that has made it */
+  find(report: ReportOf<'connect'>, pid: number): { name: string; isRemote: boolean } | undefined {
+    const { address } = report;
     if (this.#tunnels.has(connectionOf(report, pid))) return undefined;
     const known = this.#names.get(keyOf(address));
     if ('path' in address) return { name: known ?? asName(basename(address.path)), isRemote: false };
     const { host, port } = address;
-    if (!this.#thisMachine.check(host, familyOf(host)))
-      return { name: `${host.split('%', 1)[0]}:${port}`, isRemote: true };
-    if (this.#host.isOurs(port)) return undefined;
-    const name = known ?? (await this.#host.nameListener(port)) ?? `localhost:${port}`;
-    this.add(address, name);
-    return { name, isRemote: false };
+    if (!this.isThisMachine(host)) return { name: `${host.split('%', 1)[0]}:${port}`, isRemote: true };
+    return this.#host.isOurs(port) ? undefined : { name: known ?? `localhost:${port}`, isRemote: false };
   }
 }
 

@@ -38,7 +38,7 @@ export interface Network {
 }
 
 export class Connection {
-  readonly dissector: Dissector = dissect();
+  readonly dissector: Dissector;
   readonly names: Readonly<Record<Side, string>>;
   readonly actor: Actor;
   readonly #network: Network;
@@ -46,7 +46,9 @@ export class Connection {
   /** Those whose request was delivered, and whose reply was not. */
   readonly #open = new Set<Exchange>();
 
-  constructor(network: Network, names: Connection['names']) {
+  /** @param isUnderway whether it is seen only from a later request on */
+  constructor(network: Network, names: Connection['names'], isUnderway = false) {
+    this.dissector = dissect(isUnderway);
     this.#network = network;
     this.names = names;
     this.actor = network.journal.newActor(names.client);

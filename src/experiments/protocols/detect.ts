@@ -7,8 +7,8 @@ import { http2, PREFACE } from './http2.ts';
 import { LINE_FEED, type Protocol } from './input.ts';
 import { lines } from './lines.ts';
 import { isMongodbRequest, mongodb } from './mongodb/mongodb.ts';
-import { isMysqlGreeting, mysql } from './mysql/mysql.ts';
-import { isStartup } from './postgres/client.ts';
+import { isMysqlCommand, isMysqlGreeting, mysql } from './mysql/mysql.ts';
+import { isQuery, isStartup } from './postgres/client.ts';
 import { postgres } from './postgres/postgres.ts';
 import { resp } from './resp.ts';
 
@@ -18,6 +18,13 @@ const INLINE_COMMAND =
 const SHARED_COMMAND = /^(?:GET|SET|INCR|DECR) /;
 /** Binary handshakes are told apart by this many bytes. */
 const SIGNATURE_BYTES = 13;
+
+/** The protocols whose later requests look unlike their first. @param bytes one write of a client */
+export function detectUnderway(bytes: Buffer): Protocol | undefined {
+  if (isMongodbRequest(bytes) === true) return undefined;
+  if (isMysqlCommand(bytes)) return mysql(true);
+  return isQuery(bytes) ? postgres(true) : undefined;
+}
 
 /** The protocol that the first bytes of a connection belong to, or `undecided` if that takes more of them. */
 export function detect(side: Side, bytes: Buffer): Protocol | 'unknown' | 'undecided' {

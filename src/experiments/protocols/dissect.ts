@@ -1,5 +1,5 @@
 import { chunks } from './chunks.ts';
-import { detect } from './detect.ts';
+import { detect, detectUnderway } from './detect.ts';
 import type { Dissector, Message, Side } from './dissector.ts';
 import { Input, NO_BYTES, type Protocol } from './input.ts';
 
@@ -24,8 +24,8 @@ function parse(protocol: Protocol): Dissector {
   return { read, end: (side) => read(side), isInMessage: (side) => !fallback && inputs[side].isInMessage };
 }
 
-/** A dissector for a new connection. */
-export function dissect(): Dissector {
+/** A dissector for one connection. @param isUnderway whether its login has passed unseen */
+export function dissect(isUnderway = false): Dissector {
   let chosen: Dissector | undefined;
   /** The first bytes, while they are too few to tell the protocol. */
   const early = { client: NO_BYTES, server: NO_BYTES };
@@ -39,7 +39,8 @@ export function dissect(): Dissector {
   function choose(side: Side, chunk: Buffer): Message[] {
     const offset = early[side].length;
     early[side] = Buffer.concat([early[side], chunk]);
-    const protocol = detect(side, early[side]);
+    const protocol =
+      (isUnderway && side === 'client' && detectUnderway(early[side])) || detect(side, early[side]);
     if (protocol === 'undecided') return [];
     chosen = protocol === 'unknown' ? chunks() : parse(protocol);
     // Changed in place, because a reply refers to its request by identity.

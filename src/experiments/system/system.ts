@@ -168,15 +168,20 @@ export class System implements FaultHost, AsyncDisposable {
     this.workspace.recording.folders.current.update({ faults });
   }
 
+  /** The words and all variables of a command that runs beside the services. @throws UserError if a template is unknown */
+  prepare(command: CommandSpec, role: string): Launch {
+    const [templates, place] = [this.#layout?.templates, { what: `"${role}"` }];
+    return this.#extend({
+      run: templates?.command(command.run, place) ?? command.run,
+      env: templates?.variables(command.env, place) ?? command.env ?? {},
+    });
+  }
+
   /** Starts a command beside the services. @throws UserError if it cannot be started */
   async launch(command: CommandSpec, options: ProgramOptions): Promise<Program> {
     if (options.role === 'command') this.#processes.beginRun();
     this.#onLaunch?.(options.role);
-    const [templates, place] = [this.#layout?.templates, { what: `"${options.role}"` }];
-    const { run, env } = this.#extend({
-      run: templates?.command(command.run, place) ?? command.run,
-      env: templates?.variables(command.env, place) ?? command.env ?? {},
-    });
+    const { run, env } = this.prepare(command, options.role);
     const program = await startProgram(
       this.workspace,
       { ...command, run },

@@ -5,10 +5,8 @@ import { hasTaps } from '#experiments/system/spec';
 import { openWorkspace, type Workspace } from '#experiments/system/workspace';
 import type { Terminal } from '../define-command.ts';
 import type { RecordSettings } from './settings.ts';
+import { onSignals } from './signals.ts';
 import { StatusLine } from './status-line.ts';
-
-/** On Windows, SIGBREAK is Ctrl-Break, and SIGHUP the closing of the console. */
-const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGBREAK'];
 
 export class Session {
   readonly workspace: Workspace;
@@ -39,17 +37,15 @@ export class Session {
   /** Shows the progress during some work, and passes signals on to it. */
   async run<Result>(work: () => Promise<Result>): Promise<Result> {
     const { workspace, status } = this;
-    const onSignal = (signal: NodeJS.Signals): void => workspace.interruption.send(signal);
     // The program's handler exits when the output is closed (`| head`), but a recording goes on without showing it.
     for (const stream of [process.stdout, process.stderr])
       stream.removeAllListeners('error').on('error', () => {});
-    for (const signal of SIGNALS) process.on(signal, onSignal);
+    using _listening = onSignals((signal) => workspace.interruption.send(signal));
     try {
       status.start();
       return await work();
     } finally {
       status.stop();
-      for (const signal of SIGNALS) process.off(signal, onSignal);
     }
   }
 }

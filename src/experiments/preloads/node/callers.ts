@@ -8,6 +8,7 @@ import { isOpen } from './gate.ts';
 import { ownerOfCode } from './places.ts';
 import { onlyCoordinatesTests, runningTest } from './running-test.ts';
 import { sourceLine } from './source-lines.ts';
+import { currentStrand } from './strands.ts';
 import { PRELOAD_FILE } from './wrap.ts';
 
 type Owner = 'project' | 'library' | 'tool' | 'runtime' | 'housekeeping' | 'fs';
@@ -40,6 +41,12 @@ const scripts = new Map<string, Script>();
 /** With `trace`: the lines that each promise, timer or request goes back to. */
 let causes: WeakMap<object, Caller> | undefined;
 let isInTool = false;
+/** The folder of the core's code, if that runs in this thread. */
+let coreFolder: string | undefined;
+
+export function setCoreFolder(folder: string): void {
+  coreFolder = folder;
+}
 
 /**
  * Undefined if it is the runtime or a test runner, which acts for itself.
@@ -52,6 +59,12 @@ export function findCaller(isStepHidden = true): Caller | undefined {
   const cause = caller && causes && findCause(causes);
   // A fault finds its event by the line that it has without `trace`.
   return cause ? { ...cause, project: caller.project ?? cause.project } : caller;
+}
+
+/** Undefined also if only frames that await the operation are known, as for a later step of a call. */
+export function findDirectCaller(): Caller | undefined {
+  const direct = callerIn(captureStack(FRAMES)?.filter((site) => !site.isAsync()) ?? [], false);
+  return direct?.project || direct?.libraries?.length ? findCaller(false) : undefined;
 }
 
 function callerIn(callSites: readonly NodeJS.CallSite[], isStepHidden: boolean): Caller | undefined {
@@ -80,13 +93,18 @@ export function asTool<Result>(run: () => Result): Result {
 }
 
 export function originOf({ project, libraries = [] }: Caller): Origin {
-  const [site, test] = [project && sourceLine(project), runningTest()];
+  const [site, test, thread] = [project && sourceLine(project), runningTest(), currentStrand()];
   const lines = new Set(libraries.map(({ file, callSite }) => `${file}:${callSite.getLineNumber()}`));
-  return { ...(site && { site }), ...(lines.size > 0 && { libraries: [...lines] }), ...(test && { test }) };
+  return {
+    ...(site && { site }),
+    ...(lines.size > 0 && { libraries: [...lines] }),
+    ...(test && { test }),
+    ...(thread !== undefined && { thread }),
+  };
 }
 
-/** From now on the project's line is known across callbacks, at the price of a stack for each of them. */
-export function traceCallers(): void {
+/** From now on the project's line is known across callbacks, at the price of a stack for each of them. Returns what ends that. */
+export function traceCallers(): () => void {
   const known = new WeakMap<object, Caller>();
   causes = known;
   const hook = createHook({
@@ -95,6 +113,10 @@ export function traceCallers(): void {
       known.set(resource, findCause(known));
     },
   }).enable();
+  return () => {
+    hook.disable();
+    causes = undefined;
+  };
 }
 
 /** The frames that await an operation skip a chain of `then`, so its cause takes their place. */
@@ -131,6 +153,7 @@ function pathOf(url: string): string {
 
 function ownerOf(file: string): Owner {
   if (file === '' || file === PRELOAD_FILE) return 'runtime';
+  if (coreFolder !== undefined && file.startsWith(coreFolder)) return 'housekeeping';
   if (!file.startsWith('node:')) return ownerOfCode(file);
   if (HOUSEKEEPING.test(file)) return 'housekeeping';
   return COMPOSITE.test(file) ? 'fs' : 'runtime';

@@ -48,7 +48,7 @@ type Result = { readonly value: unknown } | { readonly error: unknown };
 
 const RealPromise = Promise;
 const { nextTick } = process;
-const FORMS = { sync: callSync, callback: callWithCallback, promise: callForPromise };
+export const FORMS = { sync: callSync, callback: callWithCallback, promise: callForPromise };
 
 export function watchCalls(owner: unknown, name: string, form: Form, describe: Describe): void {
   const intercept: Interceptor = (real, self, args) => {

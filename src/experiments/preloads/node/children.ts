@@ -4,6 +4,7 @@ import { SHARE_ENV } from 'node:worker_threads';
 import { changesFor } from '../children.ts';
 import { lineFor, wordsFor } from '../commands.ts';
 import { NODE } from '../languages.ts';
+import type { LocalCore } from '../protocol.ts';
 import {
   type Environment,
   loadsPreload,
@@ -19,25 +20,33 @@ import { apply, callThrough, field, isObject, rethrow, wrap } from './wrap.ts';
 
 /** The wrappers of `programs.ts` go in front of these, and clean the stacks of errors. @param exports those of `node:child_process` */
 export function keepInPrograms(exports: unknown, preload: Preload): void {
-  // `spawn`, `fork`, `exec` and `execFile` all end here.
+  changeSpawns(exports, ([file = '', ...words], env) => ({
+    argv: wordsFor(file, [file, ...words], preload),
+    env: restored([file, ...words], env, preload),
+  }));
+  for (const name of ['spawnSync', 'execFileSync', 'execSync'])
+    wrap(exports, name, (real, self, args) => apply(real, self, forSync(name, args, preload)));
+}
+
+/** `spawn`, `fork`, `exec` and `execFile` all end in one method. */
+export function changeSpawns(exports: unknown, launch: LocalCore['launch']): void {
   wrap(field(field(exports, 'ChildProcess'), 'prototype'), 'spawn', (real, child, args) => {
     const [options] = args;
     const [file, words, pairs] = ['file', 'args', 'envPairs'].map((name) => field(options, name));
     if (typeof file !== 'string' || !Array.isArray(words) || !Array.isArray(pairs) || isOtherUser(options))
       return apply(real, child, args);
     const given = Object.fromEntries(pairs.map((pair) => splitPair(String(pair))));
-    const env = restored([file, ...words.slice(1)], given, preload);
-    const envPairs = Object.entries(env).map((pair) => pair.join('='));
+    const changed = launch([file, ...words.slice(1).map(String)], given);
+    if (changed === undefined) return apply(real, child, args);
+    const envPairs = Object.entries(changed.env).map((pair) => pair.join('='));
     try {
       return apply(real, child, [
-        { ...withLeftFolder(Object(options)), envPairs, args: wordsFor(file, words.map(String), preload) },
+        { ...withLeftFolder(Object(options)), envPairs, args: [words[0], ...changed.argv.slice(1)] },
       ]);
     } finally {
       Reflect.set(Object(child), 'spawnargs', words);
     }
   });
-  for (const name of ['spawnSync', 'execFileSync', 'execSync'])
-    wrap(exports, name, (real, self, args) => apply(real, self, forSync(name, args, preload)));
 }
 
 export function keepInExecve(preload: Preload): void {

@@ -1,47 +1,29 @@
-/** The two sockets of this thread to the core. */
+/** Where this thread reports, and where its operations wait for their answers. */
 
 import { AsyncResource } from 'node:async_hooks';
-import { Buffer } from 'node:buffer';
-import fs from 'node:fs';
-import { Socket } from 'node:net';
 import timers from 'node:timers';
 import { threadId } from 'node:worker_threads';
-import { ANSWERS, type Answer, type Question, type Report } from '../protocol.ts';
+import { ANSWERS, type Answer, type Report } from '../protocol.ts';
 import { isExiting } from './exit.ts';
-import { codeOf } from './outcomes.ts';
 import { followHold } from './stragglers.ts';
 
-interface Handle {
-  readonly fd: number;
-  setBlocking(isBlocking: boolean): void;
+/** The way to the core. Its first two methods throw if the core has gone. */
+export interface Core {
+  exchange(report: Report): Answer;
+  /** Told when an operation begins to wait, and when none does any more. */
+  keepAlive(isWaiting: boolean): void;
   close(): void;
-}
-
-interface Line {
-  readonly socket: Socket;
-  readonly fd: number;
 }
 
 /** The most content in one report. */
 export const MAX_REPORTED_BYTES = 2 ** 20;
 
-// They are taken before they are wrapped, and before a test can replace them.
-const { readSync, writeSync } = fs;
+// It is taken before a test can replace it.
 const { setImmediate } = timers;
-const { stringify } = JSON;
-const { connect } = Socket.prototype;
-const { pid } = process;
 
-/** The last answer. It stays 0 if the timeout of `vm`, or a stack overflow, comes before that was read. */
-const byte = Buffer.from(ANSWERS.go);
 const waiting = new Map<number, (answer: Answer) => void>();
-let gatePath = '';
-let gate: Line | undefined;
-let bell: Line | undefined;
+let core: Core | undefined;
 let count = 0;
-let hello: Report | undefined;
-/** The last gate that was greeted, and the attempts to replace it. */
-const gates: Socket[] = [];
 
 /** A number that no other thread of this process has. */
 export function nextNumber(): number {
@@ -49,80 +31,32 @@ export function nextNumber(): number {
 }
 
 export function isOpen(): boolean {
-  return gate !== undefined;
+  return core !== undefined;
 }
 
-/** It throws if nobody listens. */
-export function openGate(path: string): void {
-  gatePath = path;
-  // The event loop must never read from it.
-  const socket = new Socket().pause();
-  gates.push(socket);
-  const line = dial(socket);
-  writeSync(line.fd, '');
-  gate = line;
+export function openGate(given: Core): void {
+  core = given;
 }
 
 /** From now on every answer is `go`, also for what is waiting. */
 export function closeGate(): void {
-  const lines = [gate, bell];
-  gate = undefined;
-  bell = undefined;
-  for (const line of lines) line?.socket.destroy();
+  const closed = core;
+  core = undefined;
+  closed?.close();
   for (const id of [...waiting.keys()]) release(id, ANSWERS.go);
 }
 
 /** Blocks the thread for as long as the operation is held. */
 export function ask(report: Report): Answer {
-  if (gate === undefined) return ANSWERS.go;
-  if (report.type === 'hello') hello = report;
+  if (core === undefined) return ANSWERS.go;
   try {
-    if (byte[0] === 0 || gates.length > 1) replaceGate();
-    return exchange(gate, report);
+    return core.exchange(report);
   } catch (error) {
     // The program's stack has overflowed. Otherwise the core has gone.
     if (error instanceof RangeError) throw error;
   }
   closeGate();
   return ANSWERS.go;
-}
-
-/** It throws if the core has gone. */
-export function inquire(question: Question): unknown {
-  const [fd, chunk] = [gate?.fd ?? -1, Buffer.alloc(2 ** 14)];
-  let answer = Buffer.alloc(0);
-  send(fd, lineOf(question));
-  while (answer.at(-1) !== 0x0a) {
-    const size = uninterrupted(() => readSync(fd, chunk, 0, chunk.length, null));
-    if (size === 0) throw new Error('the gate has closed');
-    answer = Buffer.concat([answer, chunk.subarray(0, size)]);
-  }
-  return JSON.parse(answer.toString());
-}
-
-function exchange({ fd }: Line, report: Report): Answer {
-  const line = lineOf(report);
-  byte[0] = 0;
-  send(fd, line);
-  if (uninterrupted(() => readSync(fd, byte, 0, 1, null)) === 0) throw new Error('the gate has closed');
-  return String.fromCharCode(byte.readUInt8()) as Answer;
-}
-
-/**
- * The old socket may have half a report, or an answer that nobody has read. It stays open until the new one is greeted,
- * so that the core does not take the process for gone. This too can be interrupted anywhere, and then begins again.
- */
-function replaceGate(): void {
-  const closeAllBut = (kept: Socket | undefined): void => {
-    for (const socket of gates)
-      if (socket !== kept) (Reflect.get(socket, '_handle') as Handle | null)?.close();
-    gates.splice(0, gates.length, ...(kept ? [kept] : []));
-  };
-  byte[0] = 0;
-  closeAllBut(gates[0]);
-  openGate(gatePath);
-  if (gate && hello) exchange(gate, hello);
-  closeAllBut(gate?.socket);
 }
 
 /** If the answer is `wait`, then `later` gets the real one, in a later turn of the event loop. */
@@ -132,7 +66,7 @@ export function askOrWait(report: Report & { id?: number }, later: (answer: Answ
   const answer = ask(Object.assign(report, { id }));
   if (answer !== ANSWERS.wait) return answer;
   try {
-    bell ??= openBell();
+    core?.keepAlive(true);
   } catch {
     closeGate();
     return ANSWERS.go;
@@ -145,56 +79,13 @@ export function askOrWait(report: Report & { id?: number }, later: (answer: Answ
       later(late);
     }),
   );
-  // It stands in for the operation, which would keep the process alive.
-  bell.socket.ref();
   return answer;
 }
 
-/** A Unix socket is connected when `connect` returns, although its event comes later. */
-function dial(socket: Socket): Line {
-  socket.on('error', () => [gate, bell].some((line) => line?.socket === socket) && closeGate());
-  Reflect.apply(connect, socket, [{ path: gatePath }]);
-  const handle: Handle = Reflect.get(socket.unref(), '_handle');
-  handle.setBlocking(true);
-  return { socket, fd: handle.fd };
-}
-
-function openBell(): Line {
-  const line = dial(new Socket());
-  send(line.fd, lineOf({ type: 'bell', pid, thread: threadId }));
-  (Reflect.get(line.socket, '_handle') as Handle).setBlocking(false);
-  let rest = '';
-  line.socket.setEncoding('latin1').on('close', closeGate);
-  line.socket.on('data', (text) => {
-    const lines = (rest + text).split('\n');
-    rest = lines.pop() ?? '';
-    for (const [id, answer] of lines.map((each) => each.split(' '))) release(Number(id), answer as Answer);
-  });
-  return line;
-}
-
 /** Each operation goes on in a callback of its own, as it would have, so one that throws takes no other with it. */
-function release(id: number, answer: Answer): void {
+export function release(id: number, answer: Answer): void {
   const later = waiting.get(id);
   waiting.delete(id);
   if (later) setImmediate(later, answer);
-  if (waiting.size === 0) bell?.socket.unref();
-}
-
-function lineOf(report: Report | Question): Buffer {
-  return Buffer.from(`${stringify(report)}\n`);
-}
-
-function send(fd: number, bytes: Buffer): void {
-  for (let at = 0; at < bytes.length;) at += uninterrupted(() => writeSync(fd, bytes, at));
-}
-
-function uninterrupted(transfer: () => number): number {
-  for (;;) {
-    try {
-      return transfer();
-    } catch (error) {
-      if (codeOf(error) !== 'EINTR') throw error;
-    }
-  }
+  if (waiting.size === 0) core?.keepAlive(false);
 }

@@ -32,6 +32,12 @@ const receipts = new WeakMap<Origin, Receipt>();
 /** The native part of a session does not keep its handle from being collected. */
 const handles = new WeakMap<object, JsStream>();
 
+/** Whether the bytes of a client's session pass a link. One that is still connecting will. */
+export function isDiverted(session: unknown): boolean {
+  const native = hidden(session, 'kHandle');
+  return isObject(native) ? handles.has(native) : linkOf(hidden(session, 'socket')) !== undefined;
+}
+
 export function watchHttp2(http2: unknown): void {
   let isHooked = false;
   wrap(http2, 'connect', (connect, self, args) => {

@@ -9,11 +9,15 @@ import { ask, askOrWait, isOpen, nextNumber } from './gate.ts';
 import { type Done, MAX_QUEUED_BYTES, newOutbox, type Receipt, writeWithReceipt } from './outbox.ts';
 import { systemError } from './outcomes.ts';
 import { chunksOf, reportBytes } from './sent-bytes.ts';
+import { currentStrand, inStrand } from './strands.ts';
+import { keepChanges } from './undo.ts';
 import { apply, type Callable, field, isCallable, isObject, symbolOf, wrap } from './wrap.ts';
 
 interface Link {
   readonly caller: Caller;
   readonly path: string | undefined;
+  /** The operation that wrote last. What comes back is taken for its work. */
+  strand(): number | undefined;
   /** TLS goes on with the connection. */
   handOver(): void;
   /** From now on `read` gets the bytes in place of the socket's stream. Undefined if the link is not reported. */
@@ -32,6 +36,7 @@ export interface Channel {
 interface Arrival {
   readonly push: Callable;
   readonly args: unknown[];
+  readonly strand: number | undefined;
   answer: Answer;
 }
 
@@ -51,12 +56,21 @@ export function linkOf(socket: unknown): Link | undefined {
   return isObject(socket) ? links.get(socket) : undefined;
 }
 
-export function watchLink(socket: Socket, caller: Caller, path: string | undefined): void {
+/** @param earlier for a socket that is open already. The answers to a child's input come from its output. */
+export function watchLink(
+  socket: Socket,
+  caller: Caller,
+  path: string | undefined,
+  earlier?: { readonly input: Socket },
+): void {
+  const input = earlier?.input ?? socket;
   if (!links.has(socket)) hook(socket);
+  if (input !== socket && !links.has(input)) hookAs(input, 'push', 'push');
   const link = nextNumber();
   const inbox: Arrival[] = [];
   let state: 'new' | 'reported' | 'ignored' = 'new';
-  let isConnected = false;
+  let isConnected = earlier !== undefined;
+  let strand = currentStrand();
   let queuedBytes = 0;
   let reader: ((bytes: Buffer) => void) | undefined;
   let isReading = true;
@@ -80,8 +94,8 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     const { remoteAddress: host, remotePort: port, localPort } = socket;
     const address = path === undefined ? host && port && { host, port } : { path };
     if (!address) return false;
-    const local = localPort === undefined ? {} : { localPort };
-    return ask({ type: 'connect', link, address, ...local, ...originOf(caller) }) !== ANSWERS.ignore;
+    const known = { ...(localPort !== undefined && { localPort }), ...(earlier && { isUnderway: true }) };
+    return ask({ type: 'connect', link, address, ...known, ...originOf(caller) }) !== ANSWERS.ignore;
   }
 
   function fail(syscall: string, cause?: Error): Error {
@@ -96,9 +110,10 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     apply(Reflect.get(socket, '_unrefTimer'), socket, []);
   }
 
-  function give({ push, args }: Arrival): unknown {
+  function give({ push, args, strand: owner }: Arrival): unknown {
     const [chunk] = args;
-    if (reader === undefined || !Buffer.isBuffer(chunk)) return apply(push, socket, args);
+    if (reader === undefined || !Buffer.isBuffer(chunk))
+      return inStrand(owner, () => apply(push, input, args));
     reader(chunk);
     // The stream asks for more only after a push.
     return apply(push, socket, [NO_BYTES]);
@@ -111,7 +126,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
       if (next.answer === ANSWERS.cut) fail('read');
       else give(next);
       // As Node.js does, so that the end is emitted without a reader.
-      if (next.args[0] === null) socket.read(0);
+      if (next.args[0] === null) input.read(0);
     }
     if (inbox.length === 0) queuedBytes = 0;
   }
@@ -125,6 +140,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
       const chunks = chunksOf(args);
       // Only a channel passes a fifth argument.
       const origin = (args[4] as Origin | undefined) ?? originOf(findCaller() ?? {});
+      strand = origin.thread;
       const answer = reportBytes(link, chunks, origin, (late) => {
         parcel.answer = late;
         outbox.pump();
@@ -151,7 +167,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
 
     push(real, args) {
       const [chunk] = args;
-      const arrival: Arrival = { push: real, args, answer: ANSWERS.go };
+      const arrival: Arrival = { push: real, args, strand, answer: ANSWERS.go };
       const base64 = Buffer.isBuffer(chunk) ? chunk.toString('base64') : '';
       if ((base64 !== '' || chunk === null) && isReported())
         arrival.answer = askOrWait({ type: 'receive', link, base64 }, (late) => {
@@ -187,7 +203,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
           isByServer: /^(?:ECONNRESET|EPIPE)$/.test(String(field(args[0], 'code'))),
         });
       state = 'ignored';
-      inbox.length = 0;
+      if (input === socket) inbox.length = 0;
       if (!outbox.isEmpty() && !field(socket, 'resetAndClosing')) {
         const heir = detach(socket);
         carrier = heir;
@@ -208,6 +224,7 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     if (field(socket, symbolOf(socket, 'kBufferCb') ?? '')) handOver();
     if (!isReported()) return undefined;
     reader = read;
+    keepChanges(socket);
     return {
       write: (bytes, origin, done) =>
         apply(Reflect.get(socket, '_writeGeneric'), socket, [false, bytes, 'buffer', done, origin ?? {}]),
@@ -222,7 +239,9 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
     };
   }
 
-  links.set(socket, { caller, path, hooks, handOver, divert });
+  for (const end of [socket, input])
+    links.set(end, { caller, path, hooks, handOver, divert, strand: () => strand });
+  if (earlier) return;
   // Its first bytes announce a link. One that stays silent is announced once it is clear that TLS did not take it.
   socket.prependOnceListener('encrypted' in socket ? 'secureConnect' : 'connect', () => {
     isConnected = true;
@@ -232,13 +251,15 @@ export function watchLink(socket: Socket, caller: Caller, path: string | undefin
 
 /** Only this socket is touched, so those of servers and of standard output cost nothing. */
 function hook(socket: Socket): void {
-  const hookAs = (key: PropertyKey, name: keyof Hooks): void =>
-    wrap(socket, key, (real, _self, args) => links.get(socket)?.hooks[name](real, args));
-  for (const name of HOOKED) hookAs(name, name);
+  for (const name of HOOKED) hookAs(socket, name, name);
   const onread = symbolOf(socket, 'kBufferCb');
-  if (onread) hookAs(onread, 'onread');
+  if (onread) hookAs(socket, onread, 'onread');
   const onactivity = symbolOf(Socket.prototype, 'kUpdateTimer');
-  if (onactivity) hookAs(onactivity, 'onactivity');
+  if (onactivity) hookAs(socket, onactivity, 'onactivity');
+}
+
+function hookAs(socket: Socket, key: PropertyKey, name: keyof Hooks): void {
+  wrap(socket, key, (real, _self, args) => links.get(socket)?.hooks[name](real, args));
 }
 
 /**

@@ -8,11 +8,12 @@ import { whenLoaded } from './builtins.ts';
 import { traceCallers } from './callers.ts';
 import { keepInExecve, keepInPrograms, keepInWorkers } from './children.ts';
 import { watchFiles } from './files.ts';
-import { ask, closeGate, inquire, openGate } from './gate.ts';
+import { ask, closeGate, openGate } from './gate.ts';
 import { takeSettings } from './own-settings.ts';
 import { setPolicy } from './places.ts';
 import { watchPrograms } from './programs.ts';
 import { watchTests } from './running-test.ts';
+import { connectCore, inquire } from './socket-core.ts';
 import { watchSockets } from './sockets.ts';
 import { watchSqlite } from './sqlite.ts';
 
@@ -25,7 +26,7 @@ function start(preload: Preload): void {
     // It goes in front, and so reports a start as the program has asked for it.
     watchPrograms(exports);
   });
-  openGate(gate);
+  openGate(connectCore(gate));
   const answer = ask({
     type: 'hello',
     pid: process.pid,

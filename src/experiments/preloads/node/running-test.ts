@@ -12,18 +12,20 @@ const JEST_STATE = Symbol.for('$$jest-matchers-object');
 
 const [, script = ''] = process.argv;
 const isVitestCommand = isMainThread && VITEST.test(script);
+let isJestCommand = false;
 let nodeTest: Origin['test'];
 /** The context that was made last, and the last one in which a runner has put its state. */
 let newest: WeakRef<object> | undefined;
 let sandbox: WeakRef<object> | undefined;
 
 export function watchTests(): void {
+  isJestCommand = JEST.test(script);
   // The children of a test inherit the variable, but do not load the module.
   if (isMainThread && process.env.NODE_TEST_CONTEXT !== undefined && script.startsWith('/'))
     whenLoaded('test', () => {
       nodeTest = { runner: 'node', name: script };
     });
-  if (JEST.test(script) || process.env.JEST_WORKER_ID !== undefined || process.env.VITEST !== undefined)
+  if (isJestCommand || process.env.JEST_WORKER_ID !== undefined || process.env.VITEST !== undefined)
     whenLoaded('vm', (vm) =>
       after(vm, 'createContext', (context) => {
         findSandbox();
@@ -41,7 +43,7 @@ export function runningTest(): Origin['test'] {
 
 /** Whether this thread is a runner's and has no test, so that its libraries work for the runner. */
 export function onlyCoordinatesTests(): boolean {
-  return isVitestCommand || (JEST.test(script) && newest === undefined);
+  return isVitestCommand || (isJestCommand && newest === undefined);
 }
 
 export function vitestState(): unknown {

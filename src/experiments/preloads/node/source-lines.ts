@@ -6,11 +6,10 @@ import { fileURLToPath } from 'node:url';
 import { builtin } from './builtins.ts';
 import { vitestState } from './running-test.ts';
 import { unwatched } from './unwatched.ts';
-import { apply, field, isCallable } from './wrap.ts';
+import { apply, type Callable, field, isCallable } from './wrap.ts';
 
 const { readFileSync } = fs;
 const RealError = Error;
-const defaultFormatter = RealError.prepareStackTrace;
 const lines = new Map<string, string | undefined>();
 const verbatim = new Map<string, boolean>();
 const vitestMaps = new WeakMap<object, SourceMap>();
@@ -83,16 +82,22 @@ function isStripped(file: string): boolean {
   return (
     /\.[cm]?ts$/.test(file) &&
     process.features.typescript === 'strip' &&
-    RealError.prepareStackTrace === defaultFormatter &&
+    ownFormatter() === undefined &&
     vitestState() === undefined &&
     (Reflect.get(process, 'moduleLoadList') as string[]).some((name) => name.includes('amaro'))
   );
 }
 
+/** The program's, as opposed to that of Node.js. */
+function ownFormatter(): Callable | undefined {
+  const format: unknown = RealError.prepareStackTrace;
+  return isCallable(format) && format.name !== 'ErrorPrepareStackTrace' ? format : undefined;
+}
+
 /** Jest, ts-node and Babel apply their source maps when a stack is formatted. */
 function askFormatter(file: string, callSite: NodeJS.CallSite): string | undefined {
-  const format = RealError.prepareStackTrace;
-  if (format === defaultFormatter || !isCallable(format)) return undefined;
+  const format = ownFormatter();
+  if (format === undefined) return undefined;
   const text = String(format(new RealError(), [callSite]));
   const at = text.lastIndexOf(`${file}:`);
   const line = Number.parseInt(text.slice(at + file.length + 1), 10);

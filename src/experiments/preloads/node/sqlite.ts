@@ -36,6 +36,8 @@ const connections = new WeakMap<object, { connection: number; database: string }
 /** For statements, stores of tagged statements, and iterators that have not begun. */
 const queries = new WeakMap<object, Query>();
 const watched = new WeakSet<object>();
+/** By the prototypes of their statements. */
+const drivers = new Map<object, Driver>();
 
 export function watchSqlite(): void {
   whenLoaded('sqlite', (exports) =>
@@ -52,12 +54,12 @@ export function watchSqlite(): void {
         }),
     }),
   );
-  after(process, 'dlopen', (_result, _self, [module, file]) => {
-    if (/better[-_]sqlite3/.test(String(file))) watchBetterSqlite(field(module, 'exports'));
-  });
+  after(process, 'dlopen', (_result, _self, [module, file]) => watchAddon(String(file), module));
 }
 
-function watchBetterSqlite(addon: unknown): void {
+export function watchAddon(file: string, module: unknown): void {
+  if (!/better[-_]sqlite3/.test(file)) return;
+  const addon = field(module, 'exports');
   let errorClass: unknown;
   for (const name of ['initialize', 'setErrorConstructor'])
     after(addon, name, (_result, _self, [given]) => {
@@ -75,6 +77,8 @@ function watchBetterSqlite(addon: unknown): void {
 function watchDatabases(exports: unknown, className: string, driver: Driver): void {
   const prototype = field(field(exports, className), 'prototype');
   keepDatabaseFolder(exports, className);
+  const statements = field(field(exports, className.replace('Database', 'Statement')), 'prototype');
+  if (isObject(statements)) drivers.set(statements, driver);
   watchCalls(prototype, 'exec', 'sync', ([sql], database) =>
     isObject(database) && typeof sql === 'string'
       ? describe({ driver, database, sql, values: [] }, 'exec')
@@ -86,6 +90,19 @@ function watchDatabases(exports: unknown, className: string, driver: Driver): vo
       queries.set(statement, { driver, database, sql: typeof sql === 'string' ? sql : '', values: [] });
       once(ownerOf(statement, 'run'), watchStatements);
     });
+}
+
+/** For a watch that begins after statements were prepared. */
+export function watchEarlierStatements(): void {
+  for (const prototype of drivers.keys()) once(prototype, watchStatements);
+}
+
+/** A statement of `node:sqlite` does not tell its database. */
+function earlierQueryOf(statement: object): Query | undefined {
+  const driver = drivers.get(Object.getPrototypeOf(statement));
+  const sql = field(statement, 'source') ?? field(statement, 'sourceSQL');
+  const database = field(statement, 'database') ?? statement;
+  return driver && typeof sql === 'string' ? { driver, database, sql, values: [] } : undefined;
 }
 
 function watchStatements(owner: object): void {
@@ -126,7 +143,7 @@ function watchIterators(owner: object): void {
 }
 
 function queryOf(statement: unknown, args: readonly unknown[]): Query | undefined {
-  const query = isObject(statement) ? queries.get(statement) : undefined;
+  const query = isObject(statement) ? (queries.get(statement) ?? earlierQueryOf(statement)) : undefined;
   if (query === undefined || args.length === 0) return query;
   const [strings, ...values] = args;
   const isTagged = query.sql === '' && Array.isArray(strings);

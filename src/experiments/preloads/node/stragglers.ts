@@ -10,6 +10,7 @@ import { resolve } from 'node:path';
 import timers from 'node:timers';
 import { isPromise } from 'node:util/types';
 import { isAtHome, workingFolder } from './places.ts';
+import { onUndo, replace } from './undo.ts';
 import { after, apply, field, isCallable, isObject, rethrow, wrap } from './wrap.ts';
 
 /** What happens once. A socket or an interval may go on to serve other work. */
@@ -28,7 +29,7 @@ let isFollowing = false;
 function startFollowing(): void {
   if (isFollowing) return;
   isFollowing = true;
-  createHook({
+  const hook = createHook({
     init(_id, type, _trigger, resource) {
       if (left === undefined) {
         if (type === 'PROMISE' && isAtHome()) ofProject.add(resource);
@@ -42,6 +43,7 @@ function startFollowing(): void {
       else if (!isPromise(resource) && !(resource instanceof AsyncResource)) left = undefined;
     },
   }).enable();
+  onUndo(process, () => hook.disable());
   // `path.resolve` asks it.
   wrap(process, 'cwd', (real, self, args) => leftFolder() ?? apply(real, self, args));
 }
@@ -83,8 +85,8 @@ export function keepDatabaseFolder(exports: unknown, name: string): void {
       }
     },
   });
-  for (const key of Object.keys(exports)) if (field(exports, key) === real) Reflect.set(exports, key, value);
-  Reflect.set(real.prototype, 'constructor', value);
+  for (const key of Object.keys(exports)) if (field(exports, key) === real) replace(exports, key, value);
+  replace(real.prototype, 'constructor', value);
 }
 
 /** To be called when a hold begins. What it returns is to be called in the turn in which the operation goes on. */

@@ -1,5 +1,7 @@
 /** Puts a function in front of another, so that the program can hardly tell. */
 
+import { replace } from './undo.ts';
+
 export type Callable = (this: unknown, ...args: unknown[]) => unknown;
 export type Interceptor = (real: Callable, self: unknown, args: unknown[]) => unknown;
 
@@ -13,10 +15,7 @@ const FRAME = '    at ';
 /** A proxy keeps the name, the arity and the properties of the function. A method that is missing stays so. */
 export function wrap(owner: unknown, name: PropertyKey, intercept: Interceptor): void {
   const real = field(owner, name);
-  if (!isObject(owner) || !isCallable(real)) return;
-  const value = new Proxy(real, { apply: intercept });
-  const isInherited = !Object.hasOwn(owner, name);
-  Reflect.defineProperty(owner, name, { value, writable: true, ...(isInherited && { configurable: true }) });
+  if (isObject(owner) && isCallable(real)) replace(owner, name, new Proxy(real, { apply: intercept }));
 }
 
 /** Tells `observe` the result of each call that returns. */

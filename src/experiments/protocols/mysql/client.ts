@@ -100,6 +100,8 @@ class Commands {
   }
 
   private query(packet: Packet): void {
+    // No statement begins with a zero, which is the number of attributes.
+    if (this.session.isUnderway && packet.mark === 0) this.session.capabilities |= CAPABILITY.queryAttributes;
     if (this.session.has(CAPABILITY.queryAttributes)) skipAttributes(packet);
     this.run(this.statementOf(packet.take()), '', {});
   }
@@ -186,7 +188,7 @@ function logIn(packet: Packet, commands: Commands, session: Session): void {
 export function* readClient(input: Input, session: Session): Parser {
   const packets = new Packets(input);
   const commands = new Commands(input, session);
-  for (let isFirst = true; ; isFirst = false) {
+  for (let isFirst = !session.isUnderway; ; isFirst = false) {
     yield* packets.next();
     if (session.isOpaque) throw new Error('The connection is encrypted or compressed');
     const { loading } = session;

@@ -21,8 +21,15 @@ export function isMysqlGreeting(bytes: Buffer): boolean | 'undecided' {
   return bytes[4] === MARK.error && bytes.readUInt16LE(5) >= 1_000 && bytes.readUInt16LE(5) < 5_000;
 }
 
-export function mysql(): Protocol {
+/** Whether bytes begin with a whole Query, Ping, Prepare or Execute. */
+export function isMysqlCommand(bytes: Buffer): boolean {
+  const isCommand = bytes[3] === 0 && [3, 14, 22, 23].includes(bytes[4] ?? 0);
+  return isCommand && bytes.readUIntLE(0, 3) + 4 <= bytes.length;
+}
+
+export function mysql(isUnderway = false): Protocol {
   const session = new Session();
+  session.isUnderway = isUnderway;
   return {
     client: (input) => readClient(input, session),
     server: (input) => readServer(input, session),

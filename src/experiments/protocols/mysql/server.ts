@@ -21,6 +21,8 @@ const INTERRUPTED = 1317;
 const PROBE = 'select $$';
 /** With this, caching_sha2_password says that the login needs no further step. */
 const FAST_LOGIN = 3;
+/** The OK packet that takes its place is longer. */
+const EOF_BYTES = 5;
 const MAX_COLUMNS = 0xff_ff;
 const SQL_STATE_MARK = 0x23;
 
@@ -183,6 +185,10 @@ class Reply {
     if (this.session.has(CAPABILITY.deprecateEof)) return yield* this.rows(columns);
     const end = yield* this.packet();
     if (!end) return 0;
+    if (this.session.isUnderway && !(end.isEnd && end.length === EOF_BYTES)) {
+      this.session.capabilities |= CAPABILITY.deprecateEof;
+      return yield* this.rows(columns, end);
+    }
     const status = this.statusOfEnd(end);
     if (!(status & STATUS.cursorExists)) return yield* this.rows(columns);
     this.add('OK cursor opened');
@@ -190,14 +196,14 @@ class Reply {
   }
 
   /** @returns the status at their end */
-  private *rows(columns: readonly Column[]): Parser<number> {
+  private *rows(columns: readonly Column[], first?: Packet): Parser<number> {
     const { message, isBinary, answer, statement } = this.request;
     const names = columns.map((column) => column.names);
     if (statement) noteResult(statement, names);
     // Without their names, any of the columns may be a secret.
     const isSecret = message.isSecret || columns.length === 0;
     for (let count = 0; ; count++) {
-      const packet = yield* this.packet();
+      const packet = (count === 0 && first) || (yield* this.packet());
       if (!packet) return 0;
       if (packet.isEnd) {
         const status = this.statusOfEnd(packet);
@@ -229,7 +235,7 @@ export function* readServer(input: Input, session: Session): Parser {
   const packets = new Packets(input);
   const { unanswered } = session;
   let binlog: Binlog | undefined;
-  for (let isFirst = true; ; isFirst = false) {
+  for (let isFirst = !session.isUnderway; ; isFirst = false) {
     yield* packets.next();
     if (session.isOpaque) throw new Error('The connection is encrypted or compressed');
     if (!binlog && !unanswered.isEmpty) {

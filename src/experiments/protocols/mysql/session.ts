@@ -56,6 +56,8 @@ export class Session {
   capabilities = 0;
   /** That of the tables whose names have none before them. Undefined if it is not known. */
   database: string | undefined;
+  /** Set if the login was not seen, so that the capabilities are learned from the packets. */
+  isUnderway = false;
   /** Set once the rest is encrypted or compressed. */
   isOpaque = false;
   /** The statement for which the server awaits a file. */

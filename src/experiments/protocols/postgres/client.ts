@@ -44,6 +44,13 @@ export function isStartup(bytes: Buffer): boolean {
   return length >= 8 && length <= 10_000 && (code >>> 16 === 3 || code in SPECIAL_REQUESTS);
 }
 
+/** Whether bytes begin with a whole message that runs or closes a statement. */
+export function isQuery(bytes: Buffer): boolean {
+  if (bytes.length < 6 || !'QPBC'.includes(bytes.toString('latin1', 0, 1))) return false;
+  const length = bytes.readUInt32BE(1);
+  return length > 4 && length < bytes.length;
+}
+
 /** The parameters of a StartupMessage are names and values in turn. The database is by default named like the user. */
 function noteLogin(parameters: Buffer, session: Session): void {
   const [fields, values] = [new Fields(parameters), new Map<string, string>()];
@@ -159,8 +166,8 @@ class Request {
   }
 }
 
-export function* readClient(input: Input, session: Session): Parser {
-  yield* readStartup(input, session);
+export function* readClient(input: Input, session: Session, isUnderway: boolean): Parser {
+  if (!isUnderway) yield* readStartup(input, session);
   const [read, decoderOf] = [statementReader('postgres'), sqlDecoder()];
   let wasExtended = false;
   /** The server ignores the Sync of a batch that starts a COPY, so the one after the data takes its place. */

@@ -8,7 +8,10 @@ import { readClient } from './client.ts';
 import { readServer } from './server.ts';
 import { Session } from './session.ts';
 
-export function postgres(): Protocol {
+export function postgres(isUnderway = false): Protocol {
   const session = new Session();
-  return { client: (input) => readClient(input, session), server: (input) => readServer(input, session) };
+  return {
+    client: (input) => readClient(input, session, isUnderway),
+    server: (input) => readServer(input, session),
+  };
 }

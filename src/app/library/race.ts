@@ -1,0 +1,19 @@
+import { fileURLToPath } from 'node:url';
+import { runInThisContext } from 'node:vm';
+import { builtFile } from '#common/package-files';
+import type { RaceOperations, RaceOptions, RaceReport } from '#experiments/race/types';
+
+/**
+ * Runs two operations in every order of their steps, and compares each outcome with those of running them one after the
+ * other. It rejects with a `RaceError` unless the verdict is `passed`.
+ */
+export async function race<
+  State = undefined,
+  Operations extends RaceOperations<State> = RaceOperations<State>,
+  Observed = undefined,
+>(options: RaceOptions<State, Operations, Observed>): Promise<RaceReport> {
+  // Jest gives a test its own `process`, loader and timers, and the search needs those of the thread.
+  const thread: NodeJS.Process = runInThisContext('process');
+  const script = fileURLToPath(builtFile('chunks/race-functions.js').href);
+  return thread.getBuiltinModule('node:module').createRequire(script)(script).raceFunctions(options);
+}

@@ -1,0 +1,34 @@
+/** What the guard of files learns from the reports of one process. */
+
+import type { PreloadedProcess } from '../processes.ts';
+import type { Report } from '../protocol.ts';
+import type { FileGuard } from './file-guard.ts';
+import { exitOf } from './writer.ts';
+
+export interface ProcessGuard {
+  hear(report: Report): void;
+  /** Whether a delay could cost a file now. */
+  isUnsafe(): boolean;
+  /** @returns what to call when the operation goes on */
+  hold(): () => void;
+  begin(call: number): void;
+  /** @param pid of the program that the call has run */
+  end(call: number, outcome: string, pid: number | undefined): void;
+}
+
+export function guardProcess(guard: FileGuard, speaker: PreloadedProcess): ProcessGuard {
+  const writer = guard.follow(speaker);
+  return {
+    hear(report) {
+      writer.isUnheard = false;
+      if (report.type === 'file' || report.type === 'run') guard.noteCall(writer, report);
+    },
+    isUnsafe: () => guard.isUnsafe(writer),
+    hold: () => guard.hold(writer),
+    begin: (call) => guard.beginCall(writer, call),
+    end(call, outcome, pid) {
+      guard.endCall(writer, call);
+      if (pid !== undefined) guard.noteExit(pid, exitOf(outcome));
+    },
+  };
+}

@@ -1,0 +1,96 @@
+/** Reports what the thread of the core does itself, through the same modules as the preload for Node.js. */
+
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { builtFile } from '#common/package-files';
+import type { Journal } from '../events/journal.ts';
+import { KINDS } from '../events/kinds.ts';
+import type { Source } from '../events/source.ts';
+import { Conversation, type Shared } from './conversation.ts';
+import { policyFor } from './policy.ts';
+import { PreloadedProcess } from './processes.ts';
+import { ANSWERS, type Answer, type LocalCore, type LocalWatch, type Report } from './protocol.ts';
+
+/** The name of this process in events. */
+export const THIS_PROCESS = 'test';
+
+export interface ThreadHost
+  extends Pick<Shared, 'paths' | 'processes' | 'receivers'>,
+    Pick<LocalCore, 'strands' | 'launch' | 'onUnseen'> {
+  onStarted(pid: number): void;
+  /** Told of each write to another machine, which is never held. */
+  onRemote(address: string): void;
+  /** After this, nothing is reported. */
+  onProblem(error: unknown): void;
+}
+
+export class ThisThread implements Source, AsyncDisposable {
+  readonly kinds = [KINDS.message, KINDS.file, KINDS.statement, KINDS.program];
+  readonly #host: ThreadHost;
+  /** The addresses of the links to other machines. */
+  readonly #remote = new Map<number, string>();
+  #watch: LocalWatch | undefined;
+
+  constructor(host: ThreadHost) {
+    this.#host = host;
+  }
+
+  async start(journal: Journal): Promise<void> {
+    const shared = { ...this.#host, journal, answering: new Set<string>(), isEnding: false };
+    const speaker = new PreloadedProcess(THIS_PROCESS, process.pid, 'service', undefined);
+    const conversation = new Conversation(speaker, shared);
+    const folder = fileURLToPath(builtFile(''));
+    const script = join(folder, 'preloads/local.cjs');
+    const load = createRequire(script);
+    const { watch }: { watch(core: LocalCore): LocalWatch } = load(script);
+    delete load.cache[script];
+    this.#watch = watch({
+      ...this.#host,
+      folder,
+      policy: policyFor([process.cwd(), process.env.TMPDIR], [process.execPath]),
+      hear: (report, later) => {
+        try {
+          return this.#hear(conversation, report, later);
+        } catch (error) {
+          this.#host.onProblem(error);
+          throw error;
+        }
+      },
+    });
+  }
+
+  /** Finds every source line, at a cost. */
+  trace(): Disposable {
+    return { [Symbol.dispose]: this.#watch?.trace() ?? (() => {}) };
+  }
+
+  /** Its host is told at once, since it matters whose work it was. */
+  unseen(): [] {
+    return [];
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#watch?.stop();
+  }
+
+  #hear(conversation: Conversation, report: Report, later: (answer: Answer) => void): Answer {
+    if (report.type === 'started') this.#host.onStarted(report.pid);
+    if (report.type === 'connect') {
+      const receiver = this.#host.receivers.find(report, process.pid);
+      if (receiver?.isRemote) this.#remote.set(report.link, receiver.name);
+    }
+    const address = 'link' in report ? this.#remote.get(report.link) : undefined;
+    if (address !== undefined) {
+      if (report.type === 'send') this.#host.onRemote(address);
+      return ANSWERS.go;
+    }
+    let answer: Answer = ANSWERS.wait;
+    let respond = (now: Answer): void => {
+      answer = now;
+    };
+    conversation.hear(report, ('thread' in report && report.thread) || 0, (given) => respond(given));
+    respond = later;
+    return answer === ANSWERS.wait && !('id' in report) ? ANSWERS.go : answer;
+  }
+}

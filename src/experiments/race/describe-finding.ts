@@ -1,0 +1,188 @@
+/** Says what is wrong with an outcome, beside those of the serial orders, and which option would accept it. */
+
+import { distinct, firstOfEach } from '#common/collections';
+import { quoteLine } from '#common/safety/quote-line';
+import { sanitize } from '#common/safety/safe-output';
+import { truncateText } from '#common/shorten';
+import { withoutKnownSecrets } from '../answers/known-secrets.ts';
+import type { Dialect } from './dialect.ts';
+import type { Oracle } from './oracle.ts';
+import {
+  describeError,
+  type Fields,
+  generalPath,
+  isList,
+  type Path,
+  type Value,
+  valueAt,
+} from './outcome.ts';
+import type { PairRun } from './pair-run.ts';
+import type { Difference } from './pattern.ts';
+import type { Suspect } from './search.ts';
+
+const MAX_PATHS = 4;
+const VALUE_CHARS = 120;
+const ERROR_CHARS = 200;
+
+/** A run's outcome without its secrets. */
+export function safeOutcome({ outcome }: PairRun): Value {
+  return withoutKnownSecrets(sanitize(outcome));
+}
+
+/** The first line, and the outcomes side by side if that leaves something out. */
+export function describeWrong({ run, wrong }: Suspect, oracle: Oracle): string[] {
+  const { type, rejected, differences } = wrong;
+  const serial = oracle.serial.flatMap((runs) => runs.slice(-1));
+  const failures = rejected
+    .map((name) => `${name} fails with ${quoteError(run.errors.get(name))}`)
+    .join(', and ');
+  if (type === 'hang') return [`No serial order gives this: ${run.hung.join(' and ')} did not end.`];
+  if (type === 'check') {
+    const { error } = run.observeError ?? run.checkError ?? {};
+    return [
+      `${run.observeError ? 'observe' : 'check'} fails, and in no serial order: ${quoteError(error)}`,
+      ...tableOf(run, serial, oracle),
+    ];
+  }
+  if (type === 'rejection') return [`No serial order gives this: ${failures}`];
+  if (type === 'trace') {
+    const without = oracle
+      .runsOf(run.order.schedule.names.filter((name) => !rejected.includes(name)))
+      .slice(-1);
+    const [first] = differences;
+    return [
+      `A refusal has left a trace: ${failures}, but ${first && contrast(first, run, without, 'without it')}.`,
+    ];
+  }
+  const all = oracle.differencesOf(run);
+  const isEverywhere = ({ path }: Difference): boolean =>
+    all.every((list) => list.some((other) => overlap(path, other.path)));
+  const sorted = differences.toSorted(
+    (a, b) => Number(b.path[0] === 'observed') - Number(a.path[0] === 'observed'),
+  );
+  const clear = sorted.find(isEverywhere);
+  const table = tableOf(run, serial, oracle);
+  if (clear === undefined) return ['No serial order gives these values together:', ...table];
+  return [
+    `No serial order gives this: ${contrast(clear, run, serial, 'one after the other')}.`,
+    ...(differences.length > 1 ? table : []),
+  ];
+}
+
+/** For code that is right without being serializable. Undefined if no option would accept the outcome. */
+export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dialect): string | undefined {
+  const { type, rejected, differences } = wrong;
+  if (type === 'rejection')
+    return `If that is a deliberate refusal, add ${dialect.allow(run.errors.get(rejected[0] ?? ''))}`;
+  if (
+    type === 'hang' ||
+    type === 'check' ||
+    run.observeError ||
+    (type === 'outcome' &&
+      run.errors.size > 0 &&
+      differences.some(({ path }) => path.length === 2 && path[0] === 'results'))
+  )
+    return undefined;
+  const serial = oracle.serial.flat();
+  const states = distinct(
+    [run, ...serial].map((one) => JSON.stringify(valueAt(safeOutcome(one), ['observed']))),
+  );
+  const [state] = states;
+  if (
+    dialect.check &&
+    type === 'outcome' &&
+    states.length === 1 &&
+    state !== undefined &&
+    state.length <= VALUE_CHARS
+  )
+    return `If only the state matters, add ${dialect.check(state)}`;
+  const shuffled = listOf(differences[0]?.path ?? [], run, serial);
+  if (shuffled && differences.every(({ path }) => overlap(path, shuffled)))
+    return `Only the order of ${shuffled.join('.')} differs. If that is right too, sort it before you return it`;
+  const paths = distinct(
+    differences.map(({ path }) => generalPath(path[0] === 'results' ? path.with(1, 0) : path)),
+  );
+  return `If this outcome is right too, add ${dialect.ignore(paths.length > MAX_PATHS ? distinct(paths.map((path) => path.split('.', 1).join())) : paths)}`;
+}
+
+/** The list at or above a path that has the same items as in a serial run. */
+function listOf(path: Path, run: PairRun, serial: readonly PairRun[]): Path | undefined {
+  const itemsAt = ({ outcome }: PairRun, at: Path): string | undefined => {
+    const list = valueAt(outcome, at);
+    return isList(list)
+      ? list
+          .map((item) => JSON.stringify(item))
+          .sort()
+          .join()
+      : undefined;
+  };
+  return path
+    .map((_, i) => path.slice(0, i + 1))
+    .find(
+      (at) => itemsAt(run, at) !== undefined && serial.some((one) => itemsAt(one, at) === itemsAt(run, at)),
+    );
+}
+
+/** `observed.n is 1; one after the other, 2` */
+function contrast(
+  { path, other }: Difference,
+  run: PairRun,
+  others: readonly PairRun[],
+  when: string,
+): string {
+  if (other)
+    return `${path.join('.')} ${other.isEqual ? 'has the same id as' : 'has another id than'} ${other.path.join('.')}; ${when}, they ${other.isEqual ? 'differ' : 'are the same'}`;
+  const values = distinct(others.map((one) => show(one, path)));
+  return `${statement(run, path)}; ${when}, ${isResult(path) ? 'it ' : ''}${values.join(' or ')}`;
+}
+
+function tableOf(run: PairRun, serial: readonly PairRun[], oracle: Oracle): string[] {
+  const all = oracle.differencesOf(run).flatMap((list) => list.map(({ path }) => path));
+  const outermost = firstOfEach(all, (path) => path.join('.')).filter(
+    (path) => !all.some((other) => other.length < path.length && overlap(other, path)),
+  );
+  const [states, results] = ['observed', 'results'].map((root) =>
+    outermost.filter(([first]) => first === root),
+  );
+  const paths = [...(results ?? []).slice(0, MAX_PATHS / 2), ...(states ?? [])].slice(0, MAX_PATHS);
+  const rows = [run, ...serial].map((one) => ({
+    one,
+    label: one === run ? 'raced' : one.order.schedule.names.join(', then '),
+  }));
+  const width = Math.max(...rows.map(({ label }) => label.length));
+  return paths.length === 0
+    ? []
+    : rows.map(
+        ({ one, label }) =>
+          `  ${label.padEnd(width)}  ${paths.map((path) => statement(one, path)).join('; ')}`,
+      );
+}
+
+function statement(run: PairRun, path: Path): string {
+  return isResult(path) ? `${path[1]} ${show(run, path)}` : `${path.join('.')} is ${show(run, path)}`;
+}
+
+function show(run: PairRun, path: Path): string {
+  const json = (value: Value): string => truncateText(JSON.stringify(value) ?? 'undefined', VALUE_CHARS);
+  const outcome = safeOutcome(run);
+  if (!isResult(path)) return json(valueAt(outcome, path));
+  const name = String(path[1]);
+  if (run.errors.has(name)) return `fails with ${quoteError(run.errors.get(name))}`;
+  const { value } = (valueAt(outcome, ['results', name]) ?? {}) as Fields;
+  return value === undefined ? 'succeeds' : `returns ${json(value)}`;
+}
+
+/** Whether it is the whole result of an operation. */
+function isResult(path: Path): boolean {
+  return path[0] === 'results' && path.length > 1 && path.length <= 3;
+}
+
+function overlap(a: Path, b: Path): boolean {
+  return a.slice(0, b.length).every((key, i) => key === b[i]);
+}
+
+/** A long message often has its reason at the end, after the statement. */
+export function quoteError(error: unknown): string {
+  const words = quoteLine(withoutKnownSecrets(describeError(error)), 50 * ERROR_CHARS);
+  return `"${words.length <= ERROR_CHARS ? words : `${words.slice(0, ERROR_CHARS / 2)}…${words.slice(-ERROR_CHARS / 2)}`}"`;
+}

@@ -1,0 +1,188 @@
+/** Judges an outcome by those of the operations run one after the other. */
+
+import { distinct, maxBy } from '#common/collections';
+import { quoteLine } from '#common/safety/quote-line';
+import { UserError } from '#common/user-error';
+import { perform } from '../run.ts';
+import { type Doubt, growingIn, isHollow, maskedIn, patternsOf, unstableIn } from './masks.ts';
+import { describeError, type Fields, generalPath, ignoring, type Value } from './outcome.ts';
+import type { Order, PairRun, PairSteps } from './pair-run.ts';
+import { type Difference, differencesOf, type Pattern } from './pattern.ts';
+import { isRefusal } from './refusals.ts';
+import type { RaceOptions } from './types.ts';
+
+/** A mistake in the test, and no behavior of the code that it races. */
+const MISTAKES = /^(?:TypeError|ReferenceError|SyntaxError): |^exit 12[67]\b/;
+
+export interface Wrong {
+  /** `rejection` if that is all, `trace` if a refusal has left one, and `outcome` for any other difference. */
+  readonly type: 'outcome' | 'trace' | 'rejection' | 'hang' | 'check';
+  /** The same for the same failure, whichever operation has it. */
+  readonly kind: string;
+  /** From the serial order that comes nearest. For `trace`, from the run without the refused operations. */
+  readonly differences: readonly Difference[];
+  /** For `rejection` and `trace`, the operations that rejected. */
+  readonly rejected: readonly string[];
+}
+
+export type Rules = Pick<RaceOptions, 'allow' | 'ignore'> & { readonly hasCheck: boolean };
+/** What the search adds to each order. */
+type Conditions = () => Omit<Order, 'schedule'>;
+
+export class Oracle {
+  /** Why the serial runs are no evidence that an outcome is right. */
+  doubts: Doubt[] = [];
+  /** The errors that have passed as refusals. */
+  readonly refusals = new Set<string>();
+  readonly #orders: readonly (readonly string[])[];
+  readonly #rules: Rules;
+  readonly #conditions: Conditions;
+  readonly #strip: (outcome: Value) => Value;
+  /** By the operations that took part. Both serial orders come first. */
+  readonly #runs = new Map<string, PairRun[]>();
+  #patterns = new Map<string, Pattern>();
+
+  constructor(names: readonly string[], rules: Rules, conditions: Conditions) {
+    this.#orders = [names, names.toReversed()];
+    this.#rules = rules;
+    this.#conditions = conditions;
+    this.#strip = ignoring(rules.ignore ?? []);
+  }
+
+  /** The runs of each serial order. */
+  get serial(): PairRun[][] {
+    return this.#orders.map((names) => this.runsOf(names));
+  }
+
+  get masked(): string[] {
+    return this.#rules.hasCheck ? [] : maskedIn(this.#serialPatterns);
+  }
+
+  runsOf(names: readonly string[]): PairRun[] {
+    return this.#runs.get(keyOf(names)) ?? [];
+  }
+
+  /** Runs each serial order twice. @throws UserError if the test fails without a race */
+  *begin(): PairSteps {
+    for (const names of [...this.#orders, ...this.#orders]) yield* this.#learn(names);
+    this.#checkRejections();
+    if (this.#rules.hasCheck) return;
+    const growing = growingIn(this.#serialPatterns);
+    // The very first run may differ, by filling a cache.
+    if (unstableIn(this.#serialPatterns).length > 0) {
+      this.serial[0]?.shift();
+      yield* this.#learn(this.#orders[0] ?? []);
+    }
+    this.doubts = growing;
+    this.#doubt();
+  }
+
+  /** Runs all once more. A clock that has ticked since the first runs then shows as varying. */
+  *relearn(): PairSteps {
+    for (const [run] of [...this.#runs.values()]) yield* this.#learn(run?.order.schedule.names ?? []);
+    if (!this.#rules.hasCheck) this.#doubt();
+  }
+
+  /** Undefined if it is right. It may first need the runs of one operation alone. */
+  *judge(run: PairRun): PairSteps<Wrong | undefined> {
+    const wrong = (
+      type: Wrong['type'],
+      rejected: readonly string[] = [],
+      differences: readonly Difference[] = [],
+    ): Wrong => {
+      const paths = differences.map(({ path }) => (path[0] === 'results' ? 'results' : generalPath(path)));
+      return { type, rejected, differences, kind: [type, ...distinct(paths).sort()].join(' ') };
+    };
+    if (run.hung.length > 0) return wrong('hang');
+    const rejected = [...run.errors.keys()];
+    const refused = rejected.filter((name) => this.#allows(run.errors.get(name)));
+    if (this.#rules.hasCheck) {
+      if (run.checkError || run.observeError) return wrong('check');
+      const isNew = (name: string): boolean => !this.serial.flat().some(({ errors }) => errors.has(name));
+      const unexpected = rejected.filter((name) => !refused.includes(name) && isNew(name));
+      return unexpected.length > 0 ? wrong('rejection', unexpected) : undefined;
+    }
+    const outcome = this.#strip(run.outcome);
+    const nearest =
+      maxBy(
+        this.#serialPatterns.map((one) => differencesOf(one, outcome)),
+        ({ length }) => -length,
+      ) ?? [];
+    if (nearest.length === 0) return undefined;
+    if (rejected.length === 0) return wrong('outcome', [], nearest);
+    const absent = refused.length > 0 ? refused : rejected;
+    const trace = yield* this.#traceOf(absent, outcome);
+    if (trace.length > 0)
+      return refused.length > 0 ? wrong('trace', refused, trace) : wrong('outcome', [], nearest);
+    if (refused.length === 0) return wrong('rejection', rejected, nearest);
+    for (const name of refused) this.refusals.add(describeError(run.errors.get(name)));
+    return undefined;
+  }
+
+  /** Where an outcome differs from that of each serial order. */
+  differencesOf({ outcome }: PairRun): Difference[][] {
+    return this.#serialPatterns.map((pattern) => differencesOf(pattern, this.#strip(outcome)));
+  }
+
+  get #serialPatterns(): Pattern[] {
+    return this.#orders.flatMap((names) => this.#patterns.get(keyOf(names)) ?? []);
+  }
+
+  /** How an outcome differs from that of a run in which some operations never started. */
+  *#traceOf(absent: readonly string[], outcome: Value): PairSteps<Difference[]> {
+    const others = (this.#orders[0] ?? []).filter((name) => !absent.includes(name));
+    while (this.runsOf(others).length < 2) yield* this.#learn(others);
+    const { results = {}, ...rest } = outcome as Fields;
+    const kept = Object.entries(results ?? {}).filter(([name]) => !absent.includes(name));
+    const without = 'results' in (outcome as Fields) ? { ...rest, results: Object.fromEntries(kept) } : rest;
+    return differencesOf(this.#patterns.get(keyOf(others)) as Pattern, without);
+  }
+
+  *#learn(names: readonly string[]): PairSteps {
+    const run = yield* perform<Order, PairRun>({ ...this.#conditions(), schedule: { names, stops: [] } });
+    const failure = run.observeError ?? run.checkError;
+    const order = names.join(' and then ');
+    if (run.hung.length > 0)
+      throw new UserError(`${run.hung.join(' and ')} does not end, even with no race.`);
+    if (failure && names.length === 2)
+      throw new UserError(
+        `${run.observeError ? 'observe' : 'check'} fails even with no race, after ${order}: ${quoteLine(describeError(failure.error))}`,
+        { cause: failure.error },
+      );
+    this.#runs.getOrInsert(keyOf(names), []).push(run);
+    const patterns = patternsOf(
+      [...this.#runs.values()].map((runs) => runs.map(({ outcome }) => this.#strip(outcome))),
+    );
+    this.#patterns = new Map(this.#runs.keys().map((key, i) => [key, patterns[i] as Pattern]));
+  }
+
+  #doubt(): void {
+    const patterns = this.#serialPatterns;
+    const hollow: Doubt[] = patterns.every(isHollow) ? [{ cause: 'all masked', path: ['observed'] }] : [];
+    this.doubts = [
+      ...this.doubts.filter(({ cause }) => cause === 'growth'),
+      ...unstableIn(patterns),
+      ...hollow,
+    ];
+  }
+
+  #allows(error: unknown): boolean {
+    return isRefusal(error) || Boolean(this.#rules.allow?.(Object(error)));
+  }
+
+  /** One operation may fail on purpose, to race its rollback. */
+  #checkRejections(): void {
+    const runs = this.serial.flat();
+    const failing = (this.#orders[0] ?? []).filter((name) => runs.every(({ errors }) => errors.has(name)));
+    for (const name of failing) {
+      const cause = runs.findLast(({ order }) => order.schedule.names[0] === name)?.errors.get(name);
+      const words = describeError(cause);
+      if (failing.length === 2 || MISTAKES.test(words))
+        throw new UserError(`${name} fails even with no race: ${quoteLine(words)}`, { cause });
+    }
+  }
+}
+
+function keyOf(names: readonly string[]): string {
+  return JSON.stringify(names);
+}

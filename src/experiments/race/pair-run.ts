@@ -1,0 +1,79 @@
+/** One run of two operations: an order in; their steps and the outcome out. */
+
+import type { Event } from '../events/event.ts';
+import type { Steps } from '../run.ts';
+import type { Value } from './outcome.ts';
+import type { Schedule } from './schedule.ts';
+
+/** What the serial runs have shown of an operation. */
+export interface Habits {
+  /** The longest time without an event. */
+  readonly silenceMs: number;
+  readonly steps: number;
+  /** Its steps that got the same reply as an earlier one. */
+  readonly repeats: number;
+}
+
+export interface Pace {
+  readonly habits: ReadonlyMap<string, Habits>;
+  /** Whether any work goes on beside the operations, or after their end. */
+  readonly hasBackground: boolean;
+  readonly longestRunMs: number;
+}
+
+/** What the search asks for. */
+export interface Order {
+  readonly schedule: Schedule;
+  /** Undefined until the serial orders have run. */
+  readonly pace?: Pace | undefined;
+  /** Whether it follows up a finding, and so may run past the budget. */
+  readonly isProof?: boolean;
+  readonly isTraced?: boolean;
+  /** Whether an operation that waits for a timer counts as blocked. */
+  readonly isImpatient?: boolean;
+}
+
+/** A request or a call that touches data. */
+export interface Step {
+  /** Undefined for the background. */
+  readonly who: string | undefined;
+  /** How many steps of the same operation came before. */
+  readonly index: number;
+  readonly event: Event;
+  /** Equal for synchronous steps between which nothing else can run. */
+  readonly burst: number;
+  reply?: Event;
+}
+
+/** A line of the sequence. */
+export type Entry =
+  | { readonly what: 'step' | 'late reply'; readonly who: string | undefined; readonly step: Step }
+  | { readonly what: 'blocked' | 'sleeps' | 'ends'; readonly who: string; readonly step?: undefined };
+
+export interface PairRun {
+  readonly order: Order;
+  /** `{ results, observed }`, as plain data. */
+  readonly outcome: Value;
+  /** What each operation that rejected has thrown. */
+  readonly errors: ReadonlyMap<string, unknown>;
+  /** Set if `observe` or `check` threw. */
+  readonly observeError?: { readonly error: unknown } | undefined;
+  readonly checkError?: { readonly error: unknown } | undefined;
+  /** The operations that did not end. */
+  readonly hung: readonly string[];
+  /** In the order in which they happened. */
+  readonly entries: readonly Entry[];
+  /** In a serial run, the steps before the second operation started, in the order in which they were asked for. */
+  readonly solo: readonly Step[];
+  readonly habits: ReadonlyMap<string, Habits>;
+  /** Why it is not the order that was asked for: the stop never came, or a step that cannot be held passed it. */
+  readonly miss: 'unreached' | 'passed' | undefined;
+  /** Sentences about work whose steps were not seen. */
+  readonly unseen: readonly string[];
+  readonly ms: number;
+}
+
+export type PairSteps<Result = void> = Steps<Result, Order, PairRun>;
+
+/** A run was given up. */
+export class OutOfTime extends Error {}

@@ -1,0 +1,123 @@
+/** From the serial runs to the orders that are tried, and to what counts as blocked. */
+
+import { shareKey } from '../events/keys.ts';
+import { KINDS } from '../events/kinds.ts';
+import { THIS_PROCESS } from '../preloads/this-thread.ts';
+import type { Habits, Pace, PairRun, Step } from './pair-run.ts';
+import type { Schedule, Stop } from './schedule.ts';
+
+/** The stops of one sort are tried before those of the next. */
+const RANKS = { afterRead: 0, beforeConflict: 1, request: 2, background: 3, reply: 4 };
+
+interface RankedStop extends Stop {
+  readonly rank: number;
+}
+
+/** The first runs also connect and load modules, so their silences do not count. @param warm the last run of each serial order */
+export function paceOf(all: readonly PairRun[], warm: readonly PairRun[]): Pace {
+  const most = (runs: readonly PairRun[], name: string, key: keyof Habits): number =>
+    Math.max(...runs.map(({ habits }) => habits.get(name)?.[key] ?? 0));
+  const habitsOf = (name: string): Habits => ({
+    silenceMs: most(warm, name, 'silenceMs'),
+    steps: most(all, name, 'steps'),
+    repeats: most(all, name, 'repeats'),
+  });
+  const hasBackground = all.some(({ entries }) => {
+    const ended = new Set<string | undefined>([undefined]);
+    return entries.some(({ what, who }) => (what === 'ends' ? !ended.add(who) : ended.has(who)));
+  });
+  return {
+    habits: new Map(all[0]?.order.schedule.names.map((name) => [name, habitsOf(name)])),
+    hasBackground,
+    longestRunMs: Math.max(...warm.map(({ ms }) => ms)),
+  };
+}
+
+/** Whether an operation can be stopped amid its work. The end of a program tells nothing of what that does. */
+export function canBeStopped(name: string, runs: readonly PairRun[]): boolean {
+  return stepsIn(runs).some(
+    ({ who, event }) => who === name && !event.isUnsafe && event.kind !== KINDS.program,
+  );
+}
+
+/** @param orders the runs of each serial order */
+export function planOf(orders: readonly (readonly PairRun[])[], switches: number): Schedule[] {
+  const all = stepsIn(orders.flat());
+  const sides = orders.map((runs) => {
+    const { names = [] } = runs[0]?.order.schedule ?? {};
+    return { names, stops: [...ownStops(runs.at(-1)?.solo ?? [], names[0], all), ...backgroundStops(runs)] };
+  });
+  const byRank = (a: RankedStop[], b: RankedStop[]): number =>
+    sum(a, 'rank') - sum(b, 'rank') || sum(a, 'after') - sum(b, 'after');
+  const one = sides.flatMap(({ names, stops }) => stops.map((stop) => ({ names, stops: [stop] })));
+  const [requests = [], others = []] = sides.map(({ stops }) =>
+    stops.filter(({ rank }) => rank <= RANKS.request),
+  );
+  const two = (switches < 2 ? [] : sides).flatMap(({ names }, i) =>
+    (i === 0 ? requests : others).flatMap((first) =>
+      (i === 0 ? others : requests).flatMap((second) =>
+        second.after > 0 ? { names, stops: [first, second] } : [],
+      ),
+    ),
+  );
+  return [
+    ...sides.map(({ names }) => ({ names, stops: [], isTogether: true })),
+    ...[one, two].flatMap((schedules) => schedules.sort((a, b) => byRank(a.stops, b.stops))),
+  ];
+}
+
+/** Whether the order of two steps can matter. One without keys, such as taking an advisory lock, may touch anything of its kind. */
+export function mayConflict({ event: a }: Step, { event: b }: Step): boolean {
+  const [these, those] = [a.meaning, b.meaning];
+  const isShared =
+    these.keys.length === 0 || those.keys.length === 0 ? a.kind === b.kind : shareKey(these.keys, those.keys);
+  return isShared && (these.access === 'write' || those.access === 'write');
+}
+
+function ownStops(solo: readonly Step[], who: string | undefined, all: readonly Step[]): RankedStop[] {
+  const steps = solo.filter((step) => step.who === who);
+  const rivals = [
+    ...new Map(
+      all.filter((step) => step.who !== who).map((step) => [step.event.meaning.head, step]),
+    ).values(),
+  ];
+  const conflicts = new Set(steps.filter((step) => rivals.some((rival) => mayConflict(step, rival))));
+  return steps.flatMap((step, after) => {
+    const { event, reply } = step;
+    const before = steps[after - 1];
+    // Programs share no memory, so only the order of their requests matters, and not that of a file which nobody changes.
+    const isInProgram = event.actor.process !== THIS_PROCESS;
+    if (isInProgram && event.kind.needsConflict && event.meaning.access === 'read' && !conflicts.has(step))
+      return [];
+    const isGap =
+      before?.reply?.isUnsafe && before.burst !== step.burst && conflicts.has(before) && conflicts.has(step);
+    const isAfterRead = before?.event.meaning.access === 'read' && event.meaning.access === 'write';
+    const isHarmless = after === 0 || !conflicts.has(step);
+    const rank = RANKS[isHarmless ? 'request' : isAfterRead ? 'afterRead' : 'beforeConflict'];
+    return [
+      ...(!event.isUnsafe || isGap ? [{ who, after, rank }] : []),
+      ...(reply && !reply.isUnsafe && !isInProgram ? [{ who, after: after + 0.5, rank: RANKS.reply }] : []),
+    ];
+  });
+}
+
+/** Only the steps that the background makes in every run of an order can be reached again. */
+function backgroundStops(runs: readonly PairRun[]): RankedStop[] {
+  const [steps = [], ...others] = runs.map(({ solo }) => solo.filter(({ who }) => who === undefined));
+  const end = steps.findIndex(({ event }, i) =>
+    others.some((other) => other[i]?.event.meaning.form !== event.meaning.form),
+  );
+  return steps
+    .slice(0, end < 0 ? undefined : end)
+    .flatMap(({ event, index }) =>
+      event.isUnsafe ? [] : { who: undefined, after: index, rank: RANKS.background },
+    );
+}
+
+function stepsIn(runs: readonly PairRun[]): Step[] {
+  return runs.flatMap(({ entries }) => entries.flatMap(({ step }) => step ?? []));
+}
+
+function sum(stops: readonly RankedStop[], key: 'rank' | 'after'): number {
+  return stops.reduce((total, stop) => total + stop[key], 0);
+}

@@ -1,0 +1,160 @@
+/** Runs two operations under one schedule. */
+
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Order, PairRun, Step } from './pair-run.ts';
+import { Sleeps } from './sleeps.ts';
+import type { Act, Stage } from './stage.ts';
+import { type ArmedStop, Traffic } from './traffic.ts';
+import type { RaceResult } from './types.ts';
+import { Waits } from './waits.ts';
+
+/** The operations of a run that is given up get this long to end, so that none is torn down amid its work. */
+const GRACE_MS = 1_500;
+/** The background may take this long to reach a stop after the operation has ended. */
+const LATE_STOP_MS = 150;
+
+export interface Cast {
+  /** @returns when it has ended. It never rejects. */
+  run(name: string): Promise<RaceResult>;
+  onEnded(name: string, result: RaceResult): void;
+}
+
+export type Played = Pick<PairRun, 'entries' | 'solo' | 'habits' | 'hung' | 'miss' | 'unseen'>;
+
+/** Nothing is held when it settles. @throws the reason of the signal */
+export async function play(stage: Stage, order: Order, cast: Cast, signal: AbortSignal): Promise<Played> {
+  const { schedule, pace, isTraced } = order;
+  using act = stage.begin(schedule.names, { isTraced, findsUnseen: pace === undefined });
+  await using acting = new Acting(stage, act, order, cast, signal);
+  return await acting.play();
+}
+
+class Acting implements AsyncDisposable {
+  readonly #stage: Stage;
+  readonly #act: Act;
+  readonly #order: Order;
+  readonly #cast: Cast;
+  readonly #traffic: Traffic;
+  readonly #waits: Waits;
+  readonly #resources = new DisposableStack();
+  readonly #started = new Map<string, Promise<void>>();
+  readonly #ended = new Set<string>();
+  /** The second operation may be started from a step of the first, whose context it must not get. */
+  readonly #inOwnContext = AsyncLocalStorage.snapshot();
+  #hasPlayed = false;
+
+  constructor(stage: Stage, act: Act, order: Order, cast: Cast, signal: AbortSignal) {
+    [this.#stage, this.#act, this.#order, this.#cast] = [stage, act, order, cast];
+    const traffic = new Traffic(act.whoOf);
+    const sleeps = this.#resources.use(new Sleeps(stage.strands));
+    this.#resources.use(stage.journal.watch(traffic));
+    this.#traffic = traffic;
+    this.#waits = new Waits({
+      traffic,
+      act,
+      sleeps,
+      signal,
+      pace: order.pace,
+      hasEnded: (name) => this.#ended.has(name),
+    });
+  }
+
+  async play(): Promise<Played> {
+    const { names, isTogether, stops } = this.#order.schedule;
+    const solo = stops.length === 0 && !isTogether ? await this.#inSeries() : [];
+    const miss = stops.length > 0 ? await this.#switch() : undefined;
+    for (const name of names) this.#start(name);
+    await this.#waits.untilEnded(names);
+    await this.#waits.untilRested(names);
+    this.#hasPlayed = true;
+    return {
+      solo,
+      miss,
+      entries: [...this.#traffic.entries],
+      habits: new Map(names.map((name) => [name, { ...this.#traffic.activityOf(name) }])),
+      hung: names.filter((name) => !this.#ended.has(name)),
+      unseen: this.#act.unseen(),
+    };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#resources.dispose();
+    if (this.#hasPlayed) return;
+    const timer = new AbortController();
+    await Promise.race([Promise.all(this.#started.values()), sleep(GRACE_MS, undefined, timer)]);
+    timer.abort();
+  }
+
+  #start(name: string): void {
+    if (this.#started.has(name) || this.#resources.disposed) return;
+    const run = (): Promise<RaceResult> =>
+      this.#stage.strands.run(this.#act.strands.get(name), () => this.#cast.run(name));
+    this.#traffic.touch(name);
+    const ended = this.#inOwnContext(run).then((result) => {
+      if (!this.#hasPlayed) this.#cast.onEnded(name, result);
+      this.#traffic.touch(name);
+      this.#traffic.entries.push({ what: 'ends', who: name });
+      this.#ended.add(name);
+      this.#waits.wake();
+    });
+    this.#started.set(name, ended);
+  }
+
+  /** Runs the first operation to its end. @returns the steps until then */
+  async #inSeries(): Promise<Step[]> {
+    const first = this.#order.schedule.names.slice(0, 1);
+    for (const name of first) this.#start(name);
+    await this.#waits.untilEnded(first);
+    await this.#waits.untilRested(first);
+    return [...this.#traffic.steps];
+  }
+
+  /** Takes the operations through their stops. */
+  async #switch(): Promise<PairRun['miss']> {
+    const { names, stops } = this.#order.schedule;
+    const [first = '', second = ''] = names;
+    const [one, two] = stops.map((stop, i) => {
+      const armed = this.#traffic.stopAt(stop, () => {
+        if (i === 0) this.#start(second);
+        this.#waits.wake();
+      });
+      this.#resources.defer(armed.release);
+      return armed;
+    });
+    const isReached = (): boolean => one?.isReached === true;
+    this.#start(first);
+    await this.#waits.untilEnded([first], isReached);
+    await this.#waits.untilRested([first], isReached);
+    if (stops[0]?.who === undefined && !isReached()) await sleep(LATE_STOP_MS);
+    if (!isReached()) {
+      for (const stop of [one, two]) stop?.release();
+      return 'unreached';
+    }
+    await this.#runAlone(second, two);
+    const miss = this.#hasPassed(second) ? 'passed' : undefined;
+    one?.release();
+    if (two?.isReached) await this.#runAlone(first);
+    two?.release();
+    return miss;
+  }
+
+  async #runAlone(name: string, stop?: ArmedStop): Promise<void> {
+    const isOver = (): boolean => stop?.isReached === true;
+    this.#start(name);
+    if (await this.#waits.untilBlocked(name, this.#order.isImpatient === true, isOver))
+      this.#traffic.entries.push({ what: 'blocked', who: name });
+    else await this.#waits.untilRested([name], isOver);
+  }
+
+  /** Whether the step at the first stop was synchronous, and came before the other operation had ended. */
+  #hasPassed(other: string): boolean {
+    const [stop] = this.#order.schedule.stops;
+    const first = this.#traffic.entries.find(
+      ({ what, who, step }) =>
+        (what === 'ends' && who === other) ||
+        (who === stop?.who && step?.index === stop?.after && step?.event.isUnsafe),
+    );
+    return first?.step !== undefined;
+  }
+}

@@ -1,0 +1,86 @@
+/** `dsdebug race`: two shell commands as the operations. */
+
+import { shellQuote } from '#common/safety/command-line';
+import { UserError } from '#common/user-error';
+import { orUndefined } from '../machine/or-undefined.ts';
+import { canPreload, NO_PRELOADS } from '../preloads/environment.ts';
+import { learnCommand } from '../recording/settings-secrets.ts';
+import { Conductor } from './conduct.ts';
+import { type Dialect, steadyPartOf } from './dialect.ts';
+import { describeError } from './outcome.ts';
+import { isRefusal } from './refusals.ts';
+import { Exit, Shell } from './shell.ts';
+import { Stage } from './stage.ts';
+import type { RaceOptions, RaceReport } from './types.ts';
+
+export interface CommandRace
+  extends Pick<RaceOptions, 'ignore' | 'switches' | 'schedule' | 'budgetMs' | 'signal'> {
+  /** They are called `a` and `b`. */
+  readonly commands: readonly [string, string];
+  /** The path of a system file. */
+  readonly system: string | undefined;
+  readonly setup: string | undefined;
+  readonly observe: string | undefined;
+  /** A command that fails and has printed one of these texts has refused deliberately. */
+  readonly allow: readonly string[];
+  say(message: string): void;
+  /** Gets a function that words the progress. */
+  onStart(progress: () => string): void;
+}
+
+const OF_COMMANDS: Dialect = {
+  name: (option) => (option === 'budgetMs' ? '--max-time' : `--${option}`),
+  schedule: (text) => `--schedule ${shellQuote(text)}`,
+  ignore: (paths) => paths.map((path) => `--ignore ${shellQuote(path)}`).join(' '),
+  allow: (error) =>
+    `--allow ${shellQuote(error instanceof Exit && error.reason ? steadyPartOf(error.reason) : describeError(error))}`,
+  unheld: 'For a program in another language, give its servers taps and use dsdebug provoke',
+};
+
+/** @throws UserError if the commands fail with no race, or the reason of the signal */
+export async function raceCommands(race: CommandRace): Promise<RaceReport> {
+  const { commands, system, setup, observe, allow } = race;
+  if (!canPreload()) throw new UserError(`cannot race two commands: ${NO_PRELOADS}.`);
+  await using stage = new Stage();
+  learnCommand([...commands, setup ?? '', observe ?? '']);
+  await using backdrop =
+    system === undefined ? undefined : await (await import('./backdrop.ts')).Backdrop.open(system, race.say);
+  const shell = new Shell(stage, backdrop);
+  const operation = (line: string) => async (): Promise<void> => void (await shell.run(line, 'command'));
+  const conductor = new Conductor({
+    ...race,
+    async setup() {
+      await backdrop?.beginRun();
+      if (setup !== undefined) await shell.runStep(setup, '--setup');
+    },
+    operations: { a: operation(commands[0]), b: operation(commands[1]) },
+    observe: observe === undefined ? undefined : async () => dataOf(await shell.run(observe, '--observe')),
+    teardown: () => shell.stop(),
+    nameError: (error) => (error instanceof Exit ? `exit ${error.status}` : describeError(error)),
+    allow: (error) =>
+      error instanceof Exit &&
+      (isRefusal({ message: error.output }) ||
+        allow.some((text) => error.output.includes(text) || error.message === text)),
+  });
+  race.onStart(() => conductor.progress);
+  try {
+    return await conductor.run(stage, OF_COMMANDS);
+  } finally {
+    await shell.stop();
+  }
+}
+
+/** JSON as its data, so that paths lead into it. Any other output is its line, or the list of its lines. */
+function dataOf({ text, isWhole }: { text: string; isWhole: boolean }): unknown {
+  if (!isWhole)
+    throw new UserError('--observe has printed too much to compare. Let it print only what matters.');
+  const parsed = (line: string): unknown => orUndefined(() => JSON.parse(line, keepDigits)) ?? line;
+  const [whole, lines] = [parsed(text), text.trimEnd().split(/\r?\n/)];
+  if (whole !== text) return whole;
+  return lines.length === 1 ? lines[0] : lines.map(parsed);
+}
+
+/** Two ids of 64 bits may be the same number. */
+function keepDigits(_key: string, value: unknown, context?: { source?: string }): unknown {
+  return Number.isInteger(value) && !Number.isSafeInteger(value) ? context?.source : value;
+}

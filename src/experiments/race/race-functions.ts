@@ -1,0 +1,87 @@
+/** `race` in the library. This module is an entry point, which is loaded outside the sandbox of a test runner. */
+
+import { addAbortListener } from 'node:events';
+import { UserError } from '#common/user-error';
+import { Conductor } from './conduct.ts';
+import { OF_LIBRARY } from './dialect.ts';
+import { wordOf } from './schedule.ts';
+import { Stage } from './stage.ts';
+import type { RaceOptions, RaceReport } from './types.ts';
+
+type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
+
+const isFunction = (value: unknown): boolean => typeof value === 'function';
+const FUNCTION: Rule = ['a function', isFunction];
+/** They are checked without a schema, whose library would take a tenth of a second to load. */
+const RULES: Readonly<Record<keyof RaceOptions, Rule>> = {
+  setup: FUNCTION,
+  operations: [
+    'an object with two functions, such as { ada: () => claim("ada"), ben: () => claim("ben") }',
+    (value) =>
+      new Set(Object.keys(Object(value)).map(wordOf).filter(Boolean)).size === 2 &&
+      Object.values(Object(value)).filter(isFunction).length === 2 &&
+      Object.keys(Object(value)).length === 2,
+  ],
+  observe: FUNCTION,
+  teardown: FUNCTION,
+  check: FUNCTION,
+  allow: FUNCTION,
+  ignore: [
+    'a list of paths',
+    (value) => Array.isArray(value) && value.every((path) => typeof path === 'string'),
+  ],
+  switches: ['1 or 2', (value) => value === 1 || value === 2],
+  schedule: ['a text', (value) => typeof value === 'string'],
+  budgetMs: ['a number above 0', (value) => typeof value === 'number' && value > 0],
+  signal: ['an AbortSignal', (value) => isFunction(Object(value).throwIfAborted)],
+};
+
+/** Calls take turns, since each would see the steps of the other. */
+let lastTurn: Promise<unknown> = Promise.resolve();
+let current: Stage | undefined;
+
+/** @throws an error with the report, unless its verdict is `passed` */
+export async function raceFunctions(options: RaceOptions): Promise<RaceReport> {
+  checkOptions(options);
+  if (current?.strands.getStore() !== undefined)
+    throw new UserError('race cannot be called from within another race.');
+  const conductor = new Conductor(options);
+  using _turn = await takeTurn(options.signal);
+  await using stage = new Stage();
+  current = stage;
+  await stage.watchThisThread();
+  const report = await conductor.run(stage, OF_LIBRARY);
+  if (report.verdict === 'passed') return report;
+  // A runner would print each enumerable property after the message.
+  throw Object.defineProperties(new Error(report.text), {
+    name: { value: 'RaceError' },
+    report: { value: report },
+  });
+}
+
+async function takeTurn(signal: AbortSignal | undefined): Promise<Disposable> {
+  const [before, own, begun] = [lastTurn, Promise.withResolvers<void>(), Promise.withResolvers<unknown>()];
+  lastTurn = before.then(() => own.promise);
+  using _listening = signal && addAbortListener(signal, () => begun.reject(signal.reason));
+  void before.then(begun.resolve);
+  await begun.promise.catch((reason) => {
+    own.resolve();
+    throw reason;
+  });
+  return {
+    [Symbol.dispose]() {
+      current = undefined;
+      own.resolve();
+    },
+  };
+}
+
+function checkOptions(options: unknown): void {
+  for (const [name, value] of Object.entries({ operations: undefined, ...Object(options) })) {
+    if (!Object.hasOwn(RULES, name))
+      throw new UserError(`race has no option "${name}". Valid options: ${Object.keys(RULES).join(', ')}.`);
+    const [expected, isValid] = RULES[name as keyof RaceOptions];
+    if ((value !== undefined || name === 'operations') && !isValid(value))
+      throw new UserError(`The option ${name} of race must be ${expected}.`);
+  }
+}

@@ -1,0 +1,27 @@
+/** The errors with which a database or a lock says that another was first. */
+
+/** PostgreSQL, MySQL, SQLite, MongoDB, Prisma, and the locks of files. */
+const CODES =
+  /^(?:40001|40P01|55P03|ER_LOCK_(?:DEADLOCK|WAIT_TIMEOUT|NOWAIT)|ER_CHECKREAD|SQLITE_(?:BUSY|LOCKED)\w{0,20}|WriteConflict|P2034|ELOCKED)$/;
+const NAMES = /Locked|OptimisticLock|Conflict|^WatchError$|^VersionError$/;
+/** For drivers without codes, and for the output of a program. */
+const MESSAGES =
+  /could not serialize access|deadlock (?:detected|found)|could not obtain lock|lock wait timeout exceeded|database (?:table )?is locked|already locked/i;
+/** Where libraries keep the error of their driver. */
+const CAUSES = ['cause', 'original', 'driverError', 'nativeError'];
+const MAX_DEPTH = 4;
+
+export function isRefusal(error: unknown, depth = 0): boolean {
+  if (typeof error !== 'object' || error === null || depth > MAX_DEPTH) return false;
+  const has = (field: string, words: RegExp): boolean => {
+    const text = Reflect.get(error, field);
+    return typeof text === 'string' && words.test(text);
+  };
+  return (
+    has('code', CODES) ||
+    has('codeName', CODES) ||
+    has('name', NAMES) ||
+    has('message', MESSAGES) ||
+    CAUSES.some((field) => isRefusal(Reflect.get(error, field), depth + 1))
+  );
+}

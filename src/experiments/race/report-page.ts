@@ -1,0 +1,48 @@
+/** The report of a race as a page. */
+
+import { type PageDocument, section } from '#reports/document';
+import { renderHtmlPage } from '#reports/html';
+import { renderMarkdownPage } from '#reports/markdown';
+import type { RaceReport } from './types.ts';
+
+const HEADS = {
+  found: { title: 'Two commands that race', lead: 'critical' },
+  passed: { title: 'Two commands that passed every order', lead: 'info' },
+  incomplete: { title: 'An incomplete race', lead: 'medium' },
+} as const;
+
+/** @param commands masked, each after its name */
+export function renderRacePage(
+  { verdict, text, findings }: RaceReport,
+  commands: readonly string[],
+  isHtml: boolean,
+): string {
+  const [headline = '', ...lines] = text.split('\n');
+  const asList = (rows: readonly string[]): { list: { code: string }[] } => ({
+    list: rows.map((code) => ({ code })),
+  });
+  const document: PageDocument = {
+    title: HEADS[verdict].title,
+    blocks: [
+      { paragraph: headline, lead: HEADS[verdict].lead },
+      asList(commands),
+      ...findings.flatMap(({ schedule, outcome, serial, sequence }) =>
+        section(['The order ', { code: schedule }], 2, [
+          asList(sequence),
+          {
+            head: ['order', 'outcome'],
+            table: Object.entries({ [schedule]: outcome, ...serial }).map(([order, one]) => [
+              { code: order },
+              { code: JSON.stringify(one) },
+            ]),
+          },
+        ]),
+      ),
+      // The indented lines are above, and those that end in a colon only introduce them.
+      ...section('Notes', 2, [
+        { list: lines.filter((line) => !line.startsWith(' ') && !line.endsWith(':')) },
+      ]),
+    ],
+  };
+  return isHtml ? renderHtmlPage(document, 'experiment') : renderMarkdownPage(document);
+}

@@ -1,0 +1,121 @@
+/** Makes one run from its set-up to its teardown, within the time that is left. */
+
+import { addAbortListener } from 'node:events';
+import { performance } from 'node:perf_hooks';
+import { clearTimeout, setTimeout } from 'node:timers';
+import { describeError, snapshot, type Value } from './outcome.ts';
+import { type Order, OutOfTime, type PairRun } from './pair-run.ts';
+import { play } from './play.ts';
+import type { Stage } from './stage.ts';
+import type { RaceOptions, RaceResult } from './types.ts';
+
+/** A run that follows up a finding may take this many times the longest serial run. */
+const PROOF = { factor: 30, minMs: 15_000 };
+/** A teardown after a run that was given up may be stuck for the same reason. */
+const LAST_TEARDOWN_MS = 6_000;
+/** A longer time would overflow a timer. */
+const MAX_MS = 2 ** 31 - 1;
+
+/** What is raced. */
+export interface Subject
+  extends Pick<RaceOptions, 'setup' | 'operations' | 'observe' | 'teardown' | 'check' | 'signal'> {
+  /** What of an error is part of the outcome. By default its name and its message. */
+  nameError?(error: unknown): string;
+}
+
+export class Runner {
+  readonly #stage: Stage;
+  readonly #subject: Subject;
+  readonly #deadlineMs: number;
+
+  constructor(stage: Stage, subject: Subject, budgetMs: number) {
+    this.#stage = stage;
+    this.#subject = subject;
+    this.#deadlineMs = performance.now() + budgetMs;
+  }
+
+  /** @throws OutOfTime, the reason of the signal, or what `setup` or `teardown` throws */
+  async run(order: Order): Promise<PairRun> {
+    const { setup, teardown, signal: given } = this.#subject;
+    const startMs = performance.now();
+    const limitMs = order.isProof
+      ? Math.max(PROOF.minMs, PROOF.factor * (order.pace?.longestRunMs ?? 0))
+      : this.#deadlineMs - startMs;
+    if (limitMs <= 0) throw new OutOfTime();
+    using limit = limitOf(limitMs);
+    const signal = AbortSignal.any([limit.signal, ...(given ? [given] : [])]);
+    signal.throwIfAborted();
+    const state = await this.#within(signal, () => setup?.());
+    let run: Omit<PairRun, 'ms'>;
+    try {
+      run = await this.#race(order, state, signal);
+    } catch (error) {
+      using last = limitOf(LAST_TEARDOWN_MS);
+      await this.#within(last.signal, () => teardown?.(state)).catch(() => {});
+      throw error;
+    }
+    await this.#within(signal, () => teardown?.(state));
+    return { ...run, ms: performance.now() - startMs };
+  }
+
+  async #race(order: Order, state: unknown, signal: AbortSignal): Promise<Omit<PairRun, 'ms'>> {
+    const { operations, observe, check, nameError = describeError } = this.#subject;
+    const copyOf = (result: RaceResult, what: string): Value =>
+      'error' in result ? { error: nameError(result.error) } : { value: snapshot(result.value, what) };
+    /** A result is copied at once, since the other operation may change it. */
+    const ended = new Map<string, { result: RaceResult; copy: Promise<Value> }>();
+    const cast = {
+      run: (name: string) => settle(() => operations[name]?.(state)),
+      onEnded(name: string, result: RaceResult): void {
+        const copy = Promise.try(copyOf, result, `The result of ${name}`);
+        copy.catch(() => {});
+        ended.set(name, { result, copy });
+      },
+    };
+    const played = await play(this.#stage, order, cast, signal);
+    // Whatever blocks an operation may also block the observer.
+    const isWhole = played.hung.length === 0;
+    const seen: RaceResult = isWhole ? await this.#within(signal, () => settle(() => observe?.(state))) : {};
+    const names = Object.keys(operations).filter((name) => ended.has(name));
+    const results = Object.fromEntries(names.map((name) => [name, ended.get(name)?.result ?? {}]));
+    const copies = await Promise.all(names.map(async (name) => [name, await ended.get(name)?.copy]));
+    const observed = 'error' in seen ? copyOf(seen, '') : snapshot(seen.value, 'The result of observe');
+    const isChecked = names.length === 2 && !('error' in seen);
+    const checked = isChecked
+      ? await this.#within(signal, () => settle(() => check?.({ results, observed: seen.value })))
+      : {};
+    const errorOf = (result: RaceResult): { error: unknown } | undefined =>
+      'error' in result ? { error: result.error } : undefined;
+    return {
+      ...played,
+      order,
+      outcome: { results: Object.fromEntries(copies), ...(observed !== undefined && { observed }) },
+      errors: new Map(
+        Object.entries(results).flatMap(([name, one]) => ('error' in one ? [[name, one.error]] : [])),
+      ),
+      observeError: errorOf(seen),
+      checkError: errorOf(checked),
+    };
+  }
+
+  /** Runs the user's code as no operation's work. @throws the reason of the signal, without waiting any longer */
+  async #within<Result>(signal: AbortSignal, work: () => Result): Promise<Awaited<Result>> {
+    const { promise, resolve, reject } = Promise.withResolvers<Awaited<Result>>();
+    this.#stage.strands.run(0, () => Promise.try(work)).then(resolve, reject);
+    using _listening = addAbortListener(signal, () => reject(signal.reason));
+    return await promise;
+  }
+}
+
+function settle(work: () => unknown): Promise<RaceResult> {
+  return Promise.try(work).then(
+    (value) => ({ value }),
+    (error) => ({ error }),
+  );
+}
+
+function limitOf(ms: number): Disposable & { readonly signal: AbortSignal } {
+  const controller = new AbortController();
+  const timer = setTimeout(() => controller.abort(new OutOfTime()), Math.min(ms, MAX_MS));
+  return { signal: controller.signal, [Symbol.dispose]: () => clearTimeout(timer) };
+}

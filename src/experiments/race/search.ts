@@ -1,0 +1,181 @@
+/** The strategy of a race: learn from the serial orders, try each planned order, and repeat what is wrong. */
+
+import { perform, type Strategy } from '../run.ts';
+import { Oracle, type Rules, type Wrong } from './oracle.ts';
+import { type Order, OutOfTime, type Pace, type PairRun, type PairSteps } from './pair-run.ts';
+import { paceOf, planOf } from './plan.ts';
+import type { Schedule } from './schedule.ts';
+
+/** Each repeat of a hang takes seconds. */
+const REPEATS = { usual: 5, hang: 2 };
+const TRIES_TO_REACH = 3;
+/** Of the orders with the same failure, so many are repeated. */
+const MAX_PER_KIND = 3;
+/** A failure that does not always repeat may be a value that seldom varies, so the serial orders run this often again. */
+const EXTRA_ROUNDS = 3;
+
+export interface Suspect {
+  /** The run that showed it, or a repeat with all source lines. */
+  run: PairRun;
+  wrong: Wrong;
+  /** The number of its order in the plan, from 1. */
+  readonly at: number;
+  repeated: number;
+  repeats: number;
+}
+
+export interface SearchSettings extends Rules {
+  readonly names: readonly string[];
+  readonly switches: number;
+  /** The only order to try. */
+  readonly schedule: Schedule | undefined;
+  /** Whether an error that a run throws must end all at once. */
+  isFatal(error: unknown): boolean;
+}
+
+export class PairSearch implements Strategy<Order, PairRun> {
+  readonly oracle: Oracle;
+  /** Empty until the serial orders have run. */
+  plan: readonly Schedule[] = [];
+  tried = 0;
+  /** The orders in which one operation had to wait for the other. */
+  blocked = 0;
+  /** The runs that were not the order that was asked for. */
+  readonly missed: PairRun[] = [];
+  suspects: Suspect[] = [];
+  readonly unseen = new Set<string>();
+  /** Set if it could not go on. */
+  end: { readonly error: unknown } | undefined;
+  readonly #settings: SearchSettings;
+  #pace: Pace | undefined;
+  #isProof = false;
+
+  constructor(settings: SearchSettings) {
+    this.#settings = settings;
+    this.oracle = new Oracle(settings.names, settings, () => ({ pace: this.#pace, isProof: this.#isProof }));
+  }
+
+  get progress(): string {
+    if (this.plan.length === 0) return 'running the serial orders';
+    return this.#isProof ? 'repeating a finding' : `order ${this.tried + 1} of ${this.plan.length}`;
+  }
+
+  *steps(): PairSteps {
+    if (yield* this.#guarded(this.#begin())) yield* this.#guarded(this.#explore());
+    this.#isProof = true;
+    yield* this.#guarded(this.#conclude());
+  }
+
+  /** @returns whether it came to its end */
+  *#guarded(steps: PairSteps): PairSteps<boolean> {
+    try {
+      yield* steps;
+      return true;
+    } catch (error) {
+      // Once races have run, a set-up may fail because of what they have left.
+      const isExpected = error instanceof OutOfTime || this.suspects.length > 0;
+      if (!isExpected || this.#settings.isFatal(error)) throw error;
+      this.end ??= { error };
+      return false;
+    }
+  }
+
+  *#begin(): PairSteps {
+    const { oracle } = this;
+    yield* oracle.begin();
+    const { serial } = oracle;
+    for (const sentence of serial.flat().flatMap(({ unseen }) => unseen)) this.unseen.add(sentence);
+    this.#pace = paceOf(
+      serial.flat(),
+      serial.flatMap((runs) => runs.slice(-1)),
+    );
+    const { schedule, switches } = this.#settings;
+    this.plan = schedule ? [schedule] : planOf(serial, switches);
+  }
+
+  *#explore(): PairSteps {
+    for (const schedule of this.plan) {
+      this.#isProof = false;
+      const [run, wrong] = yield* this.#try(schedule);
+      this.tried++;
+      if (run.entries.some(({ what }) => what === 'blocked')) this.blocked++;
+      if (wrong === undefined) continue;
+      const same = this.suspects.filter((one) => one.wrong.kind === wrong.kind);
+      if (same.length >= MAX_PER_KIND || (schedule.isTogether && same.length > 0)) continue;
+      const suspect = { run, wrong, at: this.tried, repeated: 0, repeats: 0 };
+      this.suspects.push(suspect);
+      this.#isProof = true;
+      // A hold explains more, and repeats better, so both at once waits until no hold has done the same.
+      if (schedule.isTogether) continue;
+      yield* this.#confirm(suspect);
+      if (this.suspects.some(isCertain)) return;
+    }
+  }
+
+  *#conclude(): PairSteps {
+    for (const suspect of this.suspects)
+      if (suspect.repeats === 0 && !this.suspects.some(isCertain)) yield* this.#confirm(suspect);
+    if (this.suspects.some(isCertain)) this.suspects = this.suspects.filter(({ repeats }) => repeats > 0);
+    else yield* this.#reconsider(EXTRA_ROUNDS);
+  }
+
+  /** Runs an order until its stop is reached, or something is wrong. */
+  *#try(schedule: Schedule): PairSteps<[PairRun, Wrong | undefined]> {
+    for (let tries = 1; ; tries++) {
+      let run = yield* this.#run({ schedule });
+      let wrong = yield* this.oracle.judge(run);
+      // Its timer was a time-out, which only the hold has let run out.
+      if (wrong?.type === 'rejection' && run.entries.some(({ what }) => what === 'sleeps')) {
+        run = yield* this.#run({ schedule, isImpatient: true });
+        wrong = yield* this.oracle.judge(run);
+      }
+      if (wrong || !this.#isMissed(run)) return [run, wrong];
+      if (tries < TRIES_TO_REACH && run.miss === 'unreached') continue;
+      this.missed.push(run);
+      return [run, undefined];
+    }
+  }
+
+  /** A fix may have made one step out of two. The schedule of a regression test then stands for the end of the operation. */
+  #isMissed({ miss, habits, order }: PairRun): boolean {
+    const { who = '', after = 0 } = order.schedule.stops[0] ?? {};
+    const hasEndedThere = miss === 'unreached' && habits.get(who)?.steps === Math.ceil(after);
+    return miss !== undefined && !(hasEndedThere && this.#settings.schedule);
+  }
+
+  *#confirm(suspect: Suspect): PairSteps {
+    yield* this.#reconsider(1);
+    const count = suspect.wrong.type === 'hang' ? REPEATS.hang : REPEATS.usual;
+    const { order } = suspect.run;
+    while (this.suspects.includes(suspect) && suspect.repeats < count) {
+      const isLast = suspect.repeats === count - 1;
+      const run = yield* this.#run({ ...order, isTraced: isLast });
+      const wrong = yield* this.oracle.judge(run);
+      suspect.repeats++;
+      if (wrong?.kind !== suspect.wrong.kind) continue;
+      suspect.repeated++;
+      if (isLast) Object.assign(suspect, { run, wrong });
+    }
+  }
+
+  /** Drops the suspects whose difference turns out to vary with no race. */
+  *#reconsider(rounds: number): PairSteps {
+    if (this.suspects.every(({ wrong }) => wrong.differences.length === 0)) return;
+    for (let round = 0; round < rounds; round++) yield* this.oracle.relearn();
+    for (const suspect of this.suspects) {
+      const wrong = yield* this.oracle.judge(suspect.run);
+      if (wrong) suspect.wrong = wrong;
+      else this.suspects = this.suspects.filter((other) => other !== suspect);
+    }
+  }
+
+  *#run(order: Order): PairSteps<PairRun> {
+    const run = yield* perform<Order, PairRun>({ ...order, pace: this.#pace, isProof: this.#isProof });
+    for (const sentence of run.unseen) this.unseen.add(sentence);
+    return run;
+  }
+}
+
+function isCertain({ repeated, repeats }: Suspect): boolean {
+  return repeats > 0 && repeated === repeats;
+}

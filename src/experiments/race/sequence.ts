@@ -1,0 +1,86 @@
+/** The steps of a failing run that bring its outcome about, a line each. */
+
+import { counted } from '#common/plural';
+import { quoteLine } from '#common/safety/quote-line';
+import { replyOf, type Scene, sceneOf, siteOf, wordsOf } from '../answers/steps.ts';
+import { shareKey } from '../events/keys.ts';
+import { describeError } from './outcome.ts';
+import type { Entry, PairRun, Step } from './pair-run.ts';
+import { mayConflict } from './plan.ts';
+
+const MAX_STEPS = 14;
+/** A run with no more steps than these is shown whole. */
+const FEW_STEPS = 8;
+const ERROR_CHARS = 140;
+const BACKGROUND = '(background)';
+
+export function sequenceOf(run: PairRun): string[] {
+  const entries = withoutPolls(run.entries).filter(
+    ({ what, who }) => what !== 'ends' || run.errors.has(who ?? ''),
+  );
+  const scene = sceneOf(entries.flatMap(({ what, step }) => (what === 'step' ? step.event : [])));
+  const shown = choose(entries, run);
+  const late = new Set(entries.flatMap(({ what, step }) => (what === 'late reply' ? step : [])));
+  const width = Math.max(0, ...[...shown].map(({ who = BACKGROUND }) => who.length));
+  const lines = [...shown].map(
+    (entry) => `${(entry.who ?? BACKGROUND).padEnd(width)}  ${describe(entry, run, scene, late)}`,
+  );
+  const hidden = run.entries.filter((entry) => entry.what === 'step' && !shown.has(entry)).length;
+  return hidden > 0 ? [...lines, `(${counted(hidden, 'other step')} not shown)`] : lines;
+}
+
+function describe(
+  { what, who, step }: Entry,
+  { errors }: PairRun,
+  scene: Scene,
+  late: ReadonlySet<Step>,
+): string {
+  if (step === undefined) {
+    if (what === 'ends') return `fails: ${quoteLine(describeError(errors.get(who)), ERROR_CHARS)}`;
+    return what === 'blocked' ? 'is blocked' : 'sleeps';
+  }
+  const { event, reply } = step;
+  if (what === 'late reply')
+    return `only now gets the reply to ${quoteLine(event.meaning.head || event.text, ERROR_CHARS)}`;
+  return `${wordsOf(event)}${replyOf(reply)}${siteOf(event, scene)}${late.has(step) ? '  [its reply is held]' : ''}`;
+}
+
+/** Leaves out a step that repeats an earlier one of its operation, with the same reply, while nothing else has happened. */
+function withoutPolls(entries: readonly Entry[]): Entry[] {
+  let [seen, last] = [new Set<string>(), entries[0]?.who];
+  return entries.filter(({ what, who, step }) => {
+    if (who !== last) [seen, last] = [new Set(), who];
+    return seen.size < seen.add(`${what} ${step?.event.text} ${step?.reply?.text}`).size;
+  });
+}
+
+/** The steps around each switch and those that failed come first, and then the others on their keys. */
+function choose(entries: readonly Entry[], { order }: PairRun): Set<Entry> {
+  const steps = entries.flatMap(({ what, step }) => (what === 'step' ? step : []));
+  if (steps.length <= FEW_STEPS) return new Set(entries);
+  const distance = (step: Step): number =>
+    Math.min(
+      ...order.schedule.stops.map(({ who, after }) =>
+        who === step.who ? Math.abs(step.index + 0.5 - after) : Infinity,
+      ),
+    );
+  const topics = steps
+    .filter((step) => distance(step) < 1 || step.reply?.outcome !== undefined)
+    .slice(0, MAX_STEPS / 2);
+  const firsts = [...new Map(steps.map((step) => [`${step.who} ${step.event.meaning.head}`, step])).values()];
+  const scoreOf = (step: Step): number => {
+    const { keys, access, head } = step.event.meaning;
+    if (topics.includes(step)) return 5;
+    if (topics.some(({ event }) => event.meaning.head === head)) return 4;
+    if (topics.some(({ event }) => shareKey(event.meaning.keys, keys))) return access === 'write' ? 3 : 2;
+    return Number(firsts.some((other) => other.who !== step.who && mayConflict(step, other)));
+  };
+  const ranked = steps.map((step) => ({ step, score: scoreOf(step) })).filter(({ score }) => score > 0);
+  const kept = new Set(
+    ranked
+      .sort((a, b) => b.score - a.score)
+      .slice(0, MAX_STEPS)
+      .map(({ step }) => step),
+  );
+  return new Set(entries.filter(({ step }) => step === undefined || kept.has(step)));
+}

@@ -1,0 +1,172 @@
+/** The sources of one race, which tell whose step each event is. */
+
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { errorMessage } from '#common/errors';
+import { describeUnseen } from '../answers/describe-unseen.ts';
+import type { Event } from '../events/event.ts';
+import { Journal } from '../events/journal.ts';
+import { KINDS } from '../events/kinds.ts';
+import { beginLearning } from '../events/run-secrets.ts';
+import type { Launch, Source } from '../events/source.ts';
+import type { Unseen } from '../events/unseen.ts';
+import { canPreload } from '../preloads/environment.ts';
+import { PathNames } from '../preloads/paths.ts';
+import { Preloads } from '../preloads/preloads.ts';
+import { Processes } from '../preloads/processes.ts';
+import { Receivers } from '../preloads/receivers.ts';
+import { THIS_PROCESS, ThisThread } from '../preloads/this-thread.ts';
+import { learnSurroundings } from '../recording/settings-secrets.ts';
+import { watchUnseen } from '../system/unseen.ts';
+
+/** The programs of an operation are reported as one service, whose name ends in the number of its strand. */
+const SERVICE = 'operation-';
+const UNSEEN = {
+  worker: 'starts a worker thread, whose steps cannot be held. Race two processes instead',
+  http2: 'uses an HTTP/2 session from before the race, whose steps cannot be held. Connect in setup',
+};
+/** Passes on the connections that no preload has. */
+const STRAYS: Source = { kinds: [], async start() {}, unseen: ({ connections }) => [...connections] };
+
+/** One run on the stage. */
+export interface Act extends Disposable {
+  /** Each operation has a new strand in each run, so that what is left of an earlier run is background. */
+  readonly strands: ReadonlyMap<string, number>;
+  whoOf(event: Event): string | undefined;
+  /** Whether an operation has started one. */
+  hasPrograms(): boolean;
+  /** Ends the watch. @returns sentences without a full stop about the work that was not seen */
+  unseen(): string[];
+}
+
+export class Stage implements AsyncDisposable {
+  readonly journal = new Journal();
+  /** 0 during the set-up and the like. */
+  readonly strands = new AsyncLocalStorage<number | undefined>();
+  readonly #resources = new AsyncDisposableStack();
+  readonly #host = {
+    paths: new PathNames(process.cwd()),
+    processes: new Processes(THIS_PROCESS, new Set()),
+    receivers: new Receivers({ isOurs: () => false }),
+    isTraced: false,
+    onProblem: (problem: unknown): void =>
+      void this.#unseen.add(`Not all was seen: ${errorMessage(problem)}`),
+  };
+  #thread: ThisThread | undefined;
+  #preloads: Preloads | undefined;
+  #lastStrand = 0;
+  /** Those of the current run. */
+  #names = new Map<number | undefined, string>();
+  #programs: (() => number[])[] = [];
+  readonly #unseen = new Set<string>();
+  #onLaunch: ((preloads: Preloads) => void) | undefined;
+
+  constructor() {
+    this.#resources.defer(beginLearning(this));
+    this.#resources.defer(() => this.strands.disable());
+    learnSurroundings();
+    const onArrival = (event: Event): void => {
+      if (event.kind === KINDS.outside) this.#noteRemote(strandOf(event), event.to);
+    };
+    this.journal.watch({ onArrival });
+  }
+
+  /** Without this, only the programs of the operations are seen. */
+  async watchThisThread(): Promise<void> {
+    this.#thread = this.#resources.use(
+      new ThisThread({
+        ...this.#host,
+        strands: this.strands,
+        launch: (run, env) => {
+          const launch = this.extend({ run, env });
+          return launch && { argv: [launch.run].flat(), env: launch.env };
+        },
+        onStarted: (pid) => this.noteStart(() => [pid]),
+        onRemote: (address) => this.#noteRemote(this.strands.getStore(), address),
+        onUnseen: (what) => this.#noteUnseen(this.strands.getStore(), UNSEEN[what]),
+      }),
+    );
+    await this.#thread.start(this.journal);
+  }
+
+  /** How the running operation must start a program. Undefined for any other work. */
+  extend(launch: Launch): Launch | undefined {
+    const strand = this.strands.getStore();
+    if (!this.#names.has(strand) || !canPreload()) return undefined;
+    return this.strands.run(0, () => {
+      this.#preloads ??= this.#startPreloads();
+      this.#onLaunch?.(this.#preloads);
+      return this.#preloads.extend({ ...launch, service: SERVICE + strand });
+    });
+  }
+
+  /** @param pids gives the ids of the program's processes */
+  noteStart(pids: () => number[]): void {
+    if (this.#names.has(this.strands.getStore())) this.#programs.push(pids);
+  }
+
+  /** @param findsUnseen whether to look at the machine for what the programs do unseen */
+  begin(names: readonly string[], { isTraced = false, findsUnseen = false }): Act {
+    const strands = new Map(names.map((name) => [name, ++this.#lastStrand]));
+    const known = new Map<number | undefined, string>(
+      strands.entries().map(([name, strand]) => [strand, name]),
+    );
+    [this.#names, this.#programs, this.#host.isTraced] = [known, [], isTraced];
+    const tracing = isTraced ? this.#thread?.trace() : undefined;
+    let endWatch: (() => Unseen[]) | undefined;
+    this.#onLaunch = (preloads) => {
+      const system = {
+        sources: [preloads, STRAYS],
+        pids: () => this.#programs.flatMap((pids) => pids()),
+        nameOf: () => undefined,
+      };
+      if (findsUnseen) endWatch ??= watchUnseen({ ...system, isOurs: () => false });
+    };
+    const unseen = (): string[] => {
+      const all = endWatch?.() ?? [];
+      endWatch = undefined;
+      const connections = all.flatMap((one) =>
+        'port' in one
+          ? `${one.from} connects to port ${one.port} without a preload, so those steps cannot be held`
+          : [],
+      );
+      return [...this.#unseen, ...connections, ...describeUnseen(all.filter((one) => 'variable' in one))];
+    };
+    return {
+      strands,
+      whoOf: (event) => known.get(strandOf(event)),
+      hasPrograms: () => this.#programs.length > 0,
+      unseen,
+      [Symbol.dispose]: () => {
+        unseen();
+        tracing?.[Symbol.dispose]();
+        this.#names = new Map();
+      },
+    };
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#resources.disposeAsync();
+  }
+
+  /** Its socket listens at once. */
+  #startPreloads(): Preloads {
+    const preloads = this.#resources.use(new Preloads(this.#host));
+    preloads.start(this.journal).catch(this.#host.onProblem);
+    return preloads;
+  }
+
+  #noteRemote(strand: number | undefined, address: string | undefined): void {
+    this.#noteUnseen(
+      strand,
+      `talks to ${address}, and only steps on this machine are held. Reach it through localhost`,
+    );
+  }
+
+  #noteUnseen(strand: number | undefined, words: string): void {
+    if (this.#names.has(strand)) this.#unseen.add(`${this.#names.get(strand)} ${words}`);
+  }
+}
+
+function strandOf({ actor }: Event): number | undefined {
+  return actor.process === THIS_PROCESS ? actor.thread : Number(actor.process.slice(SERVICE.length));
+}

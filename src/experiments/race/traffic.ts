@@ -1,0 +1,147 @@
+/** Follows the steps of one run, and holds those of an operation that is stopped. */
+
+import { performance } from 'node:perf_hooks';
+import { awaitsReply, type Event, isUnasked } from '../events/event.ts';
+import type { Fate, Gate, Watcher } from '../events/journal.ts';
+import { KINDS } from '../events/kinds.ts';
+import { News } from '../events/news.ts';
+import type { Entry, Habits, Step } from './pair-run.ts';
+import type { Stop } from './schedule.ts';
+
+type Who = string | undefined;
+
+export interface ArmedStop {
+  readonly isReached: boolean;
+  release(): void;
+}
+
+interface Hold extends Stop {
+  isReached: boolean;
+  onReached(): void;
+  /** What lets each held event go on. */
+  readonly events: Map<Event, () => void>;
+}
+
+/** What is known of an operation, or of the background, so far. */
+interface Activity extends Record<keyof Habits, number> {
+  lastMs: number;
+}
+
+export class Traffic implements Watcher {
+  /** In the order in which they were asked for. */
+  readonly steps: Step[] = [];
+  readonly entries: Entry[] = [];
+  readonly #whoOf: (event: Event) => Who;
+  readonly #byEvent = new Map<Event, Step>();
+  readonly #activities = new Map<Who, Activity>();
+  readonly #news = new Map<Who, News>();
+  readonly #holds = new Set<Hold>();
+  /** The requests that were delivered and have no reply, each with its time. */
+  readonly #unanswered = new Map<Event, number>();
+  /** For each direction of a connection, the last event of an operation that was running. None before it can be held. */
+  readonly #pushed = new Map<string, number>();
+  #burst = 0;
+
+  constructor(whoOf: (event: Event) => Who) {
+    this.#whoOf = whoOf;
+  }
+
+  activityOf(who: Who): Readonly<Activity> {
+    return this.#activityOf(who);
+  }
+
+  /** Notes a sign of life. */
+  touch(who: Who): void {
+    const [activity, timeMs] = [this.#activityOf(who), performance.now()];
+    if (activity.lastMs > 0) activity.silenceMs = Math.max(activity.silenceMs, timeMs - activity.lastMs);
+    activity.lastMs = timeMs;
+  }
+
+  /** The requests without a reply, each with its operation and the time at which it left. */
+  unanswered(): IteratorObject<{ who: Who; event: Event; sentMs: number }> {
+    return this.#unanswered.entries().map(([event, sentMs]) => ({ who: this.#whoOf(event), event, sentMs }));
+  }
+
+  /** From the stop on, all requests of its operation wait. Of the background, only that one does. */
+  stopAt(stop: Stop, onReached: () => void): ArmedStop {
+    const hold: Hold = { ...stop, isReached: false, onReached, events: new Map() };
+    this.#holds.add(hold);
+    return {
+      get isReached() {
+        return hold.isReached;
+      },
+      release: () => {
+        if (!this.#holds.delete(hold)) return;
+        this.touch(stop.who);
+        for (const goOn of hold.events.values()) goOn();
+      },
+    };
+  }
+
+  onArrival(event: Event): void {
+    const { request, kind, isFromServer, meaning } = event;
+    const who = this.#whoOf(request ?? event);
+    const isNews = this.#news.getOrInsertComputed(who, () => new News()).add(event);
+    // The background may poll for ever.
+    if (who !== undefined || isNews) this.touch(who);
+    const [activity, asked] = [this.#activityOf(who), request && this.#byEvent.get(request)];
+    if (request) this.#unanswered.delete(request);
+    if (asked) {
+      asked.reply = event;
+      if (!isNews) activity.repeats++;
+    } else if (isUnasked(event) && !isFromServer && meaning.access !== 'none') {
+      const step = { who, index: activity.steps++, event, burst: this.#burst };
+      this.steps.push(step);
+      this.#byEvent.set(event, step);
+      if (event.isUnsafe) queueMicrotask(() => this.#burst++);
+    }
+    const isStopped = this.#holds.values().some((hold) => hold.isReached && hold.who === who);
+    if (kind === KINDS.message && who !== undefined && !isStopped) this.#pushThrough(event);
+  }
+
+  onTurn(event: Event, gate: Gate | undefined): void {
+    const step = this.#byEvent.get(event.request ?? event);
+    const hold = step && this.#holds.values().find(({ who }) => who === step.who);
+    if (step === undefined || hold === undefined) return;
+    const canWait = gate !== undefined && !event.isUnsafe;
+    // After a synchronous call, the other operation starts as soon as anything else can run.
+    const place = step.index + (event.request === undefined ? 0 : canWait ? 0.5 : 1);
+    const isStop = !hold.isReached && place === hold.after && (canWait || event.request !== undefined);
+    if (isStop) {
+      hold.isReached = true;
+      queueMicrotask(hold.onReached);
+    }
+    const waits = isStop || (hold.isReached && hold.who !== undefined && event.request === undefined);
+    if (waits && canWait && event.number > (this.#pushed.get(wayOf(event)) ?? 0))
+      hold.events.set(event, gate.hold());
+  }
+
+  onDeparture(event: Event, fate: Fate | undefined): void {
+    const step = this.#byEvent.get(event.request ?? event);
+    if (awaitsReply(event) && !event.isFromServer) this.#unanswered.set(event, performance.now());
+    if (step?.event === event) this.entries.push({ what: 'step', who: step.who, step });
+    else if (step && fate === 'held' && this.entries.at(-1)?.step !== step)
+      this.entries.push({ what: 'late reply', who: step.who, step });
+  }
+
+  /** Bytes keep their order. So on a shared connection, the running operation takes what is held along with its own. */
+  #pushThrough(event: Event): void {
+    const way = wayOf(event);
+    this.#pushed.set(way, event.number);
+    for (const { events } of this.#holds)
+      for (const [held, goOn] of events) if (wayOf(held) === way && events.delete(held)) goOn();
+  }
+
+  #activityOf(who: Who): Activity {
+    return this.#activities.getOrInsertComputed(who, () => ({
+      lastMs: 0,
+      silenceMs: 0,
+      steps: 0,
+      repeats: 0,
+    }));
+  }
+}
+
+function wayOf({ actor, isFromServer }: Event): string {
+  return `${actor.number} ${isFromServer === true}`;
+}

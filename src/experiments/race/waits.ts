@@ -1,0 +1,111 @@
+/** The waits of one run: for an operation to end or to be blocked, and for the background to rest. */
+
+import { performance } from 'node:perf_hooks';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import type { Pace } from './pair-run.ts';
+import type { Sleeps } from './sleeps.ts';
+import type { Act } from './stage.ts';
+import type { Traffic } from './traffic.ts';
+
+/** An operation is blocked after this many times its longest silence in a serial run. A program may be slow to start. */
+const QUIET = { factor: 3, minMs: 150, ofProgramMs: 500 };
+/** It hangs after this many times the longest serial run. */
+const HANG = { factor: 10, minMs: 5_000 };
+/** A timer that is due later is taken for a time-out. */
+const LONGEST_SLEEP_MS = 2_000;
+/** The background rests after a silence of `quietMs`. Neither its requests nor the timers that an operation has left are awaited for long. */
+const REST = { quietMs: 15, requestMs: 150, timerMs: 500, mostMs: 1_000 };
+const POLL_MS = 2;
+/** If a poll comes this late, this process has stalled, and the silence so far proves nothing. */
+const STALL_MS = 50;
+
+export interface WaitHost {
+  readonly traffic: Traffic;
+  readonly act: Act;
+  readonly sleeps: Sleeps;
+  readonly pace: Pace | undefined;
+  /** Aborted if the run is given up. */
+  readonly signal: AbortSignal;
+  hasEnded(name: string): boolean;
+}
+
+export class Waits {
+  readonly #host: WaitHost;
+  #wake: (() => void) | undefined;
+  #stalledMs = 0;
+
+  constructor(host: WaitHost) {
+    this.#host = host;
+  }
+
+  /** Has the condition looked at now. */
+  wake(): void {
+    this.#wake?.();
+  }
+
+  /** Resolves early if they hang. In the first serial runs only the budget tells that. */
+  async untilEnded(names: readonly string[], isOver: () => boolean = () => false): Promise<void> {
+    const { pace, hasEnded } = this.#host;
+    const limitMs = performance.now() + Math.max(HANG.minMs, HANG.factor * (pace?.longestRunMs ?? Infinity));
+    await this.#until(() => isOver() || names.every(hasEnded) || performance.now() > limitMs);
+  }
+
+  /** Waits while one operation runs and the other is stopped. @returns whether it has stopped making progress by itself */
+  async untilBlocked(name: string, isImpatient: boolean, isOver: () => boolean): Promise<boolean> {
+    const { traffic, sleeps, act, pace, hasEnded } = this.#host;
+    const usual = pace?.habits.get(name) ?? { silenceMs: 0, steps: 0, repeats: 0 };
+    const activity = traffic.activityOf(name);
+    let slept = { afterMs: -1, untilMs: 0 };
+    await this.untilEnded([name], () => {
+      const isPolling = activity.repeats > usual.repeats + 1 || activity.steps > 3 * usual.steps + 6;
+      if (isOver() || isPolling) return true;
+      const asked = [...traffic.unanswered()].filter(({ who }) => who === name);
+      const quietMs = Math.max(
+        act.hasPrograms() ? QUIET.ofProgramMs : QUIET.minMs,
+        QUIET.factor * usual.silenceMs,
+      );
+      const lastMs = Math.max(activity.lastMs, slept.untilMs, this.#stalledMs);
+      if (performance.now() - lastMs < quietMs) return false;
+      // With a request under way, a timer is its time-out. One that follows another polls something in memory.
+      if (isImpatient || asked.length > 0 || slept.afterMs === activity.lastMs) return true;
+      slept = { afterMs: activity.lastMs, untilMs: sleeps.wakingMs(act.strands.get(name), LONGEST_SLEEP_MS) };
+      if (slept.untilMs > 0) traffic.entries.push({ what: 'sleeps', who: name });
+      return slept.untilMs === 0;
+    });
+    return !hasEnded(name) && !isOver();
+  }
+
+  /** Waits for the work that some operations have left, and for what that sets off. */
+  async untilRested(names: readonly string[], isOver: () => boolean = () => false): Promise<void> {
+    const { traffic, sleeps, act, pace } = this.#host;
+    const wakingMs = (withinMs: number): number =>
+      Math.max(0, ...names.map((name) => sleeps.wakingMs(act.strands.get(name), withinMs)));
+    const [startMs, dueMs] = [performance.now(), wakingMs(REST.timerMs)];
+    const quietMs = pace?.hasBackground === false ? 0 : REST.quietMs;
+    await nextTurn();
+    await this.#until(() => {
+      const timeMs = performance.now();
+      if (isOver() || timeMs - startMs > REST.mostMs) return true;
+      const isAwaited = traffic
+        .unanswered()
+        .some(
+          ({ who, event, sentMs }) =>
+            !event.wait && (who === undefined ? timeMs - sentMs < REST.requestMs : names.includes(who)),
+        );
+      const lastMs = Math.max(...[...names, undefined].map((who) => traffic.activityOf(who).lastMs));
+      return !isAwaited && wakingMs(dueMs - timeMs) === 0 && timeMs - lastMs >= quietMs;
+    });
+  }
+
+  async #until(isMet: () => boolean): Promise<void> {
+    for (;;) {
+      this.#host.signal.throwIfAborted();
+      if (isMet()) return;
+      const [startMs, { promise, resolve }] = [performance.now(), Promise.withResolvers<void>()];
+      this.#wake = resolve;
+      // What has arrived meanwhile is read between the two.
+      await Promise.race([promise, sleep(POLL_MS).then(() => nextTurn())]);
+      if (performance.now() - startMs > STALL_MS) this.#stalledMs = performance.now();
+    }
+  }
+}
