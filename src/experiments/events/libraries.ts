@@ -7,9 +7,12 @@ import { type EventKind, KINDS } from './kinds.ts';
 /** The package that makes such an event is a driver. */
 const OF_DRIVERS: readonly EventKind[] = [KINDS.message, KINDS.statement];
 
-/** Without the innermost package and its relatives, such as `pg` and `pg-pool`. */
+/** `pg-pool` belongs to `pg`, and `pg-boss` does not. */
+const PART_OF_DRIVER = /[-_](?:pool|protocol|cursor|query-stream|parser|binary|core)$/;
+
+/** Without the innermost package and the other parts of its driver. */
 export function aboveDriver(lines: readonly string[]): string[] {
-  const familyOf = (line = ''): string | undefined => line.split(/[-_/]/, 1)[0];
+  const familyOf = (line = ''): string => (line.split('/', 1)[0] ?? '').replace(PART_OF_DRIVER, '');
   return lines.filter((line) => familyOf(line) !== familyOf(lines[0]));
 }
 

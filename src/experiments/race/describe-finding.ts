@@ -1,6 +1,7 @@
 /** Says what is wrong with an outcome, beside those of the serial orders, and which option would accept it. */
 
 import { distinct, firstOfEach } from '#common/collections';
+import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { sanitize } from '#common/safety/safe-output';
 import { truncateText } from '#common/shorten';
@@ -37,13 +38,10 @@ export function describeWrong({ run, wrong }: Suspect, oracle: Oracle): string[]
     .map((name) => `${name} fails with ${quoteError(run.errors.get(name))}`)
     .join(', and ');
   if (type === 'hang') return [`No serial order gives this: ${run.hung.join(' and ')} did not end.`];
-  if (type === 'check') {
-    const { error } = run.observeError ?? run.checkError ?? {};
-    return [
-      `${run.observeError ? 'observe' : 'check'} fails, and in no serial order: ${quoteError(error)}`,
-      ...tableOf(run, serial, oracle),
-    ];
-  }
+  if (type === 'observe')
+    return [`No serial order gives this: afterward, observe fails with ${quoteError(run.observeError?.error)}`];
+  if (type === 'check')
+    return [`No serial order gives this: check fails with ${quoteError(run.checkError?.error)}`, ...tableOf(run, serial, oracle)];
   if (type === 'rejection') return [`No serial order gives this: ${failures}`];
   if (type === 'trace') {
     const without = oracle
@@ -61,7 +59,7 @@ export function describeWrong({ run, wrong }: Suspect, oracle: Oracle): string[]
     (a, b) => Number(b.path[0] === 'observed') - Number(a.path[0] === 'observed'),
   );
   const clear = sorted.find(isEverywhere);
-  const table = tableOf(run, serial, oracle);
+  const table = tableOf(run, serial, oracle, clear?.path);
   if (clear === undefined) return ['No serial order gives these values together:', ...table];
   return [
     `No serial order gives this: ${contrast(clear, run, serial, 'one after the other')}.`,
@@ -74,15 +72,8 @@ export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dial
   const { type, rejected, differences } = wrong;
   if (type === 'rejection')
     return `If that is a deliberate refusal, add ${dialect.allow(run.errors.get(rejected[0] ?? ''))}`;
-  if (
-    type === 'hang' ||
-    type === 'check' ||
-    run.observeError ||
-    (type === 'outcome' &&
-      run.errors.size > 0 &&
-      differences.some(({ path }) => path.length === 2 && path[0] === 'results'))
-  )
-    return undefined;
+  const hasNewEnd = differences.some(({ path }) => path.length === 2 && path[0] === 'results');
+  if (differences.length === 0 || hasNewEnd) return undefined;
   const serial = oracle.serial.flat();
   const states = distinct(
     [run, ...serial].map((one) => JSON.stringify(valueAt(safeOutcome(one), ['observed']))),
@@ -102,6 +93,9 @@ export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dial
   const paths = distinct(
     differences.map(({ path }) => generalPath(path[0] === 'results' ? path.with(1, 0) : path)),
   );
+  // Without the state, little would be left to compare.
+  if (paths.includes('observed'))
+    return dialect.check && `If this outcome is right too, state the rule instead: ${dialect.check('EXPECTED')}`;
   return `If this outcome is right too, add ${dialect.ignore(paths.length > MAX_PATHS ? distinct(paths.map((path) => path.split('.', 1).join())) : paths)}`;
 }
 
@@ -132,19 +126,26 @@ function contrast(
 ): string {
   if (other)
     return `${path.join('.')} ${other.isEqual ? 'has the same id as' : 'has another id than'} ${other.path.join('.')}; ${when}, they ${other.isEqual ? 'differ' : 'are the same'}`;
+  const lists = [run, ...others].map(({ outcome }) => valueAt(outcome, path));
+  const isLong = [run, ...others].some((one) => show(one, path).endsWith('…'));
+  if (isLong && lists.every(isList)) {
+    const [length = 0, ...lengths] = lists.map((list) => list.length);
+    if (!lengths.includes(length))
+      return `${path.join('.')} has ${counted(length, 'item')}; ${when}, ${distinct(lengths).join(' or ')}`;
+  }
   const values = distinct(others.map((one) => show(one, path)));
   return `${statement(run, path)}; ${when}, ${isResult(path) ? 'it ' : ''}${values.join(' or ')}`;
 }
 
-function tableOf(run: PairRun, serial: readonly PairRun[], oracle: Oracle): string[] {
-  const all = oracle.differencesOf(run).flatMap((list) => list.map(({ path }) => path));
+/** @param told a path that the first line has */
+function tableOf(run: PairRun, serial: readonly PairRun[], oracle: Oracle, told?: Path): string[] {
+  const all = oracle.differencesOf(run).flatMap((list) => list.flatMap(({ path, other }) => (other ? [] : [path])));
   const outermost = firstOfEach(all, (path) => path.join('.')).filter(
-    (path) => !all.some((other) => other.length < path.length && overlap(other, path)),
+    (path) => !all.some((other) => other.length < path.length && overlap(other, path)) && !(told && overlap(told, path)),
   );
-  const [states, results] = ['observed', 'results'].map((root) =>
-    outermost.filter(([first]) => first === root),
-  );
-  const paths = [...(results ?? []).slice(0, MAX_PATHS / 2), ...(states ?? [])].slice(0, MAX_PATHS);
+  const within = (...root: Path): Path[] => outermost.filter((path) => overlap(root, path));
+  const results = serial[0]?.order.schedule.names.flatMap((name) => within('results', name).slice(0, 1)) ?? [];
+  const paths = distinct(results, within('observed'), outermost).slice(0, MAX_PATHS);
   const rows = [run, ...serial].map((one) => ({
     one,
     label: one === run ? 'raced' : one.order.schedule.names.join(', then '),

@@ -16,7 +16,7 @@ const MISTAKES = /^(?:TypeError|ReferenceError|SyntaxError): |^exit 12[67]\b/;
 
 export interface Wrong {
   /** `rejection` if that is all, `trace` if a refusal has left one, and `outcome` for any other difference. */
-  readonly type: 'outcome' | 'trace' | 'rejection' | 'hang' | 'check';
+  readonly type: 'outcome' | 'trace' | 'rejection' | 'hang' | 'check' | 'observe';
   /** The same for the same failure, whichever operation has it. */
   readonly kind: string;
   /** From the serial order that comes nearest. For `trace`, from the run without the refused operations. */
@@ -96,8 +96,9 @@ export class Oracle {
     if (run.hung.length > 0) return wrong('hang');
     const rejected = [...run.errors.keys()];
     const refused = rejected.filter((name) => this.#allows(run.errors.get(name)));
+    if (run.observeError) return wrong('observe');
     if (this.#rules.hasCheck) {
-      if (run.checkError || run.observeError) return wrong('check');
+      if (run.checkError) return wrong('check');
       const isNew = (name: string): boolean => !this.serial.flat().some(({ errors }) => errors.has(name));
       const unexpected = rejected.filter((name) => !refused.includes(name) && isNew(name));
       return unexpected.length > 0 ? wrong('rejection', unexpected) : undefined;

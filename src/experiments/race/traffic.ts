@@ -38,8 +38,8 @@ export class Traffic implements Watcher {
   readonly #holds = new Set<Hold>();
   /** The requests that were delivered and have no reply, each with its time. */
   readonly #unanswered = new Map<Event, number>();
-  /** For each direction of a connection, the last event of an operation that was running. None before it can be held. */
-  readonly #pushed = new Map<string, number>();
+  /** For each operation and direction of a connection, its last event while it ran. The other's earlier ones cannot be held. */
+  readonly #pushed = new Map<Who, Map<string, number>>();
   #burst = 0;
 
   constructor(whoOf: (event: Event) => Who) {
@@ -96,7 +96,7 @@ export class Traffic implements Watcher {
       if (event.isUnsafe) queueMicrotask(() => this.#burst++);
     }
     const isStopped = this.#holds.values().some((hold) => hold.isReached && hold.who === who);
-    if (kind === KINDS.message && who !== undefined && !isStopped) this.#pushThrough(event);
+    if (kind === KINDS.message && who !== undefined && !isStopped) this.#pushThrough(event, who);
   }
 
   onTurn(event: Event, gate: Gate | undefined): void {
@@ -112,8 +112,10 @@ export class Traffic implements Watcher {
       queueMicrotask(hold.onReached);
     }
     const waits = isStop || (hold.isReached && hold.who !== undefined && event.request === undefined);
-    if (waits && canWait && event.number > (this.#pushed.get(wayOf(event)) ?? 0))
-      hold.events.set(event, gate.hold());
+    const isPushed = this.#pushed
+      .entries()
+      .some(([who, last]) => who !== step.who && (last.get(wayOf(event)) ?? 0) > event.number);
+    if (waits && canWait && !isPushed) hold.events.set(event, gate.hold());
   }
 
   onDeparture(event: Event, fate: Fate | undefined): void {
@@ -125,9 +127,9 @@ export class Traffic implements Watcher {
   }
 
   /** Bytes keep their order. So on a shared connection, the running operation takes what is held along with its own. */
-  #pushThrough(event: Event): void {
+  #pushThrough(event: Event, who: string): void {
     const way = wayOf(event);
-    this.#pushed.set(way, event.number);
+    this.#pushed.getOrInsert(who, new Map()).set(way, event.number);
     for (const { events } of this.#holds)
       for (const [held, goOn] of events) if (wayOf(held) === way && events.delete(held)) goOn();
   }
