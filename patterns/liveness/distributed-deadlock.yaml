@@ -68,6 +68,7 @@ provoke: |
   # detected' with 'Process ... waits for ...; blocked by process ...'. With least(:a, :b) in the first
   # update and greatest(:a, :b) in the second there are none.
 fault:
+  operations: [taking two locks, taking them in the other order]
   inject:
     - action: hold
       what: the request for the second lock, while its sender has the first

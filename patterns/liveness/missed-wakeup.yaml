@@ -46,6 +46,7 @@ provoke: |
   }
   // Expected: the waiter hangs, unless it checks again after subscribing.
 fault:
+  operations: [beginning to wait, sending the signal]
   inject:
     - action: hold
       what: the waiter's SUBSCRIBE, LISTEN or watch request, for longer than the work takes

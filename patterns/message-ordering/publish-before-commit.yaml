@@ -41,6 +41,7 @@ provoke: |
   }
   // Expected: the consumer finds the record only if it is published after the commit.
 fault:
+  operations: [creating the record, one poll of its consumer]
   inject:
     - action: hold
       what: the producer's COMMIT

@@ -47,6 +47,7 @@ provoke: |
   }
   // Expected: loggedIn is true after the plain write, and false after the conditional one.
 fault:
+  operations: [the operation with the check, one that changes what it checked]
   inject:
     - action: hold
       what: the write that follows the check, or any call between the two

@@ -56,6 +56,7 @@ provoke: |
   # Expected in the server log: 'could not serialize access due to concurrent update'. With retries fewer
   # fail and each takes longer; more clients do not give more commits.
 fault:
+  operations: [updating an item, another update of it]
   inject:
     - action: hold
       what: one writer's conditional write or COMMIT, after its read

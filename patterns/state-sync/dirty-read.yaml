@@ -46,6 +46,7 @@ provoke: |
   # In one MySQL server: SET SESSION TRANSACTION ISOLATION LEVEL READ UNCOMMITTED, SELECT while
   # another session has updated the row, then let that session ROLLBACK.
 fault:
+  operations: [a write that is rolled back, reading the same item]
   inject:
     - action: hold
       what: the ROLLBACK or the compensating write of an operation that fails

@@ -59,6 +59,7 @@ provoke: |
   # changes no row must read again:
   #   UPDATE counter SET v = :seen + 1 WHERE id = 1 AND v = :seen;
 fault:
+  operations: [changing an item, another change of it]
   inject:
     - action: hold
       what: the write that follows a read of the same item

@@ -48,6 +48,7 @@ provoke: |
   // To make it fail: a store with "update tasks set done = ?, state = ? where id = ?" ends at 61,
   // running.
 fault:
+  operations: [reporting progress, completing the task]
   inject:
     - action: hold
       what: an early progress report, if later ones use another connection

@@ -44,6 +44,7 @@ provoke: |
   }
   // Expected: 10 is cached while 12 is stored. With the guard nothing is cached.
 fault:
+  operations: [reading an item that is not cached, updating it]
   inject:
     - action: hold
       what: "the database's reply to the read that follows a cache miss (reply: true), or the write that fills the cache"

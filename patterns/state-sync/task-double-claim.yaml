@@ -57,6 +57,7 @@ provoke: |
   // With "update ... where id = ? and state = 'free'" and a check of the changed rows the assertion
   // passes.
 fault:
+  operations: [one worker claiming a free task, another claiming it]
   inject:
     - action: hold
       what: the write that marks the task as taken

@@ -205,7 +205,7 @@ describe('the tarball', () => {
 
   it('holds no sources, tests, labels or unbundled modules', () => {
     const unused =
-      /^(src|test|eval|packaging)\/|truth\.json$|^dist\/(?!browser\/|chunks\/|preloads\/|types\/|cli\.js|index\.js|catalogue\.json|terms\.json)/;
+      /^(src|test|eval|packaging)\/|truth\.json$|^dist\/(?!browser\/|chunks\/|preloads\/|types\/|cli\.js|index\.c?js|catalogue\.json|terms\.json)/;
     expect(files.filter((path) => unused.test(path))).toEqual([]);
   });
 

@@ -157,7 +157,7 @@ const reproduceRace: PromptSpec = {
   build: ({ symptoms, test }) => ({
     text: `${quoteSymptoms(symptoms)}Make this failure happen on demand, by the guide below.
 
-1. Hypothesize: which two operations touch the same key, and in which order do they go wrong? Read the code. match_failure_pattern names the fault that provokes a known race, and memory_search may have one.
+1. Hypothesize: which two operations touch the same key, and in which order do they go wrong? Read the code. match_failure_pattern names the fault that provokes a known race, and memory_search may have one. If you can name both operations, try race() of the library, or dsdebug race, before steps 2 and 3.
 2. ${test === undefined ? 'Write a scenario of a few lines that passes: start those operations together, then assert what must hold in any order.' : `Use the test ${JSON.stringify(test)} alone as the scenario, and not its suite.`} Write a system file with a tap on each server.
 3. Search: dsdebug provoke --system FILE, or run_experiment with "search": true. Ask before you use cut or kill.
 4. Explain the bug from the held message and those that overtook it, and name the lines of code that send them. If nothing is found, say what that does not rule out, and try the next hypothesis.

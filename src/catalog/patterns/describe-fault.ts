@@ -1,7 +1,7 @@
 import type { PatternFault } from './pattern-schema.ts';
 
 /** A pattern's experiment as a short paragraph. */
-export function describeFault({ inject, scenario, assert, recipe }: PatternFault): string {
+export function describeFault({ operations, inject, scenario, assert, recipe }: PatternFault): string {
   const faults = inject.map(({ action, what }) => `${action} ${what}`).join('; and ');
   const actions = [...new Set(inject.map(({ action }) => action))];
   const harmful = actions.find((action) => action === 'cut' || action === 'kill');
@@ -10,5 +10,8 @@ export function describeFault({ inject, scenario, assert, recipe }: PatternFault
       ? ''
       : ` Since ${harmful} can harm data, a search tries it only with the actions ${actions.join(',')}.`;
   const example = recipe === undefined ? '' : ` Example: sessions/clusters/${recipe} in the package.`;
-  return `Inject: ${faults}. Scenario: ${scenario}. Assert: ${assert}.${caution}${example}`;
+  const opening = operations
+    ? `First try race() on two operations: ${operations.join(', and ')}. Or inject`
+    : 'Inject';
+  return `${opening}: ${faults}. Scenario: ${scenario}. Assert: ${assert}.${caution}${example}`;
 }

@@ -54,6 +54,10 @@ const fault = z.strictObject({
       what: clause.describe('Continues the action: which message or service, when, and for how long'),
     }),
   ).describe('The faults of one run'),
+  operations: z
+    .tuple([clause, clause])
+    .optional()
+    .describe('The two operations of an everyday race, for `race`'),
   scenario: clause.describe('What the scenario does, and what it starts together'),
   assert: clause.describe('What must hold, and does not if the system has this failure'),
   recipe: z

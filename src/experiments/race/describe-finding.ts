@@ -39,9 +39,14 @@ export function describeWrong({ run, wrong }: Suspect, oracle: Oracle): string[]
     .join(', and ');
   if (type === 'hang') return [`No serial order gives this: ${run.hung.join(' and ')} did not end.`];
   if (type === 'observe')
-    return [`No serial order gives this: afterward, observe fails with ${quoteError(run.observeError?.error)}`];
+    return [
+      `No serial order gives this: afterward, observe fails with ${quoteError(run.observeError?.error)}`,
+    ];
   if (type === 'check')
-    return [`No serial order gives this: check fails with ${quoteError(run.checkError?.error)}`, ...tableOf(run, serial, oracle)];
+    return [
+      `No serial order gives this: check fails with ${quoteError(run.checkError?.error)}`,
+      ...tableOf(run, serial, oracle),
+    ];
   if (type === 'rejection') return [`No serial order gives this: ${failures}`];
   if (type === 'trace') {
     const without = oracle
@@ -93,10 +98,10 @@ export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dial
   const paths = distinct(
     differences.map(({ path }) => generalPath(path[0] === 'results' ? path.with(1, 0) : path)),
   );
-  // Without the state, little would be left to compare.
-  if (paths.includes('observed'))
-    return dialect.check && `If this outcome is right too, state the rule instead: ${dialect.check('EXPECTED')}`;
-  return `If this outcome is right too, add ${dialect.ignore(paths.length > MAX_PATHS ? distinct(paths.map((path) => path.split('.', 1).join())) : paths)}`;
+  // Without the state, little would be left to compare, and without the results too, nothing.
+  if (paths.includes('observed') && paths.includes('results.*.value')) return undefined;
+  const rule = dialect.check && paths.includes('observed') ? 'state the rule in a check, or ' : '';
+  return `If this outcome is right too, ${rule}add ${dialect.ignore(paths.length > MAX_PATHS ? distinct(paths.map((path) => path.split('.', 1).join())) : paths)}`;
 }
 
 /** The list at or above a path that has the same items as in a serial run. */
@@ -139,12 +144,17 @@ function contrast(
 
 /** @param told a path that the first line has */
 function tableOf(run: PairRun, serial: readonly PairRun[], oracle: Oracle, told?: Path): string[] {
-  const all = oracle.differencesOf(run).flatMap((list) => list.flatMap(({ path, other }) => (other ? [] : [path])));
+  const all = oracle
+    .differencesOf(run)
+    .flatMap((list) => list.flatMap(({ path, other }) => (other ? [] : [path])));
   const outermost = firstOfEach(all, (path) => path.join('.')).filter(
-    (path) => !all.some((other) => other.length < path.length && overlap(other, path)) && !(told && overlap(told, path)),
+    (path) =>
+      !all.some((other) => other.length < path.length && overlap(other, path)) &&
+      !(told && overlap(told, path)),
   );
   const within = (...root: Path): Path[] => outermost.filter((path) => overlap(root, path));
-  const results = serial[0]?.order.schedule.names.flatMap((name) => within('results', name).slice(0, 1)) ?? [];
+  const results =
+    serial[0]?.order.schedule.names.flatMap((name) => within('results', name).slice(0, 1)) ?? [];
   const paths = distinct(results, within('observed'), outermost).slice(0, MAX_PATHS);
   const rows = [run, ...serial].map((one) => ({
     one,

@@ -79,7 +79,8 @@ export class Runner {
     const names = Object.keys(operations).filter((name) => ended.has(name));
     const results = Object.fromEntries(names.map((name) => [name, ended.get(name)?.result ?? {}]));
     const copies = await Promise.all(names.map(async (name) => [name, await ended.get(name)?.copy]));
-    const observed = 'error' in seen ? `(fails: ${nameError(seen.error)})` : snapshot(seen.value, 'The result of observe');
+    const observed =
+      'error' in seen ? `(fails: ${nameError(seen.error)})` : snapshot(seen.value, 'The result of observe');
     const isChecked = names.length === 2 && !('error' in seen);
     const checked = isChecked
       ? await this.#within(signal, () => settle(() => check?.({ results, observed: seen.value })))

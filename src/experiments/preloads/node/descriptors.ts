@@ -2,6 +2,7 @@
 
 import fs from 'node:fs';
 import type { Caller } from './callers.ts';
+import { unwatched } from './unwatched.ts';
 import { apply, callThrough, field, isObject, wrap } from './wrap.ts';
 
 export interface OpenFile {
@@ -74,7 +75,7 @@ export function keepOpen(file: OpenFile): () => void {
 
 function identityOf(fd: number): string | undefined {
   try {
-    const { dev, ino } = fstatSync(fd);
+    const { dev, ino } = unwatched(() => fstatSync(fd));
     return `${dev} ${ino}`;
   } catch {
     return undefined;
