@@ -74,7 +74,7 @@ describe('on a pool', () => {
       }),
     );
   });
-  afterAll(() => Promise.all(servers.map((server) => server.stop())));
+  afterAll(() => Promise.all(servers.map((server) => server.kill())));
 
   const account = () => ({ host, port: ports.mysql, user: 'root', database: 'shop' });
   describe.each([

@@ -4,8 +4,8 @@ import { builtFile } from '#common/package-files';
 import type { RaceOperations, RaceOptions, RaceReport } from '#experiments/race/types';
 
 /**
- * Runs two operations in every order of their steps, and compares each outcome with those of running them one after the
- * other. It rejects with a `RaceError` unless the verdict is `passed`.
+ * Stops each of two operations at each of its steps while the other runs, and compares the outcomes with those of running
+ * them one after the other. It rejects with a `RaceError` unless the verdict is `passed`.
  */
 export async function race<
   State = undefined,

@@ -67,6 +67,8 @@ export interface EventFacts {
   readonly isInLibrary?: boolean | undefined;
   /** Set if no fault may fire at it: a delay could cost its user a file, or would block the thread of the core. */
   readonly isUnsafe?: boolean | undefined;
+  /** Set for a call that others can see half done. Does that half while the call is held, as `writeFile` empties its file. */
+  readonly doFirstHalf?: (() => void) | undefined;
 }
 
 /** Masking and decoding wait until they are asked for, since most messages are only forwarded and logged. */

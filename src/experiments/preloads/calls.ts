@@ -1,6 +1,7 @@
 /** Words the operations on files, databases and programs, and says what they read and write. */
 
 import { hash, randomUUID } from 'node:crypto';
+import { closeSync, constants, openSync } from 'node:fs';
 import { basename, dirname, isAbsolute, parse } from 'node:path';
 import { maskArguments } from '#common/safety/mask-secrets';
 import { REDACTED } from '#common/safety/secrets/redaction';
@@ -10,15 +11,16 @@ import { KINDS } from '../events/kinds.ts';
 import { type Decode, withoutDigits } from '../events/meaning.ts';
 import { runSecrets } from '../events/run-secrets.ts';
 import { sqlDecoder } from '../events/sql-meaning.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 import { MAX_MESSAGE_BYTES } from '../protocols/dissector.ts';
 import { concealed } from '../protocols/secrets.ts';
 import { bindValues, statementReader } from '../protocols/sql.ts';
 import { joinWords, wordsOf } from '../protocols/words.ts';
 import { type PathNames, realPathOf } from './paths.ts';
-import { writes } from './policy.ts';
+import { truncates, writes } from './policy.ts';
 import type { ReportOf } from './protocol.ts';
 
-export type CallFacts = Pick<EventFacts, 'kind' | 'to' | 'words' | 'operation' | 'decode'>;
+export type CallFacts = Pick<EventFacts, 'kind' | 'to' | 'words' | 'operation' | 'decode' | 'doFirstHalf'>;
 
 const clean = (text: string): string => wordsOf(Buffer.from(text.slice(0, MAX_MESSAGE_BYTES)));
 
@@ -32,7 +34,7 @@ const OF_LINKS = new Set(['lstat', 'readlink', 'remove', 'rename', 'replace', 'r
 
 /** `writeFile claims/lint` */
 export function ofFile(report: ReportOf<'file'>, names: PathNames): CallFacts {
-  const { operation, paths } = report;
+  const { operation, paths, flags, mode } = report;
   const access = writes(report) ? 'write' : 'read';
   const keys = paths.map((path) => clean(names.nameOf(path)));
   for (const key of keys) for (const folder of dirname(key).split('/')) runSecrets().spare(folder);
@@ -40,7 +42,17 @@ export function ofFile(report: ReportOf<'file'>, names: PathNames): CallFacts {
   const form = withoutDigits(`${operation} ${access} ${dirname(keys.at(-1) ?? '')}`);
   const places = paths.flatMap((path) => names.placesOf(path, OF_LINKS.has(operation)));
   const decode: Decode = (head) => ({ access, keys, places, head, form });
-  return { kind: KINDS.file, to: 'files', words, operation, decode };
+  const [path] = paths;
+  const empty = (): unknown => orUndefined(() => closeSync(openSync(path ?? '', flags ?? 'w', mode)));
+  const isTorn = operation === 'writeFile' && path !== undefined && canBeEmptied(report);
+  return { kind: KINDS.file, to: 'files', words, operation, decode, doFirstHalf: isTorn ? empty : undefined };
+}
+
+/** A call that must create its file would fail if that was done for it. */
+function canBeEmptied({ flags = 'r' }: ReportOf<'file'>): boolean {
+  return (
+    truncates({ flags }) && !(typeof flags === 'number' ? flags & constants.O_EXCL : flags.includes('x'))
+  );
 }
 
 /** `run git commit -m done`. What a program does is unknown, so all runs of one program are taken to conflict. */

@@ -88,8 +88,10 @@ export type Report =
       readonly type: 'file';
       readonly operation: string;
       readonly paths: readonly string[];
-      /** For `open`, as the program gave them: `r+`, or the bits of the system. */
+      /** For `open` and `writeFile`, as the program gave them: `r+`, or the bits of the system. */
       readonly flags?: string | number;
+      /** For `writeFile`, that of a file which it creates. */
+      readonly mode?: string | number;
     } & Call)
   /** `connection` tells those of a process apart. `database` is an absolute path, or for one in memory empty, or `:memory:NAME` if it is shared. */
   | ({

@@ -45,7 +45,7 @@ export class Conductor {
 
   /** @throws UserError if the operations fail with no race, the reason of the signal, or what the set-up throws */
   async run(stage: Stage, dialect: Dialect): Promise<RaceReport> {
-    const { operations, budgetMs = DEFAULT_BUDGET_MS, check, observe, schedule } = this.#race;
+    const { operations, budgetMs = DEFAULT_BUDGET_MS, check, observe, schedule, ignore = [] } = this.#race;
     const [startMs, runner, steps] = [
       performance.now(),
       new Runner(stage, this.#race, budgetMs),
@@ -64,6 +64,7 @@ export class Conductor {
     return reportOf(this.#search, {
       names: Object.keys(operations),
       dialect,
+      ignore,
       hasCheck: check !== undefined,
       hasObserver: observe !== undefined,
       hasSchedule: schedule !== undefined,

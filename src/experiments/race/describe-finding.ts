@@ -7,11 +7,13 @@ import { sanitize } from '#common/safety/safe-output';
 import { truncateText } from '#common/shorten';
 import { withoutKnownSecrets } from '../answers/known-secrets.ts';
 import type { Dialect } from './dialect.ts';
-import type { Oracle } from './oracle.ts';
+import { MISTAKES, type Oracle } from './oracle.ts';
 import {
   describeError,
   type Fields,
   generalPath,
+  hasValues,
+  ignoring,
   isList,
   type Path,
   type Value,
@@ -38,10 +40,14 @@ export function describeWrong({ run, wrong }: Suspect, oracle: Oracle): string[]
     .map((name) => `${name} fails with ${quoteError(run.errors.get(name))}`)
     .join(', and ');
   if (type === 'hang') return [`No serial order gives this: ${run.hung.join(' and ')} did not end.`];
-  if (type === 'observe')
+  if (type === 'observe') {
+    const before = [...run.errors]
+      .map(([name, error]) => `${name} fails with ${quoteError(error)}, and `)
+      .join('');
     return [
-      `No serial order gives this: afterward, observe fails with ${quoteError(run.observeError?.error)}`,
+      `No serial order gives this: ${before}afterward observe fails with ${quoteError(run.observeError?.error)}`,
     ];
+  }
   if (type === 'check')
     return [
       `No serial order gives this: check fails with ${quoteError(run.checkError?.error)}`,
@@ -75,8 +81,11 @@ export function describeWrong({ run, wrong }: Suspect, oracle: Oracle): string[]
 /** For code that is right without being serializable. Undefined if no option would accept the outcome. */
 export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dialect): string | undefined {
   const { type, rejected, differences } = wrong;
+  const error = run.errors.get(rejected[0] ?? '');
   if (type === 'rejection')
-    return `If that is a deliberate refusal, add ${dialect.allow(run.errors.get(rejected[0] ?? ''))}`;
+    return MISTAKES.test(describeError(error))
+      ? undefined
+      : `If that is a deliberate refusal, add ${dialect.allow(error)}`;
   const hasNewEnd = differences.some(({ path }) => path.length === 2 && path[0] === 'results');
   if (differences.length === 0 || hasNewEnd) return undefined;
   const serial = oracle.serial.flat();
@@ -98,10 +107,16 @@ export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dial
   const paths = distinct(
     differences.map(({ path }) => generalPath(path[0] === 'results' ? path.with(1, 0) : path)),
   );
-  // Without the state, little would be left to compare, and without the results too, nothing.
-  if (paths.includes('observed') && paths.includes('results.*.value')) return undefined;
-  const rule = dialect.check && paths.includes('observed') ? 'state the rule in a check, or ' : '';
-  return `If this outcome is right too, ${rule}add ${dialect.ignore(paths.length > MAX_PATHS ? distinct(paths.map((path) => path.split('.', 1).join())) : paths)}`;
+  const shown = paths.length > MAX_PATHS ? distinct(paths.map((path) => path.split('.', 1).join())) : paths;
+  const hasState = (outcome: Value): boolean => hasValues(valueAt(outcome, ['observed']));
+  const losesState =
+    serial.some(({ outcome }) => hasState(outcome)) &&
+    !serial.some(({ outcome }) => hasState(ignoring(shown)(outcome)));
+  if (losesState && shown.some((path) => /^results(?:\.\*\.value)?$/.test(path))) return undefined;
+  const caveat = losesState
+    ? `, which leaves no value of the state to compare${dialect.check ? '. A check can state the rule instead' : ''}`
+    : '';
+  return `If this outcome is right too, add ${dialect.ignore(shown)}${caveat}`;
 }
 
 /** The list at or above a path that has the same items as in a serial run. */
@@ -194,6 +209,6 @@ function overlap(a: Path, b: Path): boolean {
 
 /** A long message often has its reason at the end, after the statement. */
 export function quoteError(error: unknown): string {
-  const words = quoteLine(withoutKnownSecrets(describeError(error)), 50 * ERROR_CHARS);
+  const words = quoteLine(withoutKnownSecrets(describeError(error)).replace(/\s+/g, ' '), 50 * ERROR_CHARS);
   return `"${words.length <= ERROR_CHARS ? words : `${words.slice(0, ERROR_CHARS / 2)}…${words.slice(-ERROR_CHARS / 2)}`}"`;
 }

@@ -1,5 +1,6 @@
 /** How a report words what its reader can paste: the options of the library, or those of the command line. */
 
+import { maxBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 
 export interface Dialect {
@@ -10,16 +11,26 @@ export interface Dialect {
   allow(error: unknown): string;
   /** Undefined where there is no such option. @param json the state that is right */
   check?(json: string): string;
+  readonly switches: string;
   /** What to do about operations whose steps cannot be held. */
   readonly unheld: string;
 }
 
 const MAX_MATCH_CHARS = 60;
 
-/** The start of a message, up to where ids and numbers may begin. */
+/** The longest run of plain words in a message, since its ids, numbers and paths may differ next time. */
 export function steadyPartOf(message: string): string {
-  const [start = ''] = quoteLine(message, MAX_MATCH_CHARS).split(/[…[\d]/, 1);
-  return message.includes(start) && start.trim().length > 3 ? start.trim() : quoteLine(message);
+  const shown = quoteLine(message);
+  const runs = shown
+    .split(' ')
+    .map((word) => (/[\d/…]|REDACTED/.test(word) ? '\n' : word))
+    .join(' ')
+    .split('\n');
+  const longest = maxBy(
+    runs.map((run) => run.trim()),
+    ({ length }) => length,
+  );
+  return longest?.slice(0, MAX_MATCH_CHARS) || shown;
 }
 
 const literal = (text: string): string => (/['\\]/.test(text) ? JSON.stringify(text) : `'${text}'`);
@@ -29,13 +40,20 @@ export const OF_LIBRARY: Dialect = {
   schedule: (text) => `schedule: ${literal(text)}`,
   ignore: (paths) => `ignore: [${paths.map(literal).join(', ')}]`,
   allow(error) {
-    const { code, message } = Object(error);
+    // A library's own message may be the same for all that its driver throws.
+    const [subject, inner] = Object(error).cause?.message
+      ? ['error.cause?', Object(error).cause]
+      : ['error', error];
+    const { code, message } = Object(inner);
+    const [key] = typeof inner === 'object' ? Object.keys(Object(inner)) : [];
+    const includes = (text: string): string =>
+      `.includes(${literal(steadyPartOf(text.split('\n', 1)[0] ?? ''))})`;
     if (typeof code === 'string' && !code.startsWith('ERR_'))
-      return `allow: (error) => error.code === ${literal(quoteLine(code))}`;
-    const [subject, text] =
-      typeof message === 'string' ? ['error.message', message] : ['String(error)', String(error)];
-    return `allow: (error) => ${subject}.includes(${literal(steadyPartOf(text.split('\n', 1)[0] ?? ''))})`;
+      return `allow: (error) => ${subject}.code === ${literal(quoteLine(code))}`;
+    if (typeof message === 'string') return `allow: (error) => ${subject}.message${includes(message)}`;
+    return `allow: (error) => ${key ? `${literal(quoteLine(key))} in error` : `String(error)${includes(String(error))}`}`;
   },
+  switches: 'switches: 2',
   check: (json) => `check: ({ observed }) => assert.deepEqual(observed, ${json})`,
   unheld: "Race two processes instead: dsdebug race 'node a.mjs' 'node b.mjs'",
 };

@@ -12,7 +12,7 @@ import { isRefusal } from './refusals.ts';
 import type { RaceOptions } from './types.ts';
 
 /** A mistake in the test, and no behavior of the code that it races. */
-const MISTAKES = /^(?:TypeError|ReferenceError|SyntaxError): |^exit 12[67]\b/;
+export const MISTAKES = /^(?:TypeError(?!: fetch failed)|ReferenceError|SyntaxError): |^exit 12[67]\b/;
 
 export interface Wrong {
   /** `rejection` if that is all, `trace` if a refusal has left one, and `outcome` for any other difference. */
@@ -178,8 +178,10 @@ export class Oracle {
     for (const name of failing) {
       const cause = runs.findLast(({ order }) => order.schedule.names[0] === name)?.errors.get(name);
       const words = describeError(cause);
-      if (failing.length === 2 || MISTAKES.test(words))
-        throw new UserError(`${name} fails even with no race: ${quoteLine(words)}`, { cause });
+      const isPointless = failing.length === 2 && !this.#rules.hasCheck && !this.#allows(cause);
+      const advice = MISTAKES.test(words) ? '' : '. If both are meant to refuse, allow that error.';
+      if (isPointless || MISTAKES.test(words))
+        throw new UserError(`${name} fails even with no race: ${quoteLine(words)}${advice}`, { cause });
     }
   }
 }

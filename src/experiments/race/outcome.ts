@@ -83,6 +83,13 @@ export function describeError(error: unknown): string {
   return `${named}${message}${hasReason ? ` (${reason})` : ''}`;
 }
 
+/** Whether anything in it is left to compare. */
+export function hasValues(value: Value): boolean {
+  return typeof value === 'object' && value !== null
+    ? Object.values(value).some(hasValues)
+    : value !== undefined && value !== IGNORED;
+}
+
 export function valueAt(root: Value, path: Path): Value {
   return path.reduce<Value>(
     (value, key) =>

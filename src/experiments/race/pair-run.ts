@@ -45,10 +45,18 @@ export interface Step {
   reply?: Event;
 }
 
+/** How an operation is blocked: it gets no reply, it asks again and again, or it waits for something in memory. */
+export const BLOCKS = ['unanswered', 'polling', 'idle'] as const;
+export type Block = (typeof BLOCKS)[number];
+
 /** A line of the sequence. */
 export type Entry =
-  | { readonly what: 'step' | 'late reply'; readonly who: string | undefined; readonly step: Step }
-  | { readonly what: 'blocked' | 'sleeps' | 'ends'; readonly who: string; readonly step?: undefined };
+  | {
+      readonly what: 'step' | 'late reply' | 'empties';
+      readonly who: string | undefined;
+      readonly step: Step;
+    }
+  | { readonly what: Block | 'sleeps' | 'ends'; readonly who: string; readonly step?: undefined };
 
 export interface PairRun {
   readonly order: Order;

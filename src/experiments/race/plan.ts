@@ -4,10 +4,10 @@ import { shareKey } from '../events/keys.ts';
 import { KINDS } from '../events/kinds.ts';
 import { THIS_PROCESS } from '../preloads/this-thread.ts';
 import type { Habits, Pace, PairRun, Step } from './pair-run.ts';
-import type { Schedule, Stop } from './schedule.ts';
+import { AMID, type Schedule, type Stop } from './schedule.ts';
 
 /** The stops of one sort are tried before those of the next. */
-const RANKS = { afterRead: 0, beforeConflict: 1, request: 2, background: 3, reply: 4 };
+const RANKS = { afterRead: 0, beforeConflict: 1, request: 2, torn: 3, background: 4, reply: 5 };
 
 interface RankedStop extends Stop {
   readonly rank: number;
@@ -94,9 +94,15 @@ function ownStops(solo: readonly Step[], who: string | undefined, all: readonly 
     const isAfterRead = before?.event.meaning.access === 'read' && event.meaning.access === 'write';
     const isHarmless = after === 0 || !conflicts.has(step);
     const rank = RANKS[isHarmless ? 'request' : isAfterRead ? 'afterRead' : 'beforeConflict'];
+    const isRead = (rival: Step): boolean =>
+      rival.event.meaning.access === 'read' && mayConflict(step, rival);
+    const isTorn = event.doFirstHalf !== undefined && !event.isUnsafe && rivals.some(isRead);
     return [
+      ...(isTorn ? [{ who, after: after + AMID.file, rank: RANKS.torn }] : []),
       ...(!event.isUnsafe || isGap ? [{ who, after, rank }] : []),
-      ...(reply && !reply.isUnsafe && !isInProgram ? [{ who, after: after + 0.5, rank: RANKS.reply }] : []),
+      ...(reply && !reply.isUnsafe && !isInProgram
+        ? [{ who, after: after + AMID.reply, rank: RANKS.reply }]
+        : []),
     ];
   });
 }

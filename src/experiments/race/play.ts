@@ -142,8 +142,8 @@ class Acting implements AsyncDisposable {
   async #runAlone(name: string, stop?: ArmedStop): Promise<void> {
     const isOver = (): boolean => stop?.isReached === true;
     this.#start(name);
-    if (await this.#waits.untilBlocked(name, this.#order.isImpatient === true, isOver))
-      this.#traffic.entries.push({ what: 'blocked', who: name });
+    const what = await this.#waits.untilBlocked(name, this.#order.isImpatient === true, isOver);
+    if (what) this.#traffic.entries.push({ what, who: name });
     else await this.#waits.untilRested([name], isOver);
   }
 

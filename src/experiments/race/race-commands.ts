@@ -34,6 +34,7 @@ const OF_COMMANDS: Dialect = {
   ignore: (paths) => paths.map((path) => `--ignore ${shellQuote(path)}`).join(' '),
   allow: (error) =>
     `--allow ${shellQuote(error instanceof Exit && error.reason ? steadyPartOf(error.reason) : describeError(error))}`,
+  switches: '--switches 2',
   unheld: 'For a program in another language, give its servers taps and use dsdebug provoke',
 };
 

@@ -6,6 +6,7 @@ import { quoteLine } from '#common/safety/quote-line';
 import { listAndCount, truncateText } from '#common/shorten';
 import { withoutKnownSecrets } from '../answers/known-secrets.ts';
 import { KINDS } from '../events/kinds.ts';
+import { THIS_PROCESS } from '../preloads/this-thread.ts';
 import { describeWrong, optionFor, quoteError, safeOutcome } from './describe-finding.ts';
 import type { Dialect } from './dialect.ts';
 import type { Doubt } from './masks.ts';
@@ -27,6 +28,7 @@ export interface ReportSettings {
   readonly hasCheck: boolean;
   readonly hasObserver: boolean;
   readonly hasSchedule: boolean;
+  readonly ignore: readonly string[];
   readonly ms: number;
 }
 
@@ -111,12 +113,18 @@ function describePassed(
   settings: ReportSettings,
   seconds: string,
 ): string[] {
-  const { names, hasCheck, hasObserver, dialect } = settings;
+  const { names, hasCheck, hasObserver, ignore, dialect } = settings;
   const runs = oracle.serial.flat();
   const orders = plan.length === 1 ? 'the order' : `all ${plan.length} orders`;
-  const programs = runs.flatMap(({ entries }) =>
-    entries.flatMap(({ step }) => (step?.event.kind === KINDS.program ? (step.event.to ?? []) : [])),
+  const steps = runs.flatMap(({ entries }) => entries.flatMap(({ step }) => step ?? []));
+  const isSeenInside = (name: string | undefined): boolean =>
+    steps.some(({ who, event }) => who === name && event.actor.process !== THIS_PROCESS);
+  const programs = steps.flatMap(({ who, event }) =>
+    event.kind === KINDS.program && !isSeenInside(who) ? (event.to ?? []) : [],
   );
+  const isLong = (name: string): boolean => runs.some(({ habits }) => (habits.get(name)?.steps ?? 0) > 1);
+  const mayNeedTwo =
+    !settings.hasSchedule && plan.every(({ stops }) => stops.length < 2) && names.every(isLong);
   const failing = names.filter((name) => runs.every(({ errors }) => errors.has(name)));
   return [
     `Passed: ${orders} of ${names.join(' and ')} ${hasCheck ? 'passed the check' : 'gave an outcome that a serial order gives'} (${seconds}).`,
@@ -129,8 +137,14 @@ function describePassed(
       .map((message) => `Refused without a trace: ${quoteError({ message })}`),
     ...failing.map((name) => `${name} fails in both serial orders: ${quoteError(runs[0]?.errors.get(name))}`),
     ...(programs.length > 0
+      ? [`These programs ran as single steps: ${listAndCount(distinct(programs), MAX_LISTED, String)}.`]
+      : []),
+    ...(ignore.length > 0
+      ? [`Ignored: ${listAndCount(ignore, MAX_LISTED, (path) => quoteLine(path))}.`]
+      : []),
+    ...(mayNeedTwo
       ? [
-          `Of the programs that they start (${listAndCount(distinct(programs), MAX_LISTED, String)}), only those in Node.js or Python have steps that are held.`,
+          `No order stopped both operations. Some races need that, such as two that take over one stale lock: add ${dialect.switches}`,
         ]
       : []),
   ];

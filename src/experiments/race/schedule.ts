@@ -5,6 +5,7 @@
  *     ada & ben                both at once
  *     ada:1 ben ada            ada makes one step, ben runs until it ends or is blocked, and ada goes on
  *     ada:1.5 ben ada          ada has also sent its second request, and waits for the reply
+ *     ada:1.25 ben ada         ada's second step has emptied a file, and not filled it yet
  *     ada/background:1 ben ada the same for the work that belongs to neither, from ada's start on
  *     ada:1 ben:2 ada ben      two switches
  */
@@ -14,7 +15,7 @@ import { UserError } from '#common/user-error';
 export interface Stop {
   /** The operation that is stopped. Undefined for the background. */
   readonly who: string | undefined;
-  /** The number of its steps before the stop. A request without its reply is half a step. */
+  /** The number of its steps before the stop, and perhaps the part of one. */
   readonly after: number;
 }
 
@@ -26,8 +27,11 @@ export interface Schedule {
   readonly stops: readonly Stop[];
 }
 
+/** The part of a step before a stop that comes amid it. */
+export const AMID = { file: 0.25, reply: 0.5 } as const;
+
 const BACKGROUND = '/background';
-const COUNT = /^\d{1,9}(?:\.5)?$/;
+const COUNT = /^\d{1,9}(?:\.2?5)?$/;
 
 /** A name as a schedule has it. */
 export function wordOf(name: string): string {

@@ -2,7 +2,7 @@
 
 import { perform, type Strategy } from '../run.ts';
 import { Oracle, type Rules, type Wrong } from './oracle.ts';
-import { type Order, OutOfTime, type Pace, type PairRun, type PairSteps } from './pair-run.ts';
+import { BLOCKS, type Order, OutOfTime, type Pace, type PairRun, type PairSteps } from './pair-run.ts';
 import { paceOf, planOf } from './plan.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -98,7 +98,7 @@ export class PairSearch implements Strategy<Order, PairRun> {
       this.#isProof = false;
       const [run, wrong] = yield* this.#try(schedule);
       this.tried++;
-      if (run.entries.some(({ what }) => what === 'blocked')) this.blocked++;
+      if (run.entries.some(({ what }) => BLOCKS.some((block) => block === what))) this.blocked++;
       if (wrong === undefined) continue;
       const same = this.suspects.filter((one) => one.wrong.kind === wrong.kind);
       if (same.length >= MAX_PER_KIND || (schedule.isTogether && same.length > 0)) continue;

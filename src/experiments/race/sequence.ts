@@ -1,5 +1,6 @@
 /** The steps of a failing run that bring its outcome about, a line each. */
 
+import { memoize } from '#common/collections';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { replyOf, type Scene, sceneOf, siteOf, wordsOf } from '../answers/steps.ts';
@@ -13,6 +14,14 @@ const MAX_STEPS = 14;
 const FEW_STEPS = 8;
 const ERROR_CHARS = 140;
 const BACKGROUND = '(background)';
+/** A step that comes this often, with the same reply and no other operation between, is a poll. */
+const MIN_POLLS = 3;
+const NOTES = {
+  unanswered: 'is blocked: no reply comes',
+  polling: 'is blocked: it keeps asking',
+  idle: 'is blocked: it waits for something in memory, such as a lock, a pool or a queue',
+  sleeps: 'sleeps',
+};
 
 export function sequenceOf(run: PairRun): string[] {
   const entries = withoutPolls(run.entries).filter(
@@ -37,25 +46,28 @@ function describe(
 ): string {
   if (step === undefined) {
     if (what === 'ends') return `fails: ${quoteLine(describeError(errors.get(who)), ERROR_CHARS)}`;
-    return what === 'blocked' ? 'is blocked' : 'sleeps';
+    return NOTES[what];
   }
   const { event, reply } = step;
+  if (what === 'empties') return `begins ${wordsOf(event)}, which leaves the file empty for a moment`;
   if (what === 'late reply')
     return `only now gets the reply to ${quoteLine(event.meaning.head || event.text, ERROR_CHARS)}`;
   return `${wordsOf(event)}${replyOf(reply)}${siteOf(event, scene)}${late.has(step) ? '  [its reply is held]' : ''}`;
 }
 
-/** Leaves out a step that repeats an earlier one of its operation, with the same reply, while nothing else has happened. */
+/** Keeps the first of each poll. */
 function withoutPolls(entries: readonly Entry[]): Entry[] {
-  let [seen, last] = [new Set<string>(), entries[0]?.who];
-  return entries.filter(({ what, who, step }) => {
-    if (who !== last) [seen, last] = [new Set(), who];
-    return seen.size < seen.add(`${what} ${step?.event.text} ${step?.reply?.text}`).size;
+  let stretch = 0;
+  const alike = Map.groupBy(entries, ({ what, who, step }, i) => {
+    if (who !== entries[i - 1]?.who) stretch++;
+    return `${stretch} ${what} ${step?.event.text} ${step?.event.site} ${step?.reply?.text}`;
   });
+  const polls = new Set(alike.values().flatMap((same) => (same.length < MIN_POLLS ? [] : same.slice(1))));
+  return entries.filter((entry) => !polls.has(entry));
 }
 
 /** The steps around each switch and those that failed come first, and then the others on their keys. */
-function choose(entries: readonly Entry[], { order }: PairRun): Set<Entry> {
+function choose(entries: readonly Entry[], { order, errors }: PairRun): Set<Entry> {
   const steps = entries.flatMap(({ what, step }) => (what === 'step' ? step : []));
   if (steps.length <= FEW_STEPS) return new Set(entries);
   const distance = (step: Step): number =>
@@ -64,16 +76,28 @@ function choose(entries: readonly Entry[], { order }: PairRun): Set<Entry> {
         who === step.who ? Math.abs(step.index + 0.5 - after) : Infinity,
       ),
     );
+  const lasts = [...errors.keys()].map((name) => steps.findLast(({ who }) => who === name));
   const topics = steps
-    .filter((step) => distance(step) < 1 || step.reply?.outcome !== undefined)
+    .filter((step) => distance(step) < 1 || lasts.includes(step) || step.reply?.outcome !== undefined)
     .slice(0, MAX_STEPS / 2);
   const firsts = [...new Map(steps.map((step) => [`${step.who} ${step.event.meaning.head}`, step])).values()];
+  // Such as the folder that has all files.
+  const isCommon = memoize((key: string) => firsts.every(({ event }) => shareKey([key], event.meaning.keys)));
   const scoreOf = (step: Step): number => {
     const { keys, access, head } = step.event.meaning;
-    if (topics.includes(step)) return 5;
-    if (topics.some(({ event }) => event.meaning.head === head)) return 4;
-    if (topics.some(({ event }) => shareKey(event.meaning.keys, keys))) return access === 'write' ? 3 : 2;
-    return Number(firsts.some((other) => other.who !== step.who && mayConflict(step, other)));
+    const isOnTopic = topics.some(({ event }) => shareKey(event.meaning.keys, keys));
+    const isAgainst = ({ who, event }: Step): boolean =>
+      who !== step.who &&
+      shareKey(
+        event.meaning.keys,
+        keys.filter((key) => !isCommon(key)),
+      );
+    const conflicts = firsts.some((other) => other.who !== step.who && mayConflict(step, other));
+    if (topics.includes(step)) return 6;
+    if (topics.some(({ event }) => event.meaning.head === head)) return 5;
+    if (access === 'write' && topics.some(isAgainst)) return 5;
+    if (access === 'write' && (isOnTopic || conflicts)) return isOnTopic ? 4 : 3;
+    return isOnTopic ? 2 : Number(conflicts);
   };
   const ranked = steps.map((step) => ({ step, score: scoreOf(step) })).filter(({ score }) => score > 0);
   const kept = new Set(

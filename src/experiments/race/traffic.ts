@@ -6,7 +6,7 @@ import type { Fate, Gate, Watcher } from '../events/journal.ts';
 import { KINDS } from '../events/kinds.ts';
 import { News } from '../events/news.ts';
 import type { Entry, Habits, Step } from './pair-run.ts';
-import type { Stop } from './schedule.ts';
+import { AMID, type Stop } from './schedule.ts';
 
 type Who = string | undefined;
 
@@ -105,7 +105,9 @@ export class Traffic implements Watcher {
     if (step === undefined || hold === undefined) return;
     const canWait = gate !== undefined && !event.isUnsafe;
     // After a synchronous call, the other operation starts as soon as anything else can run.
-    const place = step.index + (event.request === undefined ? 0 : canWait ? 0.5 : 1);
+    const isTorn = canWait && event.doFirstHalf !== undefined && hold.after === step.index + AMID.file;
+    const place =
+      step.index + (isTorn ? AMID.file : event.request === undefined ? 0 : canWait ? AMID.reply : 1);
     const isStop = !hold.isReached && place === hold.after && (canWait || event.request !== undefined);
     if (isStop) {
       hold.isReached = true;
@@ -116,6 +118,9 @@ export class Traffic implements Watcher {
       .entries()
       .some(([who, last]) => who !== step.who && (last.get(wayOf(event)) ?? 0) > event.number);
     if (waits && canWait && !isPushed) hold.events.set(event, gate.hold());
+    if (!isTorn) return;
+    event.doFirstHalf?.();
+    this.entries.push({ what: 'empties', who: step.who, step });
   }
 
   onDeparture(event: Event, fate: Fate | undefined): void {

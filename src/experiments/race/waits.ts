@@ -2,7 +2,7 @@
 
 import { performance } from 'node:perf_hooks';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
-import type { Pace } from './pair-run.ts';
+import type { Block, Pace } from './pair-run.ts';
 import type { Sleeps } from './sleeps.ts';
 import type { Act } from './stage.ts';
 import type { Traffic } from './traffic.ts';
@@ -50,16 +50,17 @@ export class Waits {
     await this.#until(() => isOver() || names.every(hasEnded) || performance.now() > limitMs);
   }
 
-  /** Waits while one operation runs and the other is stopped. @returns whether it has stopped making progress by itself */
-  async untilBlocked(name: string, isImpatient: boolean, isOver: () => boolean): Promise<boolean> {
+  /** Waits while one operation runs and the other is stopped. Undefined if it has ended, or the wait is over. */
+  async untilBlocked(name: string, isImpatient: boolean, isOver: () => boolean): Promise<Block | undefined> {
     const { traffic, sleeps, act, pace, hasEnded } = this.#host;
     const usual = pace?.habits.get(name) ?? { silenceMs: 0, steps: 0, repeats: 0 };
     const activity = traffic.activityOf(name);
     let slept = { afterMs: -1, untilMs: 0 };
+    const isPolling = (): boolean =>
+      activity.repeats > usual.repeats + 1 || activity.steps > 3 * usual.steps + 6;
+    const isAsking = (): boolean => traffic.unanswered().some(({ who }) => who === name);
     await this.untilEnded([name], () => {
-      const isPolling = activity.repeats > usual.repeats + 1 || activity.steps > 3 * usual.steps + 6;
-      if (isOver() || isPolling) return true;
-      const asked = [...traffic.unanswered()].filter(({ who }) => who === name);
+      if (isOver() || isPolling()) return true;
       const quietMs = Math.max(
         act.hasPrograms() ? QUIET.ofProgramMs : QUIET.minMs,
         QUIET.factor * usual.silenceMs,
@@ -67,12 +68,13 @@ export class Waits {
       const lastMs = Math.max(activity.lastMs, slept.untilMs, this.#stalledMs);
       if (performance.now() - lastMs < quietMs) return false;
       // With a request under way, a timer is its time-out. One that follows another polls something in memory.
-      if (isImpatient || asked.length > 0 || slept.afterMs === activity.lastMs) return true;
+      if (isImpatient || isAsking() || slept.afterMs === activity.lastMs) return true;
       slept = { afterMs: activity.lastMs, untilMs: sleeps.wakingMs(act.strands.get(name), LONGEST_SLEEP_MS) };
       if (slept.untilMs > 0) traffic.entries.push({ what: 'sleeps', who: name });
       return slept.untilMs === 0;
     });
-    return !hasEnded(name) && !isOver();
+    if (hasEnded(name) || isOver()) return undefined;
+    return isPolling() ? 'polling' : isAsking() ? 'unanswered' : 'idle';
   }
 
   /** Waits for the work that some operations have left, and for what that sets off. */

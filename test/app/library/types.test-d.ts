@@ -1,5 +1,5 @@
 // Compiled by `npm run test:full`, not run. Each wrong use follows its correct twin and must not compile.
-import { type AnalyzeLogsAnswer, analyzeLogs } from '#index';
+import { type AnalyzeLogsAnswer, analyzeLogs, race } from '#index';
 
 declare function use<Value>(value: Value): void;
 
@@ -22,3 +22,19 @@ use(fields.findings?.[0]?.severity === 'fatal');
 
 // @ts-expect-error: not a category
 await analyzeLogs({ paths, check: ['consensos'] });
+
+await race({
+  setup: async () => ({ id: 7 }),
+  operations: { ada: async ({ id }) => id > 0, ben: (state) => String(state.id) },
+  observe: ({ id }) => [id],
+  allow: (error) => error.code === '23505',
+  check({ results, observed }) {
+    use<boolean | undefined>(results.ada.value);
+    use<number[]>(observed);
+    // @ts-expect-error: no such operation
+    use(results.cid);
+  },
+});
+await race({ operations: { a() {}, b() {} } });
+// @ts-expect-error: an operation is a function
+await race({ operations: { a: Promise.resolve(), b() {} } });

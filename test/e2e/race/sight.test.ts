@@ -63,6 +63,43 @@ describe('files', () => {
     expect(findings[0].sequence.at(-1)).toMatch(/^a {2}write.* \(test\/e2e\/race\/sight.test.ts:\d+\)$/);
   });
 
+  it.each([
+    ['the module', (...args) => fs.promises.writeFile(...args)],
+    ['a function that was taken before', writeFile],
+  ])('are empty for a moment when %s writes them, but not when they are renamed', async (_what, save) => {
+    const { path, ...state } = counterFile();
+    const load = async () => JSON.parse(await readFile(path, 'utf8'));
+    const { text } = await reportOf({
+      ...state,
+      operations: { a: () => save(path, '1'), b: load },
+      schedule: 'a:0.25 b a',
+    });
+    expect(text).toMatch(
+      /b fails with "SyntaxError.*\n {2}a {2}begins writeFile .*, which leaves the file empty/,
+    );
+    expect((await reportOf({ ...state, operations: { a: () => save(path, '1'), b: load } })).verdict).toBe(
+      'found',
+    );
+    const replace = () => save(`${path}.new`, '1').then(() => fs.promises.rename(`${path}.new`, path));
+    expect((await race({ ...state, operations: { a: replace, b: load } })).verdict).toBe('passed');
+  });
+
+  it('are removed under that name by an rm that was taken before', async () => {
+    const [{ path, setup }, { rm }] = [counterFile(), fs.promises];
+    const readIfThere = () =>
+      fs.promises.access(path).then(
+        () => readFile(path, 'utf8'),
+        () => 'none',
+      );
+    const { findings } = await reportOf({ setup, operations: { a: readIfThere, b: () => rm(path) } });
+    expect(findings[0].sequence.map((line) => line.split(' ', 3).join(' '))).toEqual([
+      'a  access',
+      'b  rm',
+      'a  readFile',
+      'a  fails:',
+    ]);
+  });
+
   it('keep the result of a stat whose reply is held', async () => {
     const [folder, stat] = [temporaryFolder(), promisify(fs.stat)];
     fs.writeFileSync(join(folder, 'a'), 'x');

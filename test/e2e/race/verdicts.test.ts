@@ -236,6 +236,27 @@ describe('a rejection', () => {
     expect((await race(await optionsFor(new Error('query failed', { cause })))).verdict).toBe('passed');
   });
 
+  it.each([
+    [
+      new Error('Failed query: x', { cause: Object.assign(new Error('taken'), { code: '23505' }) }),
+      "(error) => error.cause?.code === '23505'",
+    ],
+    [{ retryInMs: 5 }, "(error) => 'retryInMs' in error"],
+    ['busy now', "(error) => String(error).includes('busy now')"],
+  ])('%j is told from others by the option', async (error, option) => {
+    expect((await reportOf(await optionsFor(error))).text).toContain(`add allow: ${option}`);
+  });
+
+  it('of both operations in every order can be raced if it is allowed', async () => {
+    const [one, two] = await clientsOfStore();
+    const refuse = (client) => () => client.get('n').then(() => Promise.reject(new Error('over the limit')));
+    const options = { ...counterIn(one), operations: { a: refuse(one), b: refuse(two) } };
+    await expect(race(options)).rejects.toThrow('If both are meant to refuse, allow that error.');
+    expect((await race({ ...options, allow: ({ message }) => message === 'over the limit' })).verdict).toBe(
+      'passed',
+    );
+  });
+
   it('does not pass if it left a trace', async () => {
     const { text } = await reportOf(
       await optionsFor(Object.assign(new Error('locked'), { code: 'ELOCKED' }), true),

@@ -61,10 +61,19 @@ export function findCaller(isStepHidden = true): Caller | undefined {
   return cause ? { ...cause, project: caller.project ?? cause.project } : caller;
 }
 
-/** Undefined also if only frames that await the operation are known, as for a later step of a call. */
-export function findDirectCaller(): Caller | undefined {
-  const direct = callerIn(captureStack(FRAMES)?.filter((site) => !site.isAsync()) ?? [], false);
-  return direct?.project || direct?.libraries?.length ? findCaller(false) : undefined;
+/**
+ * With the name of the function of `node:fs` that it has called. Undefined also if only frames that await the operation are
+ * known, as for a later step of a call.
+ */
+export function findDirectCaller(): { caller: Caller | undefined; entry: string | undefined } | undefined {
+  const callSites = captureStack(FRAMES)?.filter((site) => !site.isAsync()) ?? [];
+  const { project, libraries = [] } = callerIn(callSites, false) ?? {};
+  const nearest = libraries[0] ?? project;
+  if (nearest === undefined) return undefined;
+  const entry = callSites
+    .slice(0, callSites.indexOf(nearest.callSite))
+    .findLast((site) => scriptOf(site).owner === 'fs');
+  return { caller: findCaller(false), entry: entry?.getFunctionName() ?? undefined };
 }
 
 function callerIn(callSites: readonly NodeJS.CallSite[], isStepHidden: boolean): Caller | undefined {

@@ -28,6 +28,8 @@ const RENAMED: Readonly<Record<string, string>> = {
   writeFileUtf8: 'writeFile',
   writeString: 'write',
 };
+/** Their first step stands for them, since their later ones have no caller. */
+const WHOLES = new Set(['rm', 'cp', 'truncate', 'appendFile']);
 /** These classes do a whole call in one step. */
 const JOBS = { ReadFileJob: 'readFile', WriteFileJob: 'writeFile' };
 
@@ -84,11 +86,14 @@ function describe(name: string, args: readonly unknown[] | undefined): Call | un
   const named = args ? (OPERATIONS[name]?.paths ?? []).map((at) => absolute(args[at])) : [];
   const paths = file ? [file.path] : named;
   if (!paths.every((path) => path !== undefined) || (args && !paths.some(isShared))) return undefined;
-  const caller = findDirectCaller();
+  const { caller, entry = '' } = findDirectCaller() ?? {};
   if (caller === undefined) return undefined;
-  const flags = name === 'open' && { flags: Number(args?.[1]) };
+  const [, first, second] = args ?? [];
+  const isOpening = (name === 'open' || name === 'writeFile') && typeof first === 'number';
+  const opening = isOpening && { flags: first, mode: Number(second) };
+  const operation = WHOLES.has(entry) ? entry : name;
   return {
-    report: { type: 'file', call: nextNumber(), operation: name, paths, ...flags, ...originOf(caller) },
+    report: { type: 'file', call: nextNumber(), operation, paths, ...opening, ...originOf(caller) },
     succeeded(result) {
       if (name === 'open') noteOpen(field(result, 'fd') ?? result, paths[0] ?? '', caller);
       if (name === 'exists') return String(result);

@@ -109,6 +109,7 @@ function describe(name: string, args: unknown[], form: Form): Call | undefined {
       operation: name,
       paths,
       ...(name === 'open' && { flags: flagsOf(args) }),
+      ...(name === 'writeFile' && !file && openingOf(args[2])),
       ...origin,
     },
     neverFails: name === 'exists',
@@ -132,6 +133,12 @@ function describe(name: string, args: unknown[], form: Form): Call | undefined {
     ...(moved && { restore: moved.restore }),
     signal: name.endsWith('File') && form !== 'sync' ? signalOf(args) : undefined,
   };
+}
+
+/** How `writeFile` opens its file. */
+function openingOf(options: unknown): { flags: string | number; mode: string | number } {
+  const [flags, mode] = ['flag', 'mode'].map((key) => field(options, key) as string | number | undefined);
+  return { flags: flags || 'w', mode: mode ?? 0o666 };
 }
 
 /** Replaces the callback among the arguments with one that runs it through `around`. */

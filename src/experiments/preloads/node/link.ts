@@ -192,7 +192,7 @@ export function watchLink(
       const [size, view] = args as [number, Uint8Array];
       const base64 = (): string => Buffer.from(view.buffer, view.byteOffset, size).toString('base64');
       const isCut = isReported() && ask({ type: 'receive', link, base64: base64() }) === ANSWERS.cut;
-      return isCut ? void fail('read') : apply(real, socket, args);
+      return isCut ? void fail('read') : inStrand(strand, () => apply(real, socket, args));
     },
 
     _destroy(real, args) {
