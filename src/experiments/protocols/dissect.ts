@@ -27,6 +27,8 @@ function parse(protocol: Protocol): Dissector {
 /** A dissector for one connection. @param isUnderway whether its login has passed unseen */
 export function dissect(isUnderway = false): Dissector {
   let chosen: Dissector | undefined;
+  /** The first bytes that are seen may be the end of a login, so each request may tell the protocol. */
+  let mayJoin = isUnderway;
   /** The first bytes, while they are too few to tell the protocol. */
   const early = { client: NO_BYTES, server: NO_BYTES };
 
@@ -39,10 +41,10 @@ export function dissect(isUnderway = false): Dissector {
   function choose(side: Side, chunk: Buffer): Message[] {
     const offset = early[side].length;
     early[side] = Buffer.concat([early[side], chunk]);
-    const protocol =
-      (isUnderway && side === 'client' && detectUnderway(early[side])) || detect(side, early[side]);
+    const protocol = detect(side, early[side]);
     if (protocol === 'undecided') return [];
     chosen = protocol === 'unknown' ? chunks() : parse(protocol);
+    mayJoin &&= protocol === 'unknown';
     // Changed in place, because a reply refers to its request by identity.
     return readEarly(side, chosen).map((message) =>
       Object.assign(message, { start: Math.max(0, message.start - offset) }),
@@ -52,6 +54,8 @@ export function dissect(isUnderway = false): Dissector {
   return {
     read(side, chunk) {
       if (chunk.length === 0) return [];
+      const joined = mayJoin && side === 'client' && detectUnderway(chunk);
+      if (joined) [chosen, mayJoin, early.client, early.server] = [parse(joined), false, NO_BYTES, NO_BYTES];
       // An answer to bytes that told no protocol shows that there is none.
       if (!chosen && early[side === 'client' ? 'server' : 'client'].length > 0) chosen = chunks();
       if (!chosen) return choose(side, chunk);
