@@ -15,5 +15,8 @@ export async function race<
   // Jest gives a test its own `process`, loader and timers, and the search needs those of the thread.
   const thread: NodeJS.Process = runInThisContext('process');
   const script = fileURLToPath(builtFile('chunks/race-functions.js').href);
-  return thread.getBuiltinModule('node:module').createRequire(script)(script).raceFunctions(options);
+  const caller: { stack?: string } = {};
+  Error.captureStackTrace(caller, race);
+  const { raceFunctions } = thread.getBuiltinModule('node:module').createRequire(script)(script);
+  return raceFunctions(options, caller.stack?.split('\n').slice(1).join('\n'));
 }

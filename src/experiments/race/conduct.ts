@@ -45,7 +45,7 @@ export class Conductor {
 
   /** @throws UserError if the operations fail with no race, the reason of the signal, or what the set-up throws */
   async run(stage: Stage, dialect: Dialect): Promise<RaceReport> {
-    const { operations, budgetMs = DEFAULT_BUDGET_MS, check, observe, schedule, ignore = [] } = this.#race;
+    const { operations, budgetMs = DEFAULT_BUDGET_MS, check, schedule, ignore = [] } = this.#race;
     const [startMs, runner, steps] = [
       performance.now(),
       new Runner(stage, this.#race, budgetMs),
@@ -66,7 +66,6 @@ export class Conductor {
       dialect,
       ignore,
       hasCheck: check !== undefined,
-      hasObserver: observe !== undefined,
       hasSchedule: schedule !== undefined,
       ms: performance.now() - startMs,
     });

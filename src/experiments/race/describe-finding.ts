@@ -3,9 +3,10 @@
 import { distinct, firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
-import { sanitize } from '#common/safety/safe-output';
+import { mapStrings, sanitize, sanitizeLine } from '#common/safety/safe-output';
 import { truncateText } from '#common/shorten';
 import { withoutKnownSecrets } from '../answers/known-secrets.ts';
+import { runSecrets } from '../events/run-secrets.ts';
 import type { Dialect } from './dialect.ts';
 import { MISTAKES, type Oracle } from './oracle.ts';
 import {
@@ -29,7 +30,16 @@ const ERROR_CHARS = 200;
 
 /** A run's outcome without its secrets. */
 export function safeOutcome({ outcome }: PairRun): Value {
-  return withoutKnownSecrets(sanitize(outcome));
+  return mapStrings(sanitize(outcome), (text) => runSecrets().hide(text), safeKey);
+}
+
+function safeKey(key: string): string {
+  return runSecrets().hide(sanitizeLine(key));
+}
+
+/** The same place in the outcome without its secrets. */
+export function safePath(path: Path): Path {
+  return path.map((key) => (typeof key === 'string' ? safeKey(key) : key));
 }
 
 /** The first line, and the outcomes side by side if that leaves something out. */
@@ -39,7 +49,10 @@ export function describeWrong({ run, wrong }: Suspect, oracle: Oracle): string[]
   const failures = rejected
     .map((name) => `${name} fails with ${quoteError(run.errors.get(name))}`)
     .join(', and ');
-  if (type === 'hang') return [`No serial order gives this: ${run.hung.join(' and ')} did not end.`];
+  if (type === 'hang')
+    return [
+      `No serial order gives this: ${run.hung.join(' and ')} did not end, long after the hold was over.`,
+    ];
   if (type === 'observe') {
     const before = [...run.errors]
       .map(([name, error]) => `${name} fails with ${quoteError(error)}, and `)
@@ -103,9 +116,13 @@ export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dial
     return `If only the state matters, add ${dialect.check(state)}`;
   const shuffled = listOf(differences[0]?.path ?? [], run, serial);
   if (shuffled && differences.every(({ path }) => overlap(path, shuffled)))
-    return `Only the order of ${shuffled.join('.')} differs. If that is right too, sort it before you return it`;
+    return `Only the order of ${safePath(shuffled).join('.')} differs. If that is right too, sort it before you return it`;
   const paths = distinct(
-    differences.map(({ path }) => generalPath(path[0] === 'results' ? path.with(1, 0) : path)),
+    differences.map(({ path }) =>
+      generalPath(
+        path.map((key, i) => ((i === 1 && path[0] === 'results') || safePath(path)[i] !== key ? 0 : key)),
+      ),
+    ),
   );
   const shown = paths.length > MAX_PATHS ? distinct(paths.map((path) => path.split('.', 1).join())) : paths;
   const hasState = (outcome: Value): boolean => hasValues(valueAt(outcome, ['observed']));
@@ -145,13 +162,13 @@ function contrast(
   when: string,
 ): string {
   if (other)
-    return `${path.join('.')} ${other.isEqual ? 'has the same id as' : 'has another id than'} ${other.path.join('.')}; ${when}, they ${other.isEqual ? 'differ' : 'are the same'}`;
+    return `${safePath(path).join('.')} ${other.isEqual ? 'has the same id as' : 'has another id than'} ${safePath(other.path).join('.')}; ${when}, they ${other.isEqual ? 'differ' : 'are the same'}`;
   const lists = [run, ...others].map(({ outcome }) => valueAt(outcome, path));
   const isLong = [run, ...others].some((one) => show(one, path).endsWith('…'));
   if (isLong && lists.every(isList)) {
     const [length = 0, ...lengths] = lists.map((list) => list.length);
     if (!lengths.includes(length))
-      return `${path.join('.')} has ${counted(length, 'item')}; ${when}, ${distinct(lengths).join(' or ')}`;
+      return `${safePath(path).join('.')} has ${counted(length, 'item')}; ${when}, ${distinct(lengths).join(' or ')}`;
   }
   const values = distinct(others.map((one) => show(one, path)));
   return `${statement(run, path)}; ${when}, ${isResult(path) ? 'it ' : ''}${values.join(' or ')}`;
@@ -185,13 +202,15 @@ function tableOf(run: PairRun, serial: readonly PairRun[], oracle: Oracle, told?
 }
 
 function statement(run: PairRun, path: Path): string {
-  return isResult(path) ? `${path[1]} ${show(run, path)}` : `${path.join('.')} is ${show(run, path)}`;
+  return isResult(path)
+    ? `${path[1]} ${show(run, path)}`
+    : `${safePath(path).join('.')} is ${show(run, path)}`;
 }
 
 function show(run: PairRun, path: Path): string {
   const json = (value: Value): string => truncateText(JSON.stringify(value) ?? 'undefined', VALUE_CHARS);
   const outcome = safeOutcome(run);
-  if (!isResult(path)) return json(valueAt(outcome, path));
+  if (!isResult(path)) return json(valueAt(outcome, safePath(path)));
   const name = String(path[1]);
   if (run.errors.has(name)) return `fails with ${quoteError(run.errors.get(name))}`;
   const { value } = (valueAt(outcome, ['results', name]) ?? {}) as Fields;

@@ -13,12 +13,14 @@ export interface Doubt {
   readonly path: Path;
 }
 
-/** A duration may be equal in all runs of one order by chance, so a number that varies in any is masked in all. */
+/** A duration may be equal in all runs of one order by chance, so a number or a boolean that varies in any is masked in all. */
 export function patternsOf(groups: readonly (readonly Value[])[]): Pattern[] {
   const strict = groups.map((samples) => patternOf(samples, new Set()));
   const loose = strict.flatMap((pattern) =>
     [...partsOf(pattern)].flatMap(([part, path]) =>
-      part.form === 'slot' && part.samples.every((one) => typeof one === 'number') ? generalPath(path) : [],
+      part.form === 'slot' && part.samples.every((one) => typeof one === 'number' || typeof one === 'boolean')
+        ? generalPath(path)
+        : [],
     ),
   );
   return loose.length === 0 ? strict : groups.map((samples) => patternOf(samples, new Set(loose)));

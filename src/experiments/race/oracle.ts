@@ -179,8 +179,9 @@ export class Oracle {
       const cause = runs.findLast(({ order }) => order.schedule.names[0] === name)?.errors.get(name);
       const words = describeError(cause);
       const isPointless = failing.length === 2 && !this.#rules.hasCheck && !this.#allows(cause);
-      const advice = MISTAKES.test(words) ? '' : '. If both are meant to refuse, allow that error.';
-      if (isPointless || MISTAKES.test(words))
+      const isMistake = MISTAKES.test(words) || runs.every(({ habits }) => habits.get(name)?.steps === 0);
+      const advice = isMistake ? '' : '. If both are meant to refuse, allow that error.';
+      if (isPointless || isMistake)
         throw new UserError(`${name} fails even with no race: ${quoteLine(words)}${advice}`, { cause });
     }
   }

@@ -1,7 +1,16 @@
 /** The outcome of a run as plain data, and paths into it. */
 
-import { isAnyArrayBuffer, isArrayBufferView, isDate, isMap, isNativeError, isSet } from 'node:util/types';
+import {
+  isAnyArrayBuffer,
+  isArrayBufferView,
+  isDate,
+  isMap,
+  isNativeError,
+  isPromise,
+  isSet,
+} from 'node:util/types';
 import { UserError } from '#common/user-error';
+import { orUndefined } from '../machine/or-undefined.ts';
 
 export type Leaf = string | number | boolean | null | undefined;
 export type Value = Leaf | readonly Value[] | Fields;
@@ -38,6 +47,10 @@ export function snapshot(root: unknown, what: string): Value {
     if (typeof value === 'number' && !Number.isFinite(value)) return String(value);
     if (typeof value !== 'object' || value === null) return value as Leaf;
     if (above.has(value)) return '(circular)';
+    if (isPromise(value))
+      throw new UserError(
+        `${what} has a promise in it, which cannot be compared. Await it, or leave it out.`,
+      );
     above.add(value);
     const plain = plainOf(value);
     const members = (fields: object): [string, Value][] =>
@@ -53,6 +66,17 @@ export function snapshot(root: unknown, what: string): Value {
   return copy(root);
 }
 
+/** Also reads the body of a `Response`, if that is a whole text. */
+export async function snapshotWithBody(value: unknown, what: string): Promise<Value> {
+  const response = Object(value)[Symbol.toStringTag] === 'Response' ? (value as Response) : undefined;
+  const type = response?.headers.get('content-type') ?? '';
+  if (!response || response.bodyUsed || !/^(?:application\/json|text\/(?:plain|html))/.test(type))
+    return snapshot(value, what);
+  const text = await response.clone().text();
+  const body = type.includes('json') ? (orUndefined(() => JSON.parse(text)) ?? text) : text;
+  return snapshot({ status: response.status, body }, what);
+}
+
 function plainOf(value: object): unknown {
   const has = (method: string): boolean => typeof Reflect.get(value, method) === 'function';
   const tag = Reflect.get(value, Symbol.toStringTag);
@@ -62,14 +86,19 @@ function plainOf(value: object): unknown {
   if (isArrayBufferView(value))
     return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('latin1');
   if (has('toJSON')) return (value as { toJSON(): unknown }).toJSON();
-  if (isSet(value)) return [...value];
+  if (isSet(value) || tag === 'URLSearchParams' || tag === 'FormData') return [...(value as Set<unknown>)];
   if (isMap(value) || tag === 'Headers') {
     const entries = [...(value as Map<unknown, unknown>)];
     return entries.some(([key]) => typeof key === 'object') ? entries : Object.fromEntries(entries);
   }
   if (tag === 'Response') return { status: Reflect.get(value, 'status') };
-  // A client, a stream or a promise is no data.
-  return has('emit') || has('then') ? `(${value.constructor?.name})` : value;
+  // A client, a stream or a query that is yet to run is no data.
+  if (has('emit') || has('then')) return `(${value.constructor?.name})`;
+  if (Array.isArray(value) || Object.keys(value).length > 0) return value;
+  // An instance with private fields shows them through its getters.
+  const members = Object.entries(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(value) ?? {}));
+  const getters = members.filter(([key, { get }]) => get && key !== '__proto__');
+  return Object.fromEntries(getters.map(([key]) => [key, orUndefined(() => Reflect.get(value, key))]));
 }
 
 /** `TypeError: fetch failed (connect ECONNREFUSED)`, for anything that is thrown. */

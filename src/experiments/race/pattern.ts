@@ -17,6 +17,8 @@ interface Slot {
   readonly form: 'slot';
   readonly samples: readonly Leaf[];
   readonly isId: boolean;
+  /** What stands before the id in all runs, as in `/carts/ID`. The samples lack it. */
+  readonly prefix?: string;
 }
 
 interface Items {
@@ -37,11 +39,14 @@ export interface Difference {
 /** What parts words. It is kept, so words have the even positions. */
 const BETWEEN = /([\s"'`,;(){}[\]=]+)/;
 const TIME = /\d{4}-\d\d-\d\d|\d\d:\d\d|^[\d.]+[a-zµ]{0,2}$/;
+/** A hold changes these. */
+const DURATION = /took|elapsed|latency/i;
+const SAME_TIME_MS = 30 * 60_000;
 const MIN_ID_CHARS = 8;
 /** A larger number is taken for a time. */
 const MAX_COUNT = 1e9;
 
-/** @param loose the general paths of numbers that vary in other runs */
+/** @param loose the general paths of numbers and booleans that vary in other runs */
 export function patternOf(samples: readonly Value[], loose: ReadonlySet<string>, path: Path = []): Pattern {
   const [first] = samples;
   if (samples.every(isList)) return itemsOf(samples, loose, path);
@@ -67,8 +72,11 @@ export function patternOf(samples: readonly Value[], loose: ReadonlySet<string>,
   }
   if (!samples.every(isLeaf)) return { form: 'unstable' };
   if (samples.every((one) => one === first)) {
-    const isLoose = typeof first === 'number' && loose.has(generalPath(path));
-    return isLoose ? { form: 'slot', samples, isId: false } : { form: 'fixed', value: first as Leaf };
+    const isLoose =
+      loose.has(generalPath(path)) || (typeof first === 'number' && DURATION.test(String(path.at(-1))));
+    return isLoose && (typeof first === 'number' || typeof first === 'boolean')
+      ? { form: 'slot', samples, isId: false }
+      : { form: 'fixed', value: first as Leaf };
   }
   const texts = samples.map((one) => (typeof one === 'string' ? one.split(BETWEEN) : []));
   const [words = []] = texts;
@@ -86,6 +94,15 @@ export function patternOf(samples: readonly Value[], loose: ReadonlySet<string>,
   const isToken = (one: Leaf): boolean =>
     typeof one === 'string' && one.length >= MIN_ID_CHARS && !TIME.test(one) && !BETWEEN.test(one);
   const isNew = new Set(samples).size === samples.length;
+  const prefix =
+    typeof first === 'string'
+      ? first.slice(0, Math.max(first.lastIndexOf('/'), first.lastIndexOf(':')) + 1)
+      : '';
+  const rests = samples.map((one) =>
+    String(one).startsWith(prefix) ? String(one).slice(prefix.length) : '',
+  );
+  if (isNew && prefix !== '' && rests.every(isToken))
+    return { form: 'slot', samples: rests, isId: true, prefix };
   return { form: 'slot', samples, isId: isNew && (samples.every(isToken) || isCounter(samples)) };
 }
 
@@ -93,6 +110,21 @@ export function patternOf(samples: readonly Value[], loose: ReadonlySet<string>,
 export function isCounter(samples: readonly Leaf[]): boolean {
   const counts = samples.map((one) => (/^\d{1,9}$/.test(String(one)) ? Number(one) : Number.NaN));
   return counts.every((count, i) => count < MAX_COUNT && count > (counts[i - 1] ?? -1));
+}
+
+/** A time that follows the clock is masked, but not by days: an expiry may have been extended once instead of twice. */
+function isOtherTime({ samples }: Slot, value: Value): boolean {
+  const [time = Number.NaN, ...times] = [value, ...samples].map((one) => {
+    if (typeof one === 'string') return /^\d{4}-\d\d-\d\d[T ]/.test(one) ? Date.parse(one) : Number.NaN;
+    // In seconds or in milliseconds, until the year 2286.
+    return typeof one === 'number' && one > MAX_COUNT && one < 1e13
+      ? one < 1e10
+        ? 1_000 * one
+        : one
+      : Number.NaN;
+  });
+  const isNear = (other: number): boolean => Math.abs(other - (times[0] ?? 0)) < SAME_TIME_MS;
+  return times.every(isNear) && !isNear(time);
 }
 
 function isLeaf(value: Value): value is Leaf {
@@ -176,7 +208,9 @@ export function differencesOf(pattern: Pattern, outcome: Value): Difference[] {
       case 'slot': {
         const typeOf = (one: Value): string => (one === null ? 'null' : typeof one);
         if (!part.samples.some((sample) => typeOf(sample) === typeOf(value))) return [{ path }];
-        return part.isId ? ofId(part, value, path) : [];
+        const { prefix = '' } = part;
+        if (!String(value).startsWith(prefix) || isOtherTime(part, value)) return [{ path }];
+        return part.isId ? ofId(part, prefix ? String(value).slice(prefix.length) : value, path) : [];
       }
       case 'words': {
         const words = typeof value === 'string' ? value.split(BETWEEN) : [];

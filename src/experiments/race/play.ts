@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Order, PairRun, Step } from './pair-run.ts';
 import { Sleeps } from './sleeps.ts';
 import type { Act, Stage } from './stage.ts';
-import { type ArmedStop, Traffic } from './traffic.ts';
+import { Traffic } from './traffic.ts';
 import type { RaceResult } from './types.ts';
 import { Waits } from './waits.ts';
 
@@ -131,7 +131,11 @@ class Acting implements AsyncDisposable {
       for (const stop of [one, two]) stop?.release();
       return 'unreached';
     }
-    await this.#runAlone(second, two);
+    for (let stopped = one?.who; ; stopped = one?.who) {
+      const hasTurned = (): boolean => one?.who !== stopped;
+      await this.#runAlone(stopped === second ? first : second, () => hasTurned() || two?.isReached === true);
+      if (!hasTurned()) break;
+    }
     const miss = this.#hasPassed(second) ? 'passed' : undefined;
     one?.release();
     if (two?.isReached) await this.#runAlone(first);
@@ -139,8 +143,7 @@ class Acting implements AsyncDisposable {
     return miss;
   }
 
-  async #runAlone(name: string, stop?: ArmedStop): Promise<void> {
-    const isOver = (): boolean => stop?.isReached === true;
+  async #runAlone(name: string, isOver: () => boolean = () => false): Promise<void> {
     this.#start(name);
     const what = await this.#waits.untilBlocked(name, this.#order.isImpatient === true, isOver);
     if (what) this.#traffic.entries.push({ what, who: name });

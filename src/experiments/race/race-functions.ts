@@ -40,8 +40,8 @@ const RULES: Readonly<Record<keyof RaceOptions, Rule>> = {
 let lastTurn: Promise<unknown> = Promise.resolve();
 let current: Stage | undefined;
 
-/** @throws an error with the report, unless its verdict is `passed` */
-export async function raceFunctions(options: RaceOptions): Promise<RaceReport> {
+/** @param frames those of the caller, at which a runner points @throws an error with the report, unless its verdict is `passed` */
+export async function raceFunctions(options: RaceOptions, frames = ''): Promise<RaceReport> {
   checkOptions(options);
   if (current?.strands.getStore() !== undefined)
     throw new UserError('race cannot be called from within another race.');
@@ -54,7 +54,8 @@ export async function raceFunctions(options: RaceOptions): Promise<RaceReport> {
   if (report.verdict === 'passed') return report;
   // A runner would print each enumerable property after the message.
   throw Object.defineProperties(new Error(report.text), {
-    name: { value: 'RaceError' },
+    name: { value: 'RaceError', writable: true },
+    stack: { value: `RaceError: ${report.text}\n${frames}`, writable: true },
     report: { value: report },
   });
 }

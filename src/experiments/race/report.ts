@@ -7,7 +7,7 @@ import { listAndCount, truncateText } from '#common/shorten';
 import { withoutKnownSecrets } from '../answers/known-secrets.ts';
 import { KINDS } from '../events/kinds.ts';
 import { THIS_PROCESS } from '../preloads/this-thread.ts';
-import { describeWrong, optionFor, quoteError, safeOutcome } from './describe-finding.ts';
+import { describeWrong, optionFor, quoteError, safeOutcome, safePath } from './describe-finding.ts';
 import type { Dialect } from './dialect.ts';
 import type { Doubt } from './masks.ts';
 import { generalPath, valueAt } from './outcome.ts';
@@ -26,7 +26,6 @@ export interface ReportSettings {
   readonly names: readonly string[];
   readonly dialect: Dialect;
   readonly hasCheck: boolean;
-  readonly hasObserver: boolean;
   readonly hasSchedule: boolean;
   readonly ignore: readonly string[];
   readonly ms: number;
@@ -37,7 +36,7 @@ export function reportOf(search: PairSearch, settings: ReportSettings): RaceRepo
   const best = search.suspects.filter(({ repeated }) => repeated > 0).sort(byMerit);
   const found = firstOfEach(best, ({ wrong }) => wrong.kind);
   const gaps = found.length > 0 ? [] : gapsOf(search, settings);
-  const { masked } = oracle;
+  const masked = oracle.masked.map((path) => quoteLine(path));
   const seconds = `${(settings.ms / 1_000).toFixed(1)} s`;
   const lines = [
     ...(found.length > 0 ? describeFound(found, search, settings, seconds) : []),
@@ -46,9 +45,7 @@ export function reportOf(search: PairSearch, settings: ReportSettings): RaceRepo
       : []),
     ...(found.length + gaps.length === 0 ? describePassed(search, settings, seconds) : []),
     ...(masked.length > 0
-      ? [
-          `Masked, since it varies between equal serial runs: ${listAndCount(masked, MAX_LISTED, (path) => quoteLine(path))}.`,
-        ]
+      ? [`Masked, since it varies between equal serial runs: ${listAndCount(masked, MAX_LISTED, String)}.`]
       : []),
   ];
   return withoutKnownSecrets({
@@ -108,12 +105,9 @@ function describeFound(
   });
 }
 
-function describePassed(
-  { oracle, plan, blocked }: PairSearch,
-  settings: ReportSettings,
-  seconds: string,
-): string[] {
-  const { names, hasCheck, hasObserver, ignore, dialect } = settings;
+function describePassed(search: PairSearch, settings: ReportSettings, seconds: string): string[] {
+  const { oracle, plan, blocks } = search;
+  const { names, hasCheck, hasSchedule, ignore, dialect } = settings;
   const runs = oracle.serial.flat();
   const orders = plan.length === 1 ? 'the order' : `all ${plan.length} orders`;
   const steps = runs.flatMap(({ entries }) => entries.flatMap(({ step }) => step ?? []));
@@ -123,31 +117,29 @@ function describePassed(
     event.kind === KINDS.program && !isSeenInside(who) ? (event.to ?? []) : [],
   );
   const isLong = (name: string): boolean => runs.some(({ habits }) => (habits.get(name)?.steps ?? 0) > 1);
-  const mayNeedTwo =
-    !settings.hasSchedule && plan.every(({ stops }) => stops.length < 2) && names.every(isLong);
+  const mayNeedTwo = !hasSchedule && plan.every(({ stops }) => stops.length < 2) && names.every(isLong);
+  const hasState = hasCheck || runs.some(({ outcome }) => valueAt(outcome, ['observed']) !== undefined);
   const failing = names.filter((name) => runs.every(({ errors }) => errors.has(name)));
   return [
     `Passed: ${orders} of ${names.join(' and ')} ${hasCheck ? 'passed the check' : 'gave an outcome that a serial order gives'} (${seconds}).`,
-    ...(blocked > 0 ? [`In ${blocked} of them, one had to wait for the other.`] : []),
-    ...(hasObserver || hasCheck
-      ? []
-      : [`Without ${dialect.name('observe')}, only their results were compared.`]),
+    blocks.length > 0 && `In ${blocks.length} of them, one had to wait for the other.`,
+    blocks.includes('idle') &&
+      !names.some(isSeenInside) &&
+      'It waited for something in memory. If that is a client which they share, race them with one each too.',
+    !hasState && `Only their results were compared, since no ${dialect.name('observe')} gave a state.`,
     ...[...oracle.refusals]
       .slice(0, MAX_OTHERS)
       .map((message) => `Refused without a trace: ${quoteError({ message })}`),
     ...failing.map((name) => `${name} fails in both serial orders: ${quoteError(runs[0]?.errors.get(name))}`),
-    ...(programs.length > 0
-      ? [`These programs ran as single steps: ${listAndCount(distinct(programs), MAX_LISTED, String)}.`]
-      : []),
-    ...(ignore.length > 0
-      ? [`Ignored: ${listAndCount(ignore, MAX_LISTED, (path) => quoteLine(path))}.`]
-      : []),
-    ...(mayNeedTwo
-      ? [
-          `No order stopped both operations. Some races need that, such as two that take over one stale lock: add ${dialect.switches}`,
-        ]
-      : []),
-  ];
+    programs.length > 0 &&
+      `These programs ran as single steps: ${listAndCount(distinct(programs), MAX_LISTED, String)}.`,
+    names.some(isSeenInside) && 'Of their programs, only those in Node.js or Python were stopped.',
+    ignore.length > 0 && `Ignored: ${listAndCount(ignore, MAX_LISTED, (path) => quoteLine(path))}.`,
+    hasSchedule &&
+      `The steps may have changed since that order was found. To try all, leave out ${dialect.name('schedule')}.`,
+    mayNeedTwo &&
+      `No order stopped both operations. Some races need that, such as two that take over one stale lock: add ${dialect.switches}`,
+  ].filter((line) => line !== false);
 }
 
 /** Why a race without a finding has not passed. */
@@ -214,7 +206,10 @@ function describeDoubt({ cause, path }: Doubt, { oracle }: PairSearch, dialect: 
     .map((runs) =>
       distinct(
         runs.map((run) =>
-          truncateText(JSON.stringify(valueAt(safeOutcome(run), path)) ?? 'undefined', SAMPLE_CHARS),
+          truncateText(
+            JSON.stringify(valueAt(safeOutcome(run), safePath(path))) ?? 'undefined',
+            SAMPLE_CHARS,
+          ),
         ),
       ),
     )

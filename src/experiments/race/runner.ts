@@ -3,14 +3,14 @@
 import { addAbortListener } from 'node:events';
 import { performance } from 'node:perf_hooks';
 import { clearTimeout, setTimeout } from 'node:timers';
-import { describeError, snapshot, type Value } from './outcome.ts';
+import { describeError, snapshotWithBody, type Value } from './outcome.ts';
 import { type Order, OutOfTime, type PairRun } from './pair-run.ts';
 import { play } from './play.ts';
 import type { Stage } from './stage.ts';
 import type { RaceOptions, RaceResult } from './types.ts';
 
 /** A run that follows up a finding may take this many times the longest serial run. */
-const PROOF = { factor: 30, minMs: 15_000 };
+const PROOF = { factor: 30, minMs: 45_000 };
 /** A teardown after a run that was given up may be stuck for the same reason. */
 const LAST_TEARDOWN_MS = 6_000;
 /** A longer time would overflow a timer. */
@@ -60,14 +60,16 @@ export class Runner {
 
   async #race(order: Order, state: unknown, signal: AbortSignal): Promise<Omit<PairRun, 'ms'>> {
     const { operations, observe, check, nameError = describeError } = this.#subject;
-    const copyOf = (result: RaceResult, what: string): Value =>
-      'error' in result ? { error: nameError(result.error) } : { value: snapshot(result.value, what) };
+    const copyOf = async (result: RaceResult, what: string): Promise<Value> =>
+      'error' in result
+        ? { error: nameError(result.error) }
+        : { value: await snapshotWithBody(result.value, what) };
     /** A result is copied at once, since the other operation may change it. */
     const ended = new Map<string, { result: RaceResult; copy: Promise<Value> }>();
     const cast = {
       run: (name: string) => settle(() => operations[name]?.(state)),
       onEnded(name: string, result: RaceResult): void {
-        const copy = Promise.try(copyOf, result, `The result of ${name}`);
+        const copy = copyOf(result, `The result of ${name}`);
         copy.catch(() => {});
         ended.set(name, { result, copy });
       },
@@ -78,11 +80,15 @@ export class Runner {
     const seen: RaceResult = isWhole ? await this.#within(signal, () => settle(() => observe?.(state))) : {};
     const names = Object.keys(operations).filter((name) => ended.has(name));
     const results = Object.fromEntries(names.map((name) => [name, ended.get(name)?.result ?? {}]));
-    const copies = await Promise.all(names.map(async (name) => [name, await ended.get(name)?.copy]));
+    const copies = await this.#within(signal, () =>
+      Promise.all(names.map(async (name) => [name, await ended.get(name)?.copy])),
+    );
     const observed =
-      'error' in seen ? `(fails: ${nameError(seen.error)})` : snapshot(seen.value, 'The result of observe');
+      'error' in seen
+        ? `(fails: ${nameError(seen.error)})`
+        : await this.#within(signal, () => snapshotWithBody(seen.value, 'The result of observe'));
     const isChecked = names.length === 2 && !('error' in seen);
-    const checked = isChecked
+    const checked: RaceResult = isChecked
       ? await this.#within(signal, () => settle(() => check?.({ results, observed: seen.value })))
       : {};
     const errorOf = (result: RaceResult): { error: unknown } | undefined =>
@@ -95,7 +101,7 @@ export class Runner {
         Object.entries(results).flatMap(([name, one]) => ('error' in one ? [[name, one.error]] : [])),
       ),
       observeError: errorOf(seen),
-      checkError: errorOf(checked),
+      checkError: checked.value === false ? { error: 'it returned false' } : errorOf(checked),
     };
   }
 

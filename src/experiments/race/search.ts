@@ -2,7 +2,15 @@
 
 import { perform, type Strategy } from '../run.ts';
 import { Oracle, type Rules, type Wrong } from './oracle.ts';
-import { BLOCKS, type Order, OutOfTime, type Pace, type PairRun, type PairSteps } from './pair-run.ts';
+import {
+  BLOCKS,
+  type Block,
+  type Order,
+  OutOfTime,
+  type Pace,
+  type PairRun,
+  type PairSteps,
+} from './pair-run.ts';
 import { paceOf, planOf } from './plan.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -12,7 +20,7 @@ const TRIES_TO_REACH = 3;
 /** Of the orders with the same failure, so many are repeated. */
 const MAX_PER_KIND = 3;
 /** A failure that does not always repeat may be a value that seldom varies, so the serial orders run this often again. */
-const EXTRA_ROUNDS = 3;
+const EXTRA_ROUNDS = 12;
 
 export interface Suspect {
   /** The run that showed it, or a repeat with all source lines. */
@@ -38,8 +46,8 @@ export class PairSearch implements Strategy<Order, PairRun> {
   /** Empty until the serial orders have run. */
   plan: readonly Schedule[] = [];
   tried = 0;
-  /** The orders in which one operation had to wait for the other. */
-  blocked = 0;
+  /** For each order in which one operation had to wait for the other, how it did. */
+  readonly blocks: Block[] = [];
   /** The runs that were not the order that was asked for. */
   readonly missed: PairRun[] = [];
   suspects: Suspect[] = [];
@@ -98,7 +106,8 @@ export class PairSearch implements Strategy<Order, PairRun> {
       this.#isProof = false;
       const [run, wrong] = yield* this.#try(schedule);
       this.tried++;
-      if (run.entries.some(({ what }) => BLOCKS.some((block) => block === what))) this.blocked++;
+      const block = BLOCKS.find((one) => run.entries.some(({ what }) => what === one));
+      if (block) this.blocks.push(block);
       if (wrong === undefined) continue;
       const same = this.suspects.filter((one) => one.wrong.kind === wrong.kind);
       if (same.length >= MAX_PER_KIND || (schedule.isTogether && same.length > 0)) continue;
@@ -116,7 +125,11 @@ export class PairSearch implements Strategy<Order, PairRun> {
     for (const suspect of this.suspects)
       if (suspect.repeats === 0 && !this.suspects.some(isCertain)) yield* this.#confirm(suspect);
     if (this.suspects.some(isCertain)) this.suspects = this.suspects.filter(({ repeats }) => repeats > 0);
-    else yield* this.#reconsider(EXTRA_ROUNDS);
+    else {
+      // These runs can only drop a finding, so they stay within the budget.
+      this.#isProof = false;
+      yield* this.#reconsider(EXTRA_ROUNDS);
+    }
   }
 
   /** Runs an order until its stop is reached, or something is wrong. */
@@ -160,12 +173,17 @@ export class PairSearch implements Strategy<Order, PairRun> {
 
   /** Drops the suspects whose difference turns out to vary with no race. */
   *#reconsider(rounds: number): PairSteps {
-    if (this.suspects.every(({ wrong }) => wrong.differences.length === 0)) return;
-    for (let round = 0; round < rounds; round++) yield* this.oracle.relearn();
-    for (const suspect of this.suspects) {
-      const wrong = yield* this.oracle.judge(suspect.run);
-      if (wrong) suspect.wrong = wrong;
-      else this.suspects = this.suspects.filter((other) => other !== suspect);
+    for (
+      let round = 0;
+      round < rounds && this.suspects.some(({ wrong }) => wrong.differences.length > 0);
+      round++
+    ) {
+      yield* this.oracle.relearn();
+      for (const suspect of this.suspects) {
+        const wrong = yield* this.oracle.judge(suspect.run);
+        if (wrong) suspect.wrong = wrong;
+        else this.suspects = this.suspects.filter((other) => other !== suspect);
+      }
     }
   }
 

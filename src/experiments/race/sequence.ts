@@ -19,7 +19,7 @@ const MIN_POLLS = 3;
 const NOTES = {
   unanswered: 'is blocked: no reply comes',
   polling: 'is blocked: it keeps asking',
-  idle: 'is blocked: it waits for something in memory, such as a lock, a pool or a queue',
+  idle: 'is blocked: it waits for something in memory, such as a lock, a pool or a long timer',
   sleeps: 'sleeps',
 };
 

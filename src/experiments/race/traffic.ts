@@ -12,10 +12,14 @@ type Who = string | undefined;
 
 export interface ArmedStop {
   readonly isReached: boolean;
+  /** Whom it stops now. */
+  readonly who: Who;
   release(): void;
 }
 
-interface Hold extends Stop {
+interface Hold {
+  who: Who;
+  after: number;
   isReached: boolean;
   onReached(): void;
   /** What lets each held event go on. */
@@ -70,9 +74,12 @@ export class Traffic implements Watcher {
       get isReached() {
         return hold.isReached;
       },
+      get who() {
+        return hold.who;
+      },
       release: () => {
         if (!this.#holds.delete(hold)) return;
-        this.touch(stop.who);
+        this.touch(hold.who);
         for (const goOn of hold.events.values()) goOn();
       },
     };
@@ -131,12 +138,27 @@ export class Traffic implements Watcher {
       this.entries.push({ what: 'late reply', who: step.who, step });
   }
 
-  /** Bytes keep their order. So on a shared connection, the running operation takes what is held along with its own. */
+  /**
+   * Bytes keep their order. So on a shared connection, the running operation takes what is held along with its own. If that
+   * was a reply, its own is held instead: the two then take turns, however long each pauses between its steps.
+   */
   #pushThrough(event: Event, who: string): void {
-    const way = wayOf(event);
+    const [way, step] = [wayOf(event), event.request && this.#byEvent.get(event.request)];
     this.#pushed.getOrInsert(who, new Map()).set(way, event.number);
-    for (const { events } of this.#holds)
-      for (const [held, goOn] of events) if (wayOf(held) === way && events.delete(held)) goOn();
+    for (const hold of this.#holds) {
+      const ahead = [...hold.events.keys()].filter((held) => wayOf(held) === way);
+      const turns =
+        step && ahead.length > 0 && hold.who !== undefined && this.#holds.size === 1 && !event.isUnsafe;
+      if (turns) {
+        this.touch(hold.who);
+        Object.assign(hold, { who, after: step.index + AMID.reply, isReached: false });
+      }
+      for (const held of turns ? [...hold.events.keys()] : ahead) {
+        const goOn = hold.events.get(held);
+        hold.events.delete(held);
+        goOn?.();
+      }
+    }
   }
 
   #activityOf(who: Who): Activity {

@@ -30,7 +30,7 @@ export interface RaceOptions<
   observe?: ((state: State) => Observed | PromiseLike<Observed>) | undefined;
   /** Runs after each run. */
   teardown?: ((state: State) => unknown) | undefined;
-  /** Throws if an outcome is wrong. It replaces the comparison with the serial orders. */
+  /** Throws, or returns false, if an outcome is wrong. It replaces the comparison with the serial orders. */
   check?: ((outcome: RaceOutcome<Operations, Observed>) => unknown) | undefined;
   /** Says that a rejection is a deliberate refusal. It passes only if it left no trace. */
   allow?: ((error: Error & { code?: unknown }) => unknown) | undefined;

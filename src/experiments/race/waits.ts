@@ -9,8 +9,8 @@ import type { Traffic } from './traffic.ts';
 
 /** An operation is blocked after this many times its longest silence in a serial run. A program may be slow to start. */
 const QUIET = { factor: 3, minMs: 150, ofProgramMs: 500 };
-/** It hangs after this many times the longest serial run. */
-const HANG = { factor: 10, minMs: 5_000 };
+/** It hangs after this many times the longest serial run, unless one timer that is due within `backOffMs` ends its wait. */
+const HANG = { factor: 10, minMs: 5_000, backOffMs: 10_000 };
 /** A timer that is due later is taken for a time-out. */
 const LONGEST_SLEEP_MS = 2_000;
 /** The background rests after a silence of `quietMs`. Neither its requests nor the timers that an operation has left are awaited for long. */
@@ -45,9 +45,15 @@ export class Waits {
 
   /** Resolves early if they hang. In the first serial runs only the budget tells that. */
   async untilEnded(names: readonly string[], isOver: () => boolean = () => false): Promise<void> {
-    const { pace, hasEnded } = this.#host;
-    const limitMs = performance.now() + Math.max(HANG.minMs, HANG.factor * (pace?.longestRunMs ?? Infinity));
-    await this.#until(() => isOver() || names.every(hasEnded) || performance.now() > limitMs);
+    const { pace, hasEnded, sleeps, act } = this.#host;
+    const hangMs = Math.max(HANG.minMs, HANG.factor * (pace?.longestRunMs ?? Infinity));
+    const wait = (untilMs: number): Promise<void> =>
+      this.#until(() => isOver() || names.every(hasEnded) || performance.now() > untilMs);
+    await wait(performance.now() + hangMs);
+    const wakings = names.map((name) =>
+      hasEnded(name) ? 0 : sleeps.wakingMs(act.strands.get(name), HANG.backOffMs),
+    );
+    if (Math.max(0, ...wakings) > 0) await wait(Math.max(...wakings) + hangMs);
   }
 
   /** Waits while one operation runs and the other is stopped. Undefined if it has ended, or the wait is over. */

@@ -35,6 +35,7 @@ export function expectRaceUnder(args: readonly string[], name: string, head: str
   expect(output).toMatch(new RegExp(`a {2}readFile n.* \\(${name}:6\\)`));
   expect(output).toMatch(new RegExp(`a {2}writeFile n.* \\(${name}:7\\)`));
   expect(output).toMatch(/pass 1\b|\b1 passed/);
+  expect(output).toContain(`${name}:10:`);
   expect(status).toBe(1);
 }
 

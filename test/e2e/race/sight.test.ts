@@ -326,7 +326,12 @@ it('a report has no secret of a step, a result or the environment', async () => 
   onTestFinished(() => void delete process.env.RACE_TEST_PASSWORD);
   const bump = (client) => async () => {
     await add(client, () => client.set('note', secret));
-    return { note: secret, password: 'hunter2hunter2', n: await client.get('n') };
+    return {
+      [secret]: await client.get('n'),
+      note: secret,
+      password: 'hunter2hunter2',
+      n: await client.get('n'),
+    };
   };
   const report = await reportOf({ ...counterIn(one), operations: { a: bump(one), b: bump(two) } });
   expect(report.verdict).toBe('found');

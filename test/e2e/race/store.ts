@@ -5,7 +5,7 @@ import { Redis } from 'ioredis';
 import { onTestFinished } from 'vitest';
 
 /** The built library, since `race` loads scripts of the build. */
-export const INDEX = new URL('../../../dist/index.js', import.meta.url).href;
+const INDEX = new URL('../../../dist/index.js', import.meta.url).href;
 export const { race } = (await import(INDEX)) as typeof import('../../../src/index.ts');
 
 /** The report, whatever its verdict. */

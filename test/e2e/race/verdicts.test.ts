@@ -64,6 +64,60 @@ describe('a lost update', () => {
     },
   );
 
+  it.each([
+    ['a pause of each', 20, 50],
+    ['a pause of one', 0, 50],
+  ])('is found on one shared connection, in spite of %s', async (_what, ofA, ofB) => {
+    const [client] = await clientsOfStore(1);
+    const b = async () => {
+      await client.get('other');
+      await sleep(ofB);
+      await client.incr('n');
+    };
+    const { findings } = await reportOf({
+      ...counterIn(client),
+      operations: { a: () => add(client, () => ofA && sleep(ofA)), b },
+    });
+    expect(findings[0]).toMatchObject({ schedule: 'b:0.5 a b', repeated: 5, outcome: { observed: '1' } });
+  });
+
+  class Box {
+    #n;
+    constructor(n) {
+      this.#n = n;
+    }
+    get n() {
+      return this.#n;
+    }
+  }
+  it.each([
+    ['a private field', (n) => new Box(n)],
+    ['search parameters', (n) => new URLSearchParams({ n })],
+    ['the body of a response', (n) => Response.json({ n })],
+    [
+      'an expiry that follows the clock',
+      (n) => ({ plan: 'pro', until: new Date(Date.now() + n * 86_400_000) }),
+    ],
+  ])('is found in %s', async (_what, view) => {
+    const [one, two] = await clientsOfStore();
+    const options = {
+      ...counterIn(one),
+      operations: { a: () => add(one), b: () => add(two) },
+      observe: async () => view(await one.get('n')),
+    };
+    expect((await reportOf(options)).verdict).toBe('found');
+  });
+
+  it('is found by a check that returns false', async () => {
+    const [one, two] = await clientsOfStore();
+    const { text } = await reportOf({
+      ...counterIn(one),
+      operations: { a: () => add(one), b: () => add(two) },
+      check: ({ observed }) => observed === '2',
+    });
+    expect(text).toContain('check fails with "it returned false"');
+  });
+
   it('is found in a cache, by holding a reply', async () => {
     const [one, two] = await clientsOfStore();
     const { findings } = await reportOf({
@@ -371,6 +425,7 @@ describe('a mistake in the call', () => {
     ],
     [{ operations, observe: () => Promise.reject(new Error('no')) }, 'observe fails even with no race'],
     [{ operations, setup: () => Promise.reject(new Error('no database')) }, 'no database'],
+    [{ operations, observe: () => ({ n: Promise.resolve(1) }) }, 'The result of observe has a promise in it'],
     [{ operations, setup: () => race({ operations }) }, 'cannot be called from within another race'],
   ])('is refused: %#', async (options, words) => {
     await expect(race(options)).rejects.toThrow(words);

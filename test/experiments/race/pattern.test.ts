@@ -55,6 +55,13 @@ describe('the pattern of equal runs', () => {
     expect(compare([at(1, 2), at(3, 4)], at(5, 5)).paths).toEqual([]);
   });
 
+  it('follows an id at the end of a path or a key', () => {
+    const carts = (one, other = one) => [`/a/carts/${one}`, `cart:${other}`];
+    const samples = [carts(id()), carts(id())];
+    expect(compare(samples, carts(id())).paths).toEqual([]);
+    expect(compare(samples, carts(id(), id())).paths).toEqual(['observed.1']);
+  });
+
   it('masks a duration in both orders if it varies in one', () => {
     const [, steady] = patternsOf([
       [{ ms: 2 }, { ms: 1 }],
