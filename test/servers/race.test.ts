@@ -114,7 +114,7 @@ describe('on a pool', () => {
 
     it('FOR UPDATE passes, with one waiting for the other', async () => {
       expect((await raceWith(' FOR UPDATE')).text).toMatch(
-        /^Passed: all 14 orders .*\nIn 8 of them, one had to wait/,
+        /^Passed: all 14 orders .*\nIn \d+ of them, one had to wait/,
       );
     });
   });

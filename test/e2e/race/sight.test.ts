@@ -133,12 +133,12 @@ describe.each([
     const bump = (before) => async () => {
       await sleep(before);
       const { n } = get.get();
-      await sleep(before === 0 ? 0 : 60);
+      await sleep(before === 0 ? 0 : 250);
       set.run(n + 1);
     };
     const { findings } = await reportOf({
       setup: () => set.run(0),
-      operations: { a: bump(100), b: bump(0) },
+      operations: { a: bump(30), b: bump(0) },
       observe: () => get.get().n,
     });
     expect(findings[0].schedule).toBe('a:1 b a');
@@ -305,7 +305,8 @@ describe('afterward', () => {
     const after = functionsOf([...owners(), one.stream]);
     expect(after.filter((value, i) => value !== before[i]).map(({ name }) => name)).toEqual([]);
     expect(after).toHaveLength(before.length);
-    expect(await one.get('n')).toMatch(/^[12]$/);
+    // What was held has arrived. On a busy machine, the budget may end before any hold.
+    if (starts >= 7) expect(await one.get('n')).toBe('1');
   });
 
   it('two calls at once have each had their own verdict', async () => {

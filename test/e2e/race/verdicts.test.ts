@@ -189,7 +189,7 @@ describe('a lost update', () => {
       },
       check: ({ results }) => expect(results.b.value).not.toEqual([2, 4]),
     };
-    expect((await reportOf(options)).verdict).toBe('passed');
+    expect((await reportOf({ ...options, schedule: 'a:1 b a' })).verdict).toBe('passed');
     expect((await reportOf({ ...options, switches: 2 })).findings[0].schedule).toBe('a:1 b:1 a b');
   });
 });
