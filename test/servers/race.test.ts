@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import * as mariadb from 'mariadb';
 import mysql2 from 'mysql2/promise';
 import pg from 'pg';
@@ -75,6 +76,27 @@ describe('on a pool', () => {
     );
   });
   afterAll(() => Promise.all(servers.map((server) => server.kill())));
+
+  it('a lost update is found on one client, which sends a request at a time', async () => {
+    const client = new pg.Client({ host, port: ports.postgres, user: 'ann', database: 'postgres' });
+    onTestFinished(() => client.end());
+    await client.connect();
+    const read = async () => (await client.query('SELECT n FROM seats')).rows[0].n;
+    const { findings } = await reportOf({
+      setup: () => client.query('DROP TABLE IF EXISTS seats; CREATE TABLE seats AS SELECT 0 AS n'),
+      operations: {
+        a: async () => void (await client.query(`UPDATE seats SET n = ${(await read()) + 1}`)),
+        async b() {
+          await read();
+          await sleep(50);
+          await client.query('UPDATE seats SET n = n + 1');
+        },
+      },
+      observe: read,
+    });
+    expect(findings[0].outcome.observed).toBe(1);
+    expect(findings[0].sequence.at(-1)).toContain('that waited in a queue may have the name');
+  });
 
   const account = () => ({ host, port: ports.mysql, user: 'root', database: 'shop' });
   describe.each([

@@ -13,6 +13,8 @@ import { Waits } from './waits.ts';
 const GRACE_MS = 1_500;
 /** The background may take this long to reach a stop after the operation has ended. */
 const LATE_STOP_MS = 150;
+/** From the longest silence in a serial run, the longest that is expected. */
+const PAUSE = { factor: 1.5, extraMs: 5 };
 
 export interface Cast {
   /** @returns when it has ended. It never rejects. */
@@ -136,11 +138,19 @@ class Acting implements AsyncDisposable {
       await this.#runAlone(stopped === second ? first : second, () => hasTurned() || two?.isReached === true);
       if (!hasTurned()) break;
     }
+    // It may wait in the queue of a client that they share. They take turns there if no reply comes before the other's next request.
+    if (two === undefined && this.#traffic.entries.at(-1)?.what === 'idle')
+      one?.slowDown(this.#longestPauseMs);
     const miss = this.#hasPassed(second) ? 'passed' : undefined;
     one?.release();
     if (two?.isReached) await this.#runAlone(first);
     two?.release();
     return miss;
+  }
+
+  get #longestPauseMs(): number {
+    const silences = this.#order.pace?.habits.values().map(({ silenceMs }) => silenceMs) ?? [];
+    return PAUSE.factor * Math.max(0, ...silences) + PAUSE.extraMs;
   }
 
   async #runAlone(name: string, isOver: () => boolean = () => false): Promise<void> {

@@ -106,7 +106,7 @@ function describeFound(
 }
 
 function describePassed(search: PairSearch, settings: ReportSettings, seconds: string): string[] {
-  const { oracle, plan, blocks } = search;
+  const { oracle, plan, blocked } = search;
   const { names, hasCheck, hasSchedule, ignore, dialect } = settings;
   const runs = oracle.serial.flat();
   const orders = plan.length === 1 ? 'the order' : `all ${plan.length} orders`;
@@ -122,10 +122,7 @@ function describePassed(search: PairSearch, settings: ReportSettings, seconds: s
   const failing = names.filter((name) => runs.every(({ errors }) => errors.has(name)));
   return [
     `Passed: ${orders} of ${names.join(' and ')} ${hasCheck ? 'passed the check' : 'gave an outcome that a serial order gives'} (${seconds}).`,
-    blocks.length > 0 && `In ${blocks.length} of them, one had to wait for the other.`,
-    blocks.includes('idle') &&
-      !names.some(isSeenInside) &&
-      'It waited for something in memory. If that is a client which they share, race them with one each too.',
+    blocked > 0 && `In ${blocked} of them, one had to wait for the other.`,
     !hasState && `Only their results were compared, since no ${dialect.name('observe')} gave a state.`,
     ...[...oracle.refusals]
       .slice(0, MAX_OTHERS)

@@ -2,15 +2,7 @@
 
 import { perform, type Strategy } from '../run.ts';
 import { Oracle, type Rules, type Wrong } from './oracle.ts';
-import {
-  BLOCKS,
-  type Block,
-  type Order,
-  OutOfTime,
-  type Pace,
-  type PairRun,
-  type PairSteps,
-} from './pair-run.ts';
+import { BLOCKS, type Order, OutOfTime, type Pace, type PairRun, type PairSteps } from './pair-run.ts';
 import { paceOf, planOf } from './plan.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -46,8 +38,8 @@ export class PairSearch implements Strategy<Order, PairRun> {
   /** Empty until the serial orders have run. */
   plan: readonly Schedule[] = [];
   tried = 0;
-  /** For each order in which one operation had to wait for the other, how it did. */
-  readonly blocks: Block[] = [];
+  /** The orders in which one operation had to wait for the other. */
+  blocked = 0;
   /** The runs that were not the order that was asked for. */
   readonly missed: PairRun[] = [];
   suspects: Suspect[] = [];
@@ -106,8 +98,7 @@ export class PairSearch implements Strategy<Order, PairRun> {
       this.#isProof = false;
       const [run, wrong] = yield* this.#try(schedule);
       this.tried++;
-      const block = BLOCKS.find((one) => run.entries.some(({ what }) => what === one));
-      if (block) this.blocks.push(block);
+      if (run.entries.some(({ what }) => BLOCKS.some((block) => block === what))) this.blocked++;
       if (wrong === undefined) continue;
       const same = this.suspects.filter((one) => one.wrong.kind === wrong.kind);
       if (same.length >= MAX_PER_KIND || (schedule.isTogether && same.length > 0)) continue;

@@ -35,7 +35,21 @@ export function sequenceOf(run: PairRun): string[] {
     (entry) => `${(entry.who ?? BACKGROUND).padEnd(width)}  ${describe(entry, run, scene, late)}`,
   );
   const hidden = run.entries.filter((entry) => entry.what === 'step' && !shown.has(entry)).length;
-  return hidden > 0 ? [...lines, `(${counted(hidden, 'other step')} not shown)`] : lines;
+  return [
+    ...lines,
+    ...(hidden > 0 ? [`(${counted(hidden, 'other step')} not shown)`] : []),
+    ...doubtOfNames(run),
+  ];
+}
+
+/** A queue makes the request of one operation in the context of the other, which then has more steps than ever. */
+function doubtOfNames({ entries, habits, order }: PairRun): string[] {
+  const waiting = entries.find(({ what }) => what === 'idle')?.who;
+  const [other] = order.schedule.names.filter(
+    (name) =>
+      name !== waiting && (habits.get(name)?.steps ?? 0) > (order.pace?.habits.get(name)?.steps ?? Infinity),
+  );
+  return waiting && other ? [`(steps of ${waiting} that waited in a queue may have the name ${other})`] : [];
 }
 
 function describe(

@@ -1,6 +1,7 @@
 /** Follows the steps of one run, and holds those of an operation that is stopped. */
 
 import { performance } from 'node:perf_hooks';
+import { setTimeout } from 'node:timers';
 import { awaitsReply, type Event, isUnasked } from '../events/event.ts';
 import type { Fate, Gate, Watcher } from '../events/journal.ts';
 import { KINDS } from '../events/kinds.ts';
@@ -14,6 +15,8 @@ export interface ArmedStop {
   readonly isReached: boolean;
   /** Whom it stops now. */
   readonly who: Who;
+  /** Delays each later reply on the connection of a reply that it holds. */
+  slowDown(ms: number): void;
   release(): void;
 }
 
@@ -44,6 +47,7 @@ export class Traffic implements Watcher {
   readonly #unanswered = new Map<Event, number>();
   /** For each operation and direction of a connection, its last event while it ran. The other's earlier ones cannot be held. */
   readonly #pushed = new Map<Who, Map<string, number>>();
+  readonly #slow = new Map<string, number>();
   #burst = 0;
 
   constructor(whoOf: (event: Event) => Who) {
@@ -77,6 +81,10 @@ export class Traffic implements Watcher {
       get who() {
         return hold.who;
       },
+      slowDown: (ms) => {
+        for (const held of hold.events.keys())
+          if (held.request && held.kind === KINDS.message) this.#slow.set(wayOf(held), ms);
+      },
       release: () => {
         if (!this.#holds.delete(hold)) return;
         this.touch(hold.who);
@@ -107,6 +115,8 @@ export class Traffic implements Watcher {
   }
 
   onTurn(event: Event, gate: Gate | undefined): void {
+    const delayMs = this.#slow.get(wayOf(event));
+    if (delayMs !== undefined && gate && !event.isUnsafe) setTimeout(gate.hold(), delayMs);
     const step = this.#byEvent.get(event.request ?? event);
     const hold = step && this.#holds.values().find(({ who }) => who === step.who);
     if (step === undefined || hold === undefined) return;
