@@ -50,7 +50,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
       ],
     ]);
     expect(failures[0].sequence.join('\n')).toMatch(
-      /\/count.*held\].*check -> store #\d+: \w+ \/count.*the held \w+ arrives.*; \d messages? overtook it/s,
+      /\/count.*held\].*check\/\w -> store #\d+: \w+ \/count.*the held \w+ arrives.*; \d messages? overtook it/s,
     );
     expect(failures[0].command).toMatch(
       / record --port 0 --system system.yaml --repeat 6 --fault '\{action: hold/,
