@@ -166,13 +166,17 @@ describe('the page of one trace', () => {
 });
 
 describe('the overview', () => {
+  /** A single trace is shown itself. */
+  const OTHER_TRACE = { ...SPANS[0], traceId: 'f2' };
+
   it('shows suspects, failed calls without a server span, and traces that open as waterfalls', async () => {
     const page = await openPage(write(RECORDED, '--limit', '11'));
     expect(await textOf(page, 'main .lead')).toContain('The top suspect is payment');
     expect(await page.locator('.edges title').allTextContents()).toContainEqual(
       expect.stringContaining('orders → payment: 40 calls, 15 failed, 15 without a server span'),
     );
-    await page.locator('main a[href="#trace-1"]').click();
+    // The second in the list is the slowest, and the third has failed.
+    await page.locator('main a[href="#trace-2"]').click();
     await expectRows(page, 'dialog').toBe(7);
     await page.locator('dialog .spans a').last().press('Enter');
     expect(await dialogText(page)).toMatch(/exception\.type: ECONNREFUSED/);
@@ -184,7 +188,7 @@ describe('the overview', () => {
   });
 
   it('shows hostile names as text, and blames nobody without a reason', async () => {
-    const page = await openPage(write(SPANS, '--analyze-flow'));
+    const page = await openPage(write([...SPANS, OTHER_TRACE], '--analyze-flow'));
     const text = await textOf(page, 'main');
     expect(text).toContain('There are too few traces to rank suspects.');
     expect(text).toContain('0 unmatched sends');
@@ -200,7 +204,7 @@ describe('the overview', () => {
       localEndpoint: { serviceName: `service-${i}` },
       ...(i === 199 && { tags: { error: 'true' } }),
     }));
-    const page = await openPage(write(spans));
+    const page = await openPage(write([...spans, OTHER_TRACE]));
     const services = await page.locator('.services title').allTextContents();
     expect(services).toHaveLength(60);
     expect(services).toContain('service-199');
