@@ -47,9 +47,9 @@ describe('a sure match', () => {
 });
 
 describe('the fault of a match', () => {
-  it('says what to inject, start and assert', () => {
+  it('names the two operations, and says what to inject, start and assert', () => {
     expect(lookUp('task-double-claim').matches?.[0]?.fault).toBe(
-      'Inject: hold the write that marks the task as taken. Scenario: start two workers together with one free task. Assert: exactly one of them does it.',
+      'First try race() on two operations: one worker claiming a free task, and another claiming it. Or inject: hold the write that marks the task as taken. Scenario: start two workers together with one free task. Assert: exactly one of them does it.',
     );
   });
 
