@@ -14,7 +14,7 @@ export interface Launch {
 }
 
 /** A program that a process of the system was seen to run. */
-export interface Sighting {
+export interface ProcessSample {
   readonly pid: number;
   /** The path of its executable. */
   readonly file: string;
@@ -25,7 +25,7 @@ export interface Sighting {
 
 /** What the machine showed of a run. */
 export interface Observed {
-  readonly programs: readonly Sighting[];
+  readonly programs: readonly ProcessSample[];
   /** Those that no source has. */
   readonly connections: readonly UnseenConnection[];
 }

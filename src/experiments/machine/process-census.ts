@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { programName, UNNAMED } from '#formats/files/program-name';
-import type { Sighting } from '../events/source.ts';
+import type { ProcessSample } from '../events/source.ts';
 import { orUndefined } from './or-undefined.ts';
 import { readProc, readProcLink, statOf } from './proc-files.ts';
 
@@ -13,16 +13,16 @@ const MAX_NEW = 500;
 const YOUNG_MS = 1_000;
 
 export class ProcessCensus {
-  readonly #onSighting: (sighting: Sighting) => void;
+  readonly #onProcessSample: (sample: ProcessSample) => void;
   readonly #listMembers: () => readonly number[];
   /** The program that each member runs, and when it was first seen to. */
   readonly #members = new Map<number, { program: string; sinceMs: number }>();
   #lastPid = lastPid();
 
-  /** @param listMembers the processes of interest, to which their children are added @param onSighting gets each program that one runs */
-  constructor(listMembers: () => readonly number[], onSighting: (sighting: Sighting) => void) {
+  /** @param listMembers the processes of interest, to which their children are added @param onProcessSample gets each program that one runs */
+  constructor(listMembers: () => readonly number[], onProcessSample: (sample: ProcessSample) => void) {
     this.#listMembers = listMembers;
-    this.#onSighting = onSighting;
+    this.#onProcessSample = onProcessSample;
   }
 
   /** Looks at all members, and returns them. Listing them is slow. */
@@ -60,13 +60,19 @@ export class ProcessCensus {
     const pairs = environment
       .split('\0')
       .map((pair) => [pair.split('=', 1)[0], pair.slice(pair.indexOf('=') + 1)]);
-    this.#onSighting({ pid, file, argv: line.split('\0').slice(0, -1), env: Object.fromEntries(pairs), uid });
+    this.#onProcessSample({
+      pid,
+      file,
+      argv: line.split('\0').slice(0, -1),
+      env: Object.fromEntries(pairs),
+      uid,
+    });
   }
 }
 
-export function nameOfSighting(sighting: Sighting | undefined): string {
-  const name = programName(sighting?.argv ?? []);
-  return name === UNNAMED && sighting ? basename(sighting.file) : name;
+export function nameOfSample(sample: ProcessSample | undefined): string {
+  const name = programName(sample?.argv ?? []);
+  return name === UNNAMED && sample ? basename(sample.file) : name;
 }
 
 function lastPid(): number {

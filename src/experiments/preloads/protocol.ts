@@ -141,7 +141,7 @@ export interface LocalCore {
   readonly folder: string;
   readonly policy: Policy;
   /** The number of the operation whose work is running. Reports have it as their `thread`. */
-  readonly strands: AsyncLocalStorage<number | undefined>;
+  readonly tasks: AsyncLocalStorage<number | undefined>;
   /** If it returns `wait`, then `later` gets the real answer. */
   hear(report: Report, later: (answer: Answer) => void): Answer;
   /** The words and variables with which to start a program. Undefined leaves them as they are. */

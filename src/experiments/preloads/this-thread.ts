@@ -17,7 +17,7 @@ export const THIS_PROCESS = 'test';
 
 export interface ThreadHost
   extends Pick<Shared, 'paths' | 'processes' | 'receivers'>,
-    Pick<LocalCore, 'strands' | 'launch' | 'onUnseen'> {
+    Pick<LocalCore, 'tasks' | 'launch' | 'onUnseen'> {
   onStarted(pid: number): void;
   /** Told of each write to another machine, which is never held. */
   onRemote(address: string): void;

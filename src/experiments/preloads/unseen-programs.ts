@@ -3,22 +3,22 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { programName } from '#formats/files/program-name';
-import type { Sighting } from '../events/source.ts';
+import type { ProcessSample } from '../events/source.ts';
 import type { UnseenProgram } from '../events/unseen.ts';
 import { orUndefined } from '../machine/or-undefined.ts';
-import { nameOfSighting } from '../machine/process-census.ts';
+import { nameOfSample } from '../machine/process-census.ts';
 import { languageOf, NODE, PYTHON } from './languages.ts';
 import { NOTE_PREFIX } from './protocol.ts';
 import { obstacleOf, runsProgram, STARTER } from './runtimes.ts';
 import { loadsPreload } from './settings.ts';
 
 /** Undefined if nothing keeps its preload from loading. */
-export function whyUnloaded(sighting: Sighting): UnseenProgram | undefined {
-  const { file, argv, env, uid } = sighting;
+export function whyUnloaded(sample: ProcessSample): UnseenProgram | undefined {
+  const { file, argv, env, uid } = sample;
   const language = languageOf(file);
   if (language === undefined || !runsProgram([file, ...argv.slice(1)])) return undefined;
   const { variable } = language;
-  const [program, value] = [{ from: nameOfSighting(sighting), variable }, env[variable] ?? ''];
+  const [program, value] = [{ from: nameOfSample(sample), variable }, env[variable] ?? ''];
   const cause = obstacleOf(language, language === NODE ? [...argv, ...value.split(' ')] : argv);
   if (cause) return { ...program, cause };
   if (uid && uid !== process.geteuid?.()) return { ...program, cause: 'user' };

@@ -8,7 +8,7 @@ import { truncateText } from '#common/shorten';
 import { withoutKnownSecrets } from '../answers/known-secrets.ts';
 import { runSecrets } from '../events/run-secrets.ts';
 import type { Dialect } from './dialect.ts';
-import { MISTAKES, type Oracle } from './oracle.ts';
+import type { Oracle } from './oracle.ts';
 import {
   describeError,
   type Fields,
@@ -22,6 +22,7 @@ import {
 } from './outcome.ts';
 import type { PairRun } from './pair-run.ts';
 import type { Difference } from './pattern.ts';
+import { isProgrammingError } from './refusals.ts';
 import type { Suspect } from './search.ts';
 
 const MAX_PATHS = 4;
@@ -96,7 +97,7 @@ export function optionFor({ run, wrong }: Suspect, oracle: Oracle, dialect: Dial
   const { type, rejected, differences } = wrong;
   const error = run.errors.get(rejected[0] ?? '');
   if (type === 'rejection')
-    return MISTAKES.test(describeError(error))
+    return isProgrammingError(error)
       ? undefined
       : `If that is a deliberate refusal, add ${dialect.allow(error)}`;
   const hasNewEnd = differences.some(({ path }) => path.length === 2 && path[0] === 'results');

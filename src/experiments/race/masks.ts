@@ -57,7 +57,7 @@ export function growingIn(patterns: readonly Pattern[]): Doubt[] {
 }
 
 /** Whether any state would fit. The length of a list counts, and so does an id that a result has too. */
-export function isHollow(pattern: Pattern): boolean {
+export function isFullyMasked(pattern: Pattern): boolean {
   const parts = [...partsOf(pattern)];
   const ids = new Set(
     parts.flatMap(([part, [root]]) => (root === 'results' && part.form === 'slot' ? part.samples : [])),

@@ -4,15 +4,12 @@ import { distinct, maxBy } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';
 import { UserError } from '#common/user-error';
 import { perform } from '../run.ts';
-import { type Doubt, growingIn, isHollow, maskedIn, patternsOf, unstableIn } from './masks.ts';
+import { type Doubt, growingIn, isFullyMasked, maskedIn, patternsOf, unstableIn } from './masks.ts';
 import { describeError, type Fields, generalPath, ignoring, type Value } from './outcome.ts';
 import type { Order, PairRun, PairSteps } from './pair-run.ts';
 import { type Difference, differencesOf, type Pattern } from './pattern.ts';
-import { isRefusal } from './refusals.ts';
+import { isProgrammingError, isRefusal } from './refusals.ts';
 import type { RaceOptions } from './types.ts';
-
-/** A mistake in the test, and no behavior of the code that it races. */
-export const MISTAKES = /^(?:TypeError(?!: fetch failed)|ReferenceError|SyntaxError): |^exit 12[67]\b/;
 
 export interface Wrong {
   /** `rejection` if that is all, `trace` if a refusal has left one, and `outcome` for any other difference. */
@@ -159,11 +156,13 @@ export class Oracle {
 
   #doubt(): void {
     const patterns = this.#serialPatterns;
-    const hollow: Doubt[] = patterns.every(isHollow) ? [{ cause: 'all masked', path: ['observed'] }] : [];
+    const fullyMasked: Doubt[] = patterns.every(isFullyMasked)
+      ? [{ cause: 'all masked', path: ['observed'] }]
+      : [];
     this.doubts = [
       ...this.doubts.filter(({ cause }) => cause === 'growth'),
       ...unstableIn(patterns),
-      ...hollow,
+      ...fullyMasked,
     ];
   }
 
@@ -179,7 +178,8 @@ export class Oracle {
       const cause = runs.findLast(({ order }) => order.schedule.names[0] === name)?.errors.get(name);
       const words = describeError(cause);
       const isPointless = failing.length === 2 && !this.#rules.hasCheck && !this.#allows(cause);
-      const isMistake = MISTAKES.test(words) || runs.every(({ habits }) => habits.get(name)?.steps === 0);
+      const isMistake =
+        isProgrammingError(cause) || runs.every(({ profiles }) => profiles.get(name)?.steps === 0);
       const advice = isMistake ? '' : '. If both are meant to refuse, allow that error.';
       if (isPointless || isMistake)
         throw new UserError(`${name} fails even with no race: ${quoteLine(words)}${advice}`, { cause });

@@ -6,7 +6,7 @@ import type { Value } from './outcome.ts';
 import type { Schedule } from './schedule.ts';
 
 /** What the serial runs have shown of an operation. */
-export interface Habits {
+export interface Profile {
   /** The longest time without an event. */
   readonly silenceMs: number;
   readonly steps: number;
@@ -15,7 +15,7 @@ export interface Habits {
 }
 
 export interface Pace {
-  readonly habits: ReadonlyMap<string, Habits>;
+  readonly profiles: ReadonlyMap<string, Profile>;
   /** Whether any work goes on beside the operations, or after their end. */
   readonly hasBackground: boolean;
   readonly longestRunMs: number;
@@ -31,6 +31,8 @@ export interface Order {
   readonly isTraced?: boolean;
   /** Whether an operation that waits for a timer counts as blocked. */
   readonly isImpatient?: boolean;
+  /** For a control run: the first stop lasts this long, and the second operation starts only after the first has ended. */
+  readonly delayMs?: number;
 }
 
 /** A request or a call that touches data. */
@@ -73,9 +75,11 @@ export interface PairRun {
   readonly entries: readonly Entry[];
   /** In a serial run, the steps before the second operation started, in the order in which they were asked for. */
   readonly solo: readonly Step[];
-  readonly habits: ReadonlyMap<string, Habits>;
+  readonly profiles: ReadonlyMap<string, Profile>;
   /** Why it is not the order that was asked for: the stop never came, or a step that cannot be held passed it. */
   readonly miss: 'unreached' | 'passed' | undefined;
+  /** How long the first stop lasted. */
+  readonly heldMs: number;
   /** Sentences about work whose steps were not seen. */
   readonly unseen: readonly string[];
   readonly ms: number;

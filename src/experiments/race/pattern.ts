@@ -39,8 +39,6 @@ export interface Difference {
 /** What parts words. It is kept, so words have the even positions. */
 const BETWEEN = /([\s"'`,;(){}[\]=]+)/;
 const TIME = /\d{4}-\d\d-\d\d|\d\d:\d\d|^[\d.]+[a-zµ]{0,2}$/;
-/** A hold changes these. */
-const DURATION = /took|elapsed|latency/i;
 const SAME_TIME_MS = 30 * 60_000;
 const MIN_ID_CHARS = 8;
 /** A larger number is taken for a time. */
@@ -72,8 +70,7 @@ export function patternOf(samples: readonly Value[], loose: ReadonlySet<string>,
   }
   if (!samples.every(isLeaf)) return { form: 'unstable' };
   if (samples.every((one) => one === first)) {
-    const isLoose =
-      loose.has(generalPath(path)) || (typeof first === 'number' && DURATION.test(String(path.at(-1))));
+    const isLoose = loose.has(generalPath(path));
     return isLoose && (typeof first === 'number' || typeof first === 'boolean')
       ? { form: 'slot', samples, isId: false }
       : { form: 'fixed', value: first as Leaf };

@@ -1,9 +1,11 @@
 /** From the serial runs to the orders that are tried, and to what counts as blocked. */
 
+import { distinct } from '#common/collections';
 import { shareKey } from '../events/keys.ts';
 import { KINDS } from '../events/kinds.ts';
+import { languageOf } from '../preloads/languages.ts';
 import { THIS_PROCESS } from '../preloads/this-thread.ts';
-import type { Habits, Pace, PairRun, Step } from './pair-run.ts';
+import type { Pace, PairRun, Profile, Step } from './pair-run.ts';
 import { AMID, type Schedule, type Stop } from './schedule.ts';
 
 /** The stops of one sort are tried before those of the next. */
@@ -15,9 +17,9 @@ interface RankedStop extends Stop {
 
 /** The first runs also connect and load modules, so their silences do not count. @param warm the last run of each serial order */
 export function paceOf(all: readonly PairRun[], warm: readonly PairRun[]): Pace {
-  const most = (runs: readonly PairRun[], name: string, key: keyof Habits): number =>
-    Math.max(...runs.map(({ habits }) => habits.get(name)?.[key] ?? 0));
-  const habitsOf = (name: string): Habits => ({
+  const most = (runs: readonly PairRun[], name: string, key: keyof Profile): number =>
+    Math.max(...runs.map(({ profiles }) => profiles.get(name)?.[key] ?? 0));
+  const profileOf = (name: string): Profile => ({
     silenceMs: most(warm, name, 'silenceMs'),
     steps: most(all, name, 'steps'),
     repeats: most(all, name, 'repeats'),
@@ -27,7 +29,7 @@ export function paceOf(all: readonly PairRun[], warm: readonly PairRun[]): Pace 
     return entries.some(({ what, who }) => (what === 'ends' ? !ended.add(who) : ended.has(who)));
   });
   return {
-    habits: new Map(all[0]?.order.schedule.names.map((name) => [name, habitsOf(name)])),
+    profiles: new Map(all[0]?.order.schedule.names.map((name) => [name, profileOf(name)])),
     hasBackground,
     longestRunMs: Math.max(...warm.map(({ ms }) => ms)),
   };
@@ -38,6 +40,21 @@ export function canBeStopped(name: string, runs: readonly PairRun[]): boolean {
   return stepsIn(runs).some(
     ({ who, event }) => who === name && !event.isUnsafe && event.kind !== KINDS.program,
   );
+}
+
+/** The programs in other languages that an operation ran, and during which none of its children made a step. */
+export function unseenPrograms(runs: readonly PairRun[]): string[] {
+  const names = runs.flatMap((run) => {
+    const steps = stepsIn([run]);
+    return steps.flatMap(({ who, event, reply }) => {
+      const program = event.words.split(' ', 2)[1] ?? '';
+      if (who === undefined || event.kind !== KINDS.program || languageOf(program)) return [];
+      const isInside = ({ event: { actor, number } }: Step): boolean =>
+        actor.process !== THIS_PROCESS && number > event.number && number < (reply?.number ?? Infinity);
+      return steps.some(isInside) ? [] : program;
+    });
+  });
+  return distinct(names);
 }
 
 /** @param orders the runs of each serial order */
@@ -120,7 +137,7 @@ function backgroundStops(runs: readonly PairRun[]): RankedStop[] {
     );
 }
 
-function stepsIn(runs: readonly PairRun[]): Step[] {
+export function stepsIn(runs: readonly PairRun[]): Step[] {
   return runs.flatMap(({ entries }) => entries.flatMap(({ step }) => step ?? []));
 }
 

@@ -5,12 +5,12 @@ import { UserError } from '#common/user-error';
 import { orUndefined } from '../machine/or-undefined.ts';
 import { canPreload, NO_PRELOADS } from '../preloads/environment.ts';
 import { learnCommand } from '../recording/settings-secrets.ts';
-import { Conductor } from './conduct.ts';
 import { type Dialect, steadyPartOf } from './dialect.ts';
 import { describeError } from './outcome.ts';
+import { RaceSession } from './race-session.ts';
+import { RaceSources } from './race-sources.ts';
 import { isRefusal } from './refusals.ts';
 import { Exit, Shell } from './shell.ts';
-import { Stage } from './stage.ts';
 import type { RaceOptions, RaceReport } from './types.ts';
 
 export interface CommandRace
@@ -42,16 +42,18 @@ const OF_COMMANDS: Dialect = {
 export async function raceCommands(race: CommandRace): Promise<RaceReport> {
   const { commands, system, setup, observe, allow } = race;
   if (!canPreload()) throw new UserError(`cannot race two commands: ${NO_PRELOADS}.`);
-  await using stage = new Stage();
+  await using sources = new RaceSources();
   learnCommand([...commands, setup ?? '', observe ?? '']);
-  await using backdrop =
-    system === undefined ? undefined : await (await import('./backdrop.ts')).Backdrop.open(system, race.say);
-  const shell = new Shell(stage, backdrop);
+  await using services =
+    system === undefined
+      ? undefined
+      : await (await import('./race-services.ts')).RaceServices.open(system, race.say);
+  const shell = new Shell(sources, services);
   const operation = (line: string) => async (): Promise<void> => void (await shell.run(line, 'command'));
-  const conductor = new Conductor({
+  const session = new RaceSession({
     ...race,
     async setup() {
-      await backdrop?.beginRun();
+      await services?.beginRun();
       if (setup !== undefined) await shell.runStep(setup, '--setup');
     },
     operations: { a: operation(commands[0]), b: operation(commands[1]) },
@@ -63,9 +65,9 @@ export async function raceCommands(race: CommandRace): Promise<RaceReport> {
       (isRefusal({ message: error.output }) ||
         allow.some((text) => error.output.includes(text) || error.message === text)),
   });
-  race.onStart(() => conductor.progress);
+  race.onStart(() => session.progress);
   try {
-    return await conductor.run(stage, OF_COMMANDS);
+    return await session.run(sources, OF_COMMANDS);
   } finally {
     await shell.stop();
   }

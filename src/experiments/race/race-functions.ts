@@ -2,10 +2,10 @@
 
 import { addAbortListener } from 'node:events';
 import { UserError } from '#common/user-error';
-import { Conductor } from './conduct.ts';
 import { OF_LIBRARY } from './dialect.ts';
+import { RaceSession } from './race-session.ts';
+import { RaceSources } from './race-sources.ts';
 import { wordOf } from './schedule.ts';
-import { Stage } from './stage.ts';
 import type { RaceOptions, RaceReport } from './types.ts';
 
 type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
@@ -38,19 +38,19 @@ const RULES: Readonly<Record<keyof RaceOptions, Rule>> = {
 
 /** Calls take turns, since each would see the steps of the other. */
 let lastTurn: Promise<unknown> = Promise.resolve();
-let current: Stage | undefined;
+let current: RaceSources | undefined;
 
 /** @param frames those of the caller, at which a runner points @throws an error with the report, unless its verdict is `passed` */
 export async function raceFunctions(options: RaceOptions, frames = ''): Promise<RaceReport> {
   checkOptions(options);
-  if (current?.strands.getStore() !== undefined)
+  if (current?.tasks.getStore() !== undefined)
     throw new UserError('race cannot be called from within another race.');
-  const conductor = new Conductor(options);
+  const session = new RaceSession(options);
   using _turn = await takeTurn(options.signal);
-  await using stage = new Stage();
-  current = stage;
-  await stage.watchThisThread();
-  const report = await conductor.run(stage, OF_LIBRARY);
+  await using sources = new RaceSources();
+  current = sources;
+  await sources.watchThisThread();
+  const report = await session.run(sources, OF_LIBRARY);
   if (report.verdict === 'passed') return report;
   // A runner would print each enumerable property after the message.
   throw Object.defineProperties(new Error(report.text), {

@@ -1,4 +1,4 @@
-/** The errors with which a database or a lock says that another was first. */
+/** Sorts errors: those with which a database or a lock says that another was first, and mistakes in the code. */
 
 /** PostgreSQL, MySQL, SQLite, MongoDB, Prisma, and the locks of files. */
 const CODES =
@@ -6,7 +6,7 @@ const CODES =
 const NAMES = /Locked|OptimisticLock|Conflict|^WatchError$|^VersionError$/;
 /** For drivers without codes, and for the output of a program. */
 const MESSAGES =
-  /could not serialize access|deadlock (?:detected|found)|could not obtain lock|lock wait timeout exceeded|database (?:table )?is locked|already locked/i;
+  /could not serialize access|deadlock (?:detected|found)|could not obtain lock|lock wait timeout exceeded|database (?:table )?is locked/i;
 /** Where libraries keep the error of their driver. */
 const CAUSES = ['cause', 'original', 'driverError', 'nativeError'];
 const MAX_DEPTH = 4;
@@ -24,4 +24,10 @@ export function isRefusal(error: unknown, depth = 0): boolean {
     has('message', MESSAGES) ||
     CAUSES.some((field) => isRefusal(Reflect.get(error, field), depth + 1))
   );
+}
+
+/** One with a cause only passes on another error, as the `TypeError` of `fetch` does. */
+export function isProgrammingError(error: unknown): boolean {
+  const { name, cause } = Object(error);
+  return ['TypeError', 'ReferenceError', 'SyntaxError'].includes(name) && cause === undefined;
 }

@@ -12,7 +12,7 @@ import type { Dialect } from './dialect.ts';
 import type { Doubt } from './masks.ts';
 import { generalPath, valueAt } from './outcome.ts';
 import { OutOfTime } from './pair-run.ts';
-import { canBeStopped } from './plan.ts';
+import { canBeStopped, stepsIn, unseenPrograms } from './plan.ts';
 import { formatSchedule } from './schedule.ts';
 import type { PairSearch, Suspect } from './search.ts';
 import { sequenceOf } from './sequence.ts';
@@ -26,6 +26,7 @@ export interface ReportSettings {
   readonly names: readonly string[];
   readonly dialect: Dialect;
   readonly hasCheck: boolean;
+  readonly hasObserver: boolean;
   readonly hasSchedule: boolean;
   readonly ignore: readonly string[];
   readonly ms: number;
@@ -107,30 +108,22 @@ function describeFound(
 
 function describePassed(search: PairSearch, settings: ReportSettings, seconds: string): string[] {
   const { oracle, plan, blocked } = search;
-  const { names, hasCheck, hasSchedule, ignore, dialect } = settings;
+  const { names, hasCheck, hasObserver, hasSchedule, ignore, dialect } = settings;
   const runs = oracle.serial.flat();
   const orders = plan.length === 1 ? 'the order' : `all ${plan.length} orders`;
-  const steps = runs.flatMap(({ entries }) => entries.flatMap(({ step }) => step ?? []));
-  const isSeenInside = (name: string | undefined): boolean =>
-    steps.some(({ who, event }) => who === name && event.actor.process !== THIS_PROCESS);
-  const programs = steps.flatMap(({ who, event }) =>
-    event.kind === KINDS.program && !isSeenInside(who) ? (event.to ?? []) : [],
-  );
-  const isLong = (name: string): boolean => runs.some(({ habits }) => (habits.get(name)?.steps ?? 0) > 1);
+  const hasChildren = stepsIn(runs).some(({ event }) => event.actor.process !== THIS_PROCESS);
+  const isLong = (name: string): boolean => runs.some(({ profiles }) => (profiles.get(name)?.steps ?? 0) > 1);
   const mayNeedTwo = !hasSchedule && plan.every(({ stops }) => stops.length < 2) && names.every(isLong);
-  const hasState = hasCheck || runs.some(({ outcome }) => valueAt(outcome, ['observed']) !== undefined);
   const failing = names.filter((name) => runs.every(({ errors }) => errors.has(name)));
   return [
     `Passed: ${orders} of ${names.join(' and ')} ${hasCheck ? 'passed the check' : 'gave an outcome that a serial order gives'} (${seconds}).`,
     blocked > 0 && `In ${blocked} of them, one had to wait for the other.`,
-    !hasState && `Only their results were compared, since no ${dialect.name('observe')} gave a state.`,
+    !hasCheck && !hasObserver && `Without ${dialect.name('observe')}, only their results were compared.`,
     ...[...oracle.refusals]
       .slice(0, MAX_OTHERS)
       .map((message) => `Refused without a trace: ${quoteError({ message })}`),
     ...failing.map((name) => `${name} fails in both serial orders: ${quoteError(runs[0]?.errors.get(name))}`),
-    programs.length > 0 &&
-      `These programs ran as single steps: ${listAndCount(distinct(programs), MAX_LISTED, String)}.`,
-    names.some(isSeenInside) && 'Of their programs, only those in Node.js or Python were stopped.',
+    hasChildren && 'Of their programs, only those in Node.js or Python were stopped.',
     ignore.length > 0 && `Ignored: ${listAndCount(ignore, MAX_LISTED, (path) => quoteLine(path))}.`,
     hasSchedule &&
       `The steps may have changed since that order was found. To try all, leave out ${dialect.name('schedule')}.`,
@@ -141,10 +134,15 @@ function describePassed(search: PairSearch, settings: ReportSettings, seconds: s
 
 /** Why a race without a finding has not passed. */
 function gapsOf(search: PairSearch, settings: ReportSettings): string[] {
-  const { oracle, end, missed, suspects, plan } = search;
-  const { names, dialect, hasSchedule } = settings;
+  const { oracle, end, missed, suspects, ofDelay, plan } = search;
+  const { names, dialect, hasSchedule, hasObserver } = settings;
   const runs = oracle.serial.flat();
   const unheld = plan.length === 0 ? [] : names.filter((name) => !canBeStopped(name, runs));
+  const programs = unheld.length > 0 ? [] : unseenPrograms(runs);
+  const isBlind =
+    hasObserver &&
+    plan.length > 0 &&
+    runs.every(({ outcome }) => valueAt(outcome, ['observed']) === undefined);
   const schedules = (miss: string): string =>
     listAndCount(
       missed.filter((run) => run.miss === miss),
@@ -163,7 +161,23 @@ function gapsOf(search: PairSearch, settings: ReportSettings): string[] {
         (suspect) =>
           `Seen once under '${formatSchedule(suspect.run.order.schedule)}', and in none of ${counted(suspect.repeats, 'repeat')}: ${describeWrong(suspect, oracle)[0]}`,
       ),
+    ...ofDelay
+      .slice(0, 1)
+      .map(
+        ({ run }) =>
+          `'${formatSchedule(run.order.schedule)}' proves nothing: it fails alike under its hold of ${Math.round(run.heldMs)} ms alone, with the other operation run afterward. If there is a time-out that short, raise it for this test.`,
+      ),
     ...(end ? [stopped] : []),
+    ...(programs.length > 0
+      ? [
+          `No step was seen inside these programs: ${listAndCount(programs, MAX_LISTED, String)}. Only those in Node.js or Python can be stopped.`,
+        ]
+      : []),
+    ...(isBlind
+      ? [
+          `${dialect.name('observe')} gave undefined in every serial run. Let it return the state, with null for none.`,
+        ]
+      : []),
     ...unheld.map((name) => describeUnheld(name, search)),
     ...(passed && unheld.length === 0
       ? [`A synchronous step, which cannot be held, did not wait in ${passed}.`]
@@ -171,7 +185,7 @@ function gapsOf(search: PairSearch, settings: ReportSettings): string[] {
     ...(unheld.length > 0 || passed ? [`${dialect.unheld}.`] : []),
     ...(unreached
       ? [
-          `The stop of ${unreached} was not reached. ${hasSchedule ? `The operation has fewer steps now: run without ${dialect.name('schedule')}` : `The steps differ from run to run: let ${dialect.name('setup')} reset what they depend on, such as a cache`}.`,
+          `The stop of ${unreached} was not reached. ${hasSchedule ? `The operation has no such step now: run without ${dialect.name('schedule')}` : `The steps differ from run to run: let ${dialect.name('setup')} reset what they depend on, such as a cache`}.`,
         ]
       : []),
     ...[...search.unseen].slice(0, MAX_LISTED).map((sentence) => `${sentence}.`),

@@ -5,8 +5,8 @@ import { performance } from 'node:perf_hooks';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { describeError, snapshotWithBody, type Value } from './outcome.ts';
 import { type Order, OutOfTime, type PairRun } from './pair-run.ts';
-import { play } from './play.ts';
-import type { Stage } from './stage.ts';
+import type { RaceSources } from './race-sources.ts';
+import { runSchedule } from './run-schedule.ts';
 import type { RaceOptions, RaceResult } from './types.ts';
 
 /** A run that follows up a finding may take this many times the longest serial run. */
@@ -24,12 +24,12 @@ export interface Subject
 }
 
 export class Runner {
-  readonly #stage: Stage;
+  readonly #sources: RaceSources;
   readonly #subject: Subject;
   readonly #deadlineMs: number;
 
-  constructor(stage: Stage, subject: Subject, budgetMs: number) {
-    this.#stage = stage;
+  constructor(sources: RaceSources, subject: Subject, budgetMs: number) {
+    this.#sources = sources;
     this.#subject = subject;
     this.#deadlineMs = performance.now() + budgetMs;
   }
@@ -66,7 +66,7 @@ export class Runner {
         : { value: await snapshotWithBody(result.value, what) };
     /** A result is copied at once, since the other operation may change it. */
     const ended = new Map<string, { result: RaceResult; copy: Promise<Value> }>();
-    const cast = {
+    const calls = {
       run: (name: string) => settle(() => operations[name]?.(state)),
       onEnded(name: string, result: RaceResult): void {
         const copy = copyOf(result, `The result of ${name}`);
@@ -74,9 +74,9 @@ export class Runner {
         ended.set(name, { result, copy });
       },
     };
-    const played = await play(this.#stage, order, cast, signal);
+    const record = await runSchedule(this.#sources, order, calls, signal);
     // Whatever blocks an operation may also block the observer.
-    const isWhole = played.hung.length === 0;
+    const isWhole = record.hung.length === 0;
     const seen: RaceResult = isWhole ? await this.#within(signal, () => settle(() => observe?.(state))) : {};
     const names = Object.keys(operations).filter((name) => ended.has(name));
     const results = Object.fromEntries(names.map((name) => [name, ended.get(name)?.result ?? {}]));
@@ -94,7 +94,7 @@ export class Runner {
     const errorOf = (result: RaceResult): { error: unknown } | undefined =>
       'error' in result ? { error: result.error } : undefined;
     return {
-      ...played,
+      ...record,
       order,
       outcome: { results: Object.fromEntries(copies), ...(observed !== undefined && { observed }) },
       errors: new Map(
@@ -108,7 +108,7 @@ export class Runner {
   /** Runs the user's code as no operation's work. @throws the reason of the signal, without waiting any longer */
   async #within<Result>(signal: AbortSignal, work: () => Result): Promise<Awaited<Result>> {
     const { promise, resolve, reject } = Promise.withResolvers<Awaited<Result>>();
-    this.#stage.strands.run(0, () => Promise.try(work)).then(resolve, reject);
+    this.#sources.tasks.run(0, () => Promise.try(work)).then(resolve, reject);
     using _listening = addAbortListener(signal, () => reject(signal.reason));
     return await promise;
   }

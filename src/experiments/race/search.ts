@@ -43,6 +43,8 @@ export class PairSearch implements Strategy<Order, PairRun> {
   /** The runs that were not the order that was asked for. */
   readonly missed: PairRun[] = [];
   suspects: Suspect[] = [];
+  /** The failures that the hold causes by itself, as by outlasting a time-out. */
+  readonly ofDelay: Suspect[] = [];
   readonly unseen = new Set<string>();
   /** Set if it could not go on. */
   end: { readonly error: unknown } | undefined;
@@ -103,8 +105,12 @@ export class PairSearch implements Strategy<Order, PairRun> {
       const same = this.suspects.filter((one) => one.wrong.kind === wrong.kind);
       if (same.length >= MAX_PER_KIND || (schedule.isTogether && same.length > 0)) continue;
       const suspect = { run, wrong, at: this.tried, repeated: 0, repeats: 0 };
-      this.suspects.push(suspect);
       this.#isProof = true;
+      if (!schedule.isTogether && (yield* this.#isOfDelay(suspect))) {
+        this.ofDelay.push(suspect);
+        continue;
+      }
+      this.suspects.push(suspect);
       // A hold explains more, and repeats better, so both at once waits until no hold has done the same.
       if (schedule.isTogether) continue;
       yield* this.#confirm(suspect);
@@ -141,10 +147,19 @@ export class PairSearch implements Strategy<Order, PairRun> {
   }
 
   /** A fix may have made one step out of two. The schedule of a regression test then stands for the end of the operation. */
-  #isMissed({ miss, habits, order }: PairRun): boolean {
+  #isMissed({ miss, profiles, order }: PairRun): boolean {
     const { who = '', after = 0 } = order.schedule.stops[0] ?? {};
-    const hasEndedThere = miss === 'unreached' && habits.get(who)?.steps === Math.ceil(after);
+    const hasEndedThere = miss === 'unreached' && profiles.get(who)?.steps === Math.ceil(after);
     return miss !== undefined && !(hasEndedThere && this.#settings.schedule);
+  }
+
+  /** Whether it also fails if the hold is as long, and the other operation runs only afterward. */
+  *#isOfDelay({ run, wrong }: Suspect): PairSteps<boolean> {
+    const control = yield* this.#run({ ...run.order, delayMs: run.heldMs });
+    if ((yield* this.oracle.judge(control))?.kind !== wrong.kind) return false;
+    // A clock may have ticked since the serial runs.
+    yield* this.oracle.relearn();
+    return (yield* this.oracle.judge(control)) !== undefined;
   }
 
   *#confirm(suspect: Suspect): PairSteps {

@@ -19,7 +19,7 @@ const MIN_POLLS = 3;
 const NOTES = {
   unanswered: 'is blocked: no reply comes',
   polling: 'is blocked: it keeps asking',
-  idle: 'is blocked: it waits for something in memory, such as a lock, a pool or a long timer',
+  idle: 'is blocked: it is silent, with no request under way',
   sleeps: 'sleeps',
 };
 
@@ -43,11 +43,12 @@ export function sequenceOf(run: PairRun): string[] {
 }
 
 /** A queue makes the request of one operation in the context of the other, which then has more steps than ever. */
-function doubtOfNames({ entries, habits, order }: PairRun): string[] {
+function doubtOfNames({ entries, profiles, order }: PairRun): string[] {
   const waiting = entries.find(({ what }) => what === 'idle')?.who;
   const [other] = order.schedule.names.filter(
     (name) =>
-      name !== waiting && (habits.get(name)?.steps ?? 0) > (order.pace?.habits.get(name)?.steps ?? Infinity),
+      name !== waiting &&
+      (profiles.get(name)?.steps ?? 0) > (order.pace?.profiles.get(name)?.steps ?? Infinity),
   );
   return waiting && other ? [`(steps of ${waiting} that waited in a queue may have the name ${other})`] : [];
 }

@@ -9,8 +9,8 @@ import { MIB } from '#common/quantity';
 import { UserError } from '#common/user-error';
 import { type ProcessTree, startTree } from '../processes/process-tree.ts';
 import { baseEnvironment } from '../system/program.ts';
-import type { Backdrop } from './backdrop.ts';
-import type { Stage } from './stage.ts';
+import type { RaceServices } from './race-services.ts';
+import type { RaceSources } from './race-sources.ts';
 
 const MAX_OUTPUT_BYTES = 4 * MIB;
 /** A process that it has left running may keep its output open. */
@@ -38,22 +38,22 @@ export class Exit extends Error {
 }
 
 export class Shell {
-  readonly #stage: Stage;
-  readonly #backdrop: Backdrop | undefined;
+  readonly #sources: RaceSources;
+  readonly #services: RaceServices | undefined;
   readonly #trees: ProcessTree[] = [];
 
-  constructor(stage: Stage, backdrop: Backdrop | undefined) {
-    this.#stage = stage;
-    this.#backdrop = backdrop;
+  constructor(sources: RaceSources, services: RaceServices | undefined) {
+    this.#sources = sources;
+    this.#services = services;
   }
 
   /** @returns the end of its standard output, and whether that is all @throws Exit */
   async run(line: string, role: string): Promise<{ text: string; isWhole: boolean }> {
-    const plain = this.#backdrop?.prepare(line, role) ?? { run: line, env: baseEnvironment() };
-    const { run, env } = this.#stage.extend(plain) ?? plain;
+    const plain = this.#services?.prepare(line, role) ?? { run: line, env: baseEnvironment() };
+    const { run, env } = this.#sources.extend(plain) ?? plain;
     const tree = await startTree(run, { env, folder: undefined, stdin: 'ignore', graceMs: GRACE_MS });
     this.#trees.push(tree);
-    this.#stage.noteStart(tree.pids);
+    this.#sources.noteStart(tree.pids);
     const [out, err] = [collect(tree.stdout), collect(tree.stderr)];
     const { exit_status: status } = await tree.exited;
     const ended = Promise.allSettled([finished(tree.stdout), finished(tree.stderr)]);

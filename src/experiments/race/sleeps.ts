@@ -11,27 +11,27 @@ interface Timer extends NodeJS.Timeout {
 }
 
 export class Sleeps implements Disposable {
-  readonly #timers = new Map<Timer, { strand: number; dueMs: number }>();
+  readonly #timers = new Map<Timer, { task: number; dueMs: number }>();
   readonly #hook: AsyncHook;
 
-  constructor(strands: AsyncLocalStorage<number | undefined>) {
+  constructor(tasks: AsyncLocalStorage<number | undefined>) {
     this.#hook = createHook({
       trackPromises: false,
       init: (_id, type, _trigger, resource) => {
-        const strand = type === 'Timeout' && strands.getStore();
+        const task = type === 'Timeout' && tasks.getStore();
         const timer = resource as Timer;
-        if (strand) this.#timers.set(timer, { strand, dueMs: performance.now() + timer._idleTimeout });
+        if (task) this.#timers.set(timer, { task, dueMs: performance.now() + timer._idleTimeout });
       },
     }).enable();
   }
 
   /** When the last of an operation's timers is due, of those that are within some time. 0 if it has none. */
-  wakingMs(strand: number | undefined, withinMs: number): number {
+  wakingMs(task: number | undefined, withinMs: number): number {
     const limitMs = performance.now() + withinMs;
     let lastMs = 0;
     for (const [timer, known] of this.#timers) {
       if (timer._destroyed) this.#timers.delete(timer);
-      else if (known.strand === strand && known.dueMs <= limitMs && timer.hasRef() && !timer._repeat)
+      else if (known.task === task && known.dueMs <= limitMs && timer.hasRef() && !timer._repeat)
         lastMs = Math.max(lastMs, known.dueMs);
     }
     return lastMs;

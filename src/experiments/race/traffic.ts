@@ -6,7 +6,7 @@ import { awaitsReply, type Event, isUnasked } from '../events/event.ts';
 import type { Fate, Gate, Watcher } from '../events/journal.ts';
 import { KINDS } from '../events/kinds.ts';
 import { News } from '../events/news.ts';
-import type { Entry, Habits, Step } from './pair-run.ts';
+import type { Entry, Profile, Step } from './pair-run.ts';
 import { AMID, type Stop } from './schedule.ts';
 
 type Who = string | undefined;
@@ -30,7 +30,7 @@ interface Hold {
 }
 
 /** What is known of an operation, or of the background, so far. */
-interface Activity extends Record<keyof Habits, number> {
+interface Activity extends Record<keyof Profile, number> {
   lastMs: number;
 }
 

@@ -3,8 +3,8 @@
 import { performance } from 'node:perf_hooks';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { Block, Pace } from './pair-run.ts';
+import type { RunScope } from './race-sources.ts';
 import type { Sleeps } from './sleeps.ts';
-import type { Act } from './stage.ts';
 import type { Traffic } from './traffic.ts';
 
 /** An operation is blocked after this many times its longest silence in a serial run. A program may be slow to start. */
@@ -21,7 +21,7 @@ const STALL_MS = 50;
 
 export interface WaitHost {
   readonly traffic: Traffic;
-  readonly act: Act;
+  readonly scope: RunScope;
   readonly sleeps: Sleeps;
   readonly pace: Pace | undefined;
   /** Aborted if the run is given up. */
@@ -45,21 +45,21 @@ export class Waits {
 
   /** Resolves early if they hang. In the first serial runs only the budget tells that. */
   async untilEnded(names: readonly string[], isOver: () => boolean = () => false): Promise<void> {
-    const { pace, hasEnded, sleeps, act } = this.#host;
+    const { pace, hasEnded, sleeps, scope } = this.#host;
     const hangMs = Math.max(HANG.minMs, HANG.factor * (pace?.longestRunMs ?? Infinity));
     const wait = (untilMs: number): Promise<void> =>
       this.#until(() => isOver() || names.every(hasEnded) || performance.now() > untilMs);
     await wait(performance.now() + hangMs);
     const wakings = names.map((name) =>
-      hasEnded(name) ? 0 : sleeps.wakingMs(act.strands.get(name), HANG.backOffMs),
+      hasEnded(name) ? 0 : sleeps.wakingMs(scope.tasks.get(name), HANG.backOffMs),
     );
     if (Math.max(0, ...wakings) > 0) await wait(Math.max(...wakings) + hangMs);
   }
 
   /** Waits while one operation runs and the other is stopped. Undefined if it has ended, or the wait is over. */
   async untilBlocked(name: string, isImpatient: boolean, isOver: () => boolean): Promise<Block | undefined> {
-    const { traffic, sleeps, act, pace, hasEnded } = this.#host;
-    const usual = pace?.habits.get(name) ?? { silenceMs: 0, steps: 0, repeats: 0 };
+    const { traffic, sleeps, scope, pace, hasEnded } = this.#host;
+    const usual = pace?.profiles.get(name) ?? { silenceMs: 0, steps: 0, repeats: 0 };
     const activity = traffic.activityOf(name);
     let slept = { afterMs: -1, untilMs: 0 };
     const isPolling = (): boolean =>
@@ -68,14 +68,14 @@ export class Waits {
     await this.untilEnded([name], () => {
       if (isOver() || isPolling()) return true;
       const quietMs = Math.max(
-        act.hasPrograms() ? QUIET.ofProgramMs : QUIET.minMs,
+        scope.hasPrograms() ? QUIET.ofProgramMs : QUIET.minMs,
         QUIET.factor * usual.silenceMs,
       );
       const lastMs = Math.max(activity.lastMs, slept.untilMs, this.#stalledMs);
       if (performance.now() - lastMs < quietMs) return false;
       // With a request under way, a timer is its time-out. One that follows another polls something in memory.
       if (isImpatient || isAsking() || slept.afterMs === activity.lastMs) return true;
-      slept = { afterMs: activity.lastMs, untilMs: sleeps.wakingMs(act.strands.get(name), LONGEST_SLEEP_MS) };
+      slept = { afterMs: activity.lastMs, untilMs: sleeps.wakingMs(scope.tasks.get(name), LONGEST_SLEEP_MS) };
       if (slept.untilMs > 0) traffic.entries.push({ what: 'sleeps', who: name });
       return slept.untilMs === 0;
     });
@@ -85,9 +85,9 @@ export class Waits {
 
   /** Waits for the work that some operations have left, and for what that sets off. */
   async untilRested(names: readonly string[], isOver: () => boolean = () => false): Promise<void> {
-    const { traffic, sleeps, act, pace } = this.#host;
+    const { traffic, sleeps, scope, pace } = this.#host;
     const wakingMs = (withinMs: number): number =>
-      Math.max(0, ...names.map((name) => sleeps.wakingMs(act.strands.get(name), withinMs)));
+      Math.max(0, ...names.map((name) => sleeps.wakingMs(scope.tasks.get(name), withinMs)));
     const [startMs, dueMs] = [performance.now(), wakingMs(REST.timerMs)];
     const quietMs = pace?.hasBackground === false ? 0 : REST.quietMs;
     await nextTurn();

@@ -2,9 +2,9 @@
 
 import { basename } from 'node:path';
 import { firstOfEach } from '#common/collections';
-import type { Sighting, Source } from '../events/source.ts';
+import type { ProcessSample, Source } from '../events/source.ts';
 import type { Unseen } from '../events/unseen.ts';
-import { nameOfSighting, ProcessCensus } from '../machine/process-census.ts';
+import { nameOfSample, ProcessCensus } from '../machine/process-census.ts';
 import { UnseenConnections } from './unseen-connections.ts';
 
 const PROCESSES_MS = 2;
@@ -26,17 +26,17 @@ export interface WatchedSystem {
 
 /** Samples `/proc`, so on other systems it finds only what the sources know. @returns a function that ends this */
 export function watchUnseen({ sources, pids, nameOf, isOurs }: WatchedSystem): () => Unseen[] {
-  const programs: Sighting[] = [];
+  const programs: ProcessSample[] = [];
   if (process.platform !== 'linux')
     return () => sources.flatMap((source) => source.unseen({ programs, connections: [] }));
-  const census = new ProcessCensus(pids, (sighting) => programs.push(sighting));
+  const census = new ProcessCensus(pids, (sample) => programs.push(sample));
   census.refresh();
   const services = new Set(programs.map(({ pid }) => pid));
   const links = new UnseenConnections(
     (localPort, port) => isOurs(port) || sources.some((source) => source.hasConnection?.(localPort)),
   );
   const senderOf = (pid: number): string =>
-    nameOf(pid) ?? nameOfSighting(programs.findLast((one) => one.pid === pid));
+    nameOf(pid) ?? nameOfSample(programs.findLast((one) => one.pid === pid));
   // A sample may take longer than the interval, and the run must go on between two.
   const every = (ms: number, sample: () => void): NodeJS.Timeout => {
     const timer = setTimeout(() => {
@@ -58,7 +58,7 @@ export function watchUnseen({ sources, pids, nameOf, isOurs }: WatchedSystem): (
         !OFFLINE.has(basename(file)) &&
         !sources.some((source) => source.watches?.(file)),
     );
-    const connections = [...links.sampled, ...links.findShort(senders.map(nameOfSighting))];
+    const connections = [...links.sampled, ...links.findShort(senders.map(nameOfSample))];
     const all = sources.flatMap((source) => source.unseen({ programs, connections }));
     return firstOfEach(all, (one) => JSON.stringify(one));
   };

@@ -212,6 +212,16 @@ describe('children', () => {
     expect(findings[0]).toMatchObject({ schedule: 'a:0 b a', repeated: 5, outcome: { observed: 1 } });
   });
 
+  it('in another language give no all-clear, also between steps that are seen', async () => {
+    const { path, ...state } = counterFile();
+    const bump = () => fs.promises.stat(path).then(() => once(spawn('sh', ['-c', 'cat "$0"', path]), 'exit'));
+    const { verdict, text } = await reportOf({ ...state, operations: both(bump) });
+    expect([verdict, text]).toEqual([
+      'incomplete',
+      expect.stringContaining('No step was seen inside these programs: sh.'),
+    ]);
+  });
+
   it('without a preload give no all-clear', async () => {
     const { verdict, text } = await reportOf({ operations: both(() => once(spawn('true'), 'exit')) });
     expect([verdict, text]).toEqual(['incomplete', expect.stringContaining('its programs report none')]);

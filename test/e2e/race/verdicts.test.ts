@@ -381,6 +381,30 @@ describe('a race is incomplete', () => {
     expect([verdict, text]).toEqual(['incomplete', expect.stringContaining(words)]);
   });
 
+  it.each([
+    ['rejects', () => Promise.reject(new Error('timed out'))],
+    ['falls back', () => 'fallback'],
+  ])('if an operation %s only because the hold outlasts its time-out', async (_what, onTimeout) => {
+    const [one, two] = await clientsOfStore();
+    const a = () => Promise.race([one.get('n'), sleep(1_000, undefined, { ref: false }).then(onTimeout)]);
+    const b = () => sleep(1_200).then(() => two.get('other'));
+    const { verdict, text } = await reportOf({ operations: { a, b }, schedule: 'a:0 b a' });
+    expect([verdict, text]).toEqual([
+      'incomplete',
+      expect.stringMatching(/fails alike under its hold of \d+ ms alone/),
+    ]);
+  });
+
+  it('if observe returns nothing', async () => {
+    const [one, two] = await clientsOfStore();
+    const { verdict, text } = await reportOf({
+      setup: () => one.flushdb(),
+      operations: { a: () => add(one), b: () => add(two) },
+      observe: () => void one.get('n'),
+    });
+    expect([verdict, text]).toEqual(['incomplete', expect.stringContaining('observe gave undefined')]);
+  });
+
   it('if a failure never comes again', async () => {
     const [one, two] = await clientsOfStore();
     let runs = 0;

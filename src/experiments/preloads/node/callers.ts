@@ -8,7 +8,7 @@ import { isOpen } from './gate.ts';
 import { ownerOfCode } from './places.ts';
 import { onlyCoordinatesTests, runningTest } from './running-test.ts';
 import { sourceLine } from './source-lines.ts';
-import { currentStrand } from './strands.ts';
+import { currentTask } from './tasks.ts';
 import { PRELOAD_FILE } from './wrap.ts';
 
 type Owner = 'project' | 'library' | 'tool' | 'runtime' | 'housekeeping' | 'fs';
@@ -102,7 +102,7 @@ export function asTool<Result>(run: () => Result): Result {
 }
 
 export function originOf({ project, libraries = [] }: Caller): Origin {
-  const [site, test, thread] = [project && sourceLine(project), runningTest(), currentStrand()];
+  const [site, test, thread] = [project && sourceLine(project), runningTest(), currentTask()];
   const lines = new Set(libraries.map(({ file, callSite }) => `${file}:${callSite.getLineNumber()}`));
   return {
     ...(site && { site }),

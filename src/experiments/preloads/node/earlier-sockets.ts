@@ -3,7 +3,7 @@
 import { Server, Socket } from 'node:net';
 import { basename } from 'node:path';
 import { linkOf, watchLink } from './link.ts';
-import { currentStrand, inStrand } from './strands.ts';
+import { currentTask, inTask } from './tasks.ts';
 import { isWatching } from './unwatched.ts';
 import { after, apply, type Callable, field, isObject, wrap } from './wrap.ts';
 
@@ -35,20 +35,18 @@ export function adoptSockets(childProcess: unknown): void {
 
 /** A server in this thread works for the operation whose request it has read. */
 export function followRequests(): void {
-  const strandOf = (socket: unknown): number | undefined =>
-    linkOf(clients.get(field(socket, 'remotePort'))?.deref())?.strand() ?? currentStrand();
+  const taskOf = (socket: unknown): number | undefined =>
+    linkOf(clients.get(field(socket, 'remotePort'))?.deref())?.task() ?? currentTask();
   wrap(Socket.prototype, 'push', (real, socket, args) =>
-    isClient(socket)
-      ? apply(real, socket, args)
-      : inStrand(strandOf(socket), () => apply(real, socket, args)),
+    isClient(socket) ? apply(real, socket, args) : inTask(taskOf(socket), () => apply(real, socket, args)),
   );
   // The parser of HTTP reads without the stream.
   wrap(Server.prototype, 'emit', (emit, server, args) => {
     const [name, request] = args;
     if (name !== 'request') return apply(emit, server, args);
-    const strand = strandOf(field(request, 'socket'));
-    wrap(request, 'emit', (real, self, given) => inStrand(strand, () => apply(real, self, given)));
-    return inStrand(strand, () => apply(emit, server, args));
+    const task = taskOf(field(request, 'socket'));
+    wrap(request, 'emit', (real, self, given) => inTask(task, () => apply(real, self, given)));
+    return inTask(task, () => apply(emit, server, args));
   });
 }
 

@@ -9,7 +9,7 @@ import { ask, askOrWait, isOpen, nextNumber } from './gate.ts';
 import { type Done, MAX_QUEUED_BYTES, newOutbox, type Receipt, writeWithReceipt } from './outbox.ts';
 import { systemError } from './outcomes.ts';
 import { chunksOf, reportBytes } from './sent-bytes.ts';
-import { currentStrand, inStrand } from './strands.ts';
+import { currentTask, inTask } from './tasks.ts';
 import { keepChanges } from './undo.ts';
 import { apply, type Callable, field, isCallable, isObject, symbolOf, wrap } from './wrap.ts';
 
@@ -17,7 +17,7 @@ interface Link {
   readonly caller: Caller;
   readonly path: string | undefined;
   /** The operation that wrote last. What comes back is taken for its work. */
-  strand(): number | undefined;
+  task(): number | undefined;
   /** TLS goes on with the connection. */
   handOver(): void;
   /** From now on `read` gets the bytes in place of the socket's stream. Undefined if the link is not reported. */
@@ -36,7 +36,7 @@ export interface Channel {
 interface Arrival {
   readonly push: Callable;
   readonly args: unknown[];
-  readonly strand: number | undefined;
+  readonly task: number | undefined;
   answer: Answer;
 }
 
@@ -70,7 +70,7 @@ export function watchLink(
   const inbox: Arrival[] = [];
   let state: 'new' | 'reported' | 'ignored' = 'new';
   let isConnected = earlier !== undefined;
-  let strand = currentStrand();
+  let task = currentTask();
   let queuedBytes = 0;
   let reader: ((bytes: Buffer) => void) | undefined;
   let isReading = true;
@@ -110,10 +110,9 @@ export function watchLink(
     apply(Reflect.get(socket, '_unrefTimer'), socket, []);
   }
 
-  function give({ push, args, strand: owner }: Arrival): unknown {
+  function give({ push, args, task: owner }: Arrival): unknown {
     const [chunk] = args;
-    if (reader === undefined || !Buffer.isBuffer(chunk))
-      return inStrand(owner, () => apply(push, input, args));
+    if (reader === undefined || !Buffer.isBuffer(chunk)) return inTask(owner, () => apply(push, input, args));
     reader(chunk);
     // The stream asks for more only after a push.
     return apply(push, socket, [NO_BYTES]);
@@ -140,7 +139,7 @@ export function watchLink(
       const chunks = chunksOf(args);
       // Only a channel passes a fifth argument.
       const origin = (args[4] as Origin | undefined) ?? originOf(findCaller() ?? {});
-      strand = origin.thread;
+      task = origin.thread;
       const answer = reportBytes(link, chunks, origin, (late) => {
         parcel.answer = late;
         outbox.pump();
@@ -167,7 +166,7 @@ export function watchLink(
 
     push(real, args) {
       const [chunk] = args;
-      const arrival: Arrival = { push: real, args, strand, answer: ANSWERS.go };
+      const arrival: Arrival = { push: real, args, task, answer: ANSWERS.go };
       const base64 = Buffer.isBuffer(chunk) ? chunk.toString('base64') : '';
       if ((base64 !== '' || chunk === null) && isReported())
         arrival.answer = askOrWait({ type: 'receive', link, base64 }, (late) => {
@@ -192,7 +191,7 @@ export function watchLink(
       const [size, view] = args as [number, Uint8Array];
       const base64 = (): string => Buffer.from(view.buffer, view.byteOffset, size).toString('base64');
       const isCut = isReported() && ask({ type: 'receive', link, base64: base64() }) === ANSWERS.cut;
-      return isCut ? void fail('read') : inStrand(strand, () => apply(real, socket, args));
+      return isCut ? void fail('read') : inTask(task, () => apply(real, socket, args));
     },
 
     _destroy(real, args) {
@@ -240,7 +239,7 @@ export function watchLink(
   }
 
   for (const end of [socket, input])
-    links.set(end, { caller, path, hooks, handOver, divert, strand: () => strand });
+    links.set(end, { caller, path, hooks, handOver, divert, task: () => task });
   if (earlier) return;
   // Its first bytes announce a link. One that stays silent is announced once it is clear that TLS did not take it.
   socket.prependOnceListener('encrypted' in socket ? 'secureConnect' : 'connect', () => {

@@ -19,7 +19,7 @@ import { setPolicy } from './places.ts';
 import { watchPrograms } from './programs.ts';
 import { watchSockets } from './sockets.ts';
 import { watchAddon, watchEarlierStatements, watchSqlite } from './sqlite.ts';
-import { setStrands } from './strands.ts';
+import { setTasks } from './tasks.ts';
 import { onUndo, recordChanges, undoChanges } from './undo.ts';
 import { unwatched } from './unwatched.ts';
 import { field, PRELOAD_FILE } from './wrap.ts';
@@ -28,7 +28,7 @@ const NEW_STREAM = 'http2.client.stream.created';
 
 export function watch(core: LocalCore): LocalWatch {
   const undo = (): void => {
-    setStrands(undefined);
+    setTasks(undefined);
     undoChanges();
     syncBuiltinESMExports();
   };
@@ -57,7 +57,7 @@ function begin(core: LocalCore): void {
   const programs = builtin('node:child_process');
   setPolicy(core.policy);
   setCoreFolder(core.folder);
-  setStrands(core.strands);
+  setTasks(core.tasks);
   openGate({
     exchange: (report) =>
       unwatched(() => core.hear(report, (answer) => release(Number(field(report, 'id')), answer))),

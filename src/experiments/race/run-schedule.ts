@@ -1,10 +1,11 @@
 /** Runs two operations under one schedule. */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Order, PairRun, Step } from './pair-run.ts';
+import type { RaceSources, RunScope } from './race-sources.ts';
 import { Sleeps } from './sleeps.ts';
-import type { Act, Stage } from './stage.ts';
 import { Traffic } from './traffic.ts';
 import type { RaceResult } from './types.ts';
 import { Waits } from './waits.ts';
@@ -16,27 +17,35 @@ const LATE_STOP_MS = 150;
 /** From the longest silence in a serial run, the longest that is expected. */
 const PAUSE = { factor: 1.5, extraMs: 5 };
 
-export interface Cast {
+export interface Operations {
   /** @returns when it has ended. It never rejects. */
   run(name: string): Promise<RaceResult>;
   onEnded(name: string, result: RaceResult): void;
 }
 
-export type Played = Pick<PairRun, 'entries' | 'solo' | 'habits' | 'hung' | 'miss' | 'unseen'>;
+export type RunRecord = Pick<
+  PairRun,
+  'entries' | 'solo' | 'profiles' | 'hung' | 'miss' | 'heldMs' | 'unseen'
+>;
 
 /** Nothing is held when it settles. @throws the reason of the signal */
-export async function play(stage: Stage, order: Order, cast: Cast, signal: AbortSignal): Promise<Played> {
+export async function runSchedule(
+  sources: RaceSources,
+  order: Order,
+  calls: Operations,
+  signal: AbortSignal,
+): Promise<RunRecord> {
   const { schedule, pace, isTraced } = order;
-  using act = stage.begin(schedule.names, { isTraced, findsUnseen: pace === undefined });
-  await using acting = new Acting(stage, act, order, cast, signal);
-  return await acting.play();
+  using scope = sources.begin(schedule.names, { isTraced, findsUnseen: pace === undefined });
+  await using scheduled = new ScheduledRun(sources, scope, order, calls, signal);
+  return await scheduled.run();
 }
 
-class Acting implements AsyncDisposable {
-  readonly #stage: Stage;
-  readonly #act: Act;
+class ScheduledRun implements AsyncDisposable {
+  readonly #sources: RaceSources;
+  readonly #scope: RunScope;
   readonly #order: Order;
-  readonly #cast: Cast;
+  readonly #calls: Operations;
   readonly #traffic: Traffic;
   readonly #waits: Waits;
   readonly #resources = new DisposableStack();
@@ -44,17 +53,18 @@ class Acting implements AsyncDisposable {
   readonly #ended = new Set<string>();
   /** The second operation may be started from a step of the first, whose context it must not get. */
   readonly #inOwnContext = AsyncLocalStorage.snapshot();
-  #hasPlayed = false;
+  #isComplete = false;
+  #heldMs = 0;
 
-  constructor(stage: Stage, act: Act, order: Order, cast: Cast, signal: AbortSignal) {
-    [this.#stage, this.#act, this.#order, this.#cast] = [stage, act, order, cast];
-    const traffic = new Traffic(act.whoOf);
-    const sleeps = this.#resources.use(new Sleeps(stage.strands));
-    this.#resources.use(stage.journal.watch(traffic));
+  constructor(sources: RaceSources, scope: RunScope, order: Order, calls: Operations, signal: AbortSignal) {
+    [this.#sources, this.#scope, this.#order, this.#calls] = [sources, scope, order, calls];
+    const traffic = new Traffic(scope.whoOf);
+    const sleeps = this.#resources.use(new Sleeps(sources.tasks));
+    this.#resources.use(sources.journal.watch(traffic));
     this.#traffic = traffic;
     this.#waits = new Waits({
       traffic,
-      act,
+      scope,
       sleeps,
       signal,
       pace: order.pace,
@@ -62,27 +72,28 @@ class Acting implements AsyncDisposable {
     });
   }
 
-  async play(): Promise<Played> {
+  async run(): Promise<RunRecord> {
     const { names, isTogether, stops } = this.#order.schedule;
     const solo = stops.length === 0 && !isTogether ? await this.#inSeries() : [];
     const miss = stops.length > 0 ? await this.#switch() : undefined;
     for (const name of names) this.#start(name);
     await this.#waits.untilEnded(names);
     await this.#waits.untilRested(names);
-    this.#hasPlayed = true;
+    this.#isComplete = true;
     return {
       solo,
       miss,
+      heldMs: this.#heldMs,
       entries: [...this.#traffic.entries],
-      habits: new Map(names.map((name) => [name, { ...this.#traffic.activityOf(name) }])),
+      profiles: new Map(names.map((name) => [name, { ...this.#traffic.activityOf(name) }])),
       hung: names.filter((name) => !this.#ended.has(name)),
-      unseen: this.#act.unseen(),
+      unseen: this.#scope.unseen(),
     };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#resources.dispose();
-    if (this.#hasPlayed) return;
+    if (this.#isComplete) return;
     const timer = new AbortController();
     await Promise.race([Promise.all(this.#started.values()), sleep(GRACE_MS, undefined, timer)]);
     timer.abort();
@@ -91,10 +102,10 @@ class Acting implements AsyncDisposable {
   #start(name: string): void {
     if (this.#started.has(name) || this.#resources.disposed) return;
     const run = (): Promise<RaceResult> =>
-      this.#stage.strands.run(this.#act.strands.get(name), () => this.#cast.run(name));
+      this.#sources.tasks.run(this.#scope.tasks.get(name), () => this.#calls.run(name));
     this.#traffic.touch(name);
     const ended = this.#inOwnContext(run).then((result) => {
-      if (!this.#hasPlayed) this.#cast.onEnded(name, result);
+      if (!this.#isComplete) this.#calls.onEnded(name, result);
       this.#traffic.touch(name);
       this.#traffic.entries.push({ what: 'ends', who: name });
       this.#ended.add(name);
@@ -116,9 +127,10 @@ class Acting implements AsyncDisposable {
   async #switch(): Promise<PairRun['miss']> {
     const { names, stops } = this.#order.schedule;
     const [first = '', second = ''] = names;
+    const { delayMs } = this.#order;
     const [one, two] = stops.map((stop, i) => {
       const armed = this.#traffic.stopAt(stop, () => {
-        if (i === 0) this.#start(second);
+        if (i === 0 && delayMs === undefined) this.#start(second);
         this.#waits.wake();
       });
       this.#resources.defer(armed.release);
@@ -133,6 +145,13 @@ class Acting implements AsyncDisposable {
       for (const stop of [one, two]) stop?.release();
       return 'unreached';
     }
+    const stoppedMs = performance.now();
+    if (delayMs !== undefined) {
+      await this.#waits.untilEnded([second], () => performance.now() - stoppedMs >= delayMs);
+      for (const stop of [one, two]) stop?.release();
+      await this.#inSeries();
+      return undefined;
+    }
     for (let stopped = one?.who; ; stopped = one?.who) {
       const hasTurned = (): boolean => one?.who !== stopped;
       await this.#runAlone(stopped === second ? first : second, () => hasTurned() || two?.isReached === true);
@@ -142,6 +161,7 @@ class Acting implements AsyncDisposable {
     if (two === undefined && this.#traffic.entries.at(-1)?.what === 'idle')
       one?.slowDown(this.#longestPauseMs);
     const miss = this.#hasPassed(second) ? 'passed' : undefined;
+    this.#heldMs = performance.now() - stoppedMs;
     one?.release();
     if (two?.isReached) await this.#runAlone(first);
     two?.release();
@@ -149,7 +169,7 @@ class Acting implements AsyncDisposable {
   }
 
   get #longestPauseMs(): number {
-    const silences = this.#order.pace?.habits.values().map(({ silenceMs }) => silenceMs) ?? [];
+    const silences = this.#order.pace?.profiles.values().map(({ silenceMs }) => silenceMs) ?? [];
     return PAUSE.factor * Math.max(0, ...silences) + PAUSE.extraMs;
   }
 

@@ -4,18 +4,18 @@ import { performance } from 'node:perf_hooks';
 import { UserError } from '#common/user-error';
 import type { Dialect } from './dialect.ts';
 import type { PairRun } from './pair-run.ts';
+import type { RaceSources } from './race-sources.ts';
 import { reportOf } from './report.ts';
 import { Runner, type Subject } from './runner.ts';
 import { parseSchedule } from './schedule.ts';
 import { PairSearch } from './search.ts';
-import type { Stage } from './stage.ts';
 import type { RaceOptions, RaceReport } from './types.ts';
 
 const DEFAULT_BUDGET_MS = 60_000;
 
 export type Race = RaceOptions & Subject;
 
-export class Conductor {
+export class RaceSession {
   readonly #race: Race;
   readonly #search: PairSearch;
 
@@ -44,11 +44,11 @@ export class Conductor {
   }
 
   /** @throws UserError if the operations fail with no race, the reason of the signal, or what the set-up throws */
-  async run(stage: Stage, dialect: Dialect): Promise<RaceReport> {
+  async run(sources: RaceSources, dialect: Dialect): Promise<RaceReport> {
     const { operations, budgetMs = DEFAULT_BUDGET_MS, check, schedule, ignore = [] } = this.#race;
     const [startMs, runner, steps] = [
       performance.now(),
-      new Runner(stage, this.#race, budgetMs),
+      new Runner(sources, this.#race, budgetMs),
       this.#search.steps(),
     ];
     for (let next = steps.next(); !next.done;) {
@@ -66,6 +66,7 @@ export class Conductor {
       dialect,
       ignore,
       hasCheck: check !== undefined,
+      hasObserver: this.#race.observe !== undefined,
       hasSchedule: schedule !== undefined,
       ms: performance.now() - startMs,
     });

@@ -18,7 +18,7 @@ import { THIS_PROCESS, ThisThread } from '../preloads/this-thread.ts';
 import { learnSurroundings } from '../recording/settings-secrets.ts';
 import { watchUnseen } from '../system/unseen.ts';
 
-/** The programs of an operation are reported as one service, whose name ends in the number of its strand. */
+/** The programs of an operation are reported as one service, whose name ends in the number of its task. */
 const SERVICE = 'operation-';
 const UNSEEN = {
   worker: 'starts a worker thread, whose steps cannot be held. Race two processes instead',
@@ -27,10 +27,10 @@ const UNSEEN = {
 /** Passes on the connections that no preload has. */
 const STRAYS: Source = { kinds: [], async start() {}, unseen: ({ connections }) => [...connections] };
 
-/** One run on the stage. */
-export interface Act extends Disposable {
-  /** Each operation has a new strand in each run, so that what is left of an earlier run is background. */
-  readonly strands: ReadonlyMap<string, number>;
+/** What the sources know of one run. */
+export interface RunScope extends Disposable {
+  /** Each operation has a new task in each run, so that what is left of an earlier run is background. */
+  readonly tasks: ReadonlyMap<string, number>;
   whoOf(event: Event): string | undefined;
   /** Whether an operation has started one. */
   hasPrograms(): boolean;
@@ -38,10 +38,10 @@ export interface Act extends Disposable {
   unseen(): string[];
 }
 
-export class Stage implements AsyncDisposable {
+export class RaceSources implements AsyncDisposable {
   readonly journal = new Journal();
   /** 0 during the set-up and the like. */
-  readonly strands = new AsyncLocalStorage<number | undefined>();
+  readonly tasks = new AsyncLocalStorage<number | undefined>();
   readonly #resources = new AsyncDisposableStack();
   readonly #host = {
     paths: new PathNames(process.cwd()),
@@ -53,7 +53,7 @@ export class Stage implements AsyncDisposable {
   };
   #thread: ThisThread | undefined;
   #preloads: Preloads | undefined;
-  #lastStrand = 0;
+  #lastTask = 0;
   /** Those of the current run. */
   #names = new Map<number | undefined, string>();
   #programs: (() => number[])[] = [];
@@ -62,10 +62,10 @@ export class Stage implements AsyncDisposable {
 
   constructor() {
     this.#resources.defer(beginLearning(this));
-    this.#resources.defer(() => this.strands.disable());
+    this.#resources.defer(() => this.tasks.disable());
     learnSurroundings();
     const onArrival = (event: Event): void => {
-      if (event.kind === KINDS.outside) this.#noteRemote(strandOf(event), event.to);
+      if (event.kind === KINDS.outside) this.#noteRemote(taskOf(event), event.to);
     };
     this.journal.watch({ onArrival });
   }
@@ -75,14 +75,14 @@ export class Stage implements AsyncDisposable {
     this.#thread = this.#resources.use(
       new ThisThread({
         ...this.#host,
-        strands: this.strands,
+        tasks: this.tasks,
         launch: (run, env) => {
           const launch = this.extend({ run, env });
           return launch && { argv: [launch.run].flat(), env: launch.env };
         },
         onStarted: (pid) => this.noteStart(() => [pid]),
-        onRemote: (address) => this.#noteRemote(this.strands.getStore(), address),
-        onUnseen: (what) => this.#noteUnseen(this.strands.getStore(), UNSEEN[what]),
+        onRemote: (address) => this.#noteRemote(this.tasks.getStore(), address),
+        onUnseen: (what) => this.#noteUnseen(this.tasks.getStore(), UNSEEN[what]),
       }),
     );
     await this.#thread.start(this.journal);
@@ -90,26 +90,24 @@ export class Stage implements AsyncDisposable {
 
   /** How the running operation must start a program. Undefined for any other work. */
   extend(launch: Launch): Launch | undefined {
-    const strand = this.strands.getStore();
-    if (!this.#names.has(strand) || !canPreload()) return undefined;
-    return this.strands.run(0, () => {
+    const task = this.tasks.getStore();
+    if (!this.#names.has(task) || !canPreload()) return undefined;
+    return this.tasks.run(0, () => {
       this.#preloads ??= this.#startPreloads();
       this.#onLaunch?.(this.#preloads);
-      return this.#preloads.extend({ ...launch, service: SERVICE + strand });
+      return this.#preloads.extend({ ...launch, service: SERVICE + task });
     });
   }
 
   /** @param pids gives the ids of the program's processes */
   noteStart(pids: () => number[]): void {
-    if (this.#names.has(this.strands.getStore())) this.#programs.push(pids);
+    if (this.#names.has(this.tasks.getStore())) this.#programs.push(pids);
   }
 
   /** @param findsUnseen whether to look at the machine for what the programs do unseen */
-  begin(names: readonly string[], { isTraced = false, findsUnseen = false }): Act {
-    const strands = new Map(names.map((name) => [name, ++this.#lastStrand]));
-    const known = new Map<number | undefined, string>(
-      strands.entries().map(([name, strand]) => [strand, name]),
-    );
+  begin(names: readonly string[], { isTraced = false, findsUnseen = false }): RunScope {
+    const tasks = new Map(names.map((name) => [name, ++this.#lastTask]));
+    const known = new Map<number | undefined, string>(tasks.entries().map(([name, task]) => [task, name]));
     [this.#names, this.#programs, this.#host.isTraced] = [known, [], isTraced];
     const tracing = isTraced ? this.#thread?.trace() : undefined;
     let endWatch: (() => Unseen[]) | undefined;
@@ -132,8 +130,8 @@ export class Stage implements AsyncDisposable {
       return [...this.#unseen, ...connections, ...describeUnseen(all.filter((one) => 'variable' in one))];
     };
     return {
-      strands,
-      whoOf: (event) => known.get(strandOf(event)),
+      tasks,
+      whoOf: (event) => known.get(taskOf(event)),
       hasPrograms: () => this.#programs.length > 0,
       unseen,
       [Symbol.dispose]: () => {
@@ -155,18 +153,18 @@ export class Stage implements AsyncDisposable {
     return preloads;
   }
 
-  #noteRemote(strand: number | undefined, address: string | undefined): void {
+  #noteRemote(task: number | undefined, address: string | undefined): void {
     this.#noteUnseen(
-      strand,
+      task,
       `talks to ${address}, and only steps on this machine are held. Reach it through localhost`,
     );
   }
 
-  #noteUnseen(strand: number | undefined, words: string): void {
-    if (this.#names.has(strand)) this.#unseen.add(`${this.#names.get(strand)} ${words}`);
+  #noteUnseen(task: number | undefined, words: string): void {
+    if (this.#names.has(task)) this.#unseen.add(`${this.#names.get(task)} ${words}`);
   }
 }
 
-function strandOf({ actor }: Event): number | undefined {
+function taskOf({ actor }: Event): number | undefined {
   return actor.process === THIS_PROCESS ? actor.thread : Number(actor.process.slice(SERVICE.length));
 }

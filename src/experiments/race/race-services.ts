@@ -10,14 +10,14 @@ import { readSystemFile } from '../system/read-system.ts';
 import { System } from '../system/system.ts';
 import { closeWorkspace, openWorkspace, type Workspace } from '../system/workspace.ts';
 
-export class Backdrop implements AsyncDisposable {
+export class RaceServices implements AsyncDisposable {
   readonly #workspace: Workspace;
   #system: System | undefined;
   /** Its logs are kept if it has failed, since the error names them. */
   #hasFailed = false;
 
   /** The raced commands take the place of its command, its check and its faults. @throws UserError if it is not valid */
-  static async open(file: string, say: (message: string) => void): Promise<Backdrop> {
+  static async open(file: string, say: (message: string) => void): Promise<RaceServices> {
     const spec = {
       ...readSystemFile(file),
       command: undefined,
@@ -27,7 +27,7 @@ export class Backdrop implements AsyncDisposable {
     };
     await checkSystem(spec);
     const out = mkdtempSync(join(tmpdir(), 'dsdebug-recording-'));
-    return new Backdrop(openWorkspace(spec, { out, isRepeated: false, say }));
+    return new RaceServices(openWorkspace(spec, { out, isRepeated: false, say }));
   }
 
   private constructor(workspace: Workspace) {
