@@ -65,6 +65,8 @@ export interface EventFacts {
     | undefined;
   /** Set if a preload has reported it, and has not found a line of the project's code. */
   readonly isInLibrary?: boolean | undefined;
+  /** Set if it came while a module was imported. */
+  readonly isLoading?: boolean | undefined;
   /** Set if no fault may fire at it: a delay could cost its user a file, or would block the thread of the core. */
   readonly isUnsafe?: boolean | undefined;
   /** Set for a call that others can see half done. Does that half while the call is held, as `writeFile` empties its file. */

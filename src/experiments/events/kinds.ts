@@ -11,7 +11,23 @@ export interface EventKind {
   readonly news: 'data' | 'words' | 'never';
   /** Whether a search tries faults at it only if its order with another event on the same key can matter. */
   readonly needsConflict: boolean;
+  /**
+   * Set for a kind that moves no data, so that only its time matters. Only a hold acts on it, and `wire.log` has it only if
+   * a fault hit it or waited for it. A hold makes the step itself late, or stalls its thread after it.
+   */
+  readonly timing?: 'late' | 'stall';
 }
+
+const TIMED = { canBeHeld: true, isLogged: false, news: 'never', needsConflict: false } as const;
+
+export const TIMING_KINDS = {
+  timer: { ...TIMED, name: 'timers', timing: 'stall' },
+  clock: { ...TIMED, name: 'readings of the clock', timing: 'stall' },
+  thread: { ...TIMED, name: 'steps of threads', timing: 'stall' },
+  life: { ...TIMED, name: 'starts and exits', timing: 'late' },
+  pipe: { ...TIMED, name: 'pipes', timing: 'late' },
+  connection: { ...TIMED, name: 'accepts and closes', timing: 'late' },
+} as const satisfies Record<string, EventKind>;
 
 export const KINDS = {
   message: { name: 'messages', canBeHeld: true, isLogged: true, news: 'data', needsConflict: false },

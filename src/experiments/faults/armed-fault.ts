@@ -42,6 +42,8 @@ export class ArmedFault {
   readonly fault: PlannedFault;
   /** Resolves with its event once the effect has begun. */
   readonly fired: Promise<Event>;
+  /** The event that its `until` has chosen, whether that has completed or not. */
+  awaited: Event | undefined;
   readonly #host: FaultHost;
   readonly #takeTurn: TakeTurn | undefined;
   readonly #tests: Readonly<Record<'on' | 'until', (event: Event) => boolean>>;
@@ -56,7 +58,7 @@ export class ArmedFault {
   #firing: Firing | undefined;
   /** The event at which it fired, and the one that ended it. */
   #event: Event | undefined;
-  #awaited: Event | undefined;
+  #endedBy: Event | undefined;
   #ended: Promise<void> | undefined;
 
   /** Begins to count matches at once. */
@@ -92,7 +94,7 @@ export class ArmedFault {
   /** @param events those of the run, once it is over. They show what a fault that did not fire may have meant. */
   record(events?: readonly Event[]): FaultRecord {
     const given = maskFault(this.fault);
-    const [firing, event, until] = [this.#firing, this.#event, this.#awaited];
+    const [firing, event, until] = [this.#firing, this.#event, this.#endedBy];
     if (firing === undefined || event === undefined)
       return {
         ...given,
@@ -218,9 +220,12 @@ export class ArmedFault {
   async #last(held: Event, apply: () => Promise<void>, turn: Disposable | undefined): Promise<void> {
     using _turn = turn;
     const [ms, selector] = [durationOf(this.fault), untilOf(this.fault)];
+    const onChosen = (event: Event): void => {
+      this.awaited = event;
+    };
     const onCompleted = (event: Event): void => {
-      this.#awaited ??= event;
-      this.#update({ until: this.#awaited.number });
+      this.#endedBy ??= event;
+      this.#update({ until: this.#endedBy.number });
       if (this.fault.whole) return;
       // The next hold may be due before this one's message has gone on.
       turn?.[Symbol.dispose]();
@@ -229,7 +234,7 @@ export class ArmedFault {
     using _timer = ms === undefined ? undefined : setTimeout(this.#over.resolve, ms);
     using _waiting =
       selector &&
-      this.#host.journal.watch(watchUntil(held, this.#tests.until, selector.nth ?? 1, onCompleted));
+      this.#host.journal.watch(watchUntil(held, this.#tests.until, selector.nth ?? 1, onChosen, onCompleted));
     await apply();
     this.#update({ endMs: nowMs() });
   }

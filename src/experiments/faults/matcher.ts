@@ -6,7 +6,7 @@ import { isRegex, loadRegexSearch } from '#formats/logs/text-search';
 import type { Event } from '../events/event.ts';
 import { type Meaning, SCRIPT } from '../events/meaning.ts';
 import { BEFORE_KEY, isKeyNamed } from '../events/names.ts';
-import { type Fault, hitsProcess } from './actions.ts';
+import { type Fault, hitsProcess, isOrdering } from './actions.ts';
 import { namesIn } from './targets.ts';
 
 /** @param meaningOf gives what a decoder knows of the message, which is asked only if the text does not match */
@@ -66,7 +66,7 @@ export function isAt(
 }
 
 /**
- * Returns the test of a selector, apart from its count.
+ * Returns the test of a selector, apart from its count. A step that moves no data needs its whole name, or only its line.
  * @param moved the line that has taken the place of its `at`
  */
 export function testOf(
@@ -74,10 +74,14 @@ export function testOf(
   compile: Compile = containing,
   moved?: string,
 ): (event: Event) => boolean {
-  const matches = compile(selector.on);
+  const { on, at } = selector;
+  const matches = compile(on);
+  // Otherwise `set`, which is meant for a command of Redis, would find `setTimeout`.
+  const isNamed = ({ meaning }: Event): boolean => on?.includes(meaning.head) ?? at !== undefined;
   return (event) =>
     isBetween(selector, event) &&
-    (isAt(selector.at, event) || (moved !== undefined && isAt(moved, event))) &&
+    (event.kind.timing === undefined || isNamed(event)) &&
+    (isAt(at, event) || (moved !== undefined && isAt(moved, event))) &&
     matches(event.text, () => event.meaning);
 }
 
@@ -99,6 +103,7 @@ export function canMatch(
   isTarget: (name: string) => boolean,
 ): boolean {
   const isOfProcess = hitsProcess(fault.action);
+  if (event.kind.timing !== undefined && (!isOrdering(fault.action) || fault.reply)) return false;
   if (!event.kind.canBeHeld && (!isOfProcess || fault.reply)) return false;
   return (!isOfProcess || namesIn(fault.target ?? event.from).every(isTarget)) && isBetween(fault, event);
 }

@@ -11,6 +11,7 @@ export function watchUntil(
   held: Event,
   isMatch: (event: Event) => boolean,
   nth: number,
+  onChosen: (event: Event) => void,
   onCompleted: (event: Event) => void,
 ): Watcher {
   let matches = 0;
@@ -20,6 +21,7 @@ export function watchUntil(
       if (awaited === undefined) {
         if (!isMatch(event) || ++matches < nth) return;
         awaited = event;
+        onChosen(event);
         if (isSameDirection(held, event)) onCompleted(event);
       } else if (event.request === awaited) onCompleted(awaited);
     },

@@ -14,6 +14,7 @@ import type { PreloadedProcess, Processes } from './processes.ts';
 import { ANSWERS, type Answer, type Origin, type Report, type ReportOf } from './protocol.ts';
 import { Queue } from './queue.ts';
 import type { Receivers } from './receivers.ts';
+import { END_OF_STREAM, ofStep, type StepLimit } from './steps.ts';
 import { httpTunnelOf, SocksReader, type Tunnel } from './tunnels.ts';
 
 /** What all processes of a system share. */
@@ -22,6 +23,8 @@ export interface Shared extends Network {
   readonly processes: Processes;
   readonly receivers: Receivers;
   readonly guard?: FileGuard;
+  /** Without it, steps that move no data are no events. */
+  readonly steps?: StepLimit;
 }
 
 type Respond = (answer: Answer) => void;
@@ -38,8 +41,10 @@ interface Link {
   readonly opening: ReportOf<'connect'>;
   readonly socks: SocksReader;
   readonly queues: Readonly<Record<'send' | 'receive', Queue>>;
-  /** Set once the server has ended its stream. */
-  hasEnded?: boolean;
+  /** The sides that have ended their streams. */
+  readonly ended: Set<'client' | 'server'>;
+  /** That of the last bytes that were sent, or of the opening. */
+  origin: Origin;
   /** Set once a proxy was asked to join it to another machine. */
   isOutside?: boolean;
 }
@@ -52,7 +57,7 @@ export class Conversation {
   /** Those that are not done, each with the arguments and the id of the program if it runs one. */
   readonly #calls = new Map<
     number,
-    { event: Event; argv: readonly string[]; test: Origin['test']; pid?: number }
+    { event: Event; argv: readonly string[]; origin: Origin; pid?: number }
   >();
   readonly #databases = new Map<number, (report: ReportOf<'sql'>) => CallFacts>();
   readonly #threads = new Map<number, Actor>();
@@ -75,6 +80,10 @@ export class Conversation {
       const naming = this.#shared.receivers.learnName(report);
       if (naming) void naming.then(() => respond(this.#connect(report, thread)));
       else respond(this.#connect(report, thread));
+      return;
+    }
+    if (report.type === 'step' && !this.#shared.steps?.admits(this.#process.name, report)) {
+      respond(ANSWERS.ignore);
       return;
     }
     const step = this.#read(report, thread);
@@ -113,11 +122,13 @@ export class Conversation {
       }
       case 'done':
         return this.#finish(report);
+      case 'step':
+        return this.#step(report, thread);
       case 'started': {
         const call = this.#calls.get(report.call);
-        const { test, argv = [] } = call ?? {};
+        const { origin = {}, argv = [] } = call ?? {};
         if (call) call.pid = report.pid;
-        if (this.#process.origin !== 'service') processes.noteStart(report.pid, argv, test);
+        if (this.#process.origin !== 'service') processes.noteStart(report.pid, argv, origin);
         break;
       }
       case 'listen':
@@ -136,7 +147,12 @@ export class Conversation {
     return { isUnsafe: this.#isBlocking || this.#guard?.isUnsafe() };
   }
 
-  #factsOf({ site, libraries = [], test = this.#process.test }: Origin): Partial<EventFacts> {
+  #factsOf({
+    site,
+    libraries = [],
+    test = this.#process.startedBy.test,
+    isLoading,
+  }: Origin): Partial<EventFacts> {
     const { paths, processes } = this.#shared;
     const lines = libraries.map((line) => paths.siteOf(line));
     return {
@@ -144,6 +160,7 @@ export class Conversation {
       libraries: lines,
       test: test && processes.describeTest(test, this.#process),
       isInLibrary: site === undefined,
+      isLoading,
     };
   }
 
@@ -156,6 +173,8 @@ export class Conversation {
     this.#links.set(report.link, {
       connection: new Connection(this.#shared, { client, server: receiver.name }, report.isUnderway),
       opening: report,
+      origin: report,
+      ended: new Set(),
       socks: new SocksReader(),
       queues: { send: new Queue(journal), receive: new Queue(journal) },
     });
@@ -166,7 +185,8 @@ export class Conversation {
   #close({ link: number, isByServer }: ReportOf<'close'>): void {
     const link = this.#links.get(number);
     this.#links.delete(number);
-    link?.queues.send.add([], () => link.connection.close(isByServer || link.hasEnded ? 'server' : 'client'));
+    const closer = isByServer || link?.ended.has('server') ? 'server' : 'client';
+    link?.queues.send.add([], () => link.connection.close(closer));
   }
 
   /** It has no turn, so no fault hits it. */
@@ -197,12 +217,13 @@ export class Conversation {
       report.type === 'send' ? 'client' : 'server',
       Buffer.from(report.base64, 'base64'),
     ] as const;
-    const isEnd = side === 'server' && bytes.length === 0;
+    const isEnd = bytes.length === 0;
     // Bytes that are not read must still not pass those that are held.
     const unread = { queue, events: [], depart() {} };
-    const socks = side === 'client' ? link.socks.read(bytes) : undefined;
-    if (link.isOutside || socks === 'login' || (isEnd && link.hasEnded)) return unread;
-    link.hasEnded ||= isEnd;
+    const socks = side === 'client' && !isEnd ? link.socks.read(bytes) : undefined;
+    if (link.isOutside || socks === 'login' || (isEnd && link.ended.has(side))) return unread;
+    if (isEnd) link.ended.add(side);
+    if (side === 'client' && report.site !== undefined) link.origin = report;
     const messages = isEnd ? connection.dissector.end(side) : connection.dissector.read(side, bytes);
     if (report.type === 'send') {
       const tunnels = [socks, ...messages.map(httpTunnelOf)];
@@ -216,15 +237,42 @@ export class Conversation {
     const events = new Map(
       messages.map((one) => [connection.arrive(side, one, { ...origin, ...this.#safety }), one]),
     );
+    const ends = isEnd && this.#shared.steps ? [this.#endOf(link, side)] : [];
     const depart = (fate: Fate | undefined): void => {
       for (const [event, message] of events) connection.depart(event, message, fate);
+      for (const event of ends) this.#shared.journal.depart(event, fate);
     };
-    return { queue, events: [...events.keys()], depart };
+    return { queue, events: [...events.keys(), ...ends], depart };
+  }
+
+  #endOf({ connection: { actor, names }, origin }: Link, side: 'client' | 'server'): Event {
+    const isFromServer = side === 'server';
+    const route = { actor, from: names[side], to: names[isFromServer ? 'client' : 'server'], isFromServer };
+    const facts = { ...this.#factsOf(origin), ...ofStep(END_OF_STREAM), ...this.#safety };
+    return this.#shared.journal.arrive({ ...facts, ...route });
+  }
+
+  #step(report: ReportOf<'step'>, thread: number): Step {
+    const [{ journal }, { name: from, startedBy }] = [this.#shared, this.#process];
+    const hasLine = report.site !== undefined || report.libraries !== undefined;
+    const facts = {
+      ...this.#factsOf(report.kind === 'life' && !hasLine ? startedBy : report),
+      ...ofStep(report),
+    };
+    const call = report.id === undefined ? undefined : journal.newNumber();
+    return this.#alone(
+      journal.arrive({ ...facts, ...this.#safety, actor: this.#actorOf(thread), call, from }),
+    );
+  }
+
+  #actorOf(thread: number): Actor {
+    const { journal } = this.#shared;
+    return this.#threads.getOrInsertComputed(thread, () => journal.newActor(this.#process.name, thread));
   }
 
   #call(report: ReportOf<'file' | 'sql' | 'run'>, facts: CallFacts, thread: number): Step {
     const [{ journal }, from] = [this.#shared, this.#process.name];
-    const actor = this.#threads.getOrInsertComputed(thread, () => journal.newActor(from, thread));
+    const actor = this.#actorOf(thread);
     const call = report.id !== undefined || report.type === 'run' ? journal.newNumber() : undefined;
     const event = journal.arrive({
       ...this.#factsOf(report),
@@ -234,10 +282,11 @@ export class Conversation {
       call,
       from,
     });
+    const { test = this.#process.startedBy.test } = report;
     this.#calls.set(report.call, {
       event,
       argv: report.type === 'run' ? report.argv : [],
-      test: report.test ?? this.#process.test,
+      origin: { ...report, ...(test && { test }) },
     });
     return this.#alone(event);
   }

@@ -7,7 +7,7 @@ import { firstOfEach } from '#common/collections';
 import { errorMessage } from '#common/errors';
 import { programName } from '#formats/files/program-name';
 import type { Journal } from '../events/journal.ts';
-import { KINDS } from '../events/kinds.ts';
+import { KINDS, TIMING_KINDS } from '../events/kinds.ts';
 import type { Launch, Observed, Source } from '../events/source.ts';
 import type { UnseenProgram } from '../events/unseen.ts';
 import { learnEnvFiles, learnVariables } from '../recording/settings-secrets.ts';
@@ -25,7 +25,7 @@ import { obstacleOf, withStarter } from './runtimes.ts';
 import { encode, type Preload, withoutPutBack } from './settings.ts';
 import { readNotes, whyUnloaded } from './unseen-programs.ts';
 
-export interface PreloadHost extends Pick<Shared, 'paths' | 'processes' | 'receivers' | 'guard'> {
+export interface PreloadHost extends Pick<Shared, 'paths' | 'processes' | 'receivers' | 'guard' | 'steps'> {
   /** Whether source lines are to be found at any cost. */
   readonly isTraced: boolean;
   onProblem(problem: string): void;
@@ -34,7 +34,14 @@ export interface PreloadHost extends Pick<Shared, 'paths' | 'processes' | 'recei
 type Hear = (report: Report | Question) => void;
 
 export class Preloads implements Source {
-  readonly kinds = [KINDS.message, KINDS.file, KINDS.statement, KINDS.program, KINDS.outside];
+  readonly kinds = [
+    KINDS.message,
+    KINDS.file,
+    KINDS.statement,
+    KINDS.program,
+    KINDS.outside,
+    ...Object.values(TIMING_KINDS),
+  ];
   readonly #host: PreloadHost;
   #shared: Shared | undefined;
   /** Only this user can enter it. */

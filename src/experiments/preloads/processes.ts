@@ -15,19 +15,19 @@ export class PreloadedProcess implements Target {
   readonly name: string;
   readonly pid: number;
   readonly origin: Target['origin'];
-  /** The test that its parent was running when it started it. */
-  readonly test: Origin['test'];
+  /** The line that started it, and the test that its parent was running then. */
+  readonly startedBy: Origin;
   /** The number of its threads that are connected. */
   threads = 0;
   /** How it was started. */
   start: Pick<ReportOf<'hello'>, 'folder' | 'interpreter'> & { readonly env: Environment } = { env: {} };
   readonly #goneListeners: (() => void)[] = [];
 
-  constructor(name: string, pid: number, origin: Target['origin'], test: Origin['test']) {
+  constructor(name: string, pid: number, origin: Target['origin'], startedBy: Origin = {}) {
     this.name = name;
     this.pid = pid;
     this.origin = origin;
-    this.test = test;
+    this.startedBy = startedBy;
   }
 
   isReachable(): boolean {
@@ -64,7 +64,7 @@ export class Processes {
   readonly #reserved: ReadonlySet<string>;
   readonly #byPid = new Map<number, PreloadedProcess>();
   /** The names that children got as they were started, which is an order that chance does not change. */
-  readonly #started = new Map<number, { script: string; name: string; test: Origin['test'] }>();
+  readonly #started = new Map<number, { script: string; name: string; by: Origin }>();
   readonly #counts = new Map<string, number>();
   readonly #tests = new Map<string, EventFacts['test']>();
   #hasCommand = false;
@@ -110,10 +110,10 @@ export class Processes {
     }));
   }
 
-  noteStart(pid: number, argv: readonly string[], test: Origin['test']): void {
+  noteStart(pid: number, argv: readonly string[], by: Origin): void {
     if (this.#byPid.has(pid)) return;
     const script = this.#scriptOf(argv);
-    this.#started.set(pid, { script, name: this.#numbered(script), test });
+    this.#started.set(pid, { script, name: this.#numbered(script), by });
   }
 
   /** Undefined for one whose operations are of no interest. */
@@ -134,12 +134,11 @@ export class Processes {
     const name = service ?? known?.name ?? (isAsStarted ? started.name : this.#numbered(script));
     const origin = service === undefined ? (this.#hasCommand ? 'child' : 'command') : 'service';
     this.#hasCommand ||= service === undefined;
-    const greeted = new PreloadedProcess(
-      name,
-      pid,
-      known?.origin ?? origin,
-      started?.test ?? this.#byPid.get(parent)?.test,
-    );
+    const test = this.#byPid.get(parent)?.startedBy.test;
+    const greeted = new PreloadedProcess(name, pid, known?.origin ?? origin, {
+      ...(test && { test }),
+      ...started?.by,
+    });
     greeted.start = { ...start, env: Object.fromEntries(variables) };
     this.#byPid.set(pid, greeted);
     return greeted;

@@ -22,12 +22,14 @@ export const ANSWERS = {
   wait: 'w',
   /** A link is reset in place of the delivery. A call fails with an I/O error: before its work, or at `done` after it. */
   cut: 'c',
-  /** To `hello` and `connect`: report nothing more of this thread or link. */
+  /** To `hello` and `connect`: report nothing more of this thread or link. To `step`: go, and for `MUTED_MS` report no step with this name and line. */
   ignore: 'i',
   /** To `hello`: go, and spare no effort to find the `site` of each operation. */
   trace: 't',
 } as const;
 export type Answer = (typeof ANSWERS)[keyof typeof ANSWERS];
+
+export const MUTED_MS = 100;
 
 export interface Origin {
   /** The innermost line of the project's code that led to the operation: `/app/agent.mjs:14`. */
@@ -38,6 +40,8 @@ export interface Origin {
   readonly test?: { readonly runner: string; readonly name: string };
   /** The thread that has caused it, if threads share their sockets. By default it is the one that said `hello`. */
   readonly thread?: number;
+  /** Set while a module is imported that is neither the program's script nor a test file. */
+  readonly isLoading?: boolean;
 }
 
 interface Waiting {
@@ -79,7 +83,7 @@ export type Report =
       /** Set if it was open before the watch began, so that its first bytes are missing. */
       readonly isUnderway?: boolean;
     } & Origin)
-  /** Before bytes are sent, and before those that have come are given to the program. Under TLS they are in the clear. To receive none is the end of the stream. */
+  /** Before bytes are sent, and before those that have come are given to the program. Under TLS they are in the clear. To send or to receive none is the end of the stream. */
   | ({ readonly type: 'send'; readonly link: number; readonly base64: string } & Origin & Waiting)
   | ({ readonly type: 'receive'; readonly link: number; readonly base64: string } & Origin & Waiting)
   | { readonly type: 'close'; readonly link: number; readonly isByServer?: boolean }
@@ -105,6 +109,17 @@ export type Report =
   | ({ readonly type: 'run'; readonly argv: readonly string[] } & Call)
   /** At once after a program was started, if its id is known. */
   | { readonly type: 'started'; readonly call: number; readonly pid: number }
+  /**
+   * A step that moves no data. `name` is one of a few fixed ones, such as `setInterval` or `accept connection`, and `detail` is
+   * for the reader: `80 ms`. A step of the kind `life` that has no line gets that of the call which started its process.
+   */
+  | ({
+      readonly type: 'step';
+      readonly kind: 'timer' | 'clock' | 'thread' | 'life' | 'pipe' | 'connection';
+      readonly name: string;
+      readonly detail?: string;
+    } & Origin &
+      Waiting)
   /** A temporary folder with a random name was made. */
   | { readonly type: 'temporary'; readonly path: string }
   /**

@@ -38,7 +38,7 @@ export class ThisThread implements Source, AsyncDisposable {
 
   async start(journal: Journal): Promise<void> {
     const shared = { ...this.#host, journal, answering: new Set<string>(), isEnding: false };
-    const speaker = new PreloadedProcess(THIS_PROCESS, process.pid, 'service', undefined);
+    const speaker = new PreloadedProcess(THIS_PROCESS, process.pid, 'service');
     const conversation = new Conversation(speaker, shared);
     const folder = fileURLToPath(builtFile(''));
     const script = join(folder, 'preloads/local.cjs');

@@ -11,7 +11,7 @@ import type { ProcessOutcomes } from '../recording/folder.ts';
 import { successorOf } from '../verdicts/successor.ts';
 
 export interface RunHost extends FaultHost {
-  beginRun(): void;
+  beginRun(keepsEvents: boolean): void;
   onArmed(fault: ArmedFault): void;
   /** Keeps the faults as they are now, even if this process is killed. */
   save(faults: readonly FaultRecord[]): void;
@@ -28,7 +28,7 @@ export class Injection implements AsyncDisposable {
   constructor(system: RunHost, compile: Compile, keepsEvents: boolean) {
     this.#system = system;
     this.#compile = compile;
-    system.beginRun();
+    system.beginRun(keepsEvents);
     this.#watching = keepsEvents ? system.journal.watch(this.list) : undefined;
   }
 

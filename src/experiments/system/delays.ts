@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nowMs } from '../clock.ts';
+import type { Event } from '../events/event.ts';
 import { isDelay } from '../faults/actions.ts';
 import type { ArmedFault } from '../faults/armed-fault.ts';
 import type { Firing } from '../faults/firing.ts';
@@ -36,6 +37,11 @@ export class Delays {
     return this.#firings.some(
       ({ fault, hit, endMs }) => fault.action === 'pause' && endMs === undefined && hit.includes(name),
     );
+  }
+
+  /** Whether the `until` of one has chosen this event. */
+  haveAwaited(event: Event): boolean {
+    return this.#faults.some(({ awaited }) => awaited === event);
   }
 
   /** Forgets the faults of the run before. */

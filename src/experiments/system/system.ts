@@ -1,11 +1,13 @@
 /** The running services, with the sources of their events and the receiver of their telemetry. Two systems share nothing. */
 
 import { distinct } from '#common/collections';
+import { untilOf } from '#common/fault';
 import { once } from '#common/once';
 import { UserError } from '#common/user-error';
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';
 import type { FaultRecord } from '#formats/files/recording-manifest';
-import { Journal } from '../events/journal.ts';
+import type { Event } from '../events/event.ts';
+import { type Fate, Journal } from '../events/journal.ts';
 import type { EventKind } from '../events/kinds.ts';
 import type { Launch, Source } from '../events/source.ts';
 import type { Unseen } from '../events/unseen.ts';
@@ -18,6 +20,7 @@ import { PathNames } from '../preloads/paths.ts';
 import { Preloads } from '../preloads/preloads.ts';
 import { Processes } from '../preloads/processes.ts';
 import { Receivers } from '../preloads/receivers.ts';
+import { StepLimit } from '../preloads/steps.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import { Receiver } from '../recording/receiver/receiver.ts';
 import type { Sight } from '../run.ts';
@@ -57,6 +60,7 @@ export class System implements FaultHost, AsyncDisposable {
   /** The commands that are running, each with the name of its log. */
   readonly #programs = new Map<Program, string>();
   readonly #processes: Processes;
+  readonly #steps = new StepLimit();
   #layout: Layout | undefined;
   /** Ends what belongs to one start of a cluster. */
   #ofStart = new DisposableStack();
@@ -124,9 +128,12 @@ export class System implements FaultHost, AsyncDisposable {
     for (const warning of exporterWarnings(endpoint, env)) recording.report(warning);
     this.variables = exporterVariables(endpoint, env);
     this.#resources.use(setInterval(() => recording.flush(), FOLLOW_MS));
+    const isLogged = (event: Event, fate: Fate | undefined): boolean =>
+      event.kind.isLogged ||
+      (event.kind.timing !== undefined && (fate !== undefined || this.delays.haveAwaited(event)));
     this.#resources.use(
       this.journal.watch({
-        onDeparture: (event, fate) => event.kind.isLogged && recording.wireLog.add(event, fate),
+        onDeparture: (event, fate) => isLogged(event, fate) && recording.wireLog.add(event, fate),
       }),
     );
     this.#resources.use(
@@ -154,13 +161,15 @@ export class System implements FaultHost, AsyncDisposable {
     return this.#wire.partition(partition);
   }
 
-  beginRun(): void {
+  beginRun(keepsEvents: boolean): void {
+    this.#steps.beginRun(keepsEvents);
     this.delays.beginRun();
     this.guard?.beginRun();
   }
 
   onArmed(fault: ArmedFault): void {
     this.delays.add(fault);
+    this.#steps.reach((fault.fault.nth ?? 1) + (untilOf(fault.fault)?.nth ?? 0));
     this.guard?.arm();
   }
 
@@ -338,6 +347,7 @@ export class System implements FaultHost, AsyncDisposable {
     return new Preloads({
       paths,
       guard: this.guard,
+      steps: this.#steps,
       processes: this.#processes,
       receivers: new Receivers({
         isOurs: (port) => this.#isOurs(port),
