@@ -216,6 +216,7 @@ export class Experiment {
       kinds: system.kinds,
       overflowed,
       failure: judged.failure,
+      failedTests: judged.failedTests,
       vacuous: judged.vacuous,
       ...seen,
       bypasses,

@@ -44,6 +44,19 @@ export interface Failure {
   readonly ending: string;
   /** Whether it is the failure that is looked for. Any is, unless one was named. */
   readonly isWanted: boolean;
+  /** The name of the test that failed, if a runner gave one. */
+  readonly test?: string;
+  /** Whether it is worded as a time-out, or the run hung. */
+  readonly isTimeout: boolean;
+  /** The limit of a time-out, if its message, its runner or the run's own timeout gives one. */
+  readonly limitMs?: number;
+}
+
+export interface FailedTest extends Failure {
+  /** As its runner prints it. Not masked. */
+  readonly name: string;
+  /** As its runner prints it: absolute, or from the runner's folder. */
+  readonly file?: string;
 }
 
 export interface Run {
@@ -62,6 +75,8 @@ export interface Run {
   readonly overflowed: ReadonlySet<EventKind>;
   /** Undefined if it passed. */
   readonly failure: Failure | undefined;
+  /** In the order of the runner's report. Empty if it passed. */
+  readonly failedTests: readonly FailedTest[];
   /** Why its pass is no evidence, if so. */
   readonly vacuous: 'replayed' | 'skipped' | undefined;
   /** The names of the command's children that had a preload. */

@@ -11,6 +11,8 @@ export interface TestFailure {
   /** The last lines that it printed. */
   readonly output: readonly string[];
   readonly line: number;
+  /** The numbers of the first lines that the runner printed about it, headings included. */
+  readonly details?: readonly number[];
   readonly period: Period | undefined;
   /** Whether the period was added up from the durations of the tests before it. */
   readonly isEstimated?: boolean;

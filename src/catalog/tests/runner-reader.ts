@@ -33,6 +33,7 @@ interface Test {
   /** The last line that it logged through the runner. It stands in for a message. */
   logged?: string | undefined;
   output: string[];
+  details: number[];
   startMs?: number | undefined;
   failure?: Pick<TestFailure, 'unit' | 'line' | 'period' | 'hasPassedLater'>;
   /** What came of its failure. `rerun`: it was tried again, with a result that is not known yet. */
@@ -45,6 +46,7 @@ type Groups = RunnerLine['groups'];
 
 /** Only so many of the last failures are searched for one that is named again in other words. */
 const MAX_SEARCHED = 200;
+const MAX_DETAILS = 300;
 /** Outside a failure, a line with one of these roles may be the program's own or tell the order of the tests. */
 const OPEN_ROLES = new Set(['start', 'message', 'more', 'reason']);
 const DIALECTS = { ava: AvaDialect, mocha: MochaDialect };
@@ -111,6 +113,8 @@ export class RunnerReader {
       this.#followTest(match, line);
     } else if (this.#expects === 'message' && !isFrame(` ${written}`)) this.#addToMessage(written);
     else if (this.#expects === 'output') this.#print(text);
+    const { failure, details } = this.#test;
+    if (failure && details.length < MAX_DETAILS) details.push(line.line);
     return match?.role;
   }
 
@@ -325,13 +329,13 @@ export class RunnerReader {
     // A summary that lists the failed tests leaves out those that were expected to fail.
     const isSummed = this.#run.isComplete && this.#runner.lines.some(({ role }) => role === 'listed');
     const named: Partial<Record<NonNullable<Test['outcome']>, TestFailure[]>> = {};
-    for (const { name, message, logged = '', output, failure, outcome, isListed } of this.#failed) {
+    for (const { name, message, logged = '', output, details, failure, outcome, isListed } of this.#failed) {
       const text = joinMessage(message) || logged;
       // A group fails because a test in it does.
       const isGroup = name !== '' && (this.#groups.has(name) || (parents.has(name) && text === ''));
       if (!failure || !outcome || isGroup || (isSummed && !isListed && failure.unit === 'test')) continue;
       named[outcome] ??= [];
-      named[outcome].push({ ...failure, name, message: text, output });
+      named[outcome].push({ ...failure, name, message: text, output, details });
     }
     return named;
   }
@@ -363,7 +367,7 @@ export class RunnerReader {
 }
 
 function newTest(name: string): Test {
-  return { name, message: [], output: [] };
+  return { name, message: [], output: [], details: [] };
 }
 
 function failureAt(

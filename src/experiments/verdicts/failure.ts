@@ -1,16 +1,16 @@
 /** Names the failure of a command: its first failed test, or else the line with which it failed. */
 
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
-import { OutputReader } from '#catalog/tests/output-reader';
-import { hasRun, hasTests, isOfCommand, type TestResults } from '#catalog/tests/results';
+import { hasRun, hasTests } from '#catalog/tests/results';
 import { isBanner } from '#catalog/tests/runners';
 import { withoutSource } from '#catalog/tests/source-lines';
-import { maxBy } from '#common/collections';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import { quoteLine } from '#common/safety/quote-line';
 import { describeEnding, type FailureRecord } from '#formats/files/recording-manifest';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import type { Failure, Run } from '../run.ts';
+import { type ReportedFailure, reportedFailures, resultsOf } from './reported-failures.ts';
+import { timeoutIn } from './timeouts.ts';
 
 const MAX_USUAL_KINDS = 20_000;
 /** If no line is worded as a failure, this many at the end are quoted. */
@@ -19,14 +19,19 @@ const LAST_LINES = 3;
 const EXPLANATION =
   /(?:Error|Exception)\b.{0,40}: \S|\bassert(?:ion)?\b.{0,200}\b(?:failed|==)|\bexpected\b|\bpanic|^E {3}/;
 
-export interface Judgment extends Pick<Run, 'failure' | 'vacuous'> {
+type Reading = Omit<Failure, 'ending' | 'isWanted'>;
+
+export interface Judgment extends Pick<Run, 'failure' | 'failedTests' | 'vacuous'> {
   readonly stored?: FailureRecord;
 }
 
 /** Whether two runs failed in the same way, whether or not a search has named the failure of one. */
 export function isSameFailure(a: FailureRecord, b: FailureRecord): boolean {
   const named = a.named ?? b.named;
-  return a.kind === b.kind || (named !== undefined && a.line.includes(named) && b.line.includes(named));
+  return (
+    withoutSigns(a.kind) === withoutSigns(b.kind) ||
+    (named !== undefined && a.line.includes(named) && b.line.includes(named))
+  );
 }
 
 export class FailureReader {
@@ -43,26 +48,7 @@ export class FailureReader {
 
   /** @param output what the command and its check printed @returns also what the manifest keeps of the failure */
   judge(output: readonly string[], outcome: ProcessOutcomes): Judgment {
-    if (outcome.exit_status !== 0) {
-      const [wanted, read] = [this.#failsWith, this.#read(output, outcome)];
-      const said = withoutSource(output).findLast(
-        (line) => this.#hasText(line) && !this.#usualWithText.has(kindOf(line)),
-      );
-      const named = said === undefined ? undefined : { line: quoteLine(said.trim()), isQuoted: true };
-      const { line, isQuoted } = named ?? read;
-      const kind = named && wanted ? wanted : read.kind;
-      const isWanted = wanted === undefined || named !== undefined;
-      return {
-        failure: { line, kind, isQuoted, isWanted, ending: describeEnding(outcome) },
-        stored: {
-          line,
-          is_quoted: isQuoted,
-          kind: quoteLine(read.kind),
-          ...(named && wanted && { named: maskSecrets(wanted) }),
-        },
-        vacuous: undefined,
-      };
-    }
+    if (outcome.exit_status !== 0) return this.#judgeFailure(output, outcome);
     for (const line of output) {
       if (this.#usual.size < MAX_USUAL_KINDS) this.#usual.add(kindOf(line));
       if (this.#hasText(line) && this.#usualWithText.size < MAX_USUAL_KINDS)
@@ -70,16 +56,53 @@ export class FailureReader {
     }
     const results = resultsOf(output);
     const isSkipped = results.some(hasTests) && !results.some(hasRun);
-    return { failure: undefined, vacuous: outcome.replayed ? 'replayed' : isSkipped ? 'skipped' : undefined };
+    const vacuous = outcome.replayed ? 'replayed' : isSkipped ? 'skipped' : undefined;
+    return { failure: undefined, failedTests: [], vacuous };
+  }
+
+  #judgeFailure(output: readonly string[], outcome: ProcessOutcomes): Judgment {
+    const ending = describeEnding(outcome);
+    const reported = reportedFailures(output).map((one) => {
+      const reading = readReported(one);
+      return { one, reading, failure: this.#named(reading, one.details, ending) };
+    });
+    const [first] = reported;
+    const read = first?.reading ?? this.#read(output, outcome);
+    const ofOutput = this.#named(read, output, ending);
+    const failure = reported.find((each) => each.failure.isWanted)?.failure ?? ofOutput;
+    const wanted = failure.isWanted ? this.#failsWith : undefined;
+    return {
+      failure,
+      failedTests: reported.flatMap(({ one: { name, file }, failure: own }) =>
+        own.test === undefined ? [] : { ...own, name, ...(file && { file }) },
+      ),
+      stored: {
+        line: failure.line,
+        is_quoted: failure.isQuoted,
+        kind: quoteLine(read.kind),
+        ...(wanted && { named: maskSecrets(wanted) }),
+      },
+      vacuous: undefined,
+    };
+  }
+
+  /** If one of the lines has the wanted text, that line names the failure. */
+  #named(reading: Reading, lines: readonly string[], ending: string): Failure {
+    const wanted = this.#failsWith;
+    if (wanted === undefined) return { ...reading, ending, isWanted: true };
+    const said = withoutSource(lines).findLast(
+      (line) => this.#hasText(line) && !this.#usualWithText.has(kindOf(line)),
+    );
+    if (said === undefined) return { ...reading, ending, isWanted: false };
+    return { ...reading, line: quoteLine(said.trim()), kind: wanted, isQuoted: true, ending, isWanted: true };
   }
 
   #hasText(line: string): boolean {
     return this.#failsWith !== undefined && line.includes(this.#failsWith);
   }
 
-  #read(output: readonly string[], outcome: ProcessOutcomes): Pick<Failure, 'line' | 'kind' | 'isQuoted'> {
-    const test = outcome.timed_out ? undefined : firstFailedTest(output);
-    if (test !== undefined) return { ...test, isQuoted: true };
+  /** For a run in which no known runner has named a failure. */
+  #read(output: readonly string[], outcome: ProcessOutcomes): Reading {
     const unusual = withoutSource(output).filter(
       (line) => /\p{L}/u.test(line) && !isBanner(line) && !this.#usual.has(kindOf(line)),
     );
@@ -91,28 +114,31 @@ export class FailureReader {
     const line = isQuoted
       ? told.trim()
       : `the ${outcome.check_failed ? 'check' : 'command'} ${describeEnding(outcome)}`;
-    return { line: quoteLine(line), kind: kindOf(line), isQuoted };
+    const timeout = outcome.timed_out
+      ? { isTimeout: true, limitMs: 1_000 * outcome.timed_out }
+      : timeoutIn(line);
+    return { line: quoteLine(line), kind: withoutSigns(kindOf(line)), isQuoted, ...timeout };
   }
 }
 
-function resultsOf(output: readonly string[]): TestResults[] {
-  const reader = new OutputReader();
-  for (const [line, text] of output.entries()) reader.add({ texts: [text], line });
-  return reader.results();
+function readReported({ name, message, isTest }: ReportedFailure): Reading {
+  // The place of an assertion tells it from another with the same words.
+  const place = /^[\w.-]{1,100}:\d+/.exec(message)?.[0] ?? '';
+  return {
+    line: quoteLine(`${name}: ${message}`),
+    kind: withoutSigns(`${name} ${place} ${kindOf(message)}`),
+    isQuoted: true,
+    ...(isTest && { test: quoteLine(name) }),
+    ...timeoutIn(message),
+  };
 }
 
-/** Undefined if no known runner names one. */
-function firstFailedTest(output: readonly string[]): Pick<Failure, 'line' | 'kind'> | undefined {
-  const failures = resultsOf(output)
-    .flatMap((results) => results.failures)
-    .filter((failure) => (isOfCommand(failure) ? failure.unit !== 'job' && failure.message !== '' : true));
-  const first = maxBy(failures, ({ line }) => -line);
-  if (first === undefined) return undefined;
-  const { name, message, output: printed } = first;
-  const told = message || printed.at(-1) || 'failed';
-  // The place of an assertion tells it from another with the same words.
-  const place = /^[\w.-]{1,100}:\d+/.exec(told)?.[0] ?? '';
-  return { line: quoteLine(`${name}: ${told}`), kind: `${name} ${place} ${kindOf(told)}` };
+/** Makes `[ #, # ]` the same as `[]`: how many numbers an assertion prints depends on their values. */
+function withoutSigns(kind: string): string {
+  return kind
+    .split(' ')
+    .filter((word) => /[\p{L}\d]/u.test(word))
+    .join(' ');
 }
 
 function kindOf(line: string): string {

@@ -23,8 +23,8 @@ interface EndedRun {
 export function judgeRun(
   { output, outcome, events, isFinished }: EndedRun,
   failures: FailureReader,
-): Pick<Run, 'failure' | 'vacuous'> & { readonly outcome: ProcessOutcomes } {
-  if (!isFinished) return { failure: undefined, vacuous: undefined, outcome };
+): Pick<Run, 'failure' | 'failedTests' | 'vacuous'> & { readonly outcome: ProcessOutcomes } {
+  if (!isFinished) return { failure: undefined, failedTests: [], vacuous: undefined, outcome };
   const { stored, ...judged } = failures.judge(output, outcome);
   const crashes = outcome.faults ? failedProgramsIn(events) : [];
   return {
