@@ -19,15 +19,15 @@ export const MAX_RUNS = 10_000;
 export const MAX_SECONDS = 86_400;
 
 export const runExperimentInput = z.strictObject({
-  system: z.string().min(1).describe('Its name; omit to list them').optional(),
+  system: z.string().min(1).describe('Name; omit to list').optional(),
   faults: z.array(timedFaultSchema).describe('For each run').optional(),
   repeat: z.int().min(1).max(MAX_RUNS).describe('Runs; default 6').optional(),
-  search: z.boolean().describe('Find faults that fail it').optional(),
-  actions: z.array(z.enum(ACTION_NAMES)).min(1).describe('What a search tries').optional(),
-  fails_with: z.string().min(1).describe('Text of the wanted failure').optional(),
-  seed: z.int().min(0).describe('Order of the search').optional(),
-  max_time_s: z.number().positive().max(MAX_SECONDS).describe('Of the search; default 300').optional(),
-  resume: z.string().min(1).describe('Folder to go on with').optional(),
+  search: z.boolean().describe('Find failing faults').optional(),
+  actions: z.array(z.enum(ACTION_NAMES)).min(1).describe('For a search').optional(),
+  fails_with: z.string().min(1).describe('Wanted failure text').optional(),
+  seed: z.int().min(0).describe('Search order').optional(),
+  max_time_s: z.number().positive().max(MAX_SECONDS).describe('Search; default 300').optional(),
+  resume: z.string().min(1).describe('Search folder').optional(),
 });
 
 export type ExperimentArguments = z.output<typeof runExperimentInput>;

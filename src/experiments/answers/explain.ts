@@ -112,6 +112,10 @@ function orderOf({ firing: { fault, hit }, subject, awaited, overtakers }: Effec
   const what = (fault.reply ? 'the reply to ' : '') + named(subject);
   const time = isDelay(fault.action) ? ` for ${durationOf(fault)} ms` : '';
   if (hitsProcess(fault.action)) return `${fault.action} ${hit.join()}${time} at ${what}`;
+  if (!isDelay(fault.action)) {
+    const outage = fault.ms === undefined ? '' : `, and keep new connections waiting for ${fault.ms} ms`;
+    return `${fault.action} ${fault.after ? 'the connection after ' : ''}${what}${outage}`;
+  }
   if (awaited) return `${fault.action} ${what} until ${named(awaited)}`;
   const other = overtakers.find((event) => conflict(subject, event));
   return `${fault.action} ${what}${time}${other ? `, in which ${named(other)} passes it` : ''}`;
@@ -189,11 +193,11 @@ function marksOf(effect: Effect, scene: Scene, isOneOfSeveral: boolean): Step[] 
     ];
   const { from: sender, to: receiver = sender } = endsOf(effect.event, scene);
   const answer = replyOf(scene.replies.get(subject));
-  const text = reply
-    ? `${wordsOf(subject)}${answer}${siteOf(subject, scene)}  [its reply is ${done}]`
-    : `${wordsOf(subject)}${siteOf(subject, scene)}  [${done}]`;
+  const mark = fault.after ? `then its connection is ${done}` : reply ? `its reply is ${done}` : done;
+  const text = `${wordsOf(subject)}${reply ? answer : ''}${siteOf(subject, scene)}  [${mark}]`;
   const begun: Step = { ...at, answeredMs: undefined, timeMs: startMs, text, role: 'fault' };
-  if (over === undefined) return [begun];
+  const client = effect.event.isFromServer ? receiver : sender;
+  if (over === undefined) return fault.ms ? [begun, ending(client, `${client} can connect again`)] : [begun];
   const which = isOneOfSeveral ? ` ${reply ? 'to ' : ''}${quoteLine(subject.meaning.head, REPLY_CHARS)}` : '';
   return [
     begun,

@@ -9,12 +9,14 @@ import { runSecrets } from './run-secrets.ts';
 export interface Gate {
   /** Delays it and all that follows in its direction. @returns a function that lets them go on */
   hold(): () => void;
-  /** Closes both ends of its connection. */
-  cut(): void;
+  /** Closes both ends of its connection. @param isAfter whether it is delivered first */
+  cut(isAfter?: boolean): void;
+  /** Makes the new connections of its client to its server wait. @returns a function that lets them go on */
+  beginOutage(): () => void;
 }
 
-/** What a fault did to an event, or to one that it waited behind. */
-export type Fate = 'held' | 'cut';
+/** What a fault did to an event, or to one that it waited behind. One that is `last` was delivered before a cut. */
+export type Fate = 'held' | 'cut' | 'last';
 
 export interface Watcher {
   onArrival?(event: Event): void;

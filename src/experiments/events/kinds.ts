@@ -41,6 +41,8 @@ export const KINDS = {
   },
   program: { name: 'child programs', canBeHeld: true, isLogged: true, news: 'data', needsConflict: true },
   line: { name: 'lines of output', canBeHeld: false, isLogged: false, news: 'words', needsConflict: false },
+  /** A connection that had to wait for the end of a cut. */
+  outage: { name: 'late connections', canBeHeld: false, isLogged: true, news: 'never', needsConflict: true },
   /** Of a connection to another machine, only the address is noted. */
   outside: {
     name: 'remote connections',

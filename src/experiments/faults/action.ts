@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type { Gate } from '../events/journal.ts';
 import type { Partition } from '../taps/partitions.ts';
 
-/** The settings that several actions have. One with `ms` lasts for a time. */
+/** The settings that several actions have. One with `ms` can last for a time. */
 export const ms = z.number().min(1).max(3_600_000).describe('Duration').optional();
 export const target = z.string({ error: 'must be one name' }).optional();
 
@@ -35,6 +35,8 @@ export interface ServiceTarget extends Target {
 export interface Place {
   readonly canBeHeld: boolean;
   readonly hasReply: boolean;
+  /** Whether its connection rests after it and its reply, and is used again later. */
+  readonly isIdleAfter: boolean;
   /** Whether its sender, and the process that opened its connection, are services that the system starts. */
   readonly isFromService: boolean;
   readonly isOpenedByService: boolean;
@@ -48,7 +50,12 @@ export interface Place {
   readonly leader: string | undefined;
 }
 
-export type Variant = { readonly reply?: boolean; readonly target?: string };
+export type Variant = {
+  readonly reply?: boolean;
+  readonly target?: string;
+  readonly after?: boolean;
+  readonly ms?: number;
+};
 
 interface Traits {
   /** The keys that it takes, beside those that choose its event. The schema of a fault, the help and "Gone" follow them. */
@@ -74,7 +81,7 @@ interface Traits {
 /** The effect begins before `apply` returns, and so before the message is delivered. `over` tells when a delay ends. */
 export type ActionSpec = Traits &
   (
-    | { readonly hits: 'message'; apply(gate: Gate, over: Promise<void>): Promise<void> }
+    | { readonly hits: 'message'; apply(gate: Gate, over: Promise<void>, settings: object): Promise<void> }
     | { readonly hits: 'process'; apply(target: Target, over: Promise<void>): Promise<void> }
     | { readonly hits: 'service'; apply(target: ServiceTarget, over: Promise<void>): Promise<void> }
     | {

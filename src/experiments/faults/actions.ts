@@ -44,8 +44,9 @@ export function isOrdering(action: Action): boolean {
   return 'until' in ACTIONS[action].settings;
 }
 
+/** Whether it only makes something late. A cut is no delay, even if it lasts. */
 export function isDelay(action: Action): boolean {
-  return 'ms' in ACTIONS[action].settings;
+  return 'ms' in ACTIONS[action].settings && !ACTIONS[action].isHarmful;
 }
 
 /** How long a fault lasts at most. Undefined if it takes no time, or lasts until it is released. */

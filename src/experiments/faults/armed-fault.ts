@@ -180,7 +180,9 @@ export class ArmedFault {
     else if (spec.hits === 'process') hit(this.#targetOf(name), (target) => spec.apply(target, over));
     else if (claims.getOrInsert(event, action) !== action) this.#missed = 'taken';
     else if (gate)
-      this.#begin(event, { hit: [event.from, event.to ?? event.from] }, () => spec.apply(gate, over));
+      this.#begin(event, { hit: [event.from, event.to ?? event.from] }, () =>
+        spec.apply(gate, over, this.fault),
+      );
   }
 
   /** A follower that does not get the message is preferred, so that the request can still succeed. */

@@ -1,9 +1,17 @@
-import { type ActionSpec, messageAndReply } from './action.ts';
+import * as z from 'zod';
+import { type ActionSpec, messageAndReply, ms, type Place, type Variant } from './action.ts';
 
-/** Closes a connection instead of delivering its next message. An operation that a preload reports fails with an I/O error. */
+const settings = { after: z.boolean().describe('Deliver first').optional(), ms };
+/** Longer than the usual pause between two requests of one operation, and shorter than the usual limit for connecting. */
+const OUTAGE_MS = 300;
+
+/**
+ * Closes a connection instead of delivering its next message, or `after` that. For `ms`, new connections of its client
+ * to its server wait. An operation that a preload reports fails with an I/O error.
+ */
 export const cut = {
   hits: 'message',
-  settings: {},
+  settings,
   isHarmful: true,
   needsTap: true,
   words: { done: 'cut' },
@@ -11,7 +19,17 @@ export const cut = {
     level: 2,
     perRun: 3,
     // To cut the test's own connections proves nothing, unless a certain failure is looked for.
-    variantsAt: (place) => (place.isOpenedByService || place.isNamed ? messageAndReply(place) : []),
+    variantsAt: (place) =>
+      place.isOpenedByService || place.isNamed ? [...messageAndReply(place), ...whileIdle(place)] : [],
   },
-  apply: async (gate) => gate.cut(),
+  async apply(gate, over, { after, ms }: z.infer<z.ZodObject<typeof settings>>) {
+    const endOutage = ms === undefined ? undefined : gate.beginOutage();
+    gate.cut(after);
+    if (endOutage) await over.then(endOutage);
+  },
 } satisfies ActionSpec;
+
+/** No request fails, so the client may not notice that it has lost what the server kept for the connection. */
+function whileIdle({ isIdleAfter, hasReply }: Place): Variant[] {
+  return isIdleAfter ? [{ ...(hasReply && { reply: true }), after: true, ms: OUTAGE_MS }] : [];
+}

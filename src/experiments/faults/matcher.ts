@@ -4,9 +4,10 @@ import { posix } from 'node:path';
 import { type Selector, splitLine, untilOf } from '#common/fault';
 import { isRegex, loadRegexSearch } from '#formats/logs/text-search';
 import type { Event } from '../events/event.ts';
+import { KINDS } from '../events/kinds.ts';
 import { type Meaning, SCRIPT } from '../events/meaning.ts';
 import { BEFORE_KEY, isKeyNamed } from '../events/names.ts';
-import { type Fault, hitsProcess, isOrdering } from './actions.ts';
+import { type Fault, hitsProcess, isDelay, isOrdering } from './actions.ts';
 import { namesIn } from './targets.ts';
 
 /** @param meaningOf gives what a decoder knows of the message, which is asked only if the text does not match */
@@ -104,6 +105,9 @@ export function canMatch(
 ): boolean {
   const isOfProcess = hitsProcess(fault.action);
   if (event.kind.timing !== undefined && (!isOrdering(fault.action) || fault.reply)) return false;
+  // A call has no connection that could be dropped after it, or kept down.
+  const needsConnection = fault.after || (fault.ms !== undefined && !isDelay(fault.action));
+  if (needsConnection && event.kind !== KINDS.message) return false;
   if (!event.kind.canBeHeld && (!isOfProcess || fault.reply)) return false;
   return (!isOfProcess || namesIn(fault.target ?? event.from).every(isTarget)) && isBetween(fault, event);
 }

@@ -12,7 +12,7 @@ import { guardProcess, type ProcessGuard } from './guard/process-guard.ts';
 import type { PathNames } from './paths.ts';
 import type { PreloadedProcess, Processes } from './processes.ts';
 import { ANSWERS, type Answer, type Origin, type Report, type ReportOf } from './protocol.ts';
-import { Queue } from './queue.ts';
+import { Queue, type QueueOwner } from './queue.ts';
 import type { Receivers } from './receivers.ts';
 import { END_OF_STREAM, ofStep, type StepLimit } from './steps.ts';
 import { httpTunnelOf, SocksReader, type Tunnel } from './tunnels.ts';
@@ -39,6 +39,7 @@ interface Step {
 interface Link {
   readonly connection: Connection;
   readonly opening: ReportOf<'connect'>;
+  readonly owner: QueueOwner;
   readonly socks: SocksReader;
   readonly queues: Readonly<Record<'send' | 'receive', Queue>>;
   /** The sides that have ended their streams. */
@@ -82,6 +83,10 @@ export class Conversation {
       else respond(this.#connect(report, thread));
       return;
     }
+    if (report.type === 'connecting') {
+      this.#waitForOutage(report, thread, () => respond(ANSWERS.go));
+      return;
+    }
     if (report.type === 'step' && !this.#shared.steps?.admits(this.#process.name, report)) {
       respond(ANSWERS.ignore);
       return;
@@ -100,7 +105,7 @@ export class Conversation {
       endHold?.();
       if ((report.type === 'file' || report.type === 'run') && fate !== 'cut')
         this.#guard?.begin(report.call);
-      respond(fate === 'cut' ? ANSWERS.cut : ANSWERS.go);
+      respond(fate === 'cut' || fate === 'last' ? ANSWERS[fate] : ANSWERS.go);
     });
     if (!isAnswered) endHold = this.#guard?.hold();
   }
@@ -170,22 +175,40 @@ export class Conversation {
     if (receiver?.isRemote)
       this.#noteOutside(report, journal.newActor(client, thread), 'connect', receiver.name);
     if (receiver === undefined || receiver.isRemote) return ANSWERS.ignore;
+    const connection = new Connection(this.#shared, { client, server: receiver.name }, report.isUnderway);
+    const owner = { beginOutage: () => connection.beginOutage() };
+    const queues = { send: new Queue(journal, owner), receive: new Queue(journal, owner) };
+    // A preload cannot keep every program from seeing that its connection is made.
+    if (!report.isUnderway) connection.waitForOutage([queues.send, queues.receive]);
     this.#links.set(report.link, {
-      connection: new Connection(this.#shared, { client, server: receiver.name }, report.isUnderway),
+      connection,
+      owner,
       opening: report,
       origin: report,
       ended: new Set(),
       socks: new SocksReader(),
-      queues: { send: new Queue(journal), receive: new Queue(journal) },
+      queues,
     });
     return ANSWERS.go;
+  }
+
+  #waitForOutage(report: ReportOf<'connecting'>, thread: number, goOn: () => void): void {
+    const { journal, outages, receivers } = this.#shared;
+    const [from, to = ''] = [this.#process.name, receivers.find(report, this.#process.pid)?.name];
+    const ends = { client: from, server: to };
+    const facts = { kind: KINDS.outage, from, to, words: 'connect', decode: meaningOfChore };
+    const event = outages.has(ends) && journal.arrive({ ...facts, actor: journal.newActor(from, thread) });
+    outages.whenOver(ends, () => {
+      if (event) journal.depart(event, 'held');
+      goOn();
+    });
   }
 
   /** The end follows the bytes that are still held. */
   #close({ link: number, isByServer }: ReportOf<'close'>): void {
     const link = this.#links.get(number);
     this.#links.delete(number);
-    const closer = isByServer || link?.ended.has('server') ? 'server' : 'client';
+    const closer = isByServer || link?.owner.isDropped || link?.ended.has('server') ? 'server' : 'client';
     link?.queues.send.add([], () => link.connection.close(closer));
   }
 
@@ -218,6 +241,8 @@ export class Conversation {
       Buffer.from(report.base64, 'base64'),
     ] as const;
     const isEnd = bytes.length === 0;
+    // This is how the program learns of the drop.
+    if (isEnd && link.owner.isDropped) return undefined;
     // Bytes that are not read must still not pass those that are held.
     const unread = { queue, events: [], depart() {} };
     const socks = side === 'client' && !isEnd ? link.socks.read(bytes) : undefined;

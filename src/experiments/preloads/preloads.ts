@@ -10,6 +10,7 @@ import type { Journal } from '../events/journal.ts';
 import { KINDS, TIMING_KINDS } from '../events/kinds.ts';
 import type { Launch, Observed, Source } from '../events/source.ts';
 import type { UnseenProgram } from '../events/unseen.ts';
+import { newNetwork } from '../protocols/connection.ts';
 import { learnEnvFiles, learnVariables } from '../recording/settings-secrets.ts';
 import { changesFor } from './children.ts';
 import { lineFor, wordsFor } from './commands.ts';
@@ -62,7 +63,7 @@ export class Preloads implements Source {
   }
 
   async start(journal: Journal): Promise<void> {
-    const shared = { ...this.#host, journal, answering: new Set<string>(), isEnding: false };
+    const shared = { ...this.#host, ...newNetwork(journal) };
     this.#shared = shared;
     this.#server.on('connection', (socket) => this.#accept(socket, shared));
     await once(this.#server.listen(this.#path), 'listening');

@@ -22,6 +22,8 @@ export const ANSWERS = {
   wait: 'w',
   /** A link is reset in place of the delivery. A call fails with an I/O error: before its work, or at `done` after it. */
   cut: 'c',
+  /** To `send` and `receive`: go, and then end the link as if its peer had closed it. Any further bytes are cut. */
+  last: 'l',
   /** To `hello` and `connect`: report nothing more of this thread or link. To `step`: go, and for `MUTED_MS` report no step with this name and line. */
   ignore: 'i',
   /** To `hello`: go, and spare no effort to find the `site` of each operation. */
@@ -74,6 +76,8 @@ export type Report =
   /** It gets no answer. */
   | { readonly type: 'bell'; readonly pid: number; readonly thread: number }
   | { readonly type: 'listen'; readonly address: Address }
+  /** Before the program learns that a connection is made. It is only needed once a link of the process was cut. */
+  | ({ readonly type: 'connecting'; readonly address: Address } & Waiting)
   /** Once the connection is made, so `host` is an IP address. Nothing else of a link is reported before the answer. */
   | ({
       readonly type: 'connect';

@@ -11,15 +11,27 @@ interface Waiting {
   leave(fate: Fate | undefined): void;
 }
 
+/** What the two directions of a link share. */
+export interface QueueOwner {
+  /** Set once a cut has delivered its last message. */
+  isDropped?: boolean;
+  beginOutage(): () => void;
+}
+
 export class Queue implements Gate {
   readonly #journal: Journal;
+  readonly #owner: QueueOwner | undefined;
   readonly #waiting: Waiting[] = [];
   #holds = 0;
   #stalls = 0;
   #isCut = false;
+  /** Whether the report that has its turn is the last to be delivered. */
+  #isLast = false;
 
-  constructor(journal: Journal) {
+  /** @param owner absent for a call */
+  constructor(journal: Journal, owner?: QueueOwner) {
     this.#journal = journal;
+    this.#owner = owner;
   }
 
   /** @param events those that a report completes. They leave together, since the program handed them over so. */
@@ -36,16 +48,25 @@ export class Queue implements Gate {
     };
   }
 
-  cut(): void {
-    this.#isCut = true;
+  cut(isAfter = false): void {
+    if (isAfter) this.#isLast = true;
+    else this.#isCut = true;
+  }
+
+  beginOutage(): () => void {
+    return this.#owner?.beginOutage() ?? (() => {});
   }
 
   #pump(): void {
     for (let [first] = this.#waiting; first && this.#holds === 0; [first] = this.#waiting) {
+      this.#isCut ||= this.#owner?.isDropped === true;
       const event = this.#isCut ? undefined : first.events[first.turns++];
       if (event) this.#journal.turn(event, this);
-      else
-        this.#waiting.shift()?.leave(this.#isCut ? 'cut' : first.stalls < this.#stalls ? 'held' : undefined);
+      else {
+        if (this.#isLast && this.#owner) this.#owner.isDropped = true;
+        const delivered = this.#isLast ? 'last' : first.stalls < this.#stalls ? 'held' : undefined;
+        this.#waiting.shift()?.leave(this.#isCut ? 'cut' : delivered);
+      }
     }
     if (this.#holds > 0) this.#stalls++;
   }

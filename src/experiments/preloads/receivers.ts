@@ -6,6 +6,8 @@ import { basename } from 'node:path';
 import { asName } from './calls.ts';
 import type { Address, ReportOf } from './protocol.ts';
 
+type Opening = Pick<ReportOf<'connect'>, 'address' | 'localPort'>;
+
 export interface ReceiverHost {
   /** Whether a tap or the receiver of telemetry has this port. */
   isOurs(port: number): boolean;
@@ -58,7 +60,7 @@ export class Receivers {
   }
 
   /** Undefined for a link that is recorded in another way. @param pid of the process that has made it */
-  find(report: ReportOf<'connect'>, pid: number): { name: string; isRemote: boolean } | undefined {
+  find(report: Opening, pid: number): { name: string; isRemote: boolean } | undefined {
     const { address } = report;
     if (this.#tunnels.has(connectionOf(report, pid))) return undefined;
     const known = this.#names.get(keyOf(address));
@@ -74,7 +76,7 @@ function keyOf(address: Address): string {
 }
 
 /** A Unix socket has no local port, so all connections of one process to a path count as one. */
-function connectionOf({ address, localPort }: ReportOf<'connect'>, pid: number): string {
+function connectionOf({ address, localPort }: Opening, pid: number): string {
   return `${keyOf(address)} ${localPort ?? `of ${pid}`}`;
 }
 

@@ -7,6 +7,7 @@ import { builtFile } from '#common/package-files';
 import type { Journal } from '../events/journal.ts';
 import { KINDS } from '../events/kinds.ts';
 import type { Source } from '../events/source.ts';
+import { newNetwork } from '../protocols/connection.ts';
 import { Conversation, type Shared } from './conversation.ts';
 import { policyFor } from './policy.ts';
 import { PreloadedProcess } from './processes.ts';
@@ -37,7 +38,7 @@ export class ThisThread implements Source, AsyncDisposable {
   }
 
   async start(journal: Journal): Promise<void> {
-    const shared = { ...this.#host, journal, answering: new Set<string>(), isEnding: false };
+    const shared = { ...this.#host, ...newNetwork(journal) };
     const speaker = new PreloadedProcess(THIS_PROCESS, process.pid, 'service');
     const conversation = new Conversation(speaker, shared);
     const folder = fileURLToPath(builtFile(''));

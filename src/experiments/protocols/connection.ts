@@ -5,10 +5,11 @@
 
 import { nowMs } from '../clock.ts';
 import { type Actor, awaitsReply, type Event, type EventFacts } from '../events/event.ts';
-import type { Fate, Journal } from '../events/journal.ts';
+import type { Fate, Gate, Journal } from '../events/journal.ts';
 import { KINDS } from '../events/kinds.ts';
 import { dissect } from './dissect.ts';
 import type { Dissector, Message, Progress, Side } from './dissector.ts';
+import { Outages } from './outages.ts';
 
 const MAX_REQUESTS = 512;
 /** A client that hangs up sooner did not wait for an answer. */
@@ -31,10 +32,15 @@ interface Exchange {
 /** What the connections of one source share. */
 export interface Network {
   readonly journal: Journal;
+  readonly outages: Outages;
   /** The servers that have answered a request. */
   readonly answering: Set<string>;
   /** Set once the processes are being stopped. A request that stays unanswered then says nothing. */
   isEnding: boolean;
+}
+
+export function newNetwork(journal: Journal): Network {
+  return { journal, outages: new Outages(), answering: new Set(), isEnding: false };
 }
 
 export class Connection {
@@ -52,6 +58,16 @@ export class Connection {
     this.#network = network;
     this.names = names;
     this.actor = network.journal.newActor(names.client);
+  }
+
+  beginOutage(): () => void {
+    return this.#network.outages.begin(this.names);
+  }
+
+  /** Holds the directions of a new connection until its client may connect to its server again. */
+  waitForOutage(gates: readonly Gate[]): void {
+    const { outages } = this.#network;
+    if (outages.has(this.names)) for (const gate of gates) outages.whenOver(this.names, gate.hold());
   }
 
   /** Takes each message of the dissector as it comes. @param known what only its source can tell */

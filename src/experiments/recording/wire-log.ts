@@ -60,6 +60,7 @@ function lineOf([event, leftMs, fate]: Departure): string {
     const preposition = (event.wait ?? request.wait) === 'blocking' ? 'after' : 'in';
     line += ` (${outcome ?? 'answered'} ${preposition} ${Number((leftMs - request.timeMs).toFixed(2))} ms: ${operation})`;
   } else if (outcome !== undefined) line += ` (${outcome}, unpaired)`;
-  if (fate !== undefined) line += fate === 'cut' ? ' (cut)' : ` (held ${Math.round(leftMs - timeMs)} ms)`;
+  if (fate === 'held') line += ` (held ${Math.round(leftMs - timeMs)} ms)`;
+  else if (fate !== undefined) line += fate === 'cut' ? ' (cut)' : ' (then cut)';
   return `${line}\n`;
 }

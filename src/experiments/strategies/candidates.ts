@@ -9,6 +9,8 @@ import type { Point } from './points.ts';
 
 /** More than any weight, since nothing can pass what comes before all else. */
 const SET_UP_PENALTY = 3;
+/** Clients handle a request that fails more often than a drop that fails none, and few points are idle. */
+const IDLE_BONUS = 2;
 
 export interface Candidate {
   readonly point: Point;
@@ -44,7 +46,7 @@ export function candidatesOf(
           // A reply that is lost matters most after a write, and one that is late after a read.
           const ofReply = ACTIONS[action].isHarmful ? point.weight - 0.5 : point.replyWeight;
           const score =
-            (variant.reply ? ofReply : point.weight) -
+            (variant.after ? point.weight + IDLE_BONUS : variant.reply ? ofReply : point.weight) -
             Math.log2(point.rank + 1) / 2 -
             (point.isSetUp ? SET_UP_PENALTY : 0) +
             random() / 2;

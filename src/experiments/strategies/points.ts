@@ -5,6 +5,7 @@ import { increment } from '#common/counting';
 import type { Selector } from '#common/fault';
 import { conflict, neighborsIn } from '../events/conflicts.ts';
 import { type Event, isInSeries, isUnasked, repliesIn } from '../events/event.ts';
+import { lastBeforeIdle } from '../events/idle.ts';
 import { KINDS } from '../events/kinds.ts';
 import { isOpaque } from '../events/meaning.ts';
 import { type Namer, ownLineOf } from '../events/names.ts';
@@ -84,6 +85,7 @@ export function findPoints(
   );
   const linesInOther = memoize((on: string) => new Set(havingInOther(on).map(ownLineOf)));
   const setUpEnd = services.size > 0 ? 0 : endOfSetUp(messages, replies);
+  const idle = lastBeforeIdle(events);
   const ranks = new Map<string, number>();
   const [unnamed, said]: [Event[], News] = [[], new News()];
   const pointAt = (event: Event): Point | [] => {
@@ -115,6 +117,7 @@ export function findPoints(
       place: {
         canBeHeld: kind.canBeHeld,
         hasReply: replies.has(event),
+        isIdleAfter: idle.has(event),
         isFromService: services.has(from),
         isFromChild: children.has(from) && rank === 0,
         isOpenedByService: services.has(isFromServer ? to : from),

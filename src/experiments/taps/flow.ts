@@ -45,6 +45,8 @@ export class Flow implements Gate {
   #startBytes = 0;
   #timer: NodeJS.Timeout | undefined;
   #mayLinger = true;
+  /** Set once a cut has chosen the last message. */
+  #isClosing = false;
 
   constructor(link: Link, side: Side) {
     const other = side === 'client' ? 'server' : 'client';
@@ -70,7 +72,15 @@ export class Flow implements Gate {
     };
   }
 
-  cut(): void {
+  beginOutage(): () => void {
+    return this.#link.connection.beginOutage();
+  }
+
+  cut(isAfter = false): void {
+    if (isAfter) {
+      this.#isClosing = true;
+      return;
+    }
     // What was delivered before this message must still go out.
     while (this.#target.writableCorked) this.#target.uncork();
     this.#source.destroy();
@@ -89,11 +99,11 @@ export class Flow implements Gate {
     let done = 0;
     target.cork();
     for (const item of queue) {
-      if (target.destroyed || !this.#deliver(item)) break;
+      if (target.destroyed || this.#isClosing || !this.#deliver(item)) break;
       done++;
     }
     target.uncork();
-    if (target.destroyed) [this.#queue, this.#queuedBytes] = [[], 0];
+    if (target.destroyed || this.#isClosing) [this.#queue, this.#queuedBytes] = [[], 0];
     else queue.splice(0, done);
     const isFull = this.#queuedBytes > MAX_QUEUED_BYTES || target.writableNeedDrain;
     if (isFull) this.#source.pause();
@@ -116,11 +126,16 @@ export class Flow implements Gate {
     else if (event && !hadTurn) {
       item.hadTurn = true;
       this.#link.journal.turn(event, this);
-      if (!this.#target.destroyed && this.#holds > 0) return this.#deliver(item);
+      if (!this.#target.destroyed && !this.#isClosing && this.#holds > 0) return this.#deliver(item);
     }
-    const fate = this.#target.destroyed ? 'cut' : stalls === this.#stalls ? undefined : 'held';
+    const delivered = this.#isClosing ? 'last' : stalls === this.#stalls ? undefined : 'held';
+    const fate = this.#target.destroyed ? 'cut' : delivered;
     this.#queuedBytes -= bytes.length;
     if (!this.#target.destroyed && bytes.length > 0) this.#target.write(bytes);
+    if (fate === 'last') {
+      this.#source.destroy();
+      this.#target.destroySoon();
+    }
     if (event && message) this.#link.connection.depart(event, message, fate);
     return true;
   }

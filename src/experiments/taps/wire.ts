@@ -4,7 +4,7 @@ import type { Journal } from '../events/journal.ts';
 import { KINDS } from '../events/kinds.ts';
 import type { Observed, Source } from '../events/source.ts';
 import type { Unseen } from '../events/unseen.ts';
-import { Connection, type Network } from '../protocols/connection.ts';
+import { Connection, type Network, newNetwork } from '../protocols/connection.ts';
 import type { Side } from '../protocols/dissector.ts';
 import { Flow, type Link } from './flow.ts';
 import { blockOf, type Partition } from './partitions.ts';
@@ -27,7 +27,7 @@ export class Wire implements Source {
   }
 
   async start(journal: Journal): Promise<void> {
-    this.#network = { journal, answering: new Set(), isEnding: false };
+    this.#network = newNetwork(journal);
   }
 
   hasConnection(localPort: number): boolean {
@@ -60,7 +60,9 @@ export class Wire implements Source {
       isBetweenReplicas: this.#replicas.has(names.client) && this.#replicas.has(names.server),
       blockOf: (from, to) => blockOf(this.#partitions, from, to),
     };
-    this.#flows.set(link, [new Flow(link, 'client'), new Flow(link, 'server')]);
+    const flows = [new Flow(link, 'client'), new Flow(link, 'server')];
+    this.#flows.set(link, flows);
+    link.connection.waitForOutage(flows);
     let closer: Side | undefined;
     for (const side of ['client', 'server'] as const) {
       sockets[side].on('end', () => {

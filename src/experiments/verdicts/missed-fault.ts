@@ -24,8 +24,8 @@ const SAME_FAULT = 'record with the same --fault';
 const NO_SUCCESSOR = 'no fault was found that repeats it, so check that the test still does that work';
 
 export function describeAim(record: FaultRecord): string {
-  const { action, ms } = record;
-  return `${action}${ms === undefined ? '' : ` of ${ms} ms`} ${describeWhere(record)}`;
+  const { action, ms, after } = record;
+  return `${action}${ms === undefined ? '' : ` of ${ms} ms`}${after ? ' after delivery' : ''} ${describeWhere(record)}`;
 }
 
 function describeWhere(record: FaultRecord): string {

@@ -197,7 +197,9 @@ function isAimedAlike(old: FaultRecord, now: FaultRecord): boolean {
     const { action, nth = 1, reply = false, from, to, target } = record;
     const own = Object.keys(ACTIONS[action].settings).filter((key) => !COMPARED_BY_EFFECT.includes(key));
     const values = own.map((key) => Reflect.get(record, key) ?? false);
-    return [action, reply, ...values, ...(nth === 1 ? [] : [nth, from, to, target])];
+    // A client may give up during a longer outage, so that is no harder test.
+    const outageMs = isDelay(action) ? undefined : record.ms;
+    return [action, reply, outageMs, ...values, ...(nth === 1 ? [] : [nth, from, to, target])];
   };
   return isDeepStrictEqual(aimOf(old), aimOf(now));
 }

@@ -71,6 +71,7 @@ const storedFault = triggerSchema.extend({
   others: names,
   direction: z.enum(['in', 'out']).optional(),
   reset: z.boolean().optional(),
+  after: z.boolean().optional(),
 });
 
 /** A fault that was to be injected into a run. Secrets in its texts are masked. */

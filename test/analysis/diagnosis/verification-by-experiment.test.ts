@@ -42,6 +42,20 @@ describe('repeated runs under an injected fault', () => {
     );
   });
 
+  it.each([
+    [{}, { after: false }, 'gone'],
+    [{}, { after: true }, 'not exercised'],
+    [{}, { ms: 300 }, 'not exercised'],
+    [{ after: true, ms: 300 }, { after: true, ms: 300 }, 'gone'],
+    [{ after: true, ms: 300 }, { ms: 300 }, 'not exercised'],
+    [{ after: true, ms: 300 }, { after: true }, 'not exercised'],
+    [{ after: true, ms: 300 }, { after: true, ms: 900 }, 'not exercised'],
+  ])('under a cut with %o and then with %o are %s', async (old, now, outcome) => {
+    const cut = (settings) => under({ ...HOLD, action: 'cut', ms: undefined, ...settings });
+    const runs = [repeated('before', 'FFFFF', cut(old)), repeated('after', '.....', cut(now))];
+    expect((await compare(runs)).outcome).toBe(outcome);
+  });
+
   it('are not exercised if a further fault fired', async () => {
     const further = { ...HOLD, on: 'GET /owner' };
     expect((await after('.....', under(HOLD, further))).verdict).toMatch(

@@ -217,8 +217,8 @@ describe('messages on the wire in reconstruct_trace', () => {
     expect((await trace({ 'wire.log': wireOf(lines) })).summary.traces).toBe(4);
   });
 
-  it('takes a cut for no error, and finds a trace by its id', async () => {
-    const files = { 'wire.log': wireOf([[3, 'db -> api #2: OK (answered in 2 ms: SET) (cut)']]) };
+  it.each(['(cut)', '(then cut)'])('takes %s for no error, and finds a trace by its id', async (mark) => {
+    const files = { 'wire.log': wireOf([[3, `db -> api #2: OK (answered in 2 ms: SET) ${mark}`]]) };
     const [{ trace_id, errors }] = (await trace(files)).traces;
     expect([trace_id, errors]).toEqual([expect.stringMatching(/^[\da-f]{16}$/), 0]);
     expect((await trace(files, '--trace-id', trace_id)).trace.span_count).toBe(2);

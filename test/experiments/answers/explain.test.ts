@@ -153,6 +153,10 @@ describe('the sequence', () => {
 it.each([
   [{}, "hold ada's PUT /n 1 (ada.mjs:4) for 250 ms"],
   [{ action: 'cut', ms: undefined }, "cut ada's PUT /n 1 (ada.mjs:4)"],
+  [
+    { action: 'cut', after: true },
+    "cut the connection after ada's PUT /n 1 (ada.mjs:4), and keep new connections waiting for 250 ms",
+  ],
 ])('a fault that nothing passed is a sentence too: %o', (fault, sentence) => {
   expect(explain(runOf(['!ada#1 PUT /n 1', '.'], fault, () => ({ site: 'ada.mjs:4' }))).order).toBe(sentence);
 });

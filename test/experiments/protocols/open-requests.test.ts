@@ -1,7 +1,7 @@
 // How requests end that get no reply, or a late one. The clock is the test's.
 import { afterEach, expect, it, vi } from 'vitest';
 import { Journal } from '#experiments/events/journal';
-import { Connection } from '#experiments/protocols/connection';
+import { Connection, newNetwork } from '#experiments/protocols/connection';
 import type { Side } from '#experiments/protocols/dissector';
 import { WireLog } from '#experiments/recording/wire-log';
 import { client, server, type Turn } from './conversation.ts';
@@ -18,7 +18,7 @@ function endsOf(steps: readonly Step[]): string[] {
   let [now, log] = [0, ''];
   for (const clock of [Date, performance]) vi.spyOn(clock, 'now').mockImplementation(() => now);
   const journal = new Journal();
-  const connection = new Connection({ journal, answering: new Set() }, { client: 'app', server: 'db' });
+  const connection = new Connection(newNetwork(journal), { client: 'app', server: 'db' });
   const wireLog = new WireLog((lines) => {
     log += lines;
   });

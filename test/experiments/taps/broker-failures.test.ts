@@ -1,7 +1,7 @@
 // How failures are logged that only brokers have: one that answers nothing, and a client that does not answer.
 import { expect, it } from 'vitest';
 import { Journal } from '#experiments/events/journal';
-import { Connection } from '#experiments/protocols/connection';
+import { Connection, newNetwork } from '#experiments/protocols/connection';
 import { WireLog } from '#experiments/recording/wire-log';
 import type { LogEvent } from '#formats/logs/event';
 import { wireMessageOf } from '#formats/logs/parsers/wire';
@@ -28,7 +28,7 @@ it.each([
   ['server', 'broker'],
 ] as const)('names the %s that closes before a delivery is acknowledged', (closer, name) => {
   const [journal, events] = [new Journal(), []];
-  const connection = new Connection({ journal, answering: new Set() }, { client: 'app', server: 'broker' });
+  const connection = new Connection(newNetwork(journal), { client: 'app', server: 'broker' });
   const message = { words: 'PUBLISH a', operation: 'PUBLISH', deadlineMs: 0, start: 0 };
   connection.depart(connection.arrive('server', message), message);
   journal.watch({ onDeparture: (event) => events.push(event) });

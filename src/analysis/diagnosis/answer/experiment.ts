@@ -93,7 +93,7 @@ export function describeInjected(judged: Judged): string[] {
       ...(fault.apart
         ? [describeSides(fired), 'for']
         : [ACTIONS[action].words.done, quoteLine(whom.join(' or '))]),
-      isDelay(action) && describeDuration(fault, fired),
+      (isDelay(action) || fault.ms !== undefined) && describeDuration(fault, fired),
     ].filter(Boolean);
     const notes = [
       ...(fired.some(({ bypassed }) => bypassed) ? ['links that passed no tap were not cut'] : []),
@@ -101,7 +101,7 @@ export function describeInjected(judged: Judged): string[] {
     ]
       .map((clause) => `; ${clause}`)
       .join('');
-    const text = `${what.join(' ')} at ${reply && !fault.at ? 'the reply to ' : ''}${quoteLine(at, QUOTE_CHARS.at)}`;
+    const text = `${what.join(' ')} ${fault.after ? 'after' : 'at'} ${reply && !fault.at ? 'the reply to ' : ''}${quoteLine(at, QUOTE_CHARS.at)}`;
     if (records.length > 1) return `${text}${notes}; fired in ${fired.length} of ${records.length} runs`;
     const timeMs = Date.parse(fault.fired_at ?? '');
     const endMs = fault.apart && Date.parse(fault.ended_at ?? '');

@@ -5,6 +5,7 @@ import { Socket } from 'node:net';
 import timers from 'node:timers';
 import { ANSWERS, type Answer, type Origin } from '../protocol.ts';
 import { type Caller, findCaller, originOf } from './callers.ts';
+import { noteCut } from './connecting.ts';
 import { ask, askOrWait, isOpen, nextNumber } from './gate.ts';
 import { type Done, MAX_QUEUED_BYTES, newOutbox, type Receipt, writeWithReceipt } from './outbox.ts';
 import { systemError } from './outcomes.ts';
@@ -102,8 +103,23 @@ export function watchLink(
     const error = cause ?? systemError('ECONNRESET', syscall, `${syscall} ECONNRESET`);
     const canReset = isCallable(field(field(carrier, '_handle'), 'reset')) && !socket.writableEnded;
     if (cause === undefined && canReset) Reflect.set(carrier, 'resetAndClosing', true);
+    if (cause === undefined) noteCut();
     if (carrier === socket) socket.destroy(error);
     return error;
+  }
+
+  /** Turns `last` into `go`. Once the bytes are delivered, both ends see the end of the stream. */
+  function dropAfter(answer: Answer): Answer {
+    if (answer !== ANSWERS.last) return answer;
+    noteCut();
+    const drop = (error?: Error | null): void => {
+      if (error || socket.destroyed) return;
+      apply(Object.getPrototypeOf(socket)._final, socket, [() => {}]);
+      input.push(null);
+      input.read(0);
+    };
+    setImmediate(() => outbox.receipt()(drop));
+    return ANSWERS.go;
   }
 
   function restartIdleTime(): void {
@@ -140,10 +156,12 @@ export function watchLink(
       // Only a channel passes a fifth argument.
       const origin = (args[4] as Origin | undefined) ?? originOf(findCaller() ?? {});
       task = origin.thread;
-      const answer = reportBytes(link, chunks, origin, (late) => {
-        parcel.answer = late;
-        outbox.pump();
-      });
+      const answer = dropAfter(
+        reportBytes(link, chunks, origin, (late) => {
+          parcel.answer = dropAfter(late);
+          outbox.pump();
+        }),
+      );
       if (outbox.isEmpty() && answer === ANSWERS.go) return apply(real, socket, args);
       const done = args[3] as Done;
       if (outbox.isEmpty() && answer === ANSWERS.cut) return done(fail('write'));
@@ -170,9 +188,10 @@ export function watchLink(
       const base64 = Buffer.isBuffer(chunk) ? chunk.toString('base64') : '';
       if ((base64 !== '' || chunk === null) && isReported())
         arrival.answer = askOrWait({ type: 'receive', link, base64 }, (late) => {
-          arrival.answer = late;
+          arrival.answer = dropAfter(late);
           deliver();
         });
+      arrival.answer = dropAfter(arrival.answer);
       if (inbox.length === 0 && arrival.answer === ANSWERS.go) return give(arrival);
       inbox.push(arrival);
       if (Buffer.isBuffer(chunk)) queuedBytes += chunk.length;
@@ -190,7 +209,8 @@ export function watchLink(
     onread(real, args) {
       const [size, view] = args as [number, Uint8Array];
       const base64 = (): string => Buffer.from(view.buffer, view.byteOffset, size).toString('base64');
-      const isCut = isReported() && ask({ type: 'receive', link, base64: base64() }) === ANSWERS.cut;
+      const isCut =
+        isReported() && dropAfter(ask({ type: 'receive', link, base64: base64() })) === ANSWERS.cut;
       return isCut ? void fail('read') : inTask(task, () => apply(real, socket, args));
     },
 

@@ -25,7 +25,7 @@ export function reportBytes(
   let outcome: Answer = ANSWERS.go;
   let unanswered = 0;
   const hear = (answer: Answer): void => {
-    if (answer === ANSWERS.cut) outcome = answer;
+    if (answer === ANSWERS.cut || answer === ANSWERS.last) outcome = answer;
     if (answer === ANSWERS.wait) unanswered++;
   };
   for (const piece of piecesOf(chunks))

@@ -3,6 +3,7 @@
 import { Server, Socket } from 'node:net';
 import { whenLoaded } from './builtins.ts';
 import { findCaller } from './callers.ts';
+import { watchConnecting } from './connecting.ts';
 import { ask } from './gate.ts';
 import { watchHttp2 } from './http2.ts';
 import { linkOf, watchLink } from './link.ts';
@@ -17,7 +18,10 @@ export function watchSockets(): void {
     // `net.connect` passes its arguments on as one array.
     const options: unknown = Array.isArray(first) ? first[0] : first;
     const isPath = typeof options === 'string' && Number.isNaN(Number(options));
-    if (caller) watchLink(socket, caller, socketPath(isPath ? options : field(options, 'path')));
+    if (!caller) return;
+    const path = socketPath(isPath ? options : field(options, 'path'));
+    watchLink(socket, caller, path);
+    watchConnecting(socket, path);
   });
   // Every form of `listen` ends here, also in a cluster.
   after(Server.prototype, '_listen2', (_result, server) => {

@@ -5,7 +5,7 @@ import { createEvent, type FormatContext, type LogFormat, type ReadResult } from
 
 const FORMAT = 'wire';
 const HEADER = /^([\w.:-]{1,200}) -> ([\w.:-]{1,200}) #(\d{1,12}):(?: |$)/;
-const FAULT = /^\((?:cut|held (\d{1,12}(?:\.\d{1,6})?) ms)\)$/;
+const FAULT = /^\((?:(cut|then cut)|held (\d{1,12}(?:\.\d{1,6})?) ms)\)$/;
 const REPLY = /^\((answered|failed|rejected|canceled) (in|after) (\d{1,12}(?:\.\d{1,6})?) ms: ?([^()]*)\)$/;
 const HTTP_STATUS = /^HTTP\/\d(?:\.\d)? ([1-5]\d\d)\b/;
 /** Redis's commands that always wait for data. Earlier recordings do not mark them with `after`. */
@@ -20,8 +20,8 @@ type WireFields = {
   from: string;
   to: string;
   connection: number;
-  /** What a fault did to it. */
-  fault?: 'held' | 'cut';
+  /** What a fault did to it. With `then cut`, it was delivered first. */
+  fault?: 'held' | 'cut' | 'then cut';
   held_ms?: number;
   outcome?: string;
   operation?: string;
@@ -63,7 +63,7 @@ function parseMessage(text: string): WireMessage | undefined {
     if (found !== null) words = words.slice(0, start).trimEnd();
     return found?.slice(1);
   };
-  const fault = takeSuffix(FAULT);
+  const [cut, heldMs] = takeSuffix(FAULT) ?? [];
   const [written, preposition, durationMs, operation = ''] = takeSuffix(REPLY) ?? [];
   const isUnmarked = preposition === 'in' && BLOCKING.test(operation);
   // Closing the connection is the usual way to stop waiting for work.
@@ -74,7 +74,8 @@ function parseMessage(text: string): WireMessage | undefined {
     from,
     to,
     connection: Number(connection),
-    ...(fault && (fault[0] === undefined ? { fault: 'cut' } : { fault: 'held', held_ms: Number(fault[0]) })),
+    ...((cut === 'cut' || cut === 'then cut') && { fault: cut }),
+    ...(heldMs && { fault: 'held', held_ms: Number(heldMs) }),
     ...(outcome && { outcome, operation, duration_ms: Number(durationMs) }),
     ...((preposition === 'after' || isUnmarked) && { blocking: true }),
     ...(unpaired && { outcome: unpaired, operation: words.split(' ', 1)[0] ?? '' }),

@@ -16,7 +16,7 @@ from os import getpid, getppid
 from time import sleep
 
 from .deferral import TICK, is_interrupted
-from .lines import CUT, GO, IGNORE, TRACE, WAIT, Bell, Line, Ticket, lists_in
+from .lines import CUT, GO, IGNORE, LAST, TRACE, WAIT, Bell, Line, Ticket, lists_in
 from .process import STARTED
 from .stragglers import note_answer, note_report
 from .wrapping import shielded
@@ -25,7 +25,7 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from .hints import Callable, Report
 
-__all__ = ["CUT", "GO", "IGNORE", "WAIT", "Ticket"]
+__all__ = ["CUT", "GO", "IGNORE", "LAST", "WAIT", "Ticket"]
 
 #: For threads, lines, links, calls and what waits.
 numbers = count(1)
@@ -158,7 +158,7 @@ def offer(report: Report, later: Callable[[bytes], object] | None = None) -> Tic
     if ticket.was_held:
         note_report(ticket)
     else:
-        ticket.answer = answer
+        ticket.settle(answer)
     return ticket
 
 

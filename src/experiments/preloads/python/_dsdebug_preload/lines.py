@@ -14,7 +14,7 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from .hints import Callable, Report
 
-GO, WAIT, CUT, IGNORE, TRACE = b"g", b"w", b"c", b"i", b"t"
+GO, WAIT, CUT, LAST, IGNORE, TRACE = b"g", b"w", b"c", b"l", b"i", b"t"
 #: An answer that takes this many seconds is taken for a hold.
 SLOW = 0.05
 
@@ -82,9 +82,16 @@ class Line(PrivateSocket):
 class Ticket:
     """The answer to a report, which is WAIT for as long as the operation is held."""
 
+    #: Of any ticket. Until then, no new connection has to wait.
+    has_seen_cut = False
+
     def __init__(self, later: Callable[[bytes], object] | None = None) -> None:
         self.answer, self.later = WAIT, later
         self.was_held = False
+
+    def settle(self, answer: bytes) -> None:
+        self.answer = answer
+        Ticket.has_seen_cut |= answer in (CUT, LAST)
 
     def is_answered(self) -> bool:
         return self.answer != WAIT
@@ -136,7 +143,7 @@ class Bell:
     def _answer(self, number: int, answer: bytes) -> None:
         ticket = self.tickets.pop(number, None)
         if ticket is not None:
-            ticket.answer = answer
+            ticket.settle(answer)
             if ticket.later is not None:
                 ticket.later(answer)
 

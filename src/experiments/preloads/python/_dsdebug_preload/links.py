@@ -15,7 +15,7 @@ from select import POLLIN
 from time import monotonic
 
 from .deferral import wait_until
-from .gate import CUT, IGNORE, ask, numbers, thread
+from .gate import CUT, IGNORE, LAST, Ticket, ask, numbers, thread
 from .origin import find_site, with_origin
 from .outbox import Outbox
 from .private import is_ready
@@ -25,7 +25,6 @@ TYPE_CHECKING = False
 if TYPE_CHECKING:
     from collections.abc import Sized
 
-    from .gate import Ticket
     from .hints import Any, Report
 
 #: The most bytes in one report.
@@ -40,6 +39,8 @@ class Link:
         #: The object through which it was last used.
         self.socket = ref(sock)
         self.is_ignored = False
+        #: It was made after a cut, and the core has not been asked yet whether it must wait.
+        self.is_new = Ticket.has_seen_cut
         #: A TLS transport of asyncio reports its clear text, so its socket reports nothing.
         self.has_tls_transport = False
         #: What that transport has received, and holds.
@@ -64,6 +65,11 @@ class Link:
         self.coming: tuple[Ticket, int] | None = None
         #: The number of threads that are inside a read of an `SSLSocket`.
         self.readers = 0
+        #: The answer about the latest bytes that were sent, and the one that lets the program learn of the connection.
+        self.going: Ticket | None = None
+        self.opening: Ticket | None = None
+        #: A cut follows the bytes that the program may read.
+        self.is_last = False
 
     def is_sending(self) -> bool:
         return self.outbox is not None and self.outbox.is_open
@@ -71,6 +77,7 @@ class Link:
     def hold_back(self, sock: socket, ticket: Ticket) -> bool:
         """Makes the bytes that follow wait for the ticket. False if the answer is a cut."""
         with self.lock:
+            self.going = ticket
             try:
                 if not ticket.is_answered() and not self.is_sending():
                     self.outbox = Outbox(socket.fileno(sock), self.lock)
@@ -81,6 +88,14 @@ class Link:
                 return True
         wait_until(ticket.is_answered)
         return ticket.answer != CUT
+
+    def finish_sending(self, sock: socket) -> None:
+        """Once the socket or the outbox has all bytes that were reported."""
+        with self.lock:
+            if self.outbox is not None and self.outbox.is_open:
+                self.outbox.latest = self.going
+            elif self.going is not None and self.going.answer == LAST:
+                drop(sock)
 
     def report(self, direction: str, data: bytes | memoryview) -> Report:
         report: Report = {"type": direction, "link": self.number, "base64": b2a_base64(data, newline=False).decode()}
@@ -156,12 +171,17 @@ def _has_peer_left(sock: socket) -> bool:
         return True
 
 
-def reset(sock: socket) -> OSError:
-    """Ends a connection, and returns the error that the program gets."""
+def drop(sock: socket) -> None:
+    """Both ends of a connection see the end of the stream."""
     try:
         socket.shutdown(sock, _socket.SHUT_RDWR)
     except OSError:
         pass
+
+
+def reset(sock: socket) -> OSError:
+    """Ends a connection, and returns the error that the program gets."""
+    drop(sock)
     link = by_descriptor.get(socket.fileno(sock))
     if link is not None:
         link.is_ignored = True

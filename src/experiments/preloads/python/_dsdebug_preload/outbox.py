@@ -10,7 +10,7 @@ from time import monotonic, sleep
 
 from .deferral import TICK, wait_until
 from .keeper import Keeper
-from .lines import CUT, SLOW
+from .lines import CUT, LAST, SLOW
 from .private import NO_SIGPIPE, PrivateSocket, high_copy, is_ready
 
 TYPE_CHECKING = False
@@ -40,6 +40,8 @@ class Outbox:
         self.is_open, self.is_cut = True, False
         #: The program has shut the socket down for writing.
         self.has_end = False
+        #: That of the latest report whose bytes are all here.
+        self.latest: Ticket | None = None
         try:
             start_new_thread(self._deliver, ())
         except RuntimeError:
@@ -81,7 +83,9 @@ class Outbox:
         elif self._sent < end:
             self._send(self._data[self._sent : min(end, self._sent + _AT_ONCE)])
         elif ticket is None:
-            if self.has_end:
+            if self.latest is not None and self.latest.answer == LAST:
+                self.socket.shutdown(SHUT_RDWR)
+            elif self.has_end:
                 self.socket.shutdown(SHUT_WR)
             self._close()
         elif ticket.answer == CUT:

@@ -7,6 +7,7 @@ from select import POLLIN, POLLOUT
 from time import monotonic, sleep
 
 from . import links
+from .connecting import is_connecting
 from .deferral import TICK
 from .receiving import has_inbox_ready, is_held
 from .wrapping import argument, replace, replace_built_in_methods
@@ -26,6 +27,8 @@ def _visible(descriptor: int, events: int) -> int:
     link = links.by_descriptor.get(descriptor)
     if link is None or link.is_ignored:
         return events
+    if events & POLLOUT and is_connecting(link):
+        return 0
     if events & POLLOUT and link.outbox is not None and link.outbox.is_full():
         events &= ~POLLOUT
     # The end of the connection comes after the held bytes.

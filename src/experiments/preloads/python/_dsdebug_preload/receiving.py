@@ -12,7 +12,7 @@ from sys import byteorder, platform
 
 from . import links
 from .deferral import interruptible, run_handlers, wait_until
-from .gate import CUT, offer
+from .gate import CUT, LAST, offer
 from .links import PIECE, bytes_of, is_tls
 from .wrapping import argument, shielded
 
@@ -30,6 +30,13 @@ def _take_answer(link: Link) -> None:
     coming = link.coming
     if coming is not None and coming[0].is_answered() and coming[0].answer != CUT:
         link.cleared, link.coming = link.cleared + coming[1], None
+        link.is_last |= coming[0].answer == LAST
+
+
+def _finish_reading(link: Link, sock: Any) -> None:
+    """Not before the program has its bytes, since macOS discards those of a socket that is shut down."""
+    if link.is_last and not link.cleared:
+        links.drop(sock)
 
 
 def _look(link: Link, sock: Any, size: int, flags: int) -> bool:
@@ -87,7 +94,9 @@ def _read_all(link: Link, real: Function, args: Args, options: Options, buffer: 
         wait_until(ticket.is_answered)
         if ticket.answer == CUT:
             raise links.reset(args[0])
+        link.is_last |= ticket.answer == LAST
     link.cleared = max(0, link.cleared - len(data))
+    _finish_reading(link, args[0])
     return result
 
 
@@ -116,6 +125,7 @@ def receiver(flags_at: int, has_buffer: bool = False) -> Around:
         if not flags & MSG_PEEK:
             data = result[0] if isinstance(result, tuple) else result
             link.cleared = max(0, link.cleared - (data if has_buffer else len(data)))
+            _finish_reading(link, sock)
         return result
 
     return around
@@ -150,6 +160,7 @@ def read_tls(real: Function, args: Args, options: Options) -> Any:
             links.with_inbox.add(socket.fileno(sock))
         link.cleared, link.coming = 0, (offer(link.report("receive", link.inbox)), 0)
     _wait(link, sock, 0, deadline)
+    _finish_reading(link, sock)
     run_handlers()
     data, link.inbox = link.inbox[:size], link.inbox[size:]
     if not link.inbox:

@@ -103,6 +103,8 @@ def _send(link: Link, sock: Any, data: memoryview, flags: int, write: Callable[[
             link.unsent = len(piece) - taken
             link.unsent_start = _start_of(piece, taken, link.unsent)
         sent += taken
+        if sent == len(data):
+            link.finish_sending(sock)
         if sent == len(data) or (link.unsent and not is_all):
             return sent
         if is_all and timeout and spent >= timeout:
@@ -121,7 +123,9 @@ def _send_whole(link: Link, parts: list[memoryview], real: Function, args: Args,
         for start in range(0, len(part), PIECE):
             _report(link, args[0], part[start : start + PIECE])
     _wait_for_outbox(link)
-    return interruptible(real, args, options)
+    result = interruptible(real, args, options)
+    link.finish_sending(args[0])
+    return result
 
 
 def send(real: Function, args: Args, options: Options) -> Any:

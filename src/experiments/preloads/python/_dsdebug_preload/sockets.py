@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from errno import EINPROGRESS
+from errno import EAGAIN, EINPROGRESS
 
 from . import links, sending
+from .connecting import wait_for_connection
 from .deferral import interruptible
 from .gate import ask
 from .receiving import pending_tls, read_tls, receiver
@@ -24,6 +25,10 @@ def _connect(real: Function, args: Args, options: Options) -> Any:
     if not code or code == EINPROGRESS:
         links.add(args[0])
         links.find(args[0])
+    if not code and not wait_for_connection(args[0]):
+        if real.__name__ == "connect_ex":
+            return EAGAIN
+        raise TimeoutError("timed out")
     return code
 
 

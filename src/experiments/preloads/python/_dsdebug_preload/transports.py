@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 
 from . import links
-from .gate import CUT, GO, WAIT, offer
+from .gate import CUT, GO, LAST, WAIT, offer
 from .links import PIECE
 from .loops import ask_in_loop
 from .wrapping import argument, replace
@@ -45,7 +45,7 @@ class _Channel:
         if step.answer == GO and not self.incoming:
             return True
         self.incoming.append(step)
-        if step.answer == CUT:
+        if step.answer in (CUT, LAST):
             self._drain()
         return False
 
@@ -61,6 +61,8 @@ class _Channel:
                     self.cut()
                 else:
                     step.action()
+                if step.answer == LAST and self.transport._sock is not None:
+                    links.drop(self.transport._sock)
             except Exception as error:
                 if self.transport._loop is not None:
                     self.transport._fatal_error(error, "Fatal error: protocol.data_received() call failed.")
