@@ -1,18 +1,21 @@
 /** The partitions that a search tries in a cluster, in their order. */
 
-import { firstOfEach } from '#common/collections';
-import { withoutDigits } from '../events/meaning.ts';
 import type { Fault } from '../faults/actions.ts';
 import { canMatch } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
 import type { Attempt } from './candidates.ts';
+import { triggersAmong } from './partition-triggers.ts';
 import type { Cluster, Point } from './points.ts';
 
 /** A partition lasts until the command ends, or this long, or twice as long as a plain run. */
 const LONG_MS = 8_000;
 /** The times for which a write waits for a failover: that of a test's settings, and that of common defaults. */
 const FAILOVER_MS = { quick: 4_000, slow: 15_000 };
-/** The writes at which partitions begin, beside the first choice. */
+/** The other phases of writes that are tried early, in case the first choice is part of the set-up. */
+const EARLY_PHASES = 2;
+/** So many shapes begin at the first choice between two that begin in those phases. */
+const SHAPES_IN_A_ROW = 2;
+/** The further writes at which partitions begin. */
 const OTHER_TRIGGERS = 4;
 
 type Shape = Pick<Fault, 'target' | 'others' | 'direction' | 'reset'> & {
@@ -22,7 +25,8 @@ type Shape = Pick<Fault, 'target' | 'others' | 'direction' | 'reset'> & {
 };
 
 export function planPartitions(points: readonly Point[], { groups }: Cluster, plain: Run): Attempt[] {
-  const [first, ...others] = triggersAmong(points, new Set([...groups.values()].flat()));
+  const { ofPhases, others } = triggersAmong(points, plain.events, new Set([...groups.values()].flat()));
+  const [first, ...phases] = ofPhases;
   if (first === undefined) return [];
   const isWritten = ([, names]: [string, readonly string[]]): number =>
     Number(names.includes(first.event.to ?? ''));
@@ -56,9 +60,20 @@ export function planPartitions(points: readonly Point[], { groups }: Cluster, pl
       : (['out', 'in'] as const).map((direction) => ({ target: follower, direction }))),
   ];
   const slow = { target: leader, waitMs: FAILOVER_MS.slow, ms: Math.max(longMs, 2 * FAILOVER_MS.slow) };
+  const early = roles.flatMap((role) =>
+    phases.slice(0, EARLY_PHASES).map((point) => attemptOf(point, role, longMs)),
+  );
+  const inTurns = shapes.flatMap((shape, i) => [
+    attemptOf(first, shape, longMs),
+    ...((i + 1) % SHAPES_IN_A_ROW === 0 ? early.splice(0, 1) : []),
+  ]);
   return [
-    ...shapes.map((shape) => attemptOf(first, shape, longMs)),
-    ...others
+    ...inTurns,
+    ...early,
+    ...phases
+      .slice(0, 1)
+      .flatMap((point) => shapes.slice(roles.length).map((shape) => attemptOf(point, shape, longMs))),
+    ...[...phases.slice(EARLY_PHASES), ...others]
       .slice(0, OTHER_TRIGGERS)
       .flatMap((point) => roles.map((role) => attemptOf(point, role, longMs))),
     attemptOf(first, slow, longMs),
@@ -67,35 +82,6 @@ export function planPartitions(points: readonly Point[], { groups }: Cluster, pl
 
 function rolesOf(group: string, replicas: readonly string[]): string[] {
   return replicas.length > 1 ? [`${group}.leader`, `${group}.follower`] : [...replicas];
-}
-
-/**
- * First the second write of the earliest form that repeats: what comes once is set-up, and one write has then gone well.
- * Then the same of the other forms, and other writes.
- */
-function triggersAmong(points: readonly Point[], services: ReadonlySet<string>): Point[] {
-  const requests = points.filter(
-    ({ event }) => event.kind.canBeHeld && !event.isFromServer && !services.has(event.from),
-  );
-  const writes = requests.filter(({ event }) => event.meaning.access === 'write');
-  // A write may be sent to each replica, or be tried again.
-  const different = firstOfEach(writes.length > 0 ? writes : requests, ({ event }) => event.text);
-  const forms = [...Map.groupBy(different, ({ event }) => event.meaning.form).values()];
-  // Over HTTP, one form may have several operations, such as a put and a read that is posted.
-  const repeated = forms.flatMap((form) => {
-    const operations = repeating(
-      Map.groupBy(form, ({ event }) => withoutDigits(event.meaning.head)).values(),
-    );
-    return operations.length > 0 ? operations : repeating([form]);
-  });
-  const [main = different] = repeated;
-  return [
-    ...new Set([...repeated.map(([, second]) => second), main[1], main[0], main.at(-1), ...different]),
-  ].filter((point) => point !== undefined);
-}
-
-function repeating(groups: Iterable<Point[]>): Point[][] {
-  return [...groups].filter(({ length }) => length > 1);
 }
 
 function attemptOf(point: Point, { waitMs, ms, ...shape }: Shape, longMs: number): Attempt {
