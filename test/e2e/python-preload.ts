@@ -55,9 +55,23 @@ function callsOf(lines: readonly string[], from: string, to: string): string[] {
   });
 }
 
+function linesOf(program: string): string[] {
+  return readFileSync(join(import.meta.dirname, 'python-programs', program), 'utf8').split('\n');
+}
+
 function siteOf(program: string, code: string): string {
-  const source = readFileSync(join(import.meta.dirname, 'python-programs', program), 'utf8');
-  return `(at ${program}:${source.split('\n').findIndex((line) => line.includes(code)) + 1})`;
+  return `(at ${program}:${linesOf(program).findIndex((line) => line.includes(code)) + 1})`;
+}
+
+/** The steps that a program lists at the ends of its lines, after `mark`. */
+function stepsIn(program: string, mark: string): { on: string; at: string }[] {
+  return linesOf(program).flatMap(
+    (line, i) =>
+      line
+        .split(mark)[1]
+        ?.split(', ')
+        .map((on) => ({ on, at: `${program}:${i + 1}` })) ?? [],
+  );
 }
 
 /** Runs Python under gate.py, and returns the reports. */
@@ -193,6 +207,72 @@ export function testPreload(python: () => string): void {
     expect(stderr).not.toMatch(/Traceback|Exception/);
   });
 
+  it('holds each step that moves no data at its line, and has no others', () => {
+    const cwd = programs();
+    makeCertificate(cwd);
+    const expected = stepsIn('timing.py', '  # ');
+    const names = new Set(expected.map(({ on }) => on.replace(/ \d{1,9} ms$/, '')));
+    const faults = [...names].flatMap((on) =>
+      Array.from({ length: on === 'Lock.release' ? 24 : 9 }, (_, i) => ({
+        action: 'hold',
+        ms: 1,
+        on,
+        nth: i + 1,
+      })),
+    );
+    const { lines } = recordIn(cwd, [python(), 'timing.py'], faults);
+    const found = lines.flatMap((line) => {
+      const [, from = '', words = '', at = ''] = /^(\S{1,99}): (.{1,99}?) \(at (\S{1,99})\)/.exec(line) ?? [];
+      return from ? [{ from, step: `${words} at ${at}` }] : [];
+    });
+    expect(new Set(found.map(({ step }) => step))).toEqual(
+      new Set(expected.map(({ on, at }) => `${on} at ${at}`)),
+    );
+    const sendersOf = (name: string) =>
+      found.filter(({ step }) => step.startsWith(name)).map(({ from }) => from);
+    expect(sendersOf('Lock.release')).toHaveLength(20);
+    expect(new Set(sendersOf('start child')).size).toBe(7);
+    expect(sendersOf('exit child')).toEqual(sendersOf('start child'));
+  });
+
+  it('makes a held step late or stalls its thread, and lets all else go on', () => {
+    const cwd = programs();
+    makeCertificate(cwd);
+    const faults = stepsIn('late_steps.py', '# held: ').flatMap((step) =>
+      [1, 2, 3].map((nth) => ({ ...FOREVER, ...step, nth, until: 'RELEASE' })),
+    );
+    const { stdout, stderr } = recordIn(cwd, [python(), 'late_steps.py'], faults);
+    expect(stdout.trim(), stderr).toBe('done');
+    expect(stderr).not.toMatch(/Traceback|Exception/);
+  });
+
+  it('mutes a step that is ignored at its own line only, and marks what an import does', () => {
+    const { cwd, reports } = reportsOf(python(), ['main.py'], {
+      'site-packages/library.py': 'import time\ndef now():\n    return time.time()',
+      'loaded.py': 'import os, time\ntime.time()\nos.mkdir("made")',
+      'main.py': `import sys, time, loaded
+sys.path.append(sys.path[0] + "/site-packages")
+from library import now
+for _ in range(10_000):
+    time.time()
+    now()
+    now()`,
+    });
+    const origins = reports.flatMap((report) =>
+      (report.type === 'step' && report.kind === 'clock') || report.type === 'file'
+        ? `${report.site?.slice(cwd.length + 1)} ${report.libraries?.length} ${report.isLoading}`
+        : [],
+    );
+    expect([...new Set(origins)]).toEqual([
+      'loaded.py:2 0 true',
+      'loaded.py:3 0 true',
+      'main.py:5 0 undefined',
+      'main.py:6 1 undefined',
+      'main.py:7 1 undefined',
+    ]);
+    expect(origins.length).toBeLessThan(10_000);
+  });
+
   it('leaves what a program sees as it was, and runs its own sitecustomize', () => {
     const cwd = programs();
     mkdirSync(join(cwd, 'site'));
@@ -229,7 +309,7 @@ async def main():
         writer.close()
 asyncio.run(main())`,
     });
-    expect(reports.filter(({ type }) => type !== 'hello' && type !== 'done')).toMatchObject([
+    expect(reports.filter(({ type }) => !['hello', 'done', 'step'].includes(type))).toMatchObject([
       { type: 'file', site: join(cwd, 'main.py:3') },
       { type: 'file', site: join(cwd, 'main.py:4') },
       { type: 'listen' },

@@ -38,6 +38,37 @@ it("names pytest's test, and leaves out pytest's own files", () => {
   ]);
 });
 
+it("marks what happens during pytest's start and collection", () => {
+  const { reports } = reportsOf(latest(), ['-m', 'pytest'], {
+    'conftest.py': 'import time\ndef pytest_configure():\n    time.time()',
+    'test_a.py': 'import time\ntime.monotonic()\ndef test_b():\n    time.perf_counter()',
+  });
+  expect(
+    reports.flatMap((one) =>
+      one.type === 'step' && one.kind === 'clock' ? [[one.name, one.isLoading]] : [],
+    ),
+  ).toEqual([
+    ['time.time', true],
+    ['time.monotonic', true],
+    ['time.perf_counter', undefined],
+  ]);
+});
+
+it('lets freezegun and time-machine set the clock, and still reports its readings', () => {
+  const python = join(fromConda('python=3.13', 'freezegun', 'time-machine'), 'bin/python');
+  const { cwd, reports } = reportsOf(python, ['main.py'], {
+    'main.py': `import datetime, time, freezegun, time_machine
+from time import time as imported
+for fake in (freezegun.freeze_time, lambda day: time_machine.travel(day, tick=False)) * 2:
+    with fake(datetime.datetime(2001, 9, 9, 1, 46, 40, tzinfo=datetime.UTC)):
+        assert time.time() == imported() == time.time_ns() / 1e9 == 1e9
+        assert datetime.datetime.now().year == 2001
+    assert time.time() > 1e9 and datetime.datetime.now().year > 2001`,
+  });
+  for (const name of ['time.time', 'datetime.now'])
+    expect(reports).toContainEqual(expect.objectContaining({ name, site: join(cwd, 'main.py:7') }));
+});
+
 describe('a real suite has the same results with and without the preload', () => {
   /** Runs the command both ways. `isResult` picks the lines of output that give a test's result. */
   function compare(cwd: string, command: string[], isResult: (line: string) => boolean) {

@@ -136,6 +136,9 @@ export class Conversation {
         if (this.#process.origin !== 'service') processes.noteStart(report.pid, argv, origin);
         break;
       }
+      case 'forked':
+        if (this.#process.origin !== 'service') processes.noteStart(report.pid, report.argv, {});
+        break;
       case 'listen':
         receivers.add(report.address, this.#process.name);
         break;

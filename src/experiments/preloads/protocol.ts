@@ -113,6 +113,8 @@ export type Report =
   | ({ readonly type: 'run'; readonly argv: readonly string[] } & Call)
   /** At once after a program was started, if its id is known. */
   | { readonly type: 'started'; readonly call: number; readonly pid: number }
+  /** The same for a child that no `run` has announced, such as a fork. */
+  | { readonly type: 'forked'; readonly pid: number; readonly argv: readonly string[] }
   /**
    * A step that moves no data. `name` is one of a few fixed ones, such as `setInterval` or `accept connection`, and `detail` is
    * for the reader: `80 ms`. A step of the kind `life` that has no line gets that of the call which started its process.

@@ -1,6 +1,6 @@
 """Runs Python with the preload, and prints its reports as JSON: gate.py PRELOAD POLICY ARGUMENT...
 
-It shows what wire.log does not. It asks for `trace`, and ignores every link, as the core does one to another machine.
+It shows what wire.log does not. It asks for `trace`, and ignores every link and step, as the core may.
 """
 
 import json
@@ -22,7 +22,8 @@ class Gate(socketserver.StreamRequestHandler):
                 self.wfile.write(json.dumps(answer).encode() + b"\n")
                 continue
             reports.append(report)
-            self.wfile.write({"hello": b"t", "connect": b"i", "bell": b""}.get(report["type"], b"g"))
+            answers = {"hello": b"t", "connect": b"i", "bell": b"", "step": b"i"}
+            self.wfile.write(answers.get(report["type"], b"g"))
 
 
 with socketserver.ThreadingUnixStreamServer("gate", Gate) as server:

@@ -31,12 +31,14 @@ def release() -> None:
     os.path.exists(f"{ROOT}/RELEASE")
 
 
-def is_waiting_for_core(thread: threading.Thread) -> bool:
+def is_waiting_for_core(thread: threading.Thread, step: str | None = None) -> bool:
+    """With the step of this name, or else with an operation that is no step."""
     frame = sys._current_frames().get(thread.ident)
-    return frame is not None and frame.f_code.co_name == "is_ready"
+    is_waiting = frame is not None and frame.f_code.co_name == "is_ready" and frame.f_back is not None
+    return is_waiting and frame.f_back.f_locals.get("report", {}).get("name") == step
 
 
-def while_held(action, meanwhile):
+def while_held(action, meanwhile, step=None):
     """Runs `action` in a thread, and `meanwhile` once it is held. Returns its result or its error."""
     results = []
 
@@ -48,7 +50,7 @@ def while_held(action, meanwhile):
 
     thread = threading.Thread(target=run)
     thread.start()
-    while not is_waiting_for_core(thread):
+    while not is_waiting_for_core(thread, step):
         assert thread.is_alive(), results
         time.sleep(0.001)
     meanwhile()
@@ -339,9 +341,9 @@ def large_write() -> None:
     assert growth < len(data), growth
 
 
-if sys.argv[1] == "child":
+if __name__ == "__main__" and sys.argv[1] == "child":
     end_during_hold(sys.argv[2], int(sys.argv[3]))
-else:
+elif __name__ == "__main__":
     # A check that hangs ends the program.
     faulthandler.dump_traceback_later(50, exit=True)
     for name in sys.argv[1:]:

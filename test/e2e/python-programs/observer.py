@@ -6,6 +6,9 @@ print([name for name in ("asyncio", "json", "re", "socket", "sqlite3", "ssl", "t
 print(sys.path, sys.modules["sitecustomize"].MARK)
 
 import asyncio
+import contextlib
+import copy
+import datetime
 import inspect
 import io
 import os
@@ -15,6 +18,8 @@ import signal
 import socket
 import sqlite3
 import subprocess
+import threading
+import time
 import traceback
 import warnings
 from unittest import mock
@@ -27,14 +32,49 @@ print(type(socket.__loader__).__name__, type(socket.__spec__.loader).__name__)
 
 
 class Holder:
-    stat = os.stat
+    stat, clock, system = os.stat, time.monotonic, os.system
 
 
 print(Holder().stat("observer.py").st_size)
+print(type(Holder().clock()), Holder().system("exit 1"))
+for function in (time.time, time.sleep, time.perf_counter_ns, datetime.datetime.now, threading.Event.set):
+    print(function.__name__, pickle.loads(pickle.dumps(function)).__qualname__, copy.deepcopy(function) == function)
+with mock.patch("time.time", autospec=True, return_value=5), mock.patch.object(threading.Event, "set", autospec=True):
+    print(time.time(), threading.Event().set().__class__)
+
+lock = threading.Lock()
+print(type(lock), threading.Lock, type(lock).release, lock.release == lock.release, lock.release.__self__ is lock)
+with contextlib.ExitStack() as stack:
+    print(stack.enter_context(lock), lock.locked())
+with threading.Condition(lock) as entered:
+    print(entered, lock.locked())
+
+
+def recurse() -> None:
+    lock.acquire()
+    lock.release()
+    with lock:
+        time.time()
+    recurse()
+
+
+with contextlib.suppress(RecursionError):
+    recurse()
+print(lock.locked())
+
+
+class Finalized:
+    def __del__(self, lock=lock, now=time.time) -> None:
+        with lock:
+            now()
+
+
+at_exit = Finalized()
 db = sqlite3.connect(":memory:")
 print(type(db), type(db.execute("SELECT 1")))
 
-for action in (lambda: open("absent"), lambda: os.stat(), lambda: os.mkdir(None), lambda: db.execute("NONSENSE")):
+mistakes = [lambda: open("absent"), lambda: os.stat(), lambda: os.mkdir(None), lambda: db.execute("NONSENSE")]
+for action in (*mistakes, lambda: time.sleep(-1), lambda: time.time(1), lambda: lock.release()):
     try:
         action()
     except Exception as error:
@@ -55,7 +95,7 @@ print(os.stat("unclosed").st_size)
 
 signal.signal(signal.SIGALRM, lambda *_: os.path.exists("absent"))
 signal.setitimer(signal.ITIMER_REAL, 0.001, 0.001)
-print(all(os.path.exists("observer.py") for _ in range(50)))
+print(all(os.path.exists("observer.py") and time.time() for _ in range(50)))
 signal.setitimer(signal.ITIMER_REAL, 0)
 
 # As a daemon does. A socket of its own then takes the numbers of the closed ones.

@@ -1,6 +1,7 @@
-"""Reports what a Python program does to sockets, files, SQLite and child programs. See ../../protocol.ts.
+"""Reports what a Python program does to sockets, files, SQLite, child programs, threads and clocks.
 
-This runs before every program, so it imports only built-in modules, and not even `typing`.
+See ../../protocol.ts. This runs before every program, so it imports only built-in modules, and not even
+`typing`.
 """
 
 from __future__ import annotations
@@ -56,9 +57,14 @@ def start(code: str) -> None:
     from . import (
         causes,
         children,
+        clocks,
         exits,
         files,
         imports,
+        lifecycle,
+        listeners,
+        locks,
+        pipes,
         programs,
         readiness,
         sending,
@@ -66,6 +72,7 @@ def start(code: str) -> None:
         sockets,
         sqlite,
         stragglers,
+        threads,
         transports,
         underway,
     )
@@ -77,20 +84,32 @@ def start(code: str) -> None:
         if not value:
             del os.environ[name]
     of_os: list[Any] = [signals, underway, stragglers, exits, readiness, sending, files, children, programs]
+    of_os += [lifecycle, pipes]
+    of_asyncio: list[Any] = [programs, clocks, pipes, listeners]
     patches: dict[str, list[Patch]] = {
-        "asyncio": [transports.patch, programs.patch_asyncio],
+        "_datetime": [clocks.patch_datetime],
+        "_thread": [locks.patch_thread],
+        "_time_machine": [clocks.patch_time_machine],
+        "asyncio": [transports.patch, *(each.patch_asyncio for each in of_asyncio)],
         "fcntl": [files.patch_fcntl],
-        "multiprocessing.util": [children.patch_multiprocessing],
+        "multiprocessing.process": [lifecycle.patch_process],
+        "multiprocessing.queues": [locks.patch_shared_queues],
+        "multiprocessing.synchronize": [locks.patch_shared_locks],
+        "multiprocessing.util": [children.patch_multiprocessing, lifecycle.patch_spawn],
         "os": [each.patch_os for each in of_os],
         "pathlib": [files.patch_pathlib],
+        "queue": [locks.patch_queue],
         "shutil": [files.patch_shutil],
-        "socket": [sockets.patch_socket],
+        "socket": [sockets.patch_socket, listeners.patch_socket],
         "sqlite3": [sqlite.patch],
         "ssl": [sockets.patch_ssl],
         "subprocess": [children.patch_subprocess, programs.patch_subprocess],
         "tempfile": [files.patch_tempfile],
+        "threading": [threads.patch_threading, locks.patch_threading],
+        "time": [clocks.patch_time],
     }
     if gate.thread.is_traced:
         patches["asyncio"].append(causes.patch_asyncio)
         patches["concurrent.futures.thread"] = [causes.patch_executor]
     imports.patch_on_import(patches)
+    lifecycle.report_start()

@@ -7,7 +7,7 @@ from stat import S_ISREG
 
 from .calls import digest, frozen, io_error, ok, perform
 from .underway import wait_for_users
-from .wrapping import replace_built_in_methods, shielded, wrap
+from .wrapping import pass_on, replace_built_in_methods, shielded, wrap
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -71,7 +71,7 @@ def on_descriptor(operation: str, outcome: Callable[[Any], str] = ok, waits: boo
     return around
 
 
-def _methods_for(descriptor: int, path: str) -> dict[str, Around]:
+def methods_for(descriptor: int, path: str) -> dict[str, Around]:
     """What reports each method of a file without a buffer. Each is given the bound method."""
     is_amid_reading = False
 
@@ -110,23 +110,26 @@ def _methods_for(descriptor: int, path: str) -> dict[str, Around]:
     return dict(zip(_METHODS, (write, truncate, read, read, read_into, close), strict=True))
 
 
-def watch_raw(raw: Any, path: str) -> None:
+def raw_of(stream: Any) -> Any:
+    return getattr(getattr(stream, "buffer", stream), "raw", stream)
+
+
+def watch_raw(raw: Any, methods: dict[str, Around]) -> None:
     """Watches the file below a buffer, so a write is reported when it reaches the file, and not when it is buffered.
 
     The file then refers to itself until it is closed. So something else must close it, as its buffer does.
     """
-    methods = _methods_for(raw.fileno(), path)
 
     def close(real: Function, args: Args, options: Options) -> Any:
-        for name in methods:
+        for name in _METHODS:
             vars(raw).pop(name, None)
-        methods["close"](real, args, options)
+        methods.get("close", pass_on)(real, args, options)
 
     for name, around in {**methods, "close": close}.items():
         setattr(raw, name, wrap(getattr(raw, name), around, is_shielded=True))
 
 
-def watch_unbuffered(raw: Any, path: str) -> None:
+def watch_unbuffered(raw: Any, methods: dict[str, Around]) -> None:
     """Watches a file through its class, so that it is still closed when its last user drops it.
 
     That slows every file down a little, and so begins only with the first such file.
@@ -142,4 +145,4 @@ def watch_unbuffered(raw: Any, path: str) -> None:
 
     if not hasattr(type(raw).write, "__wrapped__"):
         replace_built_in_methods(type(raw), {name: by_file(name) for name in _METHODS}, is_shielded=True)
-    setattr(raw, _WATCHED, _methods_for(raw.fileno(), path))
+    setattr(raw, _WATCHED, methods)

@@ -7,6 +7,7 @@ from time import sleep
 
 from . import outbox, underway
 from .gate import stop_reporting
+from .lifecycle import report_exit
 from .wrapping import call_as_caller, replace
 
 TYPE_CHECKING = False
@@ -26,6 +27,7 @@ def _finish() -> None:
 
 def _finish_quietly() -> None:
     try:
+        report_exit()
         _finish()
     except BaseException:
         pass  # A signal says not to wait. The program has already decided how it ends.
@@ -53,3 +55,4 @@ def patch_os(os: Any) -> None:
     replace(os, "execv", _execute)
     replace(os, "execve", _execute)
     replace(os, "fork", _fork)
+    replace(os, "forkpty", _fork)

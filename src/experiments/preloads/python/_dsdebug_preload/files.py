@@ -10,7 +10,7 @@ from os.path import normpath
 
 from . import sending
 from .calls import digest, io_error, ok, perform, quietly
-from .descriptors import file_report, on_descriptor, path_of, remember, watch_raw, watch_unbuffered
+from .descriptors import file_report, methods_for, on_descriptor, path_of, raw_of, remember, watch_raw, watch_unbuffered
 from .folders import Anchor
 from .gate import ask, thread
 from .origin import find_site
@@ -124,10 +124,6 @@ def _write(real: Function, args: Args, options: Options) -> Any:
     return _write_to_file(real, args, options)
 
 
-def _raw_of(stream: Any) -> Any:
-    return getattr(getattr(stream, "buffer", stream), "raw", stream)
-
-
 def _open_stream(real: Function, args: Args, options: Options) -> Any:
     file, mode = argument(args, options, 0, "file"), argument(args, options, 1, "mode", "r")
     # An opener may open something else, as that of `tempfile` does. Its `os.open` is reported.
@@ -140,16 +136,16 @@ def _open_stream(real: Function, args: Args, options: Options) -> Any:
             report, lambda: anchor.call(call_as_caller, real), ok, lambda: io_error(*paths), lambda it: it.close()
         )
         if anchor.was_used:
-            _raw_of(stream).name = fspath(file)
+            raw_of(stream).name = fspath(file)
         if "call" not in report:
             return stream
     else:
         stream = call_as_caller(real, args, options)
         path = path_of(stream)
-    raw = _raw_of(stream)
+    raw = raw_of(stream)
     if path is not None and remember(raw.fileno(), path):
         is_closed_by_another = raw is not stream or _is_in_read_bytes()
-        (watch_raw if is_closed_by_another else watch_unbuffered)(raw, path)
+        (watch_raw if is_closed_by_another else watch_unbuffered)(raw, methods_for(raw.fileno(), path))
     return stream
 
 

@@ -31,7 +31,7 @@ __all__ = ["CUT", "GO", "IGNORE", "LAST", "WAIT", "Ticket"]
 numbers = count(1)
 
 _MAX_SPARE_LINES = 8
-_MAY_BE_HELD = ("file", "sql", "run", "done")
+_MAY_BE_HELD = ("file", "sql", "run", "done", "step")
 
 #: Set by `greet`.
 _path = ""
@@ -50,6 +50,8 @@ class _Thread(_local):
     is_quiet = False
     #: The project's line that handed the current work to this thread of a pool.
     work_site: str | None = None
+    #: The lines that started this thread.
+    started_at: Report | None = None
     #: Each is handed from one replaced function to the next that it calls.
     database: object = None
     statement: str | None = None
@@ -175,11 +177,11 @@ def _ask_on_spare_line(report: Report) -> bytes | None:
             line = _connect()
         answer = line and line.exchange(_signed(report), may_be_held=True)
     finally:
-        if answer in (GO, CUT):
+        if answer in (GO, CUT, IGNORE):
             spare.append(line)
         else:
             spare.insert(0, None)
-    return answer if answer in (None, CUT) else GO
+    return answer if answer in (None, CUT, IGNORE) else GO
 
 
 @shielded
@@ -198,7 +200,7 @@ def ask(report: Report) -> bytes:
         ticket = offer(report)
         while not ticket.is_answered() and not is_interrupted():
             sleep(TICK)
-        return CUT if ticket.answer == CUT else GO
+        return ticket.answer if ticket.is_answered() else GO
     finally:
         pending.answer = GO
         note_answer()

@@ -13,6 +13,9 @@ if TYPE_CHECKING:
 
     from .hints import Any, Patch
 
+#: The modules of packages that are patched too.
+_OF_PACKAGES = ("_time_machine",)
+
 
 @shielded
 def _apply(patches: Sequence[Patch], module: object) -> None:
@@ -33,7 +36,7 @@ class _Finder:
         for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
             spec: Any = finder.find_spec(name, path, target) if hasattr(finder, "find_spec") else None
             if spec is not None:
-                if spec.origin == "built-in" or (spec.origin or "").startswith(STANDARD_LIBRARY):
+                if name in _OF_PACKAGES or (spec.origin or "").startswith(("built-in", STANDARD_LIBRARY)):
                     spec.loader = _Loader(spec, self._patches[name])
                 return spec
         return None

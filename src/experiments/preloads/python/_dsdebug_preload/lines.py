@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from _json import encode_basestring_ascii, scanstring
 from _socket import AF_UNIX, socket
-from _thread import allocate_lock, start_new_thread
+from _thread import allocate_lock
 from select import POLLIN
 
 from .deferral import is_interrupted
-from .private import NO_SIGPIPE, PrivateSocket, is_ready, moved_high
+from .private import NO_SIGPIPE, PrivateSocket, is_ready, moved_high, start_thread
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -112,8 +112,8 @@ class Bell:
             if self._is_listening:
                 return
             try:
-                self._line = self._line or self._open_line()
-                start_new_thread(self._hear, (self._line,))
+                line = self._line = self._line or self._open_line()
+                start_thread(lambda: self._hear(line))
                 self._is_listening = True
             except (OSError, RuntimeError):
                 # There is no descriptor or no thread to be had, so nothing can wait.

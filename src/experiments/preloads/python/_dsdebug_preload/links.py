@@ -15,10 +15,11 @@ from select import POLLIN
 from time import monotonic
 
 from .deferral import wait_until
-from .gate import CUT, IGNORE, LAST, Ticket, ask, numbers, thread
+from .gate import CUT, IGNORE, LAST, Ticket, ask, numbers, offer, thread
 from .origin import find_site, with_origin
 from .outbox import Outbox
 from .private import is_ready
+from .steps import is_watched
 from .wrapping import shielded
 
 TYPE_CHECKING = False
@@ -55,6 +56,8 @@ class Link:
         """Sets what a forked process does not inherit."""
         #: Zero until the core knows of it.
         self.number = 0
+        #: Whether the end of the client's stream was reported.
+        self.has_ended = False
         self.lock = RLock()
         self.outbox: Outbox | None = None
         #: The number and the start of the bytes that were reported, but not sent. The program may offer them again.
@@ -96,6 +99,12 @@ class Link:
                 self.outbox.latest = self.going
             elif self.going is not None and self.going.answer == LAST:
                 drop(sock)
+
+    def end(self, sock: socket) -> None:
+        """Reports the end of the client's stream. While that is held, the outbox keeps the connection open."""
+        if self.number and not (self.has_ended or self.is_ignored) and is_watched():
+            self.has_ended = True
+            self.hold_back(sock, offer(self.report("send", b"")))
 
     def report(self, direction: str, data: bytes | memoryview) -> Report:
         report: Report = {"type": direction, "link": self.number, "base64": b2a_base64(data, newline=False).decode()}
@@ -155,6 +164,15 @@ def _announce(link: Link, peer: Any, local: Any) -> None:
         report["localPort"] = local[1]
     link.is_ignored = ask(with_origin(report, link.lines)) == IGNORE
     link.number = number
+
+
+def close(sock: socket) -> None:
+    link = by_descriptor.get(socket.fileno(sock))
+    try:
+        if link is not None and link.number and find(sock):
+            link.end(sock)
+    finally:
+        remove(sock)
 
 
 def remove(sock: socket) -> None:

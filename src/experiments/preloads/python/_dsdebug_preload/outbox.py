@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import os
 from _socket import MSG_DONTWAIT, SHUT_RDWR, SHUT_WR
-from _thread import start_new_thread
 from select import POLLOUT
 from time import monotonic, sleep
 
 from .deferral import TICK, wait_until
 from .keeper import Keeper
 from .lines import CUT, LAST, SLOW
-from .private import NO_SIGPIPE, PrivateSocket, high_copy, is_ready
+from .private import NO_SIGPIPE, PrivateSocket, high_copy, is_ready, start_thread
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -43,7 +42,7 @@ class Outbox:
         #: That of the latest report whose bytes are all here.
         self.latest: Ticket | None = None
         try:
-            start_new_thread(self._deliver, ())
+            start_thread(self._deliver)
         except RuntimeError:
             self._keeper.dismiss()
             raise

@@ -1,22 +1,38 @@
-"""The preload's own descriptors, which must not get in the program's way."""
+"""The preload's own descriptors and threads, which must not get in the program's way."""
 
 from __future__ import annotations
 
 import _socket
 from _socket import socket
+from _thread import _local, start_new_thread
 from fcntl import F_DUPFD_CLOEXEC, fcntl
 from os import close, fstat, get_blocking, set_blocking
 from select import poll
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any
+    from .hints import Any, Callable
 
 NO_SIGPIPE = getattr(_socket, "MSG_NOSIGNAL", 0)
 #: Below the 256 that macOS allows by default.
 _FIRST_DESCRIPTOR = 200
 #: The methods as they are before `readiness` replaces them.
 _register, _poll = type(poll()).register, type(poll()).poll
+
+
+class _Thread(_local):
+    is_private = False
+
+
+this_thread = _Thread()
+
+
+def start_thread(work: Callable[[], None]) -> None:
+    def run() -> None:
+        this_thread.is_private = True
+        work()
+
+    start_new_thread(run, ())
 
 
 def high_copy(descriptor: int) -> int:

@@ -5,11 +5,13 @@ from __future__ import annotations
 from os import environ, fsdecode, waitstatus_to_exitcode
 from os.path import join
 
+from . import pipes
 from .calls import as_call, code_of, done, io_error, perform, quietly
 from .children import shell_quote
 from .folders import Folder
 from .gate import CUT, WAIT, ask, thread
 from .loops import answer_to, ask_in_loop
+from .steps import step
 from .wrapping import argument, named_like, replace
 
 TYPE_CHECKING = False
@@ -104,6 +106,8 @@ def patch_subprocess(subprocess: Any) -> None:
             ask({"type": "started", "call": call["call"], "pid": process.pid})
             if not granted:
                 setattr(process, _CALL, call)
+        pipes.watch(process)
+        step("thread", "after spawn")
 
     def wait(real: Function, args: Args, options: Options) -> Any:
         status = real(*args, **options)

@@ -165,6 +165,7 @@ def send_message(real: Function, args: Args, options: Options) -> Any:
 def shut_down(real: Function, args: Args, options: Options) -> Any:
     link = links.find(args[0]) if args[1:] in ((SHUT_WR,), (SHUT_RDWR,)) else None
     if link is not None:
+        link.end(args[0])
         with link.lock:
             if link.outbox is not None and link.outbox.is_open:
                 link.outbox.has_end = True

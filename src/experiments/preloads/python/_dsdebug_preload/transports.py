@@ -149,6 +149,9 @@ def _close(real: Function, args: Args, options: Options) -> Any:
     channel = _channel_of(args[0])
     if channel is not None:
         channel.is_closed = True
+        # TLS tells the server before the socket is closed.
+        if channel.transport._sock is not None:
+            channel.link.end(channel.transport._sock)
     return real(*args, **options)
 
 

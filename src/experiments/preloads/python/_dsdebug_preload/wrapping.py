@@ -30,7 +30,7 @@ class _Builtin:
 
     __slots__ = ("__call__", "__dict__", "__weakref__")
 
-    def __init__(self, real: Function, call: Function, module: str) -> None:
+    def __init__(self, real: Function, call: Function, module: str | None) -> None:
         object.__setattr__(self, "__call__", call)
         vars(self).update(_real=real, __doc__=real.__doc__, __module__=module)
 
@@ -80,20 +80,33 @@ def wrap(real: Function, around: Around, is_shielded: bool = False) -> Function:
     return wrapper
 
 
+def pass_on(real: Function, args: Args, options: Options) -> Any:
+    return real(*args, **options)
+
+
 def shielded(function: Wrapped) -> Wrapped:
     """No signal handler of the program runs inside this function."""
-    return wrap(function, lambda real, args, options: real(*args, **options), True)  # type: ignore[return-value]
+    return wrap(function, pass_on, True)  # type: ignore[return-value]
 
 
 def replace(owner: Any, name: str, around: Around, is_shielded: bool = False) -> None:
     """Replaces a function of a module or a method of a class, if this Python has it."""
     real = getattr(owner, name, None)
-    if real is None:
+    if real is not None:
+        install(owner, name, wrap(real, around, is_shielded))
+
+
+def as_built_in(real: Function, call: Function, module: str | None = None) -> Any:
+    return _Builtin(real, call, module)
+
+
+def install(owner: Any, name: str, call: Function) -> None:
+    """Puts `call` in the place of a function or a method, and makes it look like that."""
+    real = getattr(owner, name)
+    if type(real) not in (type(len), _Builtin):
+        setattr(owner, name, named_like(real, call))
         return
-    if type(real).__name__ != "builtin_function_or_method":
-        setattr(owner, name, named_like(real, wrap(real, around, is_shielded)))
-        return
-    builtin: Any = _Builtin(real, wrap(real, around, is_shielded), owner.__name__)
+    builtin = as_built_in(real, call, owner.__name__)
     setattr(owner, name, builtin)
     for functions in (os.supports_dir_fd, os.supports_fd, os.supports_follow_symlinks, os.supports_effective_ids):
         if real in functions:
@@ -101,11 +114,14 @@ def replace(owner: Any, name: str, around: Around, is_shielded: bool = False) ->
 
 
 def replace_built_in_methods(cls: type, arounds: dict[str, Around], is_shielded: bool = False) -> None:
+    reals = {name: real for name in arounds if not hasattr(real := vars(cls)[name], "__wrapped__")}
+    methods = {name: named_like(real, wrap(real, arounds[name], is_shielded)) for name, real in reals.items()}
+    set_built_in_attributes(cls, methods)
+
+
+def set_built_in_attributes(cls: type, attributes: dict[str, Any]) -> None:
     """For a class that is written in C, whose attributes cannot be set."""
-    [methods] = get_referents(vars(cls))
-    for name, around in arounds.items():
-        if not hasattr(methods[name], "__wrapped__"):
-            methods[name] = named_like(methods[name], wrap(methods[name], around, is_shielded))
+    get_referents(vars(cls))[0].update(attributes)
     # Python caches the look-up of methods, and has not seen these change.
     (vars(sys).get("_clear_internal_caches") or vars(sys)["_clear_type_cache"])()
 
