@@ -31,7 +31,8 @@ def patch_datetime(module: Any) -> None:
     step_after_built_in(module.datetime, "now", "clock", "datetime.now")
 
 
-def _with_real_clocks(real: Function, args: Args, options: Options) -> Any:
+def with_real_clocks(real: Function, args: Args, options: Options) -> Any:
+    """time-machine takes the functions of `time` for structures of C, and writes into them."""
     replaced = {name: pair for name, pair in _clocks.items() if getattr(time, name) is pair[1]}
     vars(time).update({name: pair[0] for name, pair in replaced.items()})
     try:
@@ -41,9 +42,9 @@ def _with_real_clocks(real: Function, args: Args, options: Options) -> Any:
 
 
 def patch_time_machine(module: Any) -> None:
-    """time-machine takes the functions of `time` for structures of C, and writes into them."""
+    """Its older releases look those functions up here, and its newer ones when they are imported."""
     for name in [name for name in vars(module) if "patch" in name]:
-        replace(module, name, _with_real_clocks, is_shielded=True)
+        replace(module, name, with_real_clocks, is_shielded=True)
 
 
 def patch_asyncio(asyncio: Any) -> None:

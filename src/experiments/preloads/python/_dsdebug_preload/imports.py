@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 
+from .clocks import with_real_clocks
 from .places import STANDARD_LIBRARY
 from .wrapping import shielded
 
@@ -13,8 +14,8 @@ if TYPE_CHECKING:
 
     from .hints import Any, Patch
 
-#: The modules of packages that are patched too.
-_OF_PACKAGES = ("_time_machine",)
+#: The modules of packages that are patched too, each with what runs around its own code.
+_OF_PACKAGES = {"_time_machine": with_real_clocks}
 
 
 @shielded
@@ -53,7 +54,10 @@ class _Loader:
 
     def exec_module(self, module: Any) -> None:
         self._spec.loader = module.__loader__ = self._loader
-        self._loader.exec_module(module)
+        if self._spec.name in _OF_PACKAGES:
+            _OF_PACKAGES[self._spec.name](self._loader.exec_module, (module,), {})
+        else:
+            self._loader.exec_module(module)
         _apply(self._patches, module)
 
 
