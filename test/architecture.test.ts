@@ -52,6 +52,7 @@ const LAYERS = {
     ['provoke.ts', 'library-types.ts', 'test-runner.ts'],
     ['answers', 'experiment.ts'],
     ['strategies', 'runs'],
+    ['suite'],
     ['verdicts', 'system'],
     ['run.ts', 'pool.ts', 'arguments.ts', 'processes', 'preloads'],
     ['faults', 'recording'],

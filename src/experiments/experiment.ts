@@ -14,6 +14,7 @@ import type { ProcessOutcomes, RecordingFolder } from './recording/folder.ts';
 import { SUBFOLDERS } from './recording/folders.ts';
 import type { Plan, Run, Steps, Strategy } from './run.ts';
 import { type Execution, execute } from './runs/execution.ts';
+import { isEmptyShare } from './suite/shard.ts';
 import { setUp } from './system/program.ts';
 import { System } from './system/system.ts';
 import { closeWorkspace, slotsOf, type Workspace } from './system/workspace.ts';
@@ -217,6 +218,9 @@ export class Experiment {
       overflowed,
       failure: judged.failure,
       failedTests: judged.failedTests,
+      tally: judged.tally,
+      runners: done.runners,
+      isEmptyShare: sight !== 'none' && isEmptyShare(spec.command, { ...judged, runners: done.runners }),
       vacuous: judged.vacuous,
       ...seen,
       bypasses,

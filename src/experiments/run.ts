@@ -3,6 +3,7 @@
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Event } from './events/event.ts';
 import type { EventKind } from './events/kinds.ts';
+import type { RunnerLaunch } from './events/runner-launch.ts';
 import type { Unseen } from './events/unseen.ts';
 import type { Firing, PlannedFault } from './faults/firing.ts';
 
@@ -57,6 +58,21 @@ export interface FailedTest extends Failure {
   readonly name: string;
   /** As its runner prints it: absolute, or from the runner's folder. */
   readonly file?: string;
+  /** The titles of the suites and tests around it, the outermost first, unless its name has them. */
+  readonly parents?: readonly string[];
+  /** The format of its report: a name of `patterns/runners.yaml`. */
+  readonly runner: string;
+}
+
+/** What the runners of a run have printed of it as a whole. */
+export interface Tally {
+  /** Those that passed or failed. */
+  readonly tests: number;
+  /** 0 unless they count or name their files. */
+  readonly files: number;
+  /** Whether they have reported, and had no test at all. */
+  readonly isEmpty: boolean;
+  readonly hasCoverage: boolean;
 }
 
 export interface Run {
@@ -77,6 +93,11 @@ export interface Run {
   readonly failure: Failure | undefined;
   /** In the order of the runner's report. Empty if it passed. */
   readonly failedTests: readonly FailedTest[];
+  readonly tally: Tally;
+  /** The test runners that its command started. Empty without the preloads. */
+  readonly runners: readonly RunnerLaunch[];
+  /** Whether `--shard` has left it no test. Its failure, if any, then means nothing. */
+  readonly isEmptyShare: boolean;
   /** Why its pass is no evidence, if so. */
   readonly vacuous: 'replayed' | 'skipped' | undefined;
   /** The names of the command's children that had a preload. */

@@ -34,6 +34,11 @@ export const command: CommandSpec = {
       value: 'FOLDER',
       help: 'Go on with the search in this folder, with its command and options and a new budget',
     },
+    shard: {
+      type: 'string',
+      value: 'I/N',
+      help: "Take only the I-th of N shares of a suite's test files, as one job of a CI matrix",
+    },
     seed: { type: 'string', value: 'N', help: 'Chooses the order of the attempts (default: 1)' },
     report: {
       type: 'string',

@@ -27,6 +27,11 @@ export class OutputReader {
     else this.#addText({ ...line, texts });
   }
 
+  /** For a caller who knows that this runner writes the output, although it may end before the runner's marker. */
+  expect(name: string): void {
+    this.#readers.find(({ runner }) => runner.name === name)?.reader.mark();
+  }
+
   #addText(line: OutputLine): void {
     for (const { runner, reader } of this.#readers) {
       if (runner.name === this.#wrapped) continue;

@@ -118,6 +118,11 @@ export class RunnerReader {
     return match?.role;
   }
 
+  /** Notes that this runner writes the output. */
+  mark(): void {
+    this.#isMarked = true;
+  }
+
   /** Notes that the runner has begun, where it prints no line for that. */
   begin(): void {
     this.#isMarked = true;

@@ -39,6 +39,7 @@ export const NODE: Language = {
     vitest: ['npx', 'vitest', 'run'],
     jest: ['npx', 'jest'],
     mocha: ['npx', 'mocha'],
+    ava: ['npx', 'ava'],
   },
   tools: `@vitest/ @jest/ @babel/ @swc/ @swc-node/ @istanbuljs/ @cspotcode/ @tapjs/ jest- istanbul- babel- vitest/ vite/
     vite-node/ tinypool/ jest/ mocha/ ava/ tap/ c8/ nyc/ tsx/ ts-node/ ts-jest/ jiti/ esbuild/ rolldown/ pirates/

@@ -198,6 +198,10 @@ export class Preloads implements Source {
     return (report) => {
       if (report.type === 'policy' || report.type === 'launch')
         return void socket.write(`${JSON.stringify(this.#answer(report, speaker, hello.service))}\n`);
+      if (report.type === 'tests') {
+        processes.runners.hear(speaker, report);
+        return void socket.write(ANSWERS.go);
+      }
       if (report.type === 'run') this.#noteStart(report.argv);
       const id = 'id' in report ? report.id : undefined;
       let state: 'open' | 'waiting' | 'answered' = 'open';

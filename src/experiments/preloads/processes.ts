@@ -5,6 +5,7 @@ import type { EventFacts } from '../events/event.ts';
 import type { Target } from '../faults/action.ts';
 import { assignmentOf } from './environment.ts';
 import type { Origin, ReportOf } from './protocol.ts';
+import { RunnerWatch } from './runner-watch.ts';
 import type { Environment } from './settings.ts';
 
 /** They only start the test, and keep logs and caches of their own. */
@@ -60,6 +61,7 @@ export class PreloadedProcess implements Target {
 }
 
 export class Processes {
+  readonly runners = new RunnerWatch();
   readonly #command: string;
   readonly #reserved: ReadonlySet<string>;
   readonly #byPid = new Map<number, PreloadedProcess>();
@@ -117,14 +119,8 @@ export class Processes {
   }
 
   /** Undefined for one whose operations are of no interest. */
-  greet({
-    pid,
-    parent,
-    argv,
-    service,
-    variables = [],
-    ...start
-  }: ReportOf<'hello'>): PreloadedProcess | undefined {
+  greet(hello: ReportOf<'hello'>): PreloadedProcess | undefined {
+    const { pid, parent, argv, service, variables = [], ...start } = hello;
     const known = this.#byPid.get(pid);
     if (known?.isReachable()) return known;
     if (argv.slice(0, 2).some((word) => PACKAGE_MANAGER.test(word.slice(-100)))) return undefined;
@@ -141,6 +137,7 @@ export class Processes {
     });
     greeted.start = { ...start, env: Object.fromEntries(variables) };
     this.#byPid.set(pid, greeted);
+    if (service === undefined) this.runners.greet(greeted, hello);
     return greeted;
   }
 

@@ -66,6 +66,8 @@ export type Report =
       readonly parent: number;
       readonly thread: number;
       readonly argv: readonly string[];
+      /** Those of Node.js itself, which its `argv` lacks. */
+      readonly options?: readonly string[];
       readonly service?: string;
       /** Its working folder, and for Python its interpreter. */
       readonly folder?: string;
@@ -126,6 +128,8 @@ export type Report =
       readonly detail?: string;
     } & Origin &
       Waiting)
+  /** `node:test` has begun a test or a hook while none was running, or has ended the last. */
+  | { readonly type: 'tests'; readonly areRunning: boolean }
   /** A temporary folder with a random name was made. */
   | { readonly type: 'temporary'; readonly path: string }
   /**

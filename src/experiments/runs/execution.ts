@@ -5,6 +5,7 @@ import { maskSecrets } from '#common/safety/mask-secrets';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Event } from '../events/event.ts';
 import type { EventKind } from '../events/kinds.ts';
+import type { RunnerLaunch } from '../events/runner-launch.ts';
 import type { Firing, PlannedFault } from '../faults/firing.ts';
 import { loadCompiler } from '../faults/matcher.ts';
 import type { Exit } from '../preloads/guard/writer.ts';
@@ -15,6 +16,7 @@ import type { CommandSpec } from '../system/spec.ts';
 import type { System } from '../system/system.ts';
 import { isReplayedResult } from '../system/test-caches.ts';
 import { Injection } from './injection.ts';
+import { StuckRunner } from './stuck-runner.ts';
 
 /** Of a run's output, the start and the end are kept, up to this many lines. */
 const MAX_LINES = 5_000;
@@ -34,6 +36,9 @@ export interface Execution {
   readonly outcome: ProcessOutcomes;
   /** What the command and the check printed. */
   readonly output: readonly string[];
+  /** The first of those lines after one of them was told to end, if it was. */
+  readonly stoppedAt: number | undefined;
+  readonly runners: readonly RunnerLaunch[];
   readonly events: readonly Event[];
   readonly overflowed: ReadonlySet<EventKind>;
   readonly firings: readonly Firing[];
@@ -56,6 +61,8 @@ export async function execute(
     return {
       outcome: {},
       output: [],
+      stoppedAt: undefined,
+      runners: [],
       events: [],
       overflowed: new Set(),
       firings: [],
@@ -65,21 +72,47 @@ export async function execute(
   const output: string[] = [];
   const leftovers = new Set<Program>();
   let isReplayed = false;
+  let stoppedAt: number | undefined;
+  // Whoever watches a single run may want to look at the process that hangs.
+  using stuck = show ? undefined : new StuckRunner();
   await using resources = new AsyncDisposableStack();
   resources.defer(() => stopAll(leftovers).then(() => {}));
   const injection = resources.use(new Injection(system, compile, options.needsEvents || faults.length > 0));
   const onLine = (line: string): void => {
     isReplayed ||= isReplayedResult(line);
-    if (output.push(line) > MAX_LINES) output.splice(MAX_LINES / 2, MAX_LINES / 4);
+    stuck?.add(line);
+    if (output.push(line) > MAX_LINES) output.splice(Math.max(stoppedAt ?? 0, MAX_LINES / 2), MAX_LINES / 4);
     system.journal.print(logs.command, line);
   };
+  const onGivingUp = (): void => {
+    stoppedAt ??= output.length;
+  };
+  // pytest names no failed test before its summary.
+  const reportsOnInterrupt = (): boolean => system.runners.launches.at(-1)?.runner === 'pytest';
   const run = async (role: string, what: CommandSpec): Promise<ProgramEnding> => {
-    const program = await system.launch(what, { role, log: logs.command, timeoutMs, show, onLine });
+    const program = await system.launch(what, {
+      role,
+      log: logs.command,
+      timeoutMs,
+      show,
+      onLine,
+      onGivingUp,
+      reportsOnInterrupt,
+    });
     leftovers.add(program);
     // A run can be analyzed and compared even if it prints nothing.
     recording.folders.appendLog(logs.command, '');
     injection.save();
-    return program.ended;
+    if (role === 'command')
+      stuck?.watch(
+        {
+          pids: program.pids,
+          activity: () => system.runners.activity,
+          isDelayed: () => system.delays.areRecent,
+        },
+        program.endAsFailed,
+      );
+    return program.ended.finally(() => stuck?.[Symbol.dispose]());
   };
 
   const endWatch = once(system.watchBypasses());
@@ -87,11 +120,15 @@ export async function execute(
   const startedAt = new Date().toISOString();
   for (const fault of faults) injection.arm(fault);
   const ofCommand = await run('command', command);
+  const runners = system.runners.launches;
   let endedAt = new Date().toISOString();
   system.guard?.endCommand(exitOf(ofCommand));
   const ofFaults = await injection.end();
   const bypasses = await endWatch();
-  const check = ofCommand.timed_out || interruption.signal.aborted ? undefined : spec.check;
+  const check =
+    ofCommand.timed_out || ofCommand.hung_after_failure || interruption.signal.aborted
+      ? undefined
+      : spec.check;
   const ofCheck = check && (await run('check', check));
   if (ofCheck) endedAt = new Date().toISOString();
   const isFinished = !interruption.signal.aborted;
@@ -114,11 +151,11 @@ export async function execute(
     ...(hadLeftovers && { stopping_at: stoppingAt }),
   };
   const [{ events, overflowed }, { firings }] = [injection.list, injection];
-  return { outcome, output, events, overflowed, firings, bypasses, isFinished };
+  return { outcome, output, stoppedAt, runners, events, overflowed, firings, bypasses, isFinished };
 }
 
-function exitOf({ exit_status, signal, timed_out }: ProgramEnding): Exit {
-  return signal || timed_out ? 'signaled' : exit_status === 0 ? 'passed' : 'failed';
+function exitOf({ exit_status, signal, timed_out, hung_after_failure }: ProgramEnding): Exit {
+  return signal || timed_out || hung_after_failure ? 'signaled' : exit_status === 0 ? 'passed' : 'failed';
 }
 
 function withBypass(record: FaultRecord): FaultRecord {

@@ -1,11 +1,13 @@
 /** Runs a command that ends by itself: the test, or a step around it. */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { quoteLine } from '#common/safety/quote-line';
 import { UserError } from '#common/user-error';
 import { describeEnding, type Ending, type RecordingManifest } from '#formats/files/recording-manifest';
 import { orUndefined } from '../machine/or-undefined.ts';
 import { startTree } from '../processes/process-tree.ts';
 import { type RecordedProcess, recordOutput, type Show } from '../processes/recorded-process.ts';
+import type { Stop } from '../processes/tree-control.ts';
 import { OutputLog } from '../recording/output-log.ts';
 import type { Delays } from './delays.ts';
 import type { CommandSpec } from './spec.ts';
@@ -17,8 +19,12 @@ import { type Workspace, wordsOfCommand } from './workspace.ts';
 const TIMED_OUT = 124;
 /** The time that it gets to end, and so do the processes that it leaves running. */
 const GRACE_MS = 5_000;
+/** That time, once a process has shown that it does not end by itself. */
+const SHORT_GRACE_MS = 1_000;
+/** The time that a test runner gets for its report, once it is interrupted. */
+const REPORT_MS = 3_000;
 
-export type ProgramEnding = Ending & Pick<RecordingManifest, 'timed_out'>;
+export type ProgramEnding = Ending & Pick<RecordingManifest, 'timed_out' | 'hung_after_failure'>;
 
 export interface ProgramOptions {
   /** What messages call it: `command`, `reset`. */
@@ -32,10 +38,16 @@ export interface ProgramOptions {
   /** Gets its output. With it, the program also reads this process's input. */
   readonly show?: Show | undefined;
   onLine?(line: string): void;
+  /** Called before it gets a signal for not ending by itself. */
+  onGivingUp?(): void;
+  /** Whether it then gets SIGINT first, at which it reports what has happened so far. */
+  reportsOnInterrupt?(): boolean;
 }
 
 export interface Program extends Pick<RecordedProcess, 'has' | 'pids'> {
   readonly ended: Promise<ProgramEnding>;
+  /** Ends it as failed, since its test runner has reported a failure and hangs. */
+  endAsFailed(): void;
   /** Ends what it left running, and saves the rest of its output. @returns whether anything was running */
   stop(): Promise<boolean>;
 }
@@ -52,13 +64,13 @@ export async function startProgram(
   command: CommandSpec,
   options: ProgramOptions,
 ): Promise<Program> {
-  const { recording, interruption } = workspace;
+  const { recording, interruption, stops } = workspace;
   const { role, timeoutMs, show, delays } = options;
   const tree = await startTree(command.run, {
     env: options.env ?? { ...baseEnvironment(), ...command.env },
     folder: command.folder,
     stdin: show ? 'inherit' : 'ignore',
-    graceMs: GRACE_MS,
+    graceMs: stops.wasForced ? SHORT_GRACE_MS : GRACE_MS,
   });
   recording.begin();
   const log = new OutputLog(recording.folders, options.log, wordsOfCommand(command), options.onLine);
@@ -72,12 +84,29 @@ export async function startProgram(
   );
   if (interruption.signal.aborted) tree.signal('SIGINT');
   let late: ProgramEnding | undefined;
-  const giveUp = (seconds: number): void => {
-    late = { timed_out: seconds, exit_status: TIMED_OUT };
-    log.note(`ERROR dsdebug: the ${role} did not end within ${seconds} s`);
-    void afterDelays(tree.stop);
+  const noteStop = (stop: Stop): Stop => {
+    stops.wasForced ||= stop === 'killed';
+    return stop;
   };
-  const timer = timeoutMs === undefined ? undefined : setTimeout(giveUp, timeoutMs, timeoutMs / 1_000);
+  const giveUp = (ending: ProgramEnding): void => {
+    if (late) return;
+    late = ending;
+    log.note(`${ending.timed_out ? 'ERROR ' : ''}dsdebug: the ${role} ${describeEnding(ending)}`);
+    const isAsked = ending.timed_out !== undefined && options.reportsOnInterrupt?.();
+    if (!isAsked) options.onGivingUp?.();
+    void afterDelays(async () => {
+      if (isAsked) {
+        tree.signal('SIGINT');
+        await Promise.race([running.exited, sleep(REPORT_MS, undefined, { ref: false })]);
+        options.onGivingUp?.();
+      }
+      noteStop(await tree.stop());
+    });
+  };
+  const timer =
+    timeoutMs === undefined
+      ? undefined
+      : setTimeout(giveUp, timeoutMs, { timed_out: timeoutMs / 1_000, exit_status: TIMED_OUT });
   return {
     has: running.has,
     pids: running.pids,
@@ -85,10 +114,11 @@ export async function startProgram(
       clearTimeout(timer);
       return late ?? ending;
     }),
+    endAsFailed: () => giveUp({ hung_after_failure: true, exit_status: 1 }),
     async stop() {
       using _listening = listening;
       if (delays?.areRecent && running.isRunning() !== false) await delays.end();
-      const wasRunning = (await running.stop()) !== 'had ended';
+      const wasRunning = noteStop(await running.stop()) !== 'had ended';
       if (wasRunning) recording.report(`stopped the processes that the ${role} left running`);
       return wasRunning;
     },

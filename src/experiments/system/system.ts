@@ -20,6 +20,7 @@ import { PathNames } from '../preloads/paths.ts';
 import { Preloads } from '../preloads/preloads.ts';
 import { Processes } from '../preloads/processes.ts';
 import { Receivers } from '../preloads/receivers.ts';
+import type { RunnerWatch } from '../preloads/runner-watch.ts';
 import { StepLimit } from '../preloads/steps.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import { Receiver } from '../recording/receiver/receiver.ts';
@@ -90,6 +91,10 @@ export class System implements FaultHost, AsyncDisposable {
 
   get childNames(): ReadonlySet<string> {
     return this.#processes.childNames;
+  }
+
+  get runners(): RunnerWatch {
+    return this.#processes.runners;
   }
 
   get kinds(): EventKind[] {
@@ -191,6 +196,7 @@ export class System implements FaultHost, AsyncDisposable {
     if (options.role === 'command') this.#processes.beginRun();
     this.#onLaunch?.(options.role);
     const { run, env } = this.prepare(command, options.role);
+    if (options.role === 'command') this.runners.beginRun(env);
     const program = await startProgram(
       this.workspace,
       { ...command, run },

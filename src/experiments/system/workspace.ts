@@ -41,6 +41,8 @@ export interface Workspace extends Pick<WorkspaceSettings, 'otlp' | 'onListening
   readonly shared: Scratch | undefined;
   /** How long the slowest start of the services has taken. */
   readonly starts: { longestMs?: number };
+  /** Set once a process of a command had to be killed, since it outlasted SIGTERM. */
+  readonly stops: { wasForced?: boolean };
   /** The names of the logs. The check writes into that of the command, since its failure is the run's. */
   readonly logs: Readonly<Record<'command' | 'setup' | 'reset', string>>;
 }
@@ -71,6 +73,7 @@ export function openWorkspace(spec: SystemSpec, settings: WorkspaceSettings): Wo
     originals,
     shared,
     starts: {},
+    stops: {},
     logs,
   };
 }

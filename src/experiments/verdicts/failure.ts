@@ -9,7 +9,7 @@ import { quoteLine } from '#common/safety/quote-line';
 import { describeEnding, type FailureRecord } from '#formats/files/recording-manifest';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import type { Failure, Run } from '../run.ts';
-import { type ReportedFailure, reportedFailures, resultsOf } from './reported-failures.ts';
+import { type ReportedFailure, reportedFailures, resultsOf, tallyOf } from './reported-failures.ts';
 import { timeoutIn } from './timeouts.ts';
 
 const MAX_USUAL_KINDS = 20_000;
@@ -21,7 +21,7 @@ const EXPLANATION =
 
 type Reading = Omit<Failure, 'ending' | 'isWanted'>;
 
-export interface Judgment extends Pick<Run, 'failure' | 'failedTests' | 'vacuous'> {
+export interface Judgment extends Pick<Run, 'failure' | 'failedTests' | 'tally' | 'vacuous'> {
   readonly stored?: FailureRecord;
 }
 
@@ -46,26 +46,38 @@ export class FailureReader {
     this.#failsWith = failsWith;
   }
 
-  /** @param output what the command and its check printed @returns also what the manifest keeps of the failure */
-  judge(output: readonly string[], outcome: ProcessOutcomes): Judgment {
-    if (outcome.exit_status !== 0) return this.#judgeFailure(output, outcome);
+  /**
+   * @param output what the command and its check printed
+   * @param stoppedAt the first line after the command was told to end, if it was
+   * @returns also what the manifest keeps of the failure
+   */
+  judge(output: readonly string[], outcome: ProcessOutcomes, stoppedAt?: number): Judgment {
+    const results = resultsOf(output);
+    const tally = tallyOf(results, output);
+    if (outcome.exit_status !== 0)
+      return { ...this.#judgeFailure(reportedFailures(results, output, stoppedAt), output, outcome), tally };
     for (const line of output) {
       if (this.#usual.size < MAX_USUAL_KINDS) this.#usual.add(kindOf(line));
       if (this.#hasText(line) && this.#usualWithText.size < MAX_USUAL_KINDS)
         this.#usualWithText.add(kindOf(line));
     }
-    const results = resultsOf(output);
     const isSkipped = results.some(hasTests) && !results.some(hasRun);
     const vacuous = outcome.replayed ? 'replayed' : isSkipped ? 'skipped' : undefined;
-    return { failure: undefined, failedTests: [], vacuous };
+    return { failure: undefined, failedTests: [], tally, vacuous };
   }
 
-  #judgeFailure(output: readonly string[], outcome: ProcessOutcomes): Judgment {
+  #judgeFailure(
+    failures: readonly ReportedFailure[],
+    output: readonly string[],
+    outcome: ProcessOutcomes,
+  ): Omit<Judgment, 'tally'> {
     const ending = describeEnding(outcome);
-    const reported = reportedFailures(output).map((one) => {
-      const reading = readReported(one);
-      return { one, reading, failure: this.#named(reading, one.details, ending) };
-    });
+    const reported = failures
+      .filter(({ isTest }) => isTest || !outcome.timed_out)
+      .map((one) => {
+        const reading = readReported(one);
+        return { one, reading, failure: this.#named(reading, one.details, ending) };
+      });
     const [first] = reported;
     const read = first?.reading ?? this.#read(output, outcome);
     const ofOutput = this.#named(read, output, ending);
@@ -73,8 +85,10 @@ export class FailureReader {
     const wanted = failure.isWanted ? this.#failsWith : undefined;
     return {
       failure,
-      failedTests: reported.flatMap(({ one: { name, file }, failure: own }) =>
-        own.test === undefined ? [] : { ...own, name, ...(file && { file }) },
+      failedTests: reported.flatMap(({ one: { name, runner, file, parents }, failure: own }) =>
+        own.test === undefined
+          ? []
+          : { ...own, name, runner, ...(file && { file }), ...(parents && { parents }) },
       ),
       stored: {
         line: failure.line,

@@ -7,6 +7,7 @@ import { KINDS } from '../events/kinds.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import type { Run } from '../run.ts';
 import type { FailureReader } from './failure.ts';
+import { tallyOf } from './reported-failures.ts';
 
 const MAX_CRASHES = 50;
 /** With these, a test ends the programs that it no longer needs. */
@@ -14,6 +15,7 @@ const ORDINARY_ENDINGS = new Set(['exit 0', 'SIGTERM', 'SIGKILL', 'SIGINT', 'SIG
 
 interface EndedRun {
   readonly output: readonly string[];
+  readonly stoppedAt: number | undefined;
   readonly outcome: ProcessOutcomes;
   readonly events: readonly Event[];
   /** False if a signal ended it, so that its exit status means nothing. */
@@ -21,11 +23,12 @@ interface EndedRun {
 }
 
 export function judgeRun(
-  { output, outcome, events, isFinished }: EndedRun,
+  { output, stoppedAt, outcome, events, isFinished }: EndedRun,
   failures: FailureReader,
-): Pick<Run, 'failure' | 'failedTests' | 'vacuous'> & { readonly outcome: ProcessOutcomes } {
-  if (!isFinished) return { failure: undefined, failedTests: [], vacuous: undefined, outcome };
-  const { stored, ...judged } = failures.judge(output, outcome);
+): Pick<Run, 'failure' | 'failedTests' | 'tally' | 'vacuous'> & { readonly outcome: ProcessOutcomes } {
+  if (!isFinished)
+    return { failure: undefined, failedTests: [], tally: tallyOf([], []), vacuous: undefined, outcome };
+  const { stored, ...judged } = failures.judge(output, outcome, stoppedAt);
   const crashes = outcome.faults ? failedProgramsIn(events) : [];
   return {
     ...judged,

@@ -1,35 +1,77 @@
-/** The failures that test runners have named in the output of a run. */
+/** What test runners have reported in the output of a run. */
 
 import { OutputReader } from '#catalog/tests/output-reader';
-import { isOfCommand, type TestResults } from '#catalog/tests/results';
+import { hasTests, isOfCommand, type TestResults } from '#catalog/tests/results';
+import type { FailedTest, Tally } from '../run.ts';
+import { placeOf } from './test-places.ts';
 
-export interface ReportedFailure {
-  readonly name: string;
+/** `node --test` marks its output only in its summary, which a leak holds back. */
+const NODE_FAILURE = /^✖ .{1,300} \([\d.]{1,20}ms\)$/;
+/** tap fails each test around a failed assertion again, with its duration. */
+const TAP_TIME = / # time=[\d.]{1,20}m?s$/;
+const FILE_TOTAL = /^(?:Test Files {2}[^(]{1,200}\((\d{1,9})\)|Test Suites: .{0,200}?(\d{1,9}) total)$/;
+const PYTEST_FILE = /^(\S{1,300}\.py)(?: [.FEsxX]|::)/;
+/** tap makes each file a test, and its totals count assertions. */
+const TAP_FILE = /^# Subtest: \S{1,300}\.[cm]?[jt]sx?$/;
+const COVERAGE = /\| % Stmts \||^Statements {1,9}: |^[-_]{3,200} coverage: platform /;
+
+export interface ReportedFailure extends Pick<FailedTest, 'name' | 'runner' | 'file' | 'parents'> {
   readonly message: string;
   /** False for a failure of the runner or the build. */
   readonly isTest: boolean;
-  readonly file: string | undefined;
   /** The lines about it. */
   readonly details: readonly string[];
 }
 
+export function addLine(reader: OutputReader, text: string, line: number): void {
+  if (NODE_FAILURE.test(text.trim())) reader.expect('node --test');
+  reader.add({ texts: [text], line });
+}
+
 export function resultsOf(output: readonly string[]): TestResults[] {
   const reader = new OutputReader();
-  for (const [line, text] of output.entries()) reader.add({ texts: [text], line });
+  for (const [line, text] of output.entries()) addLine(reader, text, line);
   return reader.results();
 }
 
-/** In the order in which they were first named. */
-export function reportedFailures(output: readonly string[]): ReportedFailure[] {
-  return resultsOf(output)
-    .flatMap(({ failures }) => failures)
+/**
+ * In the order in which they were first named.
+ * @param stoppedAt the first line after the command was told to end. Later lines may explain a failure, but add none.
+ */
+export function reportedFailures(
+  results: readonly TestResults[],
+  output: readonly string[],
+  stoppedAt: number = Infinity,
+): ReportedFailure[] {
+  const failures = results
+    .flatMap(({ runner, failures }) => failures.map((failure) => ({ ...failure, runner })))
     .filter((failure) => !isOfCommand(failure) || (failure.unit !== 'job' && failure.message !== ''))
-    .sort((a, b) => a.line - b.line)
-    .map((failure) => ({
-      name: failure.name,
-      message: failure.message || failure.output.at(-1) || 'failed',
-      isTest: !isOfCommand(failure),
-      file: /^(\S{1,300}\.(?:py|[cm]?[jt]sx?))(?:$|::| > )/.exec(failure.name)?.[1],
-      details: (failure.details ?? []).map((line) => output[line] ?? ''),
-    }));
+    .filter(({ line }) => line < stoppedAt)
+    .sort((a, b) => a.line - b.line);
+  const inner = failures.filter(({ name }) => !TAP_TIME.test(name));
+  return (inner.length > 0 ? inner : failures).map((failure) => ({
+    name: failure.name.replace(TAP_TIME, ''),
+    runner: failure.runner,
+    message: failure.message || failure.output.at(-1) || 'failed',
+    isTest: !isOfCommand(failure),
+    details: (failure.details ?? []).map((line) => output[line] ?? ''),
+    ...placeOf(failure.runner, failure, output),
+  }));
+}
+
+export function tallyOf(results: readonly TestResults[], output: readonly string[]): Tally {
+  const lines = output.map((line) => line.trim());
+  const totals = lines.map((line) => Number(FILE_TOTAL.exec(line)?.slice(1).find(Boolean) ?? 0));
+  const named = new Set(lines.flatMap((line) => PYTEST_FILE.exec(line)?.[1] ?? []));
+  const ofTap = output.filter((line) => TAP_FILE.test(line)).length;
+  const tests =
+    ofTap > 0
+      ? Math.max(ofTap, output.filter((line) => line.startsWith('    # Subtest: ')).length)
+      : results.reduce((sum, { counts }) => sum + counts.passed + counts.failed, 0);
+  return {
+    tests,
+    files: totals.reduce((sum, total) => sum + total, named.size + ofTap),
+    isEmpty: results.length > 0 && results.every((one) => !hasTests(one) && one.failures.length === 0),
+    hasCoverage: lines.some((line) => COVERAGE.test(line)),
+  };
 }

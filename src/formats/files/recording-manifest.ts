@@ -183,6 +183,8 @@ export interface RecordingManifest extends Ending {
   check_failed?: true;
   /** Set if the recorder ended the command after this many seconds. The run has then failed. */
   timed_out?: number;
+  /** Set if the recorder ended the command, whose test runner had reported a failure and did not end. */
+  hung_after_failure?: true;
   /** Set if the command only printed the cached result of an earlier run. Its status is then no evidence. */
   replayed?: true;
   /** What the recording lacks, as clauses. */
@@ -248,7 +250,10 @@ export interface RecordingState {
 }
 
 /** `exited with status 3`, or `did not end within 30 s`. */
-export function describeEnding(ending: Ending & Pick<RecordingManifest, 'timed_out'>): string {
+export function describeEnding(
+  ending: Ending & Pick<RecordingManifest, 'timed_out' | 'hung_after_failure'>,
+): string {
+  if (ending.hung_after_failure) return 'did not end after a test had failed';
   const { exit_status: status, signal, timed_out: seconds } = ending;
   if (seconds !== undefined) return `did not end within ${seconds} s`;
   return signal === undefined ? `exited with status ${status}` : `was killed by ${signal}`;

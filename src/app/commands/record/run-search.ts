@@ -15,6 +15,7 @@ import {
   type ProvokeSettings,
   prepareSearch,
 } from '#experiments/provoke';
+import { withShard } from '#experiments/suite/shard';
 import { findListener } from '#experiments/taps/loopback';
 import type { CommandInput, Terminal } from '../define-command.ts';
 import { optionsOf, resume, wordsOf } from './resume.ts';
@@ -36,9 +37,11 @@ export async function provoke(typed: CommandInput, terminal: Terminal): Promise<
     terminal.err(
       `dsdebug: resuming in ${origin.cwd}: dsdebug provoke ${wordsOf(input, withEarlierMasks(origin.options, resumed.saved))}\n`,
     );
-  const given = await readSettings(input, (system) =>
-    input.flag('no-instrument') ? { ...system, instrument: false } : instrumented(system),
-  );
+  const given = await readSettings(input, (read) => {
+    const system = input.flag('no-instrument') ? { ...read, instrument: false } : instrumented(read);
+    const shard = input.text('shard');
+    return shard === undefined ? system : withShard(system, shard);
+  });
   const settings = readSearch(input, given);
   // A search needs no telemetry, so a collector on the usual port must not stop it.
   const isMoved =

@@ -13,6 +13,7 @@ import { takeSettings } from './own-settings.ts';
 import { setPolicy } from './places.ts';
 import { watchPrograms } from './programs.ts';
 import { watchTests } from './running-test.ts';
+import { addShardOption, restartForShard } from './shard.ts';
 import { connectCore, inquire } from './socket-core.ts';
 import { watchSockets } from './sockets.ts';
 import { watchSqlite } from './sqlite.ts';
@@ -20,6 +21,7 @@ import { watchSqlite } from './sqlite.ts';
 function start(preload: Preload): void {
   const { gate, service } = decode(preload.code);
   keepInExecve(preload);
+  restartForShard();
   keepInWorkers(preload);
   whenLoaded('child_process', (exports) => {
     keepInPrograms(exports, preload);
@@ -33,6 +35,7 @@ function start(preload: Preload): void {
     parent: process.ppid,
     thread: threadId,
     argv: process.argv,
+    options: process.execArgv,
     folder: process.cwd(),
     variables: Object.entries(process.env).map(([name, value = '']) => [name, value]),
     ...(service === '' ? {} : { service }),
@@ -44,6 +47,7 @@ function start(preload: Preload): void {
   }
   setPolicy(inquire({ type: 'policy', runtime: [process.execPath] }) as Policy);
   if (answer === ANSWERS.trace) traceCallers();
+  addShardOption();
   watchTests();
   watchFiles();
   watchSockets();

@@ -1,8 +1,11 @@
 /** Names the test file that this thread is running. */
 
-import { isMainThread } from 'node:worker_threads';
+import { isMainThread, workerData } from 'node:worker_threads';
 import type { Origin } from '../protocol.ts';
-import { whenLoaded } from './builtins.ts';
+import { builtin, whenLoaded } from './builtins.ts';
+import { ask } from './gate.ts';
+import { MOCHA, onMochaRunner } from './mocha.ts';
+import { pruneMochaSuite } from './shard.ts';
 import { after, field, isObject } from './wrap.ts';
 
 const JEST = /\/node_modules\/(?:\.bin\/jest$|jest(?:-cli|-worker)?\/)/;
@@ -13,7 +16,9 @@ const JEST_STATE = Symbol.for('$$jest-matchers-object');
 const [, script = ''] = process.argv;
 const isVitestCommand = isMainThread && VITEST.test(script);
 let isJestCommand = false;
-let nodeTest: Origin['test'];
+/** Set if this thread runs a single file. */
+let ownTest: Origin['test'];
+let mocha: object | undefined;
 /** The context that was made last, and the last one in which a runner has put its state. */
 let newest: WeakRef<object> | undefined;
 let sandbox: WeakRef<object> | undefined;
@@ -21,9 +26,19 @@ let sandbox: WeakRef<object> | undefined;
 export function watchTests(): void {
   isJestCommand = JEST.test(script);
   // The children of a test inherit the variable, but do not load the module.
-  if (isMainThread && process.env.NODE_TEST_CONTEXT !== undefined && script.startsWith('/'))
+  const isNodeTest = process.env.NODE_TEST_CONTEXT !== undefined && script.startsWith('/');
+  if (isMainThread)
     whenLoaded('test', () => {
-      nodeTest = { runner: 'node', name: script };
+      if (isNodeTest) ownTest = { runner: 'node', name: script };
+      reportRunningTests();
+    });
+  const options = field(workerData, 'options');
+  const ofAva = field(options, 'projectDir') && field(options, 'file');
+  if (typeof ofAva === 'string') ownTest = { runner: 'ava', name: ofAva };
+  if (MOCHA.test(script))
+    onMochaRunner((runner) => {
+      mocha = runner;
+      pruneMochaSuite(field(runner, 'suite'));
     });
   if (isJestCommand || process.env.JEST_WORKER_ID !== undefined || process.env.VITEST !== undefined)
     whenLoaded('vm', (vm) =>
@@ -38,7 +53,21 @@ export function runningTest(): Origin['test'] {
   const ofVitest = field(vitestState(), 'filepath');
   if (typeof ofVitest === 'string') return { runner: 'vitest', name: ofVitest };
   const ofJest = field(field(field(findSandbox(), JEST_STATE), 'state'), 'testPath');
-  return typeof ofJest === 'string' ? { runner: 'jest', name: ofJest } : nodeTest;
+  if (typeof ofJest === 'string') return { runner: 'jest', name: ofJest };
+  const ofMocha = field(field(mocha, 'currentRunnable'), 'file');
+  return typeof ofMocha === 'string' ? { runner: 'mocha', name: ofMocha } : ownTest;
+}
+
+/** `node:test` prints nothing when its last test ends, so the core could not tell a leak from a slow test. */
+function reportRunningTests(): void {
+  const { subscribe } = builtin('node:diagnostics_channel');
+  let running = 0;
+  subscribe('tracing:node.test:start', () => {
+    if (++running === 1) ask({ type: 'tests', areRunning: true });
+  });
+  subscribe('tracing:node.test:end', () => {
+    if (running > 0 && --running === 0) ask({ type: 'tests', areRunning: false });
+  });
 }
 
 /** Whether this thread is a runner's and has no test, so that its libraries work for the runner. */

@@ -111,5 +111,10 @@ def start(code: str) -> None:
     if gate.thread.is_traced:
         patches["asyncio"].append(causes.patch_asyncio)
         patches["concurrent.futures.thread"] = [causes.patch_executor]
+    if "DSDEBUG_SHARD" in os.environ:
+        from . import shard
+
+        shard.add_plugin()
+        patches["unittest.main"] = [shard.patch_unittest]
     imports.patch_on_import(patches)
     lifecycle.report_start()

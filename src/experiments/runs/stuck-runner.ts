@@ -1,0 +1,127 @@
+/** Notices that a test runner has reported a failure, and is kept from ending by something that a test has left open. */
+
+import { basename } from 'node:path';
+import { OutputReader } from '#catalog/tests/output-reader';
+import { matchLine, runnerNamed } from '#catalog/tests/runners';
+import { type ProcessStart, startsOf } from '../machine/process-starts.ts';
+import { languageOf } from '../preloads/languages.ts';
+import type { TestActivity } from '../preloads/runner-watch.ts';
+import { addLine } from '../verdicts/reported-failures.ts';
+
+const POLL_MS = 100;
+const QUIET_MS = 1_000;
+/** Without a preload, a test that prints nothing looks like a leak. */
+const BLIND_QUIET_MS = 10_000;
+/** A line may be read this long after it was written, when the next step of a script has already begun. */
+const READ_LAG_MS = 100;
+const MAX_UNREAD = 5_000;
+const RUNNERS = ['node --test', 'TAP', 'Vitest', 'Jest', 'Mocha', 'AVA', 'pytest', 'unittest'];
+/** These print their summary only once the process of each test file has ended. */
+const WAIT_FOR_FILES = ['node --test', 'TAP'];
+/** Until a line has one of these, no runner has reported a failure. */
+const MAY_FAIL = /fail|error|not ok|[✖✘]/i;
+const RUNNER_WORD = /^(?:--test$|\(?(?:vitest|jest|_?mocha|ava|tap|py\.?test|unittest)\b)/;
+
+export interface WatchedCommand {
+  /** Empty where the machine cannot tell. */
+  pids(): number[];
+  activity(): TestActivity;
+  isDelayed(): boolean;
+}
+
+interface Line {
+  readonly text: string;
+  readonly atMs: number;
+}
+
+export class StuckRunner implements Disposable {
+  readonly #startMs = performance.now();
+  /** Lines are read only in a silence, so that a run that ends by itself costs nothing. */
+  #unread: Line[] = [];
+  #reader: OutputReader | undefined;
+  #count = 0;
+  #mayHaveFailed = false;
+  #lastLineMs = this.#startMs;
+  /** When the last totals of each runner came. */
+  readonly #totalsMs = new Map<string, number>();
+  #timer: NodeJS.Timeout | undefined;
+
+  add(text: string): void {
+    this.#lastLineMs = performance.now();
+    this.#mayHaveFailed ||= MAY_FAIL.test(text);
+    if (this.#unread.push({ text, atMs: this.#lastLineMs }) > MAX_UNREAD)
+      this.#unread.splice(MAX_UNREAD / 2, MAX_UNREAD / 4);
+  }
+
+  /** Calls `onStuck` at most once. */
+  watch(command: WatchedCommand, onStuck: () => void): void {
+    let lookedMs = 0;
+    this.#timer = setInterval(() => {
+      if (!this.#mayHaveFailed || performance.now() < Math.max(this.#lastLineMs, lookedMs) + QUIET_MS) return;
+      lookedMs = performance.now();
+      if (!this.#isStuck(command)) return;
+      clearInterval(this.#timer);
+      onStuck();
+    }, POLL_MS);
+  }
+
+  [Symbol.dispose](): void {
+    clearInterval(this.#timer);
+  }
+
+  #isStuck(command: WatchedCommand): boolean {
+    const { isBusy, idleSinceMs, isLingering } = command.activity();
+    if (isBusy) return false;
+    const results = this.#read().results();
+    const failed = results.filter(({ runner, failures }) => RUNNERS.includes(runner) && failures.length > 0);
+    if (failed.length === 0) return false;
+    const open = results.filter(({ isComplete }) => !isComplete);
+    if (!open.every((one) => failed.includes(one) && WAIT_FOR_FILES.includes(one.runner))) return false;
+    const pids = command.pids();
+    const processes = startsOf(pids);
+    if (open.length === 0) {
+      const reportMs = Math.max(
+        ...failed.map(({ runner }) => this.#totalsMs.get(runner) ?? this.#lastLineMs),
+      );
+      return pids.length === 0 || this.#outlives(processes, reportMs);
+    }
+    if (idleSinceMs === undefined)
+      return (
+        performance.now() > this.#lastLineMs + BLIND_QUIET_MS &&
+        !command.isDelayed() &&
+        this.#outlives(processes, this.#lastLineMs)
+      );
+    // If no test file lingers, its child may hold its output open, or the next file may be starting.
+    const isNextStarting = processes.some(({ startMs }) => startMs > idleSinceMs);
+    return (
+      performance.now() > idleSinceMs + QUIET_MS &&
+      (isLingering || (!isNextStarting && this.#outlives(processes, idleSinceMs)))
+    );
+  }
+
+  #read(): OutputReader {
+    this.#reader ??= new OutputReader();
+    for (const { text, atMs } of this.#unread.splice(0)) {
+      addLine(this.#reader, text, this.#count++);
+      for (const runner of RUNNERS)
+        if (matchLine(runnerNamed(runner), [text.trim()])?.role === 'totals')
+          this.#totalsMs.set(runner, atMs);
+    }
+    return this.#reader;
+  }
+
+  /** Whether the runner that was at work at this time is still there. Otherwise a script has gone on to its next step. */
+  #outlives(processes: readonly ProcessStart[], atMs: number): boolean {
+    const beforeMs = atMs - Math.min(READ_LAG_MS, (atMs - this.#startMs) / 2);
+    const names = processes
+      .filter(({ words: [program = ''], startMs }) => startMs < beforeMs && isRuntime(program))
+      .flatMap(({ words }) => words.map((word) => (word.startsWith('/') ? basename(word) : word)));
+    if (names.some((name) => RUNNER_WORD.test(basename(name)))) return true;
+    // A file that runs its own tests cannot be told from a script around a runner, unless that starts its next step.
+    return names.some((name) => /test|spec/.test(name)) && processes.every(({ startMs }) => startMs < atMs);
+  }
+}
+
+function isRuntime(program: string): boolean {
+  return languageOf(program.toLowerCase()) !== undefined || RUNNER_WORD.test(basename(program));
+}

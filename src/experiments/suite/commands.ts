@@ -1,0 +1,114 @@
+/** The commands for a part of a suite. Each is complete as words: it has the runner's folder and the script's variables. */
+
+import { existsSync, realpathSync } from 'node:fs';
+import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { pathOperand, shellQuote } from '#common/safety/command-line';
+import { maskSecrets } from '#common/safety/mask-secrets';
+import { maskSetting } from '#common/safety/mask-settings';
+import { runSecrets } from '../events/run-secrets.ts';
+import type { RunnerLaunch, RunnerName } from '../events/runner-launch.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
+import type { FailedTest, Run } from '../run.ts';
+import type { CommandSpec } from '../system/spec.ts';
+import { SELECTIONS } from './selections.ts';
+
+/** The runners that write each format of `patterns/runners.yaml`. */
+const WRITERS: Readonly<Record<string, readonly RunnerName[]>> = {
+  'node --test': ['node'],
+  TAP: ['node', 'tap'],
+  Vitest: ['vitest'],
+  Jest: ['jest'],
+  Mocha: ['mocha'],
+  AVA: ['ava'],
+  pytest: ['pytest'],
+  unittest: ['unittest'],
+};
+/** What shells, managers of packages and versions, tools for coverage and `dsdebug` set for themselves. */
+const FOREIGN_NAMES = new Set(
+  '_ PATH PWD OLDPWD SHLVL INIT_CWD PROJECT_CWD NODE COLOR EDITOR LC_CTYPE NODE_V8_COVERAGE UV MAKEFLAGS MAKELEVEL MFLAGS'.split(
+    ' ',
+  ),
+);
+const FOREIGN_STARTS =
+  /^(?:npm|pnpm|yarn|berry|corepack|nyc|dsdebug|node_run|node_preload|uv_run|_?pyenv|_{0,2}mise|asdf|_?volta|nodenv|_)_/i;
+
+type SuiteRun = Pick<Run, 'runners' | 'tally'>;
+
+/** Undefined if no preload saw its runner start, or the runner has not told enough of the test. */
+export function commandAlone(test: FailedTest, run: SuiteRun): CommandSpec | undefined {
+  // A file that failed outside its tests goes by its own name.
+  return commandOf(test, run, test.name !== test.file);
+}
+
+/** For a test that depends on others of its file. */
+export function commandOfFile(test: FailedTest, run: SuiteRun): CommandSpec | undefined {
+  return commandOf(test, run, false);
+}
+
+function commandOf(
+  test: FailedTest,
+  { runners, tally }: SuiteRun,
+  isAlone: boolean,
+): CommandSpec | undefined {
+  const launches = runners.filter(({ runner }) => WRITERS[test.runner]?.includes(runner));
+  // A script usually ends with the runner that has failed.
+  const launch = launches.findLast((one) => fileOf(test, one)) ?? launches.at(-1);
+  if (launch === undefined) return undefined;
+  const { runner, folder, localPrograms } = launch;
+  const selection = { launch, test, file: fileOf(test, launch), isAlone, hasCoverage: tally.hasCoverage };
+  const [runtime, ...rest] = SELECTIONS[runner](selection) ?? [];
+  if (runtime === undefined) return undefined;
+  const args = rest.map((word) => (launch.program.includes(word) ? fromFolder(word, folder) : word));
+  const assignments = Object.entries(launch.variables).flatMap(([name, value]) => {
+    const isForeign = FOREIGN_NAMES.has(name) || FOREIGN_STARTS.test(name);
+    return isForeign || maskSetting(name, value) !== value || hasSecret(value) ? [] : `${name}=${value}`;
+  });
+  if (hasSecret(launch.args.filter((word) => args.includes(word)).join(' '))) return undefined;
+  const words = [
+    ...(assignments.length > 0 ? ['env', ...assignments] : []),
+    shortest(runtime, folder),
+    ...args,
+  ];
+  const home = relative('.', folder);
+  const steps = [
+    ...(home === '' ? [] : [`cd ${shellQuote(pathOperand(home))}`]),
+    ...(localPrograms ? [`export PATH="$PWD"/${shellQuote(relative(folder, localPrograms))}:"$PATH"`] : []),
+  ];
+  return {
+    run: steps.length === 0 ? words : ['sh', '-c', [...steps, words.map(shellQuote).join(' ')].join(' && ')],
+  };
+}
+
+function hasSecret(text: string): boolean {
+  return runSecrets().hide(maskSecrets(text)) !== text;
+}
+
+/** From the runner's folder. A runner may name it from its root, which is that folder, one above it, or one that it was given. */
+function fileOf({ file }: FailedTest, { folder, args }: RunnerLaunch): string | undefined {
+  if (file === undefined) return undefined;
+  const roots: string[] = [];
+  for (let root = folder; root !== dirname(root); root = dirname(root)) roots.push(root);
+  const given = args.map((word) => resolve(folder, word.slice(word.indexOf('=') + 1)));
+  const path = [...roots, ...given].map((root) => resolve(root, file)).find((one) => existsSync(one));
+  return path && relative(folder, path);
+}
+
+/** `./.venv/bin/python` for a file of the project. */
+function fromFolder(word: string, folder: string): string {
+  const path = isAbsolute(word) ? relative(folder, word) : '..';
+  return path.startsWith('..') ? word : `./${path}`;
+}
+
+/** Its bare name, if `PATH` leads to it. A Python is known by its folder, since a virtual environment only links to it. */
+function shortest(runtime: string, folder: string): string {
+  const name = basename(runtime);
+  const found = (process.env.PATH ?? '')
+    .split(delimiter)
+    .filter((entry) => !entry.includes('node_modules'))
+    .map((entry) => join(entry, name))
+    .find((path) => existsSync(path));
+  const isOnPath = found === runtime || orUndefined(() => realpathSync(found ?? '')) === runtime;
+  return isOnPath && !existsSync(join(dirname(runtime), '../pyvenv.cfg'))
+    ? name
+    : fromFolder(runtime, folder);
+}
