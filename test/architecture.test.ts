@@ -114,7 +114,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:(https|dgram|tls)$/, /^$/, 'all requests go through one client'],
   [
     /^node:net$/,
-    /^(telemetry\/system\/address|sources\/proxy|experiments\/(recording\/(recorder|receiver\/shared-port)|taps\/[\w-]+|preloads\/(preloads|receivers|node\/(socket-core|connecting|link|sockets|earlier-sockets))))\.ts$/,
+    /^(telemetry\/system\/address|sources\/proxy|experiments\/(recording\/(recorder|receiver\/shared-port)|taps\/[\w-]+|preloads\/(preloads|receivers|node\/(socket-core|connecting|link|sender|pipes|accepts|sockets|earlier-sockets))))\.ts$/,
     'only a recording uses sockets',
   ],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],

@@ -201,14 +201,14 @@ describe.skipIf(process.platform === 'win32')('the preload for Node.js without a
   const reported = (source: string) =>
     reportsOf([process.execPath, 'main.mjs'], temporaryFolder({ 'main.mjs': HEAD + source }));
 
-  it('reports a large write in small pieces', async () => {
+  it('reports a large write in small pieces, and then the end of the stream', async () => {
     const { stdout, reports } = await reported(
       `const server = net.createServer((peer) => text(peer).then((all) => console.log(all.length)).then(() => server.close()));
       net.connect(await listen(server), '127.0.0.1').end('abc'.repeat(2 ** 20));`,
     );
     const pieces = reports.flatMap((report) => (report.type === 'send' ? [atob(report.base64)] : []));
     expect(stdout).toBe(`${3 * 2 ** 20}\n`);
-    expect(pieces.map(({ length }) => length)).toEqual([2 ** 20, 2 ** 20, 2 ** 20]);
+    expect(pieces.map(({ length }) => length)).toEqual([2 ** 20, 2 ** 20, 2 ** 20, 0]);
     expect(pieces.join('') === 'abc'.repeat(2 ** 20)).toBe(true);
   });
 

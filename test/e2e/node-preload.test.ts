@@ -247,7 +247,8 @@ describe.skipIf(process.platform === 'win32')('the preload for Node.js', () => {
   it("finds the project's line behind a library when it is told to trace", async () => {
     const cwd = temporaryFolder(FILES);
     const { reports } = await reportsOf(ORIGINS, cwd, ({ type }) => (type === 'hello' ? 't' : 'g'));
-    const sites = [ofType(reports, 'file')[0], ...ofType(reports, 'send')].map((report) => report?.site);
+    const sent = ofType(reports, 'send').filter(({ base64 }) => base64 !== '');
+    const sites = [ofType(reports, 'file')[0], ...sent].map((report) => report?.site);
     // The frames with which HTTP/2 keeps its connection have no line.
     expect(sites.filter((site) => site !== undefined)).toEqual(
       ['by-library', '/first', '/second', 'session.request'].map((text) =>
@@ -258,7 +259,7 @@ describe.skipIf(process.platform === 'win32')('the preload for Node.js', () => {
 
   it.each([
     ['hello', ['hello']],
-    ['connect', ['hello', 'file', 'done', 'listen', 'connect', 'temporary', 'sql']],
+    ['connect', ['hello', 'step', 'file', 'done', 'listen', 'connect', 'temporary', 'sql']],
   ])('says nothing more after `ignore` to %s', async (ignored, types) => {
     const answer = ({ type }: Report) => (type === ignored ? 'i' : 'g');
     const { status, reports } = await reportsOf(ORIGINS, temporaryFolder(FILES), answer);

@@ -162,7 +162,7 @@ describe('a real suite gives the same results', () => {
 /** Its compiled form has other lines than its source. */
 const TYPED_TEST = `import { writeFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
-
+Date.now();
 interface Job {
   name: string;
 }
@@ -177,6 +177,8 @@ test('claims', async () => {
   writeFileSync(job.name, '');
   await mkdir('claims');
   expect(job).toMatchSnapshot();
+  await new Promise((resolve) => setTimeout(resolve, 3));
+  expect(new Date(Date.now())).toEqual(expect.any(new Date().constructor));
 });
 `;
 
@@ -215,13 +217,20 @@ describe('under a runner, only what the test does is reported, with its file and
       { operation: 'writeFile', site: `${name}:15`, test: { runner, name } },
       { operation: 'mkdir', site: `${name}:16`, test: { runner, name } },
     ]);
+    const steps = reports.filter((report) => report.type === 'step').filter(({ kind }) => kind !== 'life');
+    expect(steps.map((step) => [step.name, step.site ?? step.libraries, step.isLoading])).toEqual([
+      ['Date.now', `${name}:3`, undefined],
+      ['setTimeout', `${name}:18`, undefined],
+      ['Date.now', `${name}:19`, undefined],
+      ['new Date', `${name}:19`, undefined],
+    ]);
   });
 });
 
 describe('an older Node.js', () => {
   it.each([
     [12, []],
-    [22, ['hello', 'file', 'done']],
+    [22, ['hello', 'step', 'file', 'done', 'step']],
   ])('%i runs as before', async (version, types) => {
     const node = join(fromConda(`nodejs=${version}`), 'bin/node');
     const cwd = temporaryFolder({

@@ -33,7 +33,7 @@ type Respond = (answer: Answer) => void;
 interface Step {
   readonly queue: Queue;
   readonly events: readonly Event[];
-  depart(fate: Fate | undefined): void;
+  depart(fate: Fate | undefined, isHit: boolean): void;
 }
 
 interface Link {
@@ -48,6 +48,10 @@ interface Link {
   origin: Origin;
   /** Set once a proxy was asked to join it to another machine. */
   isOutside?: boolean;
+}
+
+function hasLine({ site, libraries }: Origin): boolean {
+  return site !== undefined || libraries !== undefined;
 }
 
 export class Conversation {
@@ -87,7 +91,7 @@ export class Conversation {
       this.#waitForOutage(report, thread, () => respond(ANSWERS.go));
       return;
     }
-    if (report.type === 'step' && !this.#shared.steps?.admits(this.#process.name, report)) {
+    if (report.type === 'step' && !this.#admits(report)) {
       respond(ANSWERS.ignore);
       return;
     }
@@ -96,12 +100,17 @@ export class Conversation {
     else respond(ANSWERS.go);
   }
 
+  #admits(report: ReportOf<'step'>): boolean {
+    if (report.kind === 'life' && !hasLine(report) && !this.#process.isOfTest) return false;
+    return this.#shared.steps?.admits(this.#process.name, report) === true;
+  }
+
   #takeTurn(report: Report, { queue, events, depart }: Step, respond: Respond): void {
     let isAnswered = false;
     let endHold: (() => void) | undefined;
-    queue.add(events, (fate) => {
+    queue.add(events, (fate, isHit) => {
       isAnswered = true;
-      depart(fate);
+      depart(fate, isHit);
       endHold?.();
       if ((report.type === 'file' || report.type === 'run') && fate !== 'cut')
         this.#guard?.begin(report.call);
@@ -133,6 +142,7 @@ export class Conversation {
         const call = this.#calls.get(report.call);
         const { origin = {}, argv = [] } = call ?? {};
         if (call) call.pid = report.pid;
+        this.#stopStarting(origin);
         if (this.#process.origin !== 'service') processes.noteStart(report.pid, argv, origin);
         break;
       }
@@ -251,7 +261,7 @@ export class Conversation {
     const socks = side === 'client' && !isEnd ? link.socks.read(bytes) : undefined;
     if (link.isOutside || socks === 'login' || (isEnd && link.ended.has(side))) return unread;
     if (isEnd) link.ended.add(side);
-    if (side === 'client' && report.site !== undefined) link.origin = report;
+    if (side === 'client' && !isEnd && report.site !== undefined) link.origin = report;
     const messages = isEnd ? connection.dissector.end(side) : connection.dissector.read(side, bytes);
     if (report.type === 'send') {
       const tunnels = [socks, ...messages.map(httpTunnelOf)];
@@ -265,15 +275,20 @@ export class Conversation {
     const events = new Map(
       messages.map((one) => [connection.arrive(side, one, { ...origin, ...this.#safety }), one]),
     );
-    const ends = isEnd && this.#shared.steps ? [this.#endOf(link, side)] : [];
-    const depart = (fate: Fate | undefined): void => {
+    const ends = isEnd && this.#shared.steps ? [this.#endOf(link, side, report)] : [];
+    const depart: Step['depart'] = (fate, isHit) => {
       for (const [event, message] of events) connection.depart(event, message, fate);
-      for (const event of ends) this.#shared.journal.depart(event, fate);
+      for (const event of ends) this.#shared.journal.depart(event, isHit ? fate : undefined);
     };
     return { queue, events: [...events.keys(), ...ends], depart };
   }
 
-  #endOf({ connection: { actor, names }, origin }: Link, side: 'client' | 'server'): Event {
+  #endOf(
+    { connection: { actor, names }, origin: last }: Link,
+    side: 'client' | 'server',
+    report: Origin,
+  ): Event {
+    const origin = report.site === undefined ? { ...last, isLoading: report.isLoading === true } : report;
     const isFromServer = side === 'server';
     const route = { actor, from: names[side], to: names[isFromServer ? 'client' : 'server'], isFromServer };
     const facts = { ...this.#factsOf(origin), ...ofStep(END_OF_STREAM), ...this.#safety };
@@ -282,9 +297,8 @@ export class Conversation {
 
   #step(report: ReportOf<'step'>, thread: number): Step {
     const [{ journal }, { name: from, startedBy }] = [this.#shared, this.#process];
-    const hasLine = report.site !== undefined || report.libraries !== undefined;
     const facts = {
-      ...this.#factsOf(report.kind === 'life' && !hasLine ? startedBy : report),
+      ...this.#factsOf(report.kind === 'life' && !hasLine(report) ? startedBy : report),
       ...ofStep(report),
     };
     const call = report.id === undefined ? undefined : journal.newNumber();
@@ -311,19 +325,22 @@ export class Conversation {
       from,
     });
     const { test = this.#process.startedBy.test } = report;
-    this.#calls.set(report.call, {
-      event,
-      argv: report.type === 'run' ? report.argv : [],
-      origin: { ...report, ...(test && { test }) },
-    });
+    const origin = { ...report, ...(test && { test }) };
+    this.#calls.set(report.call, { event, argv: report.type === 'run' ? report.argv : [], origin });
+    if (report.type === 'run') this.#process.starting = origin;
     return this.#alone(event);
+  }
+
+  #stopStarting(origin: Origin | undefined): void {
+    if (this.#process.starting === origin) this.#process.starting = undefined;
   }
 
   #finish({ call: number, outcome }: ReportOf<'done'>): Step | undefined {
     const { journal } = this.#shared;
-    const { event: request, pid } = this.#calls.get(number) ?? {};
+    const { event: request, pid, origin } = this.#calls.get(number) ?? {};
     if (request === undefined) return undefined;
     this.#calls.delete(number);
+    this.#stopStarting(origin);
     this.#guard?.end(number, outcome, pid);
     const { kind, actor, call, from: to, to: from = '' } = request;
     const reply = { isFromServer: true, request, words: withoutChecksum(outcome), decode: meaningOfChore };

@@ -18,6 +18,10 @@ export class PreloadedProcess implements Target {
   readonly origin: Target['origin'];
   /** The line that started it, and the test that its parent was running then. */
   readonly startedBy: Origin;
+  /** Whether the test has started it. That leaves out the command, the services and the workers of a test runner. */
+  isOfTest = false;
+  /** The call with which it is starting a program whose id is not known. A synchronous call never tells it. */
+  starting: Origin | undefined;
   /** The number of its threads that are connected. */
   threads = 0;
   /** How it was started. */
@@ -130,11 +134,14 @@ export class Processes {
     const name = service ?? known?.name ?? (isAsStarted ? started.name : this.#numbered(script));
     const origin = service === undefined ? (this.#hasCommand ? 'child' : 'command') : 'service';
     this.#hasCommand ||= service === undefined;
-    const test = this.#byPid.get(parent)?.startedBy.test;
+    const starter = this.#byPid.get(parent);
+    const test = starter?.startedBy.test;
+    const by = this.#started.get(pid)?.by ?? starter?.starting ?? started?.by;
     const greeted = new PreloadedProcess(name, pid, known?.origin ?? origin, {
       ...(test && { test }),
-      ...started?.by,
+      ...by,
     });
+    greeted.isOfTest = by !== undefined || (origin === 'child' && starter === undefined);
     greeted.start = { ...start, env: Object.fromEntries(variables) };
     this.#byPid.set(pid, greeted);
     if (service === undefined) this.runners.greet(greeted, hello);

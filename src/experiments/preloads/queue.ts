@@ -8,7 +8,9 @@ interface Waiting {
   /** How many of them have had their turn, and how often the queue had waited when they came. */
   turns: number;
   readonly stalls: number;
-  leave(fate: Fate | undefined): void;
+  /** Whether a fault has held one of them, as opposed to an event before them. */
+  isHit?: boolean;
+  leave(fate: Fate | undefined, isHit: boolean): void;
 }
 
 /** What the two directions of a link share. */
@@ -41,6 +43,8 @@ export class Queue implements Gate {
   }
 
   hold(): () => void {
+    const [first] = this.#waiting;
+    if (first) first.isHit = true;
     this.#holds++;
     return () => {
       this.#holds--;
@@ -65,7 +69,7 @@ export class Queue implements Gate {
       else {
         if (this.#isLast && this.#owner) this.#owner.isDropped = true;
         const delivered = this.#isLast ? 'last' : first.stalls < this.#stalls ? 'held' : undefined;
-        this.#waiting.shift()?.leave(this.#isCut ? 'cut' : delivered);
+        this.#waiting.shift()?.leave(this.#isCut ? 'cut' : delivered, first.isHit === true);
       }
     }
     if (this.#holds > 0) this.#stalls++;

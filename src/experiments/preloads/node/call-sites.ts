@@ -17,9 +17,12 @@ const CAPTURE = `
 const { Script } = builtin('node:vm');
 let capture: Capture | undefined;
 
-/** Undefined while another stack is being formatted, which reads source maps. */
-export function captureStack(frames: number): NodeJS.CallSite[] | undefined {
+/**
+ * Undefined while another stack is being formatted, which reads source maps.
+ * @param above the function whose caller is the first frame
+ */
+export function captureStack(frames: number, above: unknown = captureStack): NodeJS.CallSite[] | undefined {
   capture ??= new Script(CAPTURE).runInNewContext() as Capture;
-  const stack = capture(frames, captureStack);
+  const stack = capture(frames, above);
   return Array.isArray(stack) ? stack : undefined;
 }

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import type { Origin } from '../protocol.ts';
 import { captureStack } from './call-sites.ts';
 import { isOpen } from './gate.ts';
+import { isImported, LOADER } from './loading.ts';
 import { ownerOfCode } from './places.ts';
 import { onlyCoordinatesTests, runningTest } from './running-test.ts';
 import { sourceLine } from './source-lines.ts';
@@ -16,6 +17,7 @@ type Owner = 'project' | 'library' | 'tool' | 'runtime' | 'housekeeping' | 'fs';
 interface Script {
   readonly file: string;
   readonly owner: Owner;
+  readonly isLoader: boolean;
 }
 
 interface Frame {
@@ -27,6 +29,7 @@ interface Frame {
 export interface Caller {
   readonly project?: Frame | undefined;
   readonly libraries?: readonly Frame[];
+  readonly isLoading?: boolean | undefined;
 }
 
 /** The parts of the runtime that use files and programs for themselves. */
@@ -56,9 +59,31 @@ export function findCaller(isStepHidden = true): Caller | undefined {
   const callSites = captureStack(FRAMES);
   if (callSites === undefined) return undefined;
   const caller = callerIn(callSites, isStepHidden);
-  const cause = caller && causes && findCause(causes);
+  if (caller === undefined) return undefined;
+  const [cause, isLoading] = [causes && findCause(causes), isInImport(callSites)];
   // A fault finds its event by the line that it has without `trace`.
-  return cause ? { ...cause, project: caller.project ?? cause.project } : caller;
+  return { ...caller, ...cause, project: caller.project ?? cause?.project, isLoading };
+}
+
+/** Only the frame that has called `entry`, which is quick to find. Undefined unless it is the project's or a library's. */
+export function findNearestCaller(entry: unknown): Caller | undefined {
+  // A function of the language, such as `new Promise`, has no file, and passes the call on.
+  const callSite = captureStack(2, entry)?.find((site) => site.getFileName());
+  if (callSite === undefined) return undefined;
+  const { file, owner } = scriptOf(callSite);
+  if (owner === 'project') return { project: { file, callSite } };
+  return owner === 'library' ? { libraries: [{ file, callSite }] } : undefined;
+}
+
+/** The code that a loader has called is the top level of a module. */
+function isInImport(callSites: readonly NodeJS.CallSite[]): boolean {
+  let called: string | undefined;
+  for (const callSite of callSites) {
+    const { file, owner, isLoader } = scriptOf(callSite);
+    if (isLoader && called !== undefined) return isImported(called);
+    if (owner !== 'runtime') called = owner === 'project' || owner === 'library' ? file : undefined;
+  }
+  return false;
 }
 
 /**
@@ -101,13 +126,14 @@ export function asTool<Result>(run: () => Result): Result {
   }
 }
 
-export function originOf({ project, libraries = [] }: Caller): Origin {
+export function originOf({ project, libraries = [], isLoading }: Caller): Origin {
   const [site, test, thread] = [project && sourceLine(project), runningTest(), currentTask()];
   const lines = new Set(libraries.map(({ file, callSite }) => `${file}:${callSite.getLineNumber()}`));
   return {
     ...(site && { site }),
     ...(lines.size > 0 && { libraries: [...lines] }),
     ...(test && { test }),
+    ...(isLoading && { isLoading }),
     ...(thread !== undefined && { thread }),
   };
 }
@@ -146,7 +172,7 @@ function scriptOf(callSite: NodeJS.CallSite): Script {
   let script = scripts.get(name);
   if (script === undefined) {
     const file = name.startsWith('file:///') ? pathOf(name) : name;
-    script = { file, owner: ownerOf(file) };
+    script = { file, owner: ownerOf(file), isLoader: LOADER.test(file) };
     scripts.set(name, script);
   }
   return script;

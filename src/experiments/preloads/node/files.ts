@@ -100,7 +100,8 @@ function describe(name: string, args: unknown[], form: Form): Call | undefined {
     return undefined;
   }
   if (moved) Object.assign(args, moved.args);
-  const origin = originOf(file && !caller.project && file.opener.project ? file.opener : caller);
+  const named = file && !caller.project && file.opener.project ? file.opener : caller;
+  const origin = originOf({ ...named, isLoading: caller.isLoading });
   const opener = caller;
   return {
     report: {
@@ -155,7 +156,9 @@ function noteStream(stream: unknown): void {
   const path = absolute(field(stream, 'path'));
   if (path === undefined || !isShared(path) || !isWatching()) return;
   if (streamMakers.size >= MAX_UNOPENED_STREAMS) streamMakers.clear();
-  streamMakers.set(path, findCaller());
+  const maker = findCaller();
+  // A stream works long after it was made.
+  streamMakers.set(path, maker && { ...maker, isLoading: false });
 }
 
 function noteTemporary(made: unknown): void {

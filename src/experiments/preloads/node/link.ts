@@ -7,12 +7,12 @@ import { ANSWERS, type Answer, type Origin } from '../protocol.ts';
 import { type Caller, findCaller, originOf } from './callers.ts';
 import { noteCut } from './connecting.ts';
 import { ask, askOrWait, isOpen, nextNumber } from './gate.ts';
-import { type Done, MAX_QUEUED_BYTES, newOutbox, type Receipt, writeWithReceipt } from './outbox.ts';
-import { systemError } from './outcomes.ts';
+import { type Done, MAX_QUEUED_BYTES, type Receipt, writeWithReceipt } from './outbox.ts';
+import { NO_BYTES, newSender, restartIdleTime } from './sender.ts';
 import { chunksOf, reportBytes } from './sent-bytes.ts';
 import { currentTask, inTask } from './tasks.ts';
 import { keepChanges } from './undo.ts';
-import { apply, type Callable, field, isCallable, isObject, symbolOf, wrap } from './wrap.ts';
+import { apply, type Callable, callThrough, field, isCallable, isObject, symbolOf, wrap } from './wrap.ts';
 
 interface Link {
   readonly caller: Caller;
@@ -47,11 +47,16 @@ type Hooks = Record<
   (real: Callable, args: unknown[]) => unknown
 >;
 
-const HOOKED = ['write', '_writeGeneric', '_final', '_destroy', 'push'] as const;
-const NO_BYTES = Buffer.alloc(0);
+const HOOKED = ['write', '_writeGeneric', 'end', '_final', '_destroy', 'push'] as const;
 const { setImmediate } = timers;
 const { nextTick } = process;
 const links = new WeakMap<object, Link & { readonly hooks: Hooks }>();
+let reportsEnds = false;
+
+/** From now on the end of a client's stream is reported too, and can be late. */
+export function watchEnds(): void {
+  reportsEnds = true;
+}
 
 export function linkOf(socket: unknown): Link | undefined {
   return isObject(socket) ? links.get(socket) : undefined;
@@ -75,16 +80,15 @@ export function watchLink(
   let queuedBytes = 0;
   let reader: ((bytes: Buffer) => void) | undefined;
   let isReading = true;
-  /** The socket, or what keeps its connection after it was destroyed. */
-  let carrier = socket;
-  const outbox = newOutbox(
-    (bytes, done) => {
-      // The idle time has counted since the program wrote.
-      const timeless: Socket = Object.create(carrier, { _unrefTimer: { value() {} } });
-      apply(Object.getPrototypeOf(socket)._writeGeneric, timeless, [false, bytes, 'buffer', done]);
-    },
-    (error) => fail('write', error),
-  );
+  /** What has called `end`. */
+  let ender: Caller | undefined;
+  const sender = newSender(socket, (later) => {
+    if (!reportsEnds || state !== 'reported') return ANSWERS.go;
+    return askOrWait({ type: 'send', link, base64: '', ...originOf(ender ?? findCaller() ?? {}) }, (late) =>
+      later(dropAfter(late)),
+    );
+  });
+  const { outbox, fail } = sender;
 
   function isReported(): boolean {
     if (state === 'new' && !socket.connecting) state = announce() ? 'reported' : 'ignored';
@@ -97,15 +101,6 @@ export function watchLink(
     if (!address) return false;
     const known = { ...(localPort !== undefined && { localPort }), ...(earlier && { isUnderway: true }) };
     return ask({ type: 'connect', link, address, ...known, ...originOf(caller) }) !== ANSWERS.ignore;
-  }
-
-  function fail(syscall: string, cause?: Error): Error {
-    const error = cause ?? systemError('ECONNRESET', syscall, `${syscall} ECONNRESET`);
-    const canReset = isCallable(field(field(carrier, '_handle'), 'reset')) && !socket.writableEnded;
-    if (cause === undefined && canReset) Reflect.set(carrier, 'resetAndClosing', true);
-    if (cause === undefined) noteCut();
-    if (carrier === socket) socket.destroy(error);
-    return error;
   }
 
   /** Turns `last` into `go`. Once the bytes are delivered, both ends see the end of the stream. */
@@ -122,10 +117,6 @@ export function watchLink(
     return ANSWERS.go;
   }
 
-  function restartIdleTime(): void {
-    apply(Reflect.get(socket, '_unrefTimer'), socket, []);
-  }
-
   function give({ push, args, task: owner }: Arrival): unknown {
     const [chunk] = args;
     if (reader === undefined || !Buffer.isBuffer(chunk)) return inTask(owner, () => apply(push, input, args));
@@ -137,7 +128,7 @@ export function watchLink(
   function deliver(): void {
     for (let [next] = inbox; next && isReading && next.answer !== ANSWERS.wait; [next] = inbox) {
       inbox.shift();
-      restartIdleTime();
+      restartIdleTime(socket);
       if (next.answer === ANSWERS.cut) fail('read');
       else give(next);
       // As Node.js does, so that the end is emitted without a reader.
@@ -152,34 +143,22 @@ export function watchLink(
     _writeGeneric(real, args) {
       const isOnWire = !socket.connecting && field(socket, '_handle');
       if (!isOnWire || (!isReported() && outbox.isEmpty())) return apply(real, socket, args);
-      const chunks = chunksOf(args);
       // Only a channel passes a fifth argument.
       const origin = (args[4] as Origin | undefined) ?? originOf(findCaller() ?? {});
       task = origin.thread;
-      const answer = dropAfter(
-        reportBytes(link, chunks, origin, (late) => {
-          parcel.answer = dropAfter(late);
-          outbox.pump();
-        }),
+      return sender.write(real, args, (later) =>
+        dropAfter(reportBytes(link, chunksOf(args), origin, (late) => later(dropAfter(late)))),
       );
-      if (outbox.isEmpty() && answer === ANSWERS.go) return apply(real, socket, args);
-      const done = args[3] as Done;
-      if (outbox.isEmpty() && answer === ANSWERS.cut) return done(fail('write'));
-      // It is a copy, since the program may fill its buffer again.
-      const parcel = { bytes: Buffer.concat(chunks), answer };
-      // Node.js keeps a write here until the connection is made.
-      Object.assign(socket, { _pendingData: null, _pendingEncoding: '' });
-      restartIdleTime();
-      outbox.add(parcel);
-      // Like a callback, `drain` says that the bytes have left.
-      if (outbox.isFull() || socket.writableNeedDrain) outbox.receipt()(done);
-      else done();
-      return outbox.pump();
+    },
+
+    end(real, args) {
+      if (reportsEnds && state !== 'ignored') ender ??= findCaller();
+      return callThrough(real, socket, args);
     },
 
     _final(real, args) {
-      const done = args[0] as Done;
-      outbox.receipt()((error) => (error ? done(error) : apply(real, carrier, args)));
+      if (reportsEnds) isReported();
+      return sender.end(real, args);
     },
 
     push(real, args) {
@@ -202,7 +181,7 @@ export function watchLink(
     /** Node.js calls it just before `push`. Bytes that are held have not come, as far as the socket's timeout knows. */
     onactivity(real, args) {
       if (!socket.timeout || !isReported()) return apply(real, socket, args);
-      return nextTick(() => inbox.length === 0 && !socket.destroyed && restartIdleTime());
+      return nextTick(() => inbox.length === 0 && !socket.destroyed && restartIdleTime(socket));
     },
 
     /** The program's buffer is filled again by the next read, so the whole thread waits. */
@@ -215,20 +194,15 @@ export function watchLink(
     },
 
     _destroy(real, args) {
-      if (isConnected ? isReported() : state === 'reported')
-        ask({
-          type: 'close',
-          link,
-          isByServer: /^(?:ECONNRESET|EPIPE)$/.test(String(field(args[0], 'code'))),
-        });
-      state = 'ignored';
+      const isByServer = /^(?:ECONNRESET|EPIPE)$/.test(String(field(args[0], 'code')));
+      const wasReported = isConnected ? isReported() : state === 'reported';
       if (input === socket) inbox.length = 0;
-      if (!outbox.isEmpty() && !field(socket, 'resetAndClosing')) {
-        const heir = detach(socket);
-        carrier = heir;
-        outbox.receipt()(() => apply(real, heir, [null, () => {}]));
-      }
-      return apply(real, socket, args);
+      // A connection that is broken has no end to wait for.
+      if (isByServer) state = 'ignored';
+      sender.close();
+      state = 'ignored';
+      if (wasReported) ask({ type: 'close', link, isByServer });
+      return sender.destroy(real, args);
     },
   };
 
@@ -279,17 +253,4 @@ function hook(socket: Socket): void {
 
 function hookAs(socket: Socket, key: PropertyKey, name: keyof Hooks): void {
   wrap(socket, key, (real, _self, args) => links.get(socket)?.hooks[name](real, args));
-}
-
-/**
- * Moves the connection of a socket that is being destroyed to a silent copy. So a request that is held still arrives
- * after its sender has given up, as it does on a slow network.
- */
-function detach(socket: Socket): Socket {
-  const heir: Socket = Object.create(socket, { emit: { value: () => false } });
-  for (const name of ['_handle', 'ssl'].filter((each) => each in socket)) {
-    Reflect.set(heir, name, field(socket, name));
-    Reflect.set(socket, name, null);
-  }
-  return heir;
 }

@@ -30,8 +30,12 @@ export function absolute(name: unknown): string | undefined {
 
 /** Undefined if it was removed. Unlike `process.cwd`, it follows a folder that was renamed. */
 export function workingFolder(): string | undefined {
+  return realPathOf('.');
+}
+
+export function realPathOf(path: string): string | undefined {
   try {
-    return realpath('.');
+    return realpath(path);
   } catch {
     return undefined;
   }

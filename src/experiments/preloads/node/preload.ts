@@ -4,12 +4,17 @@ import { syncBuiltinESMExports } from 'node:module';
 import { isInternalThread, threadId } from 'node:worker_threads';
 import { ANSWERS, type Policy } from '../protocol.ts';
 import { decode, type Preload } from '../settings.ts';
+import { watchAccepts } from './accepts.ts';
 import { whenLoaded } from './builtins.ts';
 import { traceCallers } from './callers.ts';
 import { keepInExecve, keepInPrograms, keepInWorkers } from './children.ts';
+import { watchClocks } from './clocks.ts';
 import { watchFiles } from './files.ts';
 import { ask, closeGate, openGate } from './gate.ts';
+import { watchEnds } from './link.ts';
+import { watchOwnLife, watchWorkers } from './lives.ts';
 import { takeSettings } from './own-settings.ts';
+import { watchPipes } from './pipes.ts';
 import { setPolicy } from './places.ts';
 import { watchPrograms } from './programs.ts';
 import { watchTests } from './running-test.ts';
@@ -17,6 +22,7 @@ import { addShardOption, restartForShard } from './shard.ts';
 import { connectCore, inquire } from './socket-core.ts';
 import { watchSockets } from './sockets.ts';
 import { watchSqlite } from './sqlite.ts';
+import { watchTimers } from './timers.ts';
 
 function start(preload: Preload): void {
   const { gate, service } = decode(preload.code);
@@ -27,6 +33,7 @@ function start(preload: Preload): void {
     keepInPrograms(exports, preload);
     // It goes in front, and so reports a start as the program has asked for it.
     watchPrograms(exports);
+    watchPipes(exports);
   });
   openGate(connectCore(gate));
   const answer = ask({
@@ -52,6 +59,12 @@ function start(preload: Preload): void {
   watchFiles();
   watchSockets();
   watchSqlite();
+  watchEnds();
+  watchAccepts();
+  watchTimers();
+  watchClocks();
+  watchWorkers();
+  watchOwnLife();
 }
 
 // An internal thread runs the hooks of the module loader.

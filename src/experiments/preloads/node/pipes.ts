@@ -1,0 +1,66 @@
+/** Makes the pipes to a child late, whatever its language. Their steps have the line that started it, and no content. */
+
+import { Socket } from 'node:net';
+import { ANSWERS } from '../protocol.ts';
+import { type Caller, findCaller } from './callers.ts';
+import { closeAsIfEmpty } from './empty-pipe.ts';
+import { AFTER_SPAWN } from './lives.ts';
+import { writeWithReceipt } from './outbox.ts';
+import { newSender } from './sender.ts';
+import { askingFor, newLane, stall } from './steps.ts';
+import { isWatching } from './unwatched.ts';
+import { after, apply, field, wrap } from './wrap.ts';
+
+type ChildProcess = Record<'pid' | 'stdin' | 'stdout' | 'stderr' | 'exitCode' | 'signalCode', unknown>;
+
+/** @param exports those of `node:child_process` */
+export function watchPipes(exports: unknown): void {
+  after(field(field(exports, 'ChildProcess'), 'prototype'), 'spawn', (_result, self) => {
+    const child = self as ChildProcess;
+    const caller = child.pid !== undefined && isWatching() && findCaller();
+    if (!caller) return;
+    if (child.stdin instanceof Socket) watchInput(child, child.stdin, caller);
+    for (const name of ['stdout', 'stderr'] as const)
+      if (child[name] instanceof Socket) watchOutput(child, child[name], name, caller);
+    stall(AFTER_SPAWN, caller);
+  });
+}
+
+/** No more is read during a hold, so the pipe fills as for a slow reader. Node.js emits `close` only after the stream's end. */
+function watchOutput(child: ChildProcess, socket: Socket, name: string, caller: Caller): void {
+  const read = askingFor({ kind: 'pipe', name: `read ${name}` }, caller);
+  const end = askingFor({ kind: 'pipe', name: `end ${name}` }, caller);
+  const mustWait = newLane();
+  let late = 0;
+  wrap(socket, 'push', (real, self, args) => {
+    const isEnd = args[0] === null;
+    const resume = (): void => {
+      late--;
+      if (socket.destroyed) return;
+      apply(real, self, args);
+      // As Node.js does, so that the end is emitted without a reader.
+      if (isEnd) socket.read(0);
+    };
+    if (!mustWait(isEnd ? end : read, resume)) return apply(real, self, args);
+    late++;
+    return false;
+  });
+  wrap(socket, '_destroy', (real, self, args) => {
+    const close = (): unknown => apply(real, self, args);
+    return late > 0 ? closeAsIfEmpty(child, socket, close) : close();
+  });
+}
+
+function watchInput(child: ChildProcess, socket: Socket, caller: Caller): void {
+  const write = askingFor({ kind: 'pipe', name: 'write stdin' }, caller);
+  const end = askingFor({ kind: 'pipe', name: 'end stdin' }, caller);
+  const sender = newSender(socket, (later) =>
+    child.exitCode === null && child.signalCode === null ? end(later) : ANSWERS.go,
+  );
+  wrap(socket, 'write', (real, _self, args) => writeWithReceipt(socket, real, args, sender.outbox.receipt));
+  wrap(socket, '_writeGeneric', (real, self, args) =>
+    field(socket, '_handle') ? sender.write(real, args, write) : apply(real, self, args),
+  );
+  wrap(socket, '_final', (real, _self, args) => sender.end(real, args));
+  wrap(socket, '_destroy', (real, _self, args) => sender.destroy(real, args));
+}
