@@ -9,6 +9,7 @@ import { UserError } from '#common/user-error';
 import { endedEarly } from './faults/effect.ts';
 import type { PlannedFault } from './faults/firing.ts';
 import { MovedLines } from './faults/moved-lines.ts';
+import { statOf } from './machine/proc-files.ts';
 import { Pool } from './pool.ts';
 import type { ProcessOutcomes, RecordingFolder } from './recording/folder.ts';
 import { SUBFOLDERS } from './recording/folders.ts';
@@ -17,6 +18,7 @@ import { type Execution, execute } from './runs/execution.ts';
 import { isEmptyShare } from './suite/shard.ts';
 import { setUp } from './system/program.ts';
 import { System } from './system/system.ts';
+import { ALL_SEEN, type OutOfSight } from './system/unseen.ts';
 import { closeWorkspace, slotsOf, type Workspace } from './system/workspace.ts';
 import { FailureReader } from './verdicts/failure.ts';
 import { judgeRun } from './verdicts/judge-run.ts';
@@ -89,7 +91,8 @@ export class Experiment {
         const plans = this.#next.value;
         await this.#performAll(plans, mayWait);
         const runs = plans.flatMap((plan) => this.#ended.get(plan) ?? []);
-        if (runs.length < plans.length) isSuspended = !signal.aborted;
+        const isOpen = (plan: Plan): boolean => !this.#ended.has(plan) && !this.#isLate(plan);
+        if (signal.aborted ? runs.length < plans.length : plans.some(isOpen)) isSuspended = !signal.aborted;
         else this.#next = this.#steps.next(runs);
       }
       return !isSuspended;
@@ -121,11 +124,17 @@ export class Experiment {
     }
   }
 
+  #isLate({ notAfterMs = Infinity }: Plan): boolean {
+    return this.activeMs > notAfterMs;
+  }
+
   /** Makes those of some runs that have not ended yet, up to the first that may wait. */
   async #performAll(plans: readonly Plan[], mayWait: (plan: Plan) => boolean): Promise<void> {
-    const pool = new Pool(slotsOf(this.workspace));
+    const ofCluster = slotsOf(this.workspace);
+    const pool = new Pool(Math.max(ofCluster, plans[0]?.slots ?? 1), ofCluster > 1);
     for (const plan of plans.filter((one) => !this.#ended.has(one))) {
       if (!(await pool.hasRoom()) || this.workspace.interruption.signal.aborted || mayWait(plan)) break;
+      if (this.#isLate(plan)) continue;
       pool.add(
         this.#perform(plan).then((run) => {
           if (run === undefined) return;
@@ -176,32 +185,39 @@ export class Experiment {
     const startMs = performance.now();
     const asked = plan.sight ?? 'usual';
     const sight = asked === 'usual' && this.#lines.needsTrace ? 'traced' : asked;
-    if (this.#system && (plan.services === 'new' || this.#system.sight !== sight)) await this.#stopSystem();
-    const hasNewServices = this.#system === undefined;
+    const isBeside = (plan.slots ?? 1) > 1;
+    const hasOwnSystem = spec.fresh || isBeside;
+    if (!isBeside && (plan.services === 'new' || this.#system?.sight !== sight)) await this.#stopSystem();
+    const hasNewServices = hasOwnSystem || this.#system === undefined;
     // What services log while they start belongs to a run only if each run has its own.
-    if (!spec.fresh && hasNewServices) {
+    if (!hasOwnSystem && hasNewServices) {
       this.#system = new System(this.workspace, sight);
       await this.#system.start();
     }
     if (interruption.signal.aborted) return undefined;
     recording.flush();
-    const branch = slotsOf(this.workspace) > 1 ? recording.branch() : undefined;
+    const branch = isBeside || slotsOf(this.workspace) > 1 ? recording.branch() : undefined;
     const number = replaced ?? this.#folders.size + 1;
     const folder = branch?.folders.base ?? recording.folders.startRun();
-    const system = this.#system ?? new System({ ...this.workspace, recording: branch ?? recording }, sight);
+    // Only one system at a time can have a fixed port.
+    const otlp = isBeside ? this.workspace.otlp && { ...this.workspace.otlp, port: 0 } : this.workspace.otlp;
+    const system =
+      (hasOwnSystem ? undefined : this.#system) ??
+      new System({ ...this.workspace, ...(otlp && { otlp }), recording: branch ?? recording }, sight);
+    const cpuBeforeMs = statOf('self')?.childrenMs;
     this.#folders.set(number, folder);
     let done: Execution | undefined;
     let judged: ReturnType<typeof judgeRun> | undefined;
     let ofSystem: ProcessOutcomes;
-    let seen: Pick<Run, 'children' | 'unseen'>;
+    let seen: Pick<Run, 'children' | 'addresses'> & OutOfSight;
     try {
-      if (spec.fresh) await system.start();
-      const endWatch = plan.findsUnseen ? system.watchConnections() : () => [];
+      if (hasOwnSystem) await system.start();
+      const endWatch = plan.findsUnseen ? system.watchConnections() : () => ALL_SEEN;
       done = await this.#execute(system, plan, given, number === 1 && !replaced).finally(endWatch);
       judged = judgeRun(done, this.#failures);
-      seen = { children: system.childNames, unseen: endWatch() };
+      seen = { children: system.childNames, addresses: system.addresses, ...endWatch() };
     } finally {
-      if (spec.fresh) await system[Symbol.asyncDispose]();
+      if (hasOwnSystem) await system[Symbol.asyncDispose]();
       ofSystem = system.outcome;
       if (spec.fresh) this.#servicesOutcome = ofSystem;
       folder.finish({ run: number, recording: this.#id, ...ofSystem, ...judged?.outcome });
@@ -231,6 +247,7 @@ export class Experiment {
       ),
       commandMs: Date.parse(outcome.command_ended_at ?? '') - Date.parse(outcome.command_started_at ?? ''),
       totalMs: performance.now() - startMs,
+      cpuMs: cpuBeforeMs === undefined ? undefined : (statOf('self')?.childrenMs ?? 0) - cpuBeforeMs,
       folder,
     };
   }
@@ -238,7 +255,7 @@ export class Experiment {
   #execute(system: System, plan: Plan, given: readonly PlannedFault[], isFirst: boolean): Promise<Execution> {
     const { spec, recording, interruption } = this.workspace;
     if (spec.command === undefined) throw new UserError('the system has no "command" to run.');
-    return execute(system, spec.command, {
+    return execute(system, plan.command ? { env: spec.env, ...plan.command } : spec.command, {
       faults: [...plan.faults, ...given],
       needsEvents: plan.needsEvents,
       timeoutMs: spec.timeoutMs ?? plan.timeoutMs,

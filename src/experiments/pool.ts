@@ -12,18 +12,22 @@ const SURE_SLOTS = 2;
 
 export class Pool {
   readonly #most: number;
+  readonly #isStaggered: boolean;
   readonly #running = new Set<Promise<void>>();
   readonly #errors: unknown[] = [];
 
-  constructor(most: number) {
+  /** @param isStaggered whether a job waits until the cores have room for it */
+  constructor(most: number, isStaggered: boolean) {
     this.#most = most;
+    this.#isStaggered = isStaggered;
   }
 
   /** Waits until another job may begin. @returns false if one has failed */
   async hasRoom(): Promise<boolean> {
     while (this.#running.size > 0 && this.#errors.length === 0) {
       if (this.#running.size >= this.#most) await Promise.race(this.#running);
-      else if ((await idleShare()) >= ROOM.idleShare || this.#running.size < SURE_SLOTS) break;
+      else if (!this.#isStaggered || (await idleShare()) >= ROOM.idleShare || this.#running.size < SURE_SLOTS)
+        break;
     }
     return this.#errors.length === 0;
   }

@@ -6,7 +6,6 @@ import { UserError } from '#common/user-error';
 import { commandLines, type Wording } from './answers/command-lines.ts';
 import { explain } from './answers/explain.ts';
 import { withoutKnownSecrets } from './answers/known-secrets.ts';
-import { narrowerSearches } from './answers/narrower.ts';
 import {
   discardSearch,
   type Origin,
@@ -14,14 +13,9 @@ import {
   type SavedSearch,
   saveSearch,
 } from './answers/saved-search.ts';
-import {
-  answerOf,
-  conclusionOf,
-  describeTests,
-  proofOf,
-  type SearchAnswer,
-} from './answers/search-answer.ts';
+import { answerOf, conclusionOf, proofOf, type SearchAnswer } from './answers/search-answer.ts';
 import { PARTITIONS_NEED_TEXT } from './answers/search-gaps.ts';
+import { describeUnsearchable } from './answers/unsearchable.ts';
 import { Experiment } from './experiment.ts';
 import { ACTIONS, isPartition } from './faults/actions.ts';
 import { isPossible } from './faults/check.ts';
@@ -29,17 +23,23 @@ import { canPreload } from './preloads/environment.ts';
 import type { Steps } from './run.ts';
 import type { Found } from './strategies/findings.ts';
 import type { Budget } from './strategies/history.ts';
+import { Unsearchable } from './strategies/plain-runs.ts';
 import type { Cluster } from './strategies/points.ts';
 import { Search } from './strategies/search.ts';
 import { groupsOf, hasTaps, isCluster, type SystemSpec, startedServices } from './system/spec.ts';
-import { slotsOf, type Workspace } from './system/workspace.ts';
+import { mostSlotsOf, slotsOf, type Workspace } from './system/workspace.ts';
+import { DEFAULT_MARGIN_MS } from './verdicts/found.ts';
 import type { Conclusion } from './verdicts/search-outcome.ts';
 
 export const DEFAULT_MAX_MS = 300_000;
+const QUOTED_STEPS = 6;
 
 export interface ProvokeSettings extends Budget, Omit<Wording, 'cwd'> {
   readonly actions: readonly Action[];
   readonly seed: number;
+  readonly failsWith: string | undefined;
+  /** A failure that needs only a delay is reported if a shorter one than this brings it about. */
+  readonly marginMs?: number | undefined;
   readonly origin: Origin;
   /** The folder of the search. That of the workspace is inside it if the search is resumed. */
   readonly folder: string;
@@ -122,28 +122,24 @@ export function prepareSearch(workspace: Workspace, settings: ProvokeSettings): 
     services: startedServices(spec),
     isNamed: failsWith !== undefined,
     isInstrumented: spec.instrument === true,
+    marginMs: settings.marginMs ?? DEFAULT_MARGIN_MS,
     slots: slotsOf(workspace),
+    mostSlots: mostSlotsOf(workspace),
     cluster: isCluster(spec) ? clusterOf(spec) : undefined,
     onShortage({ maxRuns, maxMs }) {
       const { points = [] } = search.coverage ?? {};
-      const tests = describeTests(narrowerSearches(points, lines.searchOf));
       const limit = maxRuns > search.history.left.maxRuns ? '--max-runs' : '--max-time';
-      const remedy =
-        tests.length > 0
-          ? `Raise ${limit}, or narrow it.`
-          : `If the command is a whole suite, run one test by its name; otherwise raise ${limit}.`;
       settings.advise(
-        `a first attempt at each of the ${counted(points.length, 'point')} needs ${counted(maxRuns, 'run')} and about ${Math.ceil(maxMs / 1_000)} s, which is more than the budget. ${remedy}`,
+        `a first attempt at each of the ${counted(points.length, 'point')} needs ${counted(maxRuns, 'run')} and about ${Math.ceil(maxMs / 1_000)} s, which is more than the budget. Run one test by its name, or raise ${limit}.`,
       );
-      for (const line of tests) settings.tell?.(line);
     },
-    onSeen: ({ number, failure }) =>
-      settings.tell?.(
-        `run ${number} failed with "${failure?.line}". Looking for the cause, and for a proof.`,
-      ),
-    onFound({ trials, group, failure, example, controls, faults }) {
+    onSeen: ({ number }, failure) =>
+      settings.tell?.(`run ${number} failed with "${failure.line}". Looking for the cause, and for a proof.`),
+    onFound(found) {
+      const { trials, group, failure, faults } = found;
       experiment.file(trials, group);
-      const cause = explain({ example, controls }).order ?? faults.map(formatFault).join(' with ');
+      const { late, order } = explain(found);
+      const cause = late?.replace('It', 'it') ?? order ?? faults.map(formatFault).join(' with ');
       if (failsWith === undefined)
         settings.tell?.(`found "${failure.line}": ${cause}. Looking for others; Ctrl-C ends that.`);
     },
@@ -180,6 +176,7 @@ export function prepareSearch(workspace: Workspace, settings: ProvokeSettings): 
     try {
       return await advance();
     } catch (error) {
+      if (error instanceof Unsearchable) throw refusalOf(error, settings);
       if (!(error instanceof UserError)) throw error;
       // A signal also ends services that are just starting.
       if (interruption.signal.aborted) return true;
@@ -203,6 +200,16 @@ export function prepareSearch(workspace: Workspace, settings: ProvokeSettings): 
       breakdown,
     });
   return { experiment, search, run, conclusion, answer: () => withoutKnownSecrets(answer()) };
+}
+
+/** A reader who is told nothing along the way gets the end of the sequence in the error. */
+function refusalOf(error: Unsearchable, { tell }: ProvokeSettings): UserError {
+  const { message, sequence } = withoutKnownSecrets(describeUnsearchable(error));
+  if (sequence.length === 0) return new UserError(message);
+  if (tell === undefined)
+    return new UserError(`${message} Its last steps: ${sequence.slice(-QUOTED_STEPS).join('; ')}`);
+  for (const line of ['the sequence of its first run:', ...sequence.map((step) => `  ${step}`)]) tell(line);
+  return new UserError(message);
 }
 
 /** The same steps, with a call before each request for runs. */

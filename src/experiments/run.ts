@@ -6,6 +6,7 @@ import type { EventKind } from './events/kinds.ts';
 import type { RunnerLaunch } from './events/runner-launch.ts';
 import type { Unseen } from './events/unseen.ts';
 import type { Firing, PlannedFault } from './faults/firing.ts';
+import type { CommandSpec } from './system/spec.ts';
 
 /** How a system that is instrumented is watched: `none` leaves the preloads out, and `traced` finds every source line. */
 export type Sight = 'none' | 'usual' | 'traced';
@@ -28,6 +29,12 @@ export interface Plan {
   readonly findsUnseen?: boolean;
   /** Whether a run that passed after `until` ended a hold is made again with the whole hold, which then takes its place. */
   readonly triesWholeHolds?: boolean;
+  /** So many of the runs that are asked for together may go side by side, each with a system of its own. */
+  readonly slots?: number;
+  /** Takes the place of the system's, such as one test of a suite. */
+  readonly command?: CommandSpec | undefined;
+  /** If the experiment has run for this long, the run is not made, and is missing from the answer. */
+  readonly notAfterMs?: number;
   /** Whether no run follows. */
   readonly isLast?: boolean;
   /** Gets the run as soon as it has ended, even if others that were asked for with it never do. */
@@ -104,6 +111,10 @@ export interface Run {
   readonly children: ReadonlySet<string>;
   /** Empty unless its plan asked for them. */
   readonly unseen: readonly Unseen[];
+  /** The executables that no source watches, as far as the search for unseen connections has met them. */
+  readonly programs: readonly string[];
+  /** The ports and the paths of sockets at which its processes listened, or to which they connected. */
+  readonly addresses: ReadonlySet<string>;
   /** In a cluster, sentences about the links that no partition cuts. */
   readonly bypasses: readonly string[];
   /** Whether its services were started for it. */
@@ -113,13 +124,15 @@ export interface Run {
   /** The time of the command, and the time with the start of the services and all waits. */
   readonly commandMs: number;
   readonly totalMs: number;
+  /** The processor time of all processes that ended during it, if the machine tells that. */
+  readonly cpuMs: number | undefined;
   /** When it ended, in the time that the experiment has run. */
   readonly endedMs: number;
   /** Its recording. The path changes if the folder is moved. */
   readonly folder: { readonly path: string };
 }
 
-/** Asks for some runs at a time, and gets them in the same order as the value of its `yield`. In a cluster they go side by side. */
+/** Asks for some runs at a time, and gets them in the same order as the value of its `yield`.  */
 export type Steps<Result = void, Asked = Plan, Made = Run> = Generator<
   readonly Asked[],
   Result,

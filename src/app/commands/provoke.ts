@@ -7,7 +7,7 @@ const HARMFUL = ACTION_NAMES.filter((action) => ACTIONS[action].isHarmful).join(
 
 export const command: CommandSpec = {
   name: 'provoke',
-  summary: 'Make a rare failure happen: find the smallest fault that makes a passing test fail',
+  summary: 'Make a flaky test fail: find the smallest fault that does it, in one test or a whole suite',
   usage: '[options] -- COMMAND... | --system FILE [options] | --resume FOLDER',
   operands: '[COMMAND...]',
   options: {
@@ -23,11 +23,16 @@ export const command: CommandSpec = {
       value: 'TEXT',
       help: 'Look only for a failure that prints this text, and stop at it',
     },
+    margin: {
+      type: 'string',
+      value: 'MS',
+      help: 'Report a failure that needs only a delay if a shorter one than this causes it (default: 1000)',
+    },
     'max-runs': { type: 'string', value: 'N', help: 'Stop after this many runs' },
     'max-time': {
       type: 'string',
       value: 'SECONDS',
-      help: 'Begin no new attempt after this long (default: 300)',
+      help: 'Begin no further run after this long, also of a proof (default: 300)',
     },
     resume: {
       type: 'string',
@@ -43,7 +48,7 @@ export const command: CommandSpec = {
     report: {
       type: 'string',
       value: 'FILE',
-      help: 'Draw the failing run beside a passing one, in an .html or .md file',
+      help: 'Draw the failing run beside a passing one, in an .html or .md file, or write JUnit .xml',
     },
     json: { type: 'boolean', help: 'Print the answer as JSON' },
   },

@@ -19,13 +19,13 @@ interface Conditions {
   readonly isFresh: boolean;
   /** The search's own time limit, if that turned a hang into the failure. */
   readonly timeoutMs?: number | undefined;
+  /** The words that run one test of a suite alone. */
+  readonly command?: readonly string[] | undefined;
 }
 
 export interface CommandLines {
   /** Runs the system under some faults. */
   commandOf(faults: readonly Fault[], conditions: Conditions): string;
-  /** Searches another command in the same way. */
-  searchOf(command: readonly string[]): string;
   /** Goes on with the search. */
   readonly resumeCommand: string;
 }
@@ -34,7 +34,6 @@ export interface Wording {
   /** The words of `dsdebug record` before the faults, and those after them. */
   readonly options: readonly string[];
   readonly operands: readonly string[];
-  readonly failsWith: string | undefined;
   /** The folder that the commands must run in, and whether the user's shell is there. */
   readonly cwd: string;
   readonly isInCwd: boolean;
@@ -42,13 +41,12 @@ export interface Wording {
 
 /** @param folder that of the search */
 export function commandLines(spec: SystemSpec, folder: string, wording: Wording): CommandLines {
-  const { options, operands, failsWith, cwd, isInCwd } = wording;
+  const { options, operands, cwd, isInCwd } = wording;
   const program = programWords(cwd, process.env.PATH ?? '');
   const start = (isInCwd ? '' : `cd ${shellQuote(cwd)} && `) + activation(process.env);
   const lineOf = (...words: string[]): string => start + [...program, ...words].map(shellQuote).join(' ');
-  const named = failsWith === undefined ? [] : optionWords('fails-with', failsWith);
   return {
-    commandOf: (faults, { isFresh, timeoutMs }) =>
+    commandOf: (faults, { isFresh, timeoutMs, command }) =>
       lineOf(
         'record',
         ...options,
@@ -57,9 +55,8 @@ export function commandLines(spec: SystemSpec, folder: string, wording: Wording)
         ...(timeoutMs && spec.timeoutMs === undefined ? ['--timeout', String(timeoutMs / 1_000)] : []),
         ...['--repeat', String(REPEATS)],
         ...faults.flatMap((fault) => ['--fault', formatFault(fault)]),
-        ...operands,
+        ...(command ? ['--', ...command] : operands),
       ),
-    searchOf: (command) => lineOf('provoke', ...options, ...named, '--', ...command),
     resumeCommand: lineOf('provoke', '--resume', pathOperand(folder)),
   };
 }

@@ -4,9 +4,9 @@ import { distinct } from '#common/collections';
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import type { SequenceStep } from '#reports/sequence-chart';
-import { conflict, sharesKey } from '../events/conflicts.ts';
-import { type Event, isSameDirection, isUnasked } from '../events/event.ts';
-import { KINDS } from '../events/kinds.ts';
+import { conflict, neighborsIn, sharesKey } from '../events/conflicts.ts';
+import { type Event, isInSeries, isSameDirection, isUnasked } from '../events/event.ts';
+import { KINDS, TIMING_KINDS } from '../events/kinds.ts';
 import { ACTIONS, durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
 import { type Effect, effectsOf, isCutShort } from '../faults/effect.ts';
 import { testOf } from '../faults/matcher.ts';
@@ -16,6 +16,7 @@ import { actorNamesIn, describeSplits, type Splits, splitsAmong } from './actor-
 import { describeCut, stepsOfPartition, stepsWithoutPartition } from './explain-partition.ts';
 import { around, eventsAbout } from './racing-events.ts';
 import {
+  abridge,
   endsOf,
   fromZero,
   REPLY_CHARS,
@@ -30,19 +31,27 @@ import {
 
 /** Of the events that raced with a delayed one, so many lend the sequence their keys. */
 const MAX_TOPICS = 6;
+const MAX_RACING = 16;
 
 export interface Explanation {
   /** Whether a message that shares a key with a delayed one passed it, or was needed for the failure. */
   readonly overtaken: boolean;
   /** The faults as a sentence: `hold ada's writeFile a (agent.mjs:14) until ben's exists a (agent.mjs:12)`. */
   readonly order: string | undefined;
+  /** For a failure that needs only a delay: `It fails if ada's writeFile a (agent.mjs:14) is 46 ms late`. */
+  readonly late?: string | undefined;
   /** Times count from the first. */
   readonly steps: readonly SequenceStep[];
   /** What the names of actors stand for. */
   readonly notes: readonly string[];
 }
 
-export function explain({ example: run, controls }: Pick<Found, 'example' | 'controls'>): Explanation {
+export function explain({
+  example: run,
+  controls,
+  marginMs,
+  isLate,
+}: Pick<Found, 'example' | 'controls' | 'marginMs' | 'isLate'>): Explanation {
   const [effects, plain] = [effectsOf(run), sceneOf(run.events, controls[0]?.events)];
   const [first, held] = effects;
   if (first?.firing.apart) {
@@ -56,6 +65,10 @@ export function explain({ example: run, controls }: Pick<Found, 'example' | 'con
   return {
     overtaken: effects.some((effect) => causesOf(effect).length > 0),
     order: effects.map((effect) => orderOf(effect, scene)).join('; ') || undefined,
+    late:
+      isLate && marginMs !== undefined && effects.length > 0
+        ? latenessOf(effects, marginMs, scene)
+        : undefined,
     steps: fromZero([
       ...shown.map((event) => {
         const step = stepOf(event, scene, subjects[0]);
@@ -106,6 +119,32 @@ function splitsOf(effects: readonly Effect[]): Splits {
   );
 }
 
+/** The margin is that of the longest delay. */
+function latenessOf(effects: readonly Effect[], marginMs: number, scene: Scene): string {
+  const longestMs = Math.max(...effects.map(({ firing }) => firing.fault.ms ?? 0));
+  const clauses = effects.map(({ firing: { fault, hit }, subject }) => {
+    const ms = `${Math.max(1, Math.round((marginMs * (fault.ms ?? 0)) / longestMs))} ms`;
+    const [{ from }, step] = [endsOf(subject, scene), wordsOf(subject) + siteOf(subject, scene)];
+    if (hitsProcess(fault.action))
+      return `${hit.join()} is ${ACTIONS[fault.action].words.done} for ${ms} at ${from}'s ${step}`;
+    if (subject.kind.timing === 'stall') return `${from} is ${ms} late after ${step.replace(/^after /, '')}`;
+    return `${fault.reply ? 'the reply to ' : ''}${from}'s ${step} is ${ms} late`;
+  });
+  return `It fails if ${clauses.join(', and ')}`;
+}
+
+/** The events of a run that conflict with those of another actor, or else its last ones. */
+export function racingSteps({ events }: Run): SequenceStep[] {
+  const messages = events.filter((event) => isUnasked(event) && event.meaning.access !== 'none');
+  const neighborsOf = neighborsIn(messages);
+  const racing = messages.filter((event) =>
+    neighborsOf(event).some((other) => !isInSeries(event, other) && conflict(event, other)),
+  );
+  const [shown, gaps] = abridge(racing.length > 0 ? racing : events.filter(isUnasked), 0, MAX_RACING);
+  const scene = { ...sceneOf(events), nameOf: actorNamesIn(shown, splitsAmong(racing)) };
+  return fromZero([...gaps, ...shown.map((event) => stepOf(event, scene))]);
+}
+
 function orderOf({ firing: { fault, hit }, subject, awaited, overtakers }: Effect, scene: Scene): string {
   const named = (event: Event): string =>
     `${endsOf(event, scene).from}'s ${wordsOf(event)}${siteOf(event, scene)}`;
@@ -142,6 +181,10 @@ function eventsAround(
   const hasLeadUp = about.some(({ from, number }) => from === subject.from && number < subject.number);
   const others = [
     ...during.filter((event) => !event.kind.canBeHeld && sharesKey(subject, event)),
+    // A step that moves no data has no keys.
+    ...(subject.kind.timing
+      ? during.filter((event) => isUnasked(event) && event.kind !== TIMING_KINDS.clock)
+      : []),
     // What is lost in a cut or a kill shows in what the others write.
     ...(isDelay(firing.fault.action) ? [] : during.filter(({ meaning }) => meaning.access === 'write')),
     ...own.filter(({ number }) => number < subject.number && !hasLeadUp).slice(-1),
@@ -205,9 +248,11 @@ function marksOf(effect: Effect, scene: Scene, isOneOfSeveral: boolean): Step[] 
       receiver,
       reply
         ? `the ${done} reply${which} ${over}`
-        : subject.kind !== KINDS.message
-          ? `${sender}'s ${subject.operation ?? subject.meaning.head} goes on${answer}`
-          : `the ${done} message${which} ${over}${answer}`,
+        : subject.kind.timing === 'stall'
+          ? `${sender} goes on`
+          : subject.kind !== KINDS.message
+            ? `${sender}'s ${subject.operation ?? subject.meaning.head} goes on${answer}`
+            : `the ${done} message${which} ${over}${answer}`,
     ),
   ];
 }

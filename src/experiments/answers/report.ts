@@ -10,14 +10,14 @@ import { formatStep, type SequenceChart } from '#reports/sequence-chart';
 import type { Found } from '../strategies/findings.ts';
 import { counterpart, explain } from './explain.ts';
 import { withoutKnownSecrets } from './known-secrets.ts';
+import type { Finding, SearchAnswer } from './search-answer.ts';
 import {
   describeIntolerance,
   describeRates,
   describeUnconfirmed,
   describeUntried,
-  type Finding,
-  type SearchAnswer,
-} from './search-answer.ts';
+  tableOf,
+} from './search-text.ts';
 
 const TITLES = {
   found: 'A failure on demand',
@@ -35,6 +35,7 @@ export function renderReport(
   const { verdict, outcome, points, failures, unconfirmed, intolerant, resume_command: resume } = answer;
   const proofOf = ({ folder }: Finding): Found | undefined =>
     found.find(({ group }) => join(out, group) === folder);
+  const { head, rows } = tableOf(failures);
   const document: PageDocument = sanitize({
     title: outcome === undefined ? 'A search without a result' : TITLES[outcome],
     blocks: [
@@ -42,11 +43,14 @@ export function renderReport(
         paragraph: verdict,
         lead: outcome === 'found' ? 'critical' : outcome === 'nothing found' ? 'info' : 'medium',
       },
+      ...(rows.length > 0 ? [{ head, table: rows }] : []),
       ...failures.flatMap((finding) => blocksOf(finding, proofOf(finding))),
       ...section('Failures that were seen, but not proved', 2, [
         { list: unconfirmed.map(describeUnconfirmed) },
       ]),
-      ...section('Failures of nearly any delay', 2, [{ list: intolerant.map(describeIntolerance) }]),
+      ...section('Failures of long delays, or of nearly any', 2, [
+        { list: intolerant.map(describeIntolerance) },
+      ]),
       ...section('What is left', 2, [
         ...(failures.length === 0 && points.untried.length > 0
           ? [{ paragraph: describeUntried(points) }]
@@ -61,7 +65,7 @@ export function renderReport(
 
 function blocksOf(finding: Finding, proof: Found | undefined): Block[] {
   return section(finding.failure, 2, [
-    ...(finding.order === undefined ? [] : [{ paragraph: finding.order }]),
+    ...[finding.late, finding.order].flatMap((paragraph) => (paragraph === undefined ? [] : { paragraph })),
     {
       paragraph: [
         ...finding.faults.flatMap((fault) => [{ code: formatFault(fault) }, ' ']),

@@ -43,12 +43,21 @@ const proofSchema = z.object({
   faults: z.array(faultSchema),
   failed: z.string(),
   without: z.string(),
+  margin_ms: z.number().optional(),
+  /** Set in a suite. */
+  test: z.string().optional(),
   overtaken: z.boolean(),
+  /** Set if it needs only a delay: `It fails if … is 46 ms late`. */
+  late: z.string().optional(),
   /** Its faults as a sentence. Each event has its process and its line of source. */
   order: z.string().optional(),
   sequence: z.array(z.string()),
   folder: z.string(),
-  conditions: z.object({ isFresh: z.boolean(), timeoutMs: z.number().positive().optional() }),
+  conditions: z.object({
+    isFresh: z.boolean(),
+    timeoutMs: z.number().positive().optional(),
+    command: z.array(z.string()).optional(),
+  }),
 });
 
 const savedSchema = z.object({

@@ -1,12 +1,12 @@
-/** The result of a search, as data and as text. */
+/** The result of a search, as data. */
 
 import { join } from 'node:path';
 import { distinct } from '#common/collections';
-import { counted } from '#common/plural';
 import type { Failures } from '#common/statistics/fisher';
 import { formatStep } from '#reports/sequence-chart';
 import type { Event } from '../events/event.ts';
 import { type Fault, isDelay, isPartition } from '../faults/actions.ts';
+import { effectsOf } from '../faults/effect.ts';
 import type { Coverage } from '../strategies/coverage.ts';
 import type { Found, Intolerance } from '../strategies/findings.ts';
 import type { Search } from '../strategies/search.ts';
@@ -14,18 +14,22 @@ import type { SystemSpec } from '../system/spec.ts';
 import { type Conclusion, conclude } from '../verdicts/search-outcome.ts';
 import type { CommandLines } from './command-lines.ts';
 import { explain } from './explain.ts';
-import { type NarrowerSearch, narrowerSearches } from './narrower.ts';
 import type { Proof } from './saved-search.ts';
-import { type Circumstances, formatFaults, verdictOf } from './search-verdict.ts';
+import { type Circumstances, verdictOf } from './search-verdict.ts';
 
 const UNTRIED = { shown: 5, chars: 80 };
+/** A scattered run has more faults than anybody would read or type. */
+const MAX_FAULTS = 6;
 
 export interface Unconfirmed {
   readonly failure: string;
+  readonly test?: string | undefined;
   readonly faults: Fault[];
+  /** The number of its further faults. It then has no command. */
+  readonly more_faults?: number;
   readonly failed: string;
   readonly folder: string;
-  readonly command: string;
+  readonly command?: string;
 }
 
 export interface Finding extends Omit<Proof, 'conditions'> {
@@ -40,12 +44,10 @@ export interface SearchAnswer {
   readonly runs: number;
   /** `untried` has the first few, the likeliest to matter first. */
   readonly points: { readonly tried: number; readonly total: number; readonly untried: string[] };
-  /** Those that something overtook come first. */
+  /** Those that something overtook come first, and then the shortest margins. */
   readonly failures: Finding[];
   readonly unconfirmed: Unconfirmed[];
   readonly intolerant: Intolerance[];
-  /** If points were left untried: the tests of a suite that are most worth a search of their own. */
-  readonly tests: NarrowerSearch[];
   /** Set if more runs could change the answer. */
   readonly resume_command?: string;
 }
@@ -69,17 +71,22 @@ export function answerOf(search: Search, context: SearchContext): SearchAnswer {
   const { outcome } = conclusion;
   const failures = proofs
     .map(({ conditions, ...proof }) => ({ ...proof, command: commandOf(proof.faults, conditions) }))
-    .sort((a, b) => Number(b.overtaken) - Number(a.overtaken));
-  const unconfirmed = findings.unconfirmed.map((seen) => ({
-    failure: seen.failure,
-    faults: seen.faults,
-    failed: ratio(seen),
-    folder: seen.folder,
-    command: commandOf(seen.faults, {
-      isFresh: coverage?.onReuse !== undefined && seen.faults.length > 0,
-      timeoutMs: seen.timeoutMs,
-    }),
-  }));
+    .sort((a, b) => Number(b.overtaken) - Number(a.overtaken) || byMargin(a, b));
+  const unconfirmed = findings.unconfirmed.map(
+    ({ failure, test, faults, folder, timeoutMs, ...rate }): Unconfirmed => {
+      const isFresh = coverage?.onReuse !== undefined && faults.length > 0;
+      return {
+        failure,
+        test: history.isSuite ? test : undefined,
+        faults: faults.slice(0, MAX_FAULTS),
+        failed: ratio(rate),
+        folder,
+        ...(faults.length > MAX_FAULTS
+          ? { more_faults: faults.length - MAX_FAULTS }
+          : { command: commandOf(faults, { isFresh, timeoutMs }) }),
+      };
+    },
+  );
   const lines = failures.map(({ failure }) => failure);
   return {
     verdict: verdictOf(search, conclusion, lines, context),
@@ -89,22 +96,31 @@ export function answerOf(search: Search, context: SearchContext): SearchAnswer {
     points: pointsOf(coverage),
     failures,
     unconfirmed,
-    intolerant: findings.intolerant,
-    tests: search.end === 'complete' ? [] : narrowerSearches(coverage?.points ?? [], context.searchOf),
+    intolerant: findings.intolerant
+      .map((one) => (history.isSuite ? one : { ...one, test: undefined }))
+      .sort(byMargin),
     ...(isWorthResuming(search, conclusion) && { resume_command: context.resumeCommand }),
   };
+}
+
+export function byMargin(a: Pick<Proof, 'margin_ms'>, b: Pick<Proof, 'margin_ms'>): number {
+  return (a.margin_ms ?? Number.MAX_VALUE) - (b.margin_ms ?? Number.MAX_VALUE);
 }
 
 /** More runs do not help against what a search cannot see. */
 function isWorthResuming({ end }: Search, conclusion: Conclusion): boolean {
   if (conclusion.outcome === 'inconclusive')
-    return conclusion.doubts.some((doubt) => !['connections', 'programs', 'truncated'].includes(doubt));
+    return conclusion.doubts.some(
+      (doubt) => !['connections', 'programs', 'truncated', 'empty'].includes(doubt),
+    );
   return conclusion.outcome === 'interrupted' || (conclusion.outcome === 'found' && end !== 'complete');
 }
 
 function pointsOf(coverage: Readonly<Coverage> | undefined): SearchAnswer['points'] {
   const { points = [], unnamed = [], tried } = coverage ?? {};
-  const rest = points.filter((point) => !tried?.has(point)).sort((a, b) => b.weight - a.weight);
+  const rest = points
+    .filter((point) => !tried?.has(point))
+    .sort((a, b) => Number(a.isOutsideTests) - Number(b.isOutsideTests) || b.weight - a.weight);
   const untried = distinct([...rest.map(({ event }) => event), ...unnamed].map(describePoint));
   return {
     tried: tried?.size ?? 0,
@@ -123,9 +139,9 @@ function ratio({ failed, runs }: Failures): string {
 }
 
 /** @param out the folder that has the subfolder of its runs */
-export function proofOf(found: Found, { history }: Search, spec: SystemSpec, out: string): Proof {
-  const { failure, faults, under, without, example, group } = found;
-  const { overtaken, order, steps, notes: legend } = explain(found);
+export function proofOf(found: Found, search: Search, spec: SystemSpec, out: string): Proof {
+  const { failure, faults, under, without, example, group, history, marginMs } = found;
+  const { overtaken, late, order, steps, notes: legend } = explain(found);
   const isOnUsed = history.entries.some(
     (entry) => !entry.hasNewServices && entry.fired.length > 0 && entry.failure?.kind === failure.kind,
   );
@@ -133,6 +149,7 @@ export function proofOf(found: Found, { history }: Search, spec: SystemSpec, out
     !example.hasNewServices &&
       'It was proved on services that had served one plain run, and not on new ones, so repeat it without --fresh.',
     !overtaken &&
+      !effectsOf(example).some(({ subject }) => subject.kind.timing) &&
       faults.every(({ action }) => isDelay(action) && !isPartition(action)) &&
       'No message about the same key overtook it: the delay itself causes the failure, or an order of messages that share no key or pass no tap.',
   ];
@@ -141,71 +158,17 @@ export function proofOf(found: Found, { history }: Search, spec: SystemSpec, out
     faults: [...faults],
     failed: ratio(under),
     without: ratio(without),
+    margin_ms: marginMs,
+    test: search.history.isSuite ? failure.test : undefined,
     overtaken,
+    late,
     ...(order !== undefined && { order }),
     sequence: [...steps.map(formatStep), ...legend, ...notes.filter((note) => note !== false)],
     folder: join(out, group),
     conditions: {
       isFresh: !isOnUsed && spec.services.some(({ command }) => command !== undefined),
       timeoutMs: history.entries.find(({ folder }) => folder === example.folder)?.timeoutMs,
+      command: history.command && [history.command.run].flat(),
     },
   };
-}
-
-/** `failed 4 of 4; without it 0 of 4` */
-export function describeRates({ faults, failed, without }: Finding): string {
-  return `failed ${failed}; without ${faults.length > 1 ? 'them' : 'it'} ${without}`;
-}
-
-export function describeIntolerance({ action, failure, count }: Intolerance): string {
-  const what = `"${failure}" (${counted(count, 'run')})`;
-  return isPartition(action)
-    ? `Partitions cause ${what}, which counts as unavailability.`
-    : `Nearly any ${action} causes ${what}, as a tight time-out would.`;
-}
-
-export function describeUnconfirmed({ failure, faults, failed, folder }: Unconfirmed): string {
-  const cause = faults.length > 0 ? `under ${formatFaults(faults)}` : 'without a fault';
-  return `Not confirmed: "${failure}" came in ${failed} runs ${cause}, such as ${folder}`;
-}
-
-export function describeTests(tests: readonly NarrowerSearch[]): string[] {
-  const rows = tests.map(
-    ({ test, conflicts, command }) => `  ${test}, ${counted(conflicts, 'conflict')}: ${command}`,
-  );
-  return rows.length > 0
-    ? [
-        'Search the tests with the most conflicts one by one, adding any further options and variables that your own command gives its runner:',
-        ...rows,
-      ]
-    : [];
-}
-
-/** `Untried: 7 points, such as …` */
-export function describeUntried({ tried, total, untried }: SearchAnswer['points']): string {
-  const left = total - tried;
-  return `Untried: ${counted(left, 'point')}${left > untried.length ? ', such as' : ':'} ${untried.join('; ')}`;
-}
-
-export function renderAnswer(answer: SearchAnswer): string {
-  const { verdict, points, failures, unconfirmed, intolerant, tests, resume_command: resume } = answer;
-  const blocks = failures.flatMap((finding, i) => [
-    ...(i > 0 ? ['', `Also: "${finding.failure}"`] : []),
-    `  ${finding.order ?? formatFaults(finding.faults)}`,
-    `  ${describeRates(finding)}`,
-    ...finding.sequence.map((step) => `  ${step}`),
-    `Recorded in ${finding.folder}`,
-    `Again: ${finding.command}`,
-  ]);
-  const seen = unconfirmed.flatMap((entry) => [
-    describeUnconfirmed(entry),
-    `  To try it again: ${entry.command}`,
-  ]);
-  const rest = [
-    ...intolerant.map(describeIntolerance),
-    ...(failures.length === 0 && points.untried.length > 0 ? [describeUntried(points)] : []),
-    ...describeTests(tests),
-    ...(resume === undefined ? [] : [`To go on: ${resume}`]),
-  ];
-  return `${[verdict, ...blocks, ...seen, ...rest].join('\n')}\n`;
 }

@@ -1,5 +1,6 @@
 /** Why a search may have missed a failure. The sentences have no full stop. */
 
+import { distinct } from '#common/collections';
 import { ACTION_NAMES, type Action } from '#common/fault';
 import { counted } from '#common/plural';
 import { MAX_EVENTS } from '../events/event-list.ts';
@@ -38,9 +39,7 @@ export function whyNothingFired(
   if (history.unseen.length > 0 && taps.length === 0) return [];
   if (instrument && isEmpty)
     return [
-      plain.events.some(({ kind }) => kind.isLogged)
-        ? 'Nothing that the preloads saw was touched by another process or operation, so start the suspected operations together, on the same file, database or server'
-        : 'The preloads saw no socket, file or database. If the command uses a server through a native driver or program, give that server a "tap", or pass --tap NAME=PORT:TO_PORT',
+      'The preloads saw no step that two runs had in common and that can be late. If the command uses a server through a native driver or program, give that server a "tap", or pass --tap NAME=PORT:TO_PORT',
     ];
   if (taps.length === 0 && !instrument)
     return [
@@ -81,7 +80,10 @@ export function describeGaps(
   if (coverage === undefined) return [];
   const { instrument } = spec;
   const { tried, points, hasReordered, used, plain } = coverage;
-  const seen = plain.kinds.flatMap(({ name, canBeHeld }) => (canBeHeld ? name : []));
+  const seen = distinct(
+    plain.kinds.flatMap(({ name, canBeHeld, timing }) => (timing ? [] : canBeHeld ? name : [])),
+    plain.kinds.some(({ timing }) => timing) ? ['steps such as timers and starts'] : [],
+  );
   const unused = ACTION_NAMES.filter((action) => ACTIONS[action].isHarmful && !actions.includes(action));
   // Without services, these would only explain why the usual actions had nothing to hit.
   const idle = describeIdle(
@@ -104,6 +106,7 @@ export function describeGaps(
       'A point counts only once its fault has fired where no other can have masked it',
     other !== undefined && `Runs failed in other ways, such as "${other.line}"`,
     !hasReordered &&
+      points.some(({ isTiming }) => !isTiming) &&
       !isCluster(spec) &&
       used.values().some(isDelay) &&
       'Nothing overtook any delayed message: a test that awaits each step gives a delay nothing to reorder, so start the suspected operations together',

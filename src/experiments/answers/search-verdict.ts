@@ -6,20 +6,22 @@ import { type Fault, isPartition } from '../faults/actions.ts';
 import type { Entry, History } from '../strategies/history.ts';
 import type { Search } from '../strategies/search.ts';
 import type { SystemSpec } from '../system/spec.ts';
-import { type Conclusion, type Defect, type Doubt, FAILING_RUNS } from '../verdicts/search-outcome.ts';
+import type { Conclusion, Defect, Doubt } from '../verdicts/search-outcome.ts';
+import { FAILING, isStreak } from '../verdicts/streak.ts';
 import { whyUnfired } from './describe-faults.ts';
 import { describeGaps, describeLimits, whyNothingFired } from './search-gaps.ts';
 
 const FLAKY_SHOWN = 2;
 
 const DOUBTS: Readonly<Record<Doubt, string>> = {
+  empty: 'this share of the suite has no test',
   unproved: 'a failure is unexplained',
   unfinished: 'the search did not finish',
   truncated: 'only a part of the run was seen',
   untried: 'points are untried',
   connections: 'some connections were not seen',
   programs: 'some programs were not seen',
-  unchecked: 'no run was left to look for unseen connections',
+  unchecked: 'no run that passed has looked for unseen connections',
 };
 
 const DEFECTS: Readonly<Record<Exclude<Defect, 'nothing to try'>, string>> = {
@@ -50,6 +52,7 @@ export function verdictOf(
   const { spec, actions, seconds } = circumstances;
   const effort = `${counted(search.history.runs, 'run')} (${seconds} s)`;
   const rest = describeRest(search, circumstances);
+  if (search.end === 'empty') return `${describeConclusion(conclusion).join()}.`;
   if (failures.length > 0) {
     const others = failures.length > 1 ? `, and ${counted(failures.length - 1, 'other failure')}` : '';
     const found = `Found in ${effort}: "${failures[0]}"${others}`;
@@ -90,7 +93,8 @@ function describeMiss(
   { failsWith }: Circumstances,
 ): string {
   const { tried, points = [], unnamed = [], used = [] } = coverage ?? {};
-  const any = findings.intolerant.length > 0 ? 'No failure but those of nearly any delay' : 'No failure';
+  const any =
+    findings.intolerant.length > 0 ? 'No failure but those of long delays, or of nearly any,' : 'No failure';
   const what = failsWith === undefined ? `${any} found` : 'That failure was not found';
   const unproved = findings.flaky.length > 0 ? 'No fault found that makes it fail' : undefined;
   const isSeen = findings.unconfirmed.some(({ isWanted }) => isWanted);
@@ -100,7 +104,9 @@ function describeMiss(
     isPartition(action) && count > 0 ? counted(count, 'partition') : action,
   );
   const total = counted(points.length + unnamed.length, 'point');
-  return `${unproved ?? seen} in ${effort}, with ${actions.join(', ')} at ${tried?.size} of ${total}`;
+  const reached = coverage?.scatter.reached ?? 0;
+  const scattered = reached > (tried?.size ?? 0) ? `, and scattered delays at ${reached}` : '';
+  return `${unproved ?? seen} in ${effort}, with ${actions.join(', ')} at ${tried?.size} of ${total}${scattered}`;
 }
 
 /** What came without a fault, and what was left undone. */
@@ -114,13 +120,17 @@ function describeRest(
     complete: undefined,
     budget: `ran out of its budget${left}`,
     broken: `ended early${left}`,
+    empty: undefined,
     open: (isInterrupted ? 'was interrupted' : breakdown ? 'ended early' : 'is not finished') + left,
   }[end ?? 'open'];
   const sentences = [
     coverage?.onReuse &&
       `The command passes on new services and fails the second time, with "${coverage.onReuse.line}", so every further run got new ones. Pass --fresh to make that the rule. A "reset" in the system file that removes its data would be quicker`,
-    coverage !== undefined && history.failingStreak >= FAILING_RUNS
-      ? `The command passed at first, and has now failed ${history.failingStreak} times in a row without a fault. It may leave files or data behind: remove them with "reset" in a system file`
+    coverage !== undefined && isStreak(history.streak, FAILING)
+      ? `The command passed at first, and has now failed ${history.streak.length} times in a row without a fault. It may leave files or data behind: remove them with "reset" in a system file`
+      : undefined,
+    history.hasStoppedSharing
+      ? 'A run without a fault failed beside another run, so the later ones went one at a time'
       : undefined,
     ...history.bypasses,
     ...describeUnavailable(history),

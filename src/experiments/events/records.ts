@@ -36,10 +36,18 @@ export function isLineRecord({ to, access }: MessageRecord): boolean {
   return to === undefined && access === 'none';
 }
 
-/** Each different message that is no reply, as far as there is room. Those between replicas come last. */
-export function listMessages(list: EventList): Pick<RecordingManifest, 'messages' | 'more_messages'> {
+/**
+ * Each different message that is no reply, as far as there is room. Those between replicas come last.
+ * @param hasStep whether a step that moves no data is listed too
+ */
+export function listMessages(
+  list: EventList,
+  hasStep: (step: Event) => boolean,
+): Pick<RecordingManifest, 'messages' | 'more_messages'> {
   const different = Map.groupBy(
-    list.events.filter(isUnasked).sort((a, b) => Number(!b.isBetweenReplicas) - Number(!a.isBetweenReplicas)),
+    list.events
+      .filter((event) => isUnasked(event) && (!event.kind.timing || hasStep(event)))
+      .sort((a, b) => Number(!b.isBetweenReplicas) - Number(!a.isBetweenReplicas)),
     ({ from, to, site, words }) => `${from} ${to} ${site} ${words.slice(0, RECORDED_CHARS)}`,
   );
   const messages: MessageRecord[] = [];

@@ -1,7 +1,7 @@
 /** The tests of a selector: the words of `on`, the source line of `at`, the sender and the receiver. */
 
 import { posix } from 'node:path';
-import { type Selector, splitLine, untilOf } from '#common/fault';
+import { type Selector, untilOf } from '#common/fault';
 import { isRegex, loadRegexSearch } from '#formats/logs/text-search';
 import type { Event } from '../events/event.ts';
 import { KINDS } from '../events/kinds.ts';
@@ -59,11 +59,10 @@ export function isAt(
   { site, libraries = [] }: Pick<Event, 'site' | 'libraries'>,
 ): boolean {
   if (at === undefined) return true;
-  const wanted = splitLine(at);
-  return [site, ...libraries].some((line) => {
-    const found = line === undefined ? undefined : splitLine(line);
-    return found && wanted && found.line === wanted.line && isSameFile(found.file, wanted.file);
-  });
+  const number = at.slice(at.lastIndexOf(':'));
+  const isLine = (line: string | undefined): boolean =>
+    line?.endsWith(number) === true && isSameFile(line, at);
+  return isLine(site) || libraries.some(isLine);
 }
 
 /**

@@ -5,6 +5,7 @@ import { orUndefined } from './or-undefined.ts';
 
 /** `PF_FORKNOEXEC`: the process is still a copy of its parent. */
 const FORKED = 0x40;
+const TICK_MS = 10;
 
 interface Stat {
   readonly isZombie: boolean;
@@ -13,6 +14,8 @@ interface Stat {
   readonly isForked: boolean;
   readonly startTicks: number;
   readonly isThread: boolean;
+  /** The processor time of the children that it has waited for, with theirs. */
+  readonly childrenMs: number;
 }
 
 /** Empty if it cannot be read. @param path below `/proc` */
@@ -37,5 +40,6 @@ export function statOf(pid: number | string): Stat | undefined {
     startTicks: Number(fields[19]),
     // A thread sends its parent no signal when it ends.
     isThread: fields[35] === '-1',
+    childrenMs: TICK_MS * (Number(fields[13]) + Number(fields[14])),
   };
 }

@@ -18,6 +18,8 @@ export interface ReceiverHost {
 export class Receivers {
   /** The local ports of the links that were reported. */
   readonly seenPorts = new Set<number>();
+  /** The ports and paths at which a process has listened, or to which one has connected. */
+  readonly addresses = new Set<string>();
   readonly #host: ReceiverHost;
   readonly #names = new Map<string, string>();
   /** The connections on which a proxy leads to another machine. */
@@ -36,6 +38,7 @@ export class Receivers {
 
   add(address: Address, name: string): void {
     this.#names.set(keyOf(address), name);
+    this.addresses.add(keyOf(address));
   }
 
   /** A name is never looked up, so only `localhost` and the machine's own name count. */
@@ -53,6 +56,7 @@ export class Receivers {
   /** Looks for the process that listens at the other end. Undefined if there is nothing to wait for. */
   learnName({ address, localPort }: ReportOf<'connect'>): Promise<void> | undefined {
     if (localPort !== undefined) this.seenPorts.add(localPort);
+    this.addresses.add(keyOf(address));
     if ('path' in address || this.#names.has(keyOf(address))) return undefined;
     const { host, port } = address;
     if (!this.isThisMachine(host) || this.#host.isOurs(port)) return undefined;

@@ -13,10 +13,11 @@ export type Step = Pick<ReportOf<'step'>, 'kind' | 'name' | 'detail'>;
 
 export const END_OF_STREAM: Step = { kind: 'connection', name: 'close connection' };
 
-export function ofStep({ kind, name, detail }: Step): Pick<EventFacts, 'kind' | 'words' | 'decode'> {
+export function ofStep({ kind, name, detail }: Step): Pick<EventFacts, 'kind' | 'to' | 'words' | 'decode'> {
   const words = wordsOf(Buffer.from((detail ? `${name} ${detail}` : name).slice(0, MAX_WORDS_CHARS)));
   return {
     kind: TIMING_KINDS[kind],
+    to: 'runtime',
     words,
     decode: () => ({ access: 'none', keys: [], head: name, form: name }),
   };

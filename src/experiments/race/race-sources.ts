@@ -8,7 +8,6 @@ import { Journal } from '../events/journal.ts';
 import { KINDS } from '../events/kinds.ts';
 import { beginLearning } from '../events/run-secrets.ts';
 import type { Launch, Source } from '../events/source.ts';
-import type { Unseen } from '../events/unseen.ts';
 import { canPreload } from '../preloads/environment.ts';
 import { PathNames } from '../preloads/paths.ts';
 import { Preloads } from '../preloads/preloads.ts';
@@ -16,7 +15,7 @@ import { Processes } from '../preloads/processes.ts';
 import { Receivers } from '../preloads/receivers.ts';
 import { THIS_PROCESS, ThisThread } from '../preloads/this-thread.ts';
 import { learnSurroundings } from '../recording/settings-secrets.ts';
-import { watchUnseen } from '../system/unseen.ts';
+import { type OutOfSight, watchUnseen } from '../system/unseen.ts';
 
 /** The programs of an operation are reported as one service, whose name ends in the number of its task. */
 const SERVICE = 'operation-';
@@ -110,7 +109,7 @@ export class RaceSources implements AsyncDisposable {
     const known = new Map<number | undefined, string>(tasks.entries().map(([name, task]) => [task, name]));
     [this.#names, this.#programs, this.#host.isTraced] = [known, [], isTraced];
     const tracing = isTraced ? this.#thread?.trace() : undefined;
-    let endWatch: (() => Unseen[]) | undefined;
+    let endWatch: (() => OutOfSight) | undefined;
     this.#onLaunch = (preloads) => {
       const system = {
         sources: [preloads, STRAYS],
@@ -120,7 +119,7 @@ export class RaceSources implements AsyncDisposable {
       if (findsUnseen) endWatch ??= watchUnseen({ ...system, isOurs: () => false });
     };
     const unseen = (): string[] => {
-      const all = endWatch?.() ?? [];
+      const all = endWatch?.().unseen ?? [];
       endWatch = undefined;
       const connections = all.flatMap((one) =>
         'port' in one

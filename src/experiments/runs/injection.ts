@@ -10,6 +10,9 @@ import { QuietHolds } from '../faults/quiet.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import { successorOf } from '../verdicts/successor.ts';
 
+/** With more faults than these, the manifest does not say what passed each, or what one that missed may have meant. */
+const MAX_DETAILED = 12;
+
 export interface RunHost extends FaultHost {
   beginRun(keepsEvents: boolean): void;
   onArmed(fault: ArmedFault): void;
@@ -46,7 +49,7 @@ export class Injection implements AsyncDisposable {
     const armed = new ArmedFault(fault, this.#system, this.#compile, takeTurn);
     this.#armed.push(armed);
     this.#system.onArmed(armed);
-    void armed.fired.then(() => this.save());
+    void armed.fired.then(() => this.#armed.length <= MAX_DETAILED && this.save());
     return armed;
   }
 
@@ -56,14 +59,19 @@ export class Injection implements AsyncDisposable {
 
   /** Those that have not fired have the nearest events so far. */
   records(): FaultRecord[] {
-    return this.#armed.map((armed) => armed.record(this.list.events));
+    const events = this.#armed.length <= MAX_DETAILED ? this.list.events : undefined;
+    return this.#armed.map((armed) => armed.record(events));
   }
 
   /** Lets no further fault fire, ends the delays at once, and waits for the services that were killed. */
   async end(): Promise<Pick<ProcessOutcomes, 'faults' | 'messages' | 'more_messages'>> {
     await this[Symbol.asyncDispose]();
     if (this.#armed.length === 0) return {};
-    const listed = listMessages(this.list);
+    // The other lines of the step that a fault has hit show whether a fix has only moved it.
+    const names = this.#armed
+      .slice(0, MAX_DETAILED)
+      .map((armed) => armed.record().message?.head ?? armed.fault.on);
+    const listed = listMessages(this.list, ({ meaning }) => names.includes(meaning.head));
     const faults = this.records().map((record) => {
       const sent = listed.messages?.filter((message) => isBetween(record, message)) ?? [];
       const successor = record.matches === 0 ? successorOf({ text: record.on }, sent)?.head : undefined;

@@ -2,10 +2,11 @@
 
 import { maxBy } from '#common/collections';
 import type { Action } from '#common/fault';
+import type { Variant } from '../faults/action.ts';
 import { ACTIONS, hitsProcess } from '../faults/actions.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { canMatch } from '../faults/matcher.ts';
-import type { Point } from './points.ts';
+import type { Point } from './point.ts';
 
 /** More than any weight, since nothing can pass what comes before all else. */
 const SET_UP_PENALTY = 3;
@@ -27,6 +28,21 @@ export interface Planning {
   random(): number;
 }
 
+/** The fault that fires at a point. */
+export function faultAt(
+  point: Point,
+  effect: Pick<PlannedFault, 'action' | 'ms'>,
+  variant: Variant,
+  isTarget: Planning['isTarget'],
+): PlannedFault {
+  const aim = { ...effect, ...point.selector };
+  const counts = { ...aim, ...variant };
+  const nth = point
+    .matches()
+    .filter((event) => canMatch(counts, event, (name) => isTarget(name, effect.action))).length;
+  return { ...aim, ...(nth > 1 && { nth }), ...variant };
+}
+
 /** @param ms the duration of a delay */
 export function candidatesOf(
   points: readonly Point[],
@@ -38,19 +54,14 @@ export function candidatesOf(
     .flatMap((point) =>
       actions.flatMap((action) =>
         ACTIONS[action].search.variantsAt(point.place).map((variant) => {
-          const aim = { action, ...(ms && { ms }), ...point.selector };
-          const counts = { ...aim, ...variant };
-          const nth = point
-            .matches()
-            .filter((event) => canMatch(counts, event, (name) => isTarget(name, action))).length;
           // A reply that is lost matters most after a write, and one that is late after a read.
           const ofReply = ACTIONS[action].isHarmful ? point.weight - 0.5 : point.replyWeight;
           const score =
             (variant.after ? point.weight + IDLE_BONUS : variant.reply ? ofReply : point.weight) -
             Math.log2(point.rank + 1) / 2 -
-            (point.isSetUp ? SET_UP_PENALTY : 0) +
+            SET_UP_PENALTY * (Number(point.isSetUp) + 2 * Number(point.isOutsideTests)) +
             random() / 2;
-          return { point, fault: { ...aim, ...(nth > 1 && { nth }), ...variant }, score };
+          return { point, fault: faultAt(point, { action, ...(ms && { ms }) }, variant, isTarget), score };
         }),
       ),
     )

@@ -1,20 +1,28 @@
 /** Checks that some faults are the cause of a failure, by runs with and without them. */
 
+import { firstOfEach } from '#common/collections';
 import type { Fault } from '../faults/actions.ts';
 import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Comparison, isCertain, isHopeless, isProved, LEAST_PAIRS } from '../verdicts/found.ts';
-import { type Inquiry, reproduce, scaled, shows } from './inquiry.ts';
+import { type Inquiry, shows } from './inquiry.ts';
+import { lasting, longestOf } from './margin.ts';
 import { findOrders, keepsOrder } from './order.ts';
 
-/** A duration is not shortened below this, which the noise of a busy machine would undo. */
-const SHORT_MS = 250;
+/** A delay at its edge repeats badly. So a proof has twice the margin, within these bounds for what that adds. */
+const ROOM = { leastMs: 100, mostAddedMs: 500 };
+/** A clock that is rounded to seconds has only then surely turned. */
+const SECOND_MS = 1_000;
 
 export interface Confirmation extends Comparison {
   readonly faults: readonly Fault[];
   /** The runs under the faults, and those without them. */
   readonly trials: readonly Run[];
   readonly controls: readonly Run[];
+  /** The shortest delay that brought the failure about. */
+  readonly marginMs?: number | undefined;
+  /** Whether the margin is that of a delay alone, and no order of two events was needed. */
+  readonly isLate?: boolean;
 }
 
 /** Confirms a failure as an order of two events. @param failed a run that had it @returns undefined if no order repeats it */
@@ -32,21 +40,25 @@ export function* confirmOrder(inquiry: Inquiry, failed: Run): Steps<Confirmation
   return undefined;
 }
 
-/** Confirms a failure with the shortest delays that repeat it. @returns undefined if the faults do not bring it about */
-export function* confirmDelays(inquiry: Inquiry, faults: readonly Fault[]): Steps<Confirmation | undefined> {
-  const { history, kind } = inquiry;
-  // One failed run says nothing about the duration if the command also fails by itself.
-  const shortest = history.isFlaky(kind) ? faults : yield* shorten(inquiry, faults);
-  const confirmed = yield* compare(inquiry, shortest);
-  if (shortest === faults || (confirmed && isCertain(confirmed.under))) return confirmed;
-  return (yield* compare(inquiry, faults)) ?? confirmed;
+/** The delays with which a failure of this margin is proved. */
+export function withRoom(faults: readonly Fault[], marginMs: number, isOfClock: boolean): Fault[] {
+  const ms = Math.max(isOfClock ? SECOND_MS : ROOM.leastMs, marginMs + Math.min(marginMs, ROOM.mostAddedMs));
+  const step = 10 ** Math.max(1, Math.floor(Math.log10(ms)) - 1);
+  return lasting(faults, step * Math.ceil(ms / step));
 }
 
-/** A duration at its edge repeats badly, so this keeps twice the shortest that failed. */
-function* shorten(inquiry: Inquiry, faults: readonly Fault[]): Steps<readonly Fault[]> {
-  if (faults.every(({ ms = 0 }) => ms <= SHORT_MS)) return faults;
-  const failed = yield* reproduce(inquiry, scaled(faults, 1 / 4));
-  return failed ? yield* shorten(inquiry, scaled(faults, 1 / 2)) : faults;
+/** @param choices the same faults with other durations, the best first @returns undefined if none brings the failure about */
+export function* confirmFirst(
+  inquiry: Inquiry,
+  choices: readonly (readonly Fault[])[],
+): Steps<Confirmation | undefined> {
+  let best: Confirmation | undefined;
+  for (const faults of firstOfEach(choices, JSON.stringify)) {
+    if (best && !inquiry.history.affords(2 * LEAST_PAIRS, longestOf(faults))) break;
+    best = (yield* compare(inquiry, faults)) ?? best;
+    if (best && isCertain(best.under)) break;
+  }
+  return best;
 }
 
 /** Makes pairs of runs that start alike, in random order. @param isMiss whether a run under the faults ends the attempt */
@@ -65,10 +77,13 @@ export function* compare(
   for (;;) {
     const pairs = history.slots === 1 ? 1 : trials.length === 0 ? LEAST_PAIRS : Math.ceil(history.slots / 2);
     if (waiting.length === 0) waiting.push(...Array.from({ length: pairs }, newPair).flat());
+    // Runs that only seem to share nothing could cause the failure together, so it must first come in a run alone.
+    const mustGoAlone = !history.areRunsApart && !trials.some((run) => shows(run, kind));
+    const next = history.slots === 1 ? 0 : mustGoAlone ? waiting.indexOf(faults) : -1;
     const runs =
-      history.slots === 1
-        ? [yield* history.trial(waiting.shift() ?? [], start)]
-        : yield* history.together(waiting.splice(0));
+      next < 0
+        ? yield* history.together(waiting.splice(0, Math.max(1, history.left.maxRuns)))
+        : [yield* history.trial(waiting.splice(next, 1)[0] ?? [], start)];
     for (const run of runs) (run.faults.length === 0 ? controls : trials).push(run);
     if (runs.some((run) => run.faults.length > 0 && isMiss(run))) return undefined;
     if (waiting.length === 0 && isProved(comparison(), history.isFlaky(kind)))

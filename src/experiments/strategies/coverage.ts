@@ -4,7 +4,8 @@ import type { Action } from '#common/fault';
 import type { Event } from '../events/event.ts';
 import type { Failure, Run } from '../run.ts';
 import type { Attempt, Candidate } from './candidates.ts';
-import type { Point } from './points.ts';
+import type { Point } from './point.ts';
+import type { Scatter } from './scatter.ts';
 import type { Schedule } from './schedule.ts';
 
 export interface Coverage {
@@ -21,6 +22,9 @@ export interface Coverage {
   readonly isTruncated: boolean;
   /** The single faults of each track's first stage. */
   readonly candidates: readonly Candidate[];
+  /** A delay at each point that is not spare, in the order of the run. */
+  readonly delays: readonly Candidate[];
+  readonly scatter: Scatter;
   /** The points at which a fault has fired that no other can have masked. */
   readonly tried: Set<Point>;
   /** The actions that have fired. */

@@ -4,7 +4,7 @@ import { maxBy } from '#common/collections';
 import { increment } from '#common/counting';
 import { type Action, formatFault } from '#common/fault';
 import type { Failures } from '#common/statistics/fisher';
-import { isDelay } from '../faults/actions.ts';
+import { isDelay, isPartition } from '../faults/actions.ts';
 import type { Failure, Run } from '../run.ts';
 import { isCertain, isProved } from '../verdicts/found.ts';
 import type { Confirmation } from './confirm.ts';
@@ -21,6 +21,8 @@ export interface Found extends Confirmation {
   readonly example: Run;
   /** The subfolder of its runs. */
   readonly group: string;
+  /** The runs among which it was proved. In a suite they are those of its test alone. */
+  readonly history: History;
 }
 
 export type Intolerance = Omit<Progress['intolerant'][number], 'kind'>;
@@ -46,13 +48,16 @@ export class Findings {
   }
 
   get saved(): Pick<Progress, 'proved' | 'intolerant' | 'unconfirmed'> {
-    return { proved: this.proved, intolerant: [...this.#intolerant.values()], unconfirmed: this.unconfirmed };
+    return { proved: this.proved, intolerant: this.#standing, unconfirmed: this.unconfirmed };
   }
 
   /** The causes of `found`, and those that were proved before the search was resumed. */
   get proved(): Progress['proved'] {
     const own = [...this.#found].filter(([, found]) => this.#stands(found));
-    return [...this.#earlier, ...own.map(([cause, { failure }]) => ({ cause, kind: failure.kind }))];
+    return [
+      ...this.#earlier,
+      ...own.map(([cause]) => ({ cause, kind: cause.slice(cause.indexOf(' ') + 1) })),
+    ];
   }
 
   /** A failure that has since come by itself needs the stronger proof after all. */
@@ -61,7 +66,17 @@ export class Findings {
   }
 
   get intolerant(): Intolerance[] {
-    return Array.from(this.#intolerant.values(), ({ kind: _kind, ...intolerance }) => intolerance);
+    const proved = new Set(this.proved.map(({ cause }) => cause));
+    return this.#standing
+      .filter(({ kind, action }) => !proved.has(causeOf(kind, action)))
+      .map(({ kind: _kind, ...intolerance }) => intolerance);
+  }
+
+  /** A failure that has since come by itself may have done so under the delays too. */
+  get #standing(): Progress['intolerant'] {
+    return [...this.#intolerant.values()].filter(
+      ({ kind, action }) => isPartition(action) || !this.#history.isFlaky(kind),
+    );
   }
 
   /**
@@ -70,7 +85,7 @@ export class Findings {
    */
   get unconfirmed(): Occurrence[] {
     const proved = new Set(this.proved.map(({ kind }) => kind));
-    const intolerant = new Set(this.#intolerant.values().map(({ kind }) => kind));
+    const intolerant = new Set(this.#standing.map(({ kind }) => kind));
     const entries = this.#history.allEntries;
     const kinds = new Set(
       entries.flatMap(({ failure, fired }) => {
@@ -113,8 +128,17 @@ export class Findings {
     return actions.flatMap((action) => this.#intolerant.get(`${action} ${kind}`) ?? [])[0];
   }
 
-  addIntolerance({ kind, line }: Pick<Failure, 'kind' | 'line'>, action: Action, count: number): void {
-    this.#intolerant.set(`${action} ${kind}`, { kind, action, failure: line, count });
+  addIntolerance(kind: string, intolerance: Intolerance): void {
+    this.#intolerant.set(`${intolerance.action} ${kind}`, { kind, ...intolerance });
+  }
+
+  /** Takes over what the search of one test has proved. @param kind that of the test's failure in the suite */
+  adopt(found: Found, kind: string): Found {
+    const key = causeOf(kind, found.faults[0]?.action ?? 'hold');
+    const own = { ...found, group: `failure-${++this.#groups}` };
+    this.#found.set(key, own);
+    this.#confirmations.set(key, MAX_CONFIRMATIONS);
+    return own;
   }
 
   /** Keeps a result, unless an earlier one for the same failure repeats better. @returns it if it was kept */
@@ -133,13 +157,19 @@ export class Findings {
       );
     if (!example?.failure || (earlier && this.#stands(earlier) && rate(earlier.under) >= rate(under)))
       return undefined;
-    const found = { ...confirmed, example, failure: example.failure, group: `failure-${++this.#groups}` };
+    const found = {
+      ...confirmed,
+      example,
+      failure: example.failure,
+      group: `failure-${++this.#groups}`,
+      history: this.#history,
+    };
     this.#found.set(key, found);
     return found;
   }
 
   #stands(found: Found): boolean {
-    return isProved(found, this.#history.isFlaky(found.failure.kind));
+    return isProved(found, found.history.isFlaky(found.failure.kind));
   }
 }
 
@@ -158,6 +188,7 @@ function occurrenceIn(entries: readonly Entry[], kind: string): Occurrence | und
       kind,
       isWanted: failure.isWanted,
       failure: failure.line,
+      test: failure.test,
       faults: [...fired],
       timeoutMs,
       failed: failed.length,

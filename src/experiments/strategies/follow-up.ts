@@ -1,53 +1,98 @@
 /** Follows a failure up, from the run that had it to a proof. */
 
+import { TIMING_KINDS } from '../events/kinds.ts';
 import { aboveDriver } from '../events/libraries.ts';
-import type { Fault } from '../faults/actions.ts';
+import { type Fault, isDelay } from '../faults/actions.ts';
 import { effectsOf } from '../faults/effect.ts';
-import { repeatable } from '../faults/quiet.ts';
-import type { Run, Steps } from '../run.ts';
+import type { Failure, Run, Steps } from '../run.ts';
+import { marginLimitOf } from '../verdicts/found.ts';
 import type { Candidate } from './candidates.ts';
-import { type Confirmation, confirmDelays, confirmOrder } from './confirm.ts';
-import { type Inquiry, shows } from './inquiry.ts';
+import { type Confirmation, confirmFirst, confirmOrder, withRoom } from './confirm.ts';
+import { delayOf, type Inquiry, reproduce, shows } from './inquiry.ts';
+import { findMargin, lasting, longestOf } from './margin.ts';
 import { shrink, timedFaultsOf } from './shrink.ts';
-import { failuresElsewhere } from './tolerance.ts';
+import { failsWhenLong, failuresElsewhere } from './tolerance.ts';
 
 export type Result =
   /** `traced` is a further run under the faults, which has the source lines that the others lack. */
   | { readonly confirmed: Confirmation; readonly traced: Run | undefined }
-  /** The faults, and the number of other runs in which such delays caused it too. */
-  | { readonly faults: readonly Fault[]; readonly elsewhere: number };
+  /** It is intolerant: the faults, their margin, and the number of runs that it has failed. */
+  | { readonly faults: readonly Fault[]; readonly marginMs: number | undefined; readonly count: number };
 
-/** @param others where a delay is tried to learn whether nearly any causes the failure; undefined if that is not asked */
-export function* followUp(
-  inquiry: Inquiry,
-  failed: Run,
-  others: readonly Candidate[] | undefined,
-): Steps<Result | undefined> {
-  function* examine(run: Run): Steps<Result | undefined> {
-    const faults = run.firings.map(repeatable);
-    let confirmed = yield* confirmOrder(inquiry, run);
-    if (confirmed === undefined) {
-      const timed = timedFaultsOf(run);
-      const elsewhere = others ? yield* failuresElsewhere(inquiry, timed, others) : 0;
-      if (elsewhere > 0) return { faults, elsewhere };
-      confirmed = yield* confirmDelays(inquiry, timed);
-    }
-    return confirmed && { confirmed, traced: yield* trace(inquiry, confirmed) };
-  }
-  return yield* shrink(inquiry, failed, examine);
+export interface Standard {
+  /** Whether the user has named this failure, so that any margin counts. */
+  readonly isNamed: boolean;
+  readonly marginMs: number;
+  /** A delay at each point, in the order of the run. */
+  readonly delays: readonly Candidate[];
 }
 
-/** For a failure that is not the one looked for, and so needs no proof. @returns undefined unless nearly any delay causes it */
-export function* findIntolerance(
+/** A failure that is not the one looked for needs no proof. @returns undefined if it is neither proved nor intolerant */
+export function* followUp(inquiry: Inquiry, failed: Run, standard: Standard): Steps<Result | undefined> {
+  const run = yield* shrink(inquiry, failed);
+  if (!run?.failure) return undefined;
+  const { failure } = run;
+  const ordered = failure.isWanted ? yield* confirmOrder(inquiry, run) : undefined;
+  const result = ordered
+    ? { ...ordered, marginMs: shortestHoldOf(ordered, inquiry.kind) }
+    : timedFaultsOf(run).every(({ action }) => isDelay(action))
+      ? yield* judgeDelays(inquiry, run, failure, standard)
+      : failure.isWanted && (yield* confirmFirst(inquiry, [timedFaultsOf(run)]));
+  if (!result) return undefined;
+  return 'count' in result ? result : { confirmed: result, traced: yield* trace(inquiry, result) };
+}
+
+function shortestHoldOf({ trials, faults }: Confirmation, kind: string): number | undefined {
+  const times = trials.filter((run) => shows(run, kind)).map(delayOf);
+  return faults.length === 1 ? Math.max(1, Math.round(Math.min(...times))) : undefined;
+}
+
+function* judgeDelays(
   inquiry: Inquiry,
   failed: Run,
-  others: readonly Candidate[],
-): Steps<Result | undefined> {
-  return yield* shrink(inquiry, failed, function* (run): Steps<Result | undefined> {
-    const faults = timedFaultsOf(run);
-    const elsewhere = yield* failuresElsewhere(inquiry, faults, others);
-    return elsewhere > 0 ? { faults, elsewhere } : undefined;
-  });
+  failure: Failure,
+  { isNamed, marginMs: most, delays }: Standard,
+): Steps<Confirmation | Extract<Result, { count: number }> | undefined> {
+  const isExempt = isNamed && failure.isWanted;
+  const limitMs = isExempt ? Infinity : marginLimitOf(failure, most);
+  const run = (failure.isWanted && (yield* beforeTimer(inquiry, failed, delays))) || failed;
+  const faults = timedFaultsOf(run);
+  const margin = yield* findMargin(inquiry, faults, limitMs);
+  const marginMs = margin.isExact ? margin.ms : undefined;
+  const kinds = effectsOf(run).map(({ subject }) => subject.kind);
+  const roomy = withRoom(faults, margin.ms, kinds.includes(TIMING_KINDS.clock));
+  if (margin.ms >= limitMs)
+    return margin.isExact && (yield* failsWhenLong(inquiry, roomy))
+      ? { faults, marginMs, count: 3 }
+      : undefined;
+  const like = delays.filter(({ point }) => !point.isTiming || kinds.some(({ timing }) => timing));
+  const elsewhere = isExempt ? 0 : yield* failuresElsewhere(inquiry, roomy, like, failure.isTimeout);
+  if (elsewhere > 0) return { faults, marginMs, count: 1 + elsewhere };
+  if (!failure.isWanted) return undefined;
+  const other = longestOf(faults) === longestOf(roomy) ? lasting(faults, 2 * longestOf(faults)) : faults;
+  const confirmed = yield* confirmFirst(inquiry, [roomy, other]);
+  return confirmed && { ...confirmed, marginMs, isLate: true };
+}
+
+/**
+ * A timer is often the test's own sleep, which its fix removes, and the fault with it. So the step before it is preferred.
+ * @returns a run that failed with the delay at that step
+ */
+function* beforeTimer(inquiry: Inquiry, run: Run, delays: readonly Candidate[]): Steps<Run | undefined> {
+  const [[effect, ...others], [fault]] = [effectsOf(run), timedFaultsOf(run)];
+  if (effect?.subject.kind !== TIMING_KINDS.timer || others.length > 0 || fault === undefined)
+    return undefined;
+  const own = delays.filter(
+    ({ point: { event } }) =>
+      event.from === effect.subject.from && event.actor.thread === effect.subject.actor.thread,
+  );
+  const at = own.findIndex(
+    ({ fault: { on, at, nth } }) => on === fault.on && at === fault.at && nth === fault.nth,
+  );
+  const before = own[at - 1];
+  return before?.point.isTiming && !before.point.isOutsideTests
+    ? yield* reproduce(inquiry, [{ ...before.fault, ms: fault.ms }])
+    : undefined;
 }
 
 /** Finding the lines behind a library's callbacks slows a program down, so only this last run does it. */
@@ -57,9 +102,9 @@ function* trace({ history, kind, start }: Inquiry, { faults, trials }: Confirmat
     .flatMap(effectsOf)
     .flatMap(({ subject, awaited }) => [subject, awaited]);
   const isHidden = events.some(
-    (event) => event?.isInLibrary || aboveDriver(event?.libraries ?? []).length > 0,
+    (event) => (event?.isInLibrary && !event.kind.timing) || aboveDriver(event?.libraries ?? []).length > 0,
   );
-  if (!isHidden || history.left.maxRuns < 2) return undefined;
+  if (!isHidden || !history.affords(2, longestOf(faults))) return undefined;
   const run = yield* history.trial(faults, start, 'traced');
   return shows(run, kind) ? run : undefined;
 }

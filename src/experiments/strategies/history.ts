@@ -9,14 +9,14 @@ import { TIMER_SLACK_MS } from '../faults/effect.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { repeatable } from '../faults/quiet.ts';
 import { type Failure, type Plan, perform, type Run, type Sight, type Steps } from '../run.ts';
+import type { CommandSpec } from '../system/spec.ts';
+import { BROKEN, isStreak, type Streak } from '../verdicts/streak.ts';
 import { digest } from './digest.ts';
 import { opaqueRivalsIn } from './opaque-programs.ts';
 import type { Progress } from './progress.ts';
 
 /** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
 const PATIENCE = { factor: 5, minMs: 15_000 };
-/** After so many failures in a row without a fault, no fault can be told from that. */
-const BROKEN_RUNS = 12;
 
 export interface Budget {
   readonly maxRuns: number;
@@ -28,16 +28,16 @@ export type Start = 'new' | 'warm';
 
 /** What is remembered of every run. */
 export interface Entry extends Pick<Run, 'folder' | 'hasNewServices'> {
-  readonly failure: Pick<Failure, 'line' | 'kind' | 'isWanted'> | undefined;
+  readonly failure: Pick<Failure, 'line' | 'kind' | 'isWanted' | 'test'> | undefined;
   /** Set if the run lasted until the search's own time limit, which is this long. */
   readonly timeoutMs?: number | undefined;
   /** The faults that fired. */
   readonly fired: readonly Fault[];
 }
 
-/** Thrown in place of a run. `broken` if the command has come to fail without any fault. */
+/** Thrown in place of a run. `broken` if the command has come to fail without any fault, and `empty` if its share of a suite is. */
 export class SearchEnded extends Error {
-  readonly reason: 'budget' | 'broken';
+  readonly reason: 'budget' | 'broken' | 'empty';
 
   constructor(reason: SearchEnded['reason']) {
     super(reason);
@@ -45,15 +45,31 @@ export class SearchEnded extends Error {
   }
 }
 
+/** What the search of a suite and those of its single tests have spent together, and the state of their services. */
+interface Spent {
+  runs: number;
+  ms: number;
+  needsRestart: boolean;
+}
+
 export class History {
   /** How many runs can go side by side. */
-  readonly slots: number;
+  slots: number;
+  /** Whether they can do so by design, as in a cluster. Otherwise only the plain runs have suggested it. */
+  readonly areRunsApart: boolean;
+  /** Whether a run without a fault has failed only beside others, so that further runs go alone. */
+  hasStoppedSharing = false;
+  /** Whether the command runs several files of tests. */
+  isSuite = false;
+  /** Set if its runs are those of one test of a suite. */
+  readonly command: CommandSpec | undefined;
   readonly #budget: Budget;
+  readonly #spent: Spent;
   #entries: Entry[] = [];
   /** The runs of the search that this one resumes, as far as they tell of failures that are still unexplained. */
   readonly #earlier: readonly Entry[];
   readonly #earlierRuns: number;
-  /** Runs that are no evidence for or against a fault, such as the watched one. Their failures are still reported. */
+  /** Runs that are no evidence for or against a fault, such as those on used services. Their failures are still reported. */
   readonly #aside = new Set<Entry>();
   readonly #unseen = new Map<string, Unseen>();
   /** The programs in other languages of which two ran at once in any run. */
@@ -66,13 +82,20 @@ export class History {
   plainMs = 0;
   /** For each fault of the system, its record from the last run, or from one in which it fired. */
   readonly #given: FaultRecord[] = [];
-  #runs = 0;
-  #elapsedMs = 0;
+  /** The same with the start of its services. */
+  #plainTotalMs = 0;
   #longestPlainMs: number | undefined;
-  #needsRestart = false;
   #isAlwaysFresh = false;
 
-  constructor(budget: Budget, slots: number, earlier?: Progress) {
+  constructor(
+    budget: Budget,
+    slots: number,
+    earlier?: Progress,
+    part?: { of: History; command: CommandSpec },
+  ) {
+    this.#spent = part ? part.of.#spent : { runs: 0, ms: 0, needsRestart: false };
+    this.command = part?.command;
+    this.areRunsApart = slots > 1;
     this.#earlierRuns = earlier?.runs ?? 0;
     this.#earlier = earlier?.unconfirmed.flatMap(entriesOf) ?? [];
     this.#noteUnseen(earlier?.unseen ?? []);
@@ -83,7 +106,7 @@ export class History {
 
   /** With those of the search that this one resumes. */
   get runs(): number {
-    return this.#earlierRuns + this.#runs;
+    return this.#earlierRuns + this.#spent.runs;
   }
 
   /** The programs and connections that any run could not see. */
@@ -111,7 +134,7 @@ export class History {
   }
 
   get left(): Budget {
-    return { maxRuns: this.#budget.maxRuns - this.#runs, maxMs: this.#budget.maxMs - this.#elapsedMs };
+    return { maxRuns: this.#budget.maxRuns - this.#spent.runs, maxMs: this.#budget.maxMs - this.#spent.ms };
   }
 
   /** The faults that the user gave, and that have fired in no run. */
@@ -119,10 +142,20 @@ export class History {
     return this.#given.filter(({ fired }) => !fired);
   }
 
-  /** How many runs without a fault have failed since any run passed. */
-  get failingStreak(): number {
-    const since = this.#entries.slice(this.#entries.findLastIndex(({ failure }) => !failure) + 1);
-    return since.filter(({ fired }) => fired.length === 0).length;
+  get streak(): Streak {
+    const end = this.#entries.findLastIndex(({ failure }) => !failure) + 1;
+    const isPlain = ({ fired }: Entry): boolean => fired.length === 0;
+    const before = this.#entries.slice(0, end).filter(isPlain);
+    return {
+      length: this.#entries.slice(end).filter(isPlain).length,
+      before: { failed: before.filter(({ failure }) => failure).length, runs: before.length },
+    };
+  }
+
+  /** Whether the budget has room for some further runs, each with this much delay. */
+  affords(runs: number, delayMs: number): boolean {
+    const { maxRuns, maxMs } = this.left;
+    return runs <= maxRuns && Math.ceil(runs / this.slots) * (this.#plainTotalMs + delayMs) <= maxMs;
   }
 
   /** How often a kind of failure has come without a fault. */
@@ -137,20 +170,27 @@ export class History {
 
   /** Gives every further run new services. The runs that had used ones say nothing about those. */
   keepFresh(): void {
-    this.#isAlwaysFresh = this.#needsRestart = true;
+    this.#isAlwaysFresh = this.#spent.needsRestart = true;
     for (const entry of this.#entries) if (!entry.hasNewServices) this.#aside.add(entry);
     this.#entries = this.#entries.filter(({ hasNewServices }) => hasNewServices);
   }
 
-  /** A run that looks for a failure. @throws SearchEnded */
-  *explore(faults: readonly PlannedFault[], more: Pick<Plan, 'sight'> = {}): Steps<Run> {
-    if (this.left.maxMs <= 0) throw new SearchEnded('budget');
-    return yield* this.#run(faults, this.#needsRestart ? 'new' : 'any', more);
+  /** A run that restarts the services only if it must. @throws SearchEnded */
+  *probe(
+    faults: readonly PlannedFault[],
+    start: Start = 'new',
+    more: Pick<Plan, 'sight' | 'findsUnseen'> = {},
+  ): Steps<Run> {
+    if (this.#spent.needsRestart && start === 'warm') return yield* this.trial(faults, start);
+    return yield* this.#run(faults, this.#spent.needsRestart ? 'new' : 'any', more);
   }
 
-  /** A run that follows a failure up, even if the time is over. It restarts the services only if it must. */
-  *probe(faults: readonly PlannedFault[], start: Start): Steps<Run> {
-    return yield* this.#needsRestart ? this.trial(faults, start) : this.#run(faults, 'any');
+  /** Some such runs, side by side if there is more than one slot. @throws SearchEnded */
+  *probeAll(sets: readonly (readonly PlannedFault[])[], start: Start = 'new'): Steps<readonly Run[]> {
+    if (this.slots > 1 && sets.length > 1) return yield* this.together(sets);
+    const runs: Run[] = [];
+    for (const faults of sets) runs.push(yield* this.probe(faults, start));
+    return runs;
   }
 
   /** A run of a proof. All with the same `start` begin alike, whatever came before. */
@@ -161,7 +201,7 @@ export class History {
 
   /** Runs on new services, each under its own faults. Their time counts once if they go side by side. @throws SearchEnded */
   *together(sets: readonly (readonly PlannedFault[])[]): Steps<readonly Run[]> {
-    if (this.left.maxRuns < sets.length) throw new SearchEnded('budget');
+    this.#checkBudget(sets.length);
     if (sets.length === 0) return [];
     // If a signal ends the others, those that have ended are never handed back.
     const ended: Entry[] = [];
@@ -172,43 +212,42 @@ export class History {
         ended.push(entry);
         this.#aside.add(entry);
       };
-      return { ...plan, onEnded };
+      return { ...plan, onEnded, slots: this.slots, notAfterMs: this.#budget.maxMs };
     });
     const runs = (yield plans).map(withDigest);
     for (const entry of ended) this.#aside.delete(entry);
-    this.#elapsedMs +=
-      Math.max(...runs.map(({ endedMs }) => endedMs)) -
-      Math.min(...runs.map(({ endedMs, totalMs }) => endedMs - totalMs));
-    for (const [i, run] of runs.entries()) this.#note(run, plans[i]);
+    for (const run of runs) {
+      const { faults, failure } = run;
+      if (!this.areRunsApart && faults.length === 0 && failure && !this.isFlaky(failure.kind))
+        [this.slots, this.hasStoppedSharing] = [1, true];
+      this.#note(
+        run,
+        plans.find((plan) => plan.faults === faults),
+      );
+    }
+    if (runs.length < sets.length) throw new SearchEnded('budget');
     this.#endIfBroken();
     return runs;
   }
 
-  /** A last run that looks for connections which are not recorded. That slows it down, so it is no evidence about a fault. */
-  *findUnseen(): Steps {
-    if (this.left.maxRuns <= 0) return;
-    const services = this.#needsRestart ? 'new' : 'any';
-    const plan = { ...this.#planOf([], services), group: 'watched', needsEvents: false, findsUnseen: true };
-    const run = withDigest(yield* perform(plan));
-    this.#runs++;
-    this.hasLooked = true;
-    this.#noteUnseen(run.unseen);
-    if (run.failure) this.#aside.add(entryOf(run, plan));
-  }
-
   *#run(faults: readonly PlannedFault[], services: Plan['services'], more: Partial<Plan> = {}): Steps<Run> {
-    if (this.left.maxRuns <= 0) throw new SearchEnded('budget');
+    this.#checkBudget(1);
     const plan = { ...more, ...this.#planOf(faults, services) };
     const run = withDigest(yield* perform(plan));
-    this.#elapsedMs += run.totalMs;
+    this.hasLooked ||= plan.findsUnseen === true && run.failure === undefined;
     this.#note(run, plan);
     this.#endIfBroken();
     return run;
   }
 
+  #checkBudget(runs: number): void {
+    if (this.left.maxRuns < runs || this.left.maxMs <= 0) throw new SearchEnded('budget');
+  }
+
   #planOf(faults: readonly PlannedFault[], services: Plan['services']): Plan {
     const group = faults.length === 0 ? 'plain' : 'tried';
-    return { faults, services, group, needsEvents: true, timeoutMs: this.#timeoutOf(faults) };
+    const { command } = this;
+    return { faults, services, group, command, needsEvents: true, timeoutMs: this.#timeoutOf(faults) };
   }
 
   #noteUnseen(unseen: readonly Unseen[]): void {
@@ -220,7 +259,8 @@ export class History {
     const { faults, failure, commandMs } = run;
     const entry = entryOf(run, plan);
     const { fired } = entry;
-    this.#runs++;
+    this.#spent.runs++;
+    this.#spent.ms = Math.max(this.#spent.ms, run.endedMs);
     this.#noteUnseen(run.unseen);
     for (const [i, record] of run.records.slice(faults.length).entries())
       if (!this.#given[i]?.fired) this.#given[i] = record;
@@ -228,20 +268,23 @@ export class History {
     if (fired.length === 0 && run.bypasses.join().length > this.bypasses.join().length)
       this.bypasses = run.bypasses;
     this.#entries.push(entry);
+    // In a suite, each test that failed needs its own explanation.
+    for (const other of this.isSuite ? run.failedTests : [])
+      if (other.kind !== failure?.kind) this.#aside.add({ ...entry, failure: other });
     // A failure may leave a service stuck, or its data broken.
-    this.#needsRestart =
+    this.#spent.needsRestart =
       this.#isAlwaysFresh ||
       failure !== undefined ||
       run.crashed.length > 0 ||
       fired.some(({ action }) => ACTIONS[action].isHarmful);
     if (faults.length === 0 && failure === undefined) {
-      this.plainMs = commandMs;
+      [this.plainMs, this.#plainTotalMs] = [commandMs, run.totalMs];
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
     }
   }
 
   #endIfBroken(): void {
-    if (this.failingStreak >= BROKEN_RUNS) throw new SearchEnded('broken');
+    if (!this.hasNeverPassed && isStreak(this.streak, BROKEN)) throw new SearchEnded('broken');
   }
 
   #timeoutOf(faults: readonly PlannedFault[]): number {
@@ -254,7 +297,10 @@ export class History {
 
 /** A failure's kind is made of its text, which is not masked. A digest tells kinds apart as well, and can be stored. */
 function withDigest(run: Run): Run {
-  return run.failure ? { ...run, failure: { ...run.failure, kind: digest(run.failure.kind) } } : run;
+  const digested = <One extends Failure>(failure: One): One => ({ ...failure, kind: digest(failure.kind) });
+  return run.failure
+    ? { ...run, failure: digested(run.failure), failedTests: run.failedTests.map(digested) }
+    : run;
 }
 
 function entryOf(run: Run, { timeoutMs = Infinity }: Pick<Plan, 'timeoutMs'> = {}): Entry {
@@ -270,10 +316,10 @@ function entryOf(run: Run, { timeoutMs = Infinity }: Pick<Plan, 'timeoutMs'> = {
 }
 
 function entriesOf(seen: Progress['unconfirmed'][number]): Entry[] {
-  const { kind, isWanted, failure: line, faults: fired, failed, runs, folder: path, timeoutMs } = seen;
+  const { kind, isWanted, test, failure: line, faults: fired, failed, runs, folder: path, timeoutMs } = seen;
   return Array.from({ length: runs }, (_, i) => ({
     fired,
-    failure: i < failed ? { line, kind, isWanted } : undefined,
+    failure: i < failed ? { line, kind, isWanted, ...(test !== undefined && { test }) } : undefined,
     folder: { path },
     hasNewServices: true,
     timeoutMs,

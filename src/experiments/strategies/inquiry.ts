@@ -1,9 +1,13 @@
 /** The follow-up of one failure. */
 
 import type { Namer } from '../events/names.ts';
+import { isDelay } from '../faults/actions.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import type { Run, Steps } from '../run.ts';
 import type { History, Start } from './history.ts';
+
+/** A failure that also comes by itself must repeat until chance would do that this seldom, but not more often than this. */
+const CHANCE = { level: 0.1, runs: 4 };
 
 export interface Inquiry {
   readonly history: History;
@@ -20,20 +24,50 @@ export function shows(run: Run, kind: string): boolean {
   return run.failure?.kind === kind && run.firings.length === run.faults.length;
 }
 
-/** Tries some faults once. @returns the run if it had the failure */
-export function* reproduce(
-  { history, kind, start }: Inquiry,
-  faults: readonly PlannedFault[],
-): Steps<Run | undefined> {
-  const run = yield* history.probe(faults, start);
-  return shows(run, kind) ? run : undefined;
+/** Tries some faults. @returns the run if it had the failure */
+export function* reproduce(inquiry: Inquiry, faults: readonly PlannedFault[]): Steps<Run | undefined> {
+  const [run] = yield* reproduceAll(inquiry, [faults]);
+  return run && shows(run, inquiry.kind) ? run : undefined;
 }
 
-/** With all their times multiplied. */
+/** Tries some sets of faults, side by side if possible. @returns for each, its run if that had the failure after a fault fired */
+export function* reproduceAll(
+  { history, kind, start }: Inquiry,
+  sets: readonly (readonly PlannedFault[])[],
+): Steps<(Run | undefined)[]> {
+  const { failed, runs } = history.byItself(kind);
+  const repeats =
+    failed === 0
+      ? 1
+      : Math.min(CHANCE.runs, Math.ceil(Math.log(CHANCE.level) / Math.log(failed / (runs + 1))));
+  const results: (Run | undefined)[] = sets.map(() => undefined);
+  let open = [...sets.keys()];
+  for (let i = 0; i < repeats; i++) {
+    const made = yield* history.probeAll(
+      open.map((at) => sets[at] ?? []),
+      start,
+    );
+    for (const [j, run] of made.entries())
+      results[open[j] ?? 0] = run.failure?.kind === kind && run.firings.length > 0 ? run : undefined;
+    open = open.filter((at) => results[at]);
+  }
+  return results;
+}
+
+/** With the times of all delays multiplied. */
 export function scaled(faults: readonly PlannedFault[], factor: number): PlannedFault[] {
+  const times = (ms: number): number => Math.max(1, Math.round(ms * factor));
   return faults.map((fault) => ({
     ...fault,
-    ...(fault.ms && { ms: Math.round(fault.ms * factor) }),
-    ...(fault.quiet_ms && { quiet_ms: Math.round(fault.quiet_ms * factor) }),
+    ...(fault.ms && isDelay(fault.action) && { ms: times(fault.ms) }),
+    ...(fault.quiet_ms && { quiet_ms: times(fault.quiet_ms) }),
   }));
+}
+
+/** The time for which the delays of a run have lasted, added up. */
+export function delayOf({ firings }: Run): number {
+  return firings.reduce(
+    (sum, { fault, startMs, endMs = startMs }) => sum + (isDelay(fault.action) ? endMs - startMs : 0),
+    0,
+  );
 }

@@ -3,7 +3,7 @@
 import { increment } from '#common/counting';
 import type { Attempt, Candidate } from './candidates.ts';
 import { digest } from './digest.ts';
-import type { Point } from './points.ts';
+import type { Point } from './point.ts';
 import type { Progress } from './progress.ts';
 
 type SavedLedger = Progress['ledger'];
@@ -19,12 +19,15 @@ export class Ledger {
   /** The faults that have fired where no other can have masked them, and the points that count as tried by that. */
   readonly #unmasked: Set<string>;
   readonly #tried: Set<string>;
+  /** The scale of the longest scattered delay that each point, or its reply, has had. */
+  readonly #scattered: Map<string, number>;
   readonly #keys = new Map<Point, string>();
 
   constructor(saved?: SavedLedger) {
     this.#attempts = new Map(Object.entries(saved?.attempts ?? {}));
     this.#unmasked = new Set(saved?.unmasked);
     this.#tried = new Set(saved?.tried);
+    this.#scattered = new Map(Object.entries(saved?.scattered ?? {}));
   }
 
   get saved(): SavedLedger {
@@ -32,6 +35,7 @@ export class Ledger {
       attempts: Object.fromEntries(this.#attempts),
       unmasked: [...this.#unmasked],
       tried: [...this.#tried],
+      scattered: Object.fromEntries(this.#scattered),
     };
   }
 
@@ -39,7 +43,11 @@ export class Ledger {
   enter(points: readonly Point[]): void {
     const counts = new Map<string, number>();
     for (const point of points) {
-      const selector = JSON.stringify([point.selector, !point.event.kind.canBeHeld]);
+      const selector = JSON.stringify([
+        point.selector,
+        !point.event.kind.canBeHeld,
+        ...(point.isTiming ? ['timing'] : []),
+      ]);
       increment(counts, selector);
       this.#keys.set(point, digest([selector, counts.get(selector)]));
     }
@@ -70,6 +78,18 @@ export class Ledger {
 
   noteTried(point: Point): void {
     this.#tried.add(this.#keys.get(point) ?? '');
+  }
+
+  scatteredMs(point: Point, isReply: boolean): number {
+    return this.#scattered.get(this.#sideOf(point, isReply)) ?? 0;
+  }
+
+  noteScattered(point: Point, isReply: boolean, ms: number): void {
+    this.#scattered.set(this.#sideOf(point, isReply), Math.max(ms, this.scatteredMs(point, isReply)));
+  }
+
+  #sideOf(point: Point, isReply: boolean): string {
+    return `${this.#keys.get(point)}${isReply ? ' reply' : ''}`;
   }
 
   /** The same for the faults at one point that make each other needless. */

@@ -5,7 +5,8 @@ import { canMatch } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
 import type { Attempt } from './candidates.ts';
 import { triggersAmong } from './partition-triggers.ts';
-import type { Cluster, Point } from './points.ts';
+import type { Point } from './point.ts';
+import type { Cluster } from './points.ts';
 
 /** A partition lasts until the command ends, or this long, or twice as long as a plain run. */
 const LONG_MS = 8_000;

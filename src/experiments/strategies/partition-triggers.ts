@@ -7,7 +7,7 @@ import { distinct, firstOfEach } from '#common/collections';
 import { sharesKey } from '../events/conflicts.ts';
 import { type Event, repliesIn } from '../events/event.ts';
 import { withoutDigits } from '../events/meaning.ts';
-import type { Point } from './points.ts';
+import type { Point } from './point.ts';
 
 const READ_CHARS = 1_000;
 

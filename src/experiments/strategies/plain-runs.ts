@@ -1,34 +1,46 @@
-/** The first runs of a search, which show that the command passes and which messages it has. */
+/** The first runs of a search, which show that the command passes and which events it has. */
 
-import { UserError } from '#common/user-error';
 import type { Failure, Run, Steps } from '../run.ts';
-import type { History } from './history.ts';
+import { type History, SearchEnded } from './history.ts';
 
-/** Two must pass, of at most this many. A command that fails the first few is taken to fail always. */
-const PLAIN_RUNS = { most: 12, hopeless: 6 };
+/** Two must pass, of at most this many. A command that has only failed is given up earlier if its runs take long. */
+const PLAIN_RUNS = { most: 20, hopeless: 6, hopelessMs: 15_000 };
 /** How often it must pass on new services and then fail on the same ones. */
 const ALTERNATIONS = 3;
-const VACUOUS = {
-  skipped: 'skipped all its tests',
-  replayed: "only replayed a result from its runner's cache",
-};
 
 export interface PlainRuns {
   /** The earlier and the later of two that passed. They are the same if only one did. */
   readonly passed: readonly [Run, Run];
+  readonly failed: readonly Run[];
   /** Set if the command leaves something in the services with which it fails the second time. */
   readonly onReuse: Failure | undefined;
 }
 
-/** @throws UserError if the command does not pass without faults */
-export function* runPlain(history: History, isInstrumented: boolean): Steps<PlainRuns> {
-  const runs: Run[] = [];
+/** Thrown if no fault could make the command fail, since it fails by itself or tests nothing. */
+export class Unsearchable extends Error {
+  readonly reason: 'skipped' | 'replayed' | 'preloads' | 'always fails';
+  readonly runs: readonly Run[];
+
+  constructor(reason: Unsearchable['reason'], runs: readonly Run[]) {
+    super(reason);
+    this.reason = reason;
+    this.runs = runs;
+  }
+}
+
+/** @param looks whether a run must look for connections that are not recorded @throws Unsearchable */
+export function* runPlain(history: History, isInstrumented: boolean, looks: boolean): Steps<PlainRuns> {
+  const [runs, { maxMs }]: [Run[], History['left']] = [[], history.left];
   for (;;) {
     const isPair = runs.length === 0 && history.slots > 1 && history.left.maxRuns > 1;
-    runs.push(...(isPair ? yield* history.together([[], []]) : [yield* history.explore([])]));
+    // Looking slows a run down, so the first one is left alone.
+    const findsUnseen = looks && runs.length > 0 && !history.hasLooked;
+    runs.push(
+      ...(isPair ? yield* history.together([[], []]) : [yield* history.probe([], 'new', { findsUnseen })]),
+    );
+    if (runs.at(-1)?.isEmptyShare) throw new SearchEnded('empty');
     const vacuous = runs.at(-1)?.vacuous;
-    if (vacuous !== undefined)
-      throw new UserError(`the command ${VACUOUS[vacuous]}, so no fault could make it fail.`);
+    if (vacuous !== undefined) throw new Unsearchable(vacuous, runs);
     const failures = runs.flatMap(({ failure }) => failure ?? []);
     const [first, second] = runs.filter(({ failure }) => failure === undefined);
     const alternates =
@@ -40,20 +52,20 @@ export function* runPlain(history: History, isInstrumented: boolean): Steps<Plai
     const isEnough = second !== undefined && (!alternates || isLeftover);
     if (first && (isEnough || runs.length >= PLAIN_RUNS.most)) {
       if (isLeftover) history.keepFresh();
-      return { passed: [first, second ?? first], onReuse: isLeftover ? failures[0] : undefined };
+      const failed = runs.filter(({ failure }) => failure);
+      return { passed: [first, second ?? first], failed, onReuse: isLeftover ? failures[0] : undefined };
     }
-    if (
-      !first &&
-      isInstrumented &&
-      runs.length === PLAIN_RUNS.hopeless &&
-      !(yield* history.explore([], { sight: 'none' })).failure
-    )
-      throw new UserError(
-        `the command passes only without the preloads. With them it failed in all ${runs.length} runs: "${failures[0]?.line}". Its output is in ${runs[0]?.folder.path}. Search it with taps and --no-instrument.`,
-      );
-    if (!first && runs.length >= PLAIN_RUNS.hopeless)
-      throw new UserError(
-        `the command failed in all ${runs.length} runs without any fault: "${failures[0]?.line}". Make it pass first. Its output and its messages are in ${runs[0]?.folder.path}.`,
-      );
+    // One test of a suite may need the others.
+    const isLong =
+      history.command !== undefined ||
+      maxMs - history.left.maxMs >= PLAIN_RUNS.hopelessMs ||
+      !history.affords(2, 0);
+    if (first || runs.length < (isLong ? PLAIN_RUNS.hopeless : PLAIN_RUNS.most)) continue;
+    const needsNoPreloads = isInstrumented && (yield* passesUnwatched(history));
+    throw new Unsearchable(needsNoPreloads ? 'preloads' : 'always fails', runs);
   }
+}
+
+function* passesUnwatched(history: History): Steps<boolean> {
+  return history.affords(1, 0) && !(yield* history.probe([], 'new', { sight: 'none' })).failure;
 }

@@ -1,19 +1,19 @@
-/** Finds the places at which faults are tried: the messages and lines that plain runs have. */
+/** Finds the places at which faults are tried: the events that plain runs have. */
 
 import { memoize, tally } from '#common/collections';
 import { increment } from '#common/counting';
-import type { Selector } from '#common/fault';
 import { conflict, neighborsIn } from '../events/conflicts.ts';
-import { type Event, isInSeries, isUnasked, repliesIn } from '../events/event.ts';
+import { awaitsReply, type Event, isInSeries, isUnasked, repliesIn } from '../events/event.ts';
 import { lastBeforeIdle } from '../events/idle.ts';
 import { KINDS } from '../events/kinds.ts';
 import { isOpaque } from '../events/meaning.ts';
 import { type Namer, ownLineOf } from '../events/names.ts';
 import { News } from '../events/news.ts';
-import type { Place } from '../faults/action.ts';
 import { isAt, testOf } from '../faults/matcher.ts';
 import type { Groups } from '../faults/targets.ts';
 import type { Run } from '../run.ts';
+import { outsideTestsIn, type Point } from './point.ts';
+import { timingPoints } from './timing-points.ts';
 
 /** The messages, and the lines, that get every sort of fault. Further ones are spare. */
 export const MAX_POINTS = 2_000;
@@ -21,30 +21,10 @@ export const MAX_POINTS = 2_000;
 const MAX_OF_FORM = 8;
 /** Of each form, at which the leader of a cluster is hit. */
 const FIRST_WRITES = 2;
+const COMPARED_CHARS = 300;
 const MIN_SERIES = 3;
 const LAST_OF_SET_UP = 2;
 const WEIGHT = { line: 1, chore: -2, staleReply: 1.5, otherReply: -1 };
-
-export interface Point {
-  readonly event: Event;
-  /** What a fault needs to find it, without the count. */
-  readonly selector: Omit<Selector, 'nth'> & { readonly on: string };
-  readonly place: Place;
-  /** Points of one form differ only in their keys. `rank` counts them from 0. */
-  readonly form: string;
-  readonly rank: number;
-  /** Higher for what is likelier to matter: of the event, and of its reply. */
-  readonly weight: number;
-  readonly replyWeight: number;
-  /** Whether it comes before anything else runs, as far as the events show. */
-  readonly isSetUp: boolean;
-  /** Whether it gets only one fault, after all else has been tried. */
-  readonly isSpare: boolean;
-  /** The next message of another actor that conflicts with it. */
-  readonly rival: Event | undefined;
-  /** The events up to its own that have the words and the source line of its selector. */
-  matches(): readonly Event[];
-}
 
 export interface Points {
   readonly points: Point[];
@@ -75,7 +55,9 @@ export function findPoints(
   { services, isNamed, cluster }: Cast,
 ): Points {
   const replies = repliesIn(events);
-  const messages = events.filter((event) => isUnasked(event) && !event.isBetweenReplicas);
+  const messages = events.filter(
+    (event) => isUnasked(event) && !event.isBetweenReplicas && !event.kind.timing,
+  );
   const neighborsOf = neighborsIn(messages);
   const having = memoize((on: string) => events.filter(testOf({ on })));
   const havingInOther = memoize((on: string) => other.events.filter(testOf({ on })));
@@ -87,7 +69,8 @@ export function findPoints(
   const setUpEnd = services.size > 0 ? 0 : endOfSetUp(messages, replies);
   const idle = lastBeforeIdle(events);
   const ranks = new Map<string, number>();
-  const [unnamed, said]: [Event[], News] = [[], new News()];
+  const isOutsideTests = outsideTestsIn(events, services);
+  const [unnamed, lone, said]: [Event[], Set<Event>, News] = [[], new Set(), new News()];
   const pointAt = (event: Event): Point | [] => {
     const { from, to = '', kind, isFromServer, meaning } = event;
     const selector = selectorOf(event, nameOf(event), needsSender);
@@ -100,14 +83,20 @@ export function findPoints(
     if (!kind.canBeHeld && !said.add(event) && isSpare) return [];
     const neighbors = kind.canBeHeld ? neighborsOf(event) : [];
     const others = neighbors.filter((other) => !isInSeries(event, other) && conflict(event, other));
-    // A file that nobody else touches is not shared.
-    if (kind.needsConflict && others.length === 0) return [];
+    if (kind.needsConflict && others.length === 0) {
+      lone.add(event);
+      return [];
+    }
     if (selector === undefined) {
       if (meaning.access !== 'none') unnamed.push(event);
       return [];
     }
     const later = others.filter(({ number }) => number > event.number);
     const rival = later.find((other) => other.from !== from) ?? later[0];
+    const lastWrite = later.findLast(
+      (other) => other.meaning.access === 'write' && other.actor.number === rival?.actor.number,
+    );
+    const followsRead = meaning.access === 'read' || wasRead(event, neighbors);
     increment(ranks, form);
     const line = ownLineOf(event);
     const at = linesInOther(selector.on).has(line) ? line : undefined;
@@ -138,31 +127,47 @@ export function findPoints(
             ? WEIGHT.chore
             : WEIGHT.otherReply,
       isSetUp: event.number < setUpEnd,
+      isOutsideTests: isOutsideTests(event),
       isSpare,
+      isTiming: false,
       rival,
+      lastWrite: followsRead && lastWrite !== rival ? lastWrite : undefined,
       matches: () => having(selector.on).filter((one) => one.number <= event.number && isAt(at, one)),
     };
   };
   const lines = events.filter(
     ({ kind, from }) => !kind.canBeHeld && services.has(from) && !cluster?.replicas.has(from),
   );
-  const points = [withoutPolls(messages, replies), lines].flatMap((some) => {
+  const [ofMessages, ofLines] = [withoutPolls(messages, replies).flatMap(pointAt), lines.flatMap(pointAt)];
+  const timed = events.filter((event) => event.kind.timing || lone.has(event));
+  const ofTiming = timingPoints(timed, events, other.events, { nameOf, replies, setUpEnd, isOutsideTests });
+  const points = [ofMessages, ofLines, ofTiming].flatMap((some) => {
     let room = MAX_POINTS;
-    return some
-      .flatMap(pointAt)
-      .map((point) => (point.isSpare || room-- > 0 ? point : { ...point, isSpare: true }));
+    return some.map((point) => (point.isSpare || room-- > 0 ? point : { ...point, isSpare: true }));
   });
   return { points, unnamed };
 }
 
-/** A read that is sent again and gets the same answer is no new point. */
+/**
+ * A read that is sent again and gets the same answer is no new point, and neither is a second ping. It is one if the
+ * first is still unanswered, or came from another line, thread, or connection that is open at the same time.
+ */
 function withoutPolls(messages: readonly Event[], replies: ReadonlyMap<Event, Event>): Event[] {
   const news = new News();
-  const chores = new Set<string>();
+  const lastUses = new Map(messages.map(({ actor, number }) => [actor.number, number]));
+  /** By their words: the last one of each sender. */
+  const said = new Map<string, Map<string, Event>>();
   return messages.filter((event) => {
-    const { access, head } = event.meaning;
-    if (access === 'none') return chores.size < chores.add(`${event.from} ${head}`).size;
-    return news.add(replies.get(event) ?? event) || access === 'write';
+    const { from, actor, site, number, meaning, text } = event;
+    const isNews =
+      meaning.access !== 'none' && (news.add(replies.get(event) ?? event) || meaning.access === 'write');
+    const words = `${from} ${meaning.access === 'none' ? meaning.head : text.slice(0, COMPARED_CHARS)}`;
+    const senders = said.getOrInsert(`${words} ${actor.thread} ${site}`, new Map());
+    const [own, latest] = [senders.get(`${actor.number}`), senders.get('')];
+    senders.set(`${actor.number}`, event).set('', event);
+    if (isNews || latest === undefined) return true;
+    const overlaps = awaitsReply(latest) && (replies.get(latest)?.number ?? 0) > number;
+    return overlaps || (own === undefined && (lastUses.get(latest.actor.number) ?? 0) > number);
   });
 }
 
@@ -208,8 +213,12 @@ function weightOf(event: Event, neighbors: readonly Event[], rival: Event | unde
   const { access } = event.meaning;
   if (access === 'none') return event.kind.news === 'words' ? WEIGHT.line : WEIGHT.chore;
   const ofRival = rival === undefined ? 0 : rival.from === event.from ? 0.5 : 1;
-  const wasRead = neighbors.some(
+  return ofRival + (access === 'write' ? 1 + Number(wasRead(event, neighbors)) : 0);
+}
+
+/** Whether its sender has read one of its keys before. */
+function wasRead(event: Event, neighbors: readonly Event[]): boolean {
+  return neighbors.some(
     ({ number, from, meaning }) => number < event.number && from === event.from && meaning.access === 'read',
   );
-  return ofRival + (access === 'write' ? 1 + Number(wasRead) : 0);
 }

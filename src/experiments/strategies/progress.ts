@@ -14,11 +14,14 @@ export const progressSchema = z.object({
   runs: count,
   /** The rounds that were made for the points that the others left untried. */
   rounds: count,
+  /** The turns that the scales of scattered delays have had. */
+  turns: count.default(0),
   ledger: z.object({
     /** `missed` did not fire in one run with others, `alone` waits for a run of its own, and `settled` needs no further run. */
     attempts: z.record(z.string(), z.enum(['missed', 'alone', 'settled'])),
     unmasked: z.array(z.string()),
     tried: z.array(z.string()),
+    scattered: z.record(z.string(), count).default({}),
   }),
   /** The attempts were made without seeing these, so a later look that misses them changes nothing. */
   unseen: z.array(z.custom<Unseen>((value) => z.object({ from: z.string() }).safeParse(value).success)),
@@ -28,12 +31,22 @@ export const progressSchema = z.object({
   scales: z.array(z.tuple([action, z.number().positive().max(1)])),
   /** The causes that were proved, as `causeOf` names them, and the kinds of their failures. */
   proved: z.array(z.object({ cause: z.string(), kind: z.string() })),
-  intolerant: z.array(z.object({ kind: z.string(), action, failure: z.string(), count })),
+  intolerant: z.array(
+    z.object({
+      kind: z.string(),
+      action,
+      failure: z.string(),
+      count,
+      margin_ms: z.number().optional(),
+      test: z.string().optional(),
+    }),
+  ),
   unconfirmed: z.array(
     z.object({
       kind: z.string(),
       isWanted: z.boolean(),
       failure: z.string(),
+      test: z.string().optional(),
       faults: z.array(timedFaultSchema),
       failed: runs,
       runs,

@@ -4,50 +4,70 @@ import { firstOfEach } from '#common/collections';
 import type { Action } from '#common/fault';
 import { counted } from '#common/plural';
 import { lacksSteps } from '../events/event-list.ts';
-import { type Namer, namerFrom } from '../events/names.ts';
+import { namerFrom } from '../events/names.ts';
 import { ACTIONS, type Fault, isDelay, isOrdering, isPartition } from '../faults/actions.ts';
 import { effectOf } from '../faults/effect.ts';
-import type { Firing } from '../faults/firing.ts';
+import type { Firing, PlannedFault } from '../faults/firing.ts';
 import { hasRole } from '../faults/targets.ts';
-import type { Failure, Run, Steps, Strategy } from '../run.ts';
+import type { Run, Steps, Strategy } from '../run.ts';
+import { testsOf } from '../suite/tests-of.ts';
+import type { CommandSpec } from '../system/spec.ts';
 import type { SearchFacts } from '../verdicts/search-outcome.ts';
-import type { Attempt, Candidate } from './candidates.ts';
+import { type Attempt, type Candidate, faultAt } from './candidates.ts';
 import type { Coverage } from './coverage.ts';
-import { causeOf, Findings, type Found, type Occurrence } from './findings.ts';
-import { findIntolerance, followUp } from './follow-up.ts';
-import { type Budget, History, SearchEnded, type Start } from './history.ts';
-import { type Inquiry, reproduce, scaled, shows } from './inquiry.ts';
+import { Findings } from './findings.ts';
+import { type Budget, History, SearchEnded } from './history.ts';
+import { scaled } from './inquiry.ts';
 import { Ledger } from './ledger.ts';
 import { planPartitions } from './partition-plan.ts';
 import { runPlain } from './plain-runs.ts';
 import { type Cast, findPoints, MAX_POINTS } from './points.ts';
 import type { Progress } from './progress.ts';
+import { type Bearing, Pursuit, type Reporter } from './pursuit.ts';
 import { seededRandom } from './random.ts';
+import { Scatter, type ScatteredRun } from './scatter.ts';
 import { type Batch, Schedule, type Track } from './schedule.ts';
-import { provePartition, quickestFirst } from './smallest-partition.ts';
-import { mildestAt, planRest, planTracks, type Scenario } from './tracks.ts';
+import { slotsAfter } from './side-by-side.ts';
+import { quickestFirst } from './smallest-partition.ts';
+import { Suite } from './suite.ts';
+import { delaysAt, mildestAt, planRest, planTracks, type Scenario } from './tracks.ts';
 
 /** So many failures in a row that are of no interest may hide others, so the delays are halved, down to `MIN_MS`. */
 const MASKING_FAILURES = 3;
 const MIN_MS = 20;
 /** How often the points that are still untried get a fault in the end. A message may not come in every run. */
 const LAST_ROUNDS = 2;
-/** The runs in which a failure of an earlier run may come again. */
-const REVISITS = 3;
+/** If messages conflict, holds for an order begin after so many scattered runs. Otherwise each scale has had its turn by then. */
+const SCATTERED_FIRST = 2;
+/** From then on, one run in so many is a scattered one. */
+const SCATTERED_EVERY = { withConflicts: 3, without: 2 };
+/** The share of the time that is left when the failures that had to wait get their turn. */
+const CATCH_UP_SHARE = 0.25;
 
-export interface SearchOptions extends Budget, Cast {
+export interface SearchOptions extends Budget, Cast, Reporter {
   readonly actions: readonly Action[];
   readonly seed: number;
+  readonly marginMs: number;
   readonly isInstrumented: boolean;
-  /** How many runs can go side by side. */
+  /** How many runs can go side by side, and how many may if the plain ones share nothing. */
   readonly slots?: number;
+  readonly mostSlots?: number;
   /** That of the search which this one resumes. */
   readonly earlier?: Progress | undefined;
+  /** Set for the search of one test that has failed in its suite, under these delays. */
+  readonly part?: {
+    readonly of: History;
+    readonly command: CommandSpec;
+    readonly suspects: readonly Fault[];
+  };
   /** Called when the first attempts at all points would take more than the budget. */
   onShortage(needed: Budget): void;
-  /** Called when a failure is first seen, and when it is proved. */
-  onSeen(run: Run): void;
-  onFound(found: Found): void;
+}
+
+/** The faults of one run, and what becomes of its result. */
+interface Turn {
+  readonly faults: readonly PlannedFault[];
+  take(run: Run): Steps;
 }
 
 export class Search implements Strategy {
@@ -62,17 +82,17 @@ export class Search implements Strategy {
   /** For each action, what is left of its durations. */
   readonly #scales: Map<Action, number>;
   readonly #ledger: Ledger;
-  readonly #seen = new Set<string>();
-  #nameOf: Namer = () => '';
-  #isConfirming = false;
+  #pursuit: Pursuit | undefined;
+  #suite: Suite | undefined;
+  #turns = 0;
   #masking = 0;
   #rounds: number;
 
   constructor(options: SearchOptions) {
     this.#options = options;
     this.#random = seededRandom(options.seed);
-    const { slots = 1, earlier } = options;
-    this.history = new History(options, slots, earlier);
+    const { slots = 1, earlier, part } = options;
+    this.history = new History(options, slots, earlier, part);
     this.findings = new Findings(this.history, earlier);
     this.#ledger = new Ledger(earlier?.ledger);
     this.#scales = new Map(earlier?.scales);
@@ -85,6 +105,7 @@ export class Search implements Strategy {
     return {
       runs: this.history.runs,
       rounds: this.#rounds,
+      turns: this.coverage?.scatter.turns ?? this.#options.earlier?.turns ?? 0,
       ledger: this.#ledger.saved,
       unseen: this.history.unseen,
       opaqueRivals: [...this.history.opaqueRivals],
@@ -103,9 +124,10 @@ export class Search implements Strategy {
       proved: findings.proved.length,
       unproved: findings.unconfirmed.length,
       isComplete: this.end === 'complete',
+      isEmptyShare: this.end === 'empty',
       hasFired: Boolean(used?.size),
       hasNeverPassed: history.hasNeverPassed,
-      failingStreak: history.failingStreak,
+      streak: history.streak,
       hasIdleFault: history.idleFaults.length > 0,
       hasBypass: history.bypasses.length > 0,
       untried: points.length + unnamed.length - (tried?.size ?? 0),
@@ -117,64 +139,85 @@ export class Search implements Strategy {
     };
   }
 
-  /** `Run 9: 12 of 40 points tried, 0 found, about 35 s left` */
+  /** `Run 9: 31 of 40 points delayed, 12 ruled out, 0 found, at most 35 s left` */
   get progress(): string {
     const run = `Run ${this.history.runs + 1}`;
-    if (this.coverage === undefined) return `${run}: without faults, to learn the messages`;
-    const { tried, points, schedule, partitions } = this.coverage;
-    if (partitions.length > 0 && !this.#isConfirming)
-      return `${run}: ${counted(partitions.length, 'partition')} left to try`;
-    const leftMs = Math.max(0, Math.min(this.#costOf(schedule.left).maxMs, this.history.left.maxMs));
-    const state = this.#isConfirming ? 'confirming a failure, then' : `${this.findings.proved.length} found,`;
-    return `${run}: ${tried.size} of ${points.length} points tried, ${state} about ${Math.ceil(leftMs / 1_000)} s left`;
+    if (this.coverage === undefined) return `${run}: without faults, to learn the steps`;
+    const { tried, points, partitions, scatter } = this.coverage;
+    if (this.#pursuit?.isBusy) return `${run}: shrinking and proving a failure`;
+    if (partitions.length > 0) return `${run}: ${counted(partitions.length, 'partition')} left to try`;
+    const left = `at most ${Math.ceil(Math.max(0, this.history.left.maxMs) / 1_000)} s left`;
+    return `${run}: ${scatter.reached} of ${points.length} points delayed, ${tried.size} tried alone, ${this.findings.proved.length} found, ${left}`;
   }
 
-  /** @throws UserError if the system does not work without faults */
+  /** @throws Unsearchable */
   *steps(): Steps {
     try {
-      const { coverage, scenario } = yield* this.#survey();
+      const { coverage, scenario, pursuit } = yield* this.#survey();
       const inherited = new Set(this.#options.earlier?.unconfirmed.map(({ kind }) => kind));
-      yield* this.#revisit(coverage, ({ kind, isWanted }) => isWanted && inherited.has(kind));
-      while (coverage.partitions.length > 0 && !this.#isOver) yield* this.#tryPartitions(coverage);
-      yield* this.#follow(coverage);
-      yield* this.#tryRest(coverage, scenario);
-      yield* this.#revisit(coverage, ({ isWanted }) => !isWanted);
+      yield* pursuit.revisit(({ kind, isWanted }) => isWanted && inherited.has(kind));
+      while (coverage.partitions.length > 0 && !this.#isOver) yield* this.#tryPartitions(coverage, pursuit);
+      yield* this.#follow(coverage, pursuit);
+      if (!this.#options.part) yield* this.#tryRest(coverage, scenario, pursuit);
+      yield* pursuit.catchUp();
+      yield* pursuit.revisit(({ kind, isWanted }) => !isWanted && inherited.has(kind));
       this.end = 'complete';
     } catch (error) {
       if (!(error instanceof SearchEnded)) throw error;
       this.end = error.reason;
     }
-    if (this.coverage && this.findings.proved.length === 0 && !this.#options.cluster)
-      yield* this.history.findUnseen();
   }
 
   get #isOver(): boolean {
-    return this.#options.isNamed && this.findings.isSettled();
+    const [{ isNamed, part }, { findings }] = [this.#options, this];
+    return part ? findings.proved.length + findings.intolerant.length > 0 : isNamed && findings.isSettled();
   }
 
   /** Makes the plain runs, and plans the others. */
-  *#survey(): Steps<{ coverage: Coverage; scenario: Scenario }> {
-    const { actions, services, isNamed, isInstrumented, cluster, earlier } = this.#options;
-    const { passed, onReuse } = yield* runPlain(this.history, isInstrumented);
+  *#survey(): Steps<{ coverage: Coverage; scenario: Scenario; pursuit: Pursuit }> {
+    const {
+      actions,
+      services,
+      isNamed,
+      isInstrumented,
+      cluster,
+      earlier,
+      marginMs,
+      part,
+      mostSlots = 1,
+    } = this.#options;
+    const [{ history, findings }, random] = [this, this.#random];
+    // Every run of a cluster looks for its links.
+    const { passed, failed, onReuse } = yield* runPlain(history, isInstrumented, cluster === undefined);
     const [other, plain] = passed;
-    this.#nameOf = namerFrom(other.events);
-    const { points: all, unnamed } = findPoints(plain, other, this.#nameOf, this.#options);
+    history.isSuite = !part && !cluster && plain.runners.length > 0 && testsOf(plain).files > 1;
+    if (!history.areRunsApart) history.slots = slotsAfter(other, plain, mostSlots);
+    const nameOf = namerFrom(other.events);
+    const { points: all, unnamed } = findPoints(plain, other, nameOf, this.#options);
     this.#ledger.enter(all);
     const main = all.filter(({ isSpare }) => !isSpare);
     const scenario: Scenario = {
       plain,
       actions: actions.filter((action) => !isPartition(action)),
-      nameOf: this.#nameOf,
+      nameOf,
+      marginMs,
       isKnownToFail: isNamed || this.findings.flaky.length > 0,
       isTarget: (name, action) =>
         services.has(name) ||
         hasRole({ target: name }) ||
         (ACTIONS[action].hits === 'process' && plain.children.has(name)),
-      random: this.#random,
+      random,
     };
-    const tracks = planTracks(main, scenario);
+    const tracks = part ? [] : planTracks(main, scenario);
     const schedule = this.#scheduleOf(tracks, 0);
-    const partitions = cluster && actions.some(isPartition) ? planPartitions(main, cluster, plain) : [];
+    const partitions =
+      cluster && actions.some(isPartition)
+        ? planPartitions(
+            main.filter(({ isTiming }) => !isTiming),
+            cluster,
+            plain,
+          )
+        : [];
     const triggers = new Set(partitions.flat().map(({ point }) => point));
     const points = all.filter((point) => triggers.has(point) || mildestAt(point, actions));
     const fates = this.#ledger.fatesIn(0);
@@ -189,6 +232,19 @@ export class Search implements Strategy {
         ...partitions.flatMap((attempt) => attempt.slice(0, 1)),
         ...tracks.flatMap(({ stages: [first] }) => first?.attempts.flat() ?? []),
       ],
+      delays: main
+        .flatMap((point) =>
+          delaysAt(point, scenario.actions).map(([action, variant]) => ({
+            point,
+            fault: faultAt(point, { action, ms: 1 }, variant, scenario.isTarget),
+          })),
+        )
+        .sort((a, b) => a.point.event.number - b.point.event.number),
+      scatter: new Scatter(points, scenario, this.#ledger, {
+        isSuite: history.isSuite,
+        suspects: part?.suspects,
+        turns: earlier?.turns ?? 0,
+      }),
       schedule,
       partitions: partitions.filter((attempt) => fates.get(attempt) === undefined),
       tried: new Set(points.filter((point) => this.#ledger.isTried(point))),
@@ -199,11 +255,32 @@ export class Search implements Strategy {
     const [needed, left] = [this.#costOf(schedule.opening), this.history.left];
     if (
       partitions.length === 0 &&
+      !history.isSuite &&
       needed.maxRuns > 0 &&
       (needed.maxRuns > left.maxRuns || needed.maxMs > left.maxMs)
     )
       this.#options.onShortage(needed);
-    return { coverage, scenario };
+    const hasServices = services.size > 0;
+    const pursuit = new Pursuit({
+      ...this.#options,
+      history,
+      findings,
+      nameOf,
+      random,
+      hasServices,
+      delays: coverage.delays,
+    });
+    this.#pursuit = pursuit;
+    if (history.isSuite) {
+      this.#suite = new Suite({
+        ...this.#options,
+        findings,
+        pursuit,
+        search: (...part) => this.#searchAlone(...part),
+      });
+      for (const run of failed) yield* this.#suite.take(run);
+    }
+    return { coverage, scenario, pursuit };
   }
 
   #scheduleOf(tracks: readonly Track[], round: number): Schedule {
@@ -212,64 +289,64 @@ export class Search implements Strategy {
     );
   }
 
-  *#follow(coverage: Coverage): Steps {
-    const { schedule } = coverage;
-    for (let batch = schedule.next(); batch && !this.#isOver; batch = schedule.next())
-      yield* this.#try(batch, coverage);
+  /** Makes the runs of the scatter and the schedule, as many at a time as can go side by side. */
+  *#follow(coverage: Coverage, pursuit: Pursuit): Steps {
+    const { history } = this;
+    while (!this.#isOver) {
+      if (history.left.maxMs < CATCH_UP_SHARE * this.#options.maxMs) yield* pursuit.catchUp();
+      const turns: Turn[] = [];
+      while (turns.length < Math.max(1, Math.min(history.slots, history.left.maxRuns))) {
+        const turn = this.#nextTurn(coverage, pursuit);
+        if (turn === undefined) break;
+        turns.push(turn);
+      }
+      if (turns.length === 0) return;
+      const runs = yield* history.probeAll(turns.map(({ faults }) => faults));
+      for (const [i, run] of runs.entries()) if (!this.#isOver) yield* turns[i]?.take(run) ?? [];
+    }
+  }
+
+  #nextTurn(coverage: Coverage, pursuit: Pursuit): Turn | undefined {
+    const { scatter, schedule, candidates } = coverage;
+    const hasConflicts = !this.history.isSuite && candidates.some(({ fault }) => fault.until !== undefined);
+    const isFirst = hasConflicts ? scatter.turns < SCATTERED_FIRST : scatter.isOpening;
+    const isDue =
+      isFirst || ++this.#turns % SCATTERED_EVERY[hasConflicts ? 'withConflicts' : 'without'] === 0;
+    const early = isDue ? scatter.next() : undefined;
+    const batch = early ? undefined : schedule.next();
+    if (batch) return this.#turnOf(batch, 1, coverage, pursuit);
+    const scattered = early ?? (isDue ? undefined : scatter.next());
+    return (
+      scattered && {
+        faults: scattered.candidates.map(({ fault }) => fault),
+        take: (run) => this.#takeScattered(run, scattered, coverage, pursuit),
+      }
+    );
   }
 
   /** Gives a fault to each point that has had none of its own: the spare ones, and those whose faults were masked or missed. */
-  *#tryRest(coverage: Coverage, scenario: Scenario): Steps {
+  *#tryRest(coverage: Coverage, scenario: Scenario, pursuit: Pursuit): Steps {
     do {
       const rest = coverage.points.filter((point) => !coverage.tried.has(point) && !point.event.isUnsafe);
       for (let from = 0; from < rest.length && !this.#isOver; from += MAX_POINTS) {
         const tracks = planRest(rest.slice(from, from + MAX_POINTS), scenario);
         coverage.schedule = this.#scheduleOf(tracks, this.#rounds + 1);
-        yield* this.#follow(coverage);
+        yield* this.#follow(coverage, pursuit);
       }
     } while (++this.#rounds % LAST_ROUNDS > 0);
   }
 
-  /** Brings some unconfirmed failures about again, and follows them up. */
-  *#revisit(coverage: Coverage, isDue: (seen: Occurrence) => boolean): Steps {
-    for (const seen of this.findings.unconfirmed.filter(isDue)) {
-      const { faults, kind, isWanted } = seen;
-      // Only a delay can be intolerable, and a stored fault may have an action that this search was not given.
-      const isFit = ({ action }: Fault): boolean =>
-        this.#options.actions.includes(action) && (isWanted || isDelay(action));
-      if (faults.length === 0 || !faults.every(isFit)) continue;
-      const inquiry = this.#inquiryInto(kind, 'new');
-      let run: Run | undefined;
-      for (let i = 0; i < REVISITS && run === undefined && !this.#isOver; i++) {
-        this.#checkBudget();
-        run = yield* reproduce(inquiry, faults);
-      }
-      if (run?.failure === undefined) continue;
-      if (faults.some(({ action }) => isPartition(action))) yield* this.#pursuePartition(run);
-      else if (isWanted) yield* this.#mayMask(run, run.failure, coverage);
-      else yield* this.#pursue(run, run.failure, 'new', coverage);
-    }
-  }
-
-  /** @throws SearchEnded if no new attempt may begin */
-  #checkBudget(): void {
-    const { maxMs, maxRuns } = this.history.left;
-    // The last run is kept for the check of what the preloads have missed.
-    const needsCheck = this.#options.isInstrumented && this.findings.proved.length === 0;
-    if (maxMs <= 0 || maxRuns <= Number(needsCheck)) throw new SearchEnded('budget');
-  }
-
   #costOf({ runs, delayMs }: Schedule['left']): Budget {
-    return { maxRuns: runs, maxMs: runs * this.history.plainMs + delayMs };
+    return { maxRuns: runs, maxMs: (runs * this.history.plainMs + delayMs) / this.history.slots };
   }
 
   /** Tries some side by side, and follows up those that have the failure, the quickest first. */
-  *#tryPartitions(coverage: Coverage): Steps {
+  *#tryPartitions(coverage: Coverage, pursuit: Pursuit): Steps {
     const { history, findings } = this;
     const { partitions, used } = coverage;
-    this.#checkBudget();
-    const attempts = partitions.splice(0, Math.min(history.slots, history.left.maxRuns));
+    const attempts = partitions.slice(0, Math.max(1, Math.min(history.slots, history.left.maxRuns)));
     const runs = yield* history.together(attempts.map((attempt) => attempt.map(({ fault }) => fault)));
+    partitions.splice(0, attempts.length);
     for (const [i, { firings, failure }] of runs.entries()) {
       const attempt = attempts[i] ?? [];
       this.#ledger.fatesIn(0).set(attempt, 'settled');
@@ -280,37 +357,64 @@ export class Search implements Strategy {
       // A safe cluster refuses or times out under a partition.
       if (failure?.isWanted === false && firings.some(({ fault }) => isPartition(fault.action))) {
         const known = findings.intoleranceOf(failure.kind, ['partition']);
-        findings.addIntolerance(failure, 'partition', (known?.count ?? 0) + 1);
+        findings.addIntolerance(failure.kind, {
+          action: 'partition',
+          failure: failure.line,
+          count: (known?.count ?? 0) + 1,
+        });
       }
     }
-    for (const run of quickestFirst(runs))
-      if ((yield* this.#pursuePartition(run)) && history.left.maxMs <= 0) break;
+    for (const run of quickestFirst(runs)) yield* pursuit.takePartition(run);
   }
 
-  /** @returns whether the run had a failure to follow up */
-  *#pursuePartition(run: Run): Steps<boolean> {
-    const [{ findings }, { cluster, onSeen, onFound }, { failure }] = [this, this.#options, run];
-    if (!cluster || !failure?.isWanted || !shows(run, failure.kind) || findings.isSettled()) return false;
-    if (this.#seen.size < this.#seen.add(failure.kind).size) onSeen(run);
-    this.#isConfirming = true;
-    const confirmed = yield* provePartition(this.#inquiryInto(failure.kind, 'new'), run, cluster);
-    this.#isConfirming = false;
-    const found = confirmed && findings.add(confirmed, failure.kind, undefined);
-    if (found) onFound(found);
-    return true;
+  *#takeScattered(run: Run, { settle }: ScatteredRun, coverage: Coverage, pursuit: Pursuit): Steps {
+    for (const { fault } of run.firings) coverage.used.add(fault.action);
+    settle(run, (yield* this.#bearingOf(run, pursuit)) === 'too long');
   }
 
-  #inquiryInto(kind: string, start: Start): Inquiry {
-    return { history: this.history, kind, start, nameOf: this.#nameOf, random: this.#random };
+  /** Undefined if it has passed. */
+  *#bearingOf(run: Run, pursuit: Pursuit): Steps<Bearing | undefined> {
+    if (run.failure === undefined) return undefined;
+    const isOfDelays = run.firings.every(({ fault }) => isOrdering(fault.action));
+    if (isOfDelays && this.#suite && (yield* this.#suite.take(run))) return 'dealt with';
+    return yield* pursuit.take(run, run.failure);
   }
 
-  *#try(batch: Batch, coverage: Coverage): Steps {
-    this.#checkBudget();
+  /** Searches one test of the suite, within the same budget. */
+  *#searchAlone(command: CommandSpec, suspects: readonly Fault[]): Steps<Findings> {
+    const part = { of: this.history, command, suspects };
+    const quiet = { onSeen() {}, onFound() {}, onShortage() {} };
+    const search = new Search({
+      ...this.#options,
+      ...quiet,
+      earlier: undefined,
+      seed: this.#options.seed + this.history.runs,
+      part,
+    });
+    yield* search.steps();
+    return search.findings;
+  }
+
+  /** @param share what is left of its delays */
+  #turnOf(batch: Batch, share: number, coverage: Coverage, pursuit: Pursuit): Turn {
     const candidates = firstOfEach(batch.attempts.flat(), ({ fault }) => JSON.stringify(fault));
-    const faults = candidates.flatMap(({ fault }) => scaled([fault], this.#scales.get(fault.action) ?? 1));
-    const run = yield* this.history.explore(faults);
+    const faults = candidates.flatMap(({ fault }) =>
+      scaled([fault], share * (this.#scales.get(fault.action) ?? 1)),
+    );
+    const faultOf = (candidate: Candidate): PlannedFault | undefined => faults[candidates.indexOf(candidate)];
+    return { faults, take: (run) => this.#takeBatch(run, batch, faultOf, share, coverage, pursuit) };
+  }
+
+  *#takeBatch(
+    run: Run,
+    batch: Batch,
+    faultOf: (candidate: Candidate) => PlannedFault | undefined,
+    share: number,
+    coverage: Coverage,
+    pursuit: Pursuit,
+  ): Steps {
     const firingOf = (candidate: Candidate): Firing | undefined =>
-      run.firings.find(({ fault }) => fault === faults[candidates.indexOf(candidate)]);
+      run.firings.find(({ fault }) => fault === faultOf(candidate));
     const effective = run.firings.filter((firing) => hasEffect(firing, run));
     const [missed, masked]: [Attempt[], Attempt[]] = [[], []];
     for (const attempt of batch.attempts) {
@@ -324,10 +428,20 @@ export class Search implements Strategy {
       else for (const candidate of attempt) this.#noteTried(candidate, coverage);
     }
     coverage.hasReordered ||= effective.some((firing) => wasOvertaken(firing, run));
-    if (run.failure === undefined) this.#masking = 0;
-    else if ((yield* this.#mayMask(run, run.failure, coverage)) && this.#halve(run))
-      return yield* this.#try(batch, coverage);
-    batch.settle(missed, masked);
+    const bearing = yield* this.#bearingOf(run, pursuit);
+    if (bearing !== 'dealt with') this.#masking = bearing === undefined ? 0 : this.#masking + 1;
+    const isOften = this.#masking >= MASKING_FAILURES;
+    const long = run.firings.filter(
+      ({ fault: { action, ms = 0, quiet_ms: quietMs = ms } }) => isDelay(action) && quietMs >= 2 * MIN_MS,
+    );
+    if (long.length === 0 || (bearing !== 'too long' && !isOften)) return batch.settle(missed, masked);
+    if (isOften) {
+      for (const action of new Set(long.map(({ fault }) => fault.action)))
+        this.#scales.set(action, (this.#scales.get(action) ?? 1) / 2);
+      this.#masking = 0;
+    }
+    const again = this.#turnOf(batch, isOften ? share : share / 2, coverage, pursuit);
+    yield* again.take(yield* this.history.probe(again.faults));
   }
 
   /** A message that can be held counts as tried only once it was, and not for a fault at its reply or its sender. */
@@ -338,54 +452,6 @@ export class Search implements Strategy {
     if (mildest && isOrdering(mildest) && (fault.action !== mildest || fault.reply)) return;
     this.#ledger.noteTried(point);
     tried.add(point);
-  }
-
-  /** Follows a failure up if it is new. @returns whether it is of no interest, and may hide others */
-  *#mayMask(run: Run, failure: Failure, coverage: Coverage): Steps<boolean> {
-    const actions = run.firings.map(({ fault }) => fault.action);
-    const causes = actions.map((action) => causeOf(failure.kind, action));
-    const known = this.findings.intoleranceOf(failure.kind, actions);
-    if (known) known.count++;
-    else if (causes.length > 0 && failure.isWanted && !this.findings.isSettled(causes)) {
-      if (this.#seen.size < this.#seen.add(failure.kind).size && !this.history.isFlaky(failure.kind))
-        this.#options.onSeen(run);
-      this.#isConfirming = true;
-      const hasResult = yield* this.#pursue(run, failure, 'new', coverage);
-      // Some failures need what an earlier run leaves behind, such as an open connection or a loaded script.
-      const mayNeedUse = !run.hasNewServices && this.#options.services.size > 0;
-      if (!hasResult && mayNeedUse) yield* this.#pursue(run, failure, 'warm', coverage);
-      this.#isConfirming = false;
-    } else if (!this.history.isFlaky(failure.kind)) this.#masking++;
-    return (
-      this.findings.intoleranceOf(failure.kind, actions) !== undefined || this.#masking >= MASKING_FAILURES
-    );
-  }
-
-  /** @returns whether it has led to a result */
-  *#pursue(run: Run, failure: Failure, start: Start, { candidates }: Coverage): Steps<boolean> {
-    const [{ findings }, inquiry] = [this, this.#inquiryInto(failure.kind, start)];
-    const timed = candidates.filter(({ fault }) => fault.quiet_ms === undefined);
-    const result = yield* failure.isWanted
-      ? followUp(inquiry, run, this.#options.isNamed ? undefined : timed)
-      : findIntolerance(inquiry, run, timed);
-    if (result === undefined) return false;
-    if ('confirmed' in result) {
-      const found = findings.add(result.confirmed, failure.kind, result.traced);
-      if (found) this.#options.onFound(found);
-    } else findings.addIntolerance(failure, result.faults[0]?.action ?? 'hold', 1 + result.elsewhere);
-    return true;
-  }
-
-  /** @returns whether any action's delays are now shorter */
-  #halve({ firings }: Run): boolean {
-    const actions = new Set(
-      firings.flatMap(({ fault: { action, ms = 0, quiet_ms: quietMs = ms } }) =>
-        quietMs >= 2 * MIN_MS ? action : [],
-      ),
-    );
-    for (const action of actions) this.#scales.set(action, (this.#scales.get(action) ?? 1) / 2);
-    this.#masking = 0;
-    return actions.size > 0;
   }
 }
 

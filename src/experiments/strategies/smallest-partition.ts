@@ -3,6 +3,7 @@
 import { firstOfEach } from '#common/collections';
 import type { Fault } from '../faults/actions.ts';
 import type { Run, Steps } from '../run.ts';
+import { LEAST_PAIRS } from '../verdicts/found.ts';
 import { type Confirmation, compare } from './confirm.ts';
 import { type Inquiry, shows } from './inquiry.ts';
 import type { Cluster } from './points.ts';
@@ -35,7 +36,11 @@ export function* provePartition(
     ...holds.map((hold) => ({ ...hold, ms: rounded(Math.min(1, share) * (hold.ms ?? 0)) })),
   ];
   let [shortest, others]: [number, Fault['others']] = [1, undefined];
-  for (let untried = narrowerSides(partition, cluster), isOpen = true; isOpen; untried = []) {
+  for (
+    let untried = narrowerSides(partition, cluster), isOpen = true;
+    isOpen && history.affords(SHARES.length + 2 * LEAST_PAIRS, 0);
+    untried = []
+  ) {
     const from = shortest;
     const shares = SHARES.map((share) => from * share).filter((share) => share * lastedMs > STEP_MS / 2);
     const runs = yield* history.together([
@@ -54,7 +59,7 @@ export function* provePartition(
     const confirmed = yield* compare(inquiry, faults);
     if (confirmed && confirmed.under.failed === confirmed.under.runs) return confirmed;
     best = confirmed ?? best;
-    if (history.left.maxMs <= 0 && best) break;
+    if (best && !history.affords(2 * LEAST_PAIRS, lastedMs)) break;
   }
   return best;
 }

@@ -1,4 +1,4 @@
-/** Tells a race from a command that tolerates hardly any delay, as with a tight time-out. */
+/** Tells a flaky test from one that any long stall breaks, or that tolerates hardly any delay, as with a tight time-out. */
 
 import { firstOfEach } from '#common/collections';
 import type { Action } from '#common/fault';
@@ -8,10 +8,22 @@ import { effectsOf } from '../faults/effect.ts';
 import type { Steps } from '../run.ts';
 import { isIntolerance } from '../verdicts/found.ts';
 import type { Candidate } from './candidates.ts';
-import type { Inquiry } from './inquiry.ts';
+import { type Inquiry, shows } from './inquiry.ts';
 
 /** The runs in which the delays are moved to points of other forms. A flaky command fails a few in a row by chance. */
 const MOVED_RUNS = { usual: 3, flaky: 7 };
+
+/** Whether some long delays bring a failure about each time, and it does not come without them. */
+export function* failsWhenLong({ history, kind, start }: Inquiry, faults: readonly Fault[]): Steps<boolean> {
+  const sets = [faults, [], faults];
+  while (sets.length > 0 && !history.isFlaky(kind)) {
+    const some = sets.splice(0, history.slots);
+    const runs =
+      some.length > 1 ? yield* history.together(some) : [yield* history.trial(some[0] ?? [], start)];
+    if (runs.some((run) => (run.faults.length === 0 ? run.failure : !shows(run, kind)))) return false;
+  }
+  return !history.isFlaky(kind);
+}
 
 /**
  * Moves the delays of a failure to other points, spread over the run, and then leaves them out.
@@ -22,6 +34,7 @@ export function* failuresElsewhere(
   { history, kind, start }: Inquiry,
   faults: readonly Fault[],
   candidates: readonly Candidate[],
+  isTimeout: boolean,
 ): Steps<number> {
   const [{ action } = {}] = faults;
   if (faults.some((fault) => fault.ms === undefined)) return 0;
@@ -30,13 +43,18 @@ export function* failuresElsewhere(
   const othersOf = (wanted: Action | undefined): Candidate[] =>
     firstOfEach(
       candidates.filter(
-        (other) => other.fault.action === wanted && other.point.weight >= 0 && !isSame(other),
+        (other) =>
+          other.fault.action === wanted &&
+          other.point.weight >= 0 &&
+          !other.point.isOutsideTests &&
+          !isSame(other),
       ),
       ({ point, fault }) => `${point.form} ${fault.reply}`,
     ).sort((a, b) => a.point.event.number - b.point.event.number);
   // A process may have no other point, but a hold delays its messages as well.
   const others = othersOf(othersOf(action).length < faults.length ? 'hold' : action);
-  if (others.length < faults.length) return 0;
+  // A test of two timers fails at both, and is still flaky.
+  if (others.length < faults.length + (isTimeout ? 0 : MOVED_RUNS.usual - 1)) return 0;
   const runs = history.isFlaky(kind) ? MOVED_RUNS.flaky : MOVED_RUNS.usual;
   let isOrder = true;
   for (let i = 0; i < runs; i++) {

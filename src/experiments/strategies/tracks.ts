@@ -1,14 +1,18 @@
 /** Plans a search as several tracks, which take turns. Each tries one sort of fault, stage by stage. */
 
+import { partitionPoint } from '#common/binary-search';
 import { firstOfEach, maxBy } from '#common/collections';
 import type { Action } from '#common/fault';
+import { type Event, isInSeries } from '../events/event.ts';
 import { KINDS } from '../events/kinds.ts';
 import { type Namer, ownLineOf } from '../events/names.ts';
 import { News } from '../events/news.ts';
-import { ACTIONS, isOrdering, UNTIL_MS } from '../faults/actions.ts';
+import type { Variant } from '../faults/action.ts';
+import { ACTIONS, type Fault, isDelay, isOrdering, UNTIL_MS } from '../faults/actions.ts';
+import { testOf } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
 import { type Attempt, type Candidate, candidatesOf, type Planning, withPartners } from './candidates.ts';
-import type { Point } from './points.ts';
+import type { Point } from './point.ts';
 import type { Stage, Track } from './schedule.ts';
 
 /** The points of a form that get a duration, a cut or a kill before any later one. */
@@ -21,6 +25,8 @@ const HOLDS_PER_RUN = { least: 4, most: 12 };
 const GROWTH = 4;
 /** The search for an order has the first runs to itself, since it is quick and finds most. */
 const OPENING_RUNS = 4;
+/** More long holds than these in one run would add up to the time-out of a test. */
+const LONG_HOLDS_PER_RUN = 3;
 
 export interface Scenario extends Planning {
   readonly plain: Run;
@@ -28,22 +34,37 @@ export interface Scenario extends Planning {
   readonly nameOf: Namer;
   /** Whether the failure is known to exist, which is worth longer delays. */
   readonly isKnownToFail: boolean;
+  /** A failure that needs only a delay is reported if a shorter one than this brings it about. */
+  readonly marginMs: number;
 }
 
-export function planTracks(points: readonly Point[], scenario: Scenario): Track[] {
+export function planTracks(all: readonly Point[], scenario: Scenario): Track[] {
+  const points = all.filter(({ isTiming }) => !isTiming);
   const levels = [...Map.groupBy(scenario.actions, (action) => ACTIONS[action].search.level)]
     .sort(([a], [b]) => a - b)
     .map(([, actions]) => actions);
   return [
     ...orderTracks(candidatesOf(points, scenario.actions.filter(isOrdering), UNTIL_MS, scenario), scenario),
     ...levels.map((actions, i) => levelTrack(points, actions, levels.slice(0, i), scenario)),
+    timingTrack(all, scenario),
   ];
 }
 
 /** The mildest of some actions that can fire at a point. */
-export function mildestAt({ place }: Point, actions: readonly Action[]): Action | undefined {
-  const possible = actions.filter((action) => ACTIONS[action].search.variantsAt(place).length > 0);
+export function mildestAt({ place, isTiming }: Point, actions: readonly Action[]): Action | undefined {
+  const possible = actions.filter(
+    (action) => (!isTiming || isOrdering(action)) && ACTIONS[action].search.variantsAt(place).length > 0,
+  );
   return maxBy(possible, (action) => -ACTIONS[action].search.level);
+}
+
+/** The delays among some actions that can fire at a point, each with its variant. */
+export function delaysAt(point: Point, actions: readonly Action[]): [Action, Variant][] {
+  return actions
+    .filter((action) => isDelay(action) && mildestAt(point, [action]))
+    .flatMap((action) =>
+      ACTIONS[action].search.variantsAt(point.place).map((variant): [Action, Variant] => [action, variant]),
+    );
 }
 
 /** The mildest fault at each of some points that are still untried. A reply is held too if it may become stale. */
@@ -51,9 +72,14 @@ export function planRest(points: readonly Point[], scenario: Scenario): Track[] 
   return [...Map.groupBy(points, (point) => mildestAt(point, scenario.actions))].flatMap(([action, some]) => {
     if (action === undefined) return [];
     if (isOrdering(action)) {
-      const holds = candidatesOf(some, [action], UNTIL_MS, scenario);
+      const holds = candidatesOf(
+        some.filter(({ isTiming }) => !isTiming),
+        [action],
+        UNTIL_MS,
+        scenario,
+      );
       const needed = holds.filter(({ point, fault }) => !fault.reply || point.replyWeight > 0);
-      return orderTracks(needed, scenario).slice(-1);
+      return [...orderTracks(needed, scenario).slice(-1), timingTrack(some, scenario)];
     }
     const attempts = singly(candidatesOf(some, [action], ACTIONS[action].search.ms, scenario));
     const stage = { attempts: firstOfEach(attempts, ([one]) => one?.point), perRun: 1 };
@@ -61,25 +87,56 @@ export function planRest(points: readonly Point[], scenario: Scenario): Track[] 
   });
 }
 
-/** Holds until a conflicting message has passed, in turn with holds until things are quiet. */
-function orderTracks(candidates: readonly Candidate[], { plain, nameOf }: Scenario): Track[] {
+/** Holds each step of which only the time matters for the whole margin, and only one at a time. The end of a program counts too. */
+function timingTrack(points: readonly Point[], scenario: Scenario): Track {
+  const { actions, marginMs } = scenario;
+  const timed = points.filter(({ isTiming, event }) => isTiming && !event.isUnsafe);
+  const attempts = candidatesOf(timed, actions.filter(isOrdering), marginMs, scenario)
+    .filter(({ point, fault }) => !fault.reply || point.event.kind === KINDS.program)
+    .map(({ point, fault }) => [{ point, fault: { ...fault, quiet_ms: marginMs } }]);
+  const stage = { attempts, perRun: LONG_HOLDS_PER_RUN, isSequential: true, isRetried: true };
+  return { stages: [stage], fromRun: OPENING_RUNS, share: 1 };
+}
+
+/** Holds until a conflicting message has passed, until the last write of its sender has, and until things are quiet. */
+function orderTracks(candidates: readonly Candidate[], scenario: Scenario): Track[] {
+  const { plain } = scenario;
   const quietMs = quietOf(plain);
   const perRun = Math.min(
     HOLDS_PER_RUN.most,
     Math.max(HOLDS_PER_RUN.least, Math.round((2 * plain.commandMs) / quietMs)),
   );
   const quiet = candidates.map(({ point, fault }) => ({ point, fault: { ...fault, quiet_ms: quietMs } }));
-  const pairs = quiet.flatMap(({ point, fault }) => {
-    const { rival } = point;
-    const on = rival && (fault.reply ? point.replyWeight : point.weight) > 0 ? nameOf(rival) : '';
-    const at = rival && point.selector.at && ownLineOf(rival);
-    return on === '' ? [] : { point, fault: { ...fault, until: at ? { on, at } : on } };
-  });
-  return [pairs, quiet].map((some) => ({
+  const pairs = (['rival', 'lastWrite'] as const).map((which) =>
+    quiet.flatMap(({ point, fault }) => {
+      const awaited = (fault.reply ? point.replyWeight : point.weight) > 0 ? point[which] : undefined;
+      const until = awaited && untilOf(point, awaited, which === 'lastWrite', scenario);
+      return until ? { point, fault: { ...fault, until } } : [];
+    }),
+  );
+  return [...pairs, quiet].map((some) => ({
     stages: [{ attempts: singly(some), perRun, isSequential: true, isRetried: true }],
     fromRun: 0,
     share: 1,
   }));
+}
+
+/** @param isCounted whether it must be this very event, and not an earlier one with its words */
+function untilOf(
+  { event, selector }: Point,
+  awaited: Event,
+  isCounted: boolean,
+  { plain, nameOf }: Scenario,
+): Fault['until'] {
+  const [on, at] = [nameOf(awaited), selector.at && ownLineOf(awaited)];
+  if (on === '') return undefined;
+  const aim = { on, ...(at && { at }) };
+  const indexOf = ({ number }: Event): number =>
+    partitionPoint(plain.events.length, (i) => (plain.events[i]?.number ?? 0) <= number);
+  const between = isCounted ? plain.events.slice(indexOf(event), indexOf(awaited)) : [];
+  // What the held actor would have sent does not come during the hold.
+  const nth = between.filter((other) => !isInSeries(event, other)).filter(testOf(aim)).length;
+  return nth > 1 ? { ...aim, nth } : at ? aim : on;
 }
 
 function quietOf({ events }: Run): number {

@@ -10,7 +10,6 @@ import type { Event } from '../events/event.ts';
 import { type Fate, Journal } from '../events/journal.ts';
 import type { EventKind } from '../events/kinds.ts';
 import type { Launch, Source } from '../events/source.ts';
-import type { Unseen } from '../events/unseen.ts';
 import type { Target } from '../faults/action.ts';
 import type { ArmedFault, FaultHost } from '../faults/armed-fault.ts';
 import { Leaders } from '../faults/leaders.ts';
@@ -37,7 +36,7 @@ import { Scratch } from './scratch.ts';
 import { Service } from './service.ts';
 import { type CommandSpec, groupsOf, isCluster } from './spec.ts';
 import { HOST } from './templates.ts';
-import { watchUnseen } from './unseen.ts';
+import { ALL_SEEN, type OutOfSight, watchUnseen } from './unseen.ts';
 import { exporterVariables, exporterWarnings } from './variables.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -62,6 +61,10 @@ export class System implements FaultHost, AsyncDisposable {
   readonly #programs = new Map<Program, string>();
   readonly #processes: Processes;
   readonly #steps = new StepLimit();
+  readonly #receivers = new Receivers({
+    isOurs: (port) => this.#isOurs(port),
+    nameListener: async (port) => this.#nameOf(await findOwner({ local: port, remote: 0 })),
+  });
   #layout: Layout | undefined;
   /** Ends what belongs to one start of a cluster. */
   #ofStart = new DisposableStack();
@@ -95,6 +98,11 @@ export class System implements FaultHost, AsyncDisposable {
 
   get runners(): RunnerWatch {
     return this.#processes.runners;
+  }
+
+  /** Those that the preloads have seen in this run. */
+  get addresses(): ReadonlySet<string> {
+    return new Set(this.#receivers.addresses);
   }
 
   get kinds(): EventKind[] {
@@ -168,6 +176,7 @@ export class System implements FaultHost, AsyncDisposable {
 
   beginRun(keepsEvents: boolean): void {
     this.#steps.beginRun(keepsEvents);
+    this.#receivers.addresses.clear();
     this.delays.beginRun();
     this.guard?.beginRun();
   }
@@ -221,19 +230,19 @@ export class System implements FaultHost, AsyncDisposable {
    * Watches the next run of the command. The reset and the check take no part in a race, and may go around the taps.
    * @returns a function that ends this, and gives the connections and programs that were not recorded
    */
-  watchConnections(): () => Unseen[] {
-    let end: (() => Unseen[]) | undefined;
+  watchConnections(): () => OutOfSight {
+    let end: (() => OutOfSight) | undefined;
     this.#onLaunch = (role) => {
       if (role === 'command') end = once(this.#watchUnseen());
       else end?.();
     };
     return () => {
       this.#onLaunch = undefined;
-      return end?.() ?? [];
+      return end?.() ?? ALL_SEEN;
     };
   }
 
-  #watchUnseen(): () => Unseen[] {
+  #watchUnseen(): () => OutOfSight {
     return watchUnseen({
       sources: this.#sources,
       pids: () => [...this.services, ...this.#programs.keys()].flatMap((running) => running.pids()),
@@ -355,10 +364,7 @@ export class System implements FaultHost, AsyncDisposable {
       guard: this.guard,
       steps: this.#steps,
       processes: this.#processes,
-      receivers: new Receivers({
-        isOurs: (port) => this.#isOurs(port),
-        nameListener: async (port) => this.#nameOf(await findOwner({ local: port, remote: 0 })),
-      }),
+      receivers: this.#receivers,
       isTraced: this.sight === 'traced',
       onProblem: (problem) => recording.report(problem),
     });

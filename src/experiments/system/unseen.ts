@@ -1,10 +1,10 @@
 /** Finds what the sources of a system did not see of a run, such as the connections of C drivers, Go and Java. */
 
 import { basename } from 'node:path';
-import { firstOfEach } from '#common/collections';
+import { distinct, firstOfEach } from '#common/collections';
 import type { ProcessSample, Source } from '../events/source.ts';
-import type { Unseen } from '../events/unseen.ts';
 import { nameOfSample, ProcessCensus } from '../machine/process-census.ts';
+import type { Run } from '../run.ts';
 import { UnseenConnections } from './unseen-connections.ts';
 
 const PROCESSES_MS = 2;
@@ -13,6 +13,9 @@ const SOCKETS_MS = 25;
 const OFFLINE = new Set(
   'sh dash env sleep make cat cp mv rm mkdir mktemp touch grep sed dirname basename readlink'.split(' '),
 );
+
+export type OutOfSight = Pick<Run, 'unseen' | 'programs'>;
+export const ALL_SEEN: OutOfSight = { unseen: [], programs: [] };
 
 /** What is known of the processes and ports of a system. */
 export interface WatchedSystem {
@@ -25,10 +28,13 @@ export interface WatchedSystem {
 }
 
 /** Samples `/proc`, so on other systems it finds only what the sources know. @returns a function that ends this */
-export function watchUnseen({ sources, pids, nameOf, isOurs }: WatchedSystem): () => Unseen[] {
+export function watchUnseen({ sources, pids, nameOf, isOurs }: WatchedSystem): () => OutOfSight {
   const programs: ProcessSample[] = [];
   if (process.platform !== 'linux')
-    return () => sources.flatMap((source) => source.unseen({ programs, connections: [] }));
+    return () => ({
+      unseen: sources.flatMap((source) => source.unseen({ programs, connections: [] })),
+      programs: [],
+    });
   const census = new ProcessCensus(pids, (sample) => programs.push(sample));
   census.refresh();
   const services = new Set(programs.map(({ pid }) => pid));
@@ -60,6 +66,10 @@ export function watchUnseen({ sources, pids, nameOf, isOurs }: WatchedSystem): (
     );
     const connections = [...links.sampled, ...links.findShort(senders.map(nameOfSample))];
     const all = sources.flatMap((source) => source.unseen({ programs, connections }));
-    return firstOfEach(all, (one) => JSON.stringify(one));
+    const others = programs.filter(({ file }) => !sources.some((source) => source.watches?.(file)));
+    return {
+      unseen: firstOfEach(all, (one) => JSON.stringify(one)),
+      programs: distinct(others.map(({ file }) => basename(file))),
+    };
   };
 }

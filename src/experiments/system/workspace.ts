@@ -87,6 +87,12 @@ export function slotsOf({ spec, otlp }: Workspace): number {
   return isCluster(spec) && !isShared ? Math.min(MAX_SLOTS, 2 * availableParallelism()) : 1;
 }
 
+/** The most runs of a lone command that may go side by side, if its plain runs share nothing. Only preloads can show that. */
+export function mostSlotsOf({ spec }: Workspace): number {
+  const isAlone = spec.services.length + spec.follow.length === 0 && !spec.reset && !spec.check;
+  return isAlone && spec.instrument ? Math.min(MAX_SLOTS, 2 * availableParallelism()) : 1;
+}
+
 /** @param outcome of the one run, or with repeats of the time outside the runs */
 export function closeWorkspace({ recording, shared }: Workspace, outcome: ProcessOutcomes): void {
   recording.finish(outcome);

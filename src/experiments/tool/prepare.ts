@@ -124,11 +124,15 @@ function ofSearch(
     folder: relative(root, entry.folder),
   });
   const failures = answer.failures.map(underRoot);
-  const steps: NextStep[] = failures.slice(0, 1).map((first) => ({
-    tool: 'run_experiment',
-    arguments: { system, faults: [...faults, ...first.faults] },
-    why: `After a fix, run under the same faults, and pass ${first.folder} to analyze_logs as before_paths. Then search again`,
-  }));
+  // The faults of one test of a suite are for that test alone, which only its command runs.
+  const steps: NextStep[] = failures
+    .slice(0, 1)
+    .filter(({ test }) => test === undefined)
+    .map((first) => ({
+      tool: 'run_experiment',
+      arguments: { system, faults: [...faults, ...first.faults] },
+      why: `After a fix, run under the same faults, and pass ${first.folder} to analyze_logs as before_paths. Then search again`,
+    }));
   if (resume !== undefined)
     steps.push({
       tool: 'run_experiment',
@@ -176,12 +180,13 @@ function repeating(workspace: Workspace, wanted: number, folder: string): Work {
 }
 
 function fit(answer: ExperimentAnswer, isFinished: boolean, folder: string): ExperimentAnswer {
-  const { verdict, outcome, failures = [], unconfirmed = [] } = answer;
+  const { verdict, outcome, failures = [], unconfirmed = [], intolerant = [] } = answer;
   const see = { tool: 'run_experiment', arguments: { resume: folder } };
   return fitToSize(MAX_BYTES, {
-    caps: { failures: failures.length, unconfirmed: unconfirmed.length },
+    caps: { failures: failures.length, unconfirmed: unconfirmed.length, intolerant: intolerant.length },
     reductions: [
       { shrink: 'unconfirmed', to: 1 },
+      { shrink: 'intolerant', to: 1 },
       { shrink: 'failures', to: 1 },
     ],
     build(caps, omitted) {
@@ -195,6 +200,11 @@ function fit(answer: ExperimentAnswer, isFinished: boolean, folder: string): Exp
           `further unconfirmed failures, recorded in ${folder}`,
           unconfirmed,
           caps.unconfirmed,
+        ),
+        intolerant: omitted.head(
+          `further intolerant failures, recorded in ${folder}`,
+          intolerant,
+          caps.intolerant,
         ),
         omissions: [],
       };

@@ -1,6 +1,7 @@
 /** What counts as proof that some faults bring a failure about. */
 
 import { type Failures, failsMoreOften, fisherTest } from '#common/statistics/fisher';
+import type { Failure } from '../run.ts';
 
 /**
  * The pairs of runs that prove it. Three would pass Fisher's test, but say little about its rate. A command that mostly
@@ -35,6 +36,13 @@ export function isHopeless({ under, without }: Comparison, isFlaky: boolean): bo
   return (
     misses > Math.max(1, under.failed / (isFlaky ? 4 : 1)) || Math.min(under.runs, without.runs) >= MOST_PAIRS
   );
+}
+
+export const DEFAULT_MARGIN_MS = 1_000;
+
+/** A failure that needs only a delay is reported if its margin is under this. Any stall of half its limit may cause a time-out. */
+export function marginLimitOf({ isTimeout, limitMs = Infinity }: Failure, marginMs: number): number {
+  return Math.min(marginMs, isTimeout ? limitMs / 2 : Infinity);
 }
 
 /**

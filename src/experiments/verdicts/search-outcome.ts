@@ -1,9 +1,7 @@
 /** Decides what a search has shown. The exit status, the `outcome` and the verdict's first words all come from here. */
 
 import type { Unseen } from '../events/unseen.ts';
-
-/** From this many failures in a row without a fault, the command is taken to have stopped passing. */
-export const FAILING_RUNS = 5;
+import { FAILING, isStreak, type Streak } from './streak.ts';
 
 export interface SearchFacts {
   /** The number of failures that were proved, and of those that are neither proved nor intolerant. */
@@ -14,11 +12,12 @@ export interface SearchFacts {
   readonly hasBrokenDown: boolean;
   /** Whether every planned attempt was made. */
   readonly isComplete: boolean;
+  /** Whether `--shard` has left it no test. */
+  readonly isEmptyShare: boolean;
   readonly hasFired: boolean;
   /** Whether runs were made, and none passed. */
   readonly hasNeverPassed: boolean;
-  /** The runs without a fault that have failed since any run passed. */
-  readonly failingStreak: number;
+  readonly streak: Streak;
   /** Whether a fault that the user gave fired in no run. */
   readonly hasIdleFault: boolean;
   /** Whether a link of a cluster went around its tap. */
@@ -30,7 +29,7 @@ export interface SearchFacts {
   readonly unseen: readonly Unseen[];
   /** Whether two runs of a program that no preload can watch were under way at once. */
   readonly hasOpaqueRivals: boolean;
-  /** Whether the run that looks for unseen connections was made, or needs not be. */
+  /** Whether a run that passed has looked for unseen connections, or none needs to. */
   readonly hasLooked: boolean;
 }
 
@@ -38,7 +37,7 @@ export interface SearchFacts {
 export type Defect = 'breakdown' | 'failing' | 'bypass' | 'preload' | 'idle fault' | 'nothing to try';
 /** Why a search that worked has not shown it. */
 export type Doubt =
-  'unproved' | 'unfinished' | 'truncated' | 'untried' | 'connections' | 'programs' | 'unchecked';
+  'empty' | 'unproved' | 'unfinished' | 'truncated' | 'untried' | 'connections' | 'programs' | 'unchecked';
 
 export type Conclusion =
   | { readonly outcome: 'found' | 'nothing found' | 'interrupted' }
@@ -49,9 +48,10 @@ export function conclude(facts: SearchFacts): Conclusion {
   const { isComplete, isTruncated, unseen } = facts;
   if (facts.proved > 0) return { outcome: 'found' };
   if (facts.isInterrupted) return { outcome: 'interrupted' };
+  if (facts.isEmptyShare) return { outcome: 'inconclusive', doubts: ['empty'] };
   const [defect] = thoseThatHold<Defect>([
     ['breakdown', facts.hasBrokenDown],
-    ['failing', facts.hasNeverPassed || facts.failingStreak >= FAILING_RUNS],
+    ['failing', facts.hasNeverPassed || isStreak(facts.streak, FAILING)],
     ['bypass', facts.hasBypass],
     ['preload', unseen.some((one) => !('port' in one))],
     ['idle fault', facts.hasIdleFault],

@@ -105,18 +105,15 @@ describe('nothing found', () => {
     expect([answer.outcome, answer.verdict]).toEqual([outcome, expect.stringMatching(verdict)]);
   });
 
-  it('needs the last run, which must pass and must not be interrupted', async () => {
+  it('needs every run, and one that has passed while it looked for unseen connections', async () => {
     const { runs, outcome } = await searchSimulated(rows());
-    expect([outcome, (await searchSimulated(rows(), { signalAt: runs })).outcome]).toEqual([
-      'nothing found',
-      undefined,
-    ]);
-    expect((await searchSimulated(rows(), { maxRuns: runs - 1 })).verdict).toMatch(
-      /^Inconclusive: no run was left to look/,
-    );
+    const interrupted = await searchSimulated(rows(), { signalAt: runs });
+    const short = await searchSimulated(rows(), { maxRuns: runs - 1 });
+    expect([outcome, interrupted.outcome, short.outcome]).toEqual(['nothing found', undefined, 'inconclusive']);
     expect(await searchSimulated(rows({ spoil: ({ isWatched }) => isWatched && 'too slow' }))).toMatchObject({
       outcome: 'inconclusive',
-      unconfirmed: [{ failure: 'too slow', faults: [], folder: `run-${runs}` }],
+      verdict: expect.stringContaining('no run that passed has looked'),
+      unconfirmed: [{ failure: 'too slow', faults: [], folder: 'run-2' }],
     });
   });
 

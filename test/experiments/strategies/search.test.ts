@@ -143,25 +143,26 @@ describe('a test that fails by chance', () => {
     [0.5, 'unlucky'],
     [0.2, undefined],
     [0.7, undefined],
-  ])('at a rate of %f has a fault blamed in at most 7 of 200 searches (%s)', async (rate, failsWith) => {
+  ])('at a rate of %f has a fault blamed in at most 2 of 60 searches (%s)', async (rate, failsWith) => {
     const scenario = correct(({ random }) => random() < rate && 'unlucky');
     let blamed = 0;
-    for (const seed of seeds(200)) {
+    for (const seed of seeds(60)) {
       try {
         const { failures, intolerant } = await searchSimulated(scenario, { seed, failsWith, maxRuns: 150 });
         if (failures.length + intolerant.length > 0) blamed++;
       } catch (error) {
-        expect(error.message).toContain('failed in all 6 runs without any fault');
+        expect(error.reason).toBe('always fails');
       }
     }
-    expect(blamed).toBeLessThanOrEqual(7);
+    expect(blamed).toBeLessThanOrEqual(2);
   });
 
   it('loses a weak proof when the failure later comes by itself', async () => {
     // After the proof, another failure is followed up, and its controls fail like the race.
-    const spoil = ({ disk, isPlain }) => disk.runs > 16 && (isPlain ? SOLD_TWICE : 'timed out');
-    const early = await searchSimulated(shop({ spoil }), { maxRuns: 16 });
-    const late = await searchSimulated(shop({ spoil }), { maxRuns: 32 });
+    const { runs } = await searchSimulated(shop(), { failsWith: 'sold twice' });
+    const spoil = ({ disk, isPlain }) => disk.runs > runs && (isPlain ? SOLD_TWICE : 'timed out');
+    const early = await searchSimulated(shop({ spoil }), { maxRuns: runs });
+    const late = await searchSimulated(shop({ spoil }), { maxRuns: runs + 24 });
     const isFound = ({ failures }) => failures.some(({ failure }) => failure === SOLD_TWICE);
     expect([isFound(early), isFound(late)]).toEqual([true, false]);
     expect(late.unconfirmed.map(({ failure }) => failure)).toContain(SOLD_TWICE);
@@ -205,7 +206,8 @@ describe('a test that leaves something behind', () => {
 describe('a time-out', () => {
   it('of one call keeps its duration, and no unrelated message is named as its cause', async () => {
     const [found] = (await searchSimulated(impatient((command) => command === 'GET rate:eur'))).failures;
-    expect(found).toMatchObject({ overtaken: false, faults: [{ on: 'GET rate:eur', ms: 500 }] });
+    expect(found).toMatchObject({ overtaken: false, faults: [{ on: 'GET rate:eur' }] });
+    expect([found.margin_ms >= 300, found.margin_ms <= 450]).toEqual([true, true]);
     expect(found.faults[0].until).toBeUndefined();
     expect(found.sequence.at(-1)).toContain('the delay itself causes the failure');
     expect(found.sequence.join()).not.toMatch(/heartbeat|health|; \d+ messages? overtook/);

@@ -3,10 +3,11 @@
 import { setImmediate as settled } from 'node:timers/promises';
 import { answerOf, conclusionOf, proofOf } from '#experiments/answers/search-answer';
 import { Journal } from '#experiments/events/journal';
-import { KINDS } from '#experiments/events/kinds';
+import { KINDS, TIMING_KINDS } from '#experiments/events/kinds';
 import type { Source } from '#experiments/events/source';
 import { containing } from '#experiments/faults/matcher';
 import { Queue } from '#experiments/preloads/queue';
+import { ofStep } from '#experiments/preloads/steps';
 import { respDecoder } from '#experiments/protocols/resp-meaning';
 import { Injection } from '#experiments/runs/injection';
 import { progressSchema } from '#experiments/strategies/progress';
@@ -15,9 +16,9 @@ import { Search } from '#experiments/strategies/search';
 import { NO_SYSTEM } from '#experiments/system/spec';
 import { useVirtualClock } from './virtual-clock.ts';
 
-/** A process yields a number to sleep, or a command such as `GET stock`, and gets `{ value, ms }`. */
+/** A process yields a number to sleep, or a command such as `GET stock`, and gets `{ value, ms }`. `{ step, at }` is a step that moves no data. */
 class Simulation implements Source {
-  readonly kinds = [KINDS.message];
+  readonly kinds = [KINDS.message, TIMING_KINDS.timer];
   running = 0;
   journal: Journal;
   data: Map<string, unknown>;
@@ -37,6 +38,7 @@ class Simulation implements Source {
       const { value: words, done } = process.next(answer);
       if (done) this.running--;
       else if (typeof words === 'number') setTimeout(resume, words);
+      else if (words.step) this.step(actor, words, resume);
       else this.ask(actor, words, resume);
     };
     this.running++;
@@ -53,6 +55,12 @@ class Simulation implements Source {
       const reply = { actor, from: 'db', to: actor.process, isFromServer: true, words: `${value}`, request };
       this.send(reply, () => resume({ value, ms: Date.now() - request.timeMs }));
     });
+  }
+
+  step(actor, { step: name, at: site, kind = 'timer', ...more }, resume) {
+    this.send({ ...ofStep({ kind, name }), actor, from: actor.process, site, ...more }, ({ timeMs }) =>
+      resume({ ms: Date.now() - timeMs }),
+    );
   }
 
   /** The network takes a millisecond. */
@@ -94,14 +102,18 @@ export async function searchSimulated(
     seed = 1,
     failsWith = undefined,
     maxRuns = 400,
+    maxMs = 3_000_000,
+    marginMs = 1_000,
+    slots = 1,
     after = undefined,
     signalAt = 0,
     alter = (_run, _plan) => ({}),
   } = {},
 ) {
-  const options = { actions: ['hold'], failsWith, seed, maxRuns, maxMs: 300_000, onFound() {} };
+  const options = { actions: ['hold'], failsWith, seed, maxRuns, maxMs, marginMs, onFound() {} };
   const search = new Search({
     ...options,
+    slots,
     onShortage() {},
     onSeen() {},
     services: new Set(['db']),
@@ -112,28 +124,40 @@ export async function searchSimulated(
   const world = after?.world ?? { random: seededRandom(1_000_003 * seed), disk: { runs: 0 } };
   Object.assign(world, { data: new Map(), uses: 0 });
   let next = steps.next();
-  for (; !next.done && runs.length + 1 !== signalAt; next = steps.next(runs.slice(-1))) {
-    const [plan] = next.value;
+  let endedMs = 0;
+  const perform = async (plan) => {
     const { faults, services } = plan;
     if (services === 'new') Object.assign(world, { data: new Map(), uses: 0 });
     const uses = world.uses++;
     world.disk.runs++;
     Object.assign(world, { isPlain: faults.length === 0, isWatched: plan.findsUnseen === true });
     const { line, ms, ...seen } = await simulate(scenario, faults, world);
-    const failure = line ? { line, kind: line, isWanted: line.includes(failsWith ?? '') } : undefined;
+    const limitMs = Number(/timed out after (\d+)/.exec(line)?.[1]) || undefined;
+    const failure = line
+      ? { line, kind: line, isWanted: line.includes(failsWith ?? ''), isTimeout: Boolean(limitMs), limitMs }
+      : undefined;
     const number = runs.length + 1;
+    endedMs += ms + 100;
     const rest = {
       crashed: [],
       records: [],
       children: new Set(),
+      failedTests: [],
+      runners: [],
       unseen: [],
       bypasses: [],
       commandMs: ms,
       totalMs: ms + 100,
+      endedMs,
       folder: { path: `run-${number}` },
     };
     const run = { ...seen, ...rest, number, faults, failure, uses, hasNewServices: uses === 0 };
     runs.push({ ...run, ...alter(run, plan) });
+  };
+  while (!next.done && runs.length + 1 !== signalAt) {
+    const before = runs.length;
+    for (const plan of next.value) if (endedMs <= (plan.notAfterMs ?? Infinity)) await perform(plan);
+    next = steps.next(runs.slice(before));
   }
   const spec = { ...NO_SYSTEM, services: [{ name: 'db', command: 'db', tap: { port: 6379 } }] };
   const { found } = search.findings;

@@ -6,8 +6,9 @@ import { unknownValue } from '#common/nearest-name';
 import { checkOutputPath, writeOutput } from '#common/safety/output-file';
 import { mapStrings, sanitizeLine } from '#common/safety/safe-output';
 import { UserError } from '#common/user-error';
+import { renderJunit } from '#experiments/answers/junit';
 import { resumedFolderIn, withEarlierMasks } from '#experiments/answers/saved-search';
-import { renderAnswer } from '#experiments/answers/search-answer';
+import { renderAnswer } from '#experiments/answers/search-text';
 import {
   chooseActions,
   DEFAULT_MAX_MS,
@@ -23,12 +24,13 @@ import { Session } from './session.ts';
 import { milliseconds, type RecordSettings, readSettings, systemWords, wholeNumber } from './settings.ts';
 
 const MAX_NUMBER = 1_000_000_000;
+const MAX_MARGIN_MS = 600_000;
 const STATUS = { 'nothing found': 0, found: 1, void: 2, inconclusive: 3, interrupted: 128 };
 
 /** @returns the status of its conclusion, plus the number of a signal that ended it @throws UserError if the system cannot run, or always fails */
 export async function provoke(typed: CommandInput, terminal: Terminal): Promise<number> {
   const [report, folder] = [typed.text('report'), typed.text('resume')];
-  const rules = { parameter: '--report', endings: ['.html', '.md'], baseFolder: process.cwd() };
+  const rules = { parameter: '--report', endings: ['.html', '.md', '.xml'], baseFolder: process.cwd() };
   const reportPath = report === undefined ? undefined : await checkOutputPath(report, rules);
   const resumed = folder === undefined ? undefined : resume(folder, typed);
   const input = resumed?.input ?? typed;
@@ -65,6 +67,7 @@ export async function provoke(typed: CommandInput, terminal: Terminal): Promise<
   using _listening = session.workspace.interruption.listen((name) => {
     signal ??= name;
   });
+  using _reports = session.reportProgress();
   await session.run(() => prepared.run(() => experiment.advance()));
   const answer = prepared.answer();
   // The command is quoted, and masking it again could remove a quote.
@@ -72,11 +75,10 @@ export async function provoke(typed: CommandInput, terminal: Terminal): Promise<
   terminal.out(input.flag('json') ? `${JSON.stringify(safe, null, 2)}\n` : renderAnswer(safe));
   if (reportPath !== undefined) {
     const { renderReport } = await import('#experiments/answers/report');
-    await writeOutput(
-      reportPath,
-      renderReport(answer, search.findings.found, out, /\.html$/i.test(reportPath)),
-      '--report',
-    );
+    const text = /\.xml$/i.test(reportPath)
+      ? renderJunit(safe)
+      : renderReport(answer, search.findings.found, out, /\.html$/i.test(reportPath));
+    await writeOutput(reportPath, text, '--report');
     session.say(`wrote ${report}`);
   }
   const { outcome } = prepared.conclusion();
@@ -87,11 +89,12 @@ function readSearch(
   input: CommandInput,
   { system }: RecordSettings,
 ): Omit<ProvokeSettings, 'advise' | 'origin' | 'folder' | 'isInCwd'> {
-  const failsWith = input.text('fails-with');
+  const [failsWith, margin] = [input.text('fails-with'), input.text('margin')];
   if (failsWith === '') throw new UserError('--fails-with is empty; give a text or leave it out');
   return {
     failsWith,
     actions: chooseActions(system, readActions(input), failsWith),
+    marginMs: margin === undefined ? undefined : wholeNumber('--margin', margin, 1, MAX_MARGIN_MS),
     seed: wholeNumber('--seed', input.text('seed') ?? '1', 0, MAX_NUMBER),
     maxRuns: wholeNumber('--max-runs', input.text('max-runs') ?? String(MAX_NUMBER), 1, MAX_NUMBER),
     maxMs: milliseconds(input, 'max-time') ?? DEFAULT_MAX_MS,

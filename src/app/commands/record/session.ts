@@ -8,10 +8,15 @@ import type { RecordSettings } from './settings.ts';
 import { onSignals } from './signals.ts';
 import { StatusLine } from './status-line.ts';
 
+/** Where no line is redrawn, as in a CI log, one is printed after this much silence. */
+const SILENCE_MS = 8_000;
+
 export class Session {
   readonly workspace: Workspace;
   readonly status: StatusLine;
   readonly say: (message: string) => void;
+  readonly #progress: () => string;
+  #silence: NodeJS.Timeout | undefined;
 
   /** @throws UserError if the folder or a followed file cannot be used */
   constructor(
@@ -22,7 +27,9 @@ export class Session {
   ) {
     if (hasTaps(system)) collectEarly();
     this.status = new StatusLine(terminal.progress, progress);
+    this.#progress = progress;
     this.say = (message) => {
+      this.#silence?.refresh();
       this.status.clear();
       terminal.err(`dsdebug: ${message}\n`);
     };
@@ -32,6 +39,17 @@ export class Session {
       isAnnounced = true;
     };
     this.workspace = openWorkspace(system, { out, otlp, isRepeated, say: this.say, onListening });
+  }
+
+  /** Until the result is disposed of. */
+  reportProgress(): Disposable {
+    if (!this.status.isEnabled) this.#silence = setInterval(() => this.say(this.#progress()), SILENCE_MS);
+    return {
+      [Symbol.dispose]: () => {
+        clearInterval(this.#silence);
+        this.#silence = undefined;
+      },
+    };
   }
 
   /** Shows the progress during some work, and passes signals on to it. */

@@ -4,7 +4,7 @@ const LINE_FEED = 10;
 
 /** A line on stderr that is redrawn below other output. It does nothing unless stderr is a terminal. */
 export class StatusLine {
-  readonly #isEnabled: boolean;
+  readonly isEnabled: boolean;
   readonly #text: () => string;
   #timer: NodeJS.Timeout | undefined;
   #isDrawn = false;
@@ -12,12 +12,12 @@ export class StatusLine {
   #isMidLine = false;
 
   constructor(isTerminal: boolean, text: () => string) {
-    this.#isEnabled = isTerminal && process.env.TERM !== 'dumb';
+    this.isEnabled = isTerminal && process.env.TERM !== 'dumb';
     this.#text = text;
   }
 
   start(): void {
-    if (this.#isEnabled) this.#timer = setInterval(() => this.#draw(), REDRAW_MS);
+    if (this.isEnabled) this.#timer = setInterval(() => this.#draw(), REDRAW_MS);
   }
 
   /** Makes room for output that is about to be written. */

@@ -1,0 +1,32 @@
+/** Says why a command cannot be searched. */
+
+import { counted } from '#common/plural';
+import { formatStep } from '#reports/sequence-chart';
+import type { Unsearchable } from '../strategies/plain-runs.ts';
+import { racingSteps } from './explain.ts';
+
+const VACUOUS = {
+  skipped: 'skipped all its tests',
+  replayed: "only replayed a result from its runner's cache",
+};
+
+/** The sequence is that of a run, for a command that always fails. */
+export function describeUnsearchable({ reason, runs }: Unsearchable): {
+  message: string;
+  sequence: string[];
+} {
+  const [first] = runs;
+  const failed = `failed in all ${counted(runs.length, 'run')}`;
+  const [line, path] = [first?.failure?.line, first?.folder.path];
+  if (reason === 'preloads')
+    return {
+      message: `the command passes only without the preloads. With them it ${failed}: "${line}". Its output is in ${path}. Search it with taps and --no-instrument.`,
+      sequence: [],
+    };
+  if (reason !== 'always fails')
+    return { message: `the command ${VACUOUS[reason]}, so no fault could make it fail.`, sequence: [] };
+  return {
+    message: `the command ${failed} without any fault: "${line}". It needs no search. If two operations race in it, give them to race() or "dsdebug race", which shows the order that fails and proves a fix. Its output and its messages are in ${path}.`,
+    sequence: first ? racingSteps(first).map(formatStep) : [],
+  };
+}

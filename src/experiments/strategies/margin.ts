@@ -1,0 +1,56 @@
+/** Finds the margin of a failure: the shortest delay that brings it about. */
+
+import type { Fault } from '../faults/actions.ts';
+import type { Steps } from '../run.ts';
+import { LEAST_PAIRS } from '../verdicts/found.ts';
+import { type Inquiry, reproduceAll, scaled } from './inquiry.ts';
+
+/** The margin is known once the longest delay that passed is within this factor of it. */
+const PRECISION = 1.5;
+/** Counts as having passed, so that a margin can be 1 ms. */
+const NO_DELAY_MS = 0.7;
+
+export interface Margin {
+  /** Of the longest of the delays. The others are shortened with it. */
+  readonly ms: number;
+  /** False if the budget left no room for more than an upper bound. */
+  readonly isExact: boolean;
+}
+
+export function longestOf(faults: readonly Fault[]): number {
+  return Math.max(...faults.map(({ ms = 0 }) => ms));
+}
+
+/** The same delays, the longest of which lasts this long. */
+export function lasting(faults: readonly Fault[], ms: number): Fault[] {
+  return scaled(faults, ms / longestOf(faults));
+}
+
+/**
+ * Bisects on a logarithmic scale, and leaves room for a proof.
+ * @param faults have made it fail @param limitMs a margin that is not under this one is known to be so
+ */
+export function* findMargin(inquiry: Inquiry, faults: readonly Fault[], limitMs: number): Steps<Margin> {
+  const { history } = inquiry;
+  const underLimit = Math.ceil(limitMs) - 1;
+  let [passes, fails] = [NO_DELAY_MS, longestOf(faults)];
+  for (;;) {
+    const isUndecided = passes < underLimit && underLimit < fails;
+    const top = isUndecided ? underLimit : fails;
+    const needed = top - passes <= 1 ? 0 : Math.ceil(Math.log(top / passes) / Math.log(PRECISION)) - 1;
+    const count = Math.min(history.slots - Number(isUndecided), needed);
+    const between = Array.from({ length: count }, (_, i) =>
+      Math.round(passes * (top / passes) ** ((i + 1) / (count + 1))),
+    );
+    const probes = [...new Set([...between, top])].filter((ms) => ms > passes && ms < fails);
+    if (probes.length === 0) return { ms: fails, isExact: true };
+    if (!history.affords(probes.length + 2 * LEAST_PAIRS + history.slots, top))
+      return { ms: fails, isExact: false };
+    const runs = yield* reproduceAll(
+      inquiry,
+      probes.map((ms) => lasting(faults, ms)),
+    );
+    fails = probes.find((_, i) => runs[i]) ?? fails;
+    passes = probes.findLast((ms) => ms < fails) ?? passes;
+  }
+}

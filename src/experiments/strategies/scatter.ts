@@ -1,0 +1,195 @@
+/**
+ * Plans runs that delay many points at once, each run at one scale. That finds most flaky tests within a few runs. Delays can
+ * cancel each other, so such a run rules no point out.
+ */
+
+import { conflict } from '../events/conflicts.ts';
+import { isInSeries } from '../events/event.ts';
+import type { Fault } from '../faults/actions.ts';
+import type { Run } from '../run.ts';
+import { type Candidate, faultAt } from './candidates.ts';
+import type { Ledger } from './ledger.ts';
+import { longestOf } from './margin.ts';
+import type { Point } from './point.ts';
+import type { Scenario } from './tracks.ts';
+
+/** The scales take turns in this order. A suite gets short ones first, since each of its failures costs a search. */
+const SCALES_MS = { test: [100, 800, 300, 3_000, 20, 100], suite: [100, 20, 300, 100, 800] };
+/** After their first turn, scales up to this one go on until each point has had them. Longer holds come one at a time. */
+const SHORT_MS = 300;
+/** If a run has few points, its delays grow to this length to use its time. */
+const STRETCHED_MS = 800;
+/** The delays of the first run add up to less than the shortest common time-out of a test, and then grow while runs pass. */
+const TOTAL = { firstMs: 1_500, usualMs: 3_000, growth: 1.5, ofPlainRun: 2 };
+const MOST_DELAYS = 200;
+const SHARE_OF_POINTS = 1 / 3;
+/** Delays of one run are this much of its scale or more. Equal ones on both sides of a race would cancel each other. */
+const SHORTEST_SHARE = 0.6;
+const SET_UP_CHANCE = 0.15;
+/** The runs that repeat the delays under which a test failed in its suite, and those that then try others. */
+const SUSPECT_RUNS = { same: 4, other: 3 };
+
+/** A point, or its reply. */
+interface Target {
+  readonly point: Point;
+  readonly isReply: boolean;
+  /** How likely it is to be chosen, beside others. */
+  readonly chance: number;
+  /** The longest scale that was planned for it. */
+  scaleMs: number;
+}
+
+export interface ScatteredRun {
+  readonly candidates: readonly Candidate[];
+  /** @param isMasked whether its delays together were too long for the test, so that they showed nothing */
+  settle(run: Run, isMasked: boolean): void;
+}
+
+export interface ScatterOptions {
+  readonly isSuite: boolean;
+  /** Set for one test of a suite: the delays under which it failed there, if any. */
+  readonly suspects?: readonly Fault[] | undefined;
+  /** Those of the search that this one resumes. */
+  readonly turns: number;
+}
+
+export class Scatter {
+  turns: number;
+  readonly #scenario: Scenario;
+  readonly #ledger: Ledger;
+  readonly #targets: readonly Target[];
+  readonly #scales: readonly number[];
+  readonly #suspects: readonly Fault[] | undefined;
+  readonly #mostCount: number;
+  readonly #mostTotalMs: number;
+  #totalMs: number;
+
+  constructor(points: readonly Point[], scenario: Scenario, ledger: Ledger, options: ScatterOptions) {
+    const { plain, actions, marginMs } = scenario;
+    this.#scenario = scenario;
+    this.#ledger = ledger;
+    this.turns = options.turns;
+    this.#suspects = options.suspects;
+    this.#targets = actions.includes('hold') ? points.flatMap((point) => targetsAt(point, ledger)) : [];
+    const own = this.#targets.filter(({ point }) => !point.isOutsideTests);
+    this.#mostCount = Math.min(MOST_DELAYS, Math.max(1, Math.ceil(SHARE_OF_POINTS * own.length)));
+    const usual = SCALES_MS[options.isSuite ? 'suite' : 'test'];
+    this.#scales = options.suspects?.length
+      ? [longestOf(options.suspects)]
+      : [...usual, ...(marginMs > Math.max(...SCALES_MS.test) ? [marginMs] : [])];
+    this.#mostTotalMs = Math.max(TOTAL.usualMs, TOTAL.ofPlainRun * plain.commandMs);
+    // A suite's delays are spread over many tests, each with a time-out of its own.
+    this.#totalMs = options.isSuite ? this.#mostTotalMs : TOTAL.firstMs;
+  }
+
+  /** Whether some scale has not had its first turn. */
+  get isOpening(): boolean {
+    return this.turns < this.#scales.length;
+  }
+
+  /** The number of points that have had a delay. */
+  get reached(): number {
+    return this.#targets.filter(
+      ({ point, isReply }) => !isReply && this.#ledger.scatteredMs(point, false) > 0,
+    ).length;
+  }
+
+  /** Undefined if no scale has a point left. */
+  next(): ScatteredRun | undefined {
+    if (this.#suspects) {
+      if (this.turns >= SUSPECT_RUNS.same + SUSPECT_RUNS.other) return undefined;
+      const candidates = this.turns < SUSPECT_RUNS.same ? this.#likeSuspects(this.#suspects) : [];
+      if (candidates.length > 0) {
+        this.turns++;
+        return { candidates, settle() {} };
+      }
+    }
+    for (let left = this.#scales.length; left > 0; left--) {
+      const { isOpening } = this;
+      const scale = this.#scales[this.turns++ % this.#scales.length] ?? 0;
+      const isLong = scale > this.#scenario.marginMs;
+      const isDue =
+        isOpening || this.#suspects || scale <= SHORT_MS || (isLong && this.#scenario.isKnownToFail);
+      const run = isDue ? this.#runAt(scale, isLong) : undefined;
+      if (run) return run;
+    }
+    return undefined;
+  }
+
+  #runAt(least: number, isLong: boolean): ScatteredRun | undefined {
+    const { random, marginMs } = this.#scenario;
+    const count = Math.max(1, Math.min(this.#mostCount, Math.round(this.#totalMs / least)));
+    const stretched = Math.floor(Math.min(STRETCHED_MS, marginMs, this.#totalMs / count));
+    const scale = least === Math.min(...this.#scales) ? least : Math.max(least, stretched);
+    const open = this.#targets.filter(
+      ({ point, scaleMs }) => scaleMs < least && !(isLong && (point.rank > 0 || point.isOutsideTests)),
+    );
+    const own = open.filter(({ point }) => !point.isOutsideTests);
+    // Those outside the tests come last: when all others have had the short scales.
+    const pool = own.length > 0 || this.isOpening ? own : open;
+    const order = pool
+      .map((target) => ({ target, key: -Math.log(random()) / target.chance }))
+      .sort((a, b) => a.key - b.key);
+    const chosen: Target[] = [];
+    for (const { target } of order) {
+      if (chosen.length === count) break;
+      if (!chosen.some((other) => cancel(other.point, target.point))) chosen.push(target);
+    }
+    if (chosen.length === 0) return undefined;
+    const share = (): number => (chosen.length > 1 ? SHORTEST_SHARE + (1 - SHORTEST_SHARE) * random() : 1);
+    const candidates = chosen.map((target) => this.#candidateOf(target, Math.round(scale * share())));
+    for (const target of chosen) target.scaleMs = scale;
+    const settle = ({ firings }: Run, isMasked: boolean): void => {
+      const isRepeated = isMasked && chosen.length > 1;
+      if (!isMasked) this.#totalMs = Math.min(this.#mostTotalMs, TOTAL.growth * this.#totalMs);
+      if (isRepeated) this.#totalMs = Math.min(this.#totalMs, (scale * chosen.length) / 2);
+      const fired = new Set<Fault | undefined>(firings.map(({ fault }) => fault));
+      for (const [i, target] of chosen.entries()) {
+        const { point, isReply } = target;
+        if (isRepeated) target.scaleMs = this.#ledger.scatteredMs(point, isReply);
+        else if (fired.has(candidates[i]?.fault)) this.#ledger.noteScattered(point, isReply, scale);
+      }
+    };
+    return { candidates, settle };
+  }
+
+  /** A count in the suite says little about the test alone, so after the first run any step of the same line is taken. */
+  #likeSuspects(suspects: readonly Fault[]): Candidate[] {
+    const byLine = Map.groupBy(
+      this.#targets,
+      ({ point: { selector }, isReply }) => `${selector.on} ${selector.at} ${isReply}`,
+    );
+    const chosen = new Map<Target, number>();
+    for (const { on, at, reply = false, nth = 1, ms = 0 } of suspects) {
+      const same = byLine.get(`${on} ${at} ${reply}`) ?? [];
+      const target =
+        (this.turns === 0 && same[nth - 1]) || same[Math.floor(this.#scenario.random() * same.length)];
+      if (target) chosen.set(target, ms);
+    }
+    return Array.from(chosen, ([target, ms]) => this.#candidateOf(target, ms));
+  }
+
+  #candidateOf({ point, isReply }: Target, ms: number): Candidate {
+    return {
+      point,
+      fault: faultAt(point, { action: 'hold', ms }, isReply ? { reply: true } : {}, this.#scenario.isTarget),
+    };
+  }
+}
+
+function targetsAt(point: Point, ledger: Ledger): Target[] {
+  const { place, event, weight, replyWeight, rank, isSetUp } = point;
+  if (!place.canBeHeld || event.isUnsafe) return [];
+  const chanceOf = (score: number): number => (2 ** score * (isSetUp ? SET_UP_CHANCE : 1)) / (rank + 1);
+  return [false, ...(place.hasReply ? [true] : [])].map((isReply) => ({
+    point,
+    isReply,
+    chance: chanceOf(isReply ? replyWeight : weight),
+    scaleMs: ledger.scatteredMs(point, isReply),
+  }));
+}
+
+/** The two sides of a race keep their order if both are late. */
+function cancel({ event: a }: Point, { event: b }: Point): boolean {
+  return !isInSeries(a, b) && conflict(a, b);
+}

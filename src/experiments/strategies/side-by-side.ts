@@ -1,0 +1,43 @@
+/** Decides from two plain runs how many runs of a command can go side by side. */
+
+import { KINDS } from '../events/kinds.ts';
+import { languageOf } from '../preloads/languages.ts';
+import type { Run } from '../run.ts';
+
+/** What any other program writes cannot be seen. */
+const HARMLESS = new Set(
+  'sh dash bash env sleep true false echo cat head yes dirname basename readlink uname'.split(' '),
+);
+/** About this much of a run under faults is spent waiting for them. */
+const DELAY_MS = 500;
+
+/** @param most twice the number of cores, or fewer */
+export function slotsAfter(earlier: Run, later: Run, most: number): number {
+  if (most === 1 || earlier === later || [earlier, later].some(isPartlyUnseen)) return 1;
+  if (!resourcesOf(earlier).isDisjointFrom(resourcesOf(later))) return 1;
+  const { commandMs, cpuMs = commandMs } = later;
+  const busyCores = cpuMs / (Math.min(commandMs, earlier.commandMs) + DELAY_MS);
+  return Math.max(1, Math.min(most, Math.round(most / 2 / busyCores)));
+}
+
+/** Its ports, and the files and tables that it writes. A temporary folder or a port that was chosen for it differs in the next run. */
+function resourcesOf({ addresses, events }: Run): Set<string> {
+  const written = events.flatMap(({ kind, meaning }) =>
+    (kind === KINDS.file || kind === KINDS.statement) && meaning.access === 'write'
+      ? (meaning.places ?? meaning.keys)
+      : [],
+  );
+  return addresses.union(new Set(written));
+}
+
+function isPartlyUnseen({ unseen, programs, events, overflowed }: Run): boolean {
+  const started = events.flatMap(({ kind, request, words }) =>
+    kind === KINDS.program && !request ? (words.split(' ', 2)[1] ?? '') : [],
+  );
+  return (
+    unseen.length > 0 ||
+    overflowed.size > 0 ||
+    events.some(({ kind }) => kind === KINDS.outside) ||
+    [...programs, ...started].some((name) => !HARMLESS.has(name) && !languageOf(name))
+  );
+}

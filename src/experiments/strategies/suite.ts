@@ -1,0 +1,85 @@
+/** Follows up the tests that fail in a run of a whole suite. Each gets a search of its own, in which it runs alone. */
+
+import { basename } from 'node:path';
+import { firstOfEach } from '#common/collections';
+import { increment } from '#common/counting';
+import type { Fault } from '../faults/actions.ts';
+import type { FailedTest, Run, Steps } from '../run.ts';
+import { commandAlone, commandOfFile } from '../suite/commands.ts';
+import type { CommandSpec } from '../system/spec.ts';
+import { causeOf, type Findings, type Found } from './findings.ts';
+import { Unsearchable } from './plain-runs.ts';
+import type { Pursuit } from './pursuit.ts';
+import { timedFaultsOf } from './shrink.ts';
+
+/** A test that does not fail alone is searched again if it fails under other delays, but not forever. */
+const MOST_SEARCHES = 2;
+
+interface SuiteOptions {
+  readonly findings: Findings;
+  readonly pursuit: Pursuit;
+  onFound(found: Found): void;
+  /** @throws Unsearchable */
+  search(command: CommandSpec, suspects: readonly Fault[]): Steps<Findings>;
+}
+
+export class Suite {
+  readonly #options: SuiteOptions;
+  /** By the kinds of the failures. */
+  readonly #searches = new Map<string, number>();
+
+  constructor(options: SuiteOptions) {
+    this.#options = options;
+  }
+
+  /** @returns false if none of its failed tests can run alone */
+  *take(run: Run): Steps<boolean> {
+    const { findings, pursuit } = this.#options;
+    const tests = run.failedTests.filter((test) => commandOfFile(test, run) ?? commandAlone(test, run));
+    // A time-out is the likeliest to have a long margin.
+    for (const test of tests.toSorted((a, b) => Number(a.isTimeout) - Number(b.isTimeout))) {
+      const { kind, isWanted } = test;
+      const known = findings.intoleranceOf(kind, ['hold']);
+      if (known) known.count++;
+      if (known || !isWanted || findings.isSettled([causeOf(kind, 'hold')])) continue;
+      increment(this.#searches, kind);
+      if ((this.#searches.get(kind) ?? 0) > MOST_SEARCHES) continue;
+      pursuit.announce(run, test);
+      // It may need a test of another file.
+      if (!(yield* pursuit.busyWith(this.#searchAlone(test, run)))) pursuit.postpone(kind);
+    }
+    return tests.length > 0;
+  }
+
+  /** @returns whether its failure is explained */
+  *#searchAlone(test: FailedTest, run: Run): Steps<boolean> {
+    const { findings, onFound, search } = this.#options;
+    const commands = [commandAlone(test, run), commandOfFile(test, run)].filter((one) => one !== undefined);
+    for (const command of firstOfEach(commands, JSON.stringify)) {
+      let result: Findings;
+      try {
+        result = yield* search(command, suspectsOf(test, run));
+      } catch (error) {
+        if (error instanceof Unsearchable) continue;
+        throw error;
+      }
+      // A runner may word the same failure in another way when it runs one test.
+      const isOwn = (name: string | undefined): boolean => command === commands[0] || name === test.test;
+      for (const found of result.found)
+        onFound(findings.adopt(found, isOwn(found.failure.test) ? test.kind : found.failure.kind));
+      const intolerance = result.intolerant.find((one) => isOwn(one.test));
+      if (intolerance) findings.addIntolerance(test.kind, intolerance);
+      if (intolerance || result.found.some(({ failure }) => isOwn(failure.test))) return true;
+    }
+    return false;
+  }
+}
+
+/** The delays of a run that came in a test's file, or all if that is unknown. */
+function suspectsOf({ file }: FailedTest, run: Run): Fault[] {
+  const files = new Map(run.events.map(({ number, test }) => [number, test?.name.split('::', 1)[0]]));
+  return timedFaultsOf(run).filter((_, i) => {
+    const own = files.get(run.firings[i]?.event ?? 0);
+    return file === undefined || own === undefined || basename(own) === basename(file);
+  });
+}

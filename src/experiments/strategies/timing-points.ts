@@ -1,0 +1,92 @@
+/** The points of which only the time can matter: timers, starts and the like, and the files that nothing else touches. */
+
+import { partitionPoint } from '#common/binary-search';
+import { memoize } from '#common/collections';
+import type { Event } from '../events/event.ts';
+import { TIMING_KINDS } from '../events/kinds.ts';
+import type { Namer } from '../events/names.ts';
+import type { Place } from '../faults/action.ts';
+import { isAt, testOf } from '../faults/matcher.ts';
+import type { Point } from './point.ts';
+
+/** Of the steps of one line in one test, the first ones and the last are points. Those between are rounds of a loop. */
+const FIRST_OF_LINE = 3;
+/** A step without a line of the project is further from what a test checks, and most readings of the clock only stamp a log. */
+const WEIGHT = { own: 0, library: -1, clock: -1, reply: -1 };
+const PLACE: Omit<Place, 'hasReply'> = {
+  canBeHeld: true,
+  isFromService: false,
+  isOpenedByService: false,
+  isFromChild: false,
+  isNamed: false,
+  receivingService: undefined,
+  leader: undefined,
+};
+
+interface Surroundings {
+  readonly nameOf: Namer;
+  readonly replies: ReadonlyMap<Event, Event>;
+  /** The number of the first event after the scenario's set-up. */
+  readonly setUpEnd: number;
+  isOutsideTests(event: Event): boolean;
+}
+
+/** @param timed some of `events` @param others the events of another plain run, which must have each point too */
+export function timingPoints(
+  timed: readonly Event[],
+  events: readonly Event[],
+  others: readonly Event[],
+  { nameOf, replies, setUpEnd, isOutsideTests }: Surroundings,
+): Point[] {
+  const [here, there] = [matchesIn(events), matchesIn(others)];
+  const forms = Map.groupBy(
+    timed,
+    ({ test, from, meaning, site }) => `${test?.name} ${from} ${meaning.form} ${site}`,
+  );
+  const pointAt = (event: Event, form: string, rank: number): Point | [] => {
+    const { kind, meaning, site: at, from, number, isInLibrary } = event;
+    const on = kind.timing ? meaning.head : nameOf(event);
+    if (on === '') return [];
+    // Which of two processes comes first is chance.
+    const isShared = here({ on, at }).some((other) => other.from !== from);
+    const selector = { on, ...(at !== undefined && { at }), ...(isShared && { from }) };
+    const same = here(selector);
+    const nth = partitionPoint(same.length, (i) => (same[i]?.number ?? 0) <= number);
+    if (there(selector).length < nth) return [];
+    const weight =
+      (isInLibrary ? WEIGHT.library : WEIGHT.own) + (kind === TIMING_KINDS.clock ? WEIGHT.clock : 0);
+    return {
+      event,
+      selector,
+      place: { ...PLACE, hasReply: replies.has(event) },
+      form,
+      rank,
+      weight,
+      replyWeight: weight + WEIGHT.reply,
+      isSetUp: number < setUpEnd,
+      isOutsideTests: isOutsideTests(event),
+      isSpare: false,
+      isTiming: true,
+      rival: undefined,
+      lastWrite: undefined,
+      matches: () => same.slice(0, nth),
+    };
+  };
+  return [...forms]
+    .flatMap(([form, same]) =>
+      same
+        .toSpliced(FIRST_OF_LINE, Math.max(0, same.length - FIRST_OF_LINE - 1))
+        .flatMap((event, rank) => pointAt(event, form, rank)),
+    )
+    .sort((a, b) => a.event.number - b.event.number);
+}
+
+/** Returns a function that gives the events which a selector finds. */
+function matchesIn(events: readonly Event[]): (selector: Point['selector']) => readonly Event[] {
+  const atLine = memoize((at: string | undefined) =>
+    events.filter((event) => event.kind.canBeHeld && isAt(at, event)),
+  );
+  const known = new Map<string, Event[]>();
+  return (selector) =>
+    known.getOrInsertComputed(JSON.stringify(selector), () => atLine(selector.at).filter(testOf(selector)));
+}
