@@ -18,6 +18,7 @@ const PLACE: Omit<Place, 'hasReply'> = {
   isFromService: false,
   isOpenedByService: false,
   isFromChild: false,
+  isIdleAfter: false,
   isNamed: false,
   receivingService: undefined,
   leader: undefined,

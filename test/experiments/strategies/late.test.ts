@@ -53,11 +53,17 @@ describe('the margin', () => {
     expect([answer.outcome, answer.intolerant.length]).toEqual([outcome, Number(outcome !== 'found')]);
   });
 
-  it.each(seeds(5))('of a short hang is not hidden by the time-out of long delays, with seed %i', async (seed) => {
-    const scenario = steps(60, (late) => (late[41] >= 5 || total(late) >= 1_000) && 'timed out after 1000 ms');
-    const { failures, intolerant } = await searchSimulated(scenario, { seed });
-    expect([failures, intolerant]).toMatchObject([[{ faults: [{ at: 'app.py:41' }] }], []]);
-  });
+  it.each(seeds(5))(
+    'of a short hang is not hidden by the time-out of long delays, with seed %i',
+    async (seed) => {
+      const scenario = steps(
+        60,
+        (late) => (late[41] >= 5 || total(late) >= 1_000) && 'timed out after 1000 ms',
+      );
+      const { failures, intolerant } = await searchSimulated(scenario, { seed });
+      expect([failures, intolerant]).toMatchObject([[{ faults: [{ at: 'app.py:41' }] }], []]);
+    },
+  );
 
   it('of delays that only add up is that of one', async () => {
     const scenario = steps(30, (late) => total(late) >= 1_100 && 'too slow');
@@ -89,7 +95,10 @@ describe('scattered delays', () => {
       steps(30, () => false),
       { maxRuns: 6 },
     );
-    expect([points.tried, verdict]).toEqual([0, expect.stringMatching(/at 0 of 30 points, and scattered delays at \d+/)]);
+    expect([points.tried, verdict]).toEqual([
+      0,
+      expect.stringMatching(/at 0 of 30 points, and scattered delays at \d+/),
+    ]);
   });
 
   it('come to imports last', async () => {
@@ -110,20 +119,25 @@ describe('scattered delays', () => {
       (line) => ({ kind: 'timer', step: ['setInterval', 'setTimeout'][line - 1] }),
     );
     for (const seed of seeds(6))
-      expect((await searchSimulated(scenario, { seed })).failures).toMatchObject([{ faults: [{ on: 'setInterval' }] }]);
+      expect((await searchSimulated(scenario, { seed })).failures).toMatchObject([
+        { faults: [{ on: 'setInterval' }] },
+      ]);
   });
 });
 
 describe('a test that also fails by itself', () => {
-  it.each([0.1, 0.4, 0.7])('at a rate of %f mostly has its late step found, and never another', async (rate) => {
-    const lines = [];
-    for (const seed of seeds(10)) {
-      const scenario = steps(12, (late, { random }) => (late[5] >= 30 || random() < rate) && 'not listed');
-      const { failures } = await searchSimulated(scenario, { seed, failsWith: 'not listed' });
-      lines.push(...failures.map(({ faults }) => faults.some(({ at }) => at === 'app.py:5')));
-    }
-    expect([lines.length >= 9, lines.includes(false)]).toEqual([true, false]);
-  });
+  it.each([0.1, 0.4, 0.7])(
+    'at a rate of %f mostly has its late step found, and never another',
+    async (rate) => {
+      const lines = [];
+      for (const seed of seeds(10)) {
+        const scenario = steps(12, (late, { random }) => (late[5] >= 30 || random() < rate) && 'not listed');
+        const { failures } = await searchSimulated(scenario, { seed, failsWith: 'not listed' });
+        lines.push(...failures.map(({ faults }) => faults.some(({ at }) => at === 'app.py:5')));
+      }
+      expect([lines.length >= 9, lines.includes(false)]).toEqual([true, false]);
+    },
+  );
 });
 
 describe('the time of a search', () => {
@@ -140,14 +154,20 @@ describe('the answer', () => {
       steps(60, (late) => total(late) > 0 && 'late'),
       { maxRuns: 3 },
     );
-    expect(answer.unconfirmed[0].faults.length + answer.unconfirmed[0].more_faults).toBe(answer.all[2].faults.length);
-    expect(renderAnswer(answer)).toMatch(/Not confirmed: "late" came in 1 of 1 runs under \d\d faults, such as run-3\nUntried/);
+    expect(answer.unconfirmed[0].faults.length + answer.unconfirmed[0].more_faults).toBe(
+      answer.all[2].faults.length,
+    );
+    expect(renderAnswer(answer)).toMatch(
+      /Not confirmed: "late" came in 1 of 1 runs under \d\d faults, such as run-3\nUntried/,
+    );
   });
 
   it('is JUnit XML in which the text of a failure stays text', async () => {
     const xml = renderJunit(await searchSimulated(lateAt(3, 10, 'got <a b="c"> & \u0007')));
     expect(xml).toMatch(/<testsuite name="dsdebug provoke" tests="1" failures="1" errors="0" skipped="0"/);
-    expect(xml).toMatch(/<testcase [^<>]*name="got &[^<>"]*"><failure message="It fails if test is \d+ ms late/);
+    expect(xml).toMatch(
+      /<testcase [^<>]*name="got &[^<>"]*"><failure message="It fails if test is \d+ ms late/,
+    );
     expect(xml).not.toContain('\u0007');
   });
 });

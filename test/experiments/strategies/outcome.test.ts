@@ -109,7 +109,11 @@ describe('nothing found', () => {
     const { runs, outcome } = await searchSimulated(rows());
     const interrupted = await searchSimulated(rows(), { signalAt: runs });
     const short = await searchSimulated(rows(), { maxRuns: runs - 1 });
-    expect([outcome, interrupted.outcome, short.outcome]).toEqual(['nothing found', undefined, 'inconclusive']);
+    expect([outcome, interrupted.outcome, short.outcome]).toEqual([
+      'nothing found',
+      undefined,
+      'inconclusive',
+    ]);
     expect(await searchSimulated(rows({ spoil: ({ isWatched }) => isWatched && 'too slow' }))).toMatchObject({
       outcome: 'inconclusive',
       verdict: expect.stringContaining('no run that passed has looked'),
