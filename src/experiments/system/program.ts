@@ -21,8 +21,6 @@ const TIMED_OUT = 124;
 const GRACE_MS = 5_000;
 /** That time, once a process has shown that it does not end by itself. */
 const SHORT_GRACE_MS = 1_000;
-/** The time that a test runner gets for its report, once it is interrupted. */
-const REPORT_MS = 3_000;
 
 export type ProgramEnding = Ending & Pick<RecordingManifest, 'timed_out' | 'hung_after_failure'>;
 
@@ -97,7 +95,7 @@ export async function startProgram(
     void afterDelays(async () => {
       if (isAsked) {
         tree.signal('SIGINT');
-        await Promise.race([running.exited, sleep(REPORT_MS, undefined, { ref: false })]);
+        await Promise.race([running.exited, sleep(GRACE_MS, undefined, { ref: false })]);
         options.onGivingUp?.();
       }
       noteStop(await tree.stop());

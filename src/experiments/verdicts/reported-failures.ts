@@ -5,8 +5,11 @@ import { hasTests, isOfCommand, type TestResults } from '#catalog/tests/results'
 import type { FailedTest, Tally } from '../run.ts';
 import { placeOf } from './test-places.ts';
 
-/** `node --test` marks its output only in its summary, which a leak holds back. */
-const NODE_FAILURE = /^✖ .{1,300} \([\d.]{1,20}ms\)$/;
+/** These runners may mark their output only in its summary, which a run that is stopped may lack. */
+const FAILURE_SIGNS = {
+  'node --test': /^✖ .{1,300} \([\d.]{1,20}ms\)$/,
+  pytest: /^={3,200} (?:FAILURES|ERRORS) ={3,200}$/,
+};
 /** tap fails each test around a failed assertion again, with its duration. */
 const TAP_TIME = / # time=[\d.]{1,20}m?s$/;
 const FILE_TOTAL = /^(?:Test Files {2}[^(]{1,200}\((\d{1,9})\)|Test Suites: .{0,200}?(\d{1,9}) total)$/;
@@ -24,7 +27,8 @@ export interface ReportedFailure extends Pick<FailedTest, 'name' | 'runner' | 'f
 }
 
 export function addLine(reader: OutputReader, text: string, line: number): void {
-  if (NODE_FAILURE.test(text.trim())) reader.expect('node --test');
+  for (const [runner, sign] of Object.entries(FAILURE_SIGNS))
+    if (sign.test(text.trim())) reader.expect(runner);
   reader.add({ texts: [text], line });
 }
 
