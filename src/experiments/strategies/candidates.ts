@@ -10,8 +10,6 @@ import type { Point } from './point.ts';
 
 /** More than any weight, since nothing can pass what comes before all else. */
 const SET_UP_PENALTY = 3;
-/** Clients handle a request that fails more often than a drop that fails none, and few points are idle. */
-const IDLE_BONUS = 2;
 
 export interface Candidate {
   readonly point: Point;
@@ -54,10 +52,11 @@ export function candidatesOf(
     .flatMap((point) =>
       actions.flatMap((action) =>
         ACTIONS[action].search.variantsAt(point.place).map((variant) => {
-          // A reply that is lost matters most after a write, and one that is late after a read.
-          const ofReply = ACTIONS[action].isHarmful ? point.weight - 0.5 : point.replyWeight;
+          // A reply that is lost matters most after a write, and one that is late or the last of its connection after a read.
+          const ofReply =
+            ACTIONS[action].isHarmful && !variant.after ? point.weight - 0.5 : point.replyWeight;
           const score =
-            (variant.after ? point.weight + IDLE_BONUS : variant.reply ? ofReply : point.weight) -
+            (variant.reply ? ofReply : point.weight) -
             Math.log2(point.rank + 1) / 2 -
             SET_UP_PENALTY * (Number(point.isSetUp) + 2 * Number(point.isOutsideTests)) +
             random() / 2;

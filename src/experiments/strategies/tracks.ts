@@ -17,6 +17,8 @@ import type { Stage, Track } from './schedule.ts';
 
 /** The points of a form that get a duration, a cut or a kill before any later one. */
 const FIRST_OF_FORM = 3;
+/** So many cuts of idle connections come before the other cuts. */
+const FIRST_IDLE = 3;
 /** Quiet must last longer than the scenario's own pauses. Longer ones are left to the durations. */
 const QUIET = { minMs: 130, maxMs: 700, factor: 1.5 };
 /** The holds of one run may about double its time. */
@@ -170,7 +172,7 @@ function levelTrack(
     isRetried: isHarmful,
   });
   const at = (some: readonly Point[], duration: number | undefined = ms): Stage =>
-    stageOf(singly(candidatesOf(some, actions, duration, scenario)));
+    stageOf(singly(candidatesOf(some, actions, duration, scenario).filter(({ fault }) => !fault.after)));
   const { early = [], late = [] } = Object.groupBy(points, ({ rank }) =>
     rank < FIRST_OF_FORM ? 'early' : 'late',
   );
@@ -182,10 +184,13 @@ function levelTrack(
     return { ...stageOf(withPartners(firsts, partners), Math.ceil(perRun / 2)), isRetried: false };
   });
   const longer = durationsAfter(ms, scenario).map((duration) => at(likely, duration));
+  // Any other cut would make a request fail, and so tell the client of the drop.
+  const idle = singly(candidatesOf(early, actions, ms, scenario).filter(({ fault }) => fault.after));
+  const firstIdle = stageOf(idle.splice(0, FIRST_IDLE), 1);
   // The search for an order has had every point.
   const later = actions.some(isOrdering) ? [] : [at(late)];
   return {
-    stages: [at(early), ...longer, ...together, ...later],
+    stages: [firstIdle, at(early), stageOf(idle, 1), ...longer, ...together, ...later],
     // What was asked for gets its share from the start.
     fromRun: isHarmful ? 0 : OPENING_RUNS,
     share: isHarmful ? 2 : 1,
