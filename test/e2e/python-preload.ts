@@ -222,7 +222,8 @@ export function testPreload(python: () => string): void {
     );
     const { lines } = recordIn(cwd, [python(), 'timing.py'], faults);
     const found = lines.flatMap((line) => {
-      const [, from = '', words = '', at = ''] = /^(\S{1,99}): (.{1,99}?) \(at (\S{1,99})\)/.exec(line) ?? [];
+      const [, from = '', words = '', at = ''] =
+        /^(\S{1,99}) -> runtime: (.{1,99}?) \(at (\S{1,99})\)/.exec(line) ?? [];
       return from ? [{ from, step: `${words} at ${at}` }] : [];
     });
     expect(new Set(found.map(({ step }) => step))).toEqual(
