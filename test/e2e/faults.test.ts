@@ -223,8 +223,9 @@ describe('a system that cannot be used', () => {
     ['command: [', [], /system.yaml:\d:\d+: /],
     [`${TAPPED}faults:\n  - { action: hold, on: GET }`, [], /system.yaml:4: faults\[0\].ms: is missing/],
     [TAPPED, ['--fault', '{action: delay, on: GET}'], /action: must be one of hold, cut/],
-    [TAPPED, ['--fault', '{action: cut, on: GET, after: 3}'], /unknown key "after"/],
-    [TAPPED, ['--fault', '{action: cut, on: GET, ms: 3}'], /ms: is not for cut/],
+    [TAPPED, ['--fault', '{action: cut, on: GET, later: 3}'], /unknown key "later"/],
+    [TAPPED, ['--fault', '{action: hold, on: GET, ms: 3, after: true}'], /after: is not for hold/],
+    [TAPPED, ['--fault', '{action: kill, on: GET, ms: 3}'], /ms: is not for kill/],
     [TAPPED, ['--fault', '{action: cut, on: "/(/"}'], /"on" is not a valid RE2/],
     [
       TAPPED,

@@ -61,7 +61,8 @@ describe.runIf(process.platform === 'linux').each([
       const next = open();
       console.log('>', await Promise.race([ask(next, 'WATCH', 'a'), sleep(200, 'waits')]), await ask(other, 'PING'));
       ${hasTap ? '' : "console.log('>', next.readyState);"}
-      process.exit(0);`,
+      next.destroy();
+      other.destroy();`,
       { action: 'cut', on: 'GET balance', ms: FOR_EVER },
     );
     expect(said).toBe(`> closed > waits PING${hasTap ? '' : ' > opening'}`);

@@ -14,7 +14,7 @@ const READ_CHARS = 1_000;
 /** The writes of one operation, in their order. */
 type Series = readonly Point[];
 
-export interface Triggers {
+interface Triggers {
   /** One for each phase, the likeliest first. It is the phase's second write, so one has gone well before. */
   readonly ofPhases: readonly Point[];
   /** The other requests, the likeliest first. */

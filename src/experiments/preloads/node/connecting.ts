@@ -1,8 +1,8 @@
 /** Keeps a socket in the state of connecting for as long as a cut lets new connections wait. */
 
 import type { Socket } from 'node:net';
-import { type Address, ANSWERS } from '../protocol.ts';
-import { askOrWait } from './gate.ts';
+import { type Address, ANSWERS, type ReportOf } from '../protocol.ts';
+import { askOrWait, release } from './gate.ts';
 import { apply, wrap } from './wrap.ts';
 
 /** The path of each socket that is watched, if it has one. */
@@ -19,23 +19,27 @@ export function watchConnecting(socket: Socket, path: string | undefined): void 
   const isWatched = paths.has(socket);
   paths.set(socket, path);
   if (isWatched) return;
-  /** The events that announce the current connection, while it waits. */
-  let withheld: unknown[][] | undefined;
+  /** While the current connection waits: its report, and the events that announce it. */
+  let withheld: { report: ReportOf<'connecting'>; events: unknown[][] } | undefined;
   wrap(socket, 'emit', (real, _self, args) => {
     const [name] = args;
-    if (name === 'close') withheld = undefined;
-    if (name === 'ready' && withheld) return withheld.push(args) > 0;
+    if (name === 'close' && withheld) {
+      // A connection that was given up must not keep the process alive.
+      release(withheld.report.id ?? 0, ANSWERS.go);
+      withheld = undefined;
+    }
+    if (name === 'ready' && withheld) return withheld.events.push(args) > 0;
     const address = name === 'connect' && addressOf(socket);
     if (!address) return apply(real, socket, args);
-    const events = [args];
-    const answer = askOrWait({ type: 'connecting', address }, () => {
-      if (withheld !== events || socket.destroyed) return;
+    const [report, events] = [{ type: 'connecting', address } as const, [args]];
+    const answer = askOrWait(report, () => {
+      if (withheld?.report !== report || socket.destroyed) return;
       withheld = undefined;
       Reflect.set(socket, 'connecting', false);
       for (const event of events) apply(real, socket, event);
     });
     if (answer !== ANSWERS.wait) return apply(real, socket, args);
-    withheld = events;
+    withheld = { report, events };
     // Node.js then keeps reads, writes and the end until the event comes.
     return Reflect.set(socket, 'connecting', true);
   });

@@ -22,7 +22,7 @@ def is_connecting(link: Link) -> bool:
             link.opening = offer({"type": "connecting", "address": links.address_of(socket.getpeername(sock))})
         except OSError:
             pass  # The connection has failed.
-    return link.opening is not None and not link.opening.is_answered()
+    return link.is_opening()
 
 
 def wait_for_connection(sock: socket) -> bool:

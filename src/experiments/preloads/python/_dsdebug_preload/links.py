@@ -74,6 +74,9 @@ class Link:
         #: A cut follows the bytes that the program may read.
         self.is_last = False
 
+    def is_opening(self) -> bool:
+        return self.opening is not None and not self.opening.is_answered()
+
     def is_sending(self) -> bool:
         return self.outbox is not None and self.outbox.is_open
 
@@ -169,7 +172,7 @@ def _announce(link: Link, peer: Any, local: Any) -> None:
 def close(sock: socket) -> None:
     link = by_descriptor.get(socket.fileno(sock))
     try:
-        if link is not None and link.number and find(sock):
+        if link is not None and link.number and not link.is_opening() and find(sock):
             link.end(sock)
     finally:
         remove(sock)
