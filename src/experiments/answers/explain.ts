@@ -114,9 +114,14 @@ function splitsOf(effects: readonly Effect[]): Splits {
   return splitsAmong(
     effects.flatMap((effect) => [
       effect.subject,
-      ...causesOf(effect).filter(({ actor }) => actor.process === effect.subject.actor.process),
+      ...[...causesOf(effect), ...passersOf(effect)].filter(({ actor }) => actor.process === effect.subject.actor.process),
     ]),
   );
+}
+
+/** `after setInterval 80 ms (heart.mjs:8)` */
+function stallOf(event: Event, scene: Scene): string {
+  return `after ${wordsOf(event).replace(/^after /, '')}${siteOf(event, scene)}`;
 }
 
 /** The margin is that of the longest delay. */
@@ -127,7 +132,7 @@ function latenessOf(effects: readonly Effect[], marginMs: number, scene: Scene):
     const [{ from }, step] = [endsOf(subject, scene), wordsOf(subject) + siteOf(subject, scene)];
     if (hitsProcess(fault.action))
       return `${hit.join()} is ${ACTIONS[fault.action].words.done} for ${ms} at ${from}'s ${step}`;
-    if (subject.kind.timing === 'stall') return `${from} is ${ms} late after ${step.replace(/^after /, '')}`;
+    if (subject.kind.timing === 'stall') return `${from} is ${ms} late ${stallOf(subject, scene)}`;
     return `${fault.reply ? 'the reply to ' : ''}${from}'s ${step} is ${ms} late`;
   });
   return `It fails if ${clauses.join(', and ')}`;
@@ -147,7 +152,9 @@ export function racingSteps({ events }: Run): SequenceStep[] {
 
 function orderOf({ firing: { fault, hit }, subject, awaited, overtakers }: Effect, scene: Scene): string {
   const named = (event: Event): string =>
-    `${endsOf(event, scene).from}'s ${wordsOf(event)}${siteOf(event, scene)}`;
+    event.kind.timing === 'stall'
+      ? `${endsOf(event, scene).from} ${stallOf(event, scene)}`
+      : `${endsOf(event, scene).from}'s ${wordsOf(event)}${siteOf(event, scene)}`;
   const what = (fault.reply ? 'the reply to ' : '') + named(subject);
   const time = isDelay(fault.action) ? ` for ${durationOf(fault)} ms` : '';
   if (hitsProcess(fault.action)) return `${fault.action} ${hit.join()}${time} at ${what}`;
@@ -158,6 +165,12 @@ function orderOf({ firing: { fault, hit }, subject, awaited, overtakers }: Effec
   if (awaited) return `${fault.action} ${what} until ${named(awaited)}`;
   const other = overtakers.find((event) => conflict(subject, event));
   return `${fault.action} ${what}${time}${other ? `, in which ${named(other)} passes it` : ''}`;
+}
+
+/** A step that moves no data has no keys, so all that happened while it was held may matter. */
+function passersOf({ subject, during }: Effect): Event[] {
+  const matters = (event: Event): boolean => isUnasked(event) && event.site !== undefined && event.kind !== TIMING_KINDS.clock;
+  return subject.kind.timing ? during.filter(matters) : [];
 }
 
 /** The overtakers. If the failure needed an event, also that and the rivals about its keys. */
@@ -181,10 +194,7 @@ function eventsAround(
   const hasLeadUp = about.some(({ from, number }) => from === subject.from && number < subject.number);
   const others = [
     ...during.filter((event) => !event.kind.canBeHeld && sharesKey(subject, event)),
-    // A step that moves no data has no keys.
-    ...(subject.kind.timing
-      ? during.filter((event) => isUnasked(event) && event.kind !== TIMING_KINDS.clock)
-      : []),
+    ...passersOf(effect),
     // What is lost in a cut or a kill shows in what the others write.
     ...(isDelay(firing.fault.action) ? [] : during.filter(({ meaning }) => meaning.access === 'write')),
     ...own.filter(({ number }) => number < subject.number && !hasLeadUp).slice(-1),
