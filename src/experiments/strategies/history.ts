@@ -267,7 +267,9 @@ export class History {
     // Peers may only be silent because a fault has ended the run early.
     if (fired.length === 0 && run.bypasses.join().length > this.bypasses.join().length)
       this.bypasses = run.bypasses;
-    this.#entries.push(entry);
+    // Looking for unseen connections slows a run down, which may be why it failed.
+    if (plan?.findsUnseen && failure) this.#aside.add(entry);
+    else this.#entries.push(entry);
     // In a suite, each test that failed needs its own explanation.
     for (const other of this.isSuite ? run.failedTests : [])
       if (other.kind !== failure?.kind) this.#aside.add({ ...entry, failure: other });

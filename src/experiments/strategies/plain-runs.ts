@@ -33,8 +33,8 @@ export function* runPlain(history: History, isInstrumented: boolean, looks: bool
   const [runs, { maxMs }]: [Run[], History['left']] = [[], history.left];
   for (;;) {
     const isPair = runs.length === 0 && history.slots > 1 && history.left.maxRuns > 1;
-    // Looking slows a run down, so the first one is left alone.
-    const findsUnseen = looks && runs.length > 0 && !history.hasLooked;
+    // Looking slows a run down, so only the second one does it.
+    const findsUnseen = looks && runs.length === 1;
     runs.push(
       ...(isPair ? yield* history.together([[], []]) : [yield* history.probe([], 'new', { findsUnseen })]),
     );

@@ -36,9 +36,11 @@ export function outsideTestsIn(
   events: readonly Event[],
   services: ReadonlySet<string>,
 ): (event: Event) => boolean {
-  const hasTests = events.some(({ test }) => test);
-  return ({ isLoading, test, actor, kind, site }) =>
-    isLoading === true ||
-    (kind.timing !== undefined && site === undefined) ||
-    (hasTests && test === undefined && site !== undefined && !services.has(actor.process));
+  const ofTests = events.filter(({ test }) => test);
+  // A worker thread of a test does not know of it.
+  const testing = new Set(ofTests.map(({ actor }) => actor.process));
+  const isOfRunner = ({ actor, number }: Event): boolean =>
+    ofTests[0] !== undefined && !services.has(actor.process) && (number < ofTests[0].number || !testing.has(actor.process));
+  return (event) =>
+    event.isLoading === true || (event.site === undefined ? event.kind.timing !== undefined : isOfRunner(event));
 }

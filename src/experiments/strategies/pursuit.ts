@@ -52,7 +52,7 @@ export class Pursuit {
 
   /** Follows the failure of a run up, if that can tell something new. */
   *take(run: Run, failure: Failure): Steps<Bearing> {
-    const { findings, history, isNamed, hasServices } = this.#options;
+    const { findings, history, hasServices } = this.#options;
     const actions = run.firings.map(({ fault }) => fault.action);
     const causes = actions.map((action) => causeOf(failure.kind, action));
     const [known, delayMs] = [findings.intoleranceOf(failure.kind, actions), delayOf(run)];
@@ -60,10 +60,9 @@ export class Pursuit {
       known.count++;
       return 'too long';
     }
-    const isExempt = isNamed && failure.isWanted;
     const isOutOfTime =
       failure.isTimeout && delayMs >= (failure.limitMs ?? Infinity) / 2 && actions.every(isDelay);
-    if (!failure.isWanted || (isOutOfTime && !isExempt && !run.firings.some(({ until }) => until))) {
+    if (!failure.isWanted || (isOutOfTime && !run.firings.some(({ until }) => until))) {
       this.postpone(failure.kind);
       return history.isFlaky(failure.kind) ? 'dealt with' : isOutOfTime ? 'too long' : 'known';
     }
@@ -87,10 +86,8 @@ export class Pursuit {
   }
 
   /** Follows up the failures that were likely to be mere time-outs, and those that are not looked for. */
-  *catchUp(): Steps {
-    const kinds = new Set(this.#postponed);
-    this.#postponed.clear();
-    yield* this.revisit(({ kind }) => kinds.has(kind));
+  *catchUp(isDue: (seen: Occurrence) => boolean = () => true): Steps {
+    if (this.#postponed.size > 0) yield* this.revisit((seen) => isDue(seen) && this.#postponed.delete(seen.kind));
   }
 
   /** Brings some unconfirmed failures about again, and follows them up. */

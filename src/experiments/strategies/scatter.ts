@@ -3,6 +3,7 @@
  * cancel each other, so such a run rules no point out.
  */
 
+import { memoize, tally } from '#common/collections';
 import { conflict } from '../events/conflicts.ts';
 import { isInSeries } from '../events/event.ts';
 import type { Fault } from '../faults/actions.ts';
@@ -14,7 +15,7 @@ import type { Point } from './point.ts';
 import type { Scenario } from './tracks.ts';
 
 /** The scales take turns in this order. A suite gets short ones first, since each of its failures costs a search. */
-const SCALES_MS = { test: [100, 800, 300, 3_000, 20, 100], suite: [100, 20, 300, 100, 800] };
+const SCALES_MS = { test: [100, 800, 300, 100, 3_000, 20], suite: [100, 20, 300, 100, 800] };
 /** After their first turn, scales up to this one go on until each point has had them. Longer holds come one at a time. */
 const SHORT_MS = 300;
 /** If a run has few points, its delays grow to this length to use its time. */
@@ -26,6 +27,8 @@ const SHARE_OF_POINTS = 1 / 3;
 /** Delays of one run are this much of its scale or more. Equal ones on both sides of a race would cancel each other. */
 const SHORTEST_SHARE = 0.6;
 const SET_UP_CHANCE = 0.15;
+/** In each run, half of the threads and connections are left nearly alone, so that they can overtake the others. */
+const PROMPT_CHANCE = 0.02;
 /** The runs that repeat the delays under which a test failed in its suite, and those that then try others. */
 const SUSPECT_RUNS = { same: 4, other: 3 };
 
@@ -70,7 +73,7 @@ export class Scatter {
     this.#ledger = ledger;
     this.turns = options.turns;
     this.#suspects = options.suspects;
-    this.#targets = actions.includes('hold') ? points.flatMap((point) => targetsAt(point, ledger)) : [];
+    this.#targets = actions.includes('hold') ? targetsAmong(points, ledger) : [];
     const own = this.#targets.filter(({ point }) => !point.isOutsideTests);
     this.#mostCount = Math.min(MOST_DELAYS, Math.max(1, Math.ceil(SHARE_OF_POINTS * own.length)));
     const usual = SCALES_MS[options.isSuite ? 'suite' : 'test'];
@@ -85,6 +88,11 @@ export class Scatter {
   /** Whether some scale has not had its first turn. */
   get isOpening(): boolean {
     return this.turns < this.#scales.length;
+  }
+
+  /** Whether each point of the tests has had a short delay. */
+  get hasReachedAll(): boolean {
+    return this.#targets.every(({ point, scaleMs }) => scaleMs > 0 || point.isOutsideTests);
   }
 
   /** The number of points that have had a delay. */
@@ -127,8 +135,9 @@ export class Scatter {
     const own = open.filter(({ point }) => !point.isOutsideTests);
     // Those outside the tests come last: when all others have had the short scales.
     const pool = own.length > 0 || this.isOpening ? own : open;
+    const paceOf = memoize((_actor: number) => (random() < 0.5 ? PROMPT_CHANCE : 1));
     const order = pool
-      .map((target) => ({ target, key: -Math.log(random()) / target.chance }))
+      .map((target) => ({ target, key: -Math.log(random()) / target.chance / paceOf(target.point.event.actor.number) }))
       .sort((a, b) => a.key - b.key);
     const chosen: Target[] = [];
     for (const { target } of order) {
@@ -177,16 +186,20 @@ export class Scatter {
   }
 }
 
-function targetsAt(point: Point, ledger: Ledger): Target[] {
-  const { place, event, weight, replyWeight, rank, isSetUp } = point;
-  if (!place.canBeHeld || event.isUnsafe) return [];
-  const chanceOf = (score: number): number => (2 ** score * (isSetUp ? SET_UP_CHANCE : 1)) / (rank + 1);
-  return [false, ...(place.hasReply ? [true] : [])].map((isReply) => ({
-    point,
-    isReply,
-    chance: chanceOf(isReply ? replyWeight : weight),
-    scaleMs: ledger.scatteredMs(point, isReply),
-  }));
+/** A program may release a lock on fifty lines, so a step counts less the more points have its name. */
+function targetsAmong(points: readonly Point[], ledger: Ledger): Target[] {
+  const held = points.filter(({ place, event }) => place.canBeHeld && !event.isUnsafe);
+  const namesakes = tally(held.filter(({ isTiming }) => isTiming).map(({ event }) => event.meaning.form));
+  return held.flatMap((point) => {
+    const { place, event, weight, replyWeight, rank, isSetUp, isTiming } = point;
+    const crowd = (rank + 1) * Math.sqrt(isTiming ? (namesakes.get(event.meaning.form) ?? 1) : 1);
+    return [false, ...(place.hasReply ? [true] : [])].map((isReply) => ({
+      point,
+      isReply,
+      chance: (2 ** (isReply ? replyWeight : weight) * (isSetUp ? SET_UP_CHANCE : 1)) / crowd,
+      scaleMs: ledger.scatteredMs(point, isReply),
+    }));
+  });
 }
 
 /** The two sides of a race keep their order if both are late. */

@@ -161,6 +161,8 @@ export class Search implements Strategy {
       if (!this.#options.part) yield* this.#tryRest(coverage, scenario, pursuit);
       yield* pursuit.catchUp();
       yield* pursuit.revisit(({ kind, isWanted }) => !isWanted && inherited.has(kind));
+      if (!this.facts.hasLooked && this.findings.proved.length === 0 && !this.#options.part)
+        yield* this.history.probe([], 'new', { findsUnseen: true });
       this.end = 'complete';
     } catch (error) {
       if (!(error instanceof SearchEnded)) throw error;
@@ -191,7 +193,7 @@ export class Search implements Strategy {
     const { passed, failed, onReuse } = yield* runPlain(history, isInstrumented, cluster === undefined);
     const [other, plain] = passed;
     history.isSuite = !part && !cluster && plain.runners.length > 0 && testsOf(plain).files > 1;
-    if (!history.areRunsApart) history.slots = slotsAfter(other, plain, mostSlots);
+    if (!history.areRunsApart && history.hasLooked) history.slots = slotsAfter(other, plain, mostSlots);
     const nameOf = namerFrom(other.events);
     const { points: all, unnamed } = findPoints(plain, other, nameOf, this.#options);
     this.#ledger.enter(all);
@@ -294,6 +296,10 @@ export class Search implements Strategy {
     const { history } = this;
     while (!this.#isOver) {
       if (history.left.maxMs < CATCH_UP_SHARE * this.#options.maxMs) yield* pursuit.catchUp();
+      // A named time-out waits only until a shorter delay has had its chance to cause it.
+      else if (this.#options.isNamed && !coverage.scatter.isOpening && coverage.scatter.hasReachedAll)
+        yield* pursuit.catchUp(({ isWanted }) => isWanted);
+      if (this.#isOver) return;
       const turns: Turn[] = [];
       while (turns.length < Math.max(1, Math.min(history.slots, history.left.maxRuns))) {
         const turn = this.#nextTurn(coverage, pursuit);

@@ -9,8 +9,10 @@ import type { Place } from '../faults/action.ts';
 import { isAt, testOf } from '../faults/matcher.ts';
 import type { Point } from './point.ts';
 
-/** Of the steps of one line in one test, the first ones and the last are points. Those between are rounds of a loop. */
+/** Of the steps of one line in one test and thread, the first ones and the last are points. Those between are rounds of a loop. */
 const FIRST_OF_LINE = 3;
+/** The same for the threads that have one line. */
+const FIRST_THREADS = 5;
 /** A step without a line of the project is further from what a test checks, and most readings of the clock only stamp a log. */
 const WEIGHT = { own: 0, library: -1, clock: -1, reply: -1 };
 const PLACE: Omit<Place, 'hasReply'> = {
@@ -75,11 +77,16 @@ export function timingPoints(
   };
   return [...forms]
     .flatMap(([form, same]) =>
-      same
-        .toSpliced(FIRST_OF_LINE, Math.max(0, same.length - FIRST_OF_LINE - 1))
-        .flatMap((event, rank) => pointAt(event, form, rank)),
+      firstAndLast([...Map.groupBy(same, ({ actor }) => actor.thread).values()], FIRST_THREADS).flatMap((own) =>
+        firstAndLast(own, FIRST_OF_LINE).flatMap((event, rank) => pointAt(event, form, rank)),
+      ),
     )
     .sort((a, b) => a.event.number - b.event.number);
+}
+
+/** The last comes second, since a test often checks what the last round of a loop has done. */
+function firstAndLast<Item>(items: readonly Item[], first: number): Item[] {
+  return [...items.slice(0, 1), ...items.slice(1).slice(-1), ...items.slice(1, -1).slice(0, first - 1)];
 }
 
 /** Returns a function that gives the events which a selector finds. */
