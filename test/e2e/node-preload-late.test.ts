@@ -182,6 +182,22 @@ describe.skipIf(process.platform === 'win32')('a held write to a socket of Node.
     expect(told()).toEqual(['release', 'end', 'finish', 'body']);
   });
 
+  it('does not fail once the server has ended the connection', async () => {
+    const { told } = await run(
+      ['say two'],
+      `const server = net.createServer();
+      const socket = net.connect(await listen(server), '127.0.0.1').resume();
+      const [[peer]] = await Promise.all([once(server, 'connection'), once(socket, 'connect')]);
+      const errors = [];
+      peer.destroy();
+      socket.on('error', ({ code }) => errors.push(code)).on('end', release);
+      socket.on('close', () => { tell(errors); server.close(); });
+      socket.write('say one\\n');
+      socket.write('say two\\n');`,
+    );
+    expect(told()).toEqual([]);
+  });
+
   it('lets the timeout of the socket run out, and arrives after the client has given up', async () => {
     const { told } = await run(
       ['say late'],

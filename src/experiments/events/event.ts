@@ -52,17 +52,7 @@ export interface EventFacts {
   /** The lines of the libraries between the project's code and the operation, the innermost first. */
   readonly libraries?: readonly string[] | undefined;
   /** The test that was running. */
-  readonly test?:
-    | {
-        readonly runner: string;
-        readonly name: string;
-        /** The `NODE_OPTIONS=…` or `PYTHONPATH=…` that the command gave the runner. */
-        readonly assignment?: string | undefined;
-        /** The runner's working folder, and its Python. */
-        readonly folder?: string | undefined;
-        readonly interpreter?: string | undefined;
-      }
-    | undefined;
+  readonly test?: { readonly runner: string; readonly name: string } | undefined;
   /** Set if a preload has reported it, and has not found a line of the project's code. */
   readonly isInLibrary?: boolean | undefined;
   /** Set if it came while a module was imported. */

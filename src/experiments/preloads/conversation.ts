@@ -171,12 +171,12 @@ export class Conversation {
     test = this.#process.startedBy.test,
     isLoading,
   }: Origin): Partial<EventFacts> {
-    const { paths, processes } = this.#shared;
+    const { paths } = this.#shared;
     const lines = libraries.map((line) => paths.siteOf(line));
     return {
       site: site === undefined ? (aboveDriver(lines)[0] ?? lines[0]) : paths.siteOf(site),
       libraries: lines,
-      test: test && processes.describeTest(test, this.#process),
+      test,
       isInLibrary: site === undefined,
       isLoading,
     };

@@ -2,11 +2,10 @@
 
 import { fileURLToPath } from 'node:url';
 import { builtFile } from '#common/package-files';
-import { maskSecrets } from '#common/safety/mask-secrets';
 import { changesFor } from './children.ts';
 import { LANGUAGES } from './languages.ts';
 import { withoutLaunchers } from './launchers.ts';
-import { type Environment, type Preload, withoutPreload, withPreload } from './settings.ts';
+import { type Environment, type Preload, withPreload } from './settings.ts';
 
 export const NO_PRELOADS = 'the preloads need Unix sockets that block, which Windows lacks. Use taps';
 
@@ -16,15 +15,6 @@ export function canPreload(): boolean {
 
 export function preloadsHome(): string {
   return fileURLToPath(builtFile('preloads'));
-}
-
-/** The `NAME=VALUE` of a test runner's language, without our part, and masked. Undefined if it is that of this process. */
-export function assignmentOf(runner: string, env: Environment): string | undefined {
-  const language = LANGUAGES.find(({ runners }) => runner in runners);
-  if (language === undefined) return undefined;
-  const { variable } = language;
-  const own = withoutPreload(language, env[variable] ?? '', preloadsHome());
-  return own === (process.env[variable] ?? '') ? undefined : `${variable}=${maskSecrets(own)}`;
 }
 
 /** It replaces the settings of an outer `dsdebug`. */

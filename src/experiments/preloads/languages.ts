@@ -17,8 +17,6 @@ export interface Language {
   load(folder: string): string;
   /** The values that can have our part in front of them in a shell line. */
   readonly values: RegExp;
-  /** How each test runner is told to run one file or test. */
-  readonly runners: Readonly<Record<string, readonly string[]>>;
   /** The starts of the packages that run, compile or measure tests. What they do for themselves is no event. */
   readonly tools: string;
 }
@@ -34,13 +32,6 @@ export const NODE: Language = {
   load: (folder) => `--require ${JSON.stringify(`${folder}/node.cjs`)}`,
   // `$NODE_OPTIONS` has ours already.
   values: /^(?!"?\$\{?NODE_OPTIONS)/,
-  runners: {
-    node: ['node', '--test'],
-    vitest: ['npx', 'vitest', 'run'],
-    jest: ['npx', 'jest'],
-    mocha: ['npx', 'mocha'],
-    ava: ['npx', 'ava'],
-  },
   tools: `@vitest/ @jest/ @babel/ @swc/ @swc-node/ @istanbuljs/ @cspotcode/ @tapjs/ jest- istanbul- babel- vitest/ vite/
     vite-node/ tinypool/ jest/ mocha/ ava/ tap/ c8/ nyc/ tsx/ ts-node/ ts-jest/ jiti/ esbuild/ rolldown/ pirates/
     source-map-support/ v8-compile-cache/`,
@@ -62,7 +53,6 @@ export const PYTHON: Language = {
   load: (folder) => `${folder}/python`,
   // An empty value would add the working folder.
   values: /^["']?(?:[\w./~]|\$\{?PWD\b|\$\(pwd\))/,
-  runners: { pytest: ['python3', '-m', 'pytest'] },
   tools: '_pytest/ pytest_cov/ xdist/ execnet/ coverage/',
 };
 

@@ -1,9 +1,7 @@
 /** The processes that have a preload, under names that are the same in every run. */
 
 import { programName, programWord, UNNAMED } from '#formats/files/program-name';
-import type { EventFacts } from '../events/event.ts';
 import type { Target } from '../faults/action.ts';
-import { assignmentOf } from './environment.ts';
 import type { Origin, ReportOf } from './protocol.ts';
 import { RunnerWatch } from './runner-watch.ts';
 import type { Environment } from './settings.ts';
@@ -25,7 +23,7 @@ export class PreloadedProcess implements Target {
   /** The number of its threads that are connected. */
   threads = 0;
   /** How it was started. */
-  start: Pick<ReportOf<'hello'>, 'folder' | 'interpreter'> & { readonly env: Environment } = { env: {} };
+  start: Pick<ReportOf<'hello'>, 'folder'> & { readonly env: Environment } = { env: {} };
   readonly #goneListeners: (() => void)[] = [];
 
   constructor(name: string, pid: number, origin: Target['origin'], startedBy: Origin = {}) {
@@ -72,7 +70,6 @@ export class Processes {
   /** The names that children got as they were started, which is an order that chance does not change. */
   readonly #started = new Map<number, { script: string; name: string; by: Origin }>();
   readonly #counts = new Map<string, number>();
-  readonly #tests = new Map<string, EventFacts['test']>();
   #hasCommand = false;
 
   /** @param command the name of the command's log @param reserved the names of the services */
@@ -95,25 +92,11 @@ export class Processes {
     for (const [pid, { origin }] of this.#byPid) if (origin !== 'service') this.#byPid.delete(pid);
     this.#started.clear();
     this.#counts.clear();
-    this.#tests.clear();
     this.#hasCommand = false;
   }
 
   nameOf(pid: number): string | undefined {
     return this.#byPid.get(pid)?.name;
-  }
-
-  /** The first process that names a test is its runner's, since it starts the others. */
-  describeTest(
-    test: NonNullable<Origin['test']>,
-    { start: { env, folder, interpreter } }: PreloadedProcess,
-  ): EventFacts['test'] {
-    return this.#tests.getOrInsertComputed(test.name, () => ({
-      ...test,
-      folder,
-      interpreter,
-      assignment: assignmentOf(test.runner, env),
-    }));
   }
 
   noteStart(pid: number, argv: readonly string[], by: Origin): void {
@@ -124,7 +107,7 @@ export class Processes {
 
   /** Undefined for one whose operations are of no interest. */
   greet(hello: ReportOf<'hello'>): PreloadedProcess | undefined {
-    const { pid, parent, argv, service, variables = [], ...start } = hello;
+    const { pid, parent, argv, service, variables = [], folder } = hello;
     const known = this.#byPid.get(pid);
     if (known?.isReachable()) return known;
     if (argv.slice(0, 2).some((word) => PACKAGE_MANAGER.test(word.slice(-100)))) return undefined;
@@ -142,7 +125,7 @@ export class Processes {
       ...by,
     });
     greeted.isOfTest = by !== undefined || (origin === 'child' && starter === undefined);
-    greeted.start = { ...start, env: Object.fromEntries(variables) };
+    greeted.start = { ...(folder !== undefined && { folder }), env: Object.fromEntries(variables) };
     this.#byPid.set(pid, greeted);
     if (service === undefined) this.runners.greet(greeted, hello);
     return greeted;

@@ -34,7 +34,9 @@ export function newSender(socket: Socket, askToEnd: Asking): Sender {
       if (bytes.length === 0) return done();
       // The idle time has counted since the program wrote.
       const timeless: Socket = Object.create(carrier, { _unrefTimer: { value() {} } });
-      apply(Object.getPrototypeOf(socket)._writeGeneric, timeless, [false, bytes, 'buffer', done]);
+      // A slow network would have taken these bytes, and its reset is not read once the other side has ended.
+      const written: Done = (error) => done(socket.readableEnded && socket.remotePort ? undefined : error);
+      apply(Object.getPrototypeOf(socket)._writeGeneric, timeless, [false, bytes, 'buffer', written]);
     },
     (error) => fail('write', error),
   );
