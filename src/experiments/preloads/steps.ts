@@ -1,12 +1,12 @@
 /** Words the steps that move no data, and limits how many of them a run has. */
 
-import type { EventFacts } from '../events/event.ts';
+import type { Event, EventFacts } from '../events/event.ts';
 import { TIMING_KINDS } from '../events/kinds.ts';
 import { wordsOf } from '../protocols/words.ts';
 import type { ReportOf } from './protocol.ts';
 
 /** Of the steps with one name and line in one process. A loop may read the clock a million times. */
-export const STEPS_OF_LINE = 100;
+const STEPS_OF_LINE = 100;
 const MAX_WORDS_CHARS = 200;
 
 export type Step = Pick<ReportOf<'step'>, 'kind' | 'name' | 'detail'>;
@@ -21,6 +21,11 @@ export function ofStep({ kind, name, detail }: Step): Pick<EventFacts, 'kind' | 
     words,
     decode: () => ({ access: 'none', keys: [], head: name, form: name }),
   };
+}
+
+/** Whether it arms a timer that fires once, or waits for one. */
+export function isSleep({ kind, meaning }: Event): boolean {
+  return kind === TIMING_KINDS.timer && ['setTimeout', 'time.sleep', 'call_later'].includes(meaning.head);
 }
 
 export class StepLimit {

@@ -4,11 +4,12 @@ import { TIMING_KINDS } from '../events/kinds.ts';
 import { aboveDriver } from '../events/libraries.ts';
 import { type Fault, isDelay } from '../faults/actions.ts';
 import { effectsOf } from '../faults/effect.ts';
+import { isSleep } from '../preloads/steps.ts';
 import type { Failure, Run, Steps } from '../run.ts';
 import { marginLimitOf } from '../verdicts/found.ts';
 import type { Candidate } from './candidates.ts';
 import { type Confirmation, confirmFirst, confirmOrder, withRoom } from './confirm.ts';
-import { delayOf, type Inquiry, reproduce, shows } from './inquiry.ts';
+import { delayOf, type Inquiry, reproduceAll, shows } from './inquiry.ts';
 import { findMargin, lasting, longestOf } from './margin.ts';
 import { shrink, timedFaultsOf } from './shrink.ts';
 import { failsWhenLong, failuresElsewhere } from './tolerance.ts';
@@ -55,7 +56,7 @@ function* judgeDelays(
 ): Steps<Confirmation | Extract<Result, { count: number }> | undefined> {
   const isExempt = isNamed && failure.isWanted;
   const limitMs = isExempt ? Infinity : marginLimitOf(failure, most);
-  const run = (failure.isWanted && (yield* beforeTimer(inquiry, failed, delays))) || failed;
+  const run = (failure.isWanted && (yield* besideSleep(inquiry, failed, delays))) || failed;
   const faults = timedFaultsOf(run);
   const margin = yield* findMargin(inquiry, faults, limitMs);
   const marginMs = margin.isExact ? margin.ms : undefined;
@@ -75,24 +76,21 @@ function* judgeDelays(
 }
 
 /**
- * A timer is often the test's own sleep, which its fix removes, and the fault with it. So the step before it is preferred.
- * @returns a run that failed with the delay at that step
+ * A fix often removes the test's sleep, and a fault there with it. So the step before or after it is preferred.
+ * @returns a run that failed with the delay at such a step
  */
-function* beforeTimer(inquiry: Inquiry, run: Run, delays: readonly Candidate[]): Steps<Run | undefined> {
+function* besideSleep(inquiry: Inquiry, run: Run, delays: readonly Candidate[]): Steps<Run | undefined> {
   const [[effect, ...others], [fault]] = [effectsOf(run), timedFaultsOf(run)];
-  if (effect?.subject.kind !== TIMING_KINDS.timer || others.length > 0 || fault === undefined)
-    return undefined;
+  if (!effect || !fault || others.length > 0 || !isSleep(effect.subject)) return undefined;
+  const { from, actor } = effect.subject;
   const own = delays.filter(
-    ({ point: { event } }) =>
-      event.from === effect.subject.from && event.actor.thread === effect.subject.actor.thread,
+    ({ point: { event, isTiming, isOutsideTests } }) =>
+      isTiming && !isOutsideTests && event.from === from && event.actor.thread === actor.thread,
   );
-  const at = own.findIndex(
-    ({ fault: { on, at, nth } }) => on === fault.on && at === fault.at && nth === fault.nth,
-  );
-  const before = own[at - 1];
-  return before?.point.isTiming && !before.point.isOutsideTests
-    ? yield* reproduce(inquiry, [{ ...before.fault, ms: fault.ms }])
-    : undefined;
+  const at = own.findIndex(({ fault: { on, at, nth } }) => on === fault.on && at === fault.at && nth === fault.nth);
+  const neighbors = at < 0 ? [] : [own[at - 1], own[at + 1]];
+  const sets = neighbors.flatMap((one) => (one && !isSleep(one.point.event) ? [[{ ...one.fault, ms: fault.ms }]] : []));
+  return (yield* reproduceAll(inquiry, sets)).find(Boolean);
 }
 
 /** Finding the lines behind a library's callbacks slows a program down, so only this last run does it. */

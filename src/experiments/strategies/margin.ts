@@ -3,6 +3,7 @@
 import type { Fault } from '../faults/actions.ts';
 import type { Steps } from '../run.ts';
 import { LEAST_PAIRS } from '../verdicts/found.ts';
+import type { History } from './history.ts';
 import { type Inquiry, reproduceAll, scaled } from './inquiry.ts';
 
 /** The margin is known once the longest delay that passed is within this factor of it. */
@@ -26,6 +27,14 @@ export function lasting(faults: readonly Fault[], ms: number): Fault[] {
   return scaled(faults, ms / longestOf(faults));
 }
 
+/** Shrinking may have tried the same faults with shorter delays. */
+function longestPassed({ entries }: History, faults: readonly Fault[]): number {
+  const aimOf = (some: readonly Fault[]): string => JSON.stringify(some.map(({ ms: _ms, ...aim }) => aim));
+  const [aim, failsMs] = [aimOf(faults), longestOf(faults)];
+  const passed = entries.filter(({ failure, fired }) => !failure && fired.length === faults.length && aimOf(fired) === aim);
+  return Math.max(NO_DELAY_MS, ...passed.map(({ fired }) => longestOf(fired)).filter((ms) => ms < failsMs));
+}
+
 /**
  * Bisects on a logarithmic scale, and leaves room for a proof.
  * @param faults have made it fail @param limitMs a margin that is not under this one is known to be so
@@ -33,7 +42,7 @@ export function lasting(faults: readonly Fault[], ms: number): Fault[] {
 export function* findMargin(inquiry: Inquiry, faults: readonly Fault[], limitMs: number): Steps<Margin> {
   const { history } = inquiry;
   const underLimit = Math.ceil(limitMs) - 1;
-  let [passes, fails] = [NO_DELAY_MS, longestOf(faults)];
+  let [passes, fails] = [longestPassed(history, faults), longestOf(faults)];
   for (;;) {
     const isUndecided = passes < underLimit && underLimit < fails;
     const top = isUndecided ? underLimit : fails;

@@ -1,5 +1,6 @@
 /** Reduces the faults of a failed run to the fewest. */
 
+import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { conflict } from '../events/conflicts.ts';
 import { type Fault, isDelay } from '../faults/actions.ts';
@@ -23,7 +24,7 @@ export function* shrink(inquiry: Inquiry, failed: Run): Steps<Run | undefined> {
   const lastRun = history.runs + MOST_RUNS;
   const tried = new Set<string>();
   function* firstFailing(sets: readonly (readonly PlannedFault[])[]): Steps<Run | undefined> {
-    const open = sets.filter((set) => !tried.has(JSON.stringify(set)));
+    const open = firstOfEach(sets, JSON.stringify).filter((set) => !tried.has(JSON.stringify(set)));
     while (open.length > 0 && history.runs < lastRun) {
       const some = open.splice(0, history.slots);
       for (const set of some) tried.add(JSON.stringify(set));

@@ -1,6 +1,7 @@
 /** Decides from two plain runs how many runs of a command can go side by side. */
 
-import { KINDS } from '../events/kinds.ts';
+import { repliesIn } from '../events/event.ts';
+import { type EventKind, KINDS } from '../events/kinds.ts';
 import { languageOf } from '../preloads/languages.ts';
 import type { Run } from '../run.ts';
 
@@ -8,6 +9,7 @@ import type { Run } from '../run.ts';
 const HARMLESS = new Set(
   'sh dash bash env sleep true false echo cat head yes dirname basename readlink uname'.split(' '),
 );
+const OF_FILES: readonly EventKind[] = [KINDS.file, KINDS.statement];
 /** About this much of a run under faults is spent waiting for them. */
 const DELAY_MS = 500;
 
@@ -22,20 +24,20 @@ export function slotsAfter(earlier: Run, later: Run, most: number): number {
 
 /** Its ports, and the files and tables that it writes. A temporary folder or a port that was chosen for it differs in the next run. */
 function resourcesOf({ addresses, events }: Run): Set<string> {
-  const written = events.flatMap(({ kind, meaning }) =>
-    (kind === KINDS.file || kind === KINDS.statement) && meaning.access === 'write'
-      ? (meaning.places ?? meaning.keys)
-      : [],
+  const replies = repliesIn(events);
+  // To make sure that `/tmp` exists changes nothing.
+  const written = events.filter(
+    (event) => OF_FILES.includes(event.kind) && event.meaning.access === 'write' && replies.get(event)?.words !== 'EEXIST',
   );
-  return addresses.union(new Set(written));
+  return addresses.union(new Set(written.flatMap(({ meaning }) => meaning.places ?? meaning.keys)));
 }
 
-function isPartlyUnseen({ unseen, programs, events, overflowed }: Run): boolean {
+function isPartlyUnseen({ unseen, addresses, programs, events, overflowed }: Run): boolean {
   const started = events.flatMap(({ kind, request, words }) =>
     kind === KINDS.program && !request ? (words.split(' ', 2)[1] ?? '') : [],
   );
   return (
-    unseen.length > 0 ||
+    unseen.some((one) => !('port' in one && addresses.has(String(one.port)))) ||
     overflowed.size > 0 ||
     events.some(({ kind }) => kind === KINDS.outside) ||
     [...programs, ...started].some((name) => !HARMLESS.has(name) && !languageOf(name))
