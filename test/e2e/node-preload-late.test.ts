@@ -198,6 +198,27 @@ describe.skipIf(process.platform === 'win32')('a held write to a socket of Node.
     expect(told()).toEqual([]);
   });
 
+  it.each(['say late', 'close connection'])(
+    'reads nothing more once its socket is destroyed: %s',
+    async (held) => {
+      const { told } = await run(
+        [held],
+        `const server = net.createServer();
+      const socket = net.connect(await listen(server), '127.0.0.1').resume();
+      const [[peer]] = await Promise.all([once(server, 'connection'), once(socket, 'connect')]);
+      socket.write('say late\\n');
+      await once(socket.destroy(), 'close');
+      await new Promise((done) => peer.on('error', () => {}).write('too late\\n', done));
+      for (let i = 0; i < 3; i++) await turn();
+      release();
+      await new Promise((done) => peer.resume().on('close', done));
+      tell('closed');
+      server.close();`,
+      );
+      expect(told()).toBe('closed');
+    },
+  );
+
   it('lets the timeout of the socket run out, and arrives after the client has given up', async () => {
     const { told } = await run(
       ['say late'],

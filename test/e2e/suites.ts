@@ -9,7 +9,7 @@ import { Experiment } from '../../dist/experiments/experiment.js';
 import { perform } from '../../dist/experiments/run.js';
 import { commandAlone, commandOfFile } from '../../dist/experiments/suite/commands.js';
 import { withShard } from '../../dist/experiments/suite/shard.js';
-import { testsOf } from '../../dist/experiments/suite/tests-of.js';
+import { isSuiteRun } from '../../dist/experiments/suite/suite-run.js';
 import { NO_SYSTEM } from '../../dist/experiments/system/spec.js';
 import { openWorkspace } from '../../dist/experiments/system/workspace.js';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
@@ -97,7 +97,9 @@ export async function expectParts(folder: string): Promise<string> {
   const run = await runSuite(folder);
   expect(takeRan(folder)).toEqual(['a1', 'a2', 'b', 'c']);
   // unittest names no file, so one is all that is certain.
-  expect(testsOf(run)).toEqual({ tests: 4, files: run.runners[0]?.runner === 'unittest' ? 1 : 3 });
+  // The tests of unittest have no step that would show their files.
+  const isSuite = isSuiteRun({ ...run, failure: undefined });
+  expect([run.tally.tests, isSuite]).toEqual([4, run.runners[0]?.runner !== 'unittest']);
   const [test, ...others] = run.failedTests;
   expect([test?.line, others]).toEqual([expect.stringContaining('sold 2 times'), []]);
   if (test === undefined) return '';

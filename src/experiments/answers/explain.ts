@@ -114,7 +114,9 @@ function splitsOf(effects: readonly Effect[]): Splits {
   return splitsAmong(
     effects.flatMap((effect) => [
       effect.subject,
-      ...[...causesOf(effect), ...passersOf(effect)].filter(({ actor }) => actor.process === effect.subject.actor.process),
+      ...[...causesOf(effect), ...passersOf(effect)].filter(
+        ({ actor }) => actor.process === effect.subject.actor.process,
+      ),
     ]),
   );
 }
@@ -169,7 +171,8 @@ function orderOf({ firing: { fault, hit }, subject, awaited, overtakers }: Effec
 
 /** A step that moves no data has no keys, so all that happened while it was held may matter. */
 function passersOf({ subject, during }: Effect): Event[] {
-  const matters = (event: Event): boolean => isUnasked(event) && event.site !== undefined && event.kind !== TIMING_KINDS.clock;
+  const matters = (event: Event): boolean =>
+    isUnasked(event) && event.site !== undefined && event.kind !== TIMING_KINDS.clock;
   return subject.kind.timing ? during.filter(matters) : [];
 }
 

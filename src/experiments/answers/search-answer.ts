@@ -72,21 +72,23 @@ export function answerOf(search: Search, context: SearchContext): SearchAnswer {
   const failures = proofs
     .map(({ conditions, ...proof }) => ({ ...proof, command: commandOf(proof.faults, conditions) }))
     .sort((a, b) => Number(b.overtaken) - Number(a.overtaken) || byMargin(a, b));
-  const unconfirmed = findings.unconfirmed.map(
-    ({ failure, test, faults, folder, timeoutMs, ...rate }): Unconfirmed => {
-      const isFresh = coverage?.onReuse !== undefined && faults.length > 0;
-      return {
-        failure,
-        test: history.isSuite ? test : undefined,
-        faults: faults.slice(0, MAX_FAULTS),
-        failed: ratio(rate),
-        folder,
-        ...(faults.length > MAX_FAULTS
-          ? { more_faults: faults.length - MAX_FAULTS }
-          : { command: commandOf(faults, { isFresh, timeoutMs }) }),
-      };
-    },
+  // The verdict names the broken tests.
+  const open = findings.unconfirmed.filter(
+    ({ kind }) => !history.brokenTests.some((test) => test.kind === kind),
   );
+  const unconfirmed = open.map(({ failure, test, faults, folder, timeoutMs, ...rate }): Unconfirmed => {
+    const isFresh = coverage?.onReuse !== undefined && faults.length > 0;
+    return {
+      failure,
+      test: history.isSuite ? test : undefined,
+      faults: faults.slice(0, MAX_FAULTS),
+      failed: ratio(rate),
+      folder,
+      ...(faults.length > MAX_FAULTS
+        ? { more_faults: faults.length - MAX_FAULTS }
+        : { command: commandOf(faults, { isFresh, timeoutMs }) }),
+    };
+  });
   const lines = failures.map(({ failure }) => failure);
   return {
     verdict: verdictOf(search, conclusion, lines, context),

@@ -1,7 +1,7 @@
 /** The first line of a search's answer. Its first words say how far the rest can be trusted. */
 
 import { type Action, formatFault } from '#common/fault';
-import { counted } from '#common/plural';
+import { counted, plural } from '#common/plural';
 import { type Fault, isPartition } from '../faults/actions.ts';
 import type { Entry, History } from '../strategies/history.ts';
 import type { Search } from '../strategies/search.ts';
@@ -126,18 +126,20 @@ function describeRest(
   const sentences = [
     coverage?.onReuse &&
       `The command passes on new services and fails the second time, with "${coverage.onReuse.line}", so every further run got new ones. Pass --fresh to make that the rule. A "reset" in the system file that removes its data would be quicker`,
-    coverage !== undefined && isStreak(history.streak, FAILING)
+    coverage !== undefined && !history.isSuite && isStreak(history.streak, FAILING)
       ? `The command passed at first, and has now failed ${history.streak.length} times in a row without a fault. It may leave files or data behind: remove them with "reset" in a system file`
       : undefined,
     history.hasStoppedSharing
       ? 'A run without a fault failed beside another run, so the later ones went one at a time'
       : undefined,
+    describeBroken(history),
     ...history.bypasses,
     ...describeUnavailable(history),
     ...history.idleFaults.map(
       (fault) => `The given ${fault.action} on "${fault.on}" fired in no run: ${whyUnfired(fault)}`,
     ),
     ...findings.flaky
+      .filter(({ kind }) => !history.brokenTests.some((test) => test.kind === kind))
       .slice(0, FLAKY_SHOWN)
       .map(
         ({ failed, runs, failure, folder }) =>
@@ -147,6 +149,12 @@ function describeRest(
     breakdown && `It could not go on: ${breakdown.endsWith('.') ? breakdown.slice(0, -1) : breakdown}`,
   ];
   return sentences.filter((sentence) => sentence !== undefined);
+}
+
+function describeBroken({ brokenTests: tests }: History): string | undefined {
+  if (tests[0] === undefined) return undefined;
+  const them = plural(tests.length, 'it', 'them');
+  return `${counted(tests.length, 'test')} failed in every run, also without a fault, such as "${tests[0].line}". The preloads may be too slow for ${them}: leave ${them} out of the command`;
 }
 
 function partitionedRuns({ entries }: History): Entry[] {

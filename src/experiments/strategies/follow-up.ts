@@ -87,9 +87,13 @@ function* besideSleep(inquiry: Inquiry, run: Run, delays: readonly Candidate[]):
     ({ point: { event, isTiming, isOutsideTests } }) =>
       isTiming && !isOutsideTests && event.from === from && event.actor.thread === actor.thread,
   );
-  const at = own.findIndex(({ fault: { on, at, nth } }) => on === fault.on && at === fault.at && nth === fault.nth);
+  const at = own.findIndex(
+    ({ fault: { on, at, nth } }) => on === fault.on && at === fault.at && nth === fault.nth,
+  );
   const neighbors = at < 0 ? [] : [own[at - 1], own[at + 1]];
-  const sets = neighbors.flatMap((one) => (one && !isSleep(one.point.event) ? [[{ ...one.fault, ms: fault.ms }]] : []));
+  const sets = neighbors.flatMap((one) =>
+    one && !isSleep(one.point.event) ? [[{ ...one.fault, ms: fault.ms }]] : [],
+  );
   return (yield* reproduceAll(inquiry, sets)).find(Boolean);
 }
 

@@ -1,5 +1,6 @@
 /** The runs of a search so far. It asks for further ones within the budget, and decides how their services start. */
 
+import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
 import type { Failures } from '#common/statistics/fisher';
 import type { FaultRecord } from '#formats/files/recording-manifest';
@@ -8,7 +9,16 @@ import { ACTIONS, durationOf, type Fault } from '../faults/actions.ts';
 import { TIMER_SLACK_MS } from '../faults/effect.ts';
 import type { PlannedFault } from '../faults/firing.ts';
 import { repeatable } from '../faults/quiet.ts';
-import { type Failure, type Plan, perform, type Run, type Sight, type Steps } from '../run.ts';
+import {
+  type FailedTest,
+  type Failure,
+  type Plan,
+  perform,
+  type Run,
+  type Sight,
+  type Steps,
+} from '../run.ts';
+import { isSuiteRun } from '../suite/suite-run.ts';
 import type { CommandSpec } from '../system/spec.ts';
 import { BROKEN, isStreak, type Streak } from '../verdicts/streak.ts';
 import { digest } from './digest.ts';
@@ -61,6 +71,8 @@ export class History {
   hasStoppedSharing = false;
   /** Whether the command runs several files of tests. */
   isSuite = false;
+  /** In a suite: the tests that have failed in every run. */
+  brokenTests: readonly FailedTest[] = [];
   /** Set if its runs are those of one test of a suite. */
   readonly command: CommandSpec | undefined;
   readonly #budget: Budget;
@@ -114,8 +126,9 @@ export class History {
     return [...this.#unseen.values()];
   }
 
-  /** Whether it has made runs, and all have failed. */
+  /** Whether it has made runs, and all have failed. In a suite, the same test must have. */
   get hasNeverPassed(): boolean {
+    if (this.isSuite) return this.brokenTests.length > 0;
     return this.#entries.length > 0 && this.#entries.every(({ failure }) => failure);
   }
 
@@ -234,7 +247,6 @@ export class History {
     this.#checkBudget(1);
     const plan = { ...more, ...this.#planOf(faults, services) };
     const run = withDigest(yield* perform(plan));
-    this.hasLooked ||= plan.findsUnseen === true && run.failure === undefined;
     this.#note(run, plan);
     this.#endIfBroken();
     return run;
@@ -267,11 +279,25 @@ export class History {
     // Peers may only be silent because a fault has ended the run early.
     if (fired.length === 0 && run.bypasses.join().length > this.bypasses.join().length)
       this.bypasses = run.bypasses;
+    if (!this.isSuite && faults.length === 0 && !this.command && !this.areRunsApart && isSuiteRun(run))
+      [this.isSuite, this.brokenTests] = [
+        true,
+        this.#entries.some((other) => !other.failure) ? [] : run.failedTests,
+      ];
+    const isWhole = failure === undefined || (this.isSuite && isSuiteRun(run));
+    if (isWhole)
+      this.brokenTests = this.brokenTests.filter(({ name }) =>
+        run.failedTests.some((test) => test.name === name),
+      );
+    this.hasLooked ||= plan?.findsUnseen === true && isWhole;
     // Looking for unseen connections slows a run down, which may be why it failed.
     if (plan?.findsUnseen && failure) this.#aside.add(entry);
     else this.#entries.push(entry);
     // In a suite, each test that failed needs its own explanation.
-    for (const other of this.isSuite ? run.failedTests : [])
+    for (const other of firstOfEach(
+      this.isSuite ? run.failedTests : [],
+      ({ name, file }) => `${file} ${name}`,
+    ))
       if (other.kind !== failure?.kind) this.#aside.add({ ...entry, failure: other });
     // A failure may leave a service stuck, or its data broken.
     this.#spent.needsRestart =
@@ -279,7 +305,7 @@ export class History {
       failure !== undefined ||
       run.crashed.length > 0 ||
       fired.some(({ action }) => ACTIONS[action].isHarmful);
-    if (faults.length === 0 && failure === undefined) {
+    if (faults.length === 0 && isWhole) {
       [this.plainMs, this.#plainTotalMs] = [commandMs, run.totalMs];
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
     }

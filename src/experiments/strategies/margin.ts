@@ -31,7 +31,9 @@ export function lasting(faults: readonly Fault[], ms: number): Fault[] {
 function longestPassed({ entries }: History, faults: readonly Fault[]): number {
   const aimOf = (some: readonly Fault[]): string => JSON.stringify(some.map(({ ms: _ms, ...aim }) => aim));
   const [aim, failsMs] = [aimOf(faults), longestOf(faults)];
-  const passed = entries.filter(({ failure, fired }) => !failure && fired.length === faults.length && aimOf(fired) === aim);
+  const passed = entries.filter(
+    ({ failure, fired }) => !failure && fired.length === faults.length && aimOf(fired) === aim,
+  );
   return Math.max(NO_DELAY_MS, ...passed.map(({ fired }) => longestOf(fired)).filter((ms) => ms < failsMs));
 }
 

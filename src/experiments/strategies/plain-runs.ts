@@ -1,6 +1,7 @@
 /** The first runs of a search, which show that the command passes and which events it has. */
 
 import type { Failure, Run, Steps } from '../run.ts';
+import { isSuiteRun } from '../suite/suite-run.ts';
 import { type History, SearchEnded } from './history.ts';
 
 /** Two must pass, of at most this many. A command that has only failed is given up earlier if its runs take long. */
@@ -9,7 +10,7 @@ const PLAIN_RUNS = { most: 20, hopeless: 6, hopelessMs: 15_000 };
 const ALTERNATIONS = 3;
 
 export interface PlainRuns {
-  /** The earlier and the later of two that passed. They are the same if only one did. */
+  /** The earlier and the later of two that passed, or of a suite mostly did. They are the same if only one did. */
   readonly passed: readonly [Run, Run];
   readonly failed: readonly Run[];
   /** Set if the command leaves something in the services with which it fails the second time. */
@@ -42,8 +43,11 @@ export function* runPlain(history: History, isInstrumented: boolean, looks: bool
     const vacuous = runs.at(-1)?.vacuous;
     if (vacuous !== undefined) throw new Unsearchable(vacuous, runs);
     const failures = runs.flatMap(({ failure }) => failure ?? []);
-    const [first, second] = runs.filter(({ failure }) => failure === undefined);
+    const [first, second] = runs.filter(
+      (run) => run.failure === undefined || (history.isSuite && isSuiteRun(run)),
+    );
     const alternates =
+      !history.isSuite &&
       failures.length > 0 &&
       runs.every(({ failure, hasNewServices }) =>
         hasNewServices ? !failure : failure?.kind === failures[0]?.kind,

@@ -40,7 +40,10 @@ export function outsideTestsIn(
   // A worker thread of a test does not know of it.
   const testing = new Set(ofTests.map(({ actor }) => actor.process));
   const isOfRunner = ({ actor, number }: Event): boolean =>
-    ofTests[0] !== undefined && !services.has(actor.process) && (number < ofTests[0].number || !testing.has(actor.process));
+    ofTests[0] !== undefined &&
+    !services.has(actor.process) &&
+    (number < ofTests[0].number || !testing.has(actor.process));
   return (event) =>
-    event.isLoading === true || (event.site === undefined ? event.kind.timing !== undefined : isOfRunner(event));
+    event.isLoading === true ||
+    (event.site === undefined ? event.kind.timing !== undefined : isOfRunner(event));
 }

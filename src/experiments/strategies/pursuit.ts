@@ -87,7 +87,8 @@ export class Pursuit {
 
   /** Follows up the failures that were likely to be mere time-outs, and those that are not looked for. */
   *catchUp(isDue: (seen: Occurrence) => boolean = () => true): Steps {
-    if (this.#postponed.size > 0) yield* this.revisit((seen) => isDue(seen) && this.#postponed.delete(seen.kind));
+    if (this.#postponed.size > 0)
+      yield* this.revisit((seen) => isDue(seen) && this.#postponed.delete(seen.kind));
   }
 
   /** Brings some unconfirmed failures about again, and follows them up. */

@@ -137,7 +137,10 @@ export class Scatter {
     const pool = own.length > 0 || this.isOpening ? own : open;
     const paceOf = memoize((_actor: number) => (random() < 0.5 ? PROMPT_CHANCE : 1));
     const order = pool
-      .map((target) => ({ target, key: -Math.log(random()) / target.chance / paceOf(target.point.event.actor.number) }))
+      .map((target) => ({
+        target,
+        key: -Math.log(random()) / target.chance / paceOf(target.point.event.actor.number),
+      }))
       .sort((a, b) => a.key - b.key);
     const chosen: Target[] = [];
     for (const { target } of order) {

@@ -10,7 +10,6 @@ import { effectOf } from '../faults/effect.ts';
 import type { Firing, PlannedFault } from '../faults/firing.ts';
 import { hasRole } from '../faults/targets.ts';
 import type { Run, Steps, Strategy } from '../run.ts';
-import { testsOf } from '../suite/tests-of.ts';
 import type { CommandSpec } from '../system/spec.ts';
 import type { SearchFacts } from '../verdicts/search-outcome.ts';
 import { type Attempt, type Candidate, faultAt } from './candidates.ts';
@@ -192,7 +191,6 @@ export class Search implements Strategy {
     // Every run of a cluster looks for its links.
     const { passed, failed, onReuse } = yield* runPlain(history, isInstrumented, cluster === undefined);
     const [other, plain] = passed;
-    history.isSuite = !part && !cluster && plain.runners.length > 0 && testsOf(plain).files > 1;
     if (!history.areRunsApart && history.hasLooked) history.slots = slotsAfter(other, plain, mostSlots);
     const nameOf = namerFrom(other.events);
     const { points: all, unnamed } = findPoints(plain, other, nameOf, this.#options);
@@ -276,6 +274,7 @@ export class Search implements Strategy {
     if (history.isSuite) {
       this.#suite = new Suite({
         ...this.#options,
+        history,
         findings,
         pursuit,
         search: (...part) => this.#searchAlone(...part),

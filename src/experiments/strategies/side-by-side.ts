@@ -27,7 +27,10 @@ function resourcesOf({ addresses, events }: Run): Set<string> {
   const replies = repliesIn(events);
   // To make sure that `/tmp` exists changes nothing.
   const written = events.filter(
-    (event) => OF_FILES.includes(event.kind) && event.meaning.access === 'write' && replies.get(event)?.words !== 'EEXIST',
+    (event) =>
+      OF_FILES.includes(event.kind) &&
+      event.meaning.access === 'write' &&
+      replies.get(event)?.words !== 'EEXIST',
   );
   return addresses.union(new Set(written.flatMap(({ meaning }) => meaning.places ?? meaning.keys)));
 }

@@ -8,6 +8,7 @@ import type { FailedTest, Run, Steps } from '../run.ts';
 import { commandAlone, commandOfFile } from '../suite/commands.ts';
 import type { CommandSpec } from '../system/spec.ts';
 import { causeOf, type Findings, type Found } from './findings.ts';
+import type { History } from './history.ts';
 import { Unsearchable } from './plain-runs.ts';
 import type { Pursuit } from './pursuit.ts';
 import { timedFaultsOf } from './shrink.ts';
@@ -16,6 +17,7 @@ import { timedFaultsOf } from './shrink.ts';
 const MOST_SEARCHES = 2;
 
 interface SuiteOptions {
+  readonly history: History;
   readonly findings: Findings;
   readonly pursuit: Pursuit;
   onFound(found: Found): void;
@@ -34,11 +36,14 @@ export class Suite {
 
   /** @returns false if none of its failed tests can run alone */
   *take(run: Run): Steps<boolean> {
-    const { findings, pursuit } = this.#options;
-    const tests = run.failedTests.filter((test) => commandOfFile(test, run) ?? commandAlone(test, run));
+    const { history, findings, pursuit } = this.#options;
+    const tests = firstOfEach(run.failedTests, ({ name, file }) => `${file} ${name}`).filter(
+      (test) => commandOfFile(test, run) ?? commandAlone(test, run),
+    );
     // A time-out is the likeliest to have a long margin.
     for (const test of tests.toSorted((a, b) => Number(a.isTimeout) - Number(b.isTimeout))) {
       const { kind, isWanted } = test;
+      if (history.brokenTests.some(({ name }) => name === test.name)) continue;
       const known = findings.intoleranceOf(kind, ['hold']);
       if (known) known.count++;
       if (known || !isWanted || findings.isSettled([causeOf(kind, 'hold')])) continue;

@@ -77,8 +77,8 @@ export function timingPoints(
   };
   return [...forms]
     .flatMap(([form, same]) =>
-      firstAndLast([...Map.groupBy(same, ({ actor }) => actor.thread).values()], FIRST_THREADS).flatMap((own) =>
-        firstAndLast(own, FIRST_OF_LINE).flatMap((event, rank) => pointAt(event, form, rank)),
+      firstAndLast([...Map.groupBy(same, ({ actor }) => actor.thread).values()], FIRST_THREADS).flatMap(
+        (own) => firstAndLast(own, FIRST_OF_LINE).flatMap((event, rank) => pointAt(event, form, rank)),
       ),
     )
     .sort((a, b) => a.event.number - b.event.number);

@@ -125,6 +125,10 @@ export function restartIdleTime(socket: Socket): void {
  */
 function detach(socket: Socket): Socket {
   const heir: Socket = Object.create(socket, { emit: { value: () => false } });
+  // Node.js takes bytes that arrive for a destroyed socket for the number of an error.
+  const handle = field(socket, '_handle');
+  const readStop = field(handle, 'readStop');
+  if (isCallable(readStop)) apply(readStop, handle, []);
   for (const name of ['_handle', 'ssl'].filter((each) => each in socket)) {
     Reflect.set(heir, name, field(socket, name));
     Reflect.set(socket, name, null);
