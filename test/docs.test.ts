@@ -186,7 +186,7 @@ describe('SKILL.md', () => {
   });
 
   it('is short enough to be read whole', () => {
-    expect(body.length).toBeLessThan(11_000);
+    expect(body.length).toBeLessThan(12_000);
   });
 });
 

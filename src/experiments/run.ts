@@ -6,7 +6,6 @@ import type { EventKind } from './events/kinds.ts';
 import type { RunnerLaunch } from './events/runner-launch.ts';
 import type { Unseen } from './events/unseen.ts';
 import type { Firing, PlannedFault } from './faults/firing.ts';
-import type { CommandSpec } from './system/spec.ts';
 
 /** How a system that is instrumented is watched: `none` leaves the preloads out, and `traced` finds every source line. */
 export type Sight = 'none' | 'usual' | 'traced';
@@ -32,7 +31,7 @@ export interface Plan {
   /** So many of the runs that are asked for together may go side by side, each with a system of its own. */
   readonly slots?: number;
   /** Takes the place of the system's, such as one test of a suite. */
-  readonly command?: CommandSpec | undefined;
+  readonly command?: { readonly run: readonly string[] | string } | undefined;
   /** If the experiment has run for this long, the run is not made, and is missing from the answer. */
   readonly notAfterMs?: number;
   /** Whether no run follows. */

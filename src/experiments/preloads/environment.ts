@@ -5,7 +5,7 @@ import { builtFile } from '#common/package-files';
 import { changesFor } from './children.ts';
 import { LANGUAGES } from './languages.ts';
 import { withoutLaunchers } from './launchers.ts';
-import { type Environment, type Preload, withPreload } from './settings.ts';
+import { type Preload, withPreload } from './settings.ts';
 
 export const NO_PRELOADS = 'the preloads need Unix sockets that block, which Windows lacks. Use taps';
 
