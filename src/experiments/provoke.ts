@@ -208,7 +208,7 @@ function refusalOf(error: Unsearchable, { tell }: ProvokeSettings): UserError {
   if (sequence.length === 0) return new UserError(message);
   if (tell === undefined)
     return new UserError(`${message} Its last steps: ${sequence.slice(-QUOTED_STEPS).join('; ')}`);
-  for (const line of ['the sequence of its first run:', ...sequence.map((step) => `  ${step}`)]) tell(line);
+  for (const line of ['the sequence of a failed run:', ...sequence.map((step) => `  ${step}`)]) tell(line);
   return new UserError(message);
 }
 

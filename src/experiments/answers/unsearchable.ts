@@ -10,18 +10,19 @@ const VACUOUS = {
   replayed: "only replayed a result from its runner's cache",
 };
 
-/** The sequence is that of a run, for a command that always fails. */
+/** The sequence is that of a run, for a command that fails. */
 export function describeUnsearchable({ reason, runs }: Unsearchable): {
   message: string;
   sequence: string[];
 } {
-  const [first] = runs;
-  const failed = `failed in all ${counted(runs.length, 'run')}`;
+  const failures = runs.filter(({ failure }) => failure);
+  const [first] = failures;
+  const failed = `failed in ${failures.length < runs.length ? `${failures.length} of` : 'all'} ${counted(runs.length, 'run')}`;
   const [line, path] = [first?.failure?.line, first?.folder.path];
   if (reason === 'preloads')
     return {
-      message: `the command passes only without the preloads. With them it ${failed}: "${line}". Its output is in ${path}. Search it with taps and --no-instrument.`,
-      sequence: [],
+      message: `the command passes only without the preloads. With them it ${failed}: "${line}". They pause a thread at each step for a fraction of a millisecond, so this may be a race that needs no more than that. Its output is in ${path}. Otherwise search it with taps and --no-instrument.`,
+      sequence: first ? racingSteps(first).map(formatStep) : [],
     };
   if (reason !== 'always fails')
     return { message: `the command ${VACUOUS[reason]}, so no fault could make it fail.`, sequence: [] };

@@ -27,6 +27,8 @@ import type { Progress } from './progress.ts';
 
 /** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
 const PATIENCE = { factor: 5, minMs: 15_000 };
+/** While a hang is shrunk, less will do. Its proof has the whole time again. */
+const IMPATIENCE = { factor: 3, minMs: 4_000 };
 
 export interface Budget {
   readonly maxRuns: number;
@@ -73,6 +75,10 @@ export class History {
   isSuite = false;
   /** In a suite: the tests that have failed in every run. */
   brokenTests: readonly FailedTest[] = [];
+  /** Whether the first plain runs are over. */
+  hasBegun = false;
+  /** Set while the runs only need to show whether a hang comes again. */
+  isImpatient = false;
   /** Set if its runs are those of one test of a suite. */
   readonly command: CommandSpec | undefined;
   readonly #budget: Budget;
@@ -175,6 +181,11 @@ export class History {
   byItself(kind: string): Failures {
     const { plain } = this;
     return { failed: plain.filter(({ failure }) => failure?.kind === kind).length, runs: plain.length };
+  }
+
+  /** Whether a run had this failure because the search gave it up. */
+  isHang(kind: string): boolean {
+    return this.#entries.some(({ failure, timeoutMs }) => failure?.kind === kind && timeoutMs !== undefined);
   }
 
   isFlaky(kind: string): boolean {
@@ -312,13 +323,15 @@ export class History {
   }
 
   #endIfBroken(): void {
-    if (!this.hasNeverPassed && isStreak(this.streak, BROKEN)) throw new SearchEnded('broken');
+    if (this.hasBegun && !this.hasNeverPassed && isStreak(this.streak, BROKEN))
+      throw new SearchEnded('broken');
   }
 
   #timeoutOf(faults: readonly PlannedFault[]): number {
     if (this.#longestPlainMs === undefined) return Math.max(PATIENCE.minMs, this.#budget.maxMs);
     const delaysMs = sumBy(faults, (fault) => durationOf(fault) ?? 0);
-    const patienceMs = Math.max(PATIENCE.minMs, PATIENCE.factor * this.#longestPlainMs);
+    const { minMs, factor } = this.isImpatient ? IMPATIENCE : PATIENCE;
+    const patienceMs = Math.max(minMs, factor * this.#longestPlainMs);
     return 1_000 * Math.ceil((patienceMs + delaysMs) / 1_000);
   }
 }

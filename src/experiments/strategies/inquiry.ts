@@ -7,7 +7,7 @@ import type { Run, Steps } from '../run.ts';
 import type { History, Start } from './history.ts';
 
 /** A failure that also comes by itself must repeat until chance would do that this seldom, but not more often than this. */
-const CHANCE = { level: 0.1, runs: 4 };
+const CHANCE = { level: 0.1, runs: 8 };
 
 export interface Inquiry {
   readonly history: History;
@@ -43,10 +43,12 @@ export function* reproduceAll(
   const results: (Run | undefined)[] = sets.map(() => undefined);
   let open = [...sets.keys()];
   for (let i = 0; i < repeats; i++) {
+    history.isImpatient = history.isHang(kind);
     const made = yield* history.probeAll(
       open.map((at) => sets[at] ?? []),
       start,
     );
+    history.isImpatient = false;
     for (const [j, run] of made.entries())
       results[open[j] ?? 0] = run.failure?.kind === kind && run.firings.length > 0 ? run : undefined;
     open = open.filter((at) => results[at]);

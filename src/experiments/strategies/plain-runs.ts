@@ -8,6 +8,8 @@ import { type History, SearchEnded } from './history.ts';
 const PLAIN_RUNS = { most: 20, hopeless: 6, hopelessMs: 15_000 };
 /** How often it must pass on new services and then fail on the same ones. */
 const ALTERNATIONS = 3;
+/** How often it must pass without the preloads for them to be blamed. */
+const UNWATCHED_RUNS = 2;
 
 export interface PlainRuns {
   /** The earlier and the later of two that passed, or of a suite mostly did. They are the same if only one did. */
@@ -54,6 +56,10 @@ export function* runPlain(history: History, isInstrumented: boolean, looks: bool
       );
     const isLeftover = alternates && failures.length >= ALTERNATIONS;
     const isEnough = second !== undefined && (!alternates || isLeftover);
+    // Against so many failures no fault could be proved.
+    const isNearlyAlways = !isEnough && runs.length >= PLAIN_RUNS.most && first !== undefined && !alternates;
+    if (isNearlyAlways && isInstrumented && (yield* passesUnwatched(history)))
+      throw new Unsearchable('preloads', runs);
     if (first && (isEnough || runs.length >= PLAIN_RUNS.most)) {
       if (isLeftover) history.keepFresh();
       const failed = runs.filter(({ failure }) => failure);
@@ -71,5 +77,7 @@ export function* runPlain(history: History, isInstrumented: boolean, looks: bool
 }
 
 function* passesUnwatched(history: History): Steps<boolean> {
-  return history.affords(1, 0) && !(yield* history.probe([], 'new', { sight: 'none' })).failure;
+  for (let i = 0; i < UNWATCHED_RUNS; i++)
+    if (!history.affords(1, 0) || (yield* history.probe([], 'new', { sight: 'none' })).failure) return false;
+  return true;
 }

@@ -39,7 +39,7 @@ const LAST_ROUNDS = 2;
 /** If messages conflict, holds for an order begin after so many scattered runs. Otherwise each scale has had its turn by then. */
 const SCATTERED_FIRST = 2;
 /** From then on, one run in so many is a scattered one. */
-const SCATTERED_EVERY = { withConflicts: 3, without: 2 };
+const SCATTERED_EVERY = { withConflicts: 6, without: 2 };
 /** The share of the time that is left when the failures that had to wait get their turn. */
 const CATCH_UP_SHARE = 0.25;
 
@@ -191,6 +191,7 @@ export class Search implements Strategy {
     // Every run of a cluster looks for its links.
     const { passed, failed, onReuse } = yield* runPlain(history, isInstrumented, cluster === undefined);
     const [other, plain] = passed;
+    history.hasBegun = true;
     if (!history.areRunsApart && history.hasLooked) history.slots = slotsAfter(other, plain, mostSlots);
     const nameOf = namerFrom(other.events);
     const { points: all, unnamed } = findPoints(plain, other, nameOf, this.#options);

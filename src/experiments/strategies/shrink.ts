@@ -10,10 +10,12 @@ import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Inquiry, reproduceAll } from './inquiry.ts';
 
-/** The faults of a failure that repeats badly are not worth more runs than these. */
-const MOST_RUNS = 24;
+/** The faults of a failure that repeats badly are not worth trying more sets than these. */
+const MOST_SETS = 24;
 /** Of the delays that only add up, so many are tried in the place of all. */
 const MOST_STAND_INS = 3;
+/** Just under the usual margin. */
+const LONG_MS = 900;
 
 /**
  * Halves the faults of a failed run while it fails, the likelier half first, and then leaves parts out.
@@ -21,11 +23,10 @@ const MOST_STAND_INS = 3;
  */
 export function* shrink(inquiry: Inquiry, failed: Run): Steps<Run | undefined> {
   const { history, kind } = inquiry;
-  const lastRun = history.runs + MOST_RUNS;
   const tried = new Set<string>();
   function* firstFailing(sets: readonly (readonly PlannedFault[])[]): Steps<Run | undefined> {
     const open = firstOfEach(sets, JSON.stringify).filter((set) => !tried.has(JSON.stringify(set)));
-    while (open.length > 0 && history.runs < lastRun) {
+    while (open.length > 0 && tried.size < MOST_SETS) {
       const some = open.splice(0, history.slots);
       for (const set of some) tried.add(JSON.stringify(set));
       const run = (yield* reproduceAll(inquiry, some)).find(Boolean);
@@ -53,7 +54,10 @@ export function* shrink(inquiry: Inquiry, failed: Run): Steps<Run | undefined> {
     );
     hasRepeated = true;
     if (run) [smallest, parts] = [run, 0];
-    else if (parts === faults.length || history.runs >= lastRun) break;
+    else if (parts === faults.length || tried.size >= MOST_SETS) {
+      // One longer delay is simpler than some that must fit together, and repeats better.
+      return (yield* firstFailing(asOneDelay(smallest, faults, LONG_MS))) ?? smallest;
+    }
   }
   return smallest;
 }
@@ -68,10 +72,13 @@ export function timedFaultsOf({ firings }: Run): Fault[] {
 }
 
 /** Delays that only add up, as before a time-out, can be replaced by one of them that lasts as long as all. */
-function asOneDelay(run: Run, likeliest: readonly PlannedFault[]): Fault[][] {
+function asOneDelay(run: Run, likeliest: readonly PlannedFault[], leastMs = 0): Fault[][] {
   const delays = timedFaultsOf(run);
   if (!delays.every(({ action }) => isDelay(action))) return [];
-  const ms = sumBy(delays, (delay) => delay.ms ?? 0);
+  const ms = Math.max(
+    leastMs,
+    sumBy(delays, (delay) => delay.ms ?? 0),
+  );
   const spread = chunksOf(likeliest, MOST_STAND_INS).flatMap((chunk) => chunk.slice(0, 1));
   return spread.map(({ quiet_ms: _quiet, until: _until, ...fault }) => [{ ...fault, ms }]);
 }

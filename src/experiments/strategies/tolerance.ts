@@ -12,6 +12,8 @@ import { type Inquiry, shows } from './inquiry.ts';
 
 /** The runs in which the delays are moved to points of other forms. A flaky command fails a few in a row by chance. */
 const MOVED_RUNS = { usual: 3, flaky: 7 };
+/** A short test that measures a time fails at each of its few steps, and is still flaky. */
+const LEAST_OTHER_STEPS = 12;
 
 /** Whether some long delays bring a failure about each time, and it does not come without them. */
 export function* failsWhenLong({ history, kind, start }: Inquiry, faults: readonly Fault[]): Steps<boolean> {
@@ -53,8 +55,9 @@ export function* failuresElsewhere(
     ).sort((a, b) => a.point.event.number - b.point.event.number);
   // A process may have no other point, but a hold delays its messages as well.
   const others = othersOf(othersOf(action).length < faults.length ? 'hold' : action);
-  // A test of two timers fails at both, and is still flaky.
-  if (others.length < faults.length + (isTimeout ? 0 : MOVED_RUNS.usual - 1)) return 0;
+  const isOfStep = candidates.some(({ point }) => point.isTiming);
+  const least = isTimeout ? 1 : isOfStep ? LEAST_OTHER_STEPS : MOVED_RUNS.usual;
+  if (others.length < faults.length - 1 + least) return 0;
   const runs = history.isFlaky(kind) ? MOVED_RUNS.flaky : MOVED_RUNS.usual;
   let isOrder = true;
   for (let i = 0; i < runs; i++) {

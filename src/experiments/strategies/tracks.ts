@@ -112,12 +112,15 @@ function orderTracks(candidates: readonly Candidate[], scenario: Scenario): Trac
   const pairs = (['rival', 'lastWrite'] as const).map((which) =>
     quiet.flatMap(({ point, fault }) => {
       const awaited = (fault.reply ? point.replyWeight : point.weight) > 0 ? point[which] : undefined;
-      const until = awaited && untilOf(point, awaited, which === 'lastWrite', scenario);
+      const isLast = which === 'lastWrite';
+      const until =
+        awaited && (!isLast || point.rank < FIRST_OF_FORM) && untilOf(point, awaited, isLast, scenario);
       return until ? { point, fault: { ...fault, until } } : [];
     }),
   );
+  // A hold for the last write is only a further guess, and needs no run of its own.
   return [...pairs, quiet].map((some) => ({
-    stages: [{ attempts: singly(some), perRun, isSequential: true, isRetried: true }],
+    stages: [{ attempts: singly(some), perRun, isSequential: true, isRetried: some !== pairs[1] }],
     fromRun: 0,
     share: 1,
   }));

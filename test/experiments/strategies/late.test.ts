@@ -108,8 +108,12 @@ describe('scattered delays', () => {
       (line) => ({ isLoading: line <= 41 }),
     );
     const { all, outcome } = await searchSimulated(scenario);
-    const isOwn = all.flatMap(({ faults }) => faults).map(({ at }) => Number(at.split(':')[1]) > 41);
-    expect([isOwn.slice(0, 10), outcome]).toEqual([Array(10).fill(true), 'nothing found']);
+    const lines = all.flatMap(({ faults }) => faults).map(({ at }) => Number(at.split(':')[1]));
+    const before = lines.slice(
+      0,
+      lines.findIndex((line) => line <= 41),
+    );
+    expect([new Set(before).size, outcome]).toEqual([7, 'nothing found']);
   });
 
   it.each([
