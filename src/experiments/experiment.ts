@@ -89,7 +89,7 @@ export class Experiment {
         performance.now() + this.#longestMs >= deadlineMs;
       while (!this.#next.done && !signal.aborted && !isSuspended) {
         const plans = this.#next.value;
-        await this.#performAll(plans, mayWait);
+        await (plans.length > 0 ? this.#performAll(plans, mayWait) : sleep(0));
         const runs = plans.flatMap((plan) => this.#ended.get(plan) ?? []);
         const isOpen = (plan: Plan): boolean => !this.#ended.has(plan) && !this.#isLate(plan);
         if (signal.aborted ? runs.length < plans.length : plans.some(isOpen)) isSuspended = !signal.aborted;

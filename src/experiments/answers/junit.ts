@@ -53,8 +53,8 @@ export function renderJunit({
   ];
   const count = (wanted: TestCase['element']): number => cases.filter((one) => one.element === wanted).length;
   const totals = `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${seconds}"`;
+  // A report file begins with a comment, and so cannot have XML's declaration. UTF-8 needs none.
   return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="${SUITE}" ${totals}>`,
     `  <testsuite name="${SUITE}" ${totals}>`,
     ...cases.map(renderCase),

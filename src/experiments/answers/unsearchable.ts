@@ -27,7 +27,7 @@ export function describeUnsearchable({ reason, runs }: Unsearchable): {
   if (reason !== 'always fails')
     return { message: `the command ${VACUOUS[reason]}, so no fault could make it fail.`, sequence: [] };
   return {
-    message: `the command ${failed} without any fault: "${line}". It needs no search. If two operations race in it, give them to race() or "dsdebug race", which shows the order that fails and proves a fix. Its output and its messages are in ${path}.`,
+    message: `the command ${failed} without any fault: "${line}". Make it pass first. If it fails because two operations race, give them to race() or "dsdebug race", which shows the order that fails and proves a fix. Its output and its messages are in ${path}.`,
     sequence: first ? racingSteps(first).map(formatStep) : [],
   };
 }

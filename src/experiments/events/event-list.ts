@@ -9,7 +9,7 @@ import type { EventKind } from './kinds.ts';
 export const MAX_EVENTS = 20_000;
 const MAX_CHARS = 16 * MIB;
 /** All tests of a suite together get this many times the room of one. */
-const ROOMS_OF_SUITE = 3;
+const ROOMS_OF_SUITE = 2;
 
 interface Room {
   events: number;

@@ -1,7 +1,9 @@
 /** The faults that can be tried at some points, the likeliest first. */
 
-import { maxBy } from '#common/collections';
+import { partitionPoint } from '#common/binary-search';
+import { maxBy, memoizeWeakly } from '#common/collections';
 import type { Action } from '#common/fault';
+import type { Event } from '../events/event.ts';
 import type { Variant } from '../faults/action.ts';
 import { ACTIONS, hitsProcess } from '../faults/actions.ts';
 import type { PlannedFault } from '../faults/firing.ts';
@@ -26,6 +28,9 @@ export interface Planning {
   random(): number;
 }
 
+/** Of some events, those that count for each fault's `nth`. */
+const countedAmong = memoizeWeakly((_matches: readonly Event[]) => new Map<string, Event[]>());
+
 /** The fault that fires at a point. */
 export function faultAt(
   point: Point,
@@ -34,10 +39,11 @@ export function faultAt(
   isTarget: Planning['isTarget'],
 ): PlannedFault {
   const aim = { ...effect, ...point.selector };
-  const counts = { ...aim, ...variant };
-  const nth = point
-    .matches()
-    .filter((event) => canMatch(counts, event, (name) => isTarget(name, effect.action))).length;
+  const [counts, matches] = [{ ...aim, ...variant }, point.matches()];
+  const counted = countedAmong(matches).getOrInsertComputed(JSON.stringify([effect.action, point.selector, variant]), () =>
+    matches.filter((event) => canMatch(counts, event, (name) => isTarget(name, effect.action))),
+  );
+  const nth = partitionPoint(counted.length, (i) => (counted[i]?.number ?? 0) <= point.event.number);
   return { ...aim, ...(nth > 1 && { nth }), ...variant };
 }
 

@@ -58,6 +58,7 @@ function* judgeDelays(
   const limitMs = isExempt ? Infinity : marginLimitOf(failure, most);
   const run = (failure.isWanted && (yield* besideSleep(inquiry, failed, delays))) || failed;
   const faults = timedFaultsOf(run);
+  const wasFlaky = inquiry.history.isFlaky(inquiry.kind);
   const margin = yield* findMargin(inquiry, faults, limitMs);
   const marginMs = margin.isExact ? margin.ms : undefined;
   const kinds = effectsOf(run).map(({ subject }) => subject.kind);
@@ -72,7 +73,11 @@ function* judgeDelays(
   if (!failure.isWanted) return undefined;
   const other = longestOf(faults) === longestOf(roomy) ? lasting(faults, 2 * longestOf(faults)) : faults;
   const confirmed = yield* confirmFirst(inquiry, [roomy, other]);
-  return confirmed && { ...confirmed, marginMs, isLate: true };
+  if (confirmed === undefined) return undefined;
+  // If the proof has shown that it also fails by itself, single runs were not enough to measure its margin.
+  const isDoubtful = !wasFlaky && inquiry.history.isFlaky(inquiry.kind);
+  const { ms, isExact } = isDoubtful ? yield* findMargin(inquiry, confirmed.faults, Infinity) : margin;
+  return { ...confirmed, marginMs: isExact ? ms : undefined, isLate: true };
 }
 
 /**

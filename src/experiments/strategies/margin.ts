@@ -61,7 +61,8 @@ export function* findMargin(inquiry: Inquiry, faults: readonly Fault[], limitMs:
       inquiry,
       probes.map((ms) => lasting(faults, ms)),
     );
-    fails = probes.find((_, i) => runs[i]) ?? fails;
+    // A failure below a delay that has passed came by chance.
+    fails = probes[runs.findLastIndex((run) => !run) + 1] ?? fails;
     passes = probes.findLast((ms) => ms < fails) ?? passes;
   }
 }

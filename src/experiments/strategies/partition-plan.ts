@@ -1,9 +1,8 @@
 /** The partitions that a search tries in a cluster, in their order. */
 
 import type { Fault } from '../faults/actions.ts';
-import { canMatch } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
-import type { Attempt } from './candidates.ts';
+import { type Attempt, faultAt } from './candidates.ts';
 import { triggersAmong } from './partition-triggers.ts';
 import type { Point } from './point.ts';
 import type { Cluster } from './points.ts';
@@ -86,9 +85,7 @@ function rolesOf(group: string, replicas: readonly string[]): string[] {
 }
 
 function attemptOf(point: Point, { waitMs, ms, ...shape }: Shape, longMs: number): Attempt {
-  const hold = { action: 'hold' as const, ...point.selector };
-  const nth = point.matches().filter((event) => canMatch(hold, event, () => true)).length;
-  const aim = { ...point.selector, ...(nth > 1 && { nth }) };
+  const { action: _hold, ...aim } = faultAt(point, { action: 'hold' }, {}, () => true);
   return [
     { point, fault: { action: 'partition', ...shape, ms: ms ?? longMs, ...aim } },
     ...(waitMs === undefined ? [] : [{ point, fault: { action: 'hold' as const, ms: waitMs, ...aim } }]),

@@ -27,7 +27,7 @@ export interface Point {
   readonly rival: Event | undefined;
   /** If it follows a read or is one: the last conflicting write of that actor, unless that is `rival`. */
   readonly lastWrite: Event | undefined;
-  /** The events up to its own that have the words and the source line of its selector. */
+  /** The events that have the words and the source line of its selector. Points with the same ones share the list. */
   matches(): readonly Event[];
 }
 

@@ -60,6 +60,7 @@ export function findPoints(
   );
   const neighborsOf = neighborsIn(messages);
   const having = memoize((on: string) => events.filter(testOf({ on })));
+  const havingAt = memoize((on: string) => memoize((at: string | undefined) => having(on).filter((one) => isAt(at, one))));
   const havingInOther = memoize((on: string) => other.events.filter(testOf({ on })));
   const needsSender = memoize(
     // Replicas pass on what they get, in the same words.
@@ -132,7 +133,7 @@ export function findPoints(
       isTiming: false,
       rival,
       lastWrite: followsRead && lastWrite !== rival ? lastWrite : undefined,
-      matches: () => having(selector.on).filter((one) => one.number <= event.number && isAt(at, one)),
+      matches: () => havingAt(selector.on)(at),
     };
   };
   const lines = events.filter(

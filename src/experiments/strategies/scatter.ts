@@ -26,11 +26,13 @@ const MOST_DELAYS = 200;
 const SHARE_OF_POINTS = 1 / 3;
 /** Delays of one run are this much of its scale or more. Equal ones on both sides of a race would cancel each other. */
 const SHORTEST_SHARE = 0.6;
+/** More messages of one line share the chance of so many. */
+const MESSAGES_OF_LINE = 30;
 const SET_UP_CHANCE = 0.15;
 /** In each run, half of the threads and connections are left nearly alone, so that they can overtake the others. */
 const PROMPT_CHANCE = 0.02;
 /** The runs that repeat the delays under which a test failed in its suite, and those that then try others. */
-const SUSPECT_RUNS = { same: 4, other: 3 };
+const SUSPECT_RUNS = { same: 4, other: 4 };
 
 /** A point, or its reply. */
 interface Target {
@@ -63,6 +65,9 @@ export class Scatter {
   readonly #targets: readonly Target[];
   readonly #scales: readonly number[];
   readonly #suspects: readonly Fault[] | undefined;
+  /** The faults of the runs that have repeated them. */
+  readonly #repeated = new Set<string>();
+  readonly #isSuite: boolean;
   readonly #mostCount: number;
   readonly #mostTotalMs: number;
   #totalMs: number;
@@ -72,6 +77,7 @@ export class Scatter {
     this.#scenario = scenario;
     this.#ledger = ledger;
     this.turns = options.turns;
+    this.#isSuite = options.isSuite;
     this.#suspects = options.suspects;
     this.#targets = actions.includes('hold') ? targetsAmong(points, ledger) : [];
     const own = this.#targets.filter(({ point }) => !point.isOutsideTests);
@@ -105,19 +111,20 @@ export class Scatter {
   /** Undefined if no scale has a point left. */
   next(): ScatteredRun | undefined {
     if (this.#suspects) {
-      if (this.turns >= SUSPECT_RUNS.same + SUSPECT_RUNS.other) return undefined;
-      const candidates = this.turns < SUSPECT_RUNS.same ? this.#likeSuspects(this.#suspects) : [];
-      if (candidates.length > 0) {
+      while (this.turns < SUSPECT_RUNS.same) {
+        const candidates = this.#likeSuspects(this.#suspects);
+        const faults = JSON.stringify(candidates.map(({ fault }) => fault));
         this.turns++;
-        return { candidates, settle() {} };
+        if (candidates.length > 0 && this.#repeated.size < this.#repeated.add(faults).size) return { candidates, settle() {} };
       }
+      if (this.turns >= SUSPECT_RUNS.same + SUSPECT_RUNS.other) return undefined;
     }
     for (let left = this.#scales.length; left > 0; left--) {
       const { isOpening } = this;
       const scale = this.#scales[this.turns++ % this.#scales.length] ?? 0;
       const isLong = scale > this.#scenario.marginMs;
       const isDue =
-        isOpening || this.#suspects || scale <= SHORT_MS || (isLong && this.#scenario.isKnownToFail);
+        isOpening || this.#isSuite || this.#suspects || scale <= SHORT_MS || (isLong && this.#scenario.isKnownToFail);
       const run = isDue ? this.#runAt(scale, isLong) : undefined;
       if (run) return run;
     }
@@ -189,13 +196,15 @@ export class Scatter {
   }
 }
 
-/** A program may release a lock on fifty lines, so a step counts less the more points have its name. */
+/** A program may release a lock on fifty lines, and send a thousand messages from one. Each of them then counts less. */
 function targetsAmong(points: readonly Point[], ledger: Ledger): Target[] {
   const held = points.filter(({ place, event }) => place.canBeHeld && !event.isUnsafe);
-  const namesakes = tally(held.filter(({ isTiming }) => isTiming).map(({ event }) => event.meaning.form));
+  const crowdOf = ({ isTiming, event }: Point): string => (isTiming ? event.meaning.form : `at ${event.site}`);
+  const crowds = tally(held.map(crowdOf));
   return held.flatMap((point) => {
-    const { place, event, weight, replyWeight, rank, isSetUp, isTiming } = point;
-    const crowd = (rank + 1) * Math.sqrt(isTiming ? (namesakes.get(event.meaning.form) ?? 1) : 1);
+    const { place, weight, replyWeight, rank, isSetUp, isTiming } = point;
+    const size = crowds.get(crowdOf(point)) ?? 1;
+    const crowd = (rank + 1) * (isTiming ? Math.sqrt(size) : Math.max(1, size / MESSAGES_OF_LINE));
     return [false, ...(place.hasReply ? [true] : [])].map((isReply) => ({
       point,
       isReply,

@@ -38,8 +38,8 @@ const MIN_MS = 20;
 const LAST_ROUNDS = 2;
 /** If messages conflict, holds for an order begin after so many scattered runs. Otherwise each scale has had its turn by then. */
 const SCATTERED_FIRST = 2;
-/** From then on, one run in so many is a scattered one. */
-const SCATTERED_EVERY = { withConflicts: 6, without: 2 };
+/** From then on, so many of twelve runs are scattered ones. A suite has far too many points for a hold at each. */
+const SCATTERED_OF_12 = { withConflicts: 2, without: 6, suite: 9 };
 /** The share of the time that is left when the failures that had to wait get their turn. */
 const CATCH_UP_SHARE = 0.25;
 
@@ -194,7 +194,10 @@ export class Search implements Strategy {
     history.hasBegun = true;
     if (!history.areRunsApart && history.hasLooked) history.slots = slotsAfter(other, plain, mostSlots);
     const nameOf = namerFrom(other.events);
+    // Each stage can take seconds for a suite, and signals and progress must get their turn.
+    yield [];
     const { points: all, unnamed } = findPoints(plain, other, nameOf, this.#options);
+    yield [];
     this.#ledger.enter(all);
     const main = all.filter(({ isSpare }) => !isSpare);
     const scenario: Scenario = {
@@ -316,8 +319,8 @@ export class Search implements Strategy {
     const { scatter, schedule, candidates } = coverage;
     const hasConflicts = !this.history.isSuite && candidates.some(({ fault }) => fault.until !== undefined);
     const isFirst = hasConflicts ? scatter.turns < SCATTERED_FIRST : scatter.isOpening;
-    const isDue =
-      isFirst || ++this.#turns % SCATTERED_EVERY[hasConflicts ? 'withConflicts' : 'without'] === 0;
+    const share = SCATTERED_OF_12[this.history.isSuite ? 'suite' : hasConflicts ? 'withConflicts' : 'without'];
+    const isDue = isFirst || (++this.#turns * share) % 12 < share;
     const early = isDue ? scatter.next() : undefined;
     const batch = early ? undefined : schedule.next();
     if (batch) return this.#turnOf(batch, 1, coverage, pursuit);

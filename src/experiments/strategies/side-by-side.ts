@@ -19,7 +19,7 @@ export function slotsAfter(earlier: Run, later: Run, most: number): number {
   if (!resourcesOf(earlier).isDisjointFrom(resourcesOf(later))) return 1;
   const { commandMs, cpuMs = commandMs } = later;
   const busyCores = cpuMs / (Math.min(commandMs, earlier.commandMs) + DELAY_MS);
-  return Math.max(1, Math.min(most, Math.round(most / 2 / busyCores)));
+  return Math.max(1, Math.min(most, Math.floor(most / 2 / busyCores)));
 }
 
 /** Its ports, and the files and tables that it writes. A temporary folder or a port that was chosen for it differs in the next run. */

@@ -72,7 +72,7 @@ export function timingPoints(
       isTiming: true,
       rival: undefined,
       lastWrite: undefined,
-      matches: () => same.slice(0, nth),
+      matches: () => same,
     };
   };
   return [...forms]

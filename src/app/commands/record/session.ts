@@ -9,7 +9,7 @@ import { onSignals } from './signals.ts';
 import { StatusLine } from './status-line.ts';
 
 /** Where no line is redrawn, as in a CI log, one is printed after this much silence. */
-const SILENCE_MS = 8_000;
+const SILENCE_MS = 6_000;
 
 export class Session {
   readonly workspace: Workspace;
