@@ -1,5 +1,4 @@
 // `dsdebug provoke` in front of a command, without a system file or a tap.
-import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -36,72 +35,6 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
     ]);
     expect(stderr).toMatch(
       /failed with .*done 2 times.*found .*\(agent.mjs:9\) until agent-2's .*\(agent.mjs:8\)/s,
-    );
-  });
-
-  it('lists the tests to search if the budget is too small for a suite', () => {
-    const files = {
-      'agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),
-      'first.test.mjs': AGENTS['agents.test.mjs'],
-      'second.test.mjs': AGENTS['agents.test.mjs'].replaceAll('board.path])', 'board.path, "second"])'),
-    };
-    const { stdout } = provoke(
-      files,
-      ['--json', '--max-runs', '3'],
-      'node',
-      '--test',
-      '--test-concurrency=1',
-    );
-    expect(
-      JSON.parse(stdout)
-        .tests.map(({ command }) => command.split(' -- ')[1])
-        .sort(),
-    ).toEqual(['node --test first.test.mjs', 'node --test second.test.mjs']);
-  });
-
-  it.for([
-    ['NODE_OPTIONS', '--expose-gc', 'node --test --test-concurrency=1', 'node --test first.test.mjs'],
-    ['PYTHONPATH', 'lib', 'pytest', '/python[3.\\d]* -m pytest test_two.py::test_first'],
-  ])(
-    'keeps the %s of a script in the command for one test',
-    ([variable, value, runner, expected], { skip }) => {
-      skip(runner === 'pytest' && spawnSync(runner, ['--version']).status !== 0, 'It needs pytest.');
-      const agents = `gc();\n${AGENTS['agents.test.mjs']}`;
-      const files = {
-        'agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),
-        'first.test.mjs': agents,
-        'second.test.mjs': agents.replaceAll('board.path])', 'board.path, "second"])'),
-        'lib/work.py': `import subprocess, sys
-def work(name):
-    code = f"import os; os.path.exists('{name}'); open('{name}', 'w').close()"
-    for child in [subprocess.Popen([sys.executable, '-c', code]) for _ in 'ab']: child.wait()`,
-        'test_two.py': "from work import work\ndef test_first(): work('a')\ndef test_second(): work('b')",
-      };
-      const script = `${variable}=${value} ${runner}`;
-      const { cwd, stdout } = provoke(files, ['--json', '--max-runs', '3'], 'sh', '-c', script);
-      const [first] = JSON.parse(stdout)
-        .tests.map(({ command }) => command.split(' -- ')[1])
-        .sort();
-      expect(first.replaceAll("'", '')).toMatch(new RegExp(`^env ${variable}=${value} \\S*${expected}$`));
-      expect(spawnSync('sh', ['-c', first], { cwd }).status).toBe(0);
-    },
-  );
-
-  it("keeps a runner's folder in the command for one test", () => {
-    const files = {
-      'app/agent.mjs': AGENTS['agent.mjs'].replace("'w' }", "'wx' }"),
-      'app/first.test.mjs': AGENTS['agents.test.mjs'],
-      'app/second.test.mjs': AGENTS['agents.test.mjs'].replaceAll('board.path])', 'board.path, "second"])'),
-    };
-    const { stdout } = provoke(
-      files,
-      ['--json', '--max-runs', '3'],
-      'sh',
-      '-c',
-      'cd app && node --test --test-concurrency=1',
-    );
-    expect(JSON.parse(stdout).tests.find(({ test }) => test === 'app/first.test.mjs').command).toContain(
-      "-- sh -c 'cd app && node --test first.test.mjs'",
     );
   });
 

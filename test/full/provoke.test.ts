@@ -166,17 +166,17 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke', () => {
 
   it('keeps to its budget, and says so', async () => {
     const { stdout, stderr } = await provoke(ATOMIC, '--max-runs', '3');
-    expect(stderr).toContain(
-      'more than the budget. If the command is a whole suite, run one test by its name',
-    );
+    expect(stderr).toContain('more than the budget. Run one test by its name, or raise --max-runs');
     expect(stdout).toMatch(/^Inconclusive.* in 3 runs .*The search ran out of its budget/);
   });
 
-  it('refuses a command that always fails', async () => {
-    const { status, stderr } = await provoke("fail('no such table')");
+  it('gives a command that always fails its sequence, and the advice to use race', async () => {
+    const { status, stderr } = await provoke("await ask('POST', '/add'); fail('no such table')");
     expect([status, stderr]).toEqual([
       2,
-      expect.stringContaining('failed in all 6 runs without any fault: "Error: no such table"'),
+      expect.stringMatching(
+        /sequence.*POST \/add.*failed in all \d+ runs without any fault: "Error: no such table".*dsdebug race/s,
+      ),
     ]);
   });
 

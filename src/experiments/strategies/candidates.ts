@@ -40,8 +40,9 @@ export function faultAt(
 ): PlannedFault {
   const aim = { ...effect, ...point.selector };
   const [counts, matches] = [{ ...aim, ...variant }, point.matches()];
-  const counted = countedAmong(matches).getOrInsertComputed(JSON.stringify([effect.action, point.selector, variant]), () =>
-    matches.filter((event) => canMatch(counts, event, (name) => isTarget(name, effect.action))),
+  const counted = countedAmong(matches).getOrInsertComputed(
+    JSON.stringify([effect.action, point.selector, variant]),
+    () => matches.filter((event) => canMatch(counts, event, (name) => isTarget(name, effect.action))),
   );
   const nth = partitionPoint(counted.length, (i) => (counted[i]?.number ?? 0) <= point.event.number);
   return { ...aim, ...(nth > 1 && { nth }), ...variant };

@@ -60,7 +60,9 @@ export function findPoints(
   );
   const neighborsOf = neighborsIn(messages);
   const having = memoize((on: string) => events.filter(testOf({ on })));
-  const havingAt = memoize((on: string) => memoize((at: string | undefined) => having(on).filter((one) => isAt(at, one))));
+  const havingAt = memoize((on: string) =>
+    memoize((at: string | undefined) => having(on).filter((one) => isAt(at, one))),
+  );
   const havingInOther = memoize((on: string) => other.events.filter(testOf({ on })));
   const needsSender = memoize(
     // Replicas pass on what they get, in the same words.

@@ -115,7 +115,8 @@ export class Scatter {
         const candidates = this.#likeSuspects(this.#suspects);
         const faults = JSON.stringify(candidates.map(({ fault }) => fault));
         this.turns++;
-        if (candidates.length > 0 && this.#repeated.size < this.#repeated.add(faults).size) return { candidates, settle() {} };
+        if (candidates.length > 0 && this.#repeated.size < this.#repeated.add(faults).size)
+          return { candidates, settle() {} };
       }
       if (this.turns >= SUSPECT_RUNS.same + SUSPECT_RUNS.other) return undefined;
     }
@@ -124,7 +125,11 @@ export class Scatter {
       const scale = this.#scales[this.turns++ % this.#scales.length] ?? 0;
       const isLong = scale > this.#scenario.marginMs;
       const isDue =
-        isOpening || this.#isSuite || this.#suspects || scale <= SHORT_MS || (isLong && this.#scenario.isKnownToFail);
+        isOpening ||
+        this.#isSuite ||
+        this.#suspects ||
+        scale <= SHORT_MS ||
+        (isLong && this.#scenario.isKnownToFail);
       const run = isDue ? this.#runAt(scale, isLong) : undefined;
       if (run) return run;
     }
@@ -199,7 +204,8 @@ export class Scatter {
 /** A program may release a lock on fifty lines, and send a thousand messages from one. Each of them then counts less. */
 function targetsAmong(points: readonly Point[], ledger: Ledger): Target[] {
   const held = points.filter(({ place, event }) => place.canBeHeld && !event.isUnsafe);
-  const crowdOf = ({ isTiming, event }: Point): string => (isTiming ? event.meaning.form : `at ${event.site}`);
+  const crowdOf = ({ isTiming, event }: Point): string =>
+    isTiming ? event.meaning.form : `at ${event.site}`;
   const crowds = tally(held.map(crowdOf));
   return held.flatMap((point) => {
     const { place, weight, replyWeight, rank, isSetUp, isTiming } = point;

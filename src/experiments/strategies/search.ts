@@ -319,7 +319,8 @@ export class Search implements Strategy {
     const { scatter, schedule, candidates } = coverage;
     const hasConflicts = !this.history.isSuite && candidates.some(({ fault }) => fault.until !== undefined);
     const isFirst = hasConflicts ? scatter.turns < SCATTERED_FIRST : scatter.isOpening;
-    const share = SCATTERED_OF_12[this.history.isSuite ? 'suite' : hasConflicts ? 'withConflicts' : 'without'];
+    const share =
+      SCATTERED_OF_12[this.history.isSuite ? 'suite' : hasConflicts ? 'withConflicts' : 'without'];
     const isDue = isFirst || (++this.#turns * share) % 12 < share;
     const early = isDue ? scatter.next() : undefined;
     const batch = early ? undefined : schedule.next();

@@ -55,3 +55,33 @@ describe('no message is dropped', () => {
     expect([points, unnamed]).toMatchObject([[], [{ text: 'put row' }]]);
   });
 });
+
+describe('equal messages', () => {
+  /** Each step reads the same key, and is answered at once unless it `overlaps`. */
+  function countOf(steps) {
+    const [events, open] = [[], []];
+    const add = (facts) => events[events.push(sampleEvent(events.length + 1, facts, 0)) - 1];
+    const decode = (head) => ({ access: 'read', keys: ['vote'], head, form: head });
+    for (const { overlaps, words = 'GET vote', ...facts } of steps) {
+      open.push(add({ from: 'test', to: 'db', connection: 1, words, operation: 'GET', decode, ...facts }));
+      if (!overlaps)
+        for (const request of open.splice(0)) add({ from: 'db', to: 'test', words: '1', request });
+    }
+    const run = { events, children: new Set() };
+    const { points } = findPoints(run, run, ({ text }) => text, { services: new Set(), isNamed: false });
+    return points.filter(({ selector }) => selector.on === 'GET vote').length;
+  }
+
+  it.each([
+    ['overlap', [{ overlaps: true }, {}]],
+    ['come from two processes', [{}, { from: 'other' }]],
+    ['come from two threads', [{ thread: 1 }, { thread: 2 }]],
+    ['come from two lines', [{ site: 'a.mjs:1' }, { site: 'a.mjs:2' }]],
+    ['come from two open connections', [{}, { connection: 2 }, { words: 'GET other' }]],
+  ])('are separate points if they %s', (_, steps) => expect(countOf(steps)).toBe(2));
+
+  it.each([
+    ['one connection', [{}, {}, {}]],
+    ['a new connection each time', [{}, { connection: 2 }, { connection: 3 }]],
+  ])('are one point if they poll over %s', (_, steps) => expect(countOf(steps)).toBe(1));
+});

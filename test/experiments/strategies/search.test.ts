@@ -126,6 +126,28 @@ describe('a race', () => {
     },
   );
 
+  it('is also held for the last write of the other side, and not only for its first read', async () => {
+    const scenario = ({ data }) => {
+      data.set('session', 'in');
+      function* update() {
+        if ((yield 'GET session').value === 'in') yield 'SET session in';
+      }
+      function* signOut() {
+        yield 100;
+        yield 'GET session';
+        yield 20;
+        yield 'SET session out';
+      }
+      return { update, signOut, verdict: () => data.get('session') === 'in' && 'still logged in' };
+    };
+    const isOrder = ({ faults }) => faults.some(({ until }) => until);
+    // Only holds with an order count, since nearly any long one would do.
+    const alter = (run) => (isOrder(run) ? {} : { failure: undefined });
+    const { failures, all } = await searchSimulated(scenario, { failsWith: 'logged in', alter });
+    expect(all.filter(isOrder).findIndex(({ failure }) => failure)).toBeLessThan(2);
+    expect(failures[0].order).toMatch(/until signOut's SET session out$/);
+  });
+
   it('is not reported once it is fixed', async () => {
     expect(await searchSimulated(correct())).toMatchObject({
       verdict: expect.stringMatching(/^No failure found/),
