@@ -74,6 +74,7 @@ export const runExperimentOutput = z.object({
     action: string,
     failure: string,
     count: number,
+    at_any_step: z.boolean().optional(),
     margin_ms: optionalNumber,
     test: optionalString,
   }),

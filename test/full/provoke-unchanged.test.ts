@@ -45,7 +45,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
   ])('names a program if --permission keeps its preload out: %j', (args, isNamed) => {
     const files = { 'wait.mjs': 'setTimeout(() => {}, 1000)' };
     const { status, stdout } = provoke(files, [], 'node', '--permission', ...args);
-    expect([status, stdout.includes('they ran under --permission')]).toEqual([2, isNamed]);
+    expect([status, stdout.includes('they ran under --permission')]).toEqual([isNamed ? 2 : 0, isNamed]);
   });
 
   it('says if the command passes only without the preloads', () => {

@@ -14,11 +14,14 @@ export function describeRates({ faults, failed, without }: Finding): string {
   return `failed ${failed}; without ${faults.length > 1 ? 'them' : 'it'} ${without}`;
 }
 
-export function describeIntolerance({ action, failure, count, margin_ms: marginMs }: Intolerance): string {
+export function describeIntolerance(intolerance: Intolerance): string {
+  const { action, failure, count, margin_ms: marginMs, at_any_step: isAtAnyStep } = intolerance;
   const what = `"${failure}" (${counted(count, 'run')})`;
   if (isPartition(action)) return `Partitions cause ${what}, which counts as unavailability.`;
   const length = marginMs === undefined ? '' : ` of ${marginMs} ms`;
-  return `Intolerant: a ${action}${length} causes ${what}. That is a long delay for this test, or nearly any step can have it.`;
+  return isAtAnyStep || marginMs === undefined
+    ? `Intolerant: nearly any ${action}${length} causes ${what}, as a tight time-out would.`
+    : `Intolerant: only a long ${action}${length} causes ${what}.`;
 }
 
 export function describeUnconfirmed({

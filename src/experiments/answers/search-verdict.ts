@@ -129,9 +129,8 @@ function describeRest(
     coverage !== undefined && !history.isSuite && isStreak(history.streak, FAILING)
       ? `The command passed at first, and has now failed ${history.streak.length} times in a row without a fault. It may leave files or data behind: remove them with "reset" in a system file`
       : undefined,
-    history.hasStoppedSharing
-      ? 'A run without a fault failed beside another run, so the later ones went one at a time'
-      : undefined,
+    history.failureBeside &&
+      `Runs failed beside others with "${history.failureBeside}", and passed alone, so the later ones went one at a time`,
     describeBroken(history),
     ...history.bypasses,
     ...describeUnavailable(history),
@@ -154,7 +153,8 @@ function describeRest(
 function describeBroken({ brokenTests: tests }: History): string | undefined {
   if (tests[0] === undefined) return undefined;
   const them = plural(tests.length, 'it', 'them');
-  return `${counted(tests.length, 'test')} failed in every run, also without a fault, such as "${tests[0].line}". The preloads may be too slow for ${them}: leave ${them} out of the command`;
+  const hint = tests[0].isTimeout ? ', which the preloads may have slowed down' : '';
+  return `${counted(tests.length, 'test')} failed in every run, also without a fault, such as "${tests[0].line}"${hint}. Leave ${them} out of the command`;
 }
 
 function partitionedRuns({ entries }: History): Entry[] {

@@ -74,7 +74,7 @@ export async function execute(
   let isReplayed = false;
   let stoppedAt: number | undefined;
   // Whoever watches a single run may want to look at the process that hangs.
-  using stuck = show ? undefined : new StuckRunner();
+  using stuck = show ? undefined : new StuckRunner(system.workspace.cleanUps);
   await using resources = new AsyncDisposableStack();
   resources.defer(() => stopAll(leftovers).then(() => {}));
   const injection = resources.use(new Injection(system, compile, options.needsEvents || faults.length > 0));
@@ -120,6 +120,7 @@ export async function execute(
   const startedAt = new Date().toISOString();
   for (const fault of faults) injection.arm(fault);
   const ofCommand = await run('command', command);
+  if (!ofCommand.timed_out && !ofCommand.hung_after_failure && !ofCommand.signal) stuck?.noteEnd();
   const runners = system.runners.launches;
   let endedAt = new Date().toISOString();
   system.guard?.endCommand(exitOf(ofCommand));

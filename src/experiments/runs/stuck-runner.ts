@@ -10,6 +10,10 @@ import { addLine } from '../verdicts/reported-failures.ts';
 
 const POLL_MS = 100;
 const QUIET_MS = 1_000;
+/** A runner may clean up in silence after its summary. It gets this long until a run has shown what it needs, and then twice that. */
+const CLEAN_UP = { unknownMs: 5_000, factor: 2 };
+/** A summary is looked for among so many of the last lines. */
+const LAST_LINES = 200;
 /** Without a preload, a test that prints nothing looks like a leak. */
 const BLIND_QUIET_MS = 10_000;
 /** A line may be read this long after it was written, when the next step of a script has already begun. */
@@ -34,7 +38,13 @@ interface Line {
   readonly atMs: number;
 }
 
+/** The longest silence that any run which ended by itself has had after its runner's summary. */
+export interface CleanUps {
+  longestMs?: number;
+}
+
 export class StuckRunner implements Disposable {
+  readonly #cleanUps: CleanUps;
   readonly #startMs = performance.now();
   /** Lines are read only in a silence, so that a run that ends by itself costs nothing. */
   #unread: Line[] = [];
@@ -42,9 +52,25 @@ export class StuckRunner implements Disposable {
   #count = 0;
   #mayHaveFailed = false;
   #lastLineMs = this.#startMs;
+  #delayedMs = 0;
   /** When the last totals of each runner came. */
   readonly #totalsMs = new Map<string, number>();
   #timer: NodeJS.Timeout | undefined;
+
+  constructor(cleanUps: CleanUps) {
+    this.#cleanUps = cleanUps;
+  }
+
+  /** Learns from a command that has ended by itself. */
+  noteEnd(): void {
+    const last = this.#unread.slice(-LAST_LINES);
+    const at = last.findLastIndex(({ text }) => RUNNERS.some((runner) => isTotals(runner, text)));
+    const summaryMs = last[at]?.atMs ?? Math.max(...this.#totalsMs.values());
+    if (summaryMs === -Infinity) return;
+    const times = [summaryMs, ...last.slice(at + 1).map(({ atMs }) => atMs), performance.now()];
+    const silences = times.map((ms, i) => ms - (times[i - 1] ?? ms));
+    this.#cleanUps.longestMs = Math.max(this.#cleanUps.longestMs ?? 0, ...silences);
+  }
 
   add(text: string): void {
     this.#lastLineMs = performance.now();
@@ -57,7 +83,12 @@ export class StuckRunner implements Disposable {
   watch(command: WatchedCommand, onStuck: () => void): void {
     let lookedMs = 0;
     this.#timer = setInterval(() => {
-      if (!this.#mayHaveFailed || performance.now() < Math.max(this.#lastLineMs, lookedMs) + QUIET_MS) return;
+      if (command.isDelayed()) this.#delayedMs = performance.now();
+      if (
+        !this.#mayHaveFailed ||
+        performance.now() < Math.max(this.#lastLineMs + QUIET_MS, lookedMs + QUIET_MS / 2)
+      )
+        return;
       lookedMs = performance.now();
       if (!this.#isStuck(command)) return;
       clearInterval(this.#timer);
@@ -83,6 +114,11 @@ export class StuckRunner implements Disposable {
       const reportMs = Math.max(
         ...failed.map(({ runner }) => this.#totalsMs.get(runner) ?? this.#lastLineMs),
       );
+      const { longestMs } = this.#cleanUps;
+      const patienceMs =
+        longestMs === undefined ? CLEAN_UP.unknownMs : QUIET_MS + CLEAN_UP.factor * longestMs;
+      // A delay of the clean-up starts its time anew.
+      if (performance.now() < Math.max(this.#lastLineMs, this.#delayedMs) + patienceMs) return false;
       return pids.length === 0 || this.#outlives(processes, reportMs);
     }
     if (idleSinceMs === undefined)
@@ -103,9 +139,7 @@ export class StuckRunner implements Disposable {
     this.#reader ??= new OutputReader();
     for (const { text, atMs } of this.#unread.splice(0)) {
       addLine(this.#reader, text, this.#count++);
-      for (const runner of RUNNERS)
-        if (matchLine(runnerNamed(runner), [text.trim()])?.role === 'totals')
-          this.#totalsMs.set(runner, atMs);
+      for (const runner of RUNNERS) if (isTotals(runner, text)) this.#totalsMs.set(runner, atMs);
     }
     return this.#reader;
   }
@@ -120,6 +154,10 @@ export class StuckRunner implements Disposable {
     // A file that runs its own tests cannot be told from a script around a runner, unless that starts its next step.
     return names.some((name) => /test|spec/.test(name)) && processes.every(({ startMs }) => startMs < atMs);
   }
+}
+
+function isTotals(runner: string, text: string): boolean {
+  return matchLine(runnerNamed(runner), [text.trim()])?.role === 'totals';
 }
 
 function isRuntime(program: string): boolean {

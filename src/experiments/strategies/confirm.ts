@@ -77,13 +77,13 @@ export function* compare(
   for (;;) {
     const pairs = history.slots === 1 ? 1 : trials.length === 0 ? LEAST_PAIRS : Math.ceil(history.slots / 2);
     if (waiting.length === 0) waiting.push(...Array.from({ length: pairs }, newPair).flat());
-    // Runs that only seem to share nothing could cause the failure together, so it must first come in a run alone.
-    const mustGoAlone = !history.areRunsApart && !trials.some((run) => shows(run, kind));
-    const next = history.slots === 1 ? 0 : mustGoAlone ? waiting.indexOf(faults) : -1;
+    // An attempt that misses is given up after its first round. The pool of a cluster keeps all its slots busy.
+    const some = waiting.splice(
+      0,
+      Math.max(1, Math.min(history.left.maxRuns, history.areRunsApart ? Infinity : history.slots)),
+    );
     const runs =
-      next < 0
-        ? yield* history.together(waiting.splice(0, Math.max(1, history.left.maxRuns)))
-        : [yield* history.trial(waiting.splice(next, 1)[0] ?? [], start)];
+      history.slots === 1 ? [yield* history.trial(some[0] ?? [], start)] : yield* history.together(some);
     for (const run of runs) (run.faults.length === 0 ? controls : trials).push(run);
     if (runs.some((run) => run.faults.length > 0 && isMiss(run))) return undefined;
     if (waiting.length === 0 && isProved(comparison(), history.isFlaky(kind)))

@@ -109,8 +109,8 @@ export class Findings {
 
   /** The failures that came without a fault, the most frequent first. */
   get flaky(): Occurrence[] {
-    const { plain } = this.#history;
-    const kinds = new Set(plain.flatMap(({ failure }) => failure?.kind ?? []));
+    const plain = this.#history.allEntries.filter(({ fired }) => fired.length === 0);
+    const kinds = new Set(this.#history.plain.flatMap(({ failure }) => failure?.kind ?? []));
     return [...kinds].flatMap((kind) => occurrenceIn(plain, kind) ?? []).sort((a, b) => b.failed - a.failed);
   }
 
@@ -192,7 +192,8 @@ function occurrenceIn(entries: readonly Entry[], kind: string): Occurrence | und
       faults: [...fired],
       timeoutMs,
       failed: failed.length,
-      runs: entries.length,
+      // In a suite, a run has an entry for each test that failed.
+      runs: new Set(entries.map((entry) => entry.folder)).size,
       folder: folder.path,
     }
   );

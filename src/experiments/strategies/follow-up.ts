@@ -14,16 +14,25 @@ import { findMargin, lasting, longestOf } from './margin.ts';
 import { shrink, timedFaultsOf } from './shrink.ts';
 import { failsWhenLong, failuresElsewhere } from './tolerance.ts';
 
+/** A short test that sleeps and then checks fails at each of its few steps, and is still flaky. */
+const LEAST_OTHER_LINES = 12;
+
 export type Result =
   /** `traced` is a further run under the faults, which has the source lines that the others lack. */
   | { readonly confirmed: Confirmation; readonly traced: Run | undefined }
   /** It is intolerant: the faults, their margin, and the number of runs that it has failed. */
-  | { readonly faults: readonly Fault[]; readonly marginMs: number | undefined; readonly count: number };
+  | {
+      readonly faults: readonly Fault[];
+      readonly marginMs: number | undefined;
+      readonly count: number;
+      readonly isAtAnyStep?: true;
+    };
 
 export interface Standard {
   /** Whether the user has named this failure, so that any margin counts. */
   readonly isNamed: boolean;
   readonly marginMs: number;
+  readonly hasServices: boolean;
   /** A delay at each point, in the order of the run. */
   readonly delays: readonly Candidate[];
 }
@@ -52,7 +61,7 @@ function* judgeDelays(
   inquiry: Inquiry,
   failed: Run,
   failure: Failure,
-  { isNamed, marginMs: most, delays }: Standard,
+  { isNamed, marginMs: most, delays, hasServices }: Standard,
 ): Steps<Confirmation | Extract<Result, { count: number }> | undefined> {
   const isExempt = isNamed && failure.isWanted;
   const limitMs = isExempt ? Infinity : marginLimitOf(failure, most);
@@ -68,8 +77,15 @@ function* judgeDelays(
       ? { faults, marginMs, count: 3 }
       : undefined;
   const like = delays.filter(({ point }) => !point.isTiming || kinds.some(({ timing }) => timing));
-  const elsewhere = isExempt ? 0 : yield* failuresElsewhere(inquiry, roomy, like, failure.isTimeout);
-  if (elsewhere > 0) return { faults, marginMs, count: 1 + elsewhere };
+  const elsewhere = isExempt
+    ? 0
+    : yield* failuresElsewhere(
+        inquiry,
+        roomy,
+        like,
+        failure.isTimeout || hasServices ? 1 : LEAST_OTHER_LINES,
+      );
+  if (elsewhere > 0) return { faults, marginMs, count: 1 + elsewhere, isAtAnyStep: true };
   if (!failure.isWanted) return undefined;
   const other = longestOf(faults) === longestOf(roomy) ? lasting(faults, 2 * longestOf(faults)) : faults;
   const confirmed = yield* confirmFirst(inquiry, [roomy, other]);

@@ -30,6 +30,9 @@ const PATIENCE = { factor: 5, minMs: 15_000 };
 /** While a hang is shrunk, less will do. Its proof has the whole time again. */
 const IMPATIENCE = { factor: 3, minMs: 4_000 };
 
+/** One may be chance, and is listed as unconfirmed. */
+const FAILURES_BESIDE = 2;
+
 export interface Budget {
   readonly maxRuns: number;
   readonly maxMs: number;
@@ -69,8 +72,8 @@ export class History {
   slots: number;
   /** Whether they can do so by design, as in a cluster. Otherwise only the plain runs have suggested it. */
   readonly areRunsApart: boolean;
-  /** Whether a run without a fault has failed only beside others, so that further runs go alone. */
-  hasStoppedSharing = false;
+  /** Set if runs have failed beside others and passed alone, so that the further ones go alone. */
+  failureBeside: string | undefined;
   /** Whether the command runs several files of tests. */
   isSuite = false;
   /** In a suite: the tests that have failed in every run. */
@@ -89,6 +92,9 @@ export class History {
   readonly #earlierRuns: number;
   /** Runs that are no evidence for or against a fault, such as those on used services. Their failures are still reported. */
   readonly #aside = new Set<Entry>();
+  /** The kinds of the failures of runs that went alone, and the runs whose failures did not come again then. */
+  readonly #cameAlone = new Set<string>();
+  readonly #onlyBeside: Entry[] = [];
   readonly #unseen = new Map<string, Unseen>();
   /** The programs in other languages of which two ran at once in any run. */
   readonly opaqueRivals: Set<string>;
@@ -228,36 +234,64 @@ export class History {
     this.#checkBudget(sets.length);
     if (sets.length === 0) return [];
     // If a signal ends the others, those that have ended are never handed back.
-    const ended: Entry[] = [];
+    const ended = new Map<Plan, Entry>();
     const plans = sets.map((faults): Plan => {
-      const plan = this.#planOf(faults, 'new');
-      const onEnded = (run: Run): void => {
-        const entry = entryOf(withDigest(run), plan);
-        ended.push(entry);
-        this.#aside.add(entry);
+      const plan: Plan = {
+        ...this.#planOf(faults, 'new'),
+        slots: this.slots,
+        notAfterMs: this.#budget.maxMs,
       };
-      return { ...plan, onEnded, slots: this.slots, notAfterMs: this.#budget.maxMs };
+      return Object.assign(plan, {
+        onEnded: (run: Run) =>
+          void this.#aside.add(ended.getOrInsert(plan, entryOf(this.#digested(run), plan))),
+      });
     });
-    const runs = (yield plans).map(withDigest);
-    for (const entry of ended) this.#aside.delete(entry);
-    for (const run of runs) {
-      const { faults, failure } = run;
-      if (!this.areRunsApart && faults.length === 0 && failure && !this.isFlaky(failure.kind))
-        [this.slots, this.hasStoppedSharing] = [1, true];
-      this.#note(
-        run,
-        plans.find((plan) => plan.faults === faults),
-      );
+    const made = (yield plans).map((run) => this.#digested(run));
+    for (const entry of ended.values()) this.#aside.delete(entry);
+    const doubtful = new Map<Run, Entry>();
+    for (const run of made) {
+      const plan = plans.find(({ faults }) => faults === run.faults);
+      const isDoubtful =
+        !this.areRunsApart && !this.isSuite && run.failure && !this.#cameAlone.has(run.failure.kind);
+      const entry = this.#note(run, plan, Boolean(isDoubtful));
+      if (isDoubtful) doubtful.set(run, entry);
     }
-    if (runs.length < sets.length) throw new SearchEnded('budget');
+    if (made.length < sets.length) throw new SearchEnded('budget');
+    const runs: Run[] = [];
+    for (const run of made) {
+      const entry = doubtful.get(run);
+      runs.push(entry ? yield* this.#repeatAlone(run, entry) : run);
+    }
     this.#endIfBroken();
     return runs;
+  }
+
+  /**
+   * Runs that only seem to share nothing may fail because of each other. So a failure counts only once it has come in a run alone.
+   * @returns the run that counts
+   */
+  *#repeatAlone(run: Run, entry: Entry): Steps<Run> {
+    const { kind = '' } = run.failure ?? {};
+    const alone = this.#cameAlone.has(kind) ? undefined : yield* this.#run(run.faults, 'new');
+    if (this.#cameAlone.has(kind)) {
+      this.#aside.delete(entry);
+      this.#entries.push(entry);
+      return alone ?? run;
+    }
+    this.#onlyBeside.push(entry);
+    if (this.#onlyBeside.length >= FAILURES_BESIDE) {
+      this.slots = 1;
+      this.failureBeside ??= entry.failure?.line;
+      for (const one of this.#onlyBeside) this.#aside.delete(one);
+    }
+    return alone ?? run;
   }
 
   *#run(faults: readonly PlannedFault[], services: Plan['services'], more: Partial<Plan> = {}): Steps<Run> {
     this.#checkBudget(1);
     const plan = { ...more, ...this.#planOf(faults, services) };
-    const run = withDigest(yield* perform(plan));
+    const run = this.#digested(yield* perform(plan));
+    if (run.failure) this.#cameAlone.add(run.failure.kind);
     this.#note(run, plan);
     this.#endIfBroken();
     return run;
@@ -277,7 +311,25 @@ export class History {
     for (const one of unseen) this.#unseen.set(JSON.stringify(one), one);
   }
 
-  #note(run: Run, plan: Plan | undefined): void {
+  /**
+   * A failure's kind is made of its text, which is not masked. A digest tells kinds apart as well, and can be stored. In a
+   * suite, tests of two files may have the same name and message.
+   */
+  #digested(run: Run): Run {
+    const { failure, faults } = run;
+    const isFirstOfSuite =
+      !this.isSuite && faults.length === 0 && !this.command && !this.areRunsApart && isSuiteRun(run);
+    this.isSuite ||= isFirstOfSuite;
+    const kindOf = ({ kind }: Failure, file?: string): string =>
+      digest(this.isSuite && file ? [kind, file] : kind);
+    const failedTests = run.failedTests.map((test) => ({ ...test, kind: kindOf(test, test.file) }));
+    if (isFirstOfSuite && this.#entries.every((other) => other.failure)) this.brokenTests = failedTests;
+    const file = run.failedTests.find(({ kind }) => kind === failure?.kind)?.file;
+    return failure ? { ...run, failure: { ...failure, kind: kindOf(failure, file) }, failedTests } : run;
+  }
+
+  /** @param isAside whether it is no evidence yet */
+  #note(run: Run, plan: Plan | undefined, isAside = false): Entry {
     for (const name of opaqueRivalsIn(run.events)) this.opaqueRivals.add(name);
     const { faults, failure, commandMs } = run;
     const entry = entryOf(run, plan);
@@ -290,19 +342,14 @@ export class History {
     // Peers may only be silent because a fault has ended the run early.
     if (fired.length === 0 && run.bypasses.join().length > this.bypasses.join().length)
       this.bypasses = run.bypasses;
-    if (!this.isSuite && faults.length === 0 && !this.command && !this.areRunsApart && isSuiteRun(run))
-      [this.isSuite, this.brokenTests] = [
-        true,
-        this.#entries.some((other) => !other.failure) ? [] : run.failedTests,
-      ];
     const isWhole = failure === undefined || (this.isSuite && isSuiteRun(run));
     if (isWhole)
-      this.brokenTests = this.brokenTests.filter(({ name }) =>
-        run.failedTests.some((test) => test.name === name),
+      this.brokenTests = this.brokenTests.filter((broken) =>
+        run.failedTests.some((test) => isSameTest(test, broken)),
       );
     this.hasLooked ||= plan?.findsUnseen === true && isWhole;
     // Looking for unseen connections slows a run down, which may be why it failed.
-    if (plan?.findsUnseen && failure) this.#aside.add(entry);
+    if (isAside || (plan?.findsUnseen && failure)) this.#aside.add(entry);
     else this.#entries.push(entry);
     // In a suite, each test that failed needs its own explanation.
     for (const other of firstOfEach(
@@ -320,6 +367,7 @@ export class History {
       [this.plainMs, this.#plainTotalMs] = [commandMs, run.totalMs];
       this.#longestPlainMs = Math.max(commandMs, this.#longestPlainMs ?? 0);
     }
+    return entry;
   }
 
   #endIfBroken(): void {
@@ -336,12 +384,8 @@ export class History {
   }
 }
 
-/** A failure's kind is made of its text, which is not masked. A digest tells kinds apart as well, and can be stored. */
-function withDigest(run: Run): Run {
-  const digested = <One extends Failure>(failure: One): One => ({ ...failure, kind: digest(failure.kind) });
-  return run.failure
-    ? { ...run, failure: digested(run.failure), failedTests: run.failedTests.map(digested) }
-    : run;
+export function isSameTest(a: FailedTest, b: FailedTest): boolean {
+  return a.name === b.name && a.file === b.file;
 }
 
 function entryOf(run: Run, { timeoutMs = Infinity }: Pick<Plan, 'timeoutMs'> = {}): Entry {

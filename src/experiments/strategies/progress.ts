@@ -38,6 +38,7 @@ export const progressSchema = z.object({
       failure: z.string(),
       count,
       margin_ms: z.number().optional(),
+      at_any_step: z.boolean().optional(),
       test: z.string().optional(),
     }),
   ),

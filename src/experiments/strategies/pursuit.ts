@@ -27,7 +27,6 @@ interface PursuitOptions extends Standard, Reporter, Pick<Inquiry, 'random'> {
   readonly nameOf: Namer;
   readonly actions: readonly Fault['action'][];
   readonly cluster?: Cluster | undefined;
-  readonly hasServices: boolean;
 }
 
 /**
@@ -143,6 +142,7 @@ export class Pursuit {
         failure: line,
         count: result.count,
         margin_ms: result.marginMs,
+        at_any_step: result.isAtAnyStep,
         test,
       });
     }

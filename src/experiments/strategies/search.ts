@@ -146,7 +146,7 @@ export class Search implements Strategy {
     if (this.#pursuit?.isBusy) return `${run}: shrinking and proving a failure`;
     if (partitions.length > 0) return `${run}: ${counted(partitions.length, 'partition')} left to try`;
     const left = `at most ${Math.ceil(Math.max(0, this.history.left.maxMs) / 1_000)} s left`;
-    return `${run}: ${scatter.reached} of ${points.length} points delayed, ${tried.size} tried alone, ${this.findings.proved.length} found, ${left}`;
+    return `${run}: ${Math.max(scatter.reached, tried.size)} of ${points.length} points delayed, ${tried.size} tried alone, ${this.findings.proved.length} found, ${left}`;
   }
 
   /** @throws Unsearchable */

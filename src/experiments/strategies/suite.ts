@@ -8,7 +8,7 @@ import type { FailedTest, Run, Steps } from '../run.ts';
 import { commandAlone, commandOfFile } from '../suite/commands.ts';
 import type { CommandSpec } from '../system/spec.ts';
 import { causeOf, type Findings, type Found } from './findings.ts';
-import type { History } from './history.ts';
+import { type History, isSameTest } from './history.ts';
 import { Unsearchable } from './plain-runs.ts';
 import type { Pursuit } from './pursuit.ts';
 import { timedFaultsOf } from './shrink.ts';
@@ -43,7 +43,7 @@ export class Suite {
     // A time-out is the likeliest to have a long margin.
     for (const test of tests.toSorted((a, b) => Number(a.isTimeout) - Number(b.isTimeout))) {
       const { kind, isWanted } = test;
-      if (history.brokenTests.some(({ name }) => name === test.name)) continue;
+      if (history.brokenTests.some((broken) => isSameTest(test, broken))) continue;
       const known = findings.intoleranceOf(kind, ['hold']);
       if (known) known.count++;
       if (known || !isWanted || findings.isSettled([causeOf(kind, 'hold')])) continue;

@@ -12,8 +12,6 @@ import { type Inquiry, shows } from './inquiry.ts';
 
 /** The runs in which the delays are moved to points of other forms. A flaky command fails a few in a row by chance. */
 const MOVED_RUNS = { usual: 3, flaky: 7 };
-/** A short test that measures a time fails at each of its few steps, and is still flaky. */
-const LEAST_OTHER_STEPS = 12;
 
 /** Whether some long delays bring a failure about each time, and it does not come without them. */
 export function* failsWhenLong({ history, kind, start }: Inquiry, faults: readonly Fault[]): Steps<boolean> {
@@ -29,6 +27,7 @@ export function* failsWhenLong({ history, kind, start }: Inquiry, faults: readon
 
 /**
  * Moves the delays of a failure to other points, spread over the run, and then leaves them out.
+ * @param leastLines with fewer other source lines or forms than these, it does not try
  * @returns the number of moved runs if all failed alike and the plain ones passed, and otherwise 0. It is 0 too if a message
  * about the same keys overtook a delay in each: a race with a wide window fails at many points as well.
  */
@@ -36,7 +35,7 @@ export function* failuresElsewhere(
   { history, kind, start }: Inquiry,
   faults: readonly Fault[],
   candidates: readonly Candidate[],
-  isTimeout: boolean,
+  leastLines: number,
 ): Steps<number> {
   const [{ action } = {}] = faults;
   if (faults.some((fault) => fault.ms === undefined)) return 0;
@@ -55,9 +54,8 @@ export function* failuresElsewhere(
     ).sort((a, b) => a.point.event.number - b.point.event.number);
   // A process may have no other point, but a hold delays its messages as well.
   const others = othersOf(othersOf(action).length < faults.length ? 'hold' : action);
-  const isOfStep = candidates.some(({ point }) => point.isTiming);
-  const least = isTimeout ? 1 : isOfStep ? LEAST_OTHER_STEPS : MOVED_RUNS.usual;
-  if (others.length < faults.length - 1 + least) return 0;
+  const lines = new Set(others.map(({ point }) => point.event.site ?? point.form)).size;
+  if (others.length < faults.length || lines < leastLines) return 0;
   const runs = history.isFlaky(kind) ? MOVED_RUNS.flaky : MOVED_RUNS.usual;
   let isOrder = true;
   for (let i = 0; i < runs; i++) {

@@ -43,6 +43,8 @@ export interface Workspace extends Pick<WorkspaceSettings, 'otlp' | 'onListening
   readonly starts: { longestMs?: number };
   /** Set once a process of a command had to be killed, since it outlasted SIGTERM. */
   readonly stops: { wasForced?: boolean };
+  /** The longest that a test runner has been silent between its summary and its end. */
+  readonly cleanUps: { longestMs?: number };
   /** The names of the logs. The check writes into that of the command, since its failure is the run's. */
   readonly logs: Readonly<Record<'command' | 'setup' | 'reset', string>>;
 }
@@ -73,6 +75,7 @@ export function openWorkspace(spec: SystemSpec, settings: WorkspaceSettings): Wo
     originals,
     shared,
     starts: {},
+    cleanUps: {},
     stops: {},
     logs,
   };

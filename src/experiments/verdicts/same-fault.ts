@@ -116,7 +116,7 @@ function isInFileOf({ line }: FaultRecord, { site }: MessageRecord): boolean {
  */
 function isSameLine(old: EarlierFault, now: MessageRecord, run: FaultedRun): boolean {
   const before = old.fault.message;
-  if (old.fault.line === undefined || before?.site === undefined || before.site === now.site) return true;
+  if (old.fault.line === undefined || before?.site === undefined) return true;
   const rankOf = (hit: MessageRecord, messages: readonly MessageRecord[]): [number, number] => {
     const { file = '', line = 0 } = splitLine(hit.site ?? '') ?? {};
     const places = messages.flatMap(
@@ -127,6 +127,8 @@ function isSameLine(old: EarlierFault, now: MessageRecord, run: FaultedRun): boo
   };
   const [above, below] = rankOf(before, old.messages);
   const [aboveNow, belowNow] = rankOf(now, run.messages?.listed ?? []);
+  // Lines that were added or removed above may have put another of the same operations in its place.
+  if (before.site === now.site) return above + below !== aboveNow + belowNow || above === aboveNow;
   if (!isInFileOf(old.fault, now))
     return !old.messages.some((message) => old.matches(message) && message.site === now.site);
   return aboveNow >= above && belowNow >= below;
