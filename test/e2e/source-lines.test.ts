@@ -75,6 +75,19 @@ describe('at', () => {
     );
   });
 
+  it('gives no "Gone" if removed lines have put another step of the same name on its line', () => {
+    const { record, edit, run } = project(`// one
+      const start = Date.now();
+      if (Date.now() - start > 1_400) throw new Error('expired');`);
+    const hold = { action: 'hold', ms: 1_500, on: 'Date.now', at: 'test.mjs:2' };
+    expect(record('before', hold, '--repeat', '3').status).toBe(1);
+    edit(`const start = Date.now();\nif (Date.now() - start > 1_400) throw new Error('expired');`);
+    expect(record('after', hold, '--repeat', '3').status).toBe(0);
+    expect(run('analyze', 'after', '--before', 'before').stdout).toMatch(
+      /^Not exercised.*moved to this line/,
+    );
+  });
+
   it('stands alone, also in a single run, whose recording is that of the second try', () => {
     const { record, read } = project(
       `import fs from 'node:fs';\n\n\nfs.existsSync('a'); console.log('ran');`,

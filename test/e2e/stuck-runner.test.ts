@@ -70,6 +70,16 @@ describe('after a failure, nothing cuts off', () => {
   });
 });
 
+it.skipIf(!hasPytest)('a runner that cleans up in silence after its summary is not cut off', async () => {
+  const folder = project('python3 -m pytest -q', {
+    'test_a.py': pythonTest('pass'),
+    'conftest.py':
+      "import time\ndef pytest_unconfigure():\n    time.sleep(2)\n    open('ran', 'w').write('slow')",
+  });
+  await runSuite(folder);
+  expect(takeRan(folder)).toEqual(['slow']);
+});
+
 describe('a run that reaches its time limit', () => {
   const endless = "test('waits', () => sleep(600_000));";
 

@@ -59,6 +59,8 @@ export async function describeMiss(old: EarlierFault, runs: readonly FaultedRun[
         return `the ${describeAim(now)} hit ${quote(now.message?.text ?? '')}, before ${quote(old.fault.message?.text ?? '')}; make the test send its messages as before, or record both versions with an "on" that matches only the right one`;
       return `${other} hit ${quote(now.message?.text ?? '')}, which has not taken the old message's place; ${adviceOf(changed) ?? NO_SUCCESSOR}`;
     case 'other line':
+      if (now.message?.site === old.fault.message?.site)
+        return `the ${describeAim(now)} hit another such operation of that file, which seems to have moved to this line; give the first one's new line as "at"`;
       return `the ${describeAim(now)} hit the operation at ${quoteLine(now.message?.site ?? '', AIM_CHARS)}, which seems to be another than the one at ${quoteLine(old.fault.message?.site ?? '', AIM_CHARS)} before; ${adviceOf(changed) ?? 'give its new line as "at"'}`;
     case 'before the read': {
       const at = runs.map((run) => lineAfterRead(old, now, run)).find(Boolean);

@@ -147,6 +147,27 @@ describe('a test that also fails by itself', () => {
   );
 });
 
+describe('runs side by side', () => {
+  it('that break each other are not held against the test', async () => {
+    const scenario = steps(12, (_, { isBeside }) => isBeside && 'address in use');
+    expect(await searchSimulated(scenario, { mostSlots: 4 })).toMatchObject({
+      outcome: 'nothing found',
+      unconfirmed: [],
+      verdict: expect.stringContaining('Runs failed beside others with "address in use", and passed alone'),
+    });
+  });
+
+  it('prove nothing that needs both a delay and another run', async () => {
+    const scenario = steps(12, (late, { isBeside }) => isBeside && late[4] > 0 && 'leaked');
+    expect((await searchSimulated(scenario, { mostSlots: 4 })).failures).toEqual([]);
+  });
+
+  it('find what also fails alone', async () => {
+    const { failures, verdict } = await searchSimulated(lateAt(4, 30), { mostSlots: 4 });
+    expect([failures.length, verdict.includes('beside')]).toEqual([1, false]);
+  });
+});
+
 describe('the time of a search', () => {
   it.each([2_000, 5_000, 9_000, 14_000])('includes the proof, to within one run: %i ms', async (maxMs) => {
     const { all, outcome, unconfirmed } = await searchSimulated(lateAt(17, 300), { maxMs });

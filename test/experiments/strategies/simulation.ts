@@ -105,6 +105,7 @@ export async function searchSimulated(
     maxMs = 3_000_000,
     marginMs = 1_000,
     slots = 1,
+    mostSlots = 1,
     after = undefined,
     signalAt = 0,
     alter = (_run, _plan) => ({}),
@@ -114,6 +115,7 @@ export async function searchSimulated(
   const search = new Search({
     ...options,
     slots,
+    mostSlots,
     onShortage() {},
     onSeen() {},
     services: new Set(['db']),
@@ -130,7 +132,11 @@ export async function searchSimulated(
     if (services === 'new') Object.assign(world, { data: new Map(), uses: 0 });
     const uses = world.uses++;
     world.disk.runs++;
-    Object.assign(world, { isPlain: faults.length === 0, isWatched: plan.findsUnseen === true });
+    Object.assign(world, {
+      isPlain: faults.length === 0,
+      isBeside: plan.slots > 1,
+      isWatched: plan.findsUnseen === true,
+    });
     const { line, ms, ...seen } = await simulate(scenario, faults, world);
     const limitMs = Number(/timed out after (\d+)/.exec(line)?.[1]) || undefined;
     const failure = line
@@ -144,6 +150,9 @@ export async function searchSimulated(
       children: new Set(),
       failedTests: [],
       runners: [],
+      programs: [],
+      addresses: new Set(),
+      cpuMs: 1,
       unseen: [],
       bypasses: [],
       commandMs: ms,

@@ -1,0 +1,216 @@
+/** Makes the runs that look for a failure, and notes what each has shown of its points. */
+
+import { firstOfEach } from '#common/collections';
+import type { Action } from '#common/fault';
+import { lacksSteps } from '../events/event-list.ts';
+import { isDelay, isOrdering, isPartition } from '../faults/actions.ts';
+import { effectOf } from '../faults/effect.ts';
+import type { Firing, PlannedFault } from '../faults/firing.ts';
+import type { Run, Steps } from '../run.ts';
+import type { Attempt, Candidate } from './candidates.ts';
+import type { Coverage } from './coverage.ts';
+import type { Findings } from './findings.ts';
+import type { History } from './history.ts';
+import { scaled } from './inquiry.ts';
+import type { Ledger } from './ledger.ts';
+import type { Bearing, Pursuit } from './pursuit.ts';
+import type { ScatteredRun } from './scatter.ts';
+import type { Batch } from './schedule.ts';
+import { quickestFirst } from './smallest-partition.ts';
+import type { Suite } from './suite.ts';
+import { mildestAt } from './tracks.ts';
+
+/** So many failures in a row that are of no interest may hide others, so the delays are halved, down to `MIN_MS`. */
+const MASKING_FAILURES = 3;
+const MIN_MS = 20;
+/** If messages conflict, holds for an order begin after so many scattered runs. Otherwise each scale has had its turn by then. */
+const SCATTERED_FIRST = 2;
+/** From then on, so many of twelve runs are scattered ones. A suite has far too many points for a hold at each. */
+const SCATTERED_OF_12 = { withConflicts: 2, without: 6, suite: 9 };
+/** The share of the time that is left when the failures that had to wait get their turn. */
+const CATCH_UP_SHARE = 0.25;
+
+interface ExplorerHost {
+  readonly history: History;
+  readonly findings: Findings;
+  readonly ledger: Ledger;
+  readonly suite: Suite | undefined;
+  readonly actions: readonly Action[];
+  /** For each action, what is left of its durations. */
+  readonly scales: Map<Action, number>;
+  readonly maxMs: number;
+  readonly isNamed: boolean;
+  /** Whether the search has what it looks for. */
+  isOver(): boolean;
+}
+
+/** The faults of one run, and what becomes of its result. */
+interface Turn {
+  readonly faults: readonly PlannedFault[];
+  take(run: Run): Steps;
+}
+
+export class Explorer {
+  readonly #coverage: Coverage;
+  readonly #pursuit: Pursuit;
+  readonly #host: ExplorerHost;
+  #turns = 0;
+  #masking = 0;
+
+  constructor(coverage: Coverage, pursuit: Pursuit, host: ExplorerHost) {
+    this.#coverage = coverage;
+    this.#pursuit = pursuit;
+    this.#host = host;
+  }
+
+  /** Makes the runs of the scatter and the schedule, as many at a time as can go side by side. */
+  *follow(): Steps {
+    const { history } = this.#host;
+    while (!this.#host.isOver()) {
+      if (history.left.maxMs < CATCH_UP_SHARE * this.#host.maxMs) yield* this.#pursuit.catchUp();
+      // A named time-out waits only until a shorter delay has had its chance to cause it.
+      else if (
+        this.#host.isNamed &&
+        !this.#coverage.scatter.isOpening &&
+        this.#coverage.scatter.hasReachedAll
+      )
+        yield* this.#pursuit.catchUp(({ isWanted }) => isWanted);
+      if (this.#host.isOver()) return;
+      const turns: Turn[] = [];
+      while (turns.length < Math.max(1, Math.min(history.slots, history.left.maxRuns))) {
+        const turn = this.#nextTurn();
+        if (turn === undefined) break;
+        turns.push(turn);
+      }
+      if (turns.length === 0) return;
+      const runs = yield* history.probeAll(turns.map(({ faults }) => faults));
+      for (const [i, run] of runs.entries()) if (!this.#host.isOver()) yield* turns[i]?.take(run) ?? [];
+    }
+  }
+
+  #nextTurn(): Turn | undefined {
+    const { scatter, schedule, candidates } = this.#coverage;
+    const hasConflicts =
+      !this.#host.history.isSuite && candidates.some(({ fault }) => fault.until !== undefined);
+    const isFirst = hasConflicts ? scatter.turns < SCATTERED_FIRST : scatter.isOpening;
+    const share =
+      SCATTERED_OF_12[this.#host.history.isSuite ? 'suite' : hasConflicts ? 'withConflicts' : 'without'];
+    const isDue = isFirst || (++this.#turns * share) % 12 < share;
+    const early = isDue ? scatter.next() : undefined;
+    const batch = early ? undefined : schedule.next();
+    if (batch) return this.#turnOf(batch, 1);
+    const scattered = early ?? (isDue ? undefined : scatter.next());
+    return (
+      scattered && {
+        faults: scattered.candidates.map(({ fault }) => fault),
+        take: (run) => this.#takeScattered(run, scattered),
+      }
+    );
+  }
+
+  /** Tries some side by side, and follows up those that have the failure, the quickest first. */
+  *tryPartitions(): Steps {
+    const { history, findings } = this.#host;
+    const { partitions, used } = this.#coverage;
+    const attempts = partitions.slice(0, Math.max(1, Math.min(history.slots, history.left.maxRuns)));
+    const runs = yield* history.together(attempts.map((attempt) => attempt.map(({ fault }) => fault)));
+    partitions.splice(0, attempts.length);
+    for (const [i, { firings, failure }] of runs.entries()) {
+      const attempt = attempts[i] ?? [];
+      this.#host.ledger.fatesIn(0).set(attempt, 'settled');
+      for (const candidate of attempt.filter(({ fault }) => firings.some((one) => one.fault === fault))) {
+        used.add(candidate.fault.action);
+        if (candidate === attempt[0]) this.#noteTried(candidate);
+      }
+      // A safe cluster refuses or times out under a partition.
+      if (failure?.isWanted === false && firings.some(({ fault }) => isPartition(fault.action))) {
+        const known = findings.intoleranceOf(failure.kind, ['partition']);
+        findings.addIntolerance(failure.kind, {
+          action: 'partition',
+          failure: failure.line,
+          count: (known?.count ?? 0) + 1,
+        });
+      }
+    }
+    for (const run of quickestFirst(runs)) yield* this.#pursuit.takePartition(run);
+  }
+
+  *#takeScattered(run: Run, { settle }: ScatteredRun): Steps {
+    for (const { fault } of run.firings) this.#coverage.used.add(fault.action);
+    settle(run, (yield* this.#bearingOf(run)) === 'too long');
+  }
+
+  /** Undefined if it has passed. */
+  *#bearingOf(run: Run): Steps<Bearing | undefined> {
+    if (run.failure === undefined) return undefined;
+    const isOfDelays = run.firings.every(({ fault }) => isOrdering(fault.action));
+    if (isOfDelays && this.#host.suite && (yield* this.#host.suite.take(run))) return 'dealt with';
+    return yield* this.#pursuit.take(run, run.failure);
+  }
+
+  /** @param share what is left of its delays */
+  #turnOf(batch: Batch, share: number): Turn {
+    const candidates = firstOfEach(batch.attempts.flat(), ({ fault }) => JSON.stringify(fault));
+    const faults = candidates.flatMap(({ fault }) =>
+      scaled([fault], share * (this.#host.scales.get(fault.action) ?? 1)),
+    );
+    const faultOf = (candidate: Candidate): PlannedFault | undefined => faults[candidates.indexOf(candidate)];
+    return { faults, take: (run) => this.#takeBatch(run, batch, faultOf, share) };
+  }
+
+  *#takeBatch(
+    run: Run,
+    batch: Batch,
+    faultOf: (candidate: Candidate) => PlannedFault | undefined,
+    share: number,
+  ): Steps {
+    const firingOf = (candidate: Candidate): Firing | undefined =>
+      run.firings.find(({ fault }) => fault === faultOf(candidate));
+    const effective = run.firings.filter((firing) => hasEffect(firing, run));
+    const [missed, masked]: [Attempt[], Attempt[]] = [[], []];
+    for (const attempt of batch.attempts) {
+      const firings = attempt.flatMap((candidate) => firingOf(candidate) ?? []);
+      // The failure of a run ends it, whichever of its faults was the cause.
+      const isMasked = (run.failure ? run.firings : effective).some((firing) => !firings.includes(firing));
+      for (const { fault } of firings) this.#coverage.used.add(fault.action);
+      if (firings.length < attempt.length || firings.some(({ hasGivenWay }) => hasGivenWay))
+        missed.push(attempt);
+      else if (isMasked || attempt.length > 1) masked.push(attempt);
+      else for (const candidate of attempt) this.#noteTried(candidate);
+    }
+    this.#coverage.hasReordered ||= effective.some((firing) => wasOvertaken(firing, run));
+    const bearing = yield* this.#bearingOf(run);
+    if (bearing !== 'dealt with') this.#masking = bearing === undefined ? 0 : this.#masking + 1;
+    const isOften = this.#masking >= MASKING_FAILURES;
+    const long = run.firings.filter(
+      ({ fault: { action, ms = 0, quiet_ms: quietMs = ms } }) => isDelay(action) && quietMs >= 2 * MIN_MS,
+    );
+    if (long.length === 0 || (bearing !== 'too long' && !isOften)) return batch.settle(missed, masked);
+    if (isOften) {
+      for (const action of new Set(long.map(({ fault }) => fault.action)))
+        this.#host.scales.set(action, (this.#host.scales.get(action) ?? 1) / 2);
+      this.#masking = 0;
+    }
+    const again = this.#turnOf(batch, isOften ? share : share / 2);
+    yield* again.take(yield* this.#host.history.probe(again.faults));
+  }
+
+  /** A message that can be held counts as tried only once it was, and not for a fault at its reply or its sender. */
+  #noteTried(candidate: Candidate): void {
+    const { point, fault } = candidate;
+    this.#host.ledger.noteUnmasked(candidate);
+    const mildest = mildestAt(point, this.#host.actions);
+    if (mildest && isOrdering(mildest) && (fault.action !== mildest || fault.reply)) return;
+    this.#host.ledger.noteTried(point);
+    this.#coverage.tried.add(point);
+  }
+}
+
+/** A hold until things are quiet has none if nothing passed it. */
+function hasEffect(firing: Firing, run: Run): boolean {
+  return firing.fault.quiet_ms === undefined || lacksSteps(run) || wasOvertaken(firing, run);
+}
+
+function wasOvertaken(firing: Firing, { events }: Run): boolean {
+  return effectOf(firing, events)?.during.some(({ meaning }) => meaning.access !== 'none') ?? true;
+}
