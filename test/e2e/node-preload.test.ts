@@ -259,7 +259,7 @@ describe.skipIf(process.platform === 'win32')('the preload for Node.js', () => {
 
   it.each([
     ['hello', ['hello']],
-    ['connect', ['hello', 'step', 'file', 'done', 'listen', 'connect', 'temporary', 'sql']],
+    ['connect', ['hello', 'step', 'tests', 'file', 'done', 'listen', 'connect', 'temporary', 'sql']],
   ])('says nothing more after `ignore` to %s', async (ignored, types) => {
     const answer = ({ type }: Report) => (type === ignored ? 'i' : 'g');
     const { status, reports } = await reportsOf(ORIGINS, temporaryFolder(FILES), answer);

@@ -117,7 +117,7 @@ describe.runIf(process.platform === 'linux')('startSystem', () => {
   it('names what is wrong with a system, a fault or a name', async () => {
     await expect(start({ servces: {} })).rejects.toThrow(/servces.*A system has services/);
     await using system = await start();
-    expect(() => system.inject({ action: 'cut', on: 'GET', ms: 5 })).toThrow('is not for cut');
+    expect(() => system.inject({ action: 'cut', on: 'GET', until: 'PUT' })).toThrow('is not for cut');
     expect(() => system.inject({ action: 'pause', on: 'GET', target: 'db' })).toThrow('started here: store');
     expect(() => system.address('db')).toThrow('these have one: store');
   });

@@ -97,9 +97,7 @@ export async function expectParts(folder: string): Promise<string> {
   const run = await runSuite(folder);
   expect(takeRan(folder)).toEqual(['a1', 'a2', 'b', 'c']);
   // unittest names no file, so one is all that is certain.
-  // The tests of unittest have no step that would show their files.
-  const isSuite = isSuiteRun({ ...run, failure: undefined });
-  expect([run.tally.tests, isSuite]).toEqual([4, run.runners[0]?.runner !== 'unittest']);
+  expect([run.tally.tests, isSuiteRun({ ...run, failure: undefined })]).toEqual([4, true]);
   const [test, ...others] = run.failedTests;
   expect([test?.line, others]).toEqual([expect.stringContaining('sold 2 times'), []]);
   if (test === undefined) return '';

@@ -96,8 +96,8 @@ it('has its race found, proved and explained', async () => {
   });
   await run(() => experiment.advance());
   const { failures, points } = answer();
-  // Nothing else touches the notes, and the second read only repeats the first.
-  expect(points.total).toBe(3);
+  // The notes count too, since they can be late although nothing else touches them.
+  expect(points.total).toBe(6);
   expect(failures).toMatchObject([{ failed: '4 of 4', without: '0 of 4', overtaken: true }]);
   expect(failures[0].order).toMatch(
     /^hold bank\/a's store balance (?:until|for \d+ ms, in which) bank\/b's \w+ balance/,

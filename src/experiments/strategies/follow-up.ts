@@ -76,15 +76,10 @@ function* judgeDelays(
     return margin.isExact && (yield* failsWhenLong(inquiry, roomy))
       ? { faults, marginMs, count: 3 }
       : undefined;
-  const like = delays.filter(({ point }) => !point.isTiming || kinds.some(({ timing }) => timing));
-  const elsewhere = isExempt
-    ? 0
-    : yield* failuresElsewhere(
-        inquiry,
-        roomy,
-        like,
-        failure.isTimeout || hasServices ? 1 : LEAST_OTHER_LINES,
-      );
+  const isOfStep = kinds.some(({ timing }) => timing);
+  const like = delays.filter(({ point }) => isOfStep || !point.isTiming);
+  const leastLines = failure.isTimeout || (hasServices && !isOfStep) ? 1 : LEAST_OTHER_LINES;
+  const elsewhere = isExempt ? 0 : yield* failuresElsewhere(inquiry, roomy, like, leastLines);
   if (elsewhere > 0) return { faults, marginMs, count: 1 + elsewhere, isAtAnyStep: true };
   if (!failure.isWanted) return undefined;
   const other = longestOf(faults) === longestOf(roomy) ? lasting(faults, 2 * longestOf(faults)) : faults;
