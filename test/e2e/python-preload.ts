@@ -213,7 +213,7 @@ export function testPreload(python: () => string): void {
     const expected = stepsIn('timing.py', '  # ');
     const names = new Set(expected.map(({ on }) => on.replace(/ \d{1,9} ms$/, '')));
     const faults = [...names].flatMap((on) =>
-      Array.from({ length: on === 'Lock.release' ? 24 : 9 }, (_, i) => ({
+      Array.from({ length: on === 'Lock.release' ? 24 : 12 }, (_, i) => ({
         action: 'hold',
         ms: 1,
         on,
@@ -232,7 +232,7 @@ export function testPreload(python: () => string): void {
     const sendersOf = (name: string) =>
       found.filter(({ step }) => step.startsWith(name)).map(({ from }) => from);
     expect(sendersOf('Lock.release')).toHaveLength(20);
-    expect(new Set(sendersOf('start child')).size).toBe(7);
+    expect(new Set(sendersOf('start child')).size).toBe(9);
     expect(sendersOf('exit child')).toEqual(sendersOf('start child'));
   });
 

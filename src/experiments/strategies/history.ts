@@ -27,6 +27,8 @@ import type { Progress } from './progress.ts';
 
 /** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
 const PATIENCE = { factor: 5, minMs: 15_000 };
+/** A suite is long, and its time varies less than that of one test. */
+const PATIENCE_OF_SUITE = { factor: 2, minMs: 15_000 };
 /** While a hang is shrunk, less will do. Its proof has the whole time again. */
 const IMPATIENCE = { factor: 3, minMs: 4_000 };
 
@@ -378,7 +380,7 @@ export class History {
   #timeoutOf(faults: readonly PlannedFault[]): number {
     if (this.#longestPlainMs === undefined) return Math.max(PATIENCE.minMs, this.#budget.maxMs);
     const delaysMs = sumBy(faults, (fault) => durationOf(fault) ?? 0);
-    const { minMs, factor } = this.isImpatient ? IMPATIENCE : PATIENCE;
+    const { minMs, factor } = this.isSuite ? PATIENCE_OF_SUITE : this.isImpatient ? IMPATIENCE : PATIENCE;
     const patienceMs = Math.max(minMs, factor * this.#longestPlainMs);
     return 1_000 * Math.ceil((patienceMs + delaysMs) / 1_000);
   }

@@ -54,6 +54,9 @@ def children() -> None:
         with subprocess.Popen(ECHO, bufsize=size, **PIPES) as child:  # start child, exit child, after spawn
             _ = child.stdin.write(b"a\n"), child.stdin.flush()  # write stdin
             assert child.stdout.readline() == b"a\n"  # read stdout
+        with subprocess.Popen(ECHO, bufsize=size, text=True, **PIPES) as text:  # start child, exit child, after spawn
+            _ = text.stdin.write("a\n"), text.stdin.flush()  # write stdin
+            assert text.stdout.readline() == "a\n"  # read stdout
     pid = os.fork()  # start child, exit child, after spawn
     os.waitpid(pid, 0) if pid else os._exit(0)
 

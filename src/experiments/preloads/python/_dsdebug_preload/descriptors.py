@@ -111,7 +111,8 @@ def methods_for(descriptor: int, path: str) -> dict[str, Around]:
 
 
 def raw_of(stream: Any) -> Any:
-    return getattr(getattr(stream, "buffer", stream), "raw", stream)
+    binary = getattr(stream, "buffer", stream)
+    return getattr(binary, "raw", binary)
 
 
 def watch_raw(raw: Any, methods: dict[str, Around]) -> None:
@@ -139,7 +140,8 @@ def watch_unbuffered(raw: Any, methods: dict[str, Around]) -> None:
         def around(real: Function, args: Args, options: Options) -> Any:
             state = getattr(args[0], "__dict__", {}) if args else {}
             methods = state.pop(_WATCHED, None) if name == "close" else state.get(_WATCHED)
-            return methods[name](real.__get__(args[0]), args[1:], options) if methods else real(*args, **options)
+            own = methods and methods.get(name)
+            return own(real.__get__(args[0]), args[1:], options) if own else real(*args, **options)
 
         return around
 

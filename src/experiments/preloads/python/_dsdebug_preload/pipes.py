@@ -10,7 +10,7 @@ from os import fstat, get_blocking
 from select import POLLIN, POLLOUT
 
 from .deferral import interruptible, run_handlers
-from .descriptors import raw_of, watch_raw
+from .descriptors import raw_of, watch_raw, watch_unbuffered
 from .origin import caller
 from .private import has_inode, is_ready
 from .steps import is_held_in_loop, lines_here, step
@@ -69,7 +69,8 @@ def watch(process: Any) -> None:
     for name, stream in streams.items():
         raw = raw_of(stream)
         pipe = _pipes[raw.fileno()] = _Pipe(raw.fileno(), name, lines)
-        watch_raw(raw, pipe.methods())
+        # A child may wait for the end of an unbuffered pipe that its parent only drops.
+        (watch_unbuffered if raw is stream else watch_raw)(raw, pipe.methods())
 
 
 def patch_os(os: Any) -> None:
