@@ -21,7 +21,7 @@ function provoke(files, options, ...command) {
 
 describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', () => {
   it('names the two lines that race, once', () => {
-    const { status, stdout, stderr } = provoke(AGENTS, ['--json', '--max-runs', '30'], 'node', '--test');
+    const { status, stdout, stderr } = provoke(AGENTS, ['--json', '--max-runs', '70'], 'node', '--test');
     expect([status, JSON.parse(stdout).failures]).toMatchObject([
       1,
       [
