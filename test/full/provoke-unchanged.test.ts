@@ -34,7 +34,7 @@ describe.runIf(process.platform === 'linux')('dsdebug provoke without set-up', (
       ],
     ]);
     expect(stderr).toMatch(
-      /failed with .*done 2 times.*found .*\(agent.mjs:9\) until agent-2's .*\(agent.mjs:8\)/s,
+      /failed with .*done 2 times.*found .*\(agent.mjs:9\) until agent(?:-2)?'s .*\(agent.mjs:8\)/s,
     );
   });
 

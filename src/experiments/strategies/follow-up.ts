@@ -1,5 +1,6 @@
 /** Follows a failure up, from the run that had it to a proof. */
 
+import { conflict } from '../events/conflicts.ts';
 import { TIMING_KINDS } from '../events/kinds.ts';
 import { aboveDriver } from '../events/libraries.ts';
 import { type Fault, isDelay } from '../faults/actions.ts';
@@ -9,7 +10,7 @@ import type { Failure, Run, Steps } from '../run.ts';
 import { marginLimitOf } from '../verdicts/found.ts';
 import type { Candidate } from './candidates.ts';
 import { type Confirmation, confirmFirst, confirmOrder, withRoom } from './confirm.ts';
-import { delayOf, type Inquiry, reproduceAll, shows } from './inquiry.ts';
+import { delayOf, type Inquiry, reproduce, reproduceAll, shows } from './inquiry.ts';
 import { findMargin, lasting, longestOf } from './margin.ts';
 import { shrink, timedFaultsOf } from './shrink.ts';
 import { failsWhenLong, failuresElsewhere } from './tolerance.ts';
@@ -39,7 +40,8 @@ export interface Standard {
 
 /** A failure that is not the one looked for needs no proof. @returns undefined if it is neither proved nor intolerant */
 export function* followUp(inquiry: Inquiry, failed: Run, standard: Standard): Steps<Result | undefined> {
-  const run = yield* shrink(inquiry, failed);
+  const smallest = yield* shrink(inquiry, failed);
+  const run = smallest && ((yield* atNextWrite(inquiry, smallest, standard.delays)) ?? smallest);
   if (!run?.failure) return undefined;
   const { failure } = run;
   const ordered = failure.isWanted ? yield* confirmOrder(inquiry, run) : undefined;
@@ -92,6 +94,30 @@ function* judgeDelays(
 }
 
 /**
+ * A late reply to a read makes the write that follows it late too, and that write is the line to mend.
+ * @returns a run that failed with the delay at that write
+ */
+function* atNextWrite(inquiry: Inquiry, run: Run, delays: readonly Candidate[]): Steps<Run | undefined> {
+  const [fault, ...others] = timedFaultsOf(run);
+  if (!fault?.reply || others.length > 0 || !run.failure?.isWanted) return undefined;
+  const read = delays.find((one) => isSameAim(one.fault, fault))?.point.event;
+  if (read?.meaning.access !== 'read') return undefined;
+  const write = delays.find(
+    ({ point: { event }, fault: { action, reply } }) =>
+      action === fault.action &&
+      !reply &&
+      event.number > read.number &&
+      event.actor.number === read.actor.number &&
+      conflict(read, event),
+  );
+  return write && (yield* reproduce(inquiry, [{ ...write.fault, ms: fault.ms }]));
+}
+
+function isSameAim(a: Fault, b: Fault): boolean {
+  return (['action', 'on', 'at', 'nth', 'from', 'reply'] as const).every((key) => a[key] === b[key]);
+}
+
+/**
  * A fix often removes the test's sleep, and a fault there with it. So the step before or after it is preferred.
  * @returns a run that failed with the delay at such a step
  */
@@ -103,9 +129,7 @@ function* besideSleep(inquiry: Inquiry, run: Run, delays: readonly Candidate[]):
     ({ point: { event, isTiming, isOutsideTests } }) =>
       isTiming && !isOutsideTests && event.from === from && event.actor.thread === actor.thread,
   );
-  const at = own.findIndex(
-    ({ fault: { on, at, nth } }) => on === fault.on && at === fault.at && nth === fault.nth,
-  );
+  const at = own.findIndex((one) => isSameAim(one.fault, fault));
   const neighbors = at < 0 ? [] : [own[at - 1], own[at + 1]];
   const sets = neighbors.flatMap((one) =>
     one && !isSleep(one.point.event) ? [[{ ...one.fault, ms: fault.ms }]] : [],

@@ -57,6 +57,13 @@ describe('a race', () => {
     expect(runs).toBeLessThan(20);
   });
 
+  it('is named by the write, also if a late reply to the read has shown it', async () => {
+    for (const seed of seeds(20))
+      expect((await searchSimulated(shop(), { seed, failsWith: 'sold twice' })).failures[0].order).toMatch(
+        /^hold ann's SET seat:7/,
+      );
+  });
+
   it('is proved by runs that all start on new services, in no fixed order', async () => {
     const proofs = [];
     for (const seed of seeds(10)) proofs.push((await searchSimulated(shop(), { seed })).found[0]);
