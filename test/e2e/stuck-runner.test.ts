@@ -80,6 +80,20 @@ it.skipIf(!hasPytest)('a runner that cleans up in silence after its summary is n
   expect(takeRan(folder)).toEqual(['slow']);
 });
 
+it.skipIf(!hasPytest)('a runner that has replaced a file gets the time to put it back', async () => {
+  const folder = project('python3 -m pytest -q', {
+    'test_a.py': pythonTest('pass'),
+    'config.ini': 'mine',
+    'conftest.py': `import pathlib, time
+def pytest_configure(): pathlib.Path('config.ini').write_text('test')
+def pytest_unconfigure():
+    time.sleep(7)
+    pathlib.Path('config.ini').write_text('mine')`,
+  });
+  await runSuite(folder);
+  expect(readFileSync(join(folder, 'config.ini'), 'utf8')).toBe('mine');
+});
+
 describe('a run that reaches its time limit', () => {
   const endless = "test('waits', () => sleep(600_000));";
 

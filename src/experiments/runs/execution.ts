@@ -109,6 +109,7 @@ export async function execute(
           pids: program.pids,
           activity: () => system.runners.activity,
           isDelayed: () => system.delays.areRecent,
+          mayHaveChangedFiles: () => system.guard?.hasChangedFiles ?? true,
         },
         program.endAsFailed,
       );

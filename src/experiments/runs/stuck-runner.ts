@@ -10,8 +10,11 @@ import { addLine } from '../verdicts/reported-failures.ts';
 
 const POLL_MS = 100;
 const QUIET_MS = 1_000;
-/** A runner may clean up in silence after its summary. It gets this long until a run has shown what it needs, and then twice that. */
-const CLEAN_UP = { unknownMs: 5_000, factor: 2 };
+/**
+ * A runner may clean up in silence after its summary. Once a run has shown how long that takes, it gets twice that. Until
+ * then it gets `unknownMs`, or `restoringMs` if it may have a file of the user to put back.
+ */
+const CLEAN_UP = { unknownMs: 5_000, restoringMs: 120_000, factor: 2 };
 /** A summary is looked for among so many of the last lines. */
 const LAST_LINES = 200;
 /** Without a preload, a test that prints nothing looks like a leak. */
@@ -31,6 +34,8 @@ export interface WatchedCommand {
   pids(): number[];
   activity(): TestActivity;
   isDelayed(): boolean;
+  /** False only if it is known to have changed no file that existed before. */
+  mayHaveChangedFiles(): boolean;
 }
 
 interface Line {
@@ -115,8 +120,8 @@ export class StuckRunner implements Disposable {
         ...failed.map(({ runner }) => this.#totalsMs.get(runner) ?? this.#lastLineMs),
       );
       const { longestMs } = this.#cleanUps;
-      const patienceMs =
-        longestMs === undefined ? CLEAN_UP.unknownMs : QUIET_MS + CLEAN_UP.factor * longestMs;
+      const unknownMs = command.mayHaveChangedFiles() ? CLEAN_UP.restoringMs : CLEAN_UP.unknownMs;
+      const patienceMs = longestMs === undefined ? unknownMs : QUIET_MS + CLEAN_UP.factor * longestMs;
       // A delay of the clean-up starts its time anew.
       if (performance.now() < Math.max(this.#lastLineMs, this.#delayedMs) + patienceMs) return false;
       return pids.length === 0 || this.#outlives(processes, reportMs);

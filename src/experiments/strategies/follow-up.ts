@@ -94,7 +94,7 @@ function* judgeDelays(
 }
 
 /**
- * A late reply to a read makes the write that follows it late too, and that write is the line to mend.
+ * A late reply to a read makes the write that follows it late too, and that write is the line to fix.
  * @returns a run that failed with the delay at that write
  */
 function* atNextWrite(inquiry: Inquiry, run: Run, delays: readonly Candidate[]): Steps<Run | undefined> {

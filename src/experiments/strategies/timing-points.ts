@@ -26,7 +26,7 @@ const PLACE: Omit<Place, 'hasReply'> = {
   leader: undefined,
 };
 
-interface Surroundings {
+interface PointContext {
   readonly nameOf: Namer;
   readonly replies: ReadonlyMap<Event, Event>;
   /** The number of the first event after the scenario's set-up. */
@@ -39,7 +39,7 @@ export function timingPoints(
   timed: readonly Event[],
   events: readonly Event[],
   others: readonly Event[],
-  { nameOf, replies, setUpEnd, isOutsideTests }: Surroundings,
+  { nameOf, replies, setUpEnd, isOutsideTests }: PointContext,
 ): Point[] {
   const [here, there] = [matchesIn(events), matchesIn(others)];
   const forms = Map.groupBy(

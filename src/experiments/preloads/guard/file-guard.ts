@@ -56,6 +56,11 @@ export class FileGuard implements Disposable {
     return isBusy ? nowMs() : this.#lastWriteMs;
   }
 
+  /** Whether this run has emptied, replaced, moved or removed a path that existed before the experiment. */
+  get hasChangedFiles(): boolean {
+    return this.#paths.size > 0;
+  }
+
   /** Forgets the run before. */
   beginRun(): void {
     this[Symbol.dispose]();
