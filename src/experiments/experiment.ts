@@ -151,8 +151,8 @@ export class Experiment {
    * @returns undefined if a signal cut the run short, whose folder then stays `unfinished`
    */
   async #perform(plan: Plan): Promise<Run | undefined> {
-    const startMs = performance.now();
     let run = await this.#performOnce(plan, this.#lines.faults);
+    const startMs = performance.now() - (run?.totalMs ?? 0);
     while (run && plan.sight !== 'none' && (await this.#lines.learn(run.events, run.failure !== undefined)))
       run = await this.#replace(run, plan, this.#lines.faults);
     if (run && plan.triesWholeHolds && !run.failure && run.records.some(endedEarly)) {
@@ -223,7 +223,7 @@ export class Experiment {
       folder.finish({ run: number, recording: this.#id, ...ofSystem, ...judged?.outcome });
     }
     if (!done.isFinished) return undefined;
-    const { outcome, events, overflowed, firings, bypasses } = done;
+    const { outcome, events, overflowed, firings, bypasses, buildMs } = done;
     return {
       number,
       faults: plan.faults,
@@ -245,8 +245,9 @@ export class Experiment {
       crashed: (ofSystem.services ?? []).flatMap(({ name, exit_status, stopped }) =>
         exit_status && !stopped ? name : [],
       ),
-      commandMs: Date.parse(outcome.command_ended_at ?? '') - Date.parse(outcome.command_started_at ?? ''),
-      totalMs: performance.now() - startMs,
+      commandMs:
+        Date.parse(outcome.command_ended_at ?? '') - Date.parse(outcome.command_started_at ?? '') - buildMs,
+      totalMs: performance.now() - startMs - buildMs,
       cpuMs: cpuBeforeMs === undefined ? undefined : (statOf('self')?.childrenMs ?? 0) - cpuBeforeMs,
       folder,
     };

@@ -62,7 +62,7 @@ export interface Failure {
 export interface FailedTest extends Failure {
   /** As its runner prints it. Not masked. */
   readonly name: string;
-  /** As its runner prints it: absolute, or from the runner's folder. */
+  /** As its runner prints it: absolute, or from the runner's folder. For Go, the import path of its package. */
   readonly file?: string;
   /** The titles of the suites and tests around it, the outermost first, unless its name has them. */
   readonly parents?: readonly string[];
@@ -120,7 +120,7 @@ export interface Run {
   readonly hasNewServices: boolean;
   /** The services that had ended with an error by themselves. */
   readonly crashed: readonly string[];
-  /** The time of the command, and the time with the start of the services and all waits. */
+  /** The time of the command, and the time with the start of the services and all waits. Neither has a build that is kept. */
   readonly commandMs: number;
   readonly totalMs: number;
   /** The processor time of all processes that ended during it, if the machine tells that. */

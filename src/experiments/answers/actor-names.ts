@@ -46,7 +46,8 @@ export function describeSplits(shown: readonly Event[], splits: Splits): string[
   return Array.from(splits, ([process, key]) => {
     const own = shown.filter(({ actor }) => actor.process === process).sort((a, b) => a.number - b.number);
     const names = distinct(own.flatMap(({ actor }) => nameOf(actor) ?? []));
-    const noun = key === 'thread' ? 'thread' : 'connection';
+    const noun =
+      key === 'thread' ? (own.find(({ kind }) => kind.actors)?.kind.actors ?? 'thread') : 'connection';
     return `${new Intl.ListFormat('en').format(names)} ${plural(names.length, `is a ${noun}`, `are ${noun}s`)} of ${process}.`;
   });
 }

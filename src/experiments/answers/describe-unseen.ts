@@ -53,6 +53,11 @@ function explain({ variable, cause = 'replaced', detail }: UnseenProgram): [reas
       return ['they ran as another user, who cannot reach dsdebug', 'Run them and dsdebug as the same user'];
     case 'version':
       return [`they ran on ${detail}`, `Run them on ${oldest} or later`];
+    case 'go':
+      return [
+        'Go built them without the gates',
+        'Let the script start the `go` that is on its PATH, without -o, and keep the variables that it gets',
+      ];
     case 'failed':
       return [`their preload failed with ${detail}`, 'Give taps to the servers that they talk to'];
   }

@@ -5,7 +5,7 @@ import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import type { SequenceStep } from '#reports/sequence-chart';
 import { conflict, neighborsIn, sharesKey } from '../events/conflicts.ts';
-import { type Event, isInSeries, isSameDirection, isUnasked } from '../events/event.ts';
+import { type Event, isEndOf, isInSeries, isSameDirection, isUnasked } from '../events/event.ts';
 import { KINDS, TIMING_KINDS } from '../events/kinds.ts';
 import { ACTIONS, durationOf, hitsProcess, isDelay } from '../faults/actions.ts';
 import { type Effect, effectsOf, isCutShort } from '../faults/effect.ts';
@@ -206,9 +206,19 @@ function eventsAround(
   const [shown, gaps] = around(
     subject,
     endMs,
-    distinct(about, others).sort((a, b) => a.number - b.number),
+    withoutPromptEnds(distinct(about, others).sort((a, b) => a.number - b.number)),
   );
   return [distinct(shown, awaited ? [awaited] : []), gaps];
+}
+
+/** The end of a step tells something only if the step has blocked. */
+function withoutPromptEnds(events: readonly Event[]): Event[] {
+  const latest = new Map<number, Event>();
+  return events.filter((event) => {
+    const before = latest.get(event.actor.number);
+    latest.set(event.actor.number, event);
+    return !(before && isEndOf(before, event) && event.timeMs - before.timeMs < 1);
+  });
 }
 
 /** Whether an event came during a hold, on the same connection and in the same direction, and so could not pass. */

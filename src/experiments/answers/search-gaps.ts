@@ -4,6 +4,7 @@ import { distinct } from '#common/collections';
 import { ACTION_NAMES, type Action } from '#common/fault';
 import { counted } from '#common/plural';
 import { MAX_EVENTS } from '../events/event-list.ts';
+import { GO_KINDS } from '../events/kinds.ts';
 import { ACTIONS, isDelay, isPartition } from '../faults/actions.ts';
 import type { Coverage } from '../strategies/coverage.ts';
 import type { Search } from '../strategies/search.ts';
@@ -81,6 +82,7 @@ export function describeGaps(
   const { instrument } = spec;
   const { tried, points, hasReordered, used, plain } = coverage;
   const seen = distinct(
+    plain.kinds.includes(GO_KINDS.before) ? [GO_KINDS.before.name] : [],
     plain.kinds.flatMap(({ name, canBeHeld, timing }) => (timing ? [] : canBeHeld ? name : [])),
     plain.kinds.some(({ timing }) => timing) ? ['steps such as timers and starts'] : [],
   );
@@ -110,6 +112,8 @@ export function describeGaps(
       !isCluster(spec) &&
       used.values().some(isDelay) &&
       'Nothing overtook any delayed message: a test that awaits each step gives a delay nothing to reorder, so start the suspected operations together',
+    plain.kinds.includes(GO_KINDS.before) &&
+      'Holds do not reach plain variables and atomics, so also run the tests once with go test -race',
     `It could delay only ${LIST.format(seen)}, so this does not rule out a race in memory, in a program or connection that was not seen, in a step that the command does not take, or one that needs ${['longer delays', ...unused].join(' or ')}`,
   ];
   return sentences.filter((sentence) => sentence !== false);

@@ -1,7 +1,8 @@
 /** One step of an actor, such as a message, a call on a file or a line of output, or the reply to one. */
 
+import type { Selector } from '#common/fault';
 import { nowMs } from '../clock.ts';
-import type { EventKind } from './kinds.ts';
+import { AFTER, type EventKind } from './kinds.ts';
 import { type Decode, type Meaning, meaningOfWords } from './meaning.ts';
 import { runSecrets } from './run-secrets.ts';
 
@@ -59,6 +60,10 @@ export interface EventFacts {
   readonly isLoading?: boolean | undefined;
   /** Set if no fault may fire at it: a delay could cost its user a file, or would block the thread of the core. */
   readonly isUnsafe?: boolean | undefined;
+  /** Set if its source leaves out some rounds of a loop: its number among the steps of its name and line in its process. */
+  readonly nth?: number | undefined;
+  /** Such a source counts the matches of a fault itself, and waits only at the right one. Undefined for a fault that it does not count. */
+  isDueFor?(fault: Selector): boolean | undefined;
   /** Set for a call that others can see half done. Does that half while the call is held, as `writeFile` empties its file. */
   readonly doFirstHalf?: (() => void) | undefined;
 }
@@ -106,6 +111,17 @@ export function newEvent(number: number, facts: EventFacts, timeMs: number = now
 /** Whether it can be held and answers no other: a request, a call, or what a server pushes. */
 export function isUnasked({ kind, request }: Event): boolean {
   return kind.canBeHeld && request === undefined;
+}
+
+/** Whether it moves no data, but acts on what others use too, as a step of a goroutine does. Its order can matter. */
+export function isSharedStep({ kind, meaning }: Event): boolean {
+  return kind.timing !== undefined && meaning.access !== 'none';
+}
+
+/** Whether a later step is the one that a goroutine takes after the operation of another. */
+export function isEndOf(step: Event, later: Event): boolean {
+  const isNamed = later.meaning.head === AFTER + step.meaning.head;
+  return isNamed && later.number > step.number && later.site === step.site && isInSeries(step, later);
 }
 
 /** Whether it is not complete until a reply has come. */

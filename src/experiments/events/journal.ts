@@ -9,6 +9,8 @@ import { runSecrets } from './run-secrets.ts';
 export interface Gate {
   /** Delays it and all that follows in its direction. @returns a function that lets them go on */
   hold(): () => void;
+  /** Set if it has waited since the time of its event, and may go on by itself. @param call gets the time at which it did */
+  onEnd?(call: (endMs: number) => void): void;
   /** Closes both ends of its connection. @param isAfter whether it is delivered first */
   cut(isAfter?: boolean): void;
   /** Makes the new connections of its client to its server wait. @returns a function that lets them go on */
@@ -22,8 +24,8 @@ export interface Watcher {
   onArrival?(event: Event): void;
   /** Called when it is the next to be delivered. One that cannot be held has no gate. */
   onTurn?(event: Event, gate: Gate | undefined): void;
-  /** Called when it was delivered or cut. */
-  onDeparture?(event: Event, fate: Fate | undefined): void;
+  /** Called when it was delivered or cut. @param timeMs set if that was earlier */
+  onDeparture?(event: Event, fate: Fate | undefined, timeMs?: number): void;
 }
 
 export class Journal {
@@ -54,9 +56,10 @@ export class Journal {
     return ++this.#numbers;
   }
 
-  arrive(facts: EventFacts): Event {
+  /** @param timeMs for one that was reported after it happened */
+  arrive(facts: EventFacts, timeMs?: number): Event {
     runSecrets().spare(facts.from);
-    const event = newEvent(++this.#count, facts);
+    const event = newEvent(++this.#count, facts, timeMs);
     for (const watcher of this.#watchers) watcher.onArrival?.(event);
     return event;
   }
@@ -65,8 +68,8 @@ export class Journal {
     for (const watcher of this.#watchers) watcher.onTurn?.(event, gate);
   }
 
-  depart(event: Event, fate?: Fate): void {
-    for (const watcher of this.#watchers) watcher.onDeparture?.(event, fate);
+  depart(event: Event, fate?: Fate, timeMs?: number): void {
+    for (const watcher of this.#watchers) watcher.onDeparture?.(event, fate, timeMs);
   }
 
   /** Adds a line that a process has printed. Which of its threads did is unknown. */

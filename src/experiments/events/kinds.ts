@@ -16,6 +16,8 @@ export interface EventKind {
    * a fault hit it or waited for it. A hold makes the step itself late, or stalls its thread after it.
    */
   readonly timing?: 'late' | 'stall';
+  /** What its actors are called, if not threads. */
+  readonly actors?: 'goroutine';
 }
 
 const TIMED = { canBeHeld: true, isLogged: false, news: 'never', needsConflict: false } as const;
@@ -27,6 +29,18 @@ export const TIMING_KINDS = {
   life: { ...TIMED, name: 'starts and exits', timing: 'late' },
   pipe: { ...TIMED, name: 'pipes', timing: 'late' },
   connection: { ...TIMED, name: 'accepts and closes', timing: 'late' },
+} as const satisfies Record<string, EventKind>;
+
+/** Begins the name of a step that follows its operation. */
+export const AFTER = 'after ';
+
+/** Most of them act on something that other goroutines use too, so their order can matter as well as their time. */
+const OF_GOROUTINE = { ...TIMED, news: 'data', timing: 'late', actors: 'goroutine' } as const;
+
+export const GO_KINDS = {
+  before: { ...OF_GOROUTINE, name: 'steps of goroutines' },
+  after: { ...OF_GOROUTINE, name: 'ends of steps', timing: 'stall' },
+  io: { ...OF_GOROUTINE, name: 'steps on files and sockets', isLogged: true },
 } as const satisfies Record<string, EventKind>;
 
 export const KINDS = {

@@ -25,10 +25,13 @@ export function isKeyNamed(key: string, name: string): boolean {
 export function namerFrom(others: readonly Event[]): Namer {
   const uses = tally(
     others.flatMap((event) =>
-      event.request ? [] : distinct(startsOf(event), keyedNamesOf(event), event.meaning.aliases ?? []),
+      event.request || event.kind.timing
+        ? []
+        : distinct(startsOf(event), keyedNamesOf(event), event.meaning.aliases ?? []),
     ),
   );
   return (event) => {
+    if (event.kind.timing) return event.meaning.head;
     const known = startsOf(event).filter((start) => uses.has(start));
     const longest = known.at(-1) ?? '';
     // What follows the operation and the key is likely to be a value, which a fix may change.

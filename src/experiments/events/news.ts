@@ -21,7 +21,8 @@ export class News {
     const { access } = request.meaning;
     const { news } = event.kind;
     if (news === 'never' || (news === 'data' && access === 'none')) return false;
-    const words = `${request.from} ${request.text.slice(0, READ_CHARS)} ${event === request || event.text.slice(0, READ_CHARS)}`;
+    // Steps have few names, and differ in their lines.
+    const words = `${request.from} ${event.kind.timing ? event.site : ''} ${request.text.slice(0, READ_CHARS)} ${event === request || event.text.slice(0, READ_CHARS)}`;
     // A time makes no news, and in a line of output no number does.
     const said = words.replace(news === 'words' ? /\d+/g : /\d{10,}/g, '');
     const last = this.#seen.get(said);

@@ -1,6 +1,6 @@
 /** How a command has started a test runner, as the runner's preload saw it. */
 
-export type RunnerName = 'node' | 'vitest' | 'jest' | 'mocha' | 'ava' | 'tap' | 'pytest' | 'unittest';
+export type RunnerName = 'node' | 'vitest' | 'jest' | 'mocha' | 'ava' | 'tap' | 'pytest' | 'unittest' | 'go';
 
 export interface RunnerLaunch {
   readonly runner: RunnerName;

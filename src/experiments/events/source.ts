@@ -1,5 +1,6 @@
 /** What reports the events of a system, and makes them wait. */
 
+import type { Selector } from '#common/fault';
 import type { Journal } from './journal.ts';
 import type { EventKind } from './kinds.ts';
 import type { Unseen, UnseenConnection } from './unseen.ts';
@@ -36,6 +37,14 @@ export interface Source extends Partial<Disposable> {
   start(journal: Journal): Promise<void>;
   /** How a program must be started so that it reports here. */
   extend?(launch: Launch): Launch;
+  /** For a source that cannot ask about each step: called before the command starts, with the faults of the run. */
+  beginCommand?(faults: readonly Selector[], keepsEvents: boolean): void;
+  /** Called when the command has ended, to report what is left. @throws UserError if it could not watch that run */
+  endCommand?(): void;
+  /** Asks a test that does not end to print where it is. @returns whether it will then end */
+  askWhereStuck?(): boolean;
+  /** How long the command has spent on a build that later runs will not need. */
+  readonly buildMs?: number;
   /** Whether it has the connection from this local port. */
   hasConnection?(localPort: number): boolean;
   /** Whether it reports the connections of this executable. */

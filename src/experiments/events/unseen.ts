@@ -9,13 +9,13 @@ export interface UnseenConnection {
   readonly tap?: number;
 }
 
-/** A Node.js or Python program that ran without its preload. */
+/** A Node.js or Python program that ran without its preload, or a test binary of Go without its gate. */
 export interface UnseenProgram {
   readonly from: string;
   /** The one that loads its preload. */
   readonly variable: string;
   /** By default `replaced`: the variable was set to another value. */
-  readonly cause?: 'replaced' | 'removed' | 'isolated' | 'permission' | 'user' | 'version' | 'failed';
+  readonly cause?: 'replaced' | 'removed' | 'isolated' | 'permission' | 'user' | 'version' | 'failed' | 'go';
   /** The runtime for `version`, and the error for `failed`. */
   readonly detail?: string;
 }

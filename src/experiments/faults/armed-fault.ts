@@ -125,7 +125,9 @@ export class ArmedFault {
   #onTurn(event: Event, gate: Gate | undefined): void {
     if (this.#request !== undefined) {
       if (event.request === this.#request) this.#fire(event, gate, this.#request.from);
-    } else if (this.#isMatch(event) && ++this.#matches === (this.fault.nth ?? 1)) {
+    } else if (this.#isMatch(event)) {
+      const isNth = ++this.#matches === (this.fault.nth ?? 1);
+      if (!(event.isDueFor?.(this.fault) ?? isNth)) return;
       if (this.fault.reply) this.#request = event;
       else this.#fire(event, gate, event.from);
     }
@@ -180,8 +182,11 @@ export class ArmedFault {
     else if (spec.hits === 'process') hit(this.#targetOf(name), (target) => spec.apply(target, over));
     else if (claims.getOrInsert(event, action) !== action) this.#missed = 'taken';
     else if (gate)
-      this.#begin(event, { hit: [event.from, event.to ?? event.from] }, () =>
-        spec.apply(gate, over, this.fault),
+      this.#begin(
+        event,
+        { hit: [event.from, event.to ?? event.from] },
+        () => spec.apply(gate, over, this.fault),
+        gate,
       );
   }
 
@@ -200,7 +205,7 @@ export class ArmedFault {
     return { ...sides, leaders: found.size > 0 ? [...found.values()] : undefined };
   }
 
-  #begin(event: Event, victims: Victims, apply: () => Promise<void>): void {
+  #begin(event: Event, victims: Victims, apply: () => Promise<void>, gate?: Gate): void {
     const turn = this.#takeTurn?.((hasGivenWay) => {
       this.#update({ hasGivenWay: this.#firing?.hasGivenWay ?? hasGivenWay });
       this.#over.resolve();
@@ -210,7 +215,17 @@ export class ArmedFault {
       return;
     }
     this.#event = event;
-    this.#firing = { fault: this.fault, event: event.number, ...victims, startMs: nowMs() };
+    this.#firing = {
+      fault: this.fault,
+      event: event.number,
+      ...victims,
+      startMs: gate?.onEnd ? event.timeMs : nowMs(),
+    };
+    gate?.onEnd?.((endMs) => {
+      this.#update({ endMs });
+      turn?.[Symbol.dispose]();
+      this.#over.resolve();
+    });
     this.#ended = this.#last(event, apply, turn);
     this.#begun.resolve(event);
   }
@@ -226,6 +241,7 @@ export class ArmedFault {
       this.awaited = event;
     };
     const onCompleted = (event: Event): void => {
+      if (this.#firing?.endMs !== undefined) return;
       this.#endedBy ??= event;
       this.#update({ until: this.#endedBy.number });
       if (this.fault.whole) return;
@@ -238,7 +254,7 @@ export class ArmedFault {
       selector &&
       this.#host.journal.watch(watchUntil(held, this.#tests.until, selector.nth ?? 1, onChosen, onCompleted));
     await apply();
-    this.#update({ endMs: nowMs() });
+    this.#update({ endMs: this.#firing?.endMs ?? nowMs() });
   }
 }
 

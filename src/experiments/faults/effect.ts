@@ -54,10 +54,10 @@ export function effectOf(firing: Firing, events: readonly Event[]): Effect | und
   const waiter = isOfProcess ? hit[0] : (event.request ?? event).from;
   const isDelayed = (other: Event): boolean => isOfProcess || other.timeMs > endMs;
   // What a process sends again and again in spite of the delay has not waited for it.
-  const repeats = tally(during.filter(({ from }) => from === waiter).map(({ meaning }) => meaning.head));
+  const repeats = tally(during.filter(({ from }) => from === waiter).map(nameOf));
   const followers = later
     .filter((other) => other.from === waiter && other.meaning.access !== 'none' && isDelayed(other))
-    .filter(({ meaning }) => (repeats.get(meaning.head) ?? 0) < 2)
+    .filter((other) => (repeats.get(nameOf(other)) ?? 0) < 2)
     .slice(0, MAX_FOLLOWERS);
   const followsUp = (other: Event): boolean =>
     followers.some((follower) => conflict(follower, other) && !isRepeatOf(follower, other));
@@ -87,5 +87,10 @@ export function endedEarly(record: FaultRecord): boolean {
 }
 
 function isRepeatOf(a: Event, b: Event): boolean {
-  return a.from === b.from && a.meaning.head === b.meaning.head;
+  return a.from === b.from && nameOf(a) === nameOf(b);
+}
+
+/** Steps have few names, and differ in their lines. */
+function nameOf({ kind, meaning, site }: Event): string {
+  return kind.timing ? `${meaning.head} ${site}` : meaning.head;
 }

@@ -19,6 +19,14 @@ PATH=${_path#:}
 [ -x "$_program" ] || _program=$(command -v "$_name") || _program=$_name
 [ -f "$_home/launcher.sh" ] && [ -n "$_mark" ] || exec "$_program" "$@"
 
+# The script builds and runs the tests with their gates.
+if [ "$_name" = go ]; then
+  case " $* " in *" test "*)
+    [ -f "${DSDEBUG_GO-}/plan" ] && exec /bin/sh "$DSDEBUG_GO/../test" "$_program" "$@" ;;
+  esac
+  exec "$_program" "$@"
+fi
+
 if [ "$_name" = node ]; then
   case ${NODE_OPTIONS-} in
     *"$_mark"[/+]*) ;;

@@ -13,7 +13,7 @@ import { BEFORE_CODE, decode, markOf, type Preload } from './settings.ts';
 /** In the path of every launcher. */
 export const LAUNCHERS = 'dsdebug-launchers';
 
-const NAMES = LANGUAGES.flatMap(({ launchers }) => launchers);
+const NAMES = [...LANGUAGES.flatMap(({ launchers }) => launchers), 'go'];
 // They are taken before they are wrapped, and before a test can replace them.
 const { accessSync, constants, existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } =
   fs;

@@ -61,10 +61,15 @@ export class RunnerWatch {
     }
     const words = interpreter === undefined ? nodeRunnerIn(argv, options) : pythonRunnerIn(argv, interpreter);
     if (words === undefined) return;
-    const added = variables
+    this.add({ ...words, folder, variables: Object.fromEntries(variables) }, process);
+  }
+
+  /** @param launch with all its variables @param process set for one that has a preload */
+  add(launch: RunnerLaunch, process: Process = { pid: 0, isReachable: () => false }): void {
+    const added = Object.entries(launch.variables)
       .map(([name, value]) => [name, ownValue(name, value)] as const)
       .filter(([name, value]) => value !== ownValue(name, this.#given[name] ?? ''));
-    this.#launches.set(process, { ...words, folder, variables: Object.fromEntries(added) });
+    this.#launches.set(process, { ...launch, variables: Object.fromEntries(added) });
   }
 
   hear(process: Process, { areRunning }: ReportOf<'tests'>): void {

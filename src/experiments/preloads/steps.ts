@@ -8,6 +8,7 @@ import type { ReportOf } from './protocol.ts';
 /** Of the steps with one name and line in one process. A loop may read the clock a million times. */
 const STEPS_OF_LINE = 100;
 const MAX_WORDS_CHARS = 200;
+const SLEEPS = ['setTimeout', 'time.sleep', 'call_later', 'after time.Sleep'];
 
 export type Step = Pick<ReportOf<'step'>, 'kind' | 'name' | 'detail'>;
 
@@ -25,7 +26,7 @@ export function ofStep({ kind, name, detail }: Step): Pick<EventFacts, 'kind' | 
 
 /** Whether it arms a timer that fires once, or waits for one. */
 export function isSleep({ kind, meaning }: Event): boolean {
-  return kind === TIMING_KINDS.timer && ['setTimeout', 'time.sleep', 'call_later'].includes(meaning.head);
+  return kind.timing === 'stall' && SLEEPS.includes(meaning.head);
 }
 
 export class StepLimit {

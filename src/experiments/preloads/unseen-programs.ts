@@ -7,6 +7,7 @@ import type { ProcessSample } from '../events/source.ts';
 import type { UnseenProgram } from '../events/unseen.ts';
 import { orUndefined } from '../machine/or-undefined.ts';
 import { nameOfSample } from '../machine/process-census.ts';
+import { preloadsHome } from './environment.ts';
 import { languageOf, NODE, PYTHON } from './languages.ts';
 import { NOTE_PREFIX } from './protocol.ts';
 import { obstacleOf, runsProgram, STARTER } from './runtimes.ts';
@@ -16,7 +17,8 @@ import { loadsPreload } from './settings.ts';
 export function whyUnloaded(sample: ProcessSample): UnseenProgram | undefined {
   const { file, argv, env, uid } = sample;
   const language = languageOf(file);
-  if (language === undefined || !runsProgram([file, ...argv.slice(1)])) return undefined;
+  const isOurs = argv[1]?.startsWith(preloadsHome());
+  if (language === undefined || isOurs || !runsProgram([file, ...argv.slice(1)])) return undefined;
   const { variable } = language;
   const [program, value] = [{ from: nameOfSample(sample), variable }, env[variable] ?? ''];
   const cause = obstacleOf(language, language === NODE ? [...argv, ...value.split(' ')] : argv);

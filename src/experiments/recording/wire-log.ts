@@ -29,9 +29,9 @@ export class WireLog {
     this.#append = append;
   }
 
-  add(event: Event, fate?: Fate): void {
+  add(event: Event, fate?: Fate, leftMs: number = nowMs()): void {
     this.#counter.messages++;
-    if (this.#batch.push([event, nowMs(), fate]) >= BATCH.messages) this.flush();
+    if (this.#batch.push([event, leftMs, fate]) >= BATCH.messages) this.flush();
     else this.#timer ??= setTimeout(() => this.flush(), BATCH.ms);
   }
 

@@ -1,5 +1,6 @@
 /** Runs the command once on a running system: the reset, the command under its faults, and the check. */
 
+import { sumBy } from '#common/counting';
 import { once } from '#common/once';
 import { maskSecrets } from '#common/safety/mask-secrets';
 import type { FaultRecord } from '#formats/files/recording-manifest';
@@ -45,6 +46,8 @@ export interface Execution {
   readonly bypasses: readonly string[];
   /** Whether the command and the check ended before any signal came. */
   readonly isFinished: boolean;
+  /** What it has spent on builds that later runs will not need. */
+  readonly buildMs: number;
 }
 
 /** @throws UserError if a command cannot be started, or the reset fails */
@@ -68,6 +71,7 @@ export async function execute(
       firings: [],
       bypasses: [],
       isFinished: false,
+      buildMs: 0,
     };
   const output: string[] = [];
   const leftovers = new Set<Program>();
@@ -77,7 +81,8 @@ export async function execute(
   using stuck = show ? undefined : new StuckRunner(system.workspace.cleanUps);
   await using resources = new AsyncDisposableStack();
   resources.defer(() => stopAll(leftovers).then(() => {}));
-  const injection = resources.use(new Injection(system, compile, options.needsEvents || faults.length > 0));
+  const keepsEvents = options.needsEvents || faults.length > 0;
+  const injection = resources.use(new Injection(system, compile, keepsEvents));
   const onLine = (line: string): void => {
     isReplayed ||= isReplayedResult(line);
     stuck?.add(line);
@@ -87,8 +92,13 @@ export async function execute(
   const onGivingUp = (): void => {
     stoppedAt ??= output.length;
   };
-  // pytest names no failed test before its summary.
-  const reportsOnInterrupt = (): boolean => system.runners.launches.at(-1)?.runner === 'pytest';
+  const askForReport = (interrupt: () => void): boolean => {
+    // pytest names no failed test before its summary.
+    const isPytest = system.runners.launches.at(-1)?.runner === 'pytest';
+    if (isPytest) interrupt();
+    return isPytest || system.sources.some((source) => source.askWhereStuck?.());
+  };
+  const builtMs = (): number => sumBy(system.sources, (source) => source.buildMs ?? 0);
   const run = async (role: string, what: CommandSpec): Promise<ProgramEnding> => {
     const program = await system.launch(what, {
       role,
@@ -97,7 +107,8 @@ export async function execute(
       show,
       onLine,
       onGivingUp,
-      reportsOnInterrupt,
+      askForReport,
+      excusedMs: builtMs,
     });
     leftovers.add(program);
     // A run can be analyzed and compared even if it prints nothing.
@@ -120,10 +131,12 @@ export async function execute(
   resources.defer(() => endWatch().then(() => {}));
   const startedAt = new Date().toISOString();
   for (const fault of faults) injection.arm(fault);
+  for (const source of system.sources) source.beginCommand?.(faults, keepsEvents);
   const ofCommand = await run('command', command);
+  let endedAt = new Date().toISOString();
+  for (const source of system.sources) source.endCommand?.();
   if (!ofCommand.timed_out && !ofCommand.hung_after_failure && !ofCommand.signal) stuck?.noteEnd();
   const runners = system.runners.launches;
-  let endedAt = new Date().toISOString();
   system.guard?.endCommand(exitOf(ofCommand));
   const ofFaults = await injection.end();
   const bypasses = await endWatch();
@@ -153,7 +166,18 @@ export async function execute(
     ...(hadLeftovers && { stopping_at: stoppingAt }),
   };
   const [{ events, overflowed }, { firings }] = [injection.list, injection];
-  return { outcome, output, stoppedAt, runners, events, overflowed, firings, bypasses, isFinished };
+  return {
+    outcome,
+    output,
+    stoppedAt,
+    runners,
+    events,
+    overflowed,
+    firings,
+    bypasses,
+    isFinished,
+    buildMs: builtMs(),
+  };
 }
 
 function exitOf({ exit_status, signal, timed_out, hung_after_failure }: ProgramEnding): Exit {

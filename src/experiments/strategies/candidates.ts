@@ -39,13 +39,17 @@ export function faultAt(
   isTarget: Planning['isTarget'],
 ): PlannedFault {
   const aim = { ...effect, ...point.selector };
+  const { nth = countOf(point, aim, variant, isTarget) } = point.event;
+  return { ...aim, ...(nth > 1 && { nth }), ...variant };
+}
+
+function countOf(point: Point, aim: PlannedFault, variant: Variant, isTarget: Planning['isTarget']): number {
   const [counts, matches] = [{ ...aim, ...variant }, point.matches()];
   const counted = countedAmong(matches).getOrInsertComputed(
-    JSON.stringify([effect.action, point.selector, variant]),
-    () => matches.filter((event) => canMatch(counts, event, (name) => isTarget(name, effect.action))),
+    JSON.stringify([aim.action, point.selector, variant]),
+    () => matches.filter((event) => canMatch(counts, event, (name) => isTarget(name, aim.action))),
   );
-  const nth = partitionPoint(counted.length, (i) => (counted[i]?.number ?? 0) <= point.event.number);
-  return { ...aim, ...(nth > 1 && { nth }), ...variant };
+  return partitionPoint(counted.length, (i) => (counted[i]?.number ?? 0) <= point.event.number);
 }
 
 /** @param ms the duration of a delay */

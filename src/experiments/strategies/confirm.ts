@@ -2,6 +2,7 @@
 
 import { firstOfEach } from '#common/collections';
 import type { Fault } from '../faults/actions.ts';
+import { effectsOf } from '../faults/effect.ts';
 import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Comparison, isCertain, isHopeless, isProved, LEAST_PAIRS } from '../verdicts/found.ts';
@@ -30,7 +31,7 @@ export function* confirmOrder(inquiry: Inquiry, failed: Run): Steps<Confirmation
   const { history, kind } = inquiry;
   // A delay is there to fall back on, so an order must not miss.
   const isMiss = (run: Run): boolean => !keepsOrder(run) || (!shows(run, kind) && !history.isFlaky(kind));
-  const hadOrder = failed.firings.some(({ until }) => until !== undefined);
+  const hadOrder = effectsOf(failed).some(({ awaited, event }) => awaited && !event.kind.timing);
   const asPlanned = hadOrder ? yield* compare(inquiry, failed.firings.map(repeatable), isMiss) : undefined;
   if (asPlanned) return asPlanned;
   for (const ordered of yield* findOrders(inquiry, failed)) {

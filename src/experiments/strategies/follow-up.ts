@@ -46,12 +46,43 @@ export function* followUp(inquiry: Inquiry, failed: Run, standard: Standard): St
   const { failure } = run;
   const ordered = failure.isWanted ? yield* confirmOrder(inquiry, run) : undefined;
   const result = ordered
-    ? { ...ordered, marginMs: shortestHoldOf(ordered, inquiry.kind) }
+    ? yield* judgeOrder(inquiry, ordered, failure, standard)
     : timedFaultsOf(run).every(({ action }) => isDelay(action))
       ? yield* judgeDelays(inquiry, run, failure, standard)
       : failure.isWanted && (yield* confirmFirst(inquiry, [timedFaultsOf(run)]));
   if (!result) return undefined;
   return 'count' in result ? result : { confirmed: result, traced: yield* trace(inquiry, result) };
+}
+
+/**
+ * An order of two messages is always reported. But nearly all steps of goroutines conflict with some other, and a timer
+ * that runs out also gives an order. So theirs must meet the standard of a delay.
+ */
+function* judgeOrder(
+  inquiry: Inquiry,
+  ordered: Confirmation,
+  failure: Failure,
+  standard: Standard,
+): Steps<Confirmation | Extract<Result, { count: number }>> {
+  const marginMs = shortestHoldOf(ordered, inquiry.kind);
+  const isOfStep = ordered.trials.flatMap(effectsOf).some(({ subject }) => subject.kind.timing);
+  if (!isOfStep || standard.isNamed || marginMs === undefined) return { ...ordered, marginMs };
+  const faults = lasting(
+    ordered.faults.map(({ until: _until, ...fault }) => fault),
+    marginMs,
+  );
+  const count = ordered.under.failed;
+  if (marginMs >= marginLimitOf(failure, standard.marginMs)) return { faults, marginMs, count };
+  const leastLines = failure.isTimeout ? 1 : LEAST_OTHER_LINES;
+  const elsewhere = yield* failuresElsewhere(
+    inquiry,
+    lasting(faults, 2 * marginMs),
+    standard.delays,
+    leastLines,
+  );
+  return elsewhere > 0
+    ? { faults, marginMs, count: count + elsewhere, isAtAnyStep: true }
+    : { ...ordered, marginMs };
 }
 
 function shortestHoldOf({ trials, faults }: Confirmation, kind: string): number | undefined {

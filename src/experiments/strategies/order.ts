@@ -2,18 +2,20 @@
 
 import { distinct, firstOfEach } from '#common/collections';
 import { conflict } from '../events/conflicts.ts';
-import { type Event, isUnasked } from '../events/event.ts';
+import { type Event, isEndOf, isInSeries, isUnasked } from '../events/event.ts';
+import { GO_KINDS } from '../events/kinds.ts';
 import { isVague, ownLineOf } from '../events/names.ts';
 import { type Fault, isOrdering, UNTIL_MS } from '../faults/actions.ts';
 import { type Effect, effectsOf } from '../faults/effect.ts';
 import { testOf } from '../faults/matcher.ts';
 import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
-import { type Inquiry, reproduce } from './inquiry.ts';
+import { type Inquiry, reproduceAll, shows } from './inquiry.ts';
 
 /** Of the events that may have raced with the held one, the first ones and the last are tried. */
 const MAX_RIVALS = 16;
 const READ_BACK_MS = 50;
+const STEP_LIMIT_MS = 100;
 
 /**
  * Bisects the rivals of the one hold of a failed run, for the earliest that it must wait for.
@@ -22,23 +24,38 @@ const READ_BACK_MS = 50;
 export function* findOrders(inquiry: Inquiry, failed: Run): Steps<(readonly Fault[])[]> {
   const [effect, ...others] = effectsOf(failed).filter(({ firing }) => isOrdering(firing.fault.action));
   if (effect === undefined || others.length > 0) return [];
-  const lasting = effect.rivals.filter((rival, i) => !isReadBack(rival, effect.rivals[i + 1]));
+  const lasting = effect.rivals.filter(
+    (rival, i) => !isReadBack(rival, effect.rivals[i + 1]) && !hasEndAmong(effect.rivals, rival),
+  );
   const rivals = lasting.slice(0, MAX_RIVALS).concat(lasting.slice(-1));
-  const untils = rivals.flatMap((rival) => untilFor(inquiry, failed, effect, rival) ?? []);
-  const all = firstOfEach(untils, JSON.stringify).map((until) =>
-    failed.firings.map((firing) => {
-      const fault = repeatable(firing);
-      return firing === effect.firing ? { ...fault, ms: Math.max(UNTIL_MS, fault.ms ?? 0), until } : fault;
-    }),
+  const orders = rivals.flatMap((rival) => {
+    const until = untilFor(inquiry, failed, effect, rival);
+    return until ? { until, ms: limitOf(effect, rival) } : [];
+  });
+  const all = firstOfEach(orders, ({ until }) => JSON.stringify(until)).map((order) =>
+    failed.firings.map((firing) => ({ ...repeatable(firing), ...(firing === effect.firing && order) })),
   );
   let [low, high] = [0, all.length - 1];
   while (low < high) {
-    const middle = (low + high) >> 1;
-    const run = yield* reproduce(inquiry, all[middle] ?? []);
-    if (run && keepsOrder(run)) high = middle;
-    else low = middle + 1;
+    const count = Math.min(inquiry.history.slots, high - low);
+    const probes = Array.from(
+      { length: count },
+      (_, i) => low + Math.floor(((i + 1) * (high - low + 1)) / (count + 1)) - 1,
+    );
+    const runs = yield* reproduceAll(
+      inquiry,
+      probes.map((at) => all[at] ?? []),
+    );
+    const first = runs.findLastIndex((run) => !run || !shows(run, inquiry.kind) || !keepsOrder(run)) + 1;
+    [low, high] = [(probes[first - 1] ?? low - 1) + 1, probes[first] ?? high];
   }
   return distinct(all.slice(high, high + 1), all.slice(-1));
+}
+
+/** A fix is also tried with the whole time. Goroutines often have timers of their own, so a step gets little more than it needs. */
+function limitOf({ firing, event }: Effect, rival: Event): number {
+  if (!event.kind.timing) return Math.max(UNTIL_MS, repeatable(firing).ms ?? 0);
+  return STEP_LIMIT_MS * Math.ceil((2 * (rival.timeMs - event.timeMs)) / STEP_LIMIT_MS + 0.5);
 }
 
 /** Whether each fault that waits for an event was ended by it, and not by its time limit. */
@@ -46,10 +63,15 @@ export function keepsOrder({ firings }: Run): boolean {
   return firings.every(({ fault, until }) => fault.until === undefined || until !== undefined);
 }
 
+/** A step on a socket or a file takes its time, so only its end shows that it has happened. */
+function hasEndAmong(events: readonly Event[], step: Event): boolean {
+  return step.kind === GO_KINDS.io && events.some((other) => isEndOf(step, other));
+}
+
 /** A hold that ended at such a write would race with the read, so that its order would repeat only by luck. */
-function isReadBack({ meaning, from, timeMs }: Event, next: Event | undefined): boolean {
+function isReadBack({ kind, meaning, from, timeMs }: Event, next: Event | undefined): boolean {
   const isSoon = next?.from === from && next.timeMs - timeMs < READ_BACK_MS;
-  return isSoon && meaning.access === 'write' && next.meaning.access === 'read';
+  return isSoon && !kind.timing && meaning.access === 'write' && next.meaning.access === 'read';
 }
 
 /** Undefined for a repeat, such as a poll. To count those would only measure time. */
@@ -65,6 +87,9 @@ function untilFor({ nameOf }: Inquiry, { events }: Run, { event }: Effect, rival
   const earlier = between.filter(testOf(selector));
   const own = between.filter((other) => other.from === rival.from && isUnasked(other));
   const lastChange = own.findLastIndex((other) => other.text !== rival.text && conflict(other, rival));
-  if (own.slice(lastChange + 1).some(({ text }) => text === rival.text)) return undefined;
+  const isRepeat = rival.kind.timing
+    ? earlier.some((other) => isInSeries(other, rival))
+    : own.slice(lastChange + 1).some(({ text }) => text === rival.text);
+  if (isRepeat) return undefined;
   return earlier.length > 0 ? { ...selector, nth: earlier.length + 1 } : at === undefined ? on : selector;
 }

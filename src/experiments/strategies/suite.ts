@@ -81,10 +81,15 @@ export class Suite {
 }
 
 /** The delays of a run that came in a test's file, or all if that is unknown. */
-function suspectsOf({ file }: FailedTest, run: Run): Fault[] {
+function suspectsOf({ file, name }: FailedTest, run: Run): Fault[] {
   const files = new Map(run.events.map(({ number, test }) => [number, test?.name.split('::', 1)[0]]));
   return timedFaultsOf(run).filter((_, i) => {
     const own = files.get(run.firings[i]?.event ?? 0);
-    return file === undefined || own === undefined || basename(own) === basename(file);
+    return (
+      file === undefined ||
+      own === undefined ||
+      basename(own) === basename(file) ||
+      own === name.split('/', 1)[0]
+    );
   });
 }

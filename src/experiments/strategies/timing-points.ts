@@ -2,7 +2,8 @@
 
 import { partitionPoint } from '#common/binary-search';
 import { memoize } from '#common/collections';
-import type { Event } from '../events/event.ts';
+import { conflict, neighborsIn } from '../events/conflicts.ts';
+import { type Event, isInSeries, isSharedStep } from '../events/event.ts';
 import { TIMING_KINDS } from '../events/kinds.ts';
 import type { Namer } from '../events/names.ts';
 import type { Place } from '../faults/action.ts';
@@ -14,7 +15,7 @@ const FIRST_OF_LINE = 3;
 /** The same for the threads that have one line. */
 const FIRST_THREADS = 5;
 /** A step without a line of the project is further from what a test checks, and most readings of the clock only stamp a log. */
-const WEIGHT = { own: 0, library: -1, clock: -1, reply: -1 };
+const WEIGHT = { own: 0, shared: 1, library: -1, clock: -1, reply: -1 };
 const PLACE: Omit<Place, 'hasReply'> = {
   canBeHeld: true,
   isFromService: false,
@@ -42,22 +43,29 @@ export function timingPoints(
   { nameOf, replies, setUpEnd, isOutsideTests }: PointContext,
 ): Point[] {
   const [here, there] = [matchesIn(events), matchesIn(others)];
+  const neighborsOf = neighborsIn(timed.filter(isSharedStep));
   const forms = Map.groupBy(
     timed,
     ({ test, from, meaning, site }) => `${test?.name} ${from} ${meaning.form} ${site}`,
   );
   const pointAt = (event: Event, form: string, rank: number): Point | [] => {
-    const { kind, meaning, site: at, from, number, isInLibrary } = event;
-    const on = kind.timing ? meaning.head : nameOf(event);
+    const { kind, site: at, from, number, isInLibrary } = event;
+    const on = nameOf(event);
     if (on === '') return [];
     // Which of two processes comes first is chance.
     const isShared = here({ on, at }).some((other) => other.from !== from);
     const selector = { on, ...(at !== undefined && { at }), ...(isShared && { from }) };
     const same = here(selector);
-    const nth = partitionPoint(same.length, (i) => (same[i]?.number ?? 0) <= number);
-    if (there(selector).length < nth) return [];
+    const nth = event.nth ?? partitionPoint(same.length, (i) => (same[i]?.number ?? 0) <= number);
+    if ((there(selector).at(-1)?.nth ?? there(selector).length) < nth) return [];
+    const others = isSharedStep(event)
+      ? neighborsOf(event).filter((other) => !isInSeries(event, other) && conflict(event, other))
+      : [];
     const weight =
-      (isInLibrary ? WEIGHT.library : WEIGHT.own) + (kind === TIMING_KINDS.clock ? WEIGHT.clock : 0);
+      (isInLibrary ? WEIGHT.library : WEIGHT.own) +
+      (kind === TIMING_KINDS.clock ? WEIGHT.clock : 0) +
+      (others.length > 0 ? WEIGHT.shared : 0) +
+      (event.nth && event.libraries ? WEIGHT.library : 0);
     return {
       event,
       selector,
@@ -70,7 +78,7 @@ export function timingPoints(
       isOutsideTests: isOutsideTests(event),
       isSpare: false,
       isTiming: true,
-      rival: undefined,
+      rival: others.find((other) => other.number > number),
       lastWrite: undefined,
       matches: () => same,
     };
@@ -91,8 +99,14 @@ function firstAndLast<Item>(items: readonly Item[], first: number): Item[] {
 
 /** Returns a function that gives the events which a selector finds. */
 function matchesIn(events: readonly Event[]): (selector: Point['selector']) => readonly Event[] {
+  const held = events.filter(({ kind }) => kind.canBeHeld);
+  const numberOf = (line = ''): string => line.slice(line.lastIndexOf(':'));
+  const byNumber = new Map<string, Event[]>();
+  for (const event of held)
+    for (const number of new Set([event.site, ...(event.libraries ?? [])].map(numberOf)))
+      byNumber.getOrInsert(number, []).push(event);
   const atLine = memoize((at: string | undefined) =>
-    events.filter((event) => event.kind.canBeHeld && isAt(at, event)),
+    at === undefined ? held : (byNumber.get(numberOf(at)) ?? []).filter((event) => isAt(at, event)),
   );
   const known = new Map<string, Event[]>();
   return (selector) =>

@@ -65,8 +65,8 @@ export function* failuresElsewhere(
       .map(({ fault }, at) => ({ ...fault, ms: faults[at]?.ms }));
     const run = yield* history.probe(moved, start);
     if (run.failure?.kind !== kind) return 0;
-    isOrder &&= effectsOf(run).some(({ subject, rivals }) =>
-      rivals.some((rival) => conflict(subject, rival)),
+    isOrder &&= effectsOf(run).some(
+      ({ subject, rivals }) => !subject.kind.timing && rivals.some((rival) => conflict(subject, rival)),
     );
   }
   if (isOrder) return 0;

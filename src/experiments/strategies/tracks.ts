@@ -3,7 +3,7 @@
 import { partitionPoint } from '#common/binary-search';
 import { firstOfEach, maxBy } from '#common/collections';
 import type { Action } from '#common/fault';
-import { type Event, isInSeries } from '../events/event.ts';
+import { type Event, isInSeries, isSharedStep } from '../events/event.ts';
 import { KINDS } from '../events/kinds.ts';
 import { type Namer, ownLineOf } from '../events/names.ts';
 import { News } from '../events/news.ts';
@@ -42,11 +42,12 @@ export interface Scenario extends Planning {
 
 export function planTracks(all: readonly Point[], scenario: Scenario): Track[] {
   const points = all.filter(({ isTiming }) => !isTiming);
+  const ordered = all.filter(({ isTiming, event }) => !isTiming || isSharedStep(event));
   const levels = [...Map.groupBy(scenario.actions, (action) => ACTIONS[action].search.level)]
     .sort(([a], [b]) => a - b)
     .map(([, actions]) => actions);
   return [
-    ...orderTracks(candidatesOf(points, scenario.actions.filter(isOrdering), UNTIL_MS, scenario), scenario),
+    ...orderTracks(candidatesOf(ordered, scenario.actions.filter(isOrdering), UNTIL_MS, scenario), scenario),
     ...levels.map((actions, i) => levelTrack(points, actions, levels.slice(0, i), scenario)),
     timingTrack(all, scenario),
   ];

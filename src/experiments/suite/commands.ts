@@ -22,6 +22,7 @@ const WRITERS: Readonly<Record<string, readonly RunnerName[]>> = {
   AVA: ['ava'],
   pytest: ['pytest'],
   unittest: ['unittest'],
+  'go test': ['go'],
 };
 /** What shells, managers of packages and versions, tools for coverage and `dsdebug` set for themselves. */
 const FOREIGN_NAMES = new Set(

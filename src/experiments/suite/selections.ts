@@ -6,6 +6,7 @@ import { SUITE_SEPARATOR } from '#catalog/tests/runners';
 import { pathOperand } from '#common/safety/command-line';
 import type { RunnerLaunch, RunnerName } from '../events/runner-launch.ts';
 import { orUndefined } from '../machine/or-undefined.ts';
+import { testArgumentsIn, wordsOf } from '../preloads/go/arguments.ts';
 import type { FailedTest } from '../run.ts';
 
 export interface Selection {
@@ -99,6 +100,17 @@ export const SELECTIONS: Readonly<Record<RunnerName, (selection: Selection) => s
     if (!file || (isAlone && !name.includes('::'))) return undefined;
     const id = pathOperand(file) + (isAlone ? name.slice(name.indexOf('::')) : '');
     return [...launch.program, ...args, ...(hasCoverage ? ['--no-cov'] : []), id];
+  },
+  go({ launch: { program, args }, test: { name, file }, isAlone }) {
+    const given = testArgumentsIn(args);
+    if (given === undefined || file === undefined) return undefined;
+    const dropped = /^cover|profile$|^(?:json|trace|shuffle)$/;
+    const flags = given.flags.filter((flag) => !dropped.test(flag.name) && !(isAlone && flag.name === 'run'));
+    // Which subtests exist may depend on those before them.
+    const filter = isAlone ? ['-run', `^${escaped(name.split('/', 1)[0] ?? '')}$`] : [];
+    const packages =
+      given.packages.length === 0 || given.packages[0]?.endsWith('.go') ? given.packages : [file];
+    return [...program, ...wordsOf({ ...given, flags, packages }, ...filter)];
   },
   unittest({ launch: { program, args }, test, isAlone }) {
     const [, method = '', place] = /^(\w{1,300}) \(([\w.]{1,600})\)$/.exec(test.name) ?? [];

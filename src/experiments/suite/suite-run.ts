@@ -6,12 +6,14 @@ import type { Run } from '../run.ts';
 /** Whether it has run several files of tests, most of which have passed. Its failures then leave enough to search. */
 export function isSuiteRun(run: Run): boolean {
   const { runners, failure, failedTests, tally } = run;
+  const files = runners.length > 0 ? filesOf(run) : 0;
   const isMostlyFine =
-    failure === undefined || (failedTests.length > 0 && 2 * failedTests.length <= tally.tests);
-  return runners.length > 0 && isMostlyFine && filesOf(run) > 1;
+    failure === undefined ||
+    (failedTests.length > 0 && 2 * failedTests.length <= Math.max(tally.tests, files));
+  return isMostlyFine && files > 1;
 }
 
-/** A lower bound, since some runners name no file that has neither an event nor a failure. */
+/** A lower bound, since some runners name no file that has neither an event nor a failure. In Go, each test counts as a file. */
 function filesOf({ tally, runners, events, failedTests }: Run): number {
   const ofEvents = new Set(events.flatMap(({ test }) => test?.name.split('::', 1) ?? []));
   const ofFailures = new Set(failedTests.flatMap(({ file }) => file ?? []));

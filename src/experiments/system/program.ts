@@ -38,8 +38,10 @@ export interface ProgramOptions {
   onLine?(line: string): void;
   /** Called before it gets a signal for not ending by itself. */
   onGivingUp?(): void;
-  /** Whether it then gets SIGINT first, at which it reports what has happened so far. */
-  reportsOnInterrupt?(): boolean;
+  /** Called at its timeout. @returns whether it was asked to report what has happened so far, and to end */
+  askForReport?(interrupt: () => void): boolean;
+  /** The time so far that does not count toward its timeout. */
+  excusedMs?(): number;
 }
 
 export interface Program extends Pick<RecordedProcess, 'has' | 'pids'> {
@@ -90,21 +92,21 @@ export async function startProgram(
     if (late) return;
     late = ending;
     log.note(`${ending.timed_out ? 'ERROR ' : ''}dsdebug: the ${role} ${describeEnding(ending)}`);
-    const isAsked = ending.timed_out !== undefined && options.reportsOnInterrupt?.();
-    if (!isAsked) options.onGivingUp?.();
+    if (!ending.timed_out) options.onGivingUp?.();
     void afterDelays(async () => {
-      if (isAsked) {
-        tree.signal('SIGINT');
+      if (ending.timed_out && options.askForReport?.(() => tree.signal('SIGINT')))
         await Promise.race([running.exited, sleep(GRACE_MS, undefined, { ref: false })]);
-        options.onGivingUp?.();
-      }
+      options.onGivingUp?.();
       noteStop(await tree.stop());
     });
   };
-  const timer =
-    timeoutMs === undefined
-      ? undefined
-      : setTimeout(giveUp, timeoutMs, { timed_out: timeoutMs / 1_000, exit_status: TIMED_OUT });
+  const startMs = performance.now();
+  const checkTime = (limitMs: number): void => {
+    const leftMs = startMs + limitMs + (options.excusedMs?.() ?? 0) - performance.now();
+    if (leftMs >= 1) timer = setTimeout(checkTime, leftMs, limitMs);
+    else giveUp({ timed_out: limitMs / 1_000, exit_status: TIMED_OUT });
+  };
+  let timer = timeoutMs === undefined ? undefined : setTimeout(checkTime, timeoutMs, timeoutMs);
   return {
     has: running.has,
     pids: running.pids,

@@ -13,6 +13,7 @@ import type { Launch, Source } from '../events/source.ts';
 import type { Target } from '../faults/action.ts';
 import type { ArmedFault, FaultHost } from '../faults/armed-fault.ts';
 import { Leaders } from '../faults/leaders.ts';
+import { GoTests } from '../preloads/go/go-tests.ts';
 import { FileGuard } from '../preloads/guard/file-guard.ts';
 import type { Originals } from '../preloads/guard/originals.ts';
 import { PathNames } from '../preloads/paths.ts';
@@ -105,6 +106,10 @@ export class System implements FaultHost, AsyncDisposable {
     return new Set(this.#receivers.addresses);
   }
 
+  get sources(): readonly Source[] {
+    return this.#sources;
+  }
+
   get kinds(): EventKind[] {
     return distinct(this.#sources.flatMap(({ kinds }) => kinds));
   }
@@ -131,7 +136,7 @@ export class System implements FaultHost, AsyncDisposable {
     const endpoint = await this.#receiver.listen(otlp?.host ?? HOST, otlp?.port ?? 0);
     this.#otlpPort = Number(new URL(endpoint).port);
     this.workspace.onListening?.(endpoint);
-    const preloads = originals && this.sight !== 'none' ? [this.#newPreloads(originals)] : [];
+    const preloads = originals && this.sight !== 'none' ? this.#newPreloads(originals) : [];
     this.#sources = [this.#wire, ...preloads, ...(this.workspace.newSources?.() ?? [])];
     for (const source of this.#sources) {
       this.#resources.defer(() => source[Symbol.dispose]?.());
@@ -146,7 +151,7 @@ export class System implements FaultHost, AsyncDisposable {
       (event.kind.timing !== undefined && (fate !== undefined || this.delays.haveAwaited(event)));
     this.#resources.use(
       this.journal.watch({
-        onDeparture: (event, fate) => isLogged(event, fate) && recording.wireLog.add(event, fate),
+        onDeparture: (event, fate, ms) => isLogged(event, fate) && recording.wireLog.add(event, fate, ms),
       }),
     );
     this.#resources.use(
@@ -347,8 +352,8 @@ export class System implements FaultHost, AsyncDisposable {
     this.#ofStart.dispose();
   }
 
-  #newPreloads(originals: Originals): Preloads {
-    const { spec, recording } = this.workspace;
+  #newPreloads(originals: Originals): Source[] {
+    const { spec, recording, go } = this.workspace;
     const paths = new PathNames(spec.command?.folder ?? process.cwd());
     this.guard = this.#resources.use(
       new FileGuard({
@@ -359,7 +364,7 @@ export class System implements FaultHost, AsyncDisposable {
         report: (sentence) => recording.report(sentence),
       }),
     );
-    return new Preloads({
+    const preloads = new Preloads({
       paths,
       guard: this.guard,
       steps: this.#steps,
@@ -368,6 +373,17 @@ export class System implements FaultHost, AsyncDisposable {
       isTraced: this.sight === 'traced',
       onProblem: (problem) => recording.report(problem),
     });
+    if (go === undefined) return [preloads];
+    const goTests = new GoTests({
+      folder: go,
+      paths,
+      guard: this.guard,
+      addresses: this.#receivers.addresses,
+      isOurs: (port) => this.#isOurs(port),
+      onRunner: (launch) => this.runners.add(launch),
+      say: recording.say,
+    });
+    return [preloads, goTests];
   }
 
   #isOurs(port: number): boolean {

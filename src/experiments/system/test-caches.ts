@@ -1,8 +1,6 @@
 /** Build tools replay the result of a test that passed before. Such a run shows nothing. */
 
-import { existsSync, readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { readGoSettings } from '../preloads/go/settings.ts';
 
 /** What Go, Bazel, Gradle, Turborepo and Nx print in place of running a test. */
 const REPLAYED = [
@@ -20,17 +18,6 @@ export function isReplayedResult(line: string): boolean {
 
 /** The variable that makes `go test` run its tests. Other commands of Go ignore the flag. */
 export function uncachedVariables(env: NodeJS.ProcessEnv): Record<string, string> {
-  const flags = env.GOFLAGS || storedGoFlags(env);
+  const flags = env.GOFLAGS || readGoSettings(env).flags;
   return flags.includes('-count') ? {} : { GOFLAGS: `${flags} -count=1`.trim() };
-}
-
-/** Those of `go env -w`, which the variable would hide. The file is in Go's `os.UserConfigDir`. */
-function storedGoFlags({ GOENV, APPDATA = '', XDG_CONFIG_HOME }: NodeJS.ProcessEnv): string {
-  const folders: Partial<Record<NodeJS.Platform, string>> = {
-    win32: APPDATA,
-    darwin: join(homedir(), 'Library/Application Support'),
-  };
-  const path =
-    GOENV || join(folders[process.platform] ?? (XDG_CONFIG_HOME || join(homedir(), '.config')), 'go/env');
-  return (existsSync(path) && /^GOFLAGS=(.{0,4096})/m.exec(readFileSync(path, 'utf8'))?.[1]) || '';
 }

@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { removeAbandoned } from '#common/temporary-folder';
 import { programName, wordsOf } from '#formats/files/program-name';
 import type { Source } from '../events/source.ts';
+import { GoFolder } from '../preloads/go/folder.ts';
 import { Originals } from '../preloads/guard/originals.ts';
 import { Interruption } from '../processes/interruption.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
@@ -37,6 +38,8 @@ export interface Workspace extends Pick<WorkspaceSettings, 'otlp' | 'onListening
   readonly interruption: Interruption;
   /** What existed before the first run. Undefined without preloads, which alone show what happens to files. */
   readonly originals: Originals | undefined;
+  /** Where `go test` keeps its builds. Undefined without preloads. */
+  readonly go: GoFolder | undefined;
   /** In a cluster, the folder that all runs share. */
   readonly shared: Scratch | undefined;
   /** How long the slowest start of the services has taken. */
@@ -73,6 +76,7 @@ export function openWorkspace(spec: SystemSpec, settings: WorkspaceSettings): Wo
     recording,
     interruption: new Interruption(),
     originals,
+    go: spec.instrument ? new GoFolder() : undefined,
     shared,
     starts: {},
     cleanUps: {},
@@ -97,9 +101,10 @@ export function mostSlotsOf({ spec }: Workspace): number {
 }
 
 /** @param outcome of the one run, or with repeats of the time outside the runs */
-export function closeWorkspace({ recording, shared }: Workspace, outcome: ProcessOutcomes): void {
+export function closeWorkspace({ recording, shared, go }: Workspace, outcome: ProcessOutcomes): void {
   recording.finish(outcome);
   shared?.[Symbol.dispose]();
+  go?.[Symbol.dispose]();
 }
 
 export function wordsOfCommand(command: CommandSpec | undefined): readonly string[] {

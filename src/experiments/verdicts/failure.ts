@@ -135,15 +135,18 @@ export class FailureReader {
   }
 }
 
-function readReported({ name, message, isTest }: ReportedFailure): Reading {
+function readReported({ name, message, isTest, hang }: ReportedFailure): Reading {
   // The place of an assertion tells it from another with the same words.
   const place = /^[\w.-]{1,100}:\d+/.exec(message)?.[0] ?? '';
+  const timeout = hang ? { isTimeout: hang.isTimeout } : timeoutIn(message);
+  // Go prints that place for each call of `t.Fatal`, whose words often have the values of a loop.
+  const words = place.includes('.go:') && !hang ? (timeout.isTimeout ? 'timeout' : '') : kindOf(message);
   return {
-    line: quoteLine(`${name}: ${message}`),
-    kind: withoutSigns(`${name} ${place} ${kindOf(message)}`),
+    line: quoteLine(`${name}: ${message}${hang?.detail ?? ''}`),
+    kind: withoutSigns(`${name} ${place} ${words}`),
     isQuoted: true,
     ...(isTest && { test: quoteLine(name) }),
-    ...timeoutIn(message),
+    ...timeout,
   };
 }
 

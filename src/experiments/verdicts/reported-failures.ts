@@ -2,7 +2,9 @@
 
 import { OutputReader } from '#catalog/tests/output-reader';
 import { hasTests, isOfCommand, type TestResults } from '#catalog/tests/results';
+import { distinct, firstOfEach } from '#common/collections';
 import type { FailedTest, Tally } from '../run.ts';
+import { type GoCrash, goCrashesIn } from './go-stacks.ts';
 import { placeOf } from './test-places.ts';
 
 /** These runners may mark their output only in its summary, which a run that is stopped may lack. */
@@ -22,6 +24,8 @@ export interface ReportedFailure extends Pick<FailedTest, 'name' | 'runner' | 'f
   readonly message: string;
   /** False for a failure of the runner or the build. */
   readonly isTest: boolean;
+  /** Set for a hang: what follows the message and may differ from run to run, and whether more time might have helped. */
+  readonly hang?: { readonly detail: string; readonly isTimeout: boolean };
   /** The lines about it. */
   readonly details: readonly string[];
 }
@@ -53,7 +57,8 @@ export function reportedFailures(
     .filter(({ line }) => line < stoppedAt)
     .sort((a, b) => a.line - b.line);
   const inner = failures.filter(({ name }) => !TAP_TIME.test(name));
-  return (inner.length > 0 ? inner : failures).map((failure) => ({
+  const reported = (inner.length > 0 ? inner : failures).map((failure) => ({
+    line: failure.line,
     name: failure.name.replace(TAP_TIME, ''),
     runner: failure.runner,
     message: failure.message || failure.output.at(-1) || 'failed',
@@ -61,6 +66,37 @@ export function reportedFailures(
     details: (failure.details ?? []).map((line) => output[line] ?? ''),
     ...placeOf(failure.runner, failure, output),
   }));
+  return goCrashesIn(output)
+    .filter(({ line }) => line < stoppedAt)
+    .reduce((all, crash) => withGoCrash(all, crash, output), reported as Placed[]);
+}
+
+type Placed = ReportedFailure & { readonly line: number };
+
+/** Go blames a hang, or a panic in another goroutine, on the package. Its stacks show the test, and where that blocks. */
+function withGoCrash(
+  failures: Placed[],
+  { line, lastLine, tests }: GoCrash,
+  output: readonly string[],
+): Placed[] {
+  const isOfCrash = (failure: Placed): boolean => failure.line >= line && failure.line <= lastLine + 2;
+  const isHang = tests.some(({ hang }) => hang);
+  const isNamed = failures.some((one) => one.line < line && one.details.includes(output[line] ?? ''));
+  if (!isHang && (isNamed || distinct(tests.map(({ name }) => name)).length !== 1)) return failures;
+  const named = firstOfEach(tests, ({ name }) => name).map(({ name, hang }) => ({
+    line,
+    name,
+    runner: 'go test',
+    message: hang?.message ?? failures.find(isOfCrash)?.message ?? output[line] ?? '',
+    isTest: true,
+    ...(hang && { hang }),
+    details: output.slice(Math.max(0, line - 1), lastLine),
+    ...placeOf('go test', { name, line }, output),
+  }));
+  const others = failures.filter(
+    (one) => !isOfCrash(one) && !(isHang && one.message.startsWith('panic: test timed out')),
+  );
+  return [...others, ...named].sort((a, b) => a.line - b.line);
 }
 
 export function tallyOf(results: readonly TestResults[], output: readonly string[]): Tally {

@@ -14,13 +14,14 @@ const MOCHA_TIMEOUT = new RegExp(String.raw`ensure it resolves\. \((${SCRIPT})\)
 const FRAME = new RegExp(
   String.raw`^(?:at (?:[^()]{1,200} \()?|\u203a )?(${SCRIPT}):\d{1,9}(?::\d{1,9}\)?)?$`,
 );
+const GO_PACKAGE = /^FAIL\t(\S{1,400})\t|"Action":"fail","Package":"([^"]{1,400})"/;
 const OF_TESTS = /(?:^|[/._-])(?:test|spec)s?[/._-]/;
 const OF_HELPERS = /(?:^|[/._-])(?:helper|util|fixture|support|setup|common)s?[/._-]/;
 const OPENS_GROUP = /^(?:▶|# Subtest:) (.{1,400})$/;
 
 export function placeOf(
   runner: string,
-  { name, line, details = [] }: TestFailure,
+  { name, line, details = [] }: Pick<TestFailure, 'name' | 'line' | 'details'>,
   output: readonly string[],
 ): Pick<FailedTest, 'file' | 'parents'> {
   const first = (texts: readonly (string | undefined)[], pattern: RegExp): string | undefined =>
@@ -44,6 +45,7 @@ export function placeOf(
     Jest: () => first(output.slice(0, line).reverse(), JEST_HEADING),
     Mocha: () => first(own, MOCHA_TIMEOUT) ?? fileInFrames(own),
     AVA: () => fileInFrames(own),
+    'go test': () => first(output.slice(line), GO_PACKAGE),
   };
   const file = finders[runner]?.() ?? first([name], IN_NAME);
   return { ...(file && { file }), ...(parents.length > 0 && { parents: parents.slice(ofTap ? 1 : 0) }) };

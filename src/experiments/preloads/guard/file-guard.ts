@@ -22,6 +22,10 @@ import { type DelayState, type Exit, Writer } from './writer.ts';
 const SAMPLE_MS = 10;
 const MAX_NAMED = 3;
 
+export interface FollowedProcess extends Pick<PreloadedProcess, 'name' | 'pid' | 'origin' | 'onGone'> {
+  readonly start: { readonly folder?: string | undefined };
+}
+
 export interface GuardHost {
   readonly originals: Originals;
   readonly delays: DelayState;
@@ -107,7 +111,7 @@ export class FileGuard implements Disposable {
     this.#cutMs = Infinity;
   }
 
-  follow(speaker: PreloadedProcess): Writer {
+  follow(speaker: FollowedProcess): Writer {
     const writer = new Writer(speaker.name, speaker.pid, speaker.origin === 'command', speaker.start.folder);
     this.#writers.set(speaker.pid, writer);
     speaker.onGone(() => this.#noteEnd(writer));

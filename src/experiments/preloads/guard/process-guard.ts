@@ -1,8 +1,7 @@
 /** What the guard of files learns from the reports of one process. */
 
-import type { PreloadedProcess } from '../processes.ts';
 import type { Report } from '../protocol.ts';
-import type { FileGuard } from './file-guard.ts';
+import type { FileGuard, FollowedProcess } from './file-guard.ts';
 import { exitOf } from './writer.ts';
 
 export interface ProcessGuard {
@@ -16,7 +15,7 @@ export interface ProcessGuard {
   end(call: number, outcome: string, pid: number | undefined): void;
 }
 
-export function guardProcess(guard: FileGuard, speaker: PreloadedProcess): ProcessGuard {
+export function guardProcess(guard: FileGuard, speaker: FollowedProcess): ProcessGuard {
   const writer = guard.follow(speaker);
   return {
     hear(report) {

@@ -1,0 +1,220 @@
+/** The source of the steps of goroutines: it gives the gates their plan, and follows their log. */
+
+import { closeSync, mkdirSync, openSync, readSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { UserError } from '#common/user-error';
+import type { Journal } from '../../events/journal.ts';
+import { GO_KINDS } from '../../events/kinds.ts';
+import type { RunnerLaunch } from '../../events/runner-launch.ts';
+import type { Launch, Observed, Source } from '../../events/source.ts';
+import type { UnseenProgram } from '../../events/unseen.ts';
+import type { PlannedFault } from '../../faults/firing.ts';
+import { testArgumentsIn } from './arguments.ts';
+import { BuildProgress } from './build-progress.ts';
+import type { GoFolder } from './folder.ts';
+import { planOf } from './plan.ts';
+import { execFlagOf, FILES, type LogRecord, parseRecord, VARIABLES } from './protocol.ts';
+import { type BinaryHost, TestBinary } from './test-binary.ts';
+
+/** A goroutine that waits for an answer waits for the next look. Most commands have no Go, and so are looked at seldom. */
+const LOOK_MS = { idle: 10, active: 1 };
+const chunk = Buffer.allocUnsafe(1 << 18);
+
+export interface GoHost extends Pick<BinaryHost, 'paths' | 'guard' | 'isOurs'> {
+  readonly folder: GoFolder;
+  /** Gets the ports and paths that another run at the same time might use too. */
+  readonly addresses: Set<string>;
+  onRunner(launch: RunnerLaunch): void;
+  say(message: string): void;
+}
+
+export class GoTests implements Source {
+  readonly #host: GoHost;
+  readonly #path: string;
+  readonly #log: number;
+  readonly #binaries = new Map<string, TestBinary>();
+  readonly #localPorts = new Set<number>();
+  readonly #unseen = new Set<string>();
+  #journal: Journal | undefined;
+  #faults: readonly PlannedFault[] = [];
+  #builds: BuildProgress;
+  #timer: NodeJS.Timeout | undefined;
+  #position = 0;
+  #hasRun = false;
+  #refusal: string | undefined;
+
+  constructor(host: GoHost) {
+    this.#host = host;
+    this.#path = host.folder.newSystemFolder();
+    this.#log = openSync(join(this.#path, FILES.log), 'a+');
+    this.#builds = new BuildProgress(host.say);
+  }
+
+  /** An answer lists what could be delayed, so a command without Go has none of these. */
+  get kinds(): Source['kinds'] {
+    return this.#hasRun ? Object.values(GO_KINDS) : [];
+  }
+
+  get buildMs(): number {
+    return this.#builds.ms;
+  }
+
+  async start(journal: Journal): Promise<void> {
+    this.#journal = journal;
+    this.#plan([], false);
+    this.#look();
+  }
+
+  extend({ run, env }: Launch): Launch {
+    const { folder } = this.#host;
+    const isGoTest =
+      typeof run !== 'string' && basename(run[0] ?? '') === 'go' && testArgumentsIn(run.slice(1));
+    return {
+      run: isGoTest ? ['/bin/sh', join(folder.path, FILES.test), ...run] : run,
+      env: { ...env, ...folder.variablesFor(env), [VARIABLES.system]: this.#path },
+    };
+  }
+
+  beginCommand(faults: readonly PlannedFault[], keepsEvents: boolean): void {
+    this.#read();
+    this.#unseen.clear();
+    this.#builds = new BuildProgress(this.#host.say);
+    // A service may be a test binary that is still writing.
+    if (this.#hasRun && !this.#binaries.values().some(({ isRunning }) => isRunning)) {
+      this.#binaries.clear();
+      this.#localPorts.clear();
+      rmSync(join(this.#path, FILES.run), { recursive: true, force: true });
+      truncateSync(join(this.#path, FILES.log));
+      this.#position = 0;
+    }
+    this.#plan(faults, keepsEvents);
+  }
+
+  /** @throws UserError if the gate does not fit the release of Go */
+  endCommand(): void {
+    this.#read();
+    for (const binary of this.#binaries.values()) binary.close();
+    if (this.#faults.length > 0) this.#plan([], false);
+    if (this.#refusal !== undefined)
+      throw new UserError(
+        `${this.#refusal}. Run the tests with another release of Go, or without --instrument.`,
+      );
+  }
+
+  /** The binary that has run longest then prints where its goroutines are, and fails. */
+  askWhereStuck(): boolean {
+    const binary = this.#binaries.values().find(({ isRunning }) => isRunning);
+    binary?.sign('hang');
+    return binary !== undefined;
+  }
+
+  hasConnection(localPort: number): boolean {
+    return this.#localPorts.has(localPort);
+  }
+
+  watches(file: string): boolean {
+    return file.endsWith('.test');
+  }
+
+  unseen({ programs }: Observed): UnseenProgram[] {
+    const without = programs.filter(
+      ({ file, argv, env }) =>
+        this.watches(file) && argv.includes('-test.paniconexit0') && !env[VARIABLES.plan],
+    );
+    return [...this.#unseen, ...without.map(({ file }) => file)].map((file) => ({
+      from: basename(file),
+      variable: 'GOFLAGS',
+      cause: 'go',
+    }));
+  }
+
+  [Symbol.dispose](): void {
+    clearTimeout(this.#timer);
+    closeSync(this.#log);
+    rmSync(this.#path, { recursive: true, force: true });
+  }
+
+  #plan(faults: readonly PlannedFault[], reportsAll: boolean): void {
+    this.#faults = faults;
+    mkdirSync(join(this.#path, FILES.run), { recursive: true });
+    writeFileSync(join(this.#path, FILES.plan), planOf(this.#path, faults, reportsAll));
+  }
+
+  #look(): void {
+    this.#read();
+    this.#builds.tell();
+    const isActive = this.#binaries.size > 0;
+    this.#timer = setTimeout(() => this.#look(), isActive ? LOOK_MS.active : LOOK_MS.idle).unref();
+  }
+
+  /** Reads the whole lines that have come. */
+  #read(): void {
+    for (let size = chunk.length; size === chunk.length;) {
+      size = readSync(this.#log, chunk, 0, chunk.length, this.#position);
+      const end = chunk.subarray(0, size).lastIndexOf('\n') + 1;
+      if (end === 0 && size < chunk.length) return;
+      // Only the variables of a runner can be longer than a chunk.
+      this.#position += end || size;
+      for (const line of chunk.toString('utf8', 0, end).split('\n').slice(0, -1))
+        this.#hear(parseRecord(line));
+    }
+  }
+
+  #hear(record: LogRecord): void {
+    const [{ addresses, paths }, journal] = [this.#host, this.#journal];
+    const [first = '', second = '', ...others] = record.fields;
+    this.#hasRun = true;
+    this.#builds.hear(record);
+    switch (record.type) {
+      case 'process': {
+        const signs = join(this.#path, FILES.run);
+        if (journal)
+          this.#binaries.set(
+            record.process,
+            new TestBinary(record, { ...this.#host, journal, signs, faults: this.#faults }),
+          );
+        break;
+      }
+      case 'runner':
+        this.#noteRunner(JSON.parse(first));
+        break;
+      case 'refused':
+        this.#refusal = first;
+        break;
+      case 'unseen':
+        this.#unseen.add(first);
+        break;
+      case 'temporary':
+        paths.addTemporary(first);
+        break;
+      case 'change':
+        addresses.add(first);
+        break;
+      case 'destroy':
+        for (const path of others.filter(Boolean)) addresses.add(path);
+        break;
+      case 'socket':
+        this.#localPorts.add(Number(portOf(first)));
+        if (portOf(second) !== '0' && second !== '') addresses.add(portOf(second));
+        break;
+    }
+    this.#binaries.get(record.process)?.hear(record);
+  }
+
+  #noteRunner(launch: Omit<RunnerLaunch, 'runner'>): void {
+    const { GOFLAGS, ...others } = launch.variables;
+    const flags = GOFLAGS?.replace(execFlagOf(this.#host.folder.path), '').trim();
+    const isOwn =
+      flags !== undefined && flags !== `${process.env.GOFLAGS} -count=1` && flags !== process.env.GOFLAGS;
+    this.#host.onRunner({
+      ...launch,
+      runner: 'go',
+      variables: { ...others, ...(isOwn && { GOFLAGS: flags }) },
+    });
+  }
+}
+
+/** The port of an address, or the path of a Unix socket. */
+function portOf(address: string): string {
+  return address.slice(address.lastIndexOf(':') + 1);
+}

@@ -1,0 +1,41 @@
+/** Tells the gate at which steps a goroutine must wait. `init` in `gate/runtime.go` reads it. */
+
+import { constants } from 'node:fs';
+import { join, posix } from 'node:path';
+import { type Selector, untilOf } from '#common/fault';
+import { durationOf, isOrdering } from '../../faults/actions.ts';
+import type { PlannedFault } from '../../faults/firing.ts';
+import { STEPS } from './hooks.ts';
+import { FILES } from './protocol.ts';
+
+const LONGEST_MS = 3_600_000;
+
+/** The step that a selector names. Empty for any step of its line, and undefined if it names none. */
+function stepOf({ on, at }: Selector): string | undefined {
+  if (on === undefined) return at === undefined ? undefined : '';
+  return STEPS.has(on) ? on : STEPS.keys().find((name) => on.startsWith(`${name} `));
+}
+
+/** The gate does not know the words that follow a step's name, such as a path. For those it waits at each match, and the core counts. */
+export function isCountedByGate({ on }: Selector): boolean {
+  return on === undefined || STEPS.has(on);
+}
+
+/** @param folder that of the system @param reportsAll false if only the steps on files and sockets are of interest */
+export function planOf(folder: string, faults: readonly PlannedFault[], reportsAll: boolean): string {
+  const entries = faults.flatMap((fault, index) => {
+    if (!isOrdering(fault.action) || fault.reply) return [];
+    const entry = (selector: Selector, at: string | undefined, ...effect: unknown[]): unknown[] => {
+      const [name, line] = [stepOf(selector), at ?? selector.at];
+      const texts = [name, line ? posix.normalize(line) : '', selector.from ?? ''];
+      return name === undefined || texts.join().includes('\n') ? [] : [index, ...texts, ...effect];
+    };
+    const [until, nth] = [untilOf(fault), isCountedByGate(fault) ? (fault.nth ?? 1) : 0];
+    const ms = Math.ceil(durationOf(fault) ?? LONGEST_MS);
+    const hold = entry(fault, fault.moved?.at, nth, ms, fault.quiet_ms ?? 0, until ? 'until' : '');
+    const awaited = until ? entry(until, fault.moved?.until, until.nth ?? 1, 0, 0, '') : [];
+    return [...hold, ...awaited];
+  });
+  const head = [join(folder, FILES.log), constants.O_WRONLY | constants.O_APPEND, join(folder, FILES.run)];
+  return `${[...head, reportsAll ? 'all' : '', ...entries].join('\n')}\n`;
+}

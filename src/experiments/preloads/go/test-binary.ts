@@ -1,0 +1,219 @@
+/** Turns the records of one test binary into events, and lets its goroutines go on. */
+
+import { writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import type { Actor, Event, EventFacts } from '../../events/event.ts';
+import type { Gate, Journal } from '../../events/journal.ts';
+import { AFTER, GO_KINDS } from '../../events/kinds.ts';
+import type { PlannedFault } from '../../faults/firing.ts';
+import { hasEnded } from '../../machine/process-state.ts';
+import type { FileGuard } from '../guard/file-guard.ts';
+import { guardProcess, type ProcessGuard } from '../guard/process-guard.ts';
+import type { PathNames } from '../paths.ts';
+import { GOROUTINE_START, STEPS, type Subject } from './hooks.ts';
+import { isCountedByGate } from './plan.ts';
+import type { LogRecord } from './protocol.ts';
+
+const PORTS = 2 ** 16;
+const IN_LIBRARY = /\/(?:pkg\/mod|vendor)\/(?!.*\/vendor\/)/;
+
+export interface BinaryHost {
+  readonly journal: Journal;
+  readonly paths: PathNames;
+  readonly guard: FileGuard;
+  /** The folder in which the gate looks for signs. */
+  readonly signs: string;
+  /** Those of the plan. */
+  readonly faults: readonly PlannedFault[];
+  /** Whether a tap or the receiver of telemetry has this port. */
+  isOurs(port: number): boolean;
+}
+
+export class TestBinary {
+  readonly name: string;
+  readonly #id: string;
+  readonly #host: BinaryHost;
+  readonly #actors = new Map<number, Actor>();
+  /** By goroutine. One that no test has started belongs to the latest test. */
+  readonly #tests = new Map<number, EventFacts['test']>();
+  #latestTest: EventFacts['test'];
+  /** For each goroutine that waits, what to do when it goes on. */
+  readonly #stops = new Map<string, (endMs?: number) => void>();
+  /** The call with which each goroutine is destroying a file. */
+  readonly #calls = new Map<number, number>();
+  #pid: number | undefined;
+  #folder = '/';
+  #guard: ProcessGuard | undefined;
+  #onGone: (() => void) | undefined;
+
+  constructor({ process: id, fields: [path = ''] }: LogRecord, host: BinaryHost) {
+    this.name = basename(path, '.test');
+    this.#id = id;
+    this.#host = host;
+  }
+
+  get isRunning(): boolean {
+    return this.#pid !== undefined && !hasEnded(this.#pid);
+  }
+
+  hear(record: LogRecord): void {
+    const { type, goroutine, timeMs, fields } = record;
+    const [first = '', second = '', ...others] = fields;
+    if (type === 'step') this.#step(record);
+    else if (type === 'resume') this.#stops.get(first)?.(timeMs);
+    else if (type === 'test') {
+      this.#latestTest = { runner: 'go test', name: first.split('/', 1)[0] ?? '' };
+      this.#tests.set(goroutine, this.#latestTest);
+    } else if (type === 'pid') this.#identify(Number(first), second);
+    else if (type === 'destroy') {
+      const [call, paths] = [Number(first), others.filter(Boolean).map((path) => resolve(path))];
+      this.#guard?.hear({ type: 'file', call, operation: second, paths });
+      this.#guard?.begin(call);
+      this.#calls.set(goroutine, call);
+      this.sign(first);
+    } else if (type === 'destroyed') this.#guard?.end(this.#calls.get(goroutine) ?? 0, '', undefined);
+  }
+
+  /** Tells the gate something: the number of a stop that is over, or `hang`. */
+  sign(name: string): void {
+    writeFileSync(join(this.#host.signs, `${this.#id}-${name}`), '');
+  }
+
+  /** Ends the stops that the gate has not reported the end of. */
+  close(): void {
+    for (const end of this.#stops.values()) end();
+  }
+
+  #identify(pid: number, folder: string): void {
+    [this.#pid, this.#folder] = [pid, folder];
+    const onGone = (call: () => void): void => {
+      this.#onGone = call;
+    };
+    this.#guard = guardProcess(this.#host.guard, {
+      name: this.name,
+      pid,
+      origin: 'command',
+      start: { folder },
+      onGone,
+    });
+  }
+
+  #step({ goroutine, parent, timeMs, fields }: LogRecord): void {
+    const [name = '', line = '', via = '', nth, stop = '0', index = '', detail = '', ...objects] = fields;
+    const { journal, faults, isOurs } = this.#host;
+    const { subject = 'object', access = 'write' } = STEPS.get(name) ?? {};
+    // A tap reports the messages of its connections.
+    if (subject === 'socket' && isOurs(Number(objects[0]) % PORTS)) {
+      if (stop !== '0') this.sign(stop);
+      return;
+    }
+    const test = this.#tests.getOrInsertComputed(
+      goroutine,
+      () => this.#tests.get(parent) ?? this.#latestTest,
+    );
+    const { words, places } = this.#subjectOf(
+      subject,
+      detail,
+      objects.filter((object) => object !== '0'),
+    );
+    const due = index === '' ? undefined : faults[Number(index)];
+    const facts: EventFacts = {
+      kind: name.startsWith(AFTER) ? GO_KINDS.after : subject === 'object' ? GO_KINDS.before : GO_KINDS.io,
+      // The goroutine that is about to start has no number yet.
+      actor:
+        name === GOROUTINE_START
+          ? journal.newActor(this.name, -journal.newNumber())
+          : this.#actorOf(goroutine),
+      from: this.name,
+      to: 'runtime',
+      words: words ? `${name} ${words}` : name,
+      decode: () => ({ access, keys: [], places, head: name, form: name }),
+      site: this.#nameOf(line),
+      ...(via && { libraries: [this.#nameOf(via)] }),
+      isInLibrary: IN_LIBRARY.test(line) || line.includes('@v'),
+      test,
+      nth: Number(nth),
+      isUnsafe: this.#guard?.isUnsafe(),
+      isDueFor: (fault) => (isCountedByGate(fault) ? fault === due : undefined),
+    };
+    const event = journal.arrive(facts, timeMs);
+    if (stop === '0') {
+      journal.turn(event, undefined);
+      journal.depart(event, undefined, timeMs);
+    } else this.#wait(event, stop);
+  }
+
+  /** The gate waits for the fault's time at most, and reports when it goes on. */
+  #wait(event: Event, stop: string): void {
+    const { journal } = this.#host;
+    let [isHeld, onEnd]: [boolean, ((endMs: number) => void) | undefined] = [false, undefined];
+    const endHold = this.#guard?.hold();
+    this.#stops.set(stop, (endMs) => {
+      this.#stops.delete(stop);
+      if (endMs !== undefined) {
+        onEnd?.(endMs);
+        endHold?.();
+      }
+      journal.depart(event, isHeld ? 'held' : undefined, endMs);
+    });
+    const release = (): void => {
+      if (!this.#stops.has(stop)) return;
+      if (this.isRunning) this.sign(stop);
+      else this.#onGone?.();
+    };
+    const gate: Gate = {
+      hold() {
+        isHeld = true;
+        return release;
+      },
+      onEnd(call) {
+        onEnd = call;
+      },
+      // Only a hold acts on a step.
+      cut() {},
+      beginOutage: () => () => {},
+    };
+    journal.turn(event, gate);
+    if (!isHeld) release();
+  }
+
+  /** `places` are what it shares with the steps that it may race with. */
+  #subjectOf(
+    subject: Subject,
+    detail: string,
+    objects: readonly string[],
+  ): { words: string; places: string[] } {
+    if (subject === 'file') {
+      const path = resolve(this.#folder, detail);
+      return { words: this.#host.paths.nameOf(path), places: [path] };
+    }
+    if (subject === 'request')
+      return { words: detail.trim(), places: [`request ${detail.slice(detail.indexOf(' '))}`] };
+    if (subject === 'object' || objects[0] === undefined)
+      return { words: detail, places: objects.map((object) => `${this.#id} ${object}`) };
+    const [local, remote] = [Math.floor(Number(objects[0]) / PORTS), Number(objects[0]) % PORTS];
+    return {
+      words: remote === 0 ? `at port ${local}` : `with port ${remote}`,
+      places: [`ports ${Math.min(local, remote)} ${Math.max(local, remote)}`],
+    };
+  }
+
+  #actorOf(goroutine: number): Actor {
+    return this.#actors.getOrInsertComputed(goroutine, () =>
+      this.#host.journal.newActor(this.name, goroutine),
+    );
+  }
+
+  readonly #lines = new Map<string, string>();
+
+  #nameOf(line: string): string {
+    return this.#lines.getOrInsertComputed(line, () => {
+      const start = IN_LIBRARY.exec(line);
+      return start
+        ? line.slice(start.index + start[0].length)
+        : line.startsWith('/')
+          ? this.#host.paths.siteOf(line)
+          : line;
+    });
+  }
+}
