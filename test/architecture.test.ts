@@ -75,6 +75,7 @@ const ENTRY_POINTS = [
   'experiments/preloads/node/preload.ts',
   'experiments/preloads/node/too-old.ts',
   'experiments/preloads/node/local.ts',
+  'experiments/preloads/go/program/build-tests.ts',
   'experiments/race/race-functions.ts',
   'catalog/patterns/compile-catalog.ts',
   'analysis/match/compile-terms.ts',
@@ -103,7 +104,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^node:readline/, /^$/, 'too slow for logs: src/formats/files reads lines'],
   [
     /^(node:child_process|cross-spawn)$/,
-    /^(sources\/kinds\/containers\/program|experiments\/(processes\/(\w+-tree|terminal)|machine\/(programs|windows-processes)))\.ts$/,
+    /^(sources\/kinds\/containers\/program|experiments\/(processes\/(\w+-tree|terminal)|machine\/(programs|windows-processes)|preloads\/go\/program\/processes))\.ts$/,
     'only kubectl, docker and the processes of a recording are started',
   ],
   [/^hpack\.js$/, /^experiments\/protocols\/http2\.ts$/, 'header blocks are decoded in one place'],

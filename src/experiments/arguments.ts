@@ -75,6 +75,7 @@ export const runExperimentOutput = z.object({
     failure: string,
     count: number,
     at_any_step: z.boolean().optional(),
+    timer: optionalString,
     margin_ms: optionalNumber,
     test: optionalString,
   }),

@@ -15,10 +15,11 @@ export function describeRates({ faults, failed, without }: Finding): string {
 }
 
 export function describeIntolerance(intolerance: Intolerance): string {
-  const { action, failure, count, margin_ms: marginMs, at_any_step: isAtAnyStep } = intolerance;
+  const { action, failure, count, margin_ms: marginMs, at_any_step: isAtAnyStep, timer } = intolerance;
   const what = `"${failure}" (${counted(count, 'run')})`;
   if (isPartition(action)) return `Partitions cause ${what}, which counts as unavailability.`;
   const length = marginMs === undefined ? '' : ` of ${marginMs} ms`;
+  if (timer) return `Intolerant: a ${action}${length} causes ${what}. It lets a timer run out: ${timer}.`;
   return isAtAnyStep || marginMs === undefined
     ? `Intolerant: nearly any ${action}${length} causes ${what}, as a tight time-out would.`
     : `Intolerant: only a long ${action}${length} causes ${what}.`;

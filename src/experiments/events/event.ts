@@ -60,6 +60,8 @@ export interface EventFacts {
   readonly isLoading?: boolean | undefined;
   /** Set if no fault may fire at it: a delay could cost its user a file, or would block the thread of the core. */
   readonly isUnsafe?: boolean | undefined;
+  /** Set for a step that starts a timer which may be a time-out: how long that runs. */
+  readonly timerMs?: number | undefined;
   /** Set if its source leaves out some rounds of a loop: its number among the steps of its name and line in its process. */
   readonly nth?: number | undefined;
   /** Such a source counts the matches of a fault itself, and waits only at the right one. Undefined for a fault that it does not count. */

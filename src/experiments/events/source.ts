@@ -43,6 +43,8 @@ export interface Source extends Partial<Disposable> {
   endCommand?(): void;
   /** Asks a test that does not end to print where it is. @returns whether it will then end */
   askWhereStuck?(): boolean;
+  /** For a runner whose output does not tell it from other lines: the first message with which each test has failed. */
+  readonly failureMessages?: ReadonlyMap<string, string>;
   /** How long the command has spent on a build that later runs will not need. */
   readonly buildMs?: number;
   /** Whether it has the connection from this local port. */

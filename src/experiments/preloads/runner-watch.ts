@@ -61,15 +61,20 @@ export class RunnerWatch {
     }
     const words = interpreter === undefined ? nodeRunnerIn(argv, options) : pythonRunnerIn(argv, interpreter);
     if (words === undefined) return;
-    this.add({ ...words, folder, variables: Object.fromEntries(variables) }, process);
+    this.#launches.set(process, { ...words, folder, variables: this.addedAmong(Object.fromEntries(variables)) });
   }
 
-  /** @param launch with all its variables @param process set for one that has a preload */
-  add(launch: RunnerLaunch, process: Process = { pid: 0, isReachable: () => false }): void {
-    const added = Object.entries(launch.variables)
+  /** Notes a runner that has no preload. */
+  add(launch: RunnerLaunch): void {
+    this.#launches.set({ pid: 0, isReachable: () => false }, launch);
+  }
+
+  /** Those of a runner's variables that the command did not have. */
+  addedAmong(variables: RunnerLaunch['variables']): RunnerLaunch['variables'] {
+    const added = Object.entries(variables)
       .map(([name, value]) => [name, ownValue(name, value)] as const)
       .filter(([name, value]) => value !== ownValue(name, this.#given[name] ?? ''));
-    this.#launches.set(process, { ...launch, variables: Object.fromEntries(added) });
+    return Object.fromEntries(added);
   }
 
   hear(process: Process, { areRunning }: ReportOf<'tests'>): void {

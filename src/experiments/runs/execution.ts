@@ -40,6 +40,8 @@ export interface Execution {
   /** The first of those lines after one of them was told to end, if it was. */
   readonly stoppedAt: number | undefined;
   readonly runners: readonly RunnerLaunch[];
+  /** By test, as far as a source knows them. */
+  readonly failureMessages?: ReadonlyMap<string, string> | undefined;
   readonly events: readonly Event[];
   readonly overflowed: ReadonlySet<EventKind>;
   readonly firings: readonly Firing[];
@@ -171,6 +173,7 @@ export async function execute(
     output,
     stoppedAt,
     runners,
+    failureMessages: system.sources.find((source) => source.failureMessages)?.failureMessages,
     events,
     overflowed,
     firings,

@@ -1,6 +1,7 @@
 /** Follows a failure up, from the run that had it to a proof. */
 
 import { conflict } from '../events/conflicts.ts';
+import type { Event } from '../events/event.ts';
 import { TIMING_KINDS } from '../events/kinds.ts';
 import { aboveDriver } from '../events/libraries.ts';
 import { type Fault, isDelay } from '../faults/actions.ts';
@@ -8,6 +9,7 @@ import { effectsOf } from '../faults/effect.ts';
 import { isSleep } from '../preloads/steps.ts';
 import type { Failure, Run, Steps } from '../run.ts';
 import { marginLimitOf } from '../verdicts/found.ts';
+import { timerBehind } from '../verdicts/timers.ts';
 import type { Candidate } from './candidates.ts';
 import { type Confirmation, confirmFirst, confirmOrder, withRoom } from './confirm.ts';
 import { delayOf, type Inquiry, reproduce, reproduceAll, shows } from './inquiry.ts';
@@ -27,6 +29,8 @@ export type Result =
       readonly marginMs: number | undefined;
       readonly count: number;
       readonly isAtAnyStep?: true;
+      /** The start of a timer that makes it a time-out. */
+      readonly timer?: Event | undefined;
     };
 
 export interface Standard {
@@ -72,7 +76,8 @@ function* judgeOrder(
     marginMs,
   );
   const count = ordered.under.failed;
-  if (marginMs >= marginLimitOf(failure, standard.marginMs)) return { faults, marginMs, count };
+  const timer = ordered.trials.map((run) => timerBehind(run, marginMs)).find(Boolean);
+  if (timer || marginMs >= marginLimitOf(failure, standard.marginMs)) return { faults, marginMs, count, timer };
   const leastLines = failure.isTimeout ? 1 : LEAST_OTHER_LINES;
   const elsewhere = yield* failuresElsewhere(
     inquiry,
@@ -105,9 +110,10 @@ function* judgeDelays(
   const marginMs = margin.isExact ? margin.ms : undefined;
   const kinds = effectsOf(run).map(({ subject }) => subject.kind);
   const roomy = withRoom(faults, margin.ms, kinds.includes(TIMING_KINDS.clock));
-  if (margin.ms >= limitMs)
+  const timer = isExempt ? undefined : timerBehind(run, margin.ms);
+  if (timer || margin.ms >= limitMs)
     return margin.isExact && (yield* failsWhenLong(inquiry, roomy))
-      ? { faults, marginMs, count: 3 }
+      ? { faults, marginMs, count: 3, timer }
       : undefined;
   const isOfStep = kinds.some(({ timing }) => timing);
   const like = delays.filter(({ point }) => isOfStep || !point.isTiming);

@@ -2,12 +2,10 @@
 
 import type { Fault } from '../faults/actions.ts';
 import type { Steps } from '../run.ts';
-import { LEAST_PAIRS } from '../verdicts/found.ts';
+import { LEAST_PAIRS, MARGIN_PRECISION } from '../verdicts/found.ts';
 import type { History } from './history.ts';
 import { type Inquiry, reproduceAll, scaled } from './inquiry.ts';
 
-/** The margin is known once the longest delay that passed is within this factor of it. */
-const PRECISION = 1.5;
 /** Counts as having passed, so that a margin can be 1 ms. */
 const NO_DELAY_MS = 0.7;
 
@@ -48,7 +46,7 @@ export function* findMargin(inquiry: Inquiry, faults: readonly Fault[], limitMs:
   for (;;) {
     const isUndecided = passes < underLimit && underLimit < fails;
     const top = isUndecided ? underLimit : fails;
-    const needed = top - passes <= 1 ? 0 : Math.ceil(Math.log(top / passes) / Math.log(PRECISION)) - 1;
+    const needed = top - passes <= 1 ? 0 : Math.ceil(Math.log(top / passes) / Math.log(MARGIN_PRECISION)) - 1;
     const count = Math.min(history.slots - Number(isUndecided), needed);
     const between = Array.from({ length: count }, (_, i) =>
       Math.round(passes * (top / passes) ** ((i + 1) / (count + 1))),

@@ -39,6 +39,7 @@ export const progressSchema = z.object({
       count,
       margin_ms: z.number().optional(),
       at_any_step: z.boolean().optional(),
+      timer: z.string().optional(),
       test: z.string().optional(),
     }),
   ),

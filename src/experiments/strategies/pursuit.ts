@@ -1,8 +1,10 @@
 /** Decides which failures of a search are followed up, and when, and keeps the results. */
 
+import { AFTER } from '../events/kinds.ts';
 import type { Namer } from '../events/names.ts';
 import { type Fault, isDelay, isPartition } from '../faults/actions.ts';
 import type { Failure, Run, Steps } from '../run.ts';
+import { MARGIN_PRECISION } from '../verdicts/found.ts';
 import { causeOf, type Findings, type Found, type Occurrence } from './findings.ts';
 import { followUp, type Standard } from './follow-up.ts';
 import type { History, Start } from './history.ts';
@@ -12,8 +14,6 @@ import { provePartition } from './smallest-partition.ts';
 
 /** The runs in which a failure of an earlier run may come again. */
 const REVISITS = 3;
-/** A margin is known to within this factor. */
-const MARGIN_SLACK = 1.5;
 
 export interface Reporter {
   /** Called when a failure is first seen, and when it is proved. */
@@ -55,7 +55,7 @@ export class Pursuit {
     const actions = run.firings.map(({ fault }) => fault.action);
     const causes = actions.map((action) => causeOf(failure.kind, action));
     const [known, delayMs] = [findings.intoleranceOf(failure.kind, actions), delayOf(run)];
-    if (known && delayMs >= (known.margin_ms ?? 0) / MARGIN_SLACK) {
+    if (known && delayMs >= (known.margin_ms ?? 0) / MARGIN_PRECISION) {
       known.count++;
       return 'too long';
     }
@@ -143,6 +143,7 @@ export class Pursuit {
         count: result.count,
         margin_ms: result.marginMs,
         at_any_step: result.isAtAnyStep,
+        timer: result.timer && `${result.timer.text.replace(AFTER, '')} (${result.timer.site})`,
         test,
       });
     }

@@ -5,7 +5,7 @@
 
 import { memoize, tally } from '#common/collections';
 import { conflict } from '../events/conflicts.ts';
-import { isInSeries } from '../events/event.ts';
+import { isInSeries, isSharedStep } from '../events/event.ts';
 import type { Fault } from '../faults/actions.ts';
 import type { Run } from '../run.ts';
 import { type Candidate, faultAt } from './candidates.ts';
@@ -14,8 +14,11 @@ import { longestOf } from './margin.ts';
 import type { Point } from './point.ts';
 import type { Scenario } from './tracks.ts';
 
-/** The scales take turns in this order. A suite gets short ones first, since each of its failures costs a search. */
-const SCALES_MS = { test: [100, 800, 300, 100, 3_000, 20], suite: [100, 20, 300, 100, 800] };
+/**
+ * The scales take turns in this order. A suite gets short ones first, since each of its failures costs a search. Goroutines
+ * take microseconds for a step, and their own timers are short.
+ */
+const SCALES_MS = { test: [100, 800, 300, 100, 3_000, 20], suite: [100, 20, 300, 100, 800], goroutines: [10, 40, 10, 120, 10, 300, 800, 3_000] };
 /** After their first turn, scales up to this one go on until each point has had them. Longer holds come one at a time. */
 const SHORT_MS = 300;
 /** If a run has few points, its delays grow to this length to use its time. */
@@ -69,6 +72,7 @@ export class Scatter {
   readonly #repeated = new Set<string>();
   readonly #isSuite: boolean;
   readonly #mostCount: number;
+  readonly #longestStretchMs: number;
   readonly #mostTotalMs: number;
   #totalMs: number;
 
@@ -82,7 +86,9 @@ export class Scatter {
     this.#targets = actions.includes('hold') ? targetsAmong(points, ledger) : [];
     const own = this.#targets.filter(({ point }) => !point.isOutsideTests);
     this.#mostCount = Math.min(MOST_DELAYS, Math.max(1, Math.ceil(SHARE_OF_POINTS * own.length)));
-    const usual = SCALES_MS[options.isSuite ? 'suite' : 'test'];
+    const isOfGoroutines = own.some(({ point }) => isSharedStep(point.event));
+    const usual = SCALES_MS[isOfGoroutines ? 'goroutines' : options.isSuite ? 'suite' : 'test'];
+    this.#longestStretchMs = isOfGoroutines ? 0 : Math.min(STRETCHED_MS, marginMs);
     this.#scales = options.suspects?.length
       ? [longestOf(options.suspects)]
       : [...usual, ...(marginMs > Math.max(...SCALES_MS.test) ? [marginMs] : [])];
@@ -137,9 +143,9 @@ export class Scatter {
   }
 
   #runAt(least: number, isLong: boolean): ScatteredRun | undefined {
-    const { random, marginMs } = this.#scenario;
+    const { random } = this.#scenario;
     const count = Math.max(1, Math.min(this.#mostCount, Math.round(this.#totalMs / least)));
-    const stretched = Math.floor(Math.min(STRETCHED_MS, marginMs, this.#totalMs / count));
+    const stretched = Math.floor(Math.min(this.#longestStretchMs, this.#totalMs / count));
     const scale = least === Math.min(...this.#scales) ? least : Math.max(least, stretched);
     const open = this.#targets.filter(
       ({ point, scaleMs }) => scaleMs < least && !(isLong && (point.rank > 0 || point.isOutsideTests)),

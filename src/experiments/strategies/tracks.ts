@@ -98,7 +98,8 @@ function timingTrack(points: readonly Point[], scenario: Scenario): Track {
     .filter(({ point, fault }) => !fault.reply || point.event.kind === KINDS.program)
     .map(({ point, fault }) => [{ point, fault: { ...fault, quiet_ms: marginMs } }]);
   const stage = { attempts, perRun: LONG_HOLDS_PER_RUN, isSequential: true, isRetried: true };
-  return { stages: [stage], fromRun: OPENING_RUNS, share: 1 };
+  // The shorter holds for an order reach the same steps of goroutines, and come first.
+  return { stages: [stage], fromRun: timed.some(({ event }) => isSharedStep(event)) ? Infinity : OPENING_RUNS, share: 1 };
 }
 
 /** Holds until a conflicting message has passed, until the last write of its sender has, and until things are quiet. */

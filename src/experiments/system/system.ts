@@ -380,7 +380,7 @@ export class System implements FaultHost, AsyncDisposable {
       guard: this.guard,
       addresses: this.#receivers.addresses,
       isOurs: (port) => this.#isOurs(port),
-      onRunner: (launch) => this.runners.add(launch),
+      runners: this.runners,
       say: recording.say,
     });
     return [preloads, goTests];

@@ -39,6 +39,8 @@ export function isHopeless({ under, without }: Comparison, isFlaky: boolean): bo
 }
 
 export const DEFAULT_MARGIN_MS = 1_000;
+/** A margin is known once the longest delay that passed is within this factor of it. */
+export const MARGIN_PRECISION = 1.5;
 
 /** A failure that needs only a delay is reported if its margin is under this. Any stall of half its limit may cause a time-out. */
 export function marginLimitOf({ isTimeout, limitMs = Infinity }: Failure, marginMs: number): number {

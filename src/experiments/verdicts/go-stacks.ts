@@ -66,7 +66,7 @@ export function goCrashesIn(given: readonly string[]): GoCrash[] {
 }
 
 /** `go test -json` has each line in an object. */
-function textOf(line: string): string {
+export function textOf(line: string): string {
   if (!line.startsWith('{"Time"')) return line;
   try {
     return String(JSON.parse(line).Output ?? '').trimEnd();

@@ -16,6 +16,7 @@ const ORDINARY_ENDINGS = new Set(['exit 0', 'SIGTERM', 'SIGKILL', 'SIGINT', 'SIG
 interface EndedRun {
   readonly output: readonly string[];
   readonly stoppedAt: number | undefined;
+  readonly failureMessages?: ReadonlyMap<string, string> | undefined;
   readonly outcome: ProcessOutcomes;
   readonly events: readonly Event[];
   /** False if a signal ended it, so that its exit status means nothing. */
@@ -23,12 +24,12 @@ interface EndedRun {
 }
 
 export function judgeRun(
-  { output, stoppedAt, outcome, events, isFinished }: EndedRun,
+  { output, stoppedAt, failureMessages, outcome, events, isFinished }: EndedRun,
   failures: FailureReader,
 ): Pick<Run, 'failure' | 'failedTests' | 'tally' | 'vacuous'> & { readonly outcome: ProcessOutcomes } {
   if (!isFinished)
     return { failure: undefined, failedTests: [], tally: tallyOf([], []), vacuous: undefined, outcome };
-  const { stored, ...judged } = failures.judge(output, outcome, stoppedAt);
+  const { stored, ...judged } = failures.judge(output, outcome, stoppedAt, failureMessages);
   const crashes = outcome.faults ? failedProgramsIn(events) : [];
   return {
     ...judged,

@@ -4,7 +4,7 @@ import { OutputReader } from '#catalog/tests/output-reader';
 import { hasTests, isOfCommand, type TestResults } from '#catalog/tests/results';
 import { distinct, firstOfEach } from '#common/collections';
 import type { FailedTest, Tally } from '../run.ts';
-import { type GoCrash, goCrashesIn } from './go-stacks.ts';
+import { type GoCrash, goCrashesIn, textOf } from './go-stacks.ts';
 import { placeOf } from './test-places.ts';
 
 /** These runners may mark their output only in its summary, which a run that is stopped may lack. */
@@ -18,6 +18,7 @@ const FILE_TOTAL = /^(?:Test Files {2}[^(]{1,200}\((\d{1,9})\)|Test Suites: .{0,
 const PYTEST_FILE = /^(\S{1,300}\.py)(?: [.FEsxX]|::)/;
 /** tap makes each file a test, and its totals count assertions. */
 const TAP_FILE = /^# Subtest: \S{1,300}\.[cm]?[jt]sx?$/;
+const GO_PLACE = /^\S{1,400}\.go:\d{1,9}: /;
 const COVERAGE = /\| % Stmts \||^Statements {1,9}: |^[-_]{3,200} coverage: platform /;
 
 export interface ReportedFailure extends Pick<FailedTest, 'name' | 'runner' | 'file' | 'parents'> {
@@ -50,6 +51,7 @@ export function reportedFailures(
   results: readonly TestResults[],
   output: readonly string[],
   stoppedAt: number = Infinity,
+  messages?: ReadonlyMap<string, string>,
 ): ReportedFailure[] {
   const failures = results
     .flatMap(({ runner, failures }) => failures.map((failure) => ({ ...failure, runner })))
@@ -61,7 +63,7 @@ export function reportedFailures(
     line: failure.line,
     name: failure.name.replace(TAP_TIME, ''),
     runner: failure.runner,
-    message: failure.message || failure.output.at(-1) || 'failed',
+    message: lineWith(messages?.get(failure.name), output) ?? (failure.message || failure.output.at(-1) || 'failed'),
     isTest: !isOfCommand(failure),
     details: (failure.details ?? []).map((line) => output[line] ?? ''),
     ...placeOf(failure.runner, failure, output),
@@ -69,6 +71,15 @@ export function reportedFailures(
   return goCrashesIn(output)
     .filter(({ line }) => line < stoppedAt)
     .reduce((all, crash) => withGoCrash(all, crash, output), reported as Placed[]);
+}
+
+/** The line in which Go has printed a message, after its place. */
+function lineWith(message: string | undefined, output: readonly string[]): string | undefined {
+  if (!message) return undefined;
+  return output
+    .values()
+    .map((line) => textOf(line).trim())
+    .find((line) => line.startsWith(message, GO_PLACE.exec(line)?.[0].length ?? Infinity));
 }
 
 type Placed = ReportedFailure & { readonly line: number };

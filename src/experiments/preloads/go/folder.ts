@@ -1,36 +1,26 @@
 /** The temporary folder through which the Go tests of an experiment are built, and what leads `go test` to it. */
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellQuote } from '#common/safety/command-line';
+import type { RunnerLaunch } from '../../events/runner-launch.ts';
 import { preloadsHome } from '../environment.ts';
 import { makeGateFolder } from '../gate-folder.ts';
-import { execFlagOf, FILES, VARIABLES } from './protocol.ts';
+import { execFlagOf, FILES } from './protocol.ts';
 import { readGoSettings } from './settings.ts';
 
 export class GoFolder implements Disposable {
   readonly #folder = makeGateFolder();
   readonly path: string = this.#folder.path;
+  /** How the command of each build was started, by its key. */
+  readonly launches = new Map<string, RunnerLaunch>();
   #systems = 0;
 
   constructor() {
-    // The program must not get the preload for Node.js, and the tests must.
-    const start = `${VARIABLES.nodeOptions}=\${NODE_OPTIONS-} NODE_OPTIONS= exec ${shellQuote(process.execPath)} ${shellQuote(join(preloadsHome(), 'go.cjs'))}`;
-    const write = (name: string, ...lines: string[]): void =>
-      writeFileSync(join(this.path, name), `#!/bin/sh\n${lines.join('\n')}\n`, { mode: 0o700 });
-    write(FILES.test, `${start} test "$@"`);
-    write(
-      FILES.exec,
-      `case $1 in *.test) [ -z "\${${VARIABLES.system}-}" ] || ${start} exec "$@" ;; esac`,
-      'exec "$@"',
-    );
-    write(
-      FILES.keep,
-      `kept=$(mktemp -d "$${VARIABLES.kept}/XXXXXX") || exit`,
-      'ln "$1" "$kept/" 2>/dev/null || cp "$1" "$kept/" || exit',
-      `printf '%s\\0' "$PWD" "$@" >"$kept/${FILES.call}"`,
-      `echo ${VARIABLES.kept}`,
-    );
+    const script = shellQuote(join(preloadsHome(), 'go-test.sh'));
+    for (const mode of [FILES.test, FILES.exec, FILES.keep])
+      writeFileSync(join(this.path, mode), `#!/bin/sh\nexec /bin/sh ${script} ${mode} "$@"\n`, { mode: 0o700 });
+    symlinkSync(process.execPath, join(this.path, FILES.node));
     const { text, flags } = readGoSettings(process.env);
     writeFileSync(join(this.path, FILES.settings), `${text}\nGOFLAGS=${flags} ${execFlagOf(this.path)}\n`);
   }

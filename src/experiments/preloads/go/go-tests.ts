@@ -9,6 +9,7 @@ import type { RunnerLaunch } from '../../events/runner-launch.ts';
 import type { Launch, Observed, Source } from '../../events/source.ts';
 import type { UnseenProgram } from '../../events/unseen.ts';
 import type { PlannedFault } from '../../faults/firing.ts';
+import type { RunnerWatch } from '../runner-watch.ts';
 import { testArgumentsIn } from './arguments.ts';
 import { BuildProgress } from './build-progress.ts';
 import type { GoFolder } from './folder.ts';
@@ -24,11 +25,12 @@ export interface GoHost extends Pick<BinaryHost, 'paths' | 'guard' | 'isOurs'> {
   readonly folder: GoFolder;
   /** Gets the ports and paths that another run at the same time might use too. */
   readonly addresses: Set<string>;
-  onRunner(launch: RunnerLaunch): void;
+  readonly runners: RunnerWatch;
   say(message: string): void;
 }
 
 export class GoTests implements Source {
+  readonly failureMessages = new Map<string, string>();
   readonly #host: GoHost;
   readonly #path: string;
   readonly #log: number;
@@ -78,6 +80,7 @@ export class GoTests implements Source {
   beginCommand(faults: readonly PlannedFault[], keepsEvents: boolean): void {
     this.#read();
     this.#unseen.clear();
+    this.failureMessages.clear();
     this.#builds = new BuildProgress(this.#host.say);
     // A service may be a test binary that is still writing.
     if (this.#hasRun && !this.#binaries.values().some(({ isRunning }) => isRunning)) {
@@ -113,13 +116,14 @@ export class GoTests implements Source {
   }
 
   watches(file: string): boolean {
-    return file.endsWith('.test');
+    // Those are the programs with which `go-test.sh` runs a build.
+    return file.endsWith('.test') || (this.#hasRun && ['cksum', 'grep', 'xargs'].includes(basename(file)));
   }
 
   unseen({ programs }: Observed): UnseenProgram[] {
     const without = programs.filter(
       ({ file, argv, env }) =>
-        this.watches(file) && argv.includes('-test.paniconexit0') && !env[VARIABLES.plan],
+        file.endsWith('.test') && argv.includes('-test.paniconexit0') && !env[VARIABLES.plan],
     );
     return [...this.#unseen, ...without.map(({ file }) => file)].map((file) => ({
       from: basename(file),
@@ -161,7 +165,7 @@ export class GoTests implements Source {
   }
 
   #hear(record: LogRecord): void {
-    const [{ addresses, paths }, journal] = [this.#host, this.#journal];
+    const [{ addresses, paths, folder, runners }, journal] = [this.#host, this.#journal];
     const [first = '', second = '', ...others] = record.fields;
     this.#hasRun = true;
     this.#builds.hear(record);
@@ -175,14 +179,22 @@ export class GoTests implements Source {
           );
         break;
       }
-      case 'runner':
-        this.#noteRunner(JSON.parse(first));
+      case 'launch':
+        folder.launches.set(first, this.#launchOf(JSON.parse(second)));
         break;
+      case 'runner': {
+        const launch = folder.launches.get(first);
+        if (launch) runners.add(launch);
+        break;
+      }
       case 'refused':
         this.#refusal = first;
         break;
       case 'unseen':
         this.#unseen.add(first);
+        break;
+      case 'failure':
+        this.failureMessages.getOrInsert(first, second.trim());
         break;
       case 'temporary':
         paths.addTemporary(first);
@@ -201,16 +213,10 @@ export class GoTests implements Source {
     this.#binaries.get(record.process)?.hear(record);
   }
 
-  #noteRunner(launch: Omit<RunnerLaunch, 'runner'>): void {
-    const { GOFLAGS, ...others } = launch.variables;
+  #launchOf(launch: Omit<RunnerLaunch, 'runner'>): RunnerLaunch {
+    const { GOFLAGS, ...others } = this.#host.runners.addedAmong(launch.variables);
     const flags = GOFLAGS?.replace(execFlagOf(this.#host.folder.path), '').trim();
-    const isOwn =
-      flags !== undefined && flags !== `${process.env.GOFLAGS} -count=1` && flags !== process.env.GOFLAGS;
-    this.#host.onRunner({
-      ...launch,
-      runner: 'go',
-      variables: { ...others, ...(isOwn && { GOFLAGS: flags }) },
-    });
+    return { ...launch, runner: 'go', variables: { ...others, ...(flags !== undefined && { GOFLAGS: flags }) } };
   }
 }
 

@@ -16,8 +16,8 @@ export interface Hook {
   readonly isOptional?: true;
 }
 
-/** What a step acts on: something in memory, a path, a socket, or a request. */
-export type Subject = 'object' | 'file' | 'socket' | 'request';
+/** What a step acts on: something in memory, a timer that fires once, a path, a socket, or a request. */
+export type Subject = 'object' | 'timer' | 'file' | 'socket' | 'request';
 
 export interface StepMeaning {
   readonly subject: Subject;
@@ -44,6 +44,10 @@ function gates(name: string, when: When, subject: Subject, call: (quoted: string
 /** @param depth the frames of the standard library between the gate and the user's line. Its own steps are deeper. */
 function step(name: string, when: When, object = '$r', depth = 1): string {
   return gates(name, when, 'object', (quoted) => `runtime.DsdebugStep(${quoted}, ${depth}, ${object})`);
+}
+
+function timer(name: string, duration: string, channel = 'nil'): string {
+  return gates(name, 'after', 'timer', (quoted) => `runtime.DsdebugTimer(${quoted}, int64(${duration}), ${channel})`);
 }
 
 function io(name: string, when: When, subject: Subject, detail: string, ports = '0'): string {
@@ -132,15 +136,15 @@ export const HOOKS: readonly Hook[] = [
   ...inFile('context/context.go', {
     'cancelCtx.cancel': CANCEL,
     'timerCtx.cancel': CANCEL,
-    WithTimeout: step('context.WithTimeout', 'after', 'nil'),
+    WithTimeout: timer('context.WithTimeout', '$2'),
     WithDeadline: step('context.WithDeadline', 'after', 'nil'),
   }),
   ...inFile('time/sleep.go', {
-    NewTimer: step('time.NewTimer', 'after', 'nil'),
-    After: step('time.After', 'after', 'nil'),
-    AfterFunc: step('time.AfterFunc', 'after', 'nil'),
+    NewTimer: timer('time.NewTimer', '$1'),
+    After: timer('time.After', '$1'),
+    AfterFunc: timer('time.AfterFunc', '$1'),
     'Timer.Stop': step('Timer.Stop', 'before', '$r.C'),
-    'Timer.Reset': step('Timer.Reset', 'both', '$r.C'),
+    'Timer.Reset': `${step('Timer.Reset', 'before', '$r.C')}; ${timer('Timer.Reset', '$1', '$r.C')}`,
   }),
   ...inFile('time/tick.go', {
     NewTicker: step('time.NewTicker', 'after', 'nil'),
@@ -230,6 +234,7 @@ export const HOOKS: readonly Hook[] = [
   ...inFile('testing/testing.go', {
     tRunner: 'runtime.DsdebugNote("test", $1.name, "")',
     'T.Parallel': 'defer runtime.DsdebugNote("test", $r.name, "")',
+    'common.log': 'dsdebugLog($r, $1)',
     'M.startAlarm': 'defer dsdebugWatch($r)',
     'M.stopAlarm': 'runtime.DsdebugWatch(0, nil)',
   }),

@@ -32,9 +32,11 @@ export function planOf(folder: string, faults: readonly PlannedFault[], reportsA
     };
     const [until, nth] = [untilOf(fault), isCountedByGate(fault) ? (fault.nth ?? 1) : 0];
     const ms = Math.ceil(durationOf(fault) ?? LONGEST_MS);
-    const hold = entry(fault, fault.moved?.at, nth, ms, fault.quiet_ms ?? 0, until ? 'until' : '');
-    const awaited = until ? entry(until, fault.moved?.until, until.nth ?? 1, 0, 0, '') : [];
-    return [...hold, ...awaited];
+    const hold = entry(fault, fault.moved?.at, nth, ms, fault.quiet_ms ?? 0);
+    if (hold.length === 0 || until === undefined) return hold;
+    // The gate ends the hold itself where it can, since the core hears of a step some milliseconds later.
+    const awaitedNth = isCountedByGate(until) && !fault.whole ? (until.nth ?? 1) : 0;
+    return [...hold, ...entry(until, fault.moved?.until, awaitedNth, 0, 0)];
   });
   const head = [join(folder, FILES.log), constants.O_WRONLY | constants.O_APPEND, join(folder, FILES.run)];
   return `${[...head, reportsAll ? 'all' : '', ...entries].join('\n')}\n`;

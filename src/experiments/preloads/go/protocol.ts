@@ -1,5 +1,5 @@
 /**
- * What the core, the program that stands in for `go test`, and the gate tell each other. Steps are too frequent to ask
+ * What the core, `go-test.sh`, the program that builds, and the gate tell each other. Steps are too frequent to ask
  * about. So the gate gets a plan in its environment and appends to a log, and the core answers by creating files.
  */
 
@@ -17,10 +17,11 @@ export const VARIABLES = {
 } as const;
 
 export const FILES = {
-  /** In the folder of the experiment: three scripts, and a copy of Go's settings. */
+  /** In the folder of the experiment: three scripts, a link to Node.js, and a copy of Go's settings. */
   test: 'test',
   exec: 'exec',
   keep: 'keep',
+  node: 'node',
   settings: 'env',
   /** Beside a kept binary: its folder and its arguments. */
   call: 'call',
@@ -48,9 +49,11 @@ export interface LogRecord {
    * - `process`: the binary. `pid`: its id and folder. `test`: the name of one that begins or goes on.
    * - `step`: name, line, the library's line, count, number of the stop or 0, index of its fault, detail, objects.
    * - `resume`: number of the stop. `destroy`: number of the stop, operation, paths. `destroyed` follows it.
+   * - `failure`: a test, and the first line of a message with which it fails.
    * - `change`, `temporary`: a path. `socket`: its own address, and the one that was asked for.
    *
-   * From the program: `runner` with JSON, `building`, `compiled`, `built`, and `refused` with a message.
+   * From the program: `building`, `compiled`, `built`, `launch` with the key of a build and JSON, `unseen` with a binary,
+   * and `refused` with a message. From the script of a build: `runner` with its key.
    */
   readonly type: string;
   readonly process: string;
@@ -72,7 +75,7 @@ export function parseRecord(line: string): LogRecord {
   };
 }
 
-/** A record of the program that stands in for `go test`. */
-export function formatRecord(type: string, field = ''): string {
-  return `${[type, process.pid, 0, 0, 1_000 * Date.now(), field.replaceAll('\n', ' ')].join('\0')}\n`;
+/** A record of the program that builds. */
+export function formatRecord(type: string, fields: readonly string[]): string {
+  return `${[type, process.pid, 0, 0, 1_000 * Date.now(), ...fields].join('\0').replaceAll('\n', ' ')}\n`;
 }

@@ -61,7 +61,7 @@ export class TestBinary {
     const [first = '', second = '', ...others] = fields;
     if (type === 'step') this.#step(record);
     else if (type === 'resume') this.#stops.get(first)?.(timeMs);
-    else if (type === 'test') {
+    else if (type === 'test' && first !== '') {
       this.#latestTest = { runner: 'go test', name: first.split('/', 1)[0] ?? '' };
       this.#tests.set(goroutine, this.#latestTest);
     } else if (type === 'pid') this.#identify(Number(first), second);
@@ -133,6 +133,7 @@ export class TestBinary {
       isInLibrary: IN_LIBRARY.test(line) || line.includes('@v'),
       test,
       nth: Number(nth),
+      ...(subject === 'timer' && { timerMs: Number(detail) / 1_000 }),
       isUnsafe: this.#guard?.isUnsafe(),
       isDueFor: (fault) => (isCountedByGate(fault) ? fault === due : undefined),
     };
@@ -189,8 +190,8 @@ export class TestBinary {
     }
     if (subject === 'request')
       return { words: detail.trim(), places: [`request ${detail.slice(detail.indexOf(' '))}`] };
-    if (subject === 'object' || objects[0] === undefined)
-      return { words: detail, places: objects.map((object) => `${this.#id} ${object}`) };
+    if (subject !== 'socket' || objects[0] === undefined)
+      return { words: subject === 'timer' ? `${Math.round(Number(detail) / 100) / 10} ms` : detail, places: objects.map((object) => `${this.#id} ${object}`) };
     const [local, remote] = [Math.floor(Number(objects[0]) / PORTS), Number(objects[0]) % PORTS];
     return {
       words: remote === 0 ? `at port ${local}` : `with port ${remote}`,

@@ -14,15 +14,18 @@ const (
 	dsLaterReports = 2  // in each later test, and during each of the first holds
 	dsMostReports  = 64 // after these, only in a hold or when the count is a power of two
 	dsFirstHolds   = 8
+	dsTimerReports = 500
+	dsEveryReport  = 1 << 62
 )
 
-// A fault of the plan, or the step that one waits for.
+// A hold of the plan, or the step that one waits for.
 type dsFault struct {
-	name, at         string
-	index, nth, hits int64
-	ms, quietMs      int64 // ms is 0 for a step that is only reported
-	hasUntil         bool
-	next             *dsFault
+	name, at           string
+	index, nth, hits   int64    // with nth 0, every match counts
+	ms, quietMs        int64    // ms is 0 for a step that is waited for
+	until              *dsFault // that step
+	isAwaited, hasCome bool
+	next               *dsFault
 }
 
 // A line of source code. There is one for each text, however often the compiler has inlined it.
@@ -67,7 +70,6 @@ var ds struct {
 	fd                      int32
 	id                      int64 // tells this process from the others that write to the log
 	calls, stops, round     int64
-	holds                   int64
 	isRoundOfHold           bool
 	faults                  *dsFault
 	frames                  [1 << 12]*dsFrame
@@ -92,12 +94,16 @@ func init() {
 	ds.id, ds.round, ds.roots = nanotime(), 1, gogetenv("DSDEBUG_GO_ROOTS")
 	log, flags := dsNext(&plan), dsNumber(dsNext(&plan))
 	ds.folder, ds.reportsAll = dsNext(&plan), dsNext(&plan) != ""
-	for last := &ds.faults; plan != ""; {
+	for last, hold := &ds.faults, new(dsFault); plan != ""; {
 		f := new(dsFault)
 		f.index, f.name, f.at = dsNumber(dsNext(&plan)), dsNext(&plan), dsNext(&plan)
 		from := dsNext(&plan)
 		f.nth, f.ms, f.quietMs = dsNumber(dsNext(&plan)), dsNumber(dsNext(&plan)), dsNumber(dsNext(&plan))
-		f.hasUntil = dsNext(&plan) != ""
+		if f.ms > 0 {
+			hold = f
+		} else {
+			hold.until = f
+		}
 		if from == "" || dsHasEnd(argslice[0], from+".test") {
 			*last, last = f, &f.next
 		}
@@ -280,8 +286,8 @@ func dsReport() {
 	write(uintptr(ds.fd), unsafe.Pointer(&ds.record), int32(ds.length))
 }
 
-// Counts and reports a step. The result has a fault if the goroutine must wait.
-func dsPass(name string, depth int, detail string, objects []uintptr, isLogged bool) (stop dsStop) {
+// Counts a step, and reports at least its first few. The result has a fault if the goroutine must wait.
+func dsPass(name string, depth int, detail string, objects []uintptr, first int64) (stop dsStop) {
 	lock(&ds.lock)
 	ds.calls++
 	site, via := dsSite(depth)
@@ -291,18 +297,17 @@ func dsPass(name string, depth int, detail string, objects []uintptr, isLogged b
 	}
 	point := dsPointAt(name, site, via)
 	point.first.hits++
+	isLogged := point.first.hits <= first && (ds.reportsAll || first == dsEveryReport)
 	for match := point.faults; match != nil; match = match.next {
 		f := match.fault
-		f.hits++
-		if f.ms == 0 {
-			// Its count begins with the hold.
-			isLogged = isLogged || ds.holds > 0 && f.hits <= f.nth+dsMostReports
-			if ds.holds == 0 {
-				f.hits = 0
-			}
+		if f.ms == 0 && !f.isAwaited {
+			continue
+		}
+		if f.hits++; f.ms == 0 {
+			isLogged, f.hasCome = true, f.hits == f.nth
+			f.isAwaited = !f.hasCome
 		} else if (f.nth == 0 || f.hits == f.nth) && stop.fault == nil && (f.quietMs == 0 || !ds.isQuieting) {
 			ds.stops++
-			ds.holds++
 			ds.isQuieting = ds.isQuieting || f.quietMs > 0
 			stop = dsStop{f, ds.stops, nanotime()}
 		}
@@ -328,6 +333,10 @@ func dsPass(name string, depth int, detail string, objects []uintptr, isLogged b
 		}
 		dsReport()
 	}
+	if stop.fault != nil && stop.fault.until != nil {
+		until := stop.fault.until
+		until.hits, until.isAwaited, until.hasCome = 0, true, false
+	}
 	if stop.fault != nil && stop.id <= dsFirstHolds {
 		ds.round, ds.isRoundOfHold = ds.round+1, true
 	}
@@ -338,13 +347,26 @@ func dsPass(name string, depth int, detail string, objects []uintptr, isLogged b
 // DsdebugStep is the gate of a step on an object in memory, such as a channel or a mutex.
 func DsdebugStep(name string, depth int, object any) {
 	objects := [...]uintptr{uintptr(efaceOf(&object).data)}
-	dsWait(dsPass(name, depth, "", objects[:], false))
+	dsWait(dsPass(name, depth, "", objects[:], 0))
 }
 
 // DsdebugIO is the gate of a step on a file or a socket. ports has the local one in its upper half.
 func DsdebugIO(name, detail string, ports uintptr) {
-	objects := [...]uintptr{ports}
-	dsWait(dsPass(name, 24, detail, objects[:], !dsHasStart(name, "after ")))
+	objects, first := [...]uintptr{ports}, int64(dsEveryReport)
+	if dsHasStart(name, "after ") {
+		first = 0
+	}
+	dsWait(dsPass(name, 24, detail, objects[:], first))
+}
+
+// DsdebugTimer is the gate after a timer was set. The core needs more of these, to tell which ran out during a hold.
+func DsdebugTimer(name string, ns int64, channel any) {
+	objects := [...]uintptr{uintptr(efaceOf(&channel).data)}
+	if ns > 0 {
+		var digits [20]byte
+		micros := itoa(digits[:], uint64(ns/1e3))
+		dsWait(dsPass(name, 1, unsafe.String(&micros[0], len(micros)), objects[:], dsTimerReports))
+	}
 }
 
 func dsSelect(name string, cases *scase, count int) {
@@ -355,7 +377,7 @@ func dsSelect(name string, cases *scase, count int) {
 	for i, one := range unsafe.Slice(cases, count) {
 		channels[i] = uintptr(unsafe.Pointer(one.c))
 	}
-	dsWait(dsPass(name, 0, "", channels[:count], false))
+	dsWait(dsPass(name, 0, "", channels[:count], 0))
 }
 
 // Returns what a new goroutine runs in place of fn.
@@ -363,7 +385,7 @@ func dsStart(fn *funcval) *funcval {
 	if fn == nil || DsdebugBefore == nil {
 		return fn
 	}
-	stop := dsPass("goroutine start", 0, "", nil, false)
+	stop := dsPass("goroutine start", 0, "", nil, 0)
 	if stop.fault == nil {
 		return fn
 	}
@@ -464,9 +486,9 @@ func dsWait(stop dsStop) {
 	}
 	sign, end, blocked := dsSign(dsText(stop.id)), stop.began+f.ms*1e6, 0
 	for now := nanotime(); now < end && blocked < 2; now = nanotime() {
-		if dsExists(sign) {
+		if f.until != nil && f.until.hasCome || dsExists(sign) {
 			// The awaited step was reported before it was taken.
-			for limit := now + 10e6; f.hasUntil && !dsAreOthersIdle() && nanotime() < limit; {
+			for limit := now + 10e6; f.until != nil && !dsAreOthersIdle() && nanotime() < limit; {
 				dsSleep(50e3)
 			}
 			break
@@ -477,11 +499,13 @@ func dsWait(stop dsStop) {
 		if now-stop.began < 5e6 || end-now < 1e6 {
 			dsSleep(100e3)
 		} else {
-			dsSleep(1e6)
+			dsSleep(500e3)
 		}
 	}
 	lock(&ds.lock)
-	ds.holds--
+	if f.until != nil {
+		f.until.isAwaited = false
+	}
 	ds.isQuieting = ds.isQuieting && f.quietMs == 0
 	dsBegin("resume")
 	dsAddNumber(stop.id)

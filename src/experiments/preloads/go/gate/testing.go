@@ -5,6 +5,7 @@ package testing
 import (
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"syscall"
 )
 
@@ -14,6 +15,16 @@ func init() {
 			first(argument)
 			fn()
 		}
+	}
+}
+
+// The output does not tell the line of t.Fatal from those of t.Log.
+func dsdebugLog(c *common, text string) {
+	pc, _, _, _ := runtime.Caller(2)
+	switch name := runtime.FuncForPC(pc).Name(); name[strings.LastIndex(name, ".")+1:] {
+	case "Error", "Errorf", "Fatal", "Fatalf":
+		first, _, _ := strings.Cut(text, "\n")
+		runtime.DsdebugNote("failure", c.name, first)
 	}
 }
 

@@ -1,16 +1,6 @@
-/** Builds the test binaries of a command with the gate, and keeps them for the later runs of the experiment. */
+/** Has Go build the test binaries of a command with the gate, and keeps them without running them. */
 
-import { createHash } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { orUndefined } from '../../../machine/or-undefined.ts';
@@ -26,16 +16,15 @@ const OLDEST = { minor: 21, name: 'Go 1.21' };
 const LEFT_ALONE = new Set(['c', 'n', 'o', 'h', 'help', 'list', 'fuzz']);
 /** With these arguments, Go converts the output of a binary or collects its files. */
 const NEEDS_GO = /^-test\.(?:v=test2json|gocoverdir|coverprofile|outputdir|bench=)/;
-const OF_BUILD = /^(?:GO|CGO_|CC$|CXX$|PKG_CONFIG)/;
-/** A command whose arguments differ in each run is built each time. Only so many builds stay. */
-const MOST_KEPT = 40;
 
 export interface Request extends Place {
   readonly go: string;
   readonly args: TestArguments;
   /** The folder of the system. */
   readonly system: string;
-  tell(type: string, field?: string): void;
+  /** A new folder, for all that is built. */
+  readonly out: string;
+  tell(type: string): void;
 }
 
 export interface Binary {
@@ -62,48 +51,18 @@ export interface Build extends Pick<Toolchain, 'go' | 'variables' | 'ownRoot'> {
 }
 
 /** @returns undefined if the command is to run as it is @throws if the gate does not fit this release */
-export async function buildOnce(request: Request): Promise<Build | undefined> {
-  if (request.args.flags.some(({ name, value }) => LEFT_ALONE.has(name) && value !== 'false'))
-    return undefined;
-  const builds = join(dirname(request.system), 'builds');
-  const record = join(builds, `${keyOf(request)}.json`);
-  if (existsSync(record)) return JSON.parse(readFileSync(record, 'utf8'));
-  mkdirSync(builds, { recursive: true });
-  const isKept = readdirSync(builds).length < 2 * MOST_KEPT;
-  const out = mkdtempSync(join(isKept ? builds : join(request.system, FILES.run), 'build-'));
-  request.tell('building');
-  try {
-    const build = await buildIn(out, request);
-    if (build && isKept && build.binaries.length > 0) {
-      writeFileSync(join(out, 'record'), JSON.stringify(build));
-      renameSync(join(out, 'record'), record);
-    }
-    return build;
-  } finally {
-    request.tell('built');
-  }
-}
-
-/** A script may change the code between two equal commands, so each of them has its own build. */
-function keyOf({ go, args, folder, env, system }: Request): string {
-  const variables = Object.entries(env).filter(([name]) => OF_BUILD.test(name));
-  const hash = createHash('sha256').update(JSON.stringify([go, args, folder, variables.sort()]));
-  const name = hash.digest('hex').slice(0, 32);
-  for (let nth = 1; ; nth++)
-    if (mkdirSync(join(system, FILES.run, `${name}-${nth}`), { recursive: true })) return `${name}-${nth}`;
-}
-
-async function buildIn(out: string, request: Request): Promise<Build | undefined> {
-  const { args, system, tell } = request;
+export async function build(request: Request): Promise<Build | undefined> {
+  const { args, system, out, tell } = request;
+  if (args.flags.some(({ name, value }) => LEFT_ALONE.has(name) && value !== 'false')) return undefined;
   const home = dirname(system);
   const folder = resolve(request.folder, args.flags.find(({ name }) => name === 'C')?.value ?? '');
   const toolchain = await findToolchain(request.go, { ...request, folder }, home);
   if (toolchain === undefined) return undefined;
   const { go, variables, ownRoot } = toolchain;
   const env = { ...request.env, ...variables };
-  const valueOf = (wanted: string): string | undefined =>
+  const flag = (wanted: string): string | undefined =>
     [...toolchain.flags, ...args.flags].findLast(({ name }) => name === wanted)?.value;
-  const overlay = `-overlay=${layOver(toolchain, out, valueOf('overlay'), folder)}`;
+  const overlay = `-overlay=${layOver(toolchain, out, flag('overlay'), folder)}`;
   // `go vet` reads the files on disk, which lack the gate.
   const withExec = (exec: string, ...more: string[]): string[] =>
     wordsOf(args, overlay, '-vet=off', `-exec=${exec}`, ...more);
@@ -119,7 +78,7 @@ async function buildIn(out: string, request: Request): Promise<Build | undefined
   if (status !== 0) await checkGate(toolchain, overlay, { folder, env });
   const binaries = await binariesIn(kept, go, { folder, env });
   const ours = execOf(join(home, FILES.exec));
-  const exec = valueOf('exec') || ours;
+  const exec = flag('exec') || ours;
   const lines = output.split('\n');
   const canRepeat =
     status === 0 && exec === ours && !binaries.some((one) => one.args.some((word) => NEEDS_GO.test(word)));
@@ -130,14 +89,14 @@ async function buildIn(out: string, request: Request): Promise<Build | undefined
     variables,
     ownRoot,
     args: withExec(exec),
-    roots: valueOf('trimpath') === 'true' ? await rootsOf(toolchain, { folder, env }) : '',
+    roots: flag('trimpath') === 'true' ? await rootsOf(toolchain, { folder, env }) : '',
     canRepeat: canRepeat && binaries.length > 0,
     binaries: status === 0 ? binaries.sort((a, b) => placeOf(a) - placeOf(b)) : [],
     untested: lines.flatMap((line) => (line.startsWith('?   \t') ? `${line}\n` : [])).join(''),
     showsPasses: lines.includes(VARIABLES.kept),
     hasList: args.packages.length > 0,
-    stopsAtFailure: valueOf('failfast') === 'true',
-    parallel: Number(valueOf('p')) || availableParallelism(),
+    stopsAtFailure: flag('failfast') === 'true',
+    parallel: Number(flag('p')) || availableParallelism(),
   };
 }
 

@@ -1,9 +1,6 @@
-/** Starts Go and its test binaries. */
+/** Starts Go. */
 
 import { spawn } from 'node:child_process';
-
-/** How long the output is read after a program has ended, since a process that it has left may keep the pipe open. */
-const LINGER_MS = 1_000;
 
 export interface Place {
   readonly folder: string;
@@ -14,7 +11,6 @@ export interface Ending {
   /** Both streams, in their order. */
   readonly output: string;
   readonly status: number | null;
-  readonly signal: string | null;
 }
 
 export function run(
@@ -33,13 +29,6 @@ export function run(
     output += text;
     onText?.(text);
   });
-  child.on('error', reject).on('exit', () => setTimeout(() => child.stdout.destroy(), LINGER_MS).unref());
-  child.on('close', (status, signal) => resolve({ output, status, signal }));
+  child.on('error', reject).on('close', (status) => resolve({ output, status }));
   return promise;
-}
-
-/** Becomes another program, which is looked for on `PATH`. */
-export function replaceWith(program: string, args: readonly string[], env: NodeJS.ProcessEnv): void {
-  const defined = Object.entries(env).filter(([, value]) => value !== undefined);
-  process.execve?.('/bin/sh', ['sh', '-c', 'exec "$@"', 'sh', program, ...args], Object.fromEntries(defined));
 }
