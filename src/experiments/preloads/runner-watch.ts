@@ -61,7 +61,11 @@ export class RunnerWatch {
     }
     const words = interpreter === undefined ? nodeRunnerIn(argv, options) : pythonRunnerIn(argv, interpreter);
     if (words === undefined) return;
-    this.#launches.set(process, { ...words, folder, variables: this.addedAmong(Object.fromEntries(variables)) });
+    this.#launches.set(process, {
+      ...words,
+      folder,
+      variables: this.addedAmong(Object.fromEntries(variables)),
+    });
   }
 
   /** Notes a runner that has no preload. */

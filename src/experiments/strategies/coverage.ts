@@ -4,6 +4,7 @@ import type { Action } from '#common/fault';
 import type { Event } from '../events/event.ts';
 import type { Failure, Run } from '../run.ts';
 import type { Attempt, Candidate } from './candidates.ts';
+import type { Offshoots } from './offshoots.ts';
 import type { Point } from './point.ts';
 import type { Scatter } from './scatter.ts';
 import type { Schedule } from './schedule.ts';
@@ -25,6 +26,7 @@ export interface Coverage {
   /** A delay at each point that is not spare, in the order of the run. */
   readonly delays: readonly Candidate[];
   readonly scatter: Scatter;
+  readonly offshoots: Offshoots;
   /** The points at which a fault has fired that no other can have masked. */
   readonly tried: Set<Point>;
   /** The actions that have fired. */

@@ -27,6 +27,8 @@ const MIN_MS = 20;
 const SCATTERED_FIRST = 2;
 /** From then on, so many of twelve runs are scattered ones. A suite has far too many points for a hold at each. */
 const SCATTERED_OF_12 = { withConflicts: 2, without: 6, suite: 9 };
+/** One of so many runs holds a step that the points lack, if there is any. */
+const OFFSHOOT_TURNS = 4;
 /** The share of the time that is left when the failures that had to wait get their turn. */
 const CATCH_UP_SHARE = 0.25;
 
@@ -55,6 +57,7 @@ export class Explorer {
   readonly #pursuit: Pursuit;
   readonly #host: ExplorerHost;
   #turns = 0;
+  #allTurns = 0;
   #masking = 0;
 
   constructor(coverage: Coverage, pursuit: Pursuit, host: ExplorerHost) {
@@ -89,6 +92,20 @@ export class Explorer {
   }
 
   #nextTurn(): Turn | undefined {
+    const isOfOffshoots = !this.#host.history.isSuite && ++this.#allTurns % OFFSHOOT_TURNS === 0;
+    return (isOfOffshoots ? this.#offshootTurn() : undefined) ?? this.#plannedTurn() ?? this.#offshootTurn();
+  }
+
+  #offshootTurn(): Turn | undefined {
+    const faults = this.#coverage.offshoots.next();
+    return faults && { faults, take: (run) => this.#takeOffshoot(run) };
+  }
+
+  *#takeOffshoot(run: Run): Steps {
+    yield* this.#bearingOf(run);
+  }
+
+  #plannedTurn(): Turn | undefined {
     const { scatter, schedule, candidates } = this.#coverage;
     const hasConflicts =
       !this.#host.history.isSuite && candidates.some(({ fault }) => fault.until !== undefined);
@@ -142,7 +159,10 @@ export class Explorer {
 
   /** Undefined if it has passed. */
   *#bearingOf(run: Run): Steps<Bearing | undefined> {
-    if (run.failure === undefined) return undefined;
+    if (run.failure === undefined) {
+      if (this.#host.actions.some(isOrdering)) this.#coverage.offshoots.learn(run);
+      return undefined;
+    }
     const isOfDelays = run.firings.every(({ fault }) => isOrdering(fault.action));
     if (isOfDelays && this.#host.suite && (yield* this.#host.suite.take(run))) return 'dealt with';
     return yield* this.#pursuit.take(run, run.failure);

@@ -77,7 +77,8 @@ function* judgeOrder(
   );
   const count = ordered.under.failed;
   const timer = ordered.trials.map((run) => timerBehind(run, marginMs)).find(Boolean);
-  if (timer || marginMs >= marginLimitOf(failure, standard.marginMs)) return { faults, marginMs, count, timer };
+  if (timer || marginMs >= marginLimitOf(failure, standard.marginMs))
+    return { faults, marginMs, count, timer };
   const leastLines = failure.isTimeout ? 1 : LEAST_OTHER_LINES;
   const elsewhere = yield* failuresElsewhere(
     inquiry,

@@ -18,7 +18,11 @@ import type { Scenario } from './tracks.ts';
  * The scales take turns in this order. A suite gets short ones first, since each of its failures costs a search. Goroutines
  * take microseconds for a step, and their own timers are short.
  */
-const SCALES_MS = { test: [100, 800, 300, 100, 3_000, 20], suite: [100, 20, 300, 100, 800], goroutines: [10, 40, 10, 120, 10, 300, 800, 3_000] };
+const SCALES_MS = {
+  test: [100, 800, 300, 100, 3_000, 20],
+  suite: [100, 20, 300, 100, 800],
+  goroutines: [10, 40, 10, 120, 10, 300, 800, 3_000],
+};
 /** After their first turn, scales up to this one go on until each point has had them. Longer holds come one at a time. */
 const SHORT_MS = 300;
 /** If a run has few points, its delays grow to this length to use its time. */

@@ -4,7 +4,7 @@ import type { Action } from '#common/fault';
 import { counted } from '#common/plural';
 import { lacksSteps } from '../events/event-list.ts';
 import { namerFrom } from '../events/names.ts';
-import { ACTIONS, type Fault, isPartition } from '../faults/actions.ts';
+import { ACTIONS, type Fault, isOrdering, isPartition } from '../faults/actions.ts';
 import { hasRole } from '../faults/targets.ts';
 import type { Steps, Strategy } from '../run.ts';
 import type { CommandSpec } from '../system/spec.ts';
@@ -15,6 +15,7 @@ import { Explorer } from './explorer.ts';
 import { Findings } from './findings.ts';
 import { type Budget, History, SearchEnded } from './history.ts';
 import { Ledger } from './ledger.ts';
+import { Offshoots } from './offshoots.ts';
 import { planPartitions } from './partition-plan.ts';
 import { runPlain } from './plain-runs.ts';
 import { type Cast, findPoints, MAX_POINTS } from './points.ts';
@@ -226,6 +227,7 @@ export class Search implements Strategy {
         suspects: part?.suspects,
         turns: earlier?.turns ?? 0,
       }),
+      offshoots: new Offshoots(points),
       schedule,
       partitions: partitions.filter((attempt) => fates.get(attempt) === undefined),
       tried: new Set(points.filter((point) => this.#ledger.isTried(point))),
@@ -233,6 +235,7 @@ export class Search implements Strategy {
       hasReordered: earlier?.hasReordered ?? false,
     };
     this.coverage = coverage;
+    if (actions.some(isOrdering)) for (const run of passed) coverage.offshoots.learn(run);
     const [needed, left] = [this.#costOf(schedule.opening), this.history.left];
     if (
       partitions.length === 0 &&

@@ -99,7 +99,11 @@ function timingTrack(points: readonly Point[], scenario: Scenario): Track {
     .map(({ point, fault }) => [{ point, fault: { ...fault, quiet_ms: marginMs } }]);
   const stage = { attempts, perRun: LONG_HOLDS_PER_RUN, isSequential: true, isRetried: true };
   // The shorter holds for an order reach the same steps of goroutines, and come first.
-  return { stages: [stage], fromRun: timed.some(({ event }) => isSharedStep(event)) ? Infinity : OPENING_RUNS, share: 1 };
+  return {
+    stages: [stage],
+    fromRun: timed.some(({ event }) => isSharedStep(event)) ? Infinity : OPENING_RUNS,
+    share: 1,
+  };
 }
 
 /** Holds until a conflicting message has passed, until the last write of its sender has, and until things are quiet. */

@@ -52,11 +52,19 @@ export class FailureReader {
    * @param messages those with which some tests are known to have failed
    * @returns also what the manifest keeps of the failure
    */
-  judge(output: readonly string[], outcome: ProcessOutcomes, stoppedAt?: number, messages?: ReadonlyMap<string, string>): Judgment {
+  judge(
+    output: readonly string[],
+    outcome: ProcessOutcomes,
+    stoppedAt?: number,
+    messages?: ReadonlyMap<string, string>,
+  ): Judgment {
     const results = resultsOf(output);
     const tally = tallyOf(results, output);
     if (outcome.exit_status !== 0)
-      return { ...this.#judgeFailure(reportedFailures(results, output, stoppedAt, messages), output, outcome), tally };
+      return {
+        ...this.#judgeFailure(reportedFailures(results, output, stoppedAt, messages), output, outcome),
+        tally,
+      };
     for (const line of output) {
       if (this.#usual.size < MAX_USUAL_KINDS) this.#usual.add(kindOf(line));
       if (this.#hasText(line) && this.#usualWithText.size < MAX_USUAL_KINDS)

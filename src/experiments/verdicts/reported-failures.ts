@@ -63,7 +63,8 @@ export function reportedFailures(
     line: failure.line,
     name: failure.name.replace(TAP_TIME, ''),
     runner: failure.runner,
-    message: lineWith(messages?.get(failure.name), output) ?? (failure.message || failure.output.at(-1) || 'failed'),
+    message:
+      lineWith(messages?.get(failure.name), output) ?? (failure.message || failure.output.at(-1) || 'failed'),
     isTest: !isOfCommand(failure),
     details: (failure.details ?? []).map((line) => output[line] ?? ''),
     ...placeOf(failure.runner, failure, output),

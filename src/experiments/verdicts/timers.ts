@@ -12,13 +12,17 @@ const LIKE = { least: 0.5, most: 3 };
  * The start of the longest timer that ran out while a delay lasted for its margin, and that is about as long as that. It
  * counts as the limit of a time-out.
  */
-export function timerBehind({ events, firings }: Pick<Run, 'events' | 'firings'>, marginMs: number): Event | undefined {
+export function timerBehind(
+  { events, firings }: Pick<Run, 'events' | 'firings'>,
+  marginMs: number,
+): Event | undefined {
   const hasRunOut = ({ timeMs, timerMs = 0 }: Event): boolean =>
     marginMs >= LIKE.least * timerMs &&
     marginMs <= LIKE.most * timerMs &&
     firings.some(
       ({ startMs, endMs = startMs }) =>
-        timeMs + timerMs > startMs && timeMs + timerMs <= Math.min(endMs, startMs + MARGIN_PRECISION * marginMs),
+        timeMs + timerMs > startMs &&
+        timeMs + timerMs <= Math.min(endMs, startMs + MARGIN_PRECISION * marginMs),
     );
   return maxBy(events.filter(hasRunOut), ({ timerMs = 0 }) => timerMs);
 }

@@ -19,7 +19,9 @@ export class GoFolder implements Disposable {
   constructor() {
     const script = shellQuote(join(preloadsHome(), 'go-test.sh'));
     for (const mode of [FILES.test, FILES.exec, FILES.keep])
-      writeFileSync(join(this.path, mode), `#!/bin/sh\nexec /bin/sh ${script} ${mode} "$@"\n`, { mode: 0o700 });
+      writeFileSync(join(this.path, mode), `#!/bin/sh\nexec /bin/sh ${script} ${mode} "$@"\n`, {
+        mode: 0o700,
+      });
     symlinkSync(process.execPath, join(this.path, FILES.node));
     const { text, flags } = readGoSettings(process.env);
     writeFileSync(join(this.path, FILES.settings), `${text}\nGOFLAGS=${flags} ${execFlagOf(this.path)}\n`);

@@ -216,7 +216,11 @@ export class GoTests implements Source {
   #launchOf(launch: Omit<RunnerLaunch, 'runner'>): RunnerLaunch {
     const { GOFLAGS, ...others } = this.#host.runners.addedAmong(launch.variables);
     const flags = GOFLAGS?.replace(execFlagOf(this.#host.folder.path), '').trim();
-    return { ...launch, runner: 'go', variables: { ...others, ...(flags !== undefined && { GOFLAGS: flags }) } };
+    return {
+      ...launch,
+      runner: 'go',
+      variables: { ...others, ...(flags !== undefined && { GOFLAGS: flags }) },
+    };
   }
 }
 

@@ -47,7 +47,12 @@ function step(name: string, when: When, object = '$r', depth = 1): string {
 }
 
 function timer(name: string, duration: string, channel = 'nil'): string {
-  return gates(name, 'after', 'timer', (quoted) => `runtime.DsdebugTimer(${quoted}, int64(${duration}), ${channel})`);
+  return gates(
+    name,
+    'after',
+    'timer',
+    (quoted) => `runtime.DsdebugTimer(${quoted}, int64(${duration}), ${channel})`,
+  );
 }
 
 function io(name: string, when: When, subject: Subject, detail: string, ports = '0'): string {

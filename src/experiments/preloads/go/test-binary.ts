@@ -191,7 +191,10 @@ export class TestBinary {
     if (subject === 'request')
       return { words: detail.trim(), places: [`request ${detail.slice(detail.indexOf(' '))}`] };
     if (subject !== 'socket' || objects[0] === undefined)
-      return { words: subject === 'timer' ? `${Math.round(Number(detail) / 100) / 10} ms` : detail, places: objects.map((object) => `${this.#id} ${object}`) };
+      return {
+        words: subject === 'timer' ? `${Math.round(Number(detail) / 100) / 10} ms` : detail,
+        places: objects.map((object) => `${this.#id} ${object}`),
+      };
     const [local, remote] = [Math.floor(Number(objects[0]) / PORTS), Number(objects[0]) % PORTS];
     return {
       words: remote === 0 ? `at port ${local}` : `with port ${remote}`,

@@ -4,7 +4,17 @@
  *     go.cjs MODE SCRIPT PARENT WORD...
  */
 
-import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, renameSync, writeFileSync, writeSync } from 'node:fs';
+import {
+  appendFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  renameSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { errorMessage } from '#common/errors';
 import { orUndefined } from '../../../machine/or-undefined.ts';
@@ -55,13 +65,17 @@ async function scriptFor(out: string): Promise<[isLasting: boolean, text: string
   const command = isOfBinary ? commandOfParent() : { go: first, words: others, folder: process.cwd() };
   const args = command && testArgumentsIn(command.words);
   const built =
-    args && (await build({ ...command, args: isOfBinary ? forThisPackage(args) : args, env, system, out, tell }));
+    args &&
+    (await build({ ...command, args: isOfBinary ? forThisPackage(args) : args, env, system, out, tell }));
   const [binary] = built?.binaries ?? [];
   if (isOfBinary && binary === undefined) tell('unseen', first);
   if (!command || !built || (isOfBinary && !binary)) return [false, AS_IT_IS];
   const launch = { program: [command.go], args: command.words, folder: command.folder, variables: env };
   tell('launch', basename(path), JSON.stringify(launch));
-  const text = isOfBinary && binary ? scriptOfBinary(built, binary, basename(path)) : scriptOfTests(built, basename(path));
+  const text =
+    isOfBinary && binary
+      ? scriptOfBinary(built, binary, basename(path))
+      : scriptOfTests(built, basename(path));
   return [binary !== undefined, text];
 }
 

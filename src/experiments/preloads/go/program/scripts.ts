@@ -29,16 +29,23 @@ export function scriptOfTests(build: Build, key: string): string {
   const { binaries, parallel, showsPasses, hasList } = build;
   if (!build.canRepeat) {
     const assignments = Object.entries(build.variables).map((pair) => pair.join('='));
-    return [...opening(build, key), `exec env ${quote(...assignments, build.go, ...build.args)}`, ''].join('\n');
+    return [...opening(build, key), `exec env ${quote(...assignments, build.go, ...build.args)}`, ''].join(
+      '\n',
+    );
   }
   const files = binaries.map(({ path, args, folder, importPath }) => {
-    writeFileSync(`${path}.sh`, `_folder=${quote(folder)} _package=${quote(importPath)}\nset -- ${quote(path, ...args)}\n`);
+    writeFileSync(
+      `${path}.sh`,
+      `_folder=${quote(folder)} _package=${quote(importPath)}\nset -- ${quote(path, ...args)}\n`,
+    );
     return `${path}.sh`;
   });
   const flag = (isSet: boolean): string => quote(isSet ? '1' : '');
   const isInTurn = files.length === 1 || parallel === 1 || build.stopsAtFailure;
   const runs = isInTurn
-    ? files.map((file) => `${build.stopsAtFailure ? '[ $_failed = 1 ] || ' : ''}_run ${quote(file)} || _failed=1`)
+    ? files.map(
+        (file) => `${build.stopsAtFailure ? '[ $_failed = 1 ] || ' : ''}_run ${quote(file)} || _failed=1`,
+      )
     : [
         `printf '%s\\0' ${quote(...files)} | xargs -0 -n 1 -P ${parallel} /bin/sh "$_script" run "$_logs" "$_shown" || _failed=1`,
       ];
