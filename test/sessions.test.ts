@@ -69,7 +69,7 @@ describe.each(recorded)('the recorded session %s', (name) => {
   it('quotes log lines verbatim', () => {
     expect(misquotes(text, (file) => readLog(name, file))).toEqual([]);
     // Traces and a program that is run anew have no lines to quote, and a reproduction rests mainly on metrics or state.
-    const hasNoLines = ['traces', 'agents.mjs', 'export-test.mjs', 'agent.mjs'].some((part) =>
+    const hasNoLines = ['traces', 'agents.mjs', 'export-test.mjs', 'agent.mjs', 'go.mod'].some((part) =>
       existsSync(join(ROOT, 'sessions', name, part)),
     );
     const minQuotes = hasNoLines ? 0 : isReproduction ? 2 : 6;
@@ -78,7 +78,9 @@ describe.each(recorded)('the recorded session %s', (name) => {
 
   it('shows the output of its commands, and says how the labels were used', () => {
     const languages = fencedBlocks(text).map(({ info }) => info);
-    expect(languages.filter((language) => language === 'text').length).toBeGreaterThan(1);
+    // The commands of one that needs Go are run by `servers/go-commands.test.ts`.
+    if (!existsSync(join(ROOT, 'sessions', name, 'go.mod')))
+      expect(languages.filter((language) => language === 'text').length).toBeGreaterThan(1);
     const followsCall = (i: number): boolean => /^(sh|json \w+)$/.test(languages[i - 1] ?? '');
     expect(languages.filter((language, i) => language === 'text' && !followsCall(i))).toEqual([]);
     expect(text).toContain(

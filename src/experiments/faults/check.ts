@@ -47,7 +47,7 @@ export function checkFault(
   const isSeen = instrument === true && (spec.hits === 'message' || !spec.needsTap);
   if (needsTap && !isSeen && groups.size === 0 && services.every(({ tap }) => tap === undefined))
     throw refuse(
-      'it needs messages, but no service has a "tap". Add one, pass --tap NAME=PORT, or for Node.js and Python pass --instrument.',
+      'it needs messages, but no service has a "tap". Add one, pass --tap NAME=PORT, or for Node.js, Python and go test pass --instrument.',
     );
   // In a cluster, a name that matches nothing would only show after its slow start.
   for (const [key, name] of Object.entries({ from: fault.from, to: fault.to }))

@@ -19,6 +19,8 @@ import { failsWhenLong, failuresElsewhere } from './tolerance.ts';
 
 /** A short test that sleeps and then checks fails at each of its few steps, and is still flaky. */
 const LEAST_OTHER_LINES = 12;
+/** A timer often has a random length, so that a short delay fails now and then. That does not make it the margin. */
+const MARGIN_REPEATS = 3;
 
 export type Result =
   /** `traced` is a further run under the faults, which has the source lines that the others lack. */
@@ -76,7 +78,7 @@ function* judgeOrder(
     marginMs,
   );
   const count = ordered.under.failed;
-  const timer = ordered.trials.map((run) => timerBehind(run, marginMs)).find(Boolean);
+  const timer = ordered.trials.map((run) => timerBehind(run, delayOf(run))).find(Boolean);
   if (timer || marginMs >= marginLimitOf(failure, standard.marginMs))
     return { faults, marginMs, count, timer };
   const leastLines = failure.isTimeout ? 1 : LEAST_OTHER_LINES;
@@ -89,6 +91,10 @@ function* judgeOrder(
   return elsewhere > 0
     ? { faults, marginMs, count: count + elsewhere, isAtAnyStep: true }
     : { ...ordered, marginMs };
+}
+
+function hasTimers({ events }: Run): boolean {
+  return events.some(({ timerMs }) => timerMs !== undefined);
 }
 
 function shortestHoldOf({ trials, faults }: Confirmation, kind: string): number | undefined {
@@ -107,7 +113,12 @@ function* judgeDelays(
   const run = (failure.isWanted && (yield* besideSleep(inquiry, failed, delays))) || failed;
   const faults = timedFaultsOf(run);
   const wasFlaky = inquiry.history.isFlaky(inquiry.kind);
-  const margin = yield* findMargin(inquiry, faults, limitMs);
+  const margin = yield* findMargin(
+    inquiry,
+    faults,
+    limitMs,
+    !isExempt && hasTimers(run) ? MARGIN_REPEATS : 0,
+  );
   const marginMs = margin.isExact ? margin.ms : undefined;
   const kinds = effectsOf(run).map(({ subject }) => subject.kind);
   const roomy = withRoom(faults, margin.ms, kinds.includes(TIMING_KINDS.clock));

@@ -38,8 +38,14 @@ function longestPassed({ entries }: History, faults: readonly Fault[]): number {
 /**
  * Bisects on a logarithmic scale, and leaves room for a proof.
  * @param faults have made it fail @param limitMs a margin that is not under this one is known to be so
+ * @param repeats how often the shortest delay must fail again, where chance takes part
  */
-export function* findMargin(inquiry: Inquiry, faults: readonly Fault[], limitMs: number): Steps<Margin> {
+export function* findMargin(
+  inquiry: Inquiry,
+  faults: readonly Fault[],
+  limitMs: number,
+  repeats = 0,
+): Steps<Margin> {
   const { history } = inquiry;
   const underLimit = Math.ceil(limitMs) - 1;
   let [passes, fails] = [longestPassed(history, faults), longestOf(faults)];
@@ -52,7 +58,17 @@ export function* findMargin(inquiry: Inquiry, faults: readonly Fault[], limitMs:
       Math.round(passes * (top / passes) ** ((i + 1) / (count + 1))),
     );
     const probes = [...new Set([...between, top])].filter((ms) => ms > passes && ms < fails);
-    if (probes.length === 0) return { ms: fails, isExact: true };
+    if (probes.length === 0) {
+      const isSure =
+        repeats === 0 || fails === longestOf(faults) || !history.affords(repeats + 2 * LEAST_PAIRS, fails);
+      if (
+        isSure ||
+        (yield* reproduceAll(inquiry, Array(repeats).fill(lasting(faults, fails)))).every(Boolean)
+      )
+        return { ms: fails, isExact: true };
+      [passes, fails] = [fails, longestOf(faults)];
+      continue;
+    }
     if (!history.affords(probes.length + 2 * LEAST_PAIRS + history.slots, top))
       return { ms: fails, isExact: false };
     const runs = yield* reproduceAll(

@@ -55,7 +55,7 @@ export interface SystemSpec extends Partial<Record<(typeof STEPS)[number], Comma
   readonly env?: Setting['env'];
   /** Whether the services are restarted for each run. */
   readonly fresh: boolean;
-  /** Whether its Node.js and Python programs get the preloads. Undefined if its user has not said. */
+  /** Whether its Node.js and Python programs get the preloads, and its Go tests the gates. Undefined if its user has not said. */
   readonly instrument: boolean | undefined;
   readonly faults: readonly Fault[];
   /** Absolute paths of log files. */

@@ -49,7 +49,7 @@ export const SYSTEM_OPTIONS: CommandSpec['options'] = {
   follow: { type: 'string', value: 'FILE', help: 'Save what is appended to this log file; repeatable' },
   instrument: {
     type: 'boolean',
-    help: 'See the sockets, files, SQLite statements and child programs of Node.js and Python processes, without a tap',
+    help: 'See the sockets, files, SQLite statements and child programs of Node.js and Python processes, and the goroutines of go test, without a tap',
   },
   fresh: { type: 'boolean', help: 'Restart the services for each run' },
 };

@@ -5,6 +5,7 @@ import { basename, join, resolve } from 'node:path';
 import type { Actor, Event, EventFacts } from '../../events/event.ts';
 import type { Gate, Journal } from '../../events/journal.ts';
 import { AFTER, GO_KINDS } from '../../events/kinds.ts';
+import type { Meaning } from '../../events/meaning.ts';
 import type { PlannedFault } from '../../faults/firing.ts';
 import { hasEnded } from '../../machine/process-state.ts';
 import type { FileGuard } from '../guard/file-guard.ts';
@@ -37,6 +38,9 @@ export class TestBinary {
   /** By goroutine. One that no test has started belongs to the latest test. */
   readonly #tests = new Map<number, EventFacts['test']>();
   #latestTest: EventFacts['test'];
+  readonly #failed = new Set<string | undefined>();
+  /** The names of the lines. */
+  readonly #lines = new Map<string, string>();
   /** For each goroutine that waits, what to do when it goes on. */
   readonly #stops = new Map<string, (endMs?: number) => void>();
   /** The call with which each goroutine is destroying a file. */
@@ -64,7 +68,8 @@ export class TestBinary {
     else if (type === 'test' && first !== '') {
       this.#latestTest = { runner: 'go test', name: first.split('/', 1)[0] ?? '' };
       this.#tests.set(goroutine, this.#latestTest);
-    } else if (type === 'pid') this.#identify(Number(first), second);
+    } else if (type === 'failure') this.#failed.add(first.split('/', 1)[0]);
+    else if (type === 'pid') this.#identify(Number(first), second);
     else if (type === 'destroy') {
       const [call, paths] = [Number(first), others.filter(Boolean).map((path) => resolve(path))];
       this.#guard?.hear({ type: 'file', call, operation: second, paths });
@@ -116,6 +121,14 @@ export class TestBinary {
       detail,
       objects.filter((object) => object !== '0'),
     );
+    // What follows a failure cannot have raced to cause it.
+    const meaning: Meaning = {
+      access: this.#failed.has(test?.name) ? 'none' : access,
+      keys: [],
+      places,
+      head: name,
+      form: name,
+    };
     const due = index === '' ? undefined : faults[Number(index)];
     const facts: EventFacts = {
       kind: name.startsWith(AFTER) ? GO_KINDS.after : subject === 'object' ? GO_KINDS.before : GO_KINDS.io,
@@ -127,7 +140,7 @@ export class TestBinary {
       from: this.name,
       to: 'runtime',
       words: words ? `${name} ${words}` : name,
-      decode: () => ({ access, keys: [], places, head: name, form: name }),
+      decode: () => meaning,
       site: this.#nameOf(line),
       ...(via && { libraries: [this.#nameOf(via)] }),
       isInLibrary: IN_LIBRARY.test(line) || line.includes('@v'),
@@ -207,8 +220,6 @@ export class TestBinary {
       this.#host.journal.newActor(this.name, goroutine),
     );
   }
-
-  readonly #lines = new Map<string, string>();
 
   #nameOf(line: string): string {
     return this.#lines.getOrInsertComputed(line, () => {
