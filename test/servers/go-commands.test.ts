@@ -1,6 +1,6 @@
 // The ways in which a command can run `go test`, and searches of its tests.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
@@ -120,7 +120,9 @@ describe('a command', () => {
     const modules = temporaryFolder();
     const [version] = readFileSync(join(gorootOf(NEWEST), 'VERSION'), 'utf8').split('\n');
     const name = `v0.0.1-${version}.linux-${process.arch === 'x64' ? 'amd64' : process.arch}`;
-    copyOf(NEWEST, join(modules, `golang.org/toolchain@${name}`));
+    const goroot = copyOf(NEWEST, join(modules, `golang.org/toolchain@${name}`));
+    // A module cannot have another `go.mod`, so the download has this name for it.
+    copyFileSync(join(goroot, 'src/go.mod'), join(goroot, 'src/_go.mod'));
     mkdirSync(join(modules, 'cache/download/golang.org/toolchain/@v'), { recursive: true });
     writeFileSync(
       join(modules, `cache/download/golang.org/toolchain/@v/${name}.ziphash`),
@@ -174,6 +176,31 @@ describe('a search', () => {
     expect(verdictAfter(fixed.record(faults, ['--repeat', '5'], 'go', 'test'))).toBe('gone');
     expect(verdictAfter(record(faults, ['--repeat', '5'], 'go', 'test'))).toBe('still there');
     expect(verdictAfter(record([], ['--repeat', '5'], 'go', 'test'))).toBe('not exercised');
+  });
+
+  it('does not call it gone if the other side of the race no longer runs', () => {
+    const cwd = goModule({
+      'b.go': 'func Stop(c chan int) { close(c) }',
+      'a_test.go': `func TestSend(t *testing.T) { c := make(chan int, 1)
+        if os.Getenv("FIXED") == "" { time.AfterFunc(50 * time.Millisecond, func() { Stop(c) }) }
+        c <- 1 }`,
+    });
+    const fault = {
+      on: 'channel send',
+      at: 'a_test.go:4',
+      ms: 1_000,
+      until: { on: 'channel close', at: 'b.go:2' },
+    };
+    const [before, after] = ['', '1'].map(
+      (FIXED) => withGo(NEWEST, cwd, { FIXED }).record([fault], ['--repeat', '4'], 'go', 'test').out,
+    );
+    const { verification } = JSON.parse(
+      withGo(NEWEST, cwd).dsdebug('analyze', after, '--before', before, '--json').stdout,
+    );
+    expect(verification).toMatchObject({
+      outcome: 'not seen again',
+      sentence: expect.stringContaining('b.go:2, is no longer seen'),
+    });
   });
 
   it('advises -race if it finds nothing', () => {

@@ -1,5 +1,6 @@
 /** The faults of one run, and the events that it has while they are armed. */
 
+import { untilOf } from '#common/fault';
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import { EventList } from '../events/event-list.ts';
 import { listMessages } from '../events/records.ts';
@@ -67,10 +68,10 @@ export class Injection implements AsyncDisposable {
   async end(): Promise<Pick<ProcessOutcomes, 'faults' | 'messages' | 'more_messages'>> {
     await this[Symbol.asyncDispose]();
     if (this.#armed.length === 0) return {};
-    // The other lines of the step that a fault has hit show whether a fix has only moved it.
+    // The other lines of the step that a fault has hit show whether a fix has only moved it, and the awaited step whether it still runs.
     const names = this.#armed
       .slice(0, MAX_DETAILED)
-      .map((armed) => armed.record().message?.head ?? armed.fault.on);
+      .flatMap((armed) => [armed.record().message?.head ?? armed.fault.on, untilOf(armed.fault)?.on]);
     const listed = listMessages(this.list, ({ meaning }) => names.includes(meaning.head));
     const faults = this.records().map((record) => {
       const sent = listed.messages?.filter((message) => isBetween(record, message)) ?? [];

@@ -102,7 +102,11 @@ function withGoCrash(
     message: hang?.message ?? failures.find(isOfCrash)?.message ?? output[line] ?? '',
     isTest: true,
     ...(hang && { hang }),
-    details: output.slice(Math.max(0, line - 1), lastLine),
+    // `--fails-with` may quote an earlier answer.
+    details: [
+      ...output.slice(Math.max(0, line - 1), lastLine),
+      ...(hang ? [`${name}: ${hang.message}${hang.detail}`] : []),
+    ],
     ...placeOf('go test', { name, line }, output),
   }));
   const others = failures.filter(

@@ -5,6 +5,7 @@
 
 import { distinct, firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
+import { splitLine } from '#common/fault';
 import { quoteLine } from '#common/safety/quote-line';
 import type { FaultRecord, MessageRecord } from '#formats/files/recording-manifest';
 import { shareKey } from '../events/keys.ts';
@@ -63,6 +64,8 @@ export function lackOfRival(old: EarlierFault, now: FaultRecord, run: FaultedRun
   }
   if (run.messages === undefined) return undefined;
   const { listed: messages, isComplete } = run.messages;
+  const missing = missingStep(old, now, messages);
+  if (missing) return { reason: missing, isCertain: false };
   const delayed = [...old.firings, now].flatMap(({ message }) => message ?? []);
   const earlier = new Set(old.messages.map(kindOf));
   for (const first of firstOfEach(rivals, roleFor)) {
@@ -90,6 +93,24 @@ export function lackOfRival(old: EarlierFault, now: FaultRecord, run: FaultedRun
       : { reason: `${reason}; make it run as before`, isCertain: true };
   }
   return undefined;
+}
+
+/** A step has no keys. So the one that a hold has waited for must still be taken in its file, or another one must pass the hold. */
+function missingStep(
+  { firings }: EarlierFault,
+  now: FaultRecord,
+  messages: readonly MessageRecord[],
+): string | undefined {
+  const step = firings[0]?.until_message;
+  if (step?.to !== 'runtime' || step.site === undefined || now.until_message || now.rivals) return undefined;
+  const fileOf = ({ site = '' }: MessageRecord): string | undefined => splitLine(site)?.file;
+  const isHeld = (message: MessageRecord): boolean =>
+    message.site === now.message?.site && message.head === now.message?.head && (message.count ?? 1) === 1;
+  return messages.some(
+    (message) => message.head === step.head && fileOf(message) === fileOf(step) && !isHeld(message),
+  )
+    ? undefined
+    : `the other side of the race, ${quote(step)} at ${quoteLine(step.site)}, is no longer seen; check that the test still runs it`;
 }
 
 /** The message that a hold waited for is the rival. Without one, any that conflicted may be. */

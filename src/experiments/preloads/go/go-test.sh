@@ -33,7 +33,7 @@ _run() {
       [ "$_shown" ] || : >"$_output"
       printf 'ok  \t%s\t%s%s\n' "$_package" "$_took" "$_note"
     else
-      [ "$_listed" ] && [ -s "$_output" ] && [ $_status -lt 128 ] || echo "exit status $_status"
+      [ "$_listed" ] && [ $_status -lt 128 ] && { [ "$_streamed" ] || [ -s "$_output" ]; } || echo "exit status $_status"
       printf 'FAIL\t%s\t%s\n' "$_package" "$_took"
     fi
   } >>"$_output"
