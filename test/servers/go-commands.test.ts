@@ -194,13 +194,8 @@ describe('a search', () => {
     const [before, after] = ['', '1'].map(
       (FIXED) => withGo(NEWEST, cwd, { FIXED }).record([fault], ['--repeat', '4'], 'go', 'test').out,
     );
-    const { verification } = JSON.parse(
-      withGo(NEWEST, cwd).dsdebug('analyze', after, '--before', before, '--json').stdout,
-    );
-    expect(verification).toMatchObject({
-      outcome: 'not seen again',
-      sentence: expect.stringContaining('b.go:2, is no longer seen'),
-    });
+    const { stdout } = withGo(NEWEST, cwd).dsdebug('analyze', after, '--before', before);
+    expect(stdout).toMatch(/Not seen again: .* at b\.go:2, is no longer seen/);
   });
 
   it('advises -race if it finds nothing', () => {
