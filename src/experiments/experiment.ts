@@ -233,6 +233,7 @@ export class Experiment {
       kinds: system.kinds,
       overflowed,
       failure: judged.failure,
+      hidden: judged.hidden,
       failedTests: judged.failedTests,
       tally: judged.tally,
       runners: done.runners,

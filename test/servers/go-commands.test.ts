@@ -1,6 +1,6 @@
 // The ways in which a command can run `go test`, and searches of its tests.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../formats/files/temporary-folder.ts';
@@ -196,6 +196,51 @@ describe('a search', () => {
     );
     const { stdout } = withGo(NEWEST, cwd).dsdebug('analyze', after, '--before', before);
     expect(stdout).toMatch(/Not seen again: .* at b\.go:2, is no longer seen/);
+  });
+
+  it('does not call it gone if another lock has only moved to the line of the fault', () => {
+    const [before, after] = ['', '//\n'.repeat(7)].map((added) => {
+      const cwd = temporaryFolder();
+      cpSync(SESSION, cwd, { recursive: true });
+      const text = readFileSync(join(cwd, 'registry.go'), 'utf8');
+      writeFileSync(join(cwd, 'registry.go'), text.replace('// AwaitLeader', `${added}$&`));
+      const fault = {
+        on: 'Mutex.Lock',
+        at: 'registry.go:37',
+        ms: 2_000,
+        until: { on: 'Mutex.Lock', at: 'registry.go:19' },
+      };
+      return withGo(NEWEST, cwd).record([fault], ['--repeat', '4'], 'go', 'test').out;
+    });
+    const { stdout } = withGo(NEWEST, SESSION).dsdebug('analyze', after, '--before', before);
+    expect(stdout).toMatch(/Not exercised: .*another such operation/);
+  });
+
+  const LATE_SEND = `func TestSend(t *testing.T) { c := make(chan int, 1)
+    go func() { c <- 1 }()
+    time.Sleep(50 * time.Millisecond); close(c); time.Sleep(5 * time.Millisecond) }`;
+
+  it('finds an order that must end just before the test does', () => {
+    const { failures } = withGo(NEWEST, goModule({ 'a_test.go': LATE_SEND })).provoke([], 'go', 'test');
+    expect(failures).toMatchObject([{ failure: 'TestSend: panic: send on closed channel' }]);
+  });
+
+  it('gives no all-clear if a pipe hides the status of a failed test', () => {
+    const { provoke } = withGo(NEWEST, goModule({ 'a_test.go': LATE_SEND }));
+    const { status, verdict } = provoke(['--max-runs', '40'], 'sh', '-c', 'go test | cat');
+    expect([status, verdict]).toEqual([3, expect.stringContaining('exited with 0 although a test failed')]);
+  });
+
+  it('calls a loop that gives up waiting intolerant', () => {
+    const cwd = goModule({
+      'a_test.go': `func TestPoll(t *testing.T) { var table sync.Map
+        go table.Store(1, 1)
+        for end := time.Now().Add(500 * time.Millisecond); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
+          if _, ok := table.Load(1); ok { return } }
+        t.Fatal("never stored") }`,
+    });
+    const { failures, intolerant } = withGo(NEWEST, cwd).provoke([], 'go', 'test');
+    expect([failures, intolerant]).toMatchObject([[], [{ timer: 'time.Sleep (a_test.go:4)' }]]);
   });
 
   it('advises -race if it finds nothing', () => {

@@ -144,6 +144,28 @@ describe.each(RELEASES)('Go %s', (release) => {
     expect(runs[0].failure.line.slice(0, line.length)).toBe(line);
   });
 
+  it('blames a panic on the test whose goroutine it is', () => {
+    const cwd = goModule({
+      'a_test.go': `func TestA(t *testing.T) { t.Parallel(); go func() { time.Sleep(100 * time.Millisecond); panic("lost") }() }
+        func TestB(t *testing.T) { t.Parallel(); time.Sleep(time.Minute) }`,
+    });
+    expect(withGo(release, cwd).record([], [], 'go', 'test').runs[0].failure.line).toBe('TestA: panic: lost');
+  });
+
+  it.each([
+    ['replaced', '', 'kept'],
+    ['replaced and restored', 'write("kept")', 'kept'],
+  ])('leaves a file that was %s before a panic as it was', (_, more, content) => {
+    const cwd = goModule({
+      state: 'kept',
+      'a_test.go': `func write(text string) { os.WriteFile("state", []byte(text), 0o600) }
+        func TestA(t *testing.T) { write("for the test"); defer write("kept"); ${more}
+        go func() { panic("lost") }(); time.Sleep(time.Minute) }`,
+    });
+    withGo(release, cwd).record([{ on: 'goroutine start', ms: 1 }], [], 'go', 'test');
+    expect(readFileSync(join(cwd, 'state'), 'utf8')).toBe(content);
+  });
+
   it('takes no wait for a timer for a deadlock', () => {
     const cwd = goModule({
       'a_test.go': 'func TestA(t *testing.T) { <-time.After(500 * time.Millisecond) }',

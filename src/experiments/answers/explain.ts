@@ -172,7 +172,11 @@ function orderOf({ firing: { fault, hit }, subject, awaited, overtakers }: Effec
 /** A step that moves no data has no keys, so all that happened while it was held may matter. */
 function passersOf({ subject, during }: Effect): Event[] {
   const matters = (event: Event): boolean =>
-    isUnasked(event) && event.site !== undefined && event.kind !== TIMING_KINDS.clock;
+    isUnasked(event) &&
+    event.site !== undefined &&
+    event.kind !== TIMING_KINDS.clock &&
+    // The packages of one `go test` run side by side, and have nothing to do with each other.
+    !(event.kind.actors && subject.kind.actors && event.from !== subject.from);
   return subject.kind.timing ? during.filter(matters) : [];
 }
 

@@ -19,7 +19,7 @@ export function describeIntolerance(intolerance: Intolerance): string {
   const what = `"${failure}" (${counted(count, 'run')})`;
   if (isPartition(action)) return `Partitions cause ${what}, which counts as unavailability.`;
   const length = marginMs === undefined ? '' : ` of ${marginMs} ms`;
-  if (timer) return `Intolerant: a ${action}${length} causes ${what}. It lets a timer run out: ${timer}.`;
+  if (timer) return `Intolerant: a ${action}${length} causes ${what}. It lets a wait run out: ${timer}.`;
   return isAtAnyStep || marginMs === undefined
     ? `Intolerant: nearly any ${action}${length} causes ${what}, as a tight time-out would.`
     : `Intolerant: only a long ${action}${length} causes ${what}.`;

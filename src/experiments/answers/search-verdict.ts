@@ -16,6 +16,7 @@ const FLAKY_SHOWN = 2;
 const DOUBTS: Readonly<Record<Doubt, string>> = {
   empty: 'this share of the suite has no test',
   unproved: 'a failure is unexplained',
+  hidden: 'the command hides a failed test',
   unfinished: 'the search did not finish',
   truncated: 'only a part of the run was seen',
   untried: 'points are untried',
@@ -131,6 +132,8 @@ function describeRest(
       : undefined,
     history.failureBeside &&
       `Runs failed beside others with "${history.failureBeside}", and passed alone, so the later ones went one at a time`,
+    history.hiddenFailure &&
+      `The command exited with 0 although a test failed with "${history.hiddenFailure}". Let it pass on the status of its tests, as with set -o pipefail`,
     describeBroken(history),
     ...history.bypasses,
     ...describeUnavailable(history),

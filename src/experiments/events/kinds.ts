@@ -41,6 +41,13 @@ export const GO_KINDS = {
   before: { ...OF_GOROUTINE, name: 'steps of goroutines' },
   after: { ...OF_GOROUTINE, name: 'ends of steps', timing: 'stall' },
   io: { ...OF_GOROUTINE, name: 'steps on files and sockets', isLogged: true },
+  failure: {
+    name: 'failures of tests',
+    canBeHeld: false,
+    isLogged: false,
+    news: 'never',
+    needsConflict: false,
+  },
 } as const satisfies Record<string, EventKind>;
 
 export const KINDS = {

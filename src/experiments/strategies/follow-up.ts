@@ -9,7 +9,7 @@ import { effectsOf } from '../faults/effect.ts';
 import { isSleep } from '../preloads/steps.ts';
 import type { Failure, Run, Steps } from '../run.ts';
 import { marginLimitOf } from '../verdicts/found.ts';
-import { timerBehind } from '../verdicts/timers.ts';
+import { waitBehind } from '../verdicts/timers.ts';
 import type { Candidate } from './candidates.ts';
 import { type Confirmation, confirmFirst, confirmOrder, withRoom } from './confirm.ts';
 import { delayOf, type Inquiry, reproduce, reproduceAll, shows } from './inquiry.ts';
@@ -31,7 +31,7 @@ export type Result =
       readonly marginMs: number | undefined;
       readonly count: number;
       readonly isAtAnyStep?: true;
-      /** The start of a timer that makes it a time-out. */
+      /** The step that shows it to be a time-out. */
       readonly timer?: Event | undefined;
     };
 
@@ -78,7 +78,7 @@ function* judgeOrder(
     marginMs,
   );
   const count = ordered.under.failed;
-  const timer = ordered.trials.map((run) => timerBehind(run, delayOf(run))).find(Boolean);
+  const timer = ordered.trials.map((run) => waitBehind(run, delayOf(run))).find(Boolean);
   if (timer || marginMs >= marginLimitOf(failure, standard.marginMs))
     return { faults, marginMs, count, timer };
   const leastLines = failure.isTimeout ? 1 : LEAST_OTHER_LINES;
@@ -122,7 +122,7 @@ function* judgeDelays(
   const marginMs = margin.isExact ? margin.ms : undefined;
   const kinds = effectsOf(run).map(({ subject }) => subject.kind);
   const roomy = withRoom(faults, margin.ms, kinds.includes(TIMING_KINDS.clock));
-  const timer = isExempt ? undefined : timerBehind(run, margin.ms);
+  const timer = isExempt ? undefined : waitBehind(run, margin.ms);
   if (timer || margin.ms >= limitMs)
     return margin.isExact && (yield* failsWhenLong(inquiry, roomy))
       ? { faults, marginMs, count: 3, timer }

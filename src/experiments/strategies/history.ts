@@ -76,6 +76,9 @@ export class History {
   readonly areRunsApart: boolean;
   /** Set if runs have failed beside others and passed alone, so that the further ones go alone. */
   failureBeside: string | undefined;
+  /** The line of a test that failed under a fault while the command passed, and the kinds that do so without one. */
+  hiddenFailure: string | undefined;
+  readonly #usuallyHidden = new Set<string>();
   /** Whether the command runs several files of tests. */
   isSuite = false;
   /** In a suite: the tests that have failed in every run. */
@@ -125,6 +128,7 @@ export class History {
     this.#earlierRuns = earlier?.runs ?? 0;
     this.#earlier = earlier?.unconfirmed.flatMap(entriesOf) ?? [];
     this.#noteUnseen(earlier?.unseen ?? []);
+    this.hiddenFailure = earlier?.hiddenFailure;
     this.opaqueRivals = new Set(earlier?.opaqueRivals);
     this.slots = slots;
     this.#budget = budget;
@@ -336,6 +340,8 @@ export class History {
     const { faults, failure, commandMs } = run;
     const entry = entryOf(run, plan);
     const { fired } = entry;
+    if (run.hidden && fired.length === 0) this.#usuallyHidden.add(run.hidden.kind);
+    if (run.hidden && !this.#usuallyHidden.has(run.hidden.kind)) this.hiddenFailure ??= run.hidden.line;
     this.#spent.runs++;
     this.#spent.ms = Math.max(this.#spent.ms, run.endedMs);
     this.#noteUnseen(run.unseen);

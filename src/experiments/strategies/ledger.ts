@@ -93,7 +93,14 @@ export class Ledger {
   }
 
   /** The same for the faults at one point that make each other needless. */
-  #variantOf({ point, fault: { action, reply, target } }: Candidate): string {
-    return digest([this.#keys.get(point), action, reply, target]);
+  #variantOf({ point, fault: { action, reply, target, until } }: Candidate): string {
+    // A test may end before a step that is held until things are quiet, so that does not stand in for an order.
+    return digest([
+      this.#keys.get(point),
+      action,
+      reply,
+      target,
+      ...(point.isTiming && until ? [until] : []),
+    ]);
   }
 }

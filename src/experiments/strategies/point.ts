@@ -25,7 +25,7 @@ export interface Point {
   readonly isTiming: boolean;
   /** The next message of another actor that conflicts with it. */
   readonly rival: Event | undefined;
-  /** If it follows a read or is one: the last conflicting write of that actor, unless that is `rival`. */
+  /** If it follows a read or is one: the last conflicting write of that actor, unless that is `rival`. For a step, the last that conflicts. */
   readonly lastWrite: Event | undefined;
   /** The events that have the words and the source line of its selector. Points with the same ones share the list. */
   matches(): readonly Event[];

@@ -27,6 +27,7 @@ export const progressSchema = z.object({
   unseen: z.array(z.custom<Unseen>((value) => z.object({ from: z.string() }).safeParse(value).success)),
   used: z.array(action),
   opaqueRivals: z.array(z.string()),
+  hiddenFailure: z.string().optional(),
   hasReordered: z.boolean(),
   scales: z.array(z.tuple([action, z.number().positive().max(1)])),
   /** The causes that were proved, as `causeOf` names them, and the kinds of their failures. */

@@ -61,6 +61,7 @@ export function timingPoints(
     const others = isSharedStep(event)
       ? neighborsOf(event).filter((other) => !isInSeries(event, other) && conflict(event, other))
       : [];
+    const later = others.filter((other) => other.number > number);
     const weight =
       (isInLibrary ? WEIGHT.library : WEIGHT.own) +
       (kind === TIMING_KINDS.clock ? WEIGHT.clock : 0) +
@@ -78,8 +79,8 @@ export function timingPoints(
       isOutsideTests: isOutsideTests(event),
       isSpare: false,
       isTiming: true,
-      rival: others.find((other) => other.number > number),
-      lastWrite: undefined,
+      rival: later[0],
+      lastWrite: later.slice(1).findLast((other) => other.kind.timing === 'late'),
       matches: () => same,
     };
   };

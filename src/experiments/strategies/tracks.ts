@@ -124,9 +124,16 @@ function orderTracks(candidates: readonly Candidate[], scenario: Scenario): Trac
       return until ? { point, fault: { ...fault, until } } : [];
     }),
   );
-  // A hold for the last write is only a further guess, and needs no run of its own.
+  // A hold of a message for the last write is only a further guess, and needs no run of its own.
   return [...pairs, quiet].map((some) => ({
-    stages: [{ attempts: singly(some), perRun, isSequential: true, isRetried: some !== pairs[1] }],
+    stages: [
+      {
+        attempts: singly(some),
+        perRun,
+        isSequential: true,
+        isRetried: some !== pairs[1] || some.some(({ point }) => point.isTiming),
+      },
+    ],
     fromRun: 0,
     share: 1,
   }));

@@ -21,7 +21,7 @@ const EXPLANATION =
 
 type Reading = Omit<Failure, 'ending' | 'isWanted'>;
 
-export interface Judgment extends Pick<Run, 'failure' | 'failedTests' | 'tally' | 'vacuous'> {
+export interface Judgment extends Pick<Run, 'failure' | 'failedTests' | 'tally' | 'vacuous' | 'hidden'> {
   readonly stored?: FailureRecord;
 }
 
@@ -30,6 +30,8 @@ export function isSameFailure(a: FailureRecord, b: FailureRecord): boolean {
   const named = a.named ?? b.named;
   return (
     withoutSigns(a.kind) === withoutSigns(b.kind) ||
+    // A fix may have moved the place of an assertion.
+    (a.line.includes('.go:') && kindOf(a.line) === kindOf(b.line)) ||
     (named !== undefined && a.line.includes(named) && b.line.includes(named))
   );
 }
@@ -72,7 +74,14 @@ export class FailureReader {
     }
     const isSkipped = results.some(hasTests) && !results.some(hasRun);
     const vacuous = outcome.replayed ? 'replayed' : isSkipped ? 'skipped' : undefined;
-    return { failure: undefined, failedTests: [], tally, vacuous };
+    const [hidden] = reportedFailures(results, output, stoppedAt, messages).filter(({ isTest }) => isTest);
+    return {
+      failure: undefined,
+      failedTests: [],
+      tally,
+      vacuous,
+      ...(hidden && { hidden: readReported(hidden) }),
+    };
   }
 
   #judgeFailure(

@@ -9,6 +9,8 @@ const CRASH = /^(?:panic|fatal error): /;
 const DEADLOCK = 'dsdebug: all goroutines are blocked';
 const HEAD = /^goroutine \d{1,20} (?:gp=[^[]{1,80})?\[([^\],]{1,60})/;
 const PLACE = /^\t(.{1,1000}\.go:\d{1,9})(?: |$)/;
+/** A function of a test file whose name is that of a test. */
+const IN_TEST = /\.((?:Test|Fuzz)\w{0,200})[.( ][^\n]{0,300}\n\t[^\n]{1,1000}_test\.go:/;
 const END = /^(?:FAIL|exit status \d)/;
 /** The states in which a goroutine waits for another one. Those of a lock come first, since they are likelier to be a cause. */
 const BLOCKED = [/^(?:sync\.|semacquire)/, /^chan send/, /^(?:chan receive|select)/];
@@ -59,7 +61,10 @@ export function goCrashesIn(given: readonly string[]): GoCrash[] {
       if (name === undefined || home === undefined || isIdle) return [];
       return { name, hang: HANG.test(text) ? hangOf(goroutine, goroutines, home, isTimeout) : undefined };
     });
-    crashes.push({ line, lastLine, tests });
+    // The first stack is that of the panic. If it was started in a test's own code, that tells more than what else was running.
+    const stack = output.slice(line, lastLine).join('\n').split('\n\ngoroutine ', 2)[1] ?? '';
+    const own = HANG.test(text) ? undefined : IN_TEST.exec(stack.replaceAll('.TestMain', ''))?.[1];
+    crashes.push({ line, lastLine, tests: own ? [{ name: own, hang: undefined }] : tests });
     line = lastLine;
   }
   return crashes;

@@ -26,7 +26,9 @@ interface EndedRun {
 export function judgeRun(
   { output, stoppedAt, failureMessages, outcome, events, isFinished }: EndedRun,
   failures: FailureReader,
-): Pick<Run, 'failure' | 'failedTests' | 'tally' | 'vacuous'> & { readonly outcome: ProcessOutcomes } {
+): Pick<Run, 'failure' | 'failedTests' | 'tally' | 'vacuous' | 'hidden'> & {
+  readonly outcome: ProcessOutcomes;
+} {
   if (!isFinished)
     return { failure: undefined, failedTests: [], tally: tallyOf([], []), vacuous: undefined, outcome };
   const { stored, ...judged } = failures.judge(output, outcome, stoppedAt, failureMessages);

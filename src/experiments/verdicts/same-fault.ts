@@ -128,7 +128,9 @@ function isSameLine(old: EarlierFault, now: MessageRecord, run: FaultedRun): boo
   const [above, below] = rankOf(before, old.messages);
   const [aboveNow, belowNow] = rankOf(now, run.messages?.listed ?? []);
   // Lines that were added or removed above may have put another of the same operations in its place.
-  if (before.site === now.site) return above + below !== aboveNow + belowNow || above === aboveNow;
+  // A hold at that one may also keep the right one from running at all.
+  if (before.site === now.site)
+    return above === aboveNow || (above < aboveNow && above + below !== aboveNow + belowNow);
   if (!isInFileOf(old.fault, now))
     return !old.messages.some((message) => old.matches(message) && message.site === now.site);
   return aboveNow >= above && belowNow >= below;

@@ -20,6 +20,8 @@ export interface SearchFacts {
   readonly streak: Streak;
   /** Whether a fault that the user gave fired in no run. */
   readonly hasIdleFault: boolean;
+  /** Whether a test failed under a fault while the command passed. */
+  readonly hasHiddenFailure: boolean;
   /** Whether a link of a cluster went around its tap. */
   readonly hasBypass: boolean;
   /** The points at which no fault has fired without another that could mask it. */
@@ -37,7 +39,15 @@ export interface SearchFacts {
 export type Defect = 'breakdown' | 'failing' | 'bypass' | 'preload' | 'idle fault' | 'nothing to try';
 /** Why a search that worked has not shown it. */
 export type Doubt =
-  'empty' | 'unproved' | 'unfinished' | 'truncated' | 'untried' | 'connections' | 'programs' | 'unchecked';
+  | 'empty'
+  | 'unproved'
+  | 'hidden'
+  | 'unfinished'
+  | 'truncated'
+  | 'untried'
+  | 'connections'
+  | 'programs'
+  | 'unchecked';
 
 export type Conclusion =
   | { readonly outcome: 'found' | 'nothing found' | 'interrupted' }
@@ -60,6 +70,7 @@ export function conclude(facts: SearchFacts): Conclusion {
   if (defect !== undefined) return { outcome: 'void', defect };
   const doubts = thoseThatHold<Doubt>([
     ['unproved', facts.unproved > 0],
+    ['hidden', facts.hasHiddenFailure],
     ['unfinished', !isComplete],
     ['truncated', isTruncated],
     ['untried', facts.untried > 0],

@@ -241,6 +241,6 @@ export const HOOKS: readonly Hook[] = [
     'T.Parallel': 'defer runtime.DsdebugNote("test", $r.name, "")',
     'common.log': 'dsdebugLog($r, $1)',
     'M.startAlarm': 'defer dsdebugWatch($r)',
-    'M.stopAlarm': 'runtime.DsdebugWatch(0, nil)',
+    'M.stopAlarm': 'runtime.DsdebugWatch(0, nil); runtime.DsdebugNote("end", "", "")',
   }),
 ];

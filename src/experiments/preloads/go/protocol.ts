@@ -49,7 +49,7 @@ export interface LogRecord {
    * - `process`: the binary. `pid`: its id and folder. `test`: the name of one that begins or goes on.
    * - `step`: name, line, the library's line, count, number of the stop or 0, index of its fault, detail, objects.
    * - `resume`: number of the stop. `destroy`: number of the stop, operation, paths. `destroyed` follows it.
-   * - `failure`: a test, and the first line of a message with which it fails.
+   * - `failure`: a test, and the first line of a message with which it fails. `end`: all tests have ended.
    * - `change`, `temporary`: a path. `socket`: its own address, and the one that was asked for.
    *
    * From the program: `building`, `compiled`, `built`, `launch` with the key of a build and JSON, `unseen` with a binary,

@@ -5,7 +5,7 @@ import { basename, join, resolve } from 'node:path';
 import type { Actor, Event, EventFacts } from '../../events/event.ts';
 import type { Gate, Journal } from '../../events/journal.ts';
 import { AFTER, GO_KINDS } from '../../events/kinds.ts';
-import type { Meaning } from '../../events/meaning.ts';
+import { type Meaning, meaningOfChore } from '../../events/meaning.ts';
 import type { PlannedFault } from '../../faults/firing.ts';
 import { hasEnded } from '../../machine/process-state.ts';
 import type { FileGuard } from '../guard/file-guard.ts';
@@ -47,6 +47,8 @@ export class TestBinary {
   readonly #calls = new Map<number, number>();
   #pid: number | undefined;
   #folder = '/';
+  #wasHeld = false;
+  #hasEnded = false;
   #guard: ProcessGuard | undefined;
   #onGone: (() => void) | undefined;
 
@@ -68,7 +70,16 @@ export class TestBinary {
     else if (type === 'test' && first !== '') {
       this.#latestTest = { runner: 'go test', name: first.split('/', 1)[0] ?? '' };
       this.#tests.set(goroutine, this.#latestTest);
-    } else if (type === 'failure') this.#failed.add(first.split('/', 1)[0]);
+    } else if (type === 'failure') {
+      this.#failed.add(first.split('/', 1)[0]);
+      const facts = {
+        kind: GO_KINDS.failure,
+        actor: this.#actorOf(goroutine),
+        from: this.name,
+        words: `${first} fails`,
+      };
+      this.#host.journal.arrive({ ...facts, decode: meaningOfChore }, timeMs);
+    } else if (type === 'end') this.#hasEnded = true;
     else if (type === 'pid') this.#identify(Number(first), second);
     else if (type === 'destroy') {
       const [call, paths] = [Number(first), others.filter(Boolean).map((path) => resolve(path))];
@@ -87,6 +98,8 @@ export class TestBinary {
   /** Ends the stops that the gate has not reported the end of. */
   close(): void {
     for (const end of this.#stops.values()) end();
+    // A panic or a time-out skips the deferred calls of the other goroutines.
+    if (this.#wasHeld && !this.#hasEnded && !this.isRunning) this.#guard?.noteCrash();
   }
 
   #identify(pid: number, folder: string): void {
@@ -133,10 +146,7 @@ export class TestBinary {
     const facts: EventFacts = {
       kind: name.startsWith(AFTER) ? GO_KINDS.after : subject === 'object' ? GO_KINDS.before : GO_KINDS.io,
       // The goroutine that is about to start has no number yet.
-      actor:
-        name === GOROUTINE_START
-          ? journal.newActor(this.name, -journal.newNumber())
-          : this.#actorOf(goroutine),
+      actor: name === GOROUTINE_START ? this.#newActor() : this.#actorOf(goroutine),
       from: this.name,
       to: 'runtime',
       words: words ? `${name} ${words}` : name,
@@ -188,6 +198,7 @@ export class TestBinary {
       beginOutage: () => () => {},
     };
     journal.turn(event, gate);
+    this.#wasHeld ||= isHeld;
     if (!isHeld) release();
   }
 
@@ -216,9 +227,13 @@ export class TestBinary {
   }
 
   #actorOf(goroutine: number): Actor {
-    return this.#actors.getOrInsertComputed(goroutine, () =>
-      this.#host.journal.newActor(this.name, goroutine),
-    );
+    return this.#actors.getOrInsertComputed(goroutine, () => this.#newActor());
+  }
+
+  /** Two binaries may have one name, and number their goroutines alike. */
+  #newActor(): Actor {
+    const number = this.#host.journal.newNumber();
+    return { process: this.name, number, thread: number };
   }
 
   #nameOf(line: string): string {

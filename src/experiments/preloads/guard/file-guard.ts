@@ -39,6 +39,7 @@ export class FileGuard implements Disposable {
   readonly #host: GuardHost;
   readonly #copies: Copies;
   readonly #paths = new Map<string, GuardedPath>();
+  readonly #everGuarded = new Set<string>();
   readonly #unsaved = new Set<GuardedPath>();
   /** By their process ids. */
   readonly #writers = new Map<number, Writer>();
@@ -106,6 +107,7 @@ export class FileGuard implements Disposable {
     this.#whileSaving = new DisposableStack();
     this.#copies[Symbol.dispose]();
     this.#paths.clear();
+    this.#everGuarded.clear();
     this.#unsaved.clear();
     for (const [pid, { isGone }] of this.#writers) if (isGone) this.#writers.delete(pid);
     this.#cutMs = Infinity;
@@ -231,6 +233,7 @@ export class FileGuard implements Disposable {
     const isCompared = this.#mode === 'learning' || this.#host.originals.habitOf(path) === 'borrowed';
     const guarded = new GuardedPath(path, stats, isCompared);
     this.#paths.set(path, guarded);
+    guarded.isFirstCopy = this.#everGuarded.size < this.#everGuarded.add(path).size;
     if (hasRoom && this.#mode === 'saving') guarded.copy = this.#copies.save(path, stats);
     // A run without faults copies nothing, but shows a search where it may not hold.
     else if (hasRoom) this.#copies.reserve(stats);
@@ -301,5 +304,5 @@ export class FileGuard implements Disposable {
   }
 }
 
-const DAMAGE = 'a process ended during a delay and left';
+const DAMAGE = 'a process ended during or after a delay and left';
 const STATES = 'missing, empty or unfinished';

@@ -18,6 +18,8 @@ export class GuardedPath {
   lastWriter: Writer | undefined;
   /** Whether its last writer has it open, as far as was seen. Closing is not reported. */
   isOpen: boolean | undefined;
+  /** Whether it has not been saved before in this run. */
+  isFirstCopy = true;
   /** Whether it was whole with other content since. */
   hadStandIn = false;
   readonly #stats: Stats;
@@ -56,8 +58,11 @@ export class GuardedPath {
   isDamaged(habit: Habit | undefined, cutMs: number): boolean {
     if (versionOf(statsOf(this.path)) === versionOf(this.#stats)) return false;
     const hasLostWriter = this.writers.values().some((writer) => writer.cutShort(cutMs));
-    if (!this.#isCleared)
-      return this.#isHalfWritten(cutMs) || (habit === 'borrowed' && hasLostWriter && this.differs);
+    // Unless a run without faults has shown otherwise, the clean-up that a crash has skipped may have put it back.
+    const isBorrowed = habit
+      ? habit === 'borrowed'
+      : this.isFirstCopy && this.lastWriter?.hasCrashed === true;
+    if (!this.#isCleared) return this.#isHalfWritten(cutMs) || (isBorrowed && hasLostWriter && this.differs);
     // One process may remove what another was to write, and that one may have ended before it got so far.
     const isNeeded = habit === 'rewritten' || habit === 'borrowed';
     return (

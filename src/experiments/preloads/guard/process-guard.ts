@@ -10,6 +10,8 @@ export interface ProcessGuard {
   isUnsafe(): boolean;
   /** @returns what to call when the operation goes on */
   hold(): () => void;
+  /** Notes that it has crashed after a delay, without its clean-up. */
+  noteCrash(): void;
   begin(call: number): void;
   /** @param pid of the program that the call has run */
   end(call: number, outcome: string, pid: number | undefined): void;
@@ -24,6 +26,9 @@ export function guardProcess(guard: FileGuard, speaker: FollowedProcess): Proces
     },
     isUnsafe: () => guard.isUnsafe(writer),
     hold: () => guard.hold(writer),
+    noteCrash() {
+      writer.hasCrashed = true;
+    },
     begin: (call) => guard.beginCall(writer, call),
     end(call, outcome, pid) {
       guard.endCall(writer, call);

@@ -29,6 +29,8 @@ export class Writer {
   held = 0;
   /** Set if it was paused, or delayed when the command ended, until it reports again. The test may have just killed it. */
   isUnheard = false;
+  /** Set if it has crashed after a delay, without its clean-up. */
+  hasCrashed = false;
   /** Known for the command, and for a process whose parent has a preload. */
   exit: Exit | undefined;
   readonly #firstFolder: string | undefined;
@@ -70,7 +72,7 @@ export class Writer {
   cutShort(cutMs: number): 'killed' | 'failed' | undefined {
     if (this.#end === undefined) return undefined;
     const { atMs, wasDelayed, inDelay, afterDelay } = this.#end;
-    if (wasDelayed) return 'killed';
+    if (wasDelayed || this.hasCrashed) return 'killed';
     if (this.exit === 'passed') return undefined;
     const isAfterCut = atMs >= cutMs - TOGETHER_MS;
     if (this.exit === 'failed') return inDelay || isAfterCut ? 'failed' : undefined;

@@ -1,6 +1,6 @@
 /** Has Go build the test binaries of a command with the gate, and keeps them without running them. */
 
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { orUndefined } from '../../../machine/or-undefined.ts';
@@ -139,5 +139,14 @@ async function binariesIn(kept: string, go: string, place: Place): Promise<Binar
     place,
   );
   const paths = new Map(output.split('\n').map((line) => [line.split('\t')[0], line.split('\t')[1]]));
-  return calls.map((call) => ({ ...call, importPath: paths.get(call.folder) ?? 'command-line-arguments' }));
+  return calls.map((call) => {
+    const importPath = paths.get(call.folder) ?? 'command-line-arguments';
+    // A process is named after its binary.
+    const isUnique = calls.every((other) => other === call || basename(other.path) !== basename(call.path));
+    const path = isUnique
+      ? call.path
+      : join(dirname(call.path), `${importPath.split('/').slice(-3).join('-')}.test`);
+    renameSync(call.path, path);
+    return { ...call, path, importPath };
+  });
 }
