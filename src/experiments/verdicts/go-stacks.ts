@@ -53,12 +53,13 @@ export function goCrashesIn(given: readonly string[]): GoCrash[] {
       !text.startsWith('fatal') && !output.slice(0, line).some((one) => one.includes(DEADLOCK));
     const tests = goroutines.flatMap((goroutine) => {
       const at = goroutine.frames.findIndex(({ name }) => name === 'testing.tRunner');
-      const [, home, name] =
-        /^([^/.]*)[^(]*?\.((?:Test|Fuzz)\w*)/.exec(goroutine.frames[at - 1]?.name ?? '') ?? [];
+      // Such as `example.com/app.TestJoin.func1`.
+      const entry = goroutine.frames[at - 1]?.name ?? '';
+      const [[home = ''], [, name = '']] = [entry.split(/[/.]/, 1), basename(entry).split('.')];
       const isIdle = /^testing\.\(\*\w{1,20}\)\.(?:Run|Parallel|waitParallel)$/.test(
         goroutine.frames[0]?.name ?? '',
       );
-      if (name === undefined || home === undefined || isIdle) return [];
+      if (!/^(?:Test|Fuzz)/.test(name) || isIdle) return [];
       return { name, hang: HANG.test(text) ? hangOf(goroutine, goroutines, home, isTimeout) : undefined };
     });
     // The first stack is that of the panic. If it was started in a test's own code, that tells more than what else was running.
