@@ -32,6 +32,9 @@ const SIMULATOR = /\/test\/.*\/(?:telemetry\/(?:generate|scenarios|simulator)|ar
 /** Timeouts only end a test that hangs. They are far above what a slow, busy machine needs. */
 const timeouts = (minutes: number) => ({ testTimeout: minutes * 60_000, hookTimeout: minutes * 60_000 });
 
+/** `npm test` leaves these files to `test:full`. They take seconds, or depend on the timing of real processes. */
+const SLOW = 'test/**/*.slow.test.ts';
+
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `test/${folder}/**/*.test.ts`);
 
 export default defineConfig(({ mode }) => {
@@ -49,27 +52,19 @@ export default defineConfig(({ mode }) => {
     const include = testsIn(mode === 'pages' ? 'browser' : mode);
     return { test: { ...common, ...running, ...timeouts(15), include, fileParallelism: false } };
   }
-  if (mode === 'full')
-    return { plugins, test: { ...common, ...running, ...timeouts(60), include: testsIn('full', 'regex') } };
-  return {
-    test: {
-      ...running,
-      projects: [
-        {
-          plugins,
-          test: {
-            ...common,
-            ...timeouts(5),
-            name: 'unit',
-            // No test replaces a module, so the files share them, and the catalog is read once.
-            isolate: false,
-            include: ['test/**/*.test.ts'],
-            exclude: testsIn('regex', 'full', 'servers', 'browser'),
-          },
-        },
-        // It records the expressions that modules build while they load, so none may be loaded before.
-        { plugins, test: { ...common, ...timeouts(60), name: 'regex', include: testsIn('regex') } },
-      ],
-    },
-  };
+  // No test replaces a module, so the files share them, and the catalog is read once.
+  const shared = { ...common, ...timeouts(5), isolate: false };
+  const unit = { ...shared, name: 'unit', include: ['test/**/*.test.ts'] };
+  // It records the expressions that modules build while they load, so none may be loaded before.
+  const regex = { ...common, ...timeouts(60), name: 'regex', include: testsIn('regex') };
+  const apart = testsIn('regex', 'full', 'servers', 'browser');
+  const projects =
+    mode === 'full'
+      ? [
+          { ...shared, name: 'slow', include: [SLOW] },
+          { ...common, ...timeouts(60), name: 'full', include: testsIn('full') },
+          regex,
+        ]
+      : [{ ...unit, exclude: mode === 'built' ? [...apart, SLOW] : apart }, regex];
+  return { test: { ...running, projects: projects.map((test) => ({ plugins, test })) } };
 });

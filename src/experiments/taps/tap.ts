@@ -11,7 +11,7 @@ import type { Wire } from './wire.ts';
 /** How a machine without IPv6 refuses its address. */
 const NO_SUCH_ADDRESS = ['EADDRNOTAVAIL', 'EAFNOSUPPORT'];
 /** Connections wait in the kernel until they are accepted, so only a pause shows that there are no more. */
-const DRAIN = { quietMs: 20, maxMs: 2_000 };
+const DRAIN = { quietMs: 20, maxMs: 2_000, maxWaitingMs: 30_000 };
 const BACKLOG = 4_096;
 const SOCKET_OPTIONS = { allowHalfOpen: true, noDelay: true };
 
@@ -69,10 +69,14 @@ export class Tap {
 
   /** Waits for the connections that clients have opened, even if those have gone. */
   async drain(): Promise<void> {
-    const untilMs = performance.now() + DRAIN.maxMs;
-    const isBusy = (): boolean => this.#waiting > 0 || performance.now() < this.#joinedMs + DRAIN.quietMs;
+    const startMs = performance.now();
+    // A service may never stop connecting. But a connection that waits on a busy machine would lose its messages.
+    const isBusy = (now: number): boolean =>
+      this.#waiting > 0
+        ? now < startMs + DRAIN.maxWaitingMs
+        : now < Math.min(this.#joinedMs + DRAIN.quietMs, startMs + DRAIN.maxMs);
     do await sleep(1);
-    while (isBusy() && performance.now() < untilMs);
+    while (isBusy(performance.now()));
   }
 
   close(): void {

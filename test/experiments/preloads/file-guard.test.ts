@@ -1,4 +1,4 @@
-// What the runs without faults teach the guard. test/e2e/project-files.test.ts has real processes.
+// What the runs without faults teach the guard. test/e2e/project-files.slow.test.ts has real processes.
 import fs from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
