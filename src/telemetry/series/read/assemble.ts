@@ -1,3 +1,13 @@
+/**
+ * Turns the tracks that the readers filled into the finished series that `readMetricsFiles` returns. A track is a
+ * series while it is being read (series-store.ts). An origin is a group of files that continue each other
+ * (origins.ts).
+ *
+ * The main decision is whether equal series in two origins are one series or belong to two nodes. If `a.csv` and
+ * `b.csv` both have a column `cpu`, with different values for the same hour, the result is `a:cpu` and `b:cpu`. If
+ * the files cover successive hours, the result is one series `cpu`.
+ */
+
 import { increment, sumBy } from '#common/counting';
 import { type Period, spanOf } from '#common/interval';
 import { counted } from '#common/plural';
@@ -16,11 +26,21 @@ import { sumStreams } from './sum-streams.ts';
 import { baseUnit, convert, type Unit } from './units.ts';
 import { withImpliedZeros } from './zeros.ts';
 
-/** If more of a table's points than this share repeat a time, its times are coarser than its rows. */
-const COARSE_SHARE = 0.2;
-/** Two exports of one series agree at nearly all common times; the last point of the earlier one may be incomplete. */
-const AGREEMENT = 0.9;
-/** The share of a file's time that may repeat the end of the one before it. */
+/**
+ * A table's times are coarser than its rows if more than this share of a series' points repeat the previous time
+ * with another value: 21 of 100 points. All rows are then kept and spaced evenly, instead of only the last row of
+ * each time.
+ */
+const COARSE_TIMES_SHARE = 0.2;
+/**
+ * Two overlapping exports are of the same series if at least this share of the overlapping points are equal: 90 of
+ * 100. The share is below 1 because the last point of the earlier export may be incomplete.
+ */
+const MIN_AGREEMENT = 0.9;
+/**
+ * A numbered file continues the previous file if the overlap is less than this share of its duration. A file of 10
+ * minutes may repeat just under 2 minutes.
+ */
 const MAX_OVERLAP = 0.2;
 const NAMES_SHOWN = 3;
 
@@ -33,7 +53,7 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
   const finished = tracks
     .filter(({ points }) => points.present > 0)
     .map(({ points, ...track }) => ({ ...track, column: points.finish(), present: points.present }));
-  const parts = withWholeOrigins(withDistinctTimes(joinLateStates(finished), warn));
+  const parts = withMergedOrigins(withDistinctTimes(joinLateStates(finished), warn));
   const nodes = findNodeOrigins(parts);
   const fileNode = ({ origin, owner, identity }: FinishedTrack): string | undefined =>
     nodes.has(origin) && (owner.instance === undefined || identity.clock !== 'epoch')
@@ -52,7 +72,10 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
 
 const unitKey = ({ identity, unit }: FinishedTrack): string => `${identity.metric}\n${unit?.base}`;
 
-/** The base unit of each metric whose series have different units, so that its nodes can be compared. */
+/**
+ * Finds the metrics whose series have different units, such as ms and s, and returns the base unit of each, so that
+ * nodes can be compared.
+ */
 function commonUnits(parts: readonly FinishedTrack[]): Map<string, Unit> {
   const units = new Map<string, Unit>();
   for (const [name, [first, ...others]] of Map.groupBy(parts, unitKey)) {
@@ -76,13 +99,14 @@ function warnOfEmptyColumns(tracks: readonly Track[], warn: Warn): void {
   }
 }
 
+/** Gives each point of a track its own time, and warns of the files in which a time had several values. */
 function withDistinctTimes(parts: readonly FinishedTrack[], warn: Warn): FinishedTrack[] {
   const coarse = new Set<string>();
   const conflicts = new Map<string, number>();
   for (const { column, file, identity } of parts) {
     const count = countConflicts(column);
     if (count > 0) increment(conflicts, file, count);
-    if (identity.header !== undefined && count > column.times.length * COARSE_SHARE) coarse.add(file);
+    if (identity.header !== undefined && count > column.times.length * COARSE_TIMES_SHARE) coarse.add(file);
   }
   for (const [file, count] of conflicts) {
     const problem = coarse.has(file)
@@ -96,8 +120,11 @@ function withDistinctTimes(parts: readonly FinishedTrack[], warn: Warn): Finishe
   }));
 }
 
-/** Numbered files that follow each other in time are parts of one origin. Those that cover the same time are not. */
-function withWholeOrigins(parts: readonly FinishedTrack[]): FinishedTrack[] {
+/**
+ * Merges the origins of numbered files, such as `run-1.csv` and `run-2.csv`, if the files follow each other in
+ * time.
+ */
+function withMergedOrigins(parts: readonly FinishedTrack[]): FinishedTrack[] {
   const periodOf = (group: readonly FinishedTrack[]): Period =>
     spanOf(group.map(({ column: { times } }) => ({ startMs: times[0] ?? 0, endMs: times.at(-1) ?? 0 })));
   const joined = new Set<Origin | undefined>();
@@ -114,7 +141,10 @@ function withWholeOrigins(parts: readonly FinishedTrack[]): FinishedTrack[] {
   );
 }
 
-/** The origins that stand for a node each: those that report the same series as another, for the same time. */
+/**
+ * Finds the origins that each stand for one node. Two origins with the same series are nodes if both are named like
+ * machines, if the series has no times, or if their values disagree.
+ */
 function findNodeOrigins(parts: readonly FinishedTrack[]): Set<Origin> {
   const nodes = new Set<Origin>();
   const start = ({ column }: FinishedTrack): number => column.times[0] ?? 0;
@@ -134,7 +164,10 @@ function findNodeOrigins(parts: readonly FinishedTrack[]): Set<Origin> {
   return nodes;
 }
 
-/** Whether two columns cover much of the same time with different points. `b` does not start before `a`. */
+/**
+ * Whether two series overlap for at least half the points of the shorter series, and differ there (see
+ * `MIN_AGREEMENT`). `b` must not start before `a`.
+ */
 function disagree(a: SortedPoints, b: SortedPoints): boolean {
   const endOfA = a.times.at(-1) ?? 0;
   let [at, overlapping, equal] = [0, 0, 0];
@@ -143,9 +176,13 @@ function disagree(a: SortedPoints, b: SortedPoints): boolean {
     while ((a.times[at] ?? Infinity) < time) at++;
     if (a.times[at] === time && Object.is(a.values[at], b.values[overlapping])) equal++;
   }
-  return overlapping * 2 >= Math.min(a.times.length, b.times.length) && equal < overlapping * AGREEMENT;
+  return overlapping * 2 >= Math.min(a.times.length, b.times.length) && equal < overlapping * MIN_AGREEMENT;
 }
 
+/**
+ * Joins the tracks of one series, with their values converted to the unit of `first`.
+ * @param fileNode the name of the origin, if the origin stands for a node
+ */
 function join(
   first: FinishedTrack,
   parts: readonly FinishedTrack[],
@@ -185,6 +222,7 @@ function join(
   };
 }
 
+/** Gives each draft its id. Successive series with equal times share one array of times, to save memory. */
 function toSeries(drafts: readonly SeriesDraft[]): Series[] {
   const ids = uniqueIds(drafts);
   let shared: Float64Array = new Float64Array(0);
@@ -212,7 +250,10 @@ function toSeries(drafts: readonly SeriesDraft[]): Series[] {
   });
 }
 
-/** Series with the same short id also show the labels in which they differ, and failing that a number. */
+/**
+ * Makes the ids unique. Series with the same short id also show the labels in which they differ, or else a number:
+ * `cpu #2`.
+ */
 function uniqueIds(drafts: readonly SeriesDraft[]): Map<SeriesDraft, string> {
   const ids = new Map<SeriesDraft, string>();
   const uses = new Map<string, number>();
@@ -225,8 +266,8 @@ function uniqueIds(drafts: readonly SeriesDraft[]): Map<SeriesDraft, string> {
       for (const [name, value] of common) if (labels.get(name) !== value) common.delete(name);
     }
     for (const draft of same) {
-      const telling = [...draft.labels].filter(([name]) => !common.has(name));
-      const id = draft.prefix + draft.metric + formatLabels(new Map([...draft.shown, ...telling]));
+      const differing = [...draft.labels].filter(([name]) => !common.has(name));
+      const id = draft.prefix + draft.metric + formatLabels(new Map([...draft.shown, ...differing]));
       const use = (uses.get(id) ?? 0) + 1;
       uses.set(id, use);
       ids.set(draft, use === 1 ? id : `${id} #${use}`);

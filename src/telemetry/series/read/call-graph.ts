@@ -1,4 +1,7 @@
-/** Reads who calls whom from an adjacency matrix, a list of edges, or Jaeger's dependencies. */
+/**
+ * Reads call graphs: files that say which service calls which. A call graph is an adjacency matrix, a list of edges
+ * (`source,target,count`) or Jaeger's dependencies JSON. map-series.ts adds the calls to the system map.
+ */
 
 import { asString, membersOf, objectsIn, parseJson } from '#common/json';
 import { splitValues } from '#formats/tables/cells';
@@ -17,7 +20,7 @@ const JAEGER =
   /^\s{0,80}(?:\{\s{0,80}"data": ?)?\[\s{0,80}\{\s{0,80}"parent": ?"[^"]{1,300}",\s{0,80}"child":/;
 const SAMPLE_LINES = 40;
 
-/** Whether the first lines of a file are those of a call graph. */
+/** Whether `head`, the start of a file, looks like a call graph. */
 export function isCallGraph(head: string): boolean {
   if (JAEGER.test(head)) return true;
   const lines = head.split('\n', SAMPLE_LINES);
@@ -25,7 +28,8 @@ export function isCallGraph(head: string): boolean {
   const rows = lines.slice(1, lines.length > 2 ? -1 : undefined).filter((line) => line.trim() !== '');
   const callsOf = rows.length > 0 ? rowReader(lines[0] ?? '') : undefined;
   if (callsOf === undefined || !rows.every((row) => callsOf(row))) return false;
-  // A matrix of distances or correlations is full.
+  // A matrix of distances or correlations is full, and a matrix of calls is sparse: 10 services may average at most
+  // 5 calls a row.
   const width = splitHeader(lines[0] ?? '')?.names.length ?? 0;
   return rows.flatMap((row) => callsOf(row) ?? []).length <= rows.length * Math.max(1, (width - 1) / 2);
 }
@@ -51,7 +55,7 @@ export async function readCallGraph(input: MetricsFile, head: string): Promise<C
   return rows.flat();
 }
 
-/** Returns a function that gives the calls in a row under a header, or undefined if the row does not fit. */
+/** Returns a function that gives the calls in a row, or undefined for a row that does not fit `header`. */
 function rowReader(header: string): ((row: string) => Call[] | undefined) | undefined {
   const { delimiter, names = [] } = splitHeader(header) ?? {};
   if (delimiter === undefined) return undefined;

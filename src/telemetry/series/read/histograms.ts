@@ -1,3 +1,11 @@
+/**
+ * Replaces the raw series of Prometheus-style histograms (`_bucket`, `_sum`, `_count`) by p50, p95, p99 and mean
+ * per interval, which the analysis can treat like any gauge. assemble.ts calls this once all files are read.
+ *
+ * A family is the name that the raw series share: `latency` for `latency_bucket{le="0.5"}`, which counts the
+ * observations up to 0.5.
+ */
+
 import { movesOf } from '../signal.ts';
 import type { SeriesDraft, SeriesIdentity } from './identity.ts';
 import { formatLabels, type Labels } from './labels.ts';
@@ -10,7 +18,10 @@ const QUANTILES = [
 ] as const;
 /** The suffixes of the series that replace a histogram. */
 export const STATISTICS = ['p50', 'p95', 'p99', 'mean'] as const;
-/** Undeclared buckets are counters if their total falls at no more than this share of the points. */
+/**
+ * A series of no declared type is taken for a counter if its values are whole numbers, rise, and fall at no more
+ * than this share of the points: 10 falls in 100 points.
+ */
 const RESET_SHARE = 0.1;
 
 interface HistogramPart {
@@ -44,7 +55,7 @@ export function summarizeHistograms(drafts: readonly SeriesDraft[]): SeriesDraft
     if (part === undefined) return draft;
     return `${draft.clock} ${draft.node} ${part.family}${formatLabels(withoutBound(draft.labels))}`;
   });
-  return [...families.values()].map(withTrueKind).flatMap((members) => {
+  return [...families.values()].map(withCorrectedKind).flatMap((members) => {
     if (members.length === 1) return members;
     const withRole = (role: HistogramPart['role']): SeriesDraft[] =>
       members.filter((member) => histogramPart(member)?.role === role);
@@ -61,8 +72,12 @@ export function summarizeHistograms(drafts: readonly SeriesDraft[]): SeriesDraft
   });
 }
 
-/** Some exporters send the count of each interval as if it were cumulative. It then falls about as often as it rises. */
-function withTrueKind(members: SeriesDraft[]): SeriesDraft[] {
+/**
+ * Some exporters declare a histogram cumulative but send the count of each interval, which falls about as often as
+ * it rises. The series become deltas if the count falls at least 3 times and more than half as often as it rises: 6
+ * falls against 10 rises.
+ */
+function withCorrectedKind(members: SeriesDraft[]): SeriesDraft[] {
   const count = members.find(
     (member) => member.kind === 'counter' && histogramPart(member)?.role === 'count',
   );
@@ -126,7 +141,8 @@ function perInterval(
 ): { times: Float64Array; amounts: Float64Array[] } {
   const aligned = parts.map((part) => valuesAt(part, total.times));
   if (!isCumulative(total)) return { times: total.times, amounts: aligned };
-  // Until a bucket first appears it is empty, so it stands where the one below it does.
+  // A bucket is empty until its first point, so its cumulative count just before that point equals the count of the
+  // next lower bucket.
   for (const [b, values] of aligned.entries()) {
     const before = values.findIndex((value) => !Number.isNaN(value)) - 1;
     if (before >= 0 && parts[b]?.labels.has('le'))
@@ -147,7 +163,7 @@ function isCumulative({ kind, values }: SeriesDraft): boolean {
   return rises > 0 && falls <= values.length * RESET_SHARE && values.every((value) => !(value % 1 > 0));
 }
 
-/** NaN where the series has no point. */
+/** The values of a series at the `wanted` times; NaN where the series has no point. */
 function valuesAt({ times, values }: SeriesDraft, wanted: Float64Array): Float64Array {
   let at = 0;
   return wanted.map((time) => {

@@ -1,3 +1,8 @@
+/**
+ * Streams a JSON file to the reader of a known metrics format (otlp.ts or prometheus-json.ts), and warns of broken
+ * parts. read-metrics.ts chooses the format. JSON of no known format goes to shapes/documents.ts instead.
+ */
+
 import { counted } from '#common/plural';
 import { JsonReader } from '#formats/json/reader';
 import type { JsonDefect, JsonVisitor } from '#formats/json/visitor';
@@ -5,13 +10,16 @@ import { SIGNAL_OF_LIST } from '#formats/otlp/schema';
 import type { MetricsFile } from './metrics-file.ts';
 import { plainNumber } from './numbers.ts';
 
-/** A line that starts a document. Reading recovers there if the previous one broke off. */
+/** A line that starts a document. Reading resumes at such a line if the previous document broke off. */
 const DOCUMENT_START = /^\{ ?"(?:resourceMetrics|resource_metrics|status)"/;
 export const MAX_VALUE_MB = 64;
 /** The defects that lose data. */
 export const LOSSES: readonly JsonDefect[] = ['scalar', 'container', 'cut', 'truncated'];
 
-/** Reads one JSON format of metrics. A place is its name for an object or array, and documents are in place ''. */
+/**
+ * Reads one JSON format of metrics. A place is the name that `enter` gives to an object or array, such as
+ * `resource`. Top-level documents are in the place ''.
+ */
 export interface JsonFormat extends Pick<JsonVisitor<string>, 'enter' | 'value' | 'leave'> {
   end(): void;
 }

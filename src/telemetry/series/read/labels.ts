@@ -1,10 +1,15 @@
-/** Labels, and how names and labels say whose a series is. */
+/**
+ * Parses and formats the labels of a series, and finds its owner in labels or in a name such as `cart:latency`. All
+ * metrics readers use these functions.
+ *
+ * The owner is what was measured: an instance (a pod, host or node), a group (the service or job), or both.
+ */
 
 import { writerKey, writersIn } from '#common/writer-keys';
 
 export type Labels = ReadonlyMap<string, string>;
 
-/** A number or a UUID names an instance only if nothing else does. */
+/** A value that is a number or a UUID. Such a value names the instance only if no other label does. */
 const OPAQUE = /^(?:\d+|[\da-f]{8}-[\da-f-]{27})$/;
 /** A pod of a Kubernetes deployment. Its two suffixes never have vowels. */
 const DEPLOYMENT_POD = /^([a-z][\w-]{0,60})-[b-df-hj-np-tv-z\d]{8,10}-[b-df-hj-np-tv-z\d]{5}$/;
@@ -14,7 +19,7 @@ export function normalKey(name: string): string {
   return name.toLowerCase().replace(/[\s.-]+/g, '_');
 }
 
-/** Whether a label or column of this name says whose a series is. */
+/** Whether a label or column of this name, such as `pod` or `service`, gives the owner of a series. */
 export function isOwnerKey(name: string): boolean {
   return writerKey(name) !== undefined;
 }
@@ -32,7 +37,7 @@ export function ownerOf(labels: Labels): Owner {
   const places = writers.flatMap(({ kind, value }) =>
     kind === 'service' || kind === 'container' ? [] : value,
   );
-  // A container stands for the service, unless that has a label of its own.
+  // The container label is the group, unless there is a service label too. The container may then be the instance.
   const instance = places.find((value) => !OPAQUE.test(value)) ?? (service && container) ?? places[0];
   return { instance, group: service ?? container ?? DEPLOYMENT_POD.exec(instance ?? '')?.[1] };
 }
@@ -49,7 +54,7 @@ const QUOTED = /^"(?:[^"\\]|\\.)*"$/s;
 
 /**
  * Parses the text between braces: `a="1",b=2`, or a list such as `a:1;b:2`. A quoted name without a value is
- * `__name__`. Undefined if it is malformed.
+ * `__name__`. Returns undefined if the text is malformed.
  */
 export function parseLabels(text: string): Map<string, string> | undefined {
   if (text.length > MAX_LABEL_CHARS) return undefined;
@@ -68,7 +73,7 @@ export function parseLabels(text: string): Map<string, string> | undefined {
   return labels;
 }
 
-/** The position of the first of some characters outside quotes, or the length of the text. */
+/** The position of the first of `chars` that is outside quotes, or else the length of the text. */
 function findUnquoted(text: string, chars: string, from: number): number {
   let isQuoted = false;
   for (let at = from; at < text.length; at++) {
@@ -80,7 +85,7 @@ function findUnquoted(text: string, chars: string, from: number): number {
   return text.length;
 }
 
-/** Undefined if the quotes do not enclose the whole text. */
+/** Trims a text and removes its quotes. Returns undefined if the quotes do not enclose the whole text. */
 function unquote(padded: string): string | undefined {
   const text = padded.trim();
   if (!text.includes('"')) return text;
@@ -98,7 +103,10 @@ export function parseSelector(text: string): { name: string; labels: Map<string,
   return { name, labels };
 }
 
-/** The first part of a recording rule, `level:metric:operations`, lists the labels that it aggregates by. */
+/**
+ * The first part of a Prometheus recording rule's name, `level:metric:operations`, lists the labels that the rule
+ * aggregates by.
+ */
 const RULE_LEVEL =
   /^(?:job|instance|cluster|namespace|node|pod|service)(?:_(?:job|instance|namespace|node|pod|container|path|mode|device|code|le))*$/;
 const RULE_OPERATION = /^(?:\w{1,40}_)?i?(?:rate|increase)\d+[smhd]$|^(?:sum|ratio)$/;

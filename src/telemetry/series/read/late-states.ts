@@ -1,6 +1,10 @@
 /**
- * Text that is constant in the first rows of a table may be a label of a file that is sorted by it, or a state that
- * changes late. Its series are read apart, and joined here if they follow each other.
+ * Rejoins series that were split by a column that turned out to be a state. assemble.ts calls this first.
+ *
+ * A label, such as `disk`, tells apart series that run side by side. A state, such as `follower` then `leader`,
+ * changes within one series. A column that is constant in the first rows of a table may be either, since the file
+ * may be sorted by a label. The table reader treats such a column as a label. If the resulting series follow each
+ * other in time, the column was a state, and the series are joined here.
  */
 
 import { firstOfEach } from '#common/collections';
@@ -10,24 +14,37 @@ import type { Labels } from './labels.ts';
 import { joinPoints, type SortedPoints } from './points.ts';
 import { type FinishedTrack, keyOf } from './series-store.ts';
 
-/** A state that returns lasts for at least this many points on average. */
-const MIN_STRETCH = 4;
-/** The share of a state's points that may have the time of another state's, where times are coarser than rows. */
-const MAX_CLASHING = 0.05;
+/**
+ * A stretch is a run of points with the same state. A value that has more than 2 stretches is a state only if they
+ * average at least this number of points: 40 points may form up to 10 stretches.
+ */
+const MIN_POINTS_PER_STRETCH = 4;
+/**
+ * Where times are coarser than rows, a state may begin at the time at which the previous state ends. This share of
+ * a state's points may do so: 2 of 40.
+ */
+const MAX_SAME_TIME_SHARE = 0.05;
 
 export function joinLateStates(tracks: readonly FinishedTrack[]): FinishedTrack[] {
   return [...Map.groupBy(tracks, ({ origin }) => origin).values()].flatMap((ofOrigin) => {
-    const traits = [...new Set(ofOrigin.flatMap(({ identity }) => identity.traits ?? []))];
+    const possibleStates = [...new Set(ofOrigin.flatMap(({ identity }) => identity.possibleStates ?? []))];
     // Several columns may change in the same row.
     const trials =
-      traits.length > 1 ? [traits, ...traits.map((name) => [name])] : traits.map((name) => [name]);
-    return trials.reduce(joinOver, ofOrigin);
+      possibleStates.length > 1
+        ? [possibleStates, ...possibleStates.map((name) => [name])]
+        : possibleStates.map((name) => [name]);
+    return trials.reduce(joinAcrossLabels, ofOrigin);
   });
 }
 
-/** The tracks without some labels, if these only cut series into successive parts. Otherwise the same tracks. */
-function joinOver(tracks: FinishedTrack[], names: readonly string[]): FinishedTrack[] {
-  const groups = [...Map.groupBy(tracks, ({ identity }) => keyOf(withoutTraits(identity, names))).values()];
+/**
+ * Removes the labels in `names` and joins the tracks, if those labels only cut series into successive parts.
+ * Otherwise returns the tracks unchanged.
+ */
+function joinAcrossLabels(tracks: FinishedTrack[], names: readonly string[]): FinishedTrack[] {
+  const groups = [
+    ...Map.groupBy(tracks, ({ identity }) => keyOf(withoutPossibleStates(identity, names))).values(),
+  ];
   const cut = groups.filter(({ length }) => length > 1);
   if (cut.length === 0 || !cut.every((parts) => followEachOther(parts.map(({ column }) => column))))
     return tracks;
@@ -37,7 +54,7 @@ function joinOver(tracks: FinishedTrack[], names: readonly string[]): FinishedTr
   return groups.flatMap((parts): FinishedTrack | [] => {
     const [first] = parts;
     if (first === undefined) return [];
-    const identity = withoutTraits(first.identity, changing);
+    const identity = withoutPossibleStates(first.identity, changing);
     return {
       ...first,
       identity,
@@ -52,14 +69,17 @@ function joinOver(tracks: FinishedTrack[], names: readonly string[]): FinishedTr
   });
 }
 
-function withoutTraits(identity: SeriesIdentity, names: readonly string[]): SeriesIdentity {
-  const { labels, shown, traits = [] } = identity;
+function withoutPossibleStates(identity: SeriesIdentity, names: readonly string[]): SeriesIdentity {
+  const { labels, shown, possibleStates = [] } = identity;
   const rest = (all: Labels): Labels =>
-    new Map([...all].filter(([name]) => !(names.includes(name) && traits.includes(name))));
+    new Map([...all].filter(([name]) => !(names.includes(name) && possibleStates.includes(name))));
   return { ...identity, labels: rest(labels), shown: rest(shown) };
 }
 
-/** Series that run side by side share times, or take turns at every few points. */
+/**
+ * Whether the series follow each other in time. Series that run side by side share times, or alternate every few
+ * points.
+ */
 function followEachOther(columns: readonly SortedPoints[]): boolean {
   const { times, values: owners } = joinPoints(
     columns.map(({ times }, i) => ({
@@ -68,15 +88,15 @@ function followEachOther(columns: readonly SortedPoints[]): boolean {
       thinned: undefined,
     })),
   );
-  const counts = columns.map(({ times }) => ({ points: times.length, stretches: 0, clashes: 0 }));
+  const counts = columns.map(({ times }) => ({ points: times.length, stretches: 0, sameTimes: 0 }));
   for (const [i, owner] of owners.entries()) {
     const count = counts[owner];
     if (count === undefined || owner === owners[i - 1]) continue;
     count.stretches++;
-    if (times[i] === times[i - 1]) count.clashes++;
+    if (times[i] === times[i - 1]) count.sameTimes++;
   }
   return counts.every(
-    ({ points, stretches, clashes }) =>
-      stretches <= Math.max(2, points / MIN_STRETCH) && clashes <= MAX_CLASHING * points,
+    ({ points, stretches, sameTimes }) =>
+      stretches <= Math.max(2, points / MIN_POINTS_PER_STRETCH) && sameTimes <= MAX_SAME_TIME_SHARE * points,
   );
 }

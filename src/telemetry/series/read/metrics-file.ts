@@ -1,3 +1,8 @@
+/**
+ * `MetricsFile` is what the reader of each format works with: it supplies the text of one file, opens the file's
+ * series in the shared store, and collects warnings. read-metrics.ts creates one for each input file.
+ */
+
 import { counted } from '#common/plural';
 import { keepStart } from '#common/shorten';
 import { type LineReceiver, LineSplitter } from '#formats/files/line-splitter';
@@ -12,8 +17,9 @@ import type { StateStore } from './states.ts';
 const MAX_LINE_BYTES = 16 * 1024 * 1024;
 const MAX_EXAMPLE_CHARS = 40;
 
-/** What the files of one call share. */
+/** What all files of one `readMetricsFiles` call share. */
 export interface MetricsLoad {
+  /** Whether OTLP files that begin with logs or spans are searched for metrics too. */
   readonly mayBeMixed?: boolean | undefined;
   readonly store: SeriesStore;
   readonly states: StateStore;
@@ -29,14 +35,17 @@ export interface MetricsLoad {
   isPartial: boolean;
 }
 
-/** One file as a reader sees it: its text, the place for its series, and its warnings. */
+/** One input file, with access to its text, the series store and the warnings. */
 export class MetricsFile {
   readonly file: LogFile;
   readonly origin: Origin;
   readonly load: MetricsLoad;
   /** Whether a reader found a series, selected or not. */
   hasSeries = false;
-  /** If it is a panel of a dashboard: the names of its columns that another panel has too. */
+  /**
+   * Set if the file is a panel of a dashboard: the names of the columns that another panel has too. See
+   * tables/panels.ts.
+   */
   repeatedColumns: ReadonlySet<string> | undefined;
   readonly #tallies = new Map<string, { count: number; noun: string; line: number; example: string }>();
 
@@ -62,7 +71,7 @@ export class MetricsFile {
     this.load.isPartial = true;
   }
 
-  /** Counts a recurring problem, for one warning with its first example. */
+  /** Counts a recurring problem. All occurrences become one warning, which quotes the first example. */
   tally(noun: string, problem: string, line: number, example: string): void {
     const known = this.#tallies.get(problem);
     if (known === undefined) this.#tallies.set(problem, { count: 1, noun, line, example: quote(example) });
@@ -78,7 +87,7 @@ export class MetricsFile {
     );
   }
 
-  /** Reads the text with progress, until the deadline. Returns whether it reached the end. */
+  /** Reads the text until the deadline, and reports progress. Returns whether the whole file was read. */
   async readChunks(onChunk: (chunk: Buffer) => void): Promise<boolean> {
     const { signal, deadlineMs, onBytes } = this.load;
     const sink = (chunk: Buffer): boolean => {
@@ -101,7 +110,7 @@ export class MetricsFile {
       this.warn('is not valid UTF-8, so some characters show as \ufffd; save or convert it as UTF-8');
   }
 
-  /** Reads lines ahead of the real pass, without progress or warnings. Returns whether it saw all of them. */
+  /** Reads lines ahead of the real pass, without progress or warnings. Returns whether all lines were read. */
   async previewLines(
     onLine: LineReceiver,
     limits: Pick<ReadBytesOptions, 'deadlineMs'> = {},
@@ -118,14 +127,17 @@ export class MetricsFile {
   }
 }
 
-/** Input text for a message. */
+/** Shortens and quotes input text for a message. */
 export function quote(text: string): string {
   return `'${keepStart(text, MAX_EXAMPLE_CHARS)}'`;
 }
 
 const MAX_CACHE_ENTRIES = 100_000;
 
-/** Remembers what the text of a series name stands for. It stops growing, since refused series have no limit. */
+/**
+ * Caches a value for each series name as written in the input. The cache stops growing at `MAX_CACHE_ENTRIES`,
+ * because the store's limit does not bound the names of the series that it refuses.
+ */
 export class NameCache<Value> {
   readonly #entries = new Map<string, Value>();
 

@@ -1,3 +1,8 @@
+/**
+ * Parses the text of a cell as a number with an optional unit: `1,234.5`, `12 ms`, `1m30s`, `320MiB / 2GiB`. The
+ * table readers use this to read values, and to tell columns of numbers from columns of text.
+ */
+
 import { LRUCache } from 'lru-cache';
 import { parseDurationMs } from '#common/quantity';
 import { type DecimalMark, readDigits } from '#formats/tables/numbers';
@@ -50,7 +55,7 @@ export class NumberReader {
     return plain && Number(sign + plain.digits + exponent);
   }
 
-  /** `1m30s` */
+  /** Reads a duration of several parts, such as `1m30s`, as milliseconds. */
   #readDuration(text: string): number | undefined {
     const ms = parseDurationMs(text);
     if (ms !== undefined) this.unit = knownUnit('ms');

@@ -1,16 +1,25 @@
+/**
+ * Groups the input files into origins by their names, for `readMetricsFiles`. An origin is a group of files whose
+ * names differ only by a time or a sequence number, such as `web-2026-11-02.csv` and `web-2026-11-03.csv`. The
+ * files of an origin continue each other. Different origins may be different nodes, which assemble.ts decides.
+ */
+
 import type { LogFile } from '#formats/logs/event';
 import { epochTextToMs } from '#formats/logs/times/epoch';
 import { localClock } from '#formats/logs/times/zones';
 import { isNodeName } from './labels.ts';
 
-/** Files whose names differ only by a time or a sequence number. They continue each other. */
+/** A group of files that continue each other. */
 export interface Origin {
-  /** The node, if the files turn out to describe one of several. */
+  /** The name of the node, if the origin turns out to be one of several nodes. */
   readonly name: string;
-  /** The name of a metric that has no other. */
+  /** The file name without times and filler words, used as the name of a metric that has no other name. */
   readonly title: string;
   readonly files: readonly LogFile[];
-  /** The files whose names differ from these by the last number. Only their times tell whether they are one origin. */
+  /**
+   * The wider group of files whose names are equal but for a last number: `run-1.csv`, `run-2.csv`. assemble.ts
+   * uses the wider group as the origin if the files follow each other in time.
+   */
   readonly whole?: Origin | undefined;
 }
 
@@ -19,7 +28,10 @@ const DATE_TIME =
   /(?<!\d)(20\d\d)[-_.]?(0[1-9]|1[0-2])[-_.]?([0-3]\d)(?:[T_ -]?([0-2]\d)[-_:.h]?([0-5]\d)(?:[-_:.m]?([0-5]\d))?(Z)?)?(?!\d)/;
 const EPOCH = /(?<!\d)1\d{9}(?:\d{3}){0,3}(?!\d)/;
 const SEQUENCE = /(?<![a-z])(?:scrape|snapshot|snap|sample|dump|part|chunk|page|day|hour|t)[-_ ]?\d+/gi;
-/** Scrapes have no times to tell by, so a bare number is taken for their order. */
+/**
+ * Prometheus scrapes often have no timestamps, so a bare number in the file name (`metrics-3`) is taken for a
+ * sequence number.
+ */
 const SCRAPE_SEQUENCE = /(?:^|(?<=\/)|(?<![a-z])(?:metrics?|prom|m|s)[-_.]?|[-_.](?=0\d\d))\d+$/i;
 const ROTATION = /(\.[a-z]{2,7})\.\d{1,4}(?=(?:\.[a-z\d]{2,3})?$)/i;
 const LAST_NUMBER = /[-_. ]\(?\d{1,6}\)?$/;
@@ -40,16 +52,26 @@ export function findOrigins(files: readonly LogFile[]): Origin[] {
   }));
 }
 
+/**
+ * Groups files by `pathOf` their names. A group is named after its file if that name is unique, else after its
+ * folder, else after its whole path.
+ */
 function originsBy(files: readonly LogFile[], pathOf: (name: string) => string): Origin[] {
   const groups = [...Map.groupBy(files, ({ name }) => pathOf(name))].map(([path, members]) => {
     const parts = path.split('/').map((part) => tidy(part.replace(FILLER, '')));
-    const telling = parts.filter((part) => part !== '');
-    return { path, members, title: parts.at(-1) || 'value', short: telling.at(-1) ?? tidy(path), telling };
+    const meaningful = parts.filter((part) => part !== '');
+    return {
+      path,
+      members,
+      title: parts.at(-1) || 'value',
+      short: meaningful.at(-1) ?? tidy(path),
+      meaningful,
+    };
   });
   const byShort = Map.groupBy(groups, ({ short }) => short);
-  const byFolder = Map.groupBy(groups, ({ short, telling }) => `${telling.at(-2)}/${short}`);
-  return groups.map(({ path, members, title, short, telling }) => {
-    const folder = telling.at(-2);
+  const byFolder = Map.groupBy(groups, ({ short, meaningful }) => `${meaningful.at(-2)}/${short}`);
+  return groups.map(({ path, members, title, short, meaningful }) => {
+    const folder = meaningful.at(-2);
     const isShortUnique = short !== '' && byShort.get(short)?.length === 1;
     const isFolderUnique = byFolder.get(`${folder}/${short}`)?.length === 1;
     const name = isShortUnique ? short : (isFolderUnique && folder) || tidy(path) || (members[0]?.name ?? '');
@@ -66,7 +88,10 @@ function withoutSequence(name: string): string {
   return SCRAPE_FILE.test(name) ? stem.replace(SCRAPE_SEQUENCE, '') : stem;
 }
 
-/** Without the number of a rotated file, a part or a repeated download. That of a node stays. */
+/**
+ * Removes the number of a rotated file (`a.csv.1`), a part (`a-2.csv`) or a repeated download (`a (1).csv`). The
+ * number of a node (`node-2.csv`) stays.
+ */
 function withoutLastNumber(name: string): string {
   const unrotated = name.replace(ROTATION, '$1');
   const stem = withoutSequence(unrotated);

@@ -1,3 +1,11 @@
+/**
+ * Reads OpenTelemetry (OTLP) metrics in their JSON encoding into the series store. json.ts feeds the file to
+ * `OtlpExport`. Histograms and summaries are stored as Prometheus names them (`_bucket`, `_sum`, `_count`).
+ *
+ * A resource is the set of attributes that describes the exporting process. Several processes may have the same
+ * resource; streams.ts separates their points into one stream for each process.
+ */
+
 import { distinct, memoize, memoizeWeakly } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { elementsOf, type JsonObject, membersOf } from '#common/json';
@@ -17,9 +25,15 @@ const BOILERPLATE =
   /^(?:telemetry\.|os\.|host\.(?:arch|cpu|ip|mac)|process\.(?:runtime|command|executable\.path|owner))/;
 const NO_RECORDED_VALUE = 1;
 const NAMES_SHOWN = 3;
-/** Buckets of this scale are 19% wide. Each costs a series. */
+/**
+ * Exponential buckets are merged down to this scale, since each bucket costs a series. At scale 2, each bound is
+ * 19% above the previous bound.
+ */
 const MAX_SCALE = 2;
-/** After this many metrics without a resource, none is expected. */
+/**
+ * Metrics that precede their resource wait for it. If more metrics than this wait, they are read without a
+ * resource.
+ */
 const MAX_WAITING = 10_000;
 const LISTS = new Map([
   ['resourceMetrics', 'resources'],
@@ -31,10 +45,12 @@ const LISTS = new Map([
 /** The series of one metric with one set of attributes, by stream, suffix and extra label. */
 type Tracks = Map<string, Track | undefined>;
 
-/** Streams go on from one file to the next. */
+/**
+ * The streams of each series are shared by all files of a call, since a process goes on from one file to the next.
+ */
 const streamsOf = memoizeWeakly((_load: MetricsLoad) => new NameCache<Streams>());
 
-/** Reads OTLP metrics in their JSON encoding. Keys may be in camel case or snake case. */
+/** Reads one OTLP file. Keys may be in camel case or snake case. */
 export class OtlpExport implements JsonFormat {
   readonly #input: MetricsFile;
   readonly #tracks = new NameCache<Tracks>();
@@ -43,7 +59,10 @@ export class OtlpExport implements JsonFormat {
   #gauges = new ExportGauges(this.#backlog);
   #resource: Labels | undefined;
   #resourceKey = '';
-  /** Empty if the resource names its instance, and so is the same in any file. */
+  /**
+   * Keeps the streams of different origins apart. Empty if the resource names its instance, and so is the same in
+   * any file.
+   */
   #originKey = '';
   /** Metrics that precede their resource, or have none. */
   #waiting: unknown[] = [];
@@ -132,7 +151,10 @@ export class OtlpExport implements JsonFormat {
         const total = isLevel
           ? undefined
           : numberOf(point.count ?? field(point, 'asDouble') ?? field(point, 'asInt'));
-        streams.addCumulative({ startMs, timeMs, total, write: this.#gauges.ledBy(write) }, this.#backlog);
+        streams.addCumulative(
+          { startMs, timeMs, total, write: this.#gauges.wrapCumulative(write) },
+          this.#backlog,
+        );
       }
     }
   }
@@ -145,6 +167,7 @@ export class OtlpExport implements JsonFormat {
     return streams;
   }
 
+  /** Returns a function that stores the values of one data point, and opens their tracks on first use. */
   #adder(
     { key, name, unitText, resource, attributes }: ExportedSeries,
     stream: number,
@@ -192,7 +215,7 @@ interface ExportedSeries {
 
 type Add = (suffix: string, kind: Series['kind'], value: number, label?: readonly [string, string]) => void;
 
-/** Adds a histogram or summary in the shape that Prometheus gives it. */
+/** Adds a point of a histogram or summary as the series that Prometheus would have for it. */
 function readDistribution(point: JsonObject, kind: Series['kind'], add: Add): void {
   // The encoding omits fields that are zero.
   const count = numberOf(point.count ?? 0);
@@ -212,8 +235,9 @@ function readDistribution(point: JsonObject, kind: Series['kind'], add: Add): vo
 }
 
 /**
- * The observations up to both bounds of each filled bucket. Bucket `i` ends at `2 ** ((i + 1) / 2 ** scale)`. Fine
- * buckets are merged, so that points of different scales have the same bounds. Negative values count as zero.
+ * Converts an exponential histogram to cumulative counts, at the lower and upper bound of each filled bucket.
+ * Bucket `i` ends at `2 ** ((i + 1) / 2 ** scale)`. Fine buckets are merged, so that points of different scales
+ * have the same bounds. Negative values count as zero.
  */
 function exponentialBuckets(point: JsonObject, count: number): Map<number, number> {
   const positive = membersOf(point.positive);

@@ -1,9 +1,20 @@
+/**
+ * Holds the times and values of one series in typed arrays. series-store.ts fills a `PointBuffer` for each series,
+ * and assemble.ts uses the functions below to join parts and resolve repeated times.
+ *
+ * Thinning bounds the memory: it merges each run of neighboring points into one entry, which keeps one value and
+ * the run's minimum and maximum. The stride is the number of points in a full run.
+ */
+
 import { concatenate } from '#common/statistics/robust';
 import type { Thinned } from '../series.ts';
 
 const INITIAL_CAPACITY = 4;
 const GROWTH = 1.5;
-/** A series that falls less often than this is treated as a counter, whose values must stay at their exact times. */
+/**
+ * Thinning treats a series as a counter if it falls at less than this share of its points: at most 9 falls in
+ * 10,000 points. A counter's values must stay at their exact times.
+ */
 const COUNTER_FALL_SHARE = 0.001;
 
 /** The points of a series in time order. */
@@ -13,7 +24,10 @@ export interface SortedPoints {
   thinned: Thinned | undefined;
 }
 
-/** What the first entries of a buffer stand for. Later entries are single points. */
+/**
+ * The extremes and the number of points (the weight) of each thinned entry. Entries added since the last thinning
+ * are single points, and are not listed.
+ */
 interface MergedPoints extends Thinned {
   readonly weights: Uint32Array;
 }
@@ -51,9 +65,10 @@ export class PointBuffer {
   }
 
   /**
-   * Reduces the buffer to about `limit` entries. A run keeps its first time, its extremes and one value: the first for a
-   * counter, else one picked by a hash of the time, so that periodic data does not alias. Buffers with the same times
-   * pick the same rows.
+   * Reduces the buffer to about `limit` entries. With 10,000 points and a limit of 3,000, the stride is 4 and 2,500
+   * entries remain. A run keeps its first time, its extremes and one value. For a counter, that is the first value.
+   * Otherwise a hash of the time picks the value, so that periodic data does not alias and buffers with the same
+   * times pick the same rows.
    * @param isAligned pick by hash even in a counter, because the rows of different series are compared
    */
   thin(limit: number, isCounter: boolean, isAligned: boolean): void {

@@ -1,3 +1,9 @@
+/**
+ * Runs the two general readers, for JSON of no known format and for the printed output of tools, on the start of a
+ * file without storing any series. read-metrics.ts uses the result to choose a reader, and probe.ts to tell metrics
+ * from logs.
+ */
+
 import { soleTime } from './printed/line-times.ts';
 import { PrintedReader } from './printed/printed-reader.ts';
 import type { RowShape, RowSink } from './row-sink.ts';
@@ -5,17 +11,20 @@ import { JsonDocuments } from './shapes/documents.ts';
 
 const JSON_START = /^\s*(?:\[\s*){0,2}\{\s*"|^\s*\[\s*\[/;
 const LINES = 120;
-/** Titles and banners may take up this many lines. */
+/**
+ * The preview stops once the skipped lines outnumber the rows by more than this number, which leaves room for
+ * titles and banners: 21 skipped lines before the first row end it.
+ */
 const LINES_BEFORE_ROWS = 20;
 
-/** What the general readers find in the start of a file. */
+/** The rows and the skipped lines in the start of a file. */
 export class Preview implements RowSink {
   readonly rows: { table: RowShape; time: string; cells: readonly string[] }[] = [];
   readonly skipped: string[] = [];
-  /** Undefined for other text, such as CSV or a log. */
+  /** The reader that fits the file. Undefined for other text, such as CSV or a log. */
   readonly kind: 'json' | 'printed' | undefined;
 
-  /** @param isDecisive whether a skipped line makes the rest irrelevant */
+  /** @param isDecisive says whether a skipped line ends the preview, as a log record may */
   constructor(head: string, isDecisive?: (skipped: string) => boolean) {
     if (JSON_START.test(head)) {
       const { reader } = new JsonDocuments(this);

@@ -1,4 +1,10 @@
-/** Tells files of metrics from logs by their first lines. */
+/**
+ * Tells files of metrics from logs by their first lines. telemetry/classify.ts calls `isMetricsFile` to sort the
+ * files of a folder, and read-metrics.ts calls `metricsFormat` to choose a reader.
+ *
+ * A sample is a row that measures something at a moment. An event is a row for something that happened, such as a
+ * log record or a request. A file with events is left to the log readers.
+ */
 
 import type { Located } from '#formats/files/content';
 import { toUtf8 } from '#formats/files/encoding';
@@ -23,7 +29,7 @@ import { repeatsHeader } from './tables/layout.ts';
 import { findTimeColumn, isTimeText, type SampledColumn } from './tables/time-column.ts';
 
 const LINES = 40;
-/** The first message or failure of a table may come late. */
+/** Tables are probed further than other text, since their first message or failure may come late. */
 const TABLE_LINES = 400;
 const METADATA =
   /^# ?(?:HELP [a-zA-Z_:"]|TYPE \S+ (?:counter|gauge|histogram|summary|untyped|unknown|info|stateset)\b)/;
@@ -36,7 +42,11 @@ const QUERY_ANSWER =
 const QUERY_RESULT =
   /"resultType"\s*:\s*"(?:matrix|vector|scalar)"|"metric"\s*:\s*\{[^{}]*\}\s*,\s*(?:"value"\s*:\s*\[|"values"\s*:\s*\[\s*[[\]])|"errorType"\s*:\s*"(?:bad_data|timeout|canceled|execution|unavailable|internal|not_found|422)"/;
 
-/** The format of a text that starts like Prometheus text, a Prometheus query answer or OTLP metrics. */
+/**
+ * The format of a text that starts like Prometheus text, a Prometheus query answer or OTLP metrics. Prometheus text
+ * needs samples in half of the lines that are not comments if it has `# HELP` or `# TYPE` lines, and samples or
+ * times in 90% otherwise.
+ */
 export function metricsFormat(head: string): 'prometheus-text' | 'prometheus-json' | 'otlp' | undefined {
   if (OTLP.test(head)) return 'otlp';
   if (QUERY_ANSWER.test(head)) return QUERY_RESULT.test(head) ? 'prometheus-json' : undefined;
@@ -45,7 +55,8 @@ export function metricsFormat(head: string): 'prometheus-text' | 'prometheus-jso
   const samples = body.filter(isSample);
   if (lines.some((line) => METADATA.test(line)))
     return samples.length * 2 >= body.length ? 'prometheus-text' : undefined;
-  // `retry 3` has the syntax of a sample, but not the name of one.
+  // `retry 3` has the syntax of a sample too, so some line must have labels, an underscore in its name or a
+  // timestamp.
   const isTypical = samples.some((line) =>
     /^[\w:]+(?:\{\w+="|_[a-z\d]+ )|^\w+ \S+ \d{10}/i.test(line.slice(0, 200)),
   );
@@ -55,7 +66,7 @@ export function metricsFormat(head: string): 'prometheus-text' | 'prometheus-jso
     : undefined;
 }
 
-/** `name{labels} value [timestamp] [# exemplar]` */
+/** Whether a line has the form `name{labels} value [timestamp] [# exemplar]`. */
 function isSample(line: string): boolean {
   const exemplar = line.lastIndexOf(' # {');
   const text = exemplar < 0 ? line : line.slice(0, exemplar);
@@ -87,7 +98,10 @@ const MAX_TITLE_LINES = 8;
 /** Columns of logs, requests and spans. Their values may well be numbers. */
 const LOG_COLUMN =
   /^(?:@?message|msg|log|line|content|level|severity|priority|event(?:_?(?:id|code))?|(?:http_|response_?)?(?:status|code)(?:_?code)?|exit_?code|errno|error_?code|(?:trace|span|request)_?id|(?:src|dst)_?port)$/;
-/** Besides those of a writer, the only columns of text that JSON or the output of a tool may have and still be taken for metrics. */
+/**
+ * The columns of text that JSON or the output of a tool may have and still count as metrics, besides owner columns
+ * such as `host`.
+ */
 const LABEL_COLUMN =
   /^(?:(?:metric|series|kpi)(?:_?(?:name|id))?|__name__|name|measurement|units?|labels|tags|namespace|cluster|region|zone|env|(?:disk_)?device|dev|iface|intr|filesystem|mounted_on|row|_field|_measurement)$/;
 const OUTCOME_COLUMN = /^(?:result|outcome|success|error|err|exception|reason|action|details?)$/;
@@ -97,12 +111,15 @@ const RECORD_ID = /^[\da-f-]{16,40}$/i;
 /** Further columns of text in a table of processes or containers. */
 const DETAIL_COLUMN = /^(?:(?:container_)?id|cpu|user|command|cmd|tty|s|stat|pr|start|time\+?)$/;
 const RESOURCE_COLUMN = /cpu|mem|^command$|^metric|^value$/;
-/** The `message` of an envelope may just confirm the request. */
+/**
+ * A JSON member that marks a log record or a span. A `message` of `ok` or `success` does not count, since an API
+ * may just confirm the request.
+ */
 const LOG_MEMBER =
   /"(?:@?message|msg|log|level|severity|body|(?:trace|span)_?id)" ?: ?(?:"(?!(?:ok|success)?")|[\d{])/i;
 const FAILURE = /error|exception|fatal|panic|fail|warn/i;
-/** The share of a tool's output that may be other lines, such as titles. */
-const STRAY_SHARE = 0.2;
+/** A tool's output may have this number of other lines, such as titles, for each row: 10 lines beside 50 rows. */
+const MAX_OTHER_LINES_PER_ROW = 0.2;
 /** Exports of CloudWatch, sysstat and k6 name themselves. */
 const EXPORT_START =
   /^\s*\{\s*"(?:MetricDataResults|sysstat)"|^METRICDATARESULTS\t|^# hostname;interval;timestamp;|^metric_name,timestamp,metric_value,|^\{"(?:metric":"\w{1,80}",")?type":"Metric","data"/;
@@ -113,7 +130,7 @@ const EXPORT_START =
  */
 export function isMetricsFile(file: Located & { bytes: number }, head: string): boolean {
   if (EXPORT_START.test(head) || (!LOG_MEMBER.test(head) && hasOnlyMeasurements(file, head))) return true;
-  // Most logs end the test here.
+  // Two first lines that each have a time of day near their start mark a log. Most logs are rejected here.
   if (head.split('\n', 2).filter((line) => CLOCK_NEAR_START.test(line)).length === 2) return false;
   if (metricsFormat(head) !== undefined || isCallGraph(head)) return true;
   const lines = firstLines(Buffer.from(head, 'latin1').toString(), TABLE_LINES);
@@ -126,7 +143,7 @@ export function isMetricsFile(file: Located & { bytes: number }, head: string): 
 function hasOnlyMeasurements(file: Located & { bytes: number }, head: string): boolean {
   const { kind, rows, skipped } = new Preview(Buffer.from(head, 'latin1').toString(), isLogRecord);
   if (kind === undefined || rows.length < MIN_ROWS || skipped.some(isLogRecord)) return false;
-  if (skipped.length > (kind === 'json' ? 0 : rows.length * STRAY_SHARE)) return false;
+  if (skipped.length > (kind === 'json' ? 0 : rows.length * MAX_OTHER_LINES_PER_ROW)) return false;
   if (!rows.every((row) => isMeasurementRow(row))) return false;
   // A program may print figures for a long time before it logs its failure.
   const ends = `${head}\n${fileTail(file)}`;
@@ -174,11 +191,12 @@ function wideHead(file: Located): string {
 function isSeriesTable(lines: readonly string[]): boolean {
   const header = findHeader(lines);
   if (header?.names === undefined || header.width < 2 || header.dataLine > MAX_TITLE_LINES + 3) return false;
-  // Lines with a time of day above the rows are log records, unless there is just one: the time of the export.
+  // Lines with a time of day above the rows are log records. A single such line is allowed, as the time of the
+  // export.
   if (lines.slice(0, header.dataLine - 1).filter((line) => /\d:\d\d:\d/.test(line)).length > 1) return false;
   const all = trimmedRows(lines.slice(header.dataLine - 1), header.delimiter);
   const rows = all.filter(({ cells }) => cells.length === header.width && !repeatsHeader(cells, header));
-  // A few rows may be totals, be cut off or have typing errors.
+  // One row in 40, rounded up, may have the wrong width: a total, a cut-off row or a typing error.
   if (all.filter(({ cells }) => cells.length !== header.width).length > Math.ceil(all.length / LINES))
     return false;
   const columns = header.names.map(
@@ -188,45 +206,48 @@ function isSeriesTable(lines: readonly string[]): boolean {
   const rest = columns.filter((_, i) => !others.has(i));
   if (messageColumns(header.names.map(normalKey)).length > 0) return false;
   const moments = new Set(columns[time?.column ?? -1]?.cells);
-  const areShared = moments.size * 2 <= rows.length;
-  // Samples stay samples if a few have the text of an error.
+  const areTimesShared = moments.size * 2 <= rows.length;
+  // A table of samples may have an error column, as long as most of its cells are empty.
   const isPlain = ({ name, cells }: SampledColumn): boolean =>
     isLabelName(name) || isErrorName(normalKey(name)) || cells.every(isMeasurement);
-  const isSampled = time !== undefined && (areShared || (rest.every(isPlain) && haveOnePace([...moments])));
-  const telling = rest.filter(
+  const isSampled =
+    time !== undefined && (areTimesShared || (rest.every(isPlain) && areEvenlySpaced([...moments])));
+  const relevant = rest.filter(
     ({ name, cells }) =>
       !(isSampled && isErrorName(normalKey(name)) && cells.filter(isMissing).length * 2 > cells.length),
   );
   if (
-    telling.some(isOfRecords) ||
+    relevant.some(isEventColumn) ||
     !rest.some((column) => !isLabelName(column.name) && column.cells.some(isQuantity))
   )
     return false;
-  // Samples share their times. Rows that each have their own and say how they ended are events.
-  if (!areShared && telling.some(hasOutcomes)) return false;
-  // Rows without times are samples only if nothing but their order tells them apart.
+  // Samples share their times. Rows that mostly have a time of their own and state an outcome, such as `failed`,
+  // are events.
+  if (!areTimesShared && relevant.some(hasOutcomes)) return false;
+  // Rows without times are samples only if they have no column of text.
   return (
     time !== undefined || (rows.length >= MIN_ROWS && rest.every(({ cells }) => cells.every(isMeasurement)))
   );
 }
 
-function haveOnePace(cells: readonly string[]): boolean {
+/** Whether there are at least 4 times, all the same distance apart. */
+function areEvenlySpaced(cells: readonly string[]): boolean {
   const times = cells.map((cell) => Number(cell) || Date.parse(cell));
   const steps = times.slice(1).map((time, i) => time - (times[i] ?? 0));
   return steps.length > MIN_ROWS && steps.every((step) => step === steps[0]);
 }
 
 /** Whether a column shows that each row is an event: it has messages, levels, requests, outcomes or ids. */
-function isOfRecords({ name, cells }: SampledColumn): boolean {
+function isEventColumn({ name, cells }: SampledColumn): boolean {
   const key = normalKey(name.slice(name.lastIndexOf('.') + 1));
   const texts = cells.filter((cell) => !isMeasurement(cell));
-  // A request has a status too, but is never `up` or `running`.
+  // A `status` column may be an HTTP status, but not if it holds words such as `up` or `running`.
   if (key === 'status' && texts.some(isStateWord)) return false;
   if (LOG_COLUMN.test(key)) return true;
   if (/status|code/.test(key) && cells.some((cell) => holdsStatus(key, cell))) return true;
   if (isLabelName(name)) return false;
   if (OUTCOME_COLUMN.test(key) && texts.some((cell) => /^\p{L}/u.test(cell))) return true;
-  // It is empty but for the few rows that failed.
+  // An error column of requests is empty except in the few rows that failed, so the first rows may show no error.
   if (isErrorName(key) && cells.every(isMissing)) return true;
   const most = (test: (cell: string) => boolean): boolean => texts.filter(test).length * 2 > cells.length;
   // One short phrase, such as `no parent`, may be a label.
@@ -241,13 +262,16 @@ function hasOutcomes({ name, cells }: SampledColumn): boolean {
   return !isStateName(normalKey(name)) && !isLabelName(name) && cells.some((cell) => OUTCOME_WORD.test(cell));
 }
 
-/** Names such as `New York` and states such as `link down` have several words too. */
+/**
+ * Whether a cell reads like a message. Names such as `New York` and states such as `link down` do not, though they
+ * have several words.
+ */
 function isProse(cell: string): boolean {
   const words = countWords(cell);
   return words > 0 && / \p{Ll}|[\u3040-\u9fff]/u.test(cell) && (words > 2 || !isStateWord(cell));
 }
 
-/** Whether a cell is a number or a time, or stands for a missing one. */
+/** Whether a cell is a number, a time, or a placeholder for a missing value. */
 function isMeasurement(cell: string): boolean {
   return isQuantity(cell) || isMissing(cell) || isTimeText(cell);
 }

@@ -1,3 +1,8 @@
+/**
+ * Reads saved answers of the Prometheus HTTP API (range and instant queries) into the series store. json.ts feeds
+ * the file to `PrometheusAnswer`.
+ */
+
 import { elementsOf, membersOf } from '#common/json';
 import { UserError } from '#common/user-error';
 import { epochToMs } from '#formats/logs/times/epoch';
@@ -9,11 +14,13 @@ import { unitOfName } from './units.ts';
 const MAX_MESSAGE_CHARS = 300;
 const MAX_SERVER_WARNINGS = 5;
 
-/** Reads the answers of Prometheus's range and instant queries, also without their `status` and `data` wrappers. */
+/** Reads one file of answers. The `status` and `data` wrappers may be missing. */
 export class PrometheusAnswer implements JsonFormat {
   readonly #input: MetricsFile;
   #error: string | undefined;
-  /** The labels of the current series, and its times and values, alternating. Either may come first. */
+  /**
+   * The labels of the current series, and its samples as time, value, time, value. The file may give either first.
+   */
   #labels: Map<string, string> | undefined;
   #samples: number[] = [];
 
@@ -70,7 +77,7 @@ export class PrometheusAnswer implements JsonFormat {
     if (failure !== undefined) this.#input.warn(failure);
   }
 
-  /** Functions and aggregations drop the name of the metric; the file name then stands in for it. */
+  /** PromQL functions and aggregations drop the name of the metric. The series is then named after the file. */
   #addSeries(labels: Map<string, string>, samples: readonly number[]): void {
     const name = labels.get('__name__') ?? '';
     labels.delete('__name__');

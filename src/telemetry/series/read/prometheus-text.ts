@@ -1,3 +1,11 @@
+/**
+ * Reads the Prometheus and OpenMetrics text formats into the series store, for read-metrics.ts.
+ *
+ * A scrape is one dump of a `/metrics` endpoint. A file may hold one scrape or several. A sample without a
+ * timestamp gets the time of its scrape, which comes from a comment, the file name, the file's modification time or
+ * an earlier sample. If there is no such time, the scrapes are numbered.
+ */
+
 import { BACKSLASH, CLOSE_BRACE, HASH, OPEN_BRACE, QUOTE, SPACE, skipSpaces } from '#common/chars';
 import { fileTail } from '#formats/logs/parsers/probe/file-ends';
 import { epochToMs } from '#formats/logs/times/epoch';
@@ -15,19 +23,22 @@ const METADATA = /^#\s*(TYPE|UNIT|HELP)\s+("[^"]*"|\S+)\s*(\S*)/;
 const METRIC_NAME = /^[a-zA-Z_:][\w:.]*$/;
 const SUFFIX = /_(?:total|bucket|sum|count|created)$/;
 const SPECIAL_VALUE = /^[+-]?(?:nan|inf(?:inity)?)$/i;
-/** Files written closer together than this were copied, not scraped one by one. */
+/**
+ * Modification times serve as scrape times only if each file is at least this much newer than the previous file.
+ * Files written 1 s apart were scraped, and files written 10 ms apart were copied.
+ */
 const MIN_SCRAPE_INTERVAL_MS = 900;
 const MAX_FAMILIES = 100_000;
 
-/** What a series name, as it is written, stands for. */
+/** What is known about one `name{labels}` text, so that the text is parsed only once. */
 interface ScrapedName {
   clock: Series['clock'];
   track: Track | undefined;
-  /** The scrape in which it last occurred without a timestamp. */
+  /** The number of the last scrape in which the series occurred without a timestamp. */
   scrape: number;
 }
 
-/** What the files of one origin share. */
+/** What the files of one origin (files that continue each other) share. */
 interface Scrapes {
   count: number;
   hasModificationTimes: boolean;
@@ -38,7 +49,7 @@ interface Scrapes {
 
 const scrapesByOrigin = new WeakMap<Origin, Scrapes>();
 
-/** Reads the Prometheus and OpenMetrics text formats: one scrape, several in a row, or samples with timestamps. */
+/** Reads one file. */
 export async function readPrometheusText(input: MetricsFile): Promise<void> {
   const reader = new ExpositionReader(input);
   await input.readLines((text, line, isUnterminated) => reader.read(text.trim(), line, isUnterminated));
@@ -69,7 +80,7 @@ class ExpositionReader {
   readonly #input: MetricsFile;
   readonly #scrapes: Scrapes;
   readonly #timestamps: TimestampParser;
-  /** The time of the current scrape, for samples that have none, and where it comes from. */
+  /** The time of the current scrape, for samples without a timestamp, and the source of that time. */
   #scrapeMs: number | undefined;
   #timeSource: 'name' | 'modification' | 'comment' | 'sample' | undefined;
   #isOpenMetrics: boolean | undefined;
@@ -107,7 +118,7 @@ class ExpositionReader {
       (keyword === 'TYPE' ? types : units).set(name.replaceAll('"', ''), value.toLowerCase());
   }
 
-  /** Takes a time that ends the line for that of the next scrape. */
+  /** If the line from `at` to its end is a time, starts a new scrape at that time and returns true. */
   #readTime(text: string, at: number): boolean {
     if (!this.#timestamps.readAt(text, at) || /\w/.test(text.slice(this.#timestamps.end))) return false;
     [this.#scrapeMs, this.#timeSource] = [this.#timestamps.ms, 'comment'];
@@ -115,7 +126,7 @@ class ExpositionReader {
     return true;
   }
 
-  /** False if the line is not a sample. */
+  /** Stores the sample on a line. Returns false if the line is not a sample. */
   #readSample(text: string, isUnterminated: boolean): boolean {
     const nameEnd = endOfName(text);
     const valueStart = skipSpaces(text, nameEnd);
@@ -167,7 +178,7 @@ class ExpositionReader {
     return this.#isOpenMetrics ? stamp * 1000 : stamp;
   }
 
-  /** Undefined if the name is malformed. */
+  /** Looks up or opens the series of a `name{labels}` text. Returns undefined if the name is malformed. */
   #entryOf(text: string, clock: Series['clock']): ScrapedName | undefined {
     const { entries } = this.#scrapes;
     const known = entries.get(text);
@@ -179,7 +190,9 @@ class ExpositionReader {
     return entries.set(text, { clock, track, scrape: 0 });
   }
 
-  /** Undefined for the creation time of a counter, which measures nothing. */
+  /**
+   * The identity of a series. Undefined for the creation time of a counter (`_created`), which measures nothing.
+   */
   #describe(
     metric: string,
     labels: SeriesIdentity['labels'],

@@ -1,3 +1,12 @@
+/**
+ * The entry point of this folder. `readMetricsFiles` takes the files that were found, picks a reader for each, and
+ * returns the series and states that the metrics analysis and the diagnosis use. A state is a column of text that
+ * changes over time, such as `up` then `down`.
+ *
+ * The steps are: group the files that continue each other (origins.ts), read each file into a shared store
+ * (series-store.ts), join and name the series (assemble.ts), and connect them with the system map (map-series.ts).
+ */
+
 import { sumBy } from '#common/counting';
 import { GroupedWarnings } from '#common/errors';
 import { grouped } from '#common/format-numbers';
@@ -32,7 +41,10 @@ import { TableSet } from './tables/table-set.ts';
 const HEAD_BYTES = 64 * 1024;
 const REASONS_SHOWN = 3;
 const HOLDS_TRACES = 'holds traces. Use reconstruct_trace for it';
-/** A collector writes all signals to one file. */
+/**
+ * An OTLP file that begins with logs or spans. Metrics may follow, since a collector can write all signals to one
+ * file.
+ */
 const OTHER_OTLP = /^\s{0,80}\{\s{0,80}"resource_?(?:logs|spans)"/i;
 
 export interface ReadMetricsOptions {
@@ -45,7 +57,10 @@ export interface ReadMetricsOptions {
   limits?: Limits | undefined;
   /** Look for metrics in OTLP files that begin with logs or spans. */
   mayBeMixed?: boolean;
-  /** It gets what the labels say about the system, and names the nodes that they give as addresses. */
+  /**
+   * The system map. It receives what the labels say about the system, and supplies names for nodes that are given
+   * as addresses.
+   */
   map?: SystemMap;
 }
 
@@ -132,7 +147,10 @@ function oncePerFile(warn: MetricsLoad['warn']): MetricsLoad['warn'] {
   };
 }
 
-/** A table with ambiguous dates waits for the others, since one of them may show the order of day and month. */
+/**
+ * Reads all files. A table with ambiguous dates, such as `03/11/2026`, is read last, since another table may show
+ * the order of day and month.
+ */
 async function readFiles(inputs: readonly MetricsFile[], load: MetricsLoad): Promise<void> {
   await linkPanels(inputs);
   const waiting: MetricsFile[] = [];
@@ -176,7 +194,10 @@ async function attempt(input: MetricsFile, load: MetricsLoad, read: () => Promis
   for (const problem of input.describeTallies()) input.warn(problem);
 }
 
-/** Reads a file, unless it is CSV or TSV: then it returns the layout. */
+/**
+ * Reads a file of any format but CSV and TSV. For those two, returns the layout and leaves the reading to the
+ * caller.
+ */
 async function readUnlessTable(input: MetricsFile): Promise<TableLayout | undefined> {
   let head = '';
   const problem = await readText(input.file, (chunk) => {

@@ -1,3 +1,9 @@
+/**
+ * Matches series against the names and globs in a caller's `series` argument, such as `*latency*` or
+ * `up{job="api"}`. The series store asks before it opens a series, so unwanted series take no memory. Patterns that
+ * match nothing are reported with similar names.
+ */
+
 import { nearestName } from '#common/nearest-name';
 import { listFirst } from '#common/shorten';
 import { type Labels, parseSelector } from './labels.ts';
@@ -8,11 +14,15 @@ const MAX_SHOWN_CHARS = 80;
 
 interface SeriesPattern {
   text: string;
-  /** In lower case. */
+  /** The whole text in lower case. */
   whole: string;
   /** The parts of a pattern such as `up{job="api"}`. */
   name: string;
   labels: Labels;
+  /**
+   * Whether the pattern comes from `keep`: names that the caller needs whatever is selected. Such a pattern is
+   * never reported as a miss.
+   */
   isKept: boolean;
 }
 
@@ -39,8 +49,9 @@ export class Selection {
 
   /**
    * Whether a series is wanted.
-   * @param names what it may be called without its labels; the first is offered if a pattern matches nothing
-   * @param shown its labels as its id shows them
+   * @param names the names that the series goes by, without labels. The first is suggested if a pattern matches
+   *   nothing.
+   * @param shown the labels as the id of the series shows them
    */
   accepts(names: readonly string[], shown: string, labels: Labels): boolean {
     if (this.selectsAll) return true;
@@ -63,7 +74,10 @@ export class Selection {
     return this.#patterns.some(({ isKept, whole }) => isKept && whole === name.toLowerCase());
   }
 
-  /** Describes the selecting patterns that matched none of the series seen. Undefined if there is no such pattern. */
+  /**
+   * Describes the `select` patterns that matched no series, or returns undefined if there are none. `isTotal` means
+   * that all of them missed.
+   */
   describeMisses(): { message: string; isTotal: boolean } | undefined {
     const selecting = this.#patterns.filter(({ isKept }) => !isKept);
     const missed = selecting.filter((pattern) => !this.#matched.has(pattern));
@@ -89,8 +103,8 @@ function list(names: readonly string[]): string {
 }
 
 /**
- * Matches `*` and `?` in the name of a series, whose slashes and braces are plain text, unlike those of a path. It
- * backtracks to the last star only, so the time is at most the product of the lengths.
+ * Matches `*` and `?` in the name of a series. Slashes and braces are plain text, unlike in a glob for paths. The
+ * match backtracks to the last star only, so the time is at most the product of the lengths.
  */
 function matchesGlob(glob: string, text: string): boolean {
   let [at, star, resume] = [0, -1, 0];

@@ -1,3 +1,10 @@
+/**
+ * Collects the points of all series while files are read, within limits on series and points. The reader of each
+ * format opens a track (a series that is being read) and adds points to it. assemble.ts turns the tracks into
+ * finished series. Over the limit on points, the store thins the longest series: it merges neighboring points
+ * (points.ts).
+ */
+
 import type { Part, Series } from '../series.ts';
 import { histogramPart, STATISTICS } from './histograms.ts';
 import type { SeriesIdentity } from './identity.ts';
@@ -14,7 +21,10 @@ export interface Limits {
 }
 
 export const DEFAULT_LIMITS: Limits = { series: 20_000, points: 2_000_000 };
-/** Thinning leaves at most this share of the budget in use, so that it does not run again at once. */
+/**
+ * Thinning aims at this share of the limit on points, so that it does not run again at once: 1.4 million of the
+ * default 2 million.
+ */
 const FILL_AFTER_THINNING = 0.7;
 
 /** A series while it is read. */
@@ -25,17 +35,17 @@ export interface Track {
   readonly owner: Owner;
   readonly origin: Origin;
   readonly file: string;
-  /** The last is the file that is being read. */
+  /** The files that hold the points. The last entry is the file that is being read. */
   readonly parts: Part[];
   readonly points: PointBuffer;
-  /** Starts as that of the identity. The cells of a table may supply it later. */
+  /** Starts as the unit of the identity. The cells of a table may supply a unit later. */
   unit: SeriesIdentity['unit'];
 }
 
 /** A series that was read to its end. */
 export interface FinishedTrack extends Omit<Track, 'points'> {
   readonly column: SortedPoints;
-  /** The number of its values before thinning. */
+  /** The number of values that the series had before thinning. */
   readonly present: number;
 }
 
@@ -137,7 +147,7 @@ export class SeriesStore {
     );
   }
 
-  /** Short series stay whole, and the others share the rest of the budget equally. */
+  /** Keeps short series whole, and gives the other series equal shares of the remaining budget. */
   #thin(): void {
     const tracks = [...this.#tracks.values()];
     const sizes = Float64Array.from(tracks, ({ points }) => points.added).sort();
@@ -151,7 +161,8 @@ export class SeriesStore {
       points.thin(limit, identity.kind === 'counter', identity.clock === 'rows');
       this.#held += points.length;
     }
-    // Unsorted input leaves runs that are not full. They must not start the next round early.
+    // Unsorted input leaves runs that are not full, and so more entries than planned. The excess must not trigger
+    // the next thinning early.
     this.#held = Math.min(this.#held, this.limits.points * FILL_AFTER_THINNING);
     this.#isThinned = true;
   }

@@ -1,11 +1,18 @@
-/** What the text in a cell of a table says about how things went. */
+/**
+ * Decides whether a text cell of a table, such as `down` or `ENOSPC`, means a failure, and how severe the failure
+ * is. states.ts and tables/table.ts use this to choose the cells to keep, and analysis/metrics/state-changes.ts to
+ * rank them.
+ */
 
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { roleOf } from '../metric-names.ts';
 import { normalKey } from './labels.ts';
 import { isMissing } from './numbers.ts';
 
-/** Somebody turned it off. That is more likely a cause than what other things report about it. */
+/**
+ * Words for something that was turned off on purpose. Such a state is more likely the cause than the failures
+ * reported around it.
+ */
 const TURNED_OFF = /(?<![a-z])(?:admin[a-z]{0,10}[-_ ]?down|disabled|shut[-_ ]?down)$/i;
 const BROKEN =
   /(?<![a-z])(?:down|fail(?:ed|ing|ure)?|fault(?:ed|y)?|err(?:or)?|dead|lost|offline|degraded|critical|red|disconnected|not[-_ ]?ready|un(?:healthy|reachable|available))$|^crash/i;
@@ -14,7 +21,10 @@ const SYSTEM_ERROR =
 const EXHAUSTED = /(?<![\w-])(?:timeout|oom(?:killed)?|out of memory|no space left|disk full)(?![\w=-])/i;
 const ERROR_COLUMN = /(?:^|_|last)(?:err|error|exception|failure|fault)(?:_?(?:message|msg|text|reason))?$/;
 const NO_ERROR = /(?<![a-z])(?:no|not|none|noerror|false|ok|success|normal|clear|good|unknown)(?![a-z])/i;
-/** A `report` weighs as much as a logged error. */
+/**
+ * The severity, from 0 to 1, of a state such as `disabled` (`turnedOff`), a state such as `down` (`broken`), and a
+ * cell with the text of an error (`report`). A report weighs as much as a logged error.
+ */
 export const HARM = { turnedOff: 0.7, broken: 0.5, report: 0.3 };
 
 /** Whether a cell is the text of an error, and not just a word for a state. */
@@ -32,7 +42,10 @@ export function reportsFailure(column: string, cell: string): boolean {
   return isErrorText(column, cell) || isWordedAsFailure(cell) || (BROKEN.test(cell) && !NO_ERROR.test(cell));
 }
 
-/** 0 unless the value of a state is a word of failure. */
+/**
+ * The severity of a state's value, or 0 if the value is no failure. `false` is a failure in a column such as
+ * `success`, and `true` in a column such as `errors`.
+ */
 export function harmOfValue(column: string, value: string): number {
   if (/^(?:false|no)$/i.test(value)) return roleOf(column) === 'success' ? HARM.broken : 0;
   if (/^(?:true|yes)$/i.test(value)) return roleOf(column) === 'errors' ? HARM.broken : 0;

@@ -1,4 +1,8 @@
-/** Follows the columns of a table that hold a state, such as `up` or `leader`, and keeps those that change or fail. */
+/**
+ * Follows the states in tables. A state is a column of text that describes a moment, such as `up` or `leader`.
+ * tables/table.ts adds the cells, and `readMetricsFiles` returns three kinds of result for the analysis: states
+ * that change, states that show a failure throughout (`lasting`), and cells with the text of an error (`report`).
+ */
 
 import type { Series, State, StateValue } from '../series.ts';
 import { formatLabels, isOwnerKey, type Labels, normalKey, ownerOf } from './labels.ts';
@@ -8,8 +12,11 @@ import { isStateName, isStateWord } from './tables/dimensions.ts';
 
 /** Bounds the memory of all states. */
 const MAX_STRETCHES = 200_000;
-/** If more nodes than one and than this share have a part that is always down, such as a spare port, that is usual. */
-const MAX_ODD_SHARE = 0.25;
+/**
+ * A part that is down throughout stands out only if that happens on one node, or on at most this share of the
+ * nodes: 3 of 12. On more nodes it is normal, as with a spare port.
+ */
+const MAX_FAILING_NODE_SHARE = 0.25;
 
 /** The file that is being read. */
 interface StateInput {
@@ -31,11 +38,11 @@ export interface StateTrack {
   readonly name: string;
   readonly labels: Labels;
   readonly clock: Series['clock'];
-  /** The file in which it first occurred. */
+  /** The file in which the state first occurred. */
   readonly input: StateInput;
   /** Whether the column is also a label, so that several values at one time are no surprise. */
   readonly isLabel: boolean;
-  /** For cells that report a failure: their text without its numbers. */
+  /** Set for cells that report a failure: their text with each number replaced by 0. */
   readonly wording?: string;
   readonly stretches: Stretch[];
 }
@@ -44,7 +51,10 @@ export class StateStore {
   readonly #tracks = new Map<string, StateTrack>();
   #size = 0;
 
-  /** A state that names its instance and has real times is the same in whatever file it occurs. */
+  /**
+   * The track of a state, created on first use. A state that names its instance and has real times has one track
+   * for all files.
+   */
   open(identity: Omit<StateTrack, 'stretches'>): StateTrack {
     const { name, labels, clock, input, wording = '' } = identity;
     const isShared = clock === 'epoch' && ownerOf(labels).instance !== undefined;
@@ -54,7 +64,7 @@ export class StateStore {
     return track;
   }
 
-  /** Rows may come oldest or newest first. */
+  /** Records the value of a state in one row. Rows may come oldest or newest first. */
   add(
     { stretches, wording }: StateTrack,
     value: string,
@@ -72,13 +82,15 @@ export class StateStore {
     else input.lack('has too many changes of state; only the first were read. Export a shorter time');
   }
 
-  /** Keeps a cell that reports a failure, with those that differ from it only in numbers. */
+  /** Keeps a cell that reports a failure. Cells that differ only in their numbers share a track. */
   report(identity: Omit<StateTrack, 'stretches'>, text: string, time: number, line: number): void {
     const track = this.open({ ...identity, wording: text.replace(/\d+/g, '0') });
     this.add(track, text, time, identity.input, line);
   }
 
-  /** The states that change or fail. Where no label names the node, it is that of the series in the same file. */
+  /**
+   * The states that change or fail. A state whose labels name no node gets the node of the series in the same file.
+   */
   finish(series: readonly Series[]): State[] {
     const nodeOfFile = new Map(series.map(({ file, node }) => [file, node]));
     const all = [...this.#tracks.values()].flatMap((track): State | [] => {
@@ -101,38 +113,41 @@ export class StateStore {
     );
     return [
       ...all.filter(({ kind, values }) => kind || values.length > 1),
-      ...[...columns.values()].flatMap(lastingAmong),
+      ...[...columns.values()].flatMap(findLastingFailures),
     ];
   }
 }
 
 /**
- * The states of one column whose only value is a failure: the text of an error, that of a node itself, or that of a part
- * which is sound on the other nodes.
+ * Finds the states of one column that show the same failure throughout and are worth reporting. The node itself may
+ * be broken or have the text of an error, or a part such as a port may be broken while the same part is healthy on
+ * other nodes.
  */
-function lastingAmong(column: readonly State[]): State[] {
+function findLastingFailures(column: readonly State[]): State[] {
   const firstOf = ({ values }: State): string => values[0]?.value ?? '';
   const harmOf = (state: State): number => harmOfValue(state.name, firstOf(state));
   const bad = column.filter((state) => state.values.length === 1 && harmOf(state) > 0);
   if (bad.length === 0) return [];
   const badNodes = new Set(bad.map(({ node }) => node));
-  const isRare = badNodes.size <= Math.max(1, MAX_ODD_SHARE * new Set(column.map(({ node }) => node)).size);
-  const sound = Map.groupBy(
+  const isRare =
+    badNodes.size <= Math.max(1, MAX_FAILING_NODE_SHARE * new Set(column.map(({ node }) => node)).size);
+  const healthy = Map.groupBy(
     column.filter((state) => !badNodes.has(state.node) && harmOf(state) === 0),
     ({ of }) => of.join(),
   );
   return bad.flatMap((state): State | [] => {
     const { name, of } = state;
-    const peers = (sound.get(of.join()) ?? []).map(firstOf);
+    const peers = (healthy.get(of.join()) ?? []).map(firstOf);
     const isNamed = isStateName(normalKey(name));
-    const isOdd = isRare && peers.length > Math.min(1, of.length) && (isNamed || peers.every(isStateWord));
+    const standsOut =
+      isRare && peers.length > Math.min(1, of.length) && (isNamed || peers.every(isStateWord));
     const isBroken = harmOf(state) === HARM.broken && (isNamed || peers.some(isStateWord));
     const isOfNode = of.length === 0 && (isBroken || isErrorText(name, firstOf(state)));
-    return isOdd || isOfNode ? { ...state, kind: 'lasting', peers } : [];
+    return standsOut || isOfNode ? { ...state, kind: 'lasting', peers } : [];
   });
 }
 
-/** The successive values. None if two of them hold at the same time. */
+/** The successive values of a state. Empty if two values hold at the same time. */
 function valuesOf({ name, stretches, input, isLabel }: StateTrack): StateValue[] {
   const values: StateValue[] = [];
   let end = -Infinity;

@@ -1,19 +1,31 @@
 /**
- * Tells apart the processes that write one OTLP series, as forked workers with one resource do. The points of a process
- * share a start time, or for deltas follow each other without overlap. Processes that run at the same time get a stream
- * each. One that starts after another has ended continues that stream, so a restart stays a reset.
+ * Tells apart the processes that write the same OTLP series, as forked workers with equal resource attributes do.
+ * otlp.ts passes each point through here, and sum-streams.ts later adds up the streams.
+ *
+ * A stream is the points of one process at a time. Cumulative points of a process share a start time, and its delta
+ * points follow each other without overlap. Processes that run at the same time get a stream each. A process that
+ * starts after another has ended continues that stream, so a restart shows as a counter reset.
  */
 
 /** The label that numbers the streams of a series that has several. */
 export const STREAM = 'otel.stream';
 export const MAX_STREAMS = 1000;
-/** A process that is still running has exported again by the time that a new one has this many points. */
+/**
+ * A new process gets its stream once it has this number of points. By then, any process that is still running has
+ * exported again, and so is not mistaken for ended.
+ */
 const POINTS_TO_DECIDE = 3;
 /** Bounds the points that wait in a file, for exporters that give each point a start time of its own. */
 const MAX_WAITING = 20_000;
-/** The intervals of one process may overlap by this share, since their ends are separate readings of a clock. */
+/**
+ * Two delta intervals of one process may overlap by this share of the new interval, since their ends are separate
+ * readings of a clock: 6 s of 60 s.
+ */
 const OVERLAP_SHARE = 0.1;
-/** Fewer falls of a total are the resets of an exporter that keeps its start time. */
+/**
+ * Several processes are taken to share a start time if the total falls at least `falls` times and at `share` of the
+ * points: 3 falls in 20 points, or 10 in 100. Fewer falls are the resets of an exporter that keeps its start time.
+ */
 const MIXED = { falls: 3, share: 0.1 };
 
 interface StreamPoint {
@@ -38,6 +50,7 @@ interface StreamWriter {
   total?: number | undefined;
 }
 
+/** Assigns the points of one series to streams. */
 export class Streams {
   readonly #writers: StreamWriter[] = [];
   /** The points of processes that have no stream yet, by start time, in the order of their first points. */
@@ -47,12 +60,18 @@ export class Streams {
   /** How often a total fell while its start time stayed. */
   #falls = 0;
 
-  /** Whether processes share a start time, as workers do that were forked after the first measurement. */
+  /**
+   * Whether several processes share a start time, and so cannot be told apart. Workers that were forked after the
+   * first measurement do.
+   */
   get areMixed(): boolean {
     return this.#falls >= Math.max(MIXED.falls, MIXED.share * this.#points);
   }
 
-  /** Continues the stream that ends where the point starts, or else the first that it does not overlap. */
+  /**
+   * Adds a delta point to the stream that ends where the point starts, or else to the first stream that the point
+   * does not overlap.
+   */
   addDelta({ startMs, timeMs, write }: StreamPoint): void {
     const isFree = (writer: StreamWriter): boolean =>
       Math.min(timeMs, writer.lastMs) - Math.max(startMs, writer.startMs) <=
@@ -78,7 +97,10 @@ export class Streams {
       this.flush(backlog, this.#waiting.keys().next().value);
   }
 
-  /** Gives streams to the waiting processes, up to the one with a start time. */
+  /**
+   * Assigns streams to the waiting processes in order, up to the process that started at `lastStartMs`, or else to
+   * all.
+   */
   flush(backlog: Backlog, lastStartMs?: number): void {
     for (const [startMs, points] of this.#waiting) {
       const firstMs = points[0]?.timeMs ?? startMs;
@@ -115,11 +137,14 @@ export class Streams {
   }
 }
 
-/** The points of one export that have no start time, such as Python's gauges. They follow its first cumulative point. */
+/**
+ * Holds the points of one export that have no start time, such as Python's gauges. These points go to the same
+ * stream as the export's first cumulative point.
+ */
 export class ExportGauges {
   readonly #backlog: Backlog;
   readonly #waiting: StreamPoint['write'][] = [];
-  #hasLeader = false;
+  #hasCumulative = false;
   #stream: number | undefined;
 
   constructor(backlog: Backlog) {
@@ -134,10 +159,13 @@ export class ExportGauges {
     }
   }
 
-  /** The function that stores a cumulative point, and with the first one also the points that follow it. */
-  ledBy(write: StreamPoint['write']): StreamPoint['write'] {
-    if (this.#hasLeader) return write;
-    this.#hasLeader = true;
+  /**
+   * Wraps the `write` of a cumulative point. Writing the export's first such point also writes the waiting gauges
+   * to its stream.
+   */
+  wrapCumulative(write: StreamPoint['write']): StreamPoint['write'] {
+    if (this.#hasCumulative) return write;
+    this.#hasCumulative = true;
     return (stream) => {
       write(stream);
       this.#release(stream);
@@ -145,7 +173,7 @@ export class ExportGauges {
   }
 
   end(): void {
-    if (!this.#hasLeader) this.#release(0);
+    if (!this.#hasCumulative) this.#release(0);
   }
 
   #release(stream: number): void {

@@ -1,4 +1,8 @@
-/** Adds up the processes that write one OTLP series. Each exports at its own moments, so they are first aligned. */
+/**
+ * Adds up the streams of an OTLP series, for assemble.ts. A stream holds the points of one of several processes
+ * that write the same series (streams.ts). Each process exports at its own moments, so the streams are aligned in
+ * time first.
+ */
 
 import { countBelow } from '#common/binary-search';
 import { maxBy } from '#common/collections';
@@ -9,12 +13,18 @@ import { formatLabels, type Labels } from './labels.ts';
 import { STREAM } from './streams.ts';
 import { distinctTimes, withoutMissing } from './zeros.ts';
 
-/** A point this close to a time, as a share of the interval, is taken as it is. */
-const SNAP = 0.1;
+/**
+ * A point within this share of the export interval of a wanted time is used as it is, without interpolation: within
+ * 6 s at an interval of 60 s.
+ */
+const SAME_TIME_SHARE = 0.1;
 
 const withoutStream = (labels: Labels): Labels => new Map([...labels].filter(([name]) => name !== STREAM));
 
-/** Where the streams of a series cannot be added, the first gets its number too, so that it is not taken for the total. */
+/**
+ * Replaces the streams of each series by their sum. Streams that cannot be added, such as quantiles, stay apart.
+ * The first stream then gets a number too, so that it is not taken for the total.
+ */
 export function sumStreams(drafts: readonly SeriesDraft[]): readonly SeriesDraft[] {
   if (!drafts.some(({ labels }) => labels.has(STREAM))) return drafts;
   const keyOf = ({ metric, node, labels, isAdditive }: SeriesDraft): string =>
@@ -35,9 +45,9 @@ function sumOf(streams: readonly SeriesDraft[]): SeriesDraft | [] {
   const longest = maxBy(streams, ({ times }) => times.length);
   if (longest === undefined) return [];
   const interval = usualInterval(longest.times) || Infinity;
-  const aligned = streams.map((stream) => inPhase(stream, longest.times, interval));
+  const aligned = streams.map((stream) => alignStart(stream, longest.times, interval));
   const all = distinctTimes(aligned, interval / 2);
-  // An export may begin between the points of two processes, and then has no total for its first moment.
+  // A file may begin between the exports of two processes. The first time then lacks a process, and is dropped.
   const times = all.subarray(Number(aligned.some((stream) => nearest(all, stream.times[0] ?? 0) === 1)));
   const values = new Float64Array(times.length);
   const resets: Reset[] = [];
@@ -60,14 +70,17 @@ function sumOf(streams: readonly SeriesDraft[]): SeriesDraft | [] {
   };
 }
 
-/** The index of the time that is closest to another. */
+/** The index of the entry of `times` that is closest to `time`. */
 function nearest(times: Float64Array, time: number): number {
   const next = Math.min(countBelow(times, time), times.length - 1);
   return time - (times[next - 1] ?? -Infinity) < (times[next] ?? 0) - time ? next - 1 : next;
 }
 
-/** Moves a stream by at most half an interval, so that it begins at one of some times. */
-function inPhase(stream: SeriesDraft, times: Float64Array, interval: number): SeriesDraft {
+/**
+ * Shifts a stream so that its first point falls on the nearest of `times`, unless that is more than half an
+ * interval away.
+ */
+function alignStart(stream: SeriesDraft, times: Float64Array, interval: number): SeriesDraft {
   const [first = 0] = stream.times;
   const offset = (times[nearest(times, first)] ?? first) - first;
   return Math.abs(offset) > interval / 2
@@ -75,7 +88,10 @@ function inPhase(stream: SeriesDraft, times: Float64Array, interval: number): Se
     : { ...stream, times: stream.times.map((time) => time + offset) };
 }
 
-/** A process that starts again from zero takes nothing away from the total. */
+/**
+ * Makes a counter go on rising after a restart, so that the sum does not fall: 5, 8, 2 becomes 5, 8, 10. Appends
+ * each restart to `resets`.
+ */
 function withoutResets(stream: SeriesDraft, resets: Reset[]): SeriesDraft {
   let lost = 0;
   const values = stream.values.map((after, i) => {
@@ -96,14 +112,17 @@ function addDeltas(stream: SeriesDraft, times: Float64Array, sums: Float64Array,
   }
 }
 
-/** Interpolates between the points of a stream. After its last, a counter keeps its value, and a level is gone. */
+/**
+ * Adds a stream's values at `times` to `sums`, interpolating between its points. After the last point, a counter
+ * keeps its value and a gauge counts as 0.
+ */
 function addLevels(stream: SeriesDraft, times: Float64Array, sums: Float64Array, interval: number): void {
   const { times: streamTimes, values, kind } = stream;
   const valueAt = (time: number): number => {
     const [near, next] = [nearest(streamTimes, time), countBelow(streamTimes, time)];
     const distance = Math.abs((streamTimes[near] ?? 0) - time);
     const isOutside = next === 0 || next === streamTimes.length;
-    if (distance <= interval * (isOutside ? 1 / 2 : SNAP)) return values[near] ?? 0;
+    if (distance <= interval * (isOutside ? 1 / 2 : SAME_TIME_SHARE)) return values[near] ?? 0;
     if (isOutside) return kind === 'counter' ? (values[next - 1] ?? 0) : 0;
     const [start = 0, end = 0, from = 0, to = 0] = [
       streamTimes[next - 1],

@@ -1,3 +1,9 @@
+/**
+ * Recognizes units in cells (`12 ms`), headers (`latency (ms)`) and metric names (`sent_bytes_total`), and converts
+ * between them. The readers use this to keep each series in one unit, and the metrics analysis to find the unit of
+ * a series.
+ */
+
 import { SIZE_UNITS, TIME_UNITS } from '#common/units';
 
 /** A unit, with its size in the base unit of its dimension. */
@@ -10,7 +16,7 @@ export interface Unit {
 
 const UNITS = new Map<string, Unit>();
 
-/** The first spelling is the name. */
+/** Registers a unit under each of its space-separated spellings. The first spelling is the name. */
 function define(base: string, factor: number, spellings: string): void {
   const names = spellings.split(' ');
   for (const spelling of names) UNITS.set(spelling, { name: names[0] ?? '', base, factor });

@@ -1,4 +1,11 @@
-/** Adds the zeros that exporters leave out. A counter has no point before its first event, and a delta none without one. */
+/**
+ * Adds the zeros that exporters leave out, as a last step of assemble.ts. A counter has no point before its first
+ * event, and a delta (a count per interval) has no point for an interval without events. Without the zeros, the
+ * first errors of a service would not show as a rise.
+ *
+ * The siblings of a series, which supply the missing times, have the same metric, owner and stream:
+ * `requests{code="200"}` is a sibling of `requests{code="500"}`.
+ */
 
 import { countBelow } from '#common/binary-search';
 import { maxBy } from '#common/collections';
@@ -7,12 +14,16 @@ import { usualInterval } from '../signal.ts';
 import type { SeriesDraft } from './identity.ts';
 import { STREAM } from './streams.ts';
 
-/** A first value this many times the largest gain of any sibling was counted up before the series was collected. */
-const MAX_FIRST_GAINS = 10;
+/**
+ * A counter that appears late is taken to start from zero only if its first value is at most this multiple of the
+ * largest step of any sibling. With steps of up to 5, a first value above 50 was counted up before collection
+ * began.
+ */
+const MAX_FIRST_VALUE_IN_STEPS = 10;
 /** Bounds the memory that many sparse series take. */
 const MAX_ADDED_POINTS = 2_000_000;
 
-/** Gives a counter or delta zeros at the times of its siblings: the series of the same metric, owner and stream. */
+/** Gives each counter and delta the zeros that it lacks at the times of its siblings. */
 export function withImpliedZeros(drafts: readonly SeriesDraft[]): SeriesDraft[] {
   const counts = drafts.filter(
     ({ kind, clock }) => (kind === 'counter' || kind === 'delta') && clock !== 'rows',
@@ -38,9 +49,9 @@ export function withImpliedZeros(drafts: readonly SeriesDraft[]): SeriesDraft[] 
     );
     for (const [i, sibling] of siblings.entries()) {
       const [first = 0, isDelta] = [sibling.times[0], sibling.kind === 'delta'];
-      // A counter that begins where the others end belongs to a new process.
+      // A counter that begins after the earliest siblings have ended belongs to a new process, and gets no zeros.
       const isNew =
-        oldEnd >= first - nearMs && (sibling.values[0] ?? 0) <= MAX_FIRST_GAINS * Math.max(1, gain);
+        oldEnd >= first - nearMs && (sibling.values[0] ?? 0) <= MAX_FIRST_VALUE_IN_STEPS * Math.max(1, gain);
       if (room < exports.length || !(isDelta || isNew)) continue;
       const zeros = exports.filter(
         (time) =>
@@ -61,7 +72,7 @@ export function withoutMissing(draft: SeriesDraft): SeriesDraft {
     : draft;
 }
 
-/** The times of all drafts, less those that closely follow another. */
+/** The sorted times of all drafts, without the times that follow a kept time by at most `nearMs`. */
 export function distinctTimes(drafts: readonly SeriesDraft[], nearMs: number): Float64Array {
   let last = -Infinity;
   return concatenate(drafts.map(({ times }) => times))

@@ -1,4 +1,8 @@
-/** Finds the times in the lines of a tool's output. */
+/**
+ * Finds the times in the lines of a tool's output, for printed-reader.ts. A time may be on a line of its own, as
+ * `date` or `watch` prints it, or at either end of a row. The times are returned as text, and parsed later with the
+ * table's time zone.
+ */
 
 import { TimestampParser } from '#formats/logs/times/timestamp-parser';
 import { isTimeText } from '../tables/time-column.ts';
@@ -13,7 +17,10 @@ const TRAILING_TIME =
 
 const parser = new TimestampParser({ timezone: 'UTC', latestMs: Date.UTC(2100, 0) });
 
-/** The time of a trimmed line that says nothing else. */
+/**
+ * The time on a trimmed line that has nothing else but decoration, such as `=== 2026-11-03 08:00:00 ===`. Otherwise
+ * undefined.
+ */
 export function soleTime(text: string): string | undefined {
   if (text.length > MAX_TIME_LINE_CHARS) return undefined;
   const epoch = /^\W{0,80}(1\d{9}(?:\d{3}|\.\d{1,9})?)\W{0,80}$/.exec(text)?.[1];
@@ -31,7 +38,7 @@ export function soleTime(text: string): string | undefined {
 }
 
 export interface TimedLine {
-  /** Empty if the line has none. */
+  /** Empty if the line has no time. */
   readonly time: string;
   readonly side: 'start' | 'end' | undefined;
   readonly rest: string;

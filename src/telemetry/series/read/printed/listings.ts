@@ -1,9 +1,15 @@
+/**
+ * Reads output that lists points without a header: `promtool query` and `aws cloudwatch --output text`.
+ * printed-reader.ts offers each line here before it looks for columns. Each point becomes a row of metric, value
+ * and unit.
+ */
+
 import { type RowSink, shapeOf } from '../row-sink.ts';
 
 const POINTS = shapeOf(['metric', 'value', 'unit']);
 const PROMTOOL_POINT = /^(\S{1,40}) @\[([\d.]{1,24})\]$/;
 
-/** Reads output that lists points without a header: `promtool query` and `aws cloudwatch --output text`. */
+/** Remembers the current series from line to line, and reports its points to a sink. */
 export class Listings {
   readonly #sink: RowSink;
   #series = '';
@@ -16,8 +22,9 @@ export class Listings {
   }
 
   /**
-   * Returns whether the trimmed line belongs to a listing.
-   * @param title the line above, if it is still unexplained
+   * Reads a trimmed line, and returns whether the line belongs to a listing.
+   * @param title the line above, if that line has not been used as a header. CloudWatch prints the name of the
+   *   metric there.
    */
   read(text: string, line: number, title: string | undefined): boolean {
     if (text.endsWith(']') || text.endsWith(' =>')) return this.#readPromtool(text, line);

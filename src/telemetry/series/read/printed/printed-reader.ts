@@ -1,3 +1,12 @@
+/**
+ * Finds the rows in the printed output of tools that separate columns with blanks, such as sar, vmstat, top and
+ * `kubectl top`. read-metrics.ts and preview.ts push the lines of a file, and the rows go to a `RowSink`.
+ *
+ * A line without numbers is a candidate for a header, and becomes the header if the next row fits under it. A
+ * section is a header with its rows. A row without a time of its own gets the time from the last line that held
+ * only a time.
+ */
+
 import { parseJson } from '#common/json';
 import { stripEscapes } from '#formats/logs/parsers/text/escapes';
 import { isQuantity } from '../numbers.ts';
@@ -17,7 +26,7 @@ const TOP_FIGURE = /(\d[\d.,]{0,15}[k%]?)[ +]?([a-z][a-z/]{1,12})( Mem)?/g;
 const GROUPS = /-- ?[a-z][\w/]{0,30} ?--/i;
 /** Averages, rules under a header, code fences and shell prompts. */
 const DECORATION = /^(?:(?:average|summary|total):?\s|[-=+*_\s]+$|```|\$ )/i;
-/** Marks of delimited tables and of log messages. */
+/** Text that marks a line as CSV or a log message, and so as no header. */
 const NOT_IN_HEADER = /[,;|="{]|\s\S{1,40}: |\b(?:DEBUG|INFO|WARN|WARNING|FATAL)\b/;
 const MAX_LINE_CHARS = 16_384;
 /** A row without a header may start with this many names: a namespace, a pod and a container. */
@@ -28,14 +37,11 @@ interface PrintedTable {
   readonly heading: string;
   readonly alignment: Alignment;
   readonly table: RowShape;
-  /** Whether its rows start with a time. */
+  /** Whether the rows start with a time. */
   readonly isTimed: boolean;
 }
 
-/**
- * Finds the rows in the output of a tool that separates columns with blanks. A line without numbers is a header if the
- * next row fits under it. A row without a time of its own has that of the last line that is only a time.
- */
+/** Reads one file, line by line. */
 export class PrintedReader {
   readonly #sink: RowSink;
   readonly #listings: Listings;
@@ -87,7 +93,10 @@ export class PrintedReader {
     }
   }
 
-  /** Reports a line of text that no row followed, unless it is the header of an empty table. */
+  /**
+   * Drops the candidate header that no row followed. The line is reported as skipped, unless it looks like the
+   * header of an empty table.
+   */
   end(): void {
     const candidate = this.#candidate;
     this.#candidate = undefined;
@@ -96,6 +105,7 @@ export class PrintedReader {
       this.#sink.skip(candidate.printed.trim(), candidate.line);
   }
 
+  /** Reads the banner of sysstat, or a summary line of top. Returns false for any other line. */
   #readBanner(text: string, line: number): boolean {
     const [, host, date = ''] = BANNER.exec(text) ?? [];
     if (host !== undefined) {
@@ -127,7 +137,8 @@ export class PrintedReader {
   #readRow(row: TimedLine, words: readonly string[], line: number): boolean {
     const section = this.#sectionOf(row, words);
     if (section === undefined) return false;
-    // Averages have a word in the place of the time, in the language of the system.
+    // sar's rows of averages have a word such as `Average:` in place of the time, in the language of the system.
+    // They are dropped without a warning.
     if (section.isTimed && row.side !== 'start') return /^\p{L}{4,20}\.?:$/u.test(words[0] ?? '');
     const cells = cellsOf(section.alignment, row.rest, words);
     if (cells === undefined || (section.table.isHeadless && !isValue(cells.at(-1) ?? ''))) return false;
@@ -143,7 +154,7 @@ export class PrintedReader {
     const [candidate, current] = [this.#candidate, this.#section];
     const isAverage = current?.isTimed && row.side === undefined && words[0]?.endsWith(':');
     if (candidate !== undefined && candidate.rest !== current?.heading && !isAverage) {
-      // A message between two rows may have as many words as they have cells.
+      // A log message between two rows may happen to have as many words as the rows have cells.
       const isMessage =
         NOT_IN_HEADER.test(candidate.rest) ||
         (!/ {2}|[\t%/_]/.test(candidate.rest) &&
@@ -153,7 +164,7 @@ export class PrintedReader {
         this.hasTabs ||= candidate.printed.includes('\t');
         this.#open(candidate.rest, alignment, row);
       }
-      // The rows under a header that they do not fit are not those of the table above.
+      // A row that does not fit under a new header does not belong to the previous table either.
       else if (!isMessage && candidate.rest.includes('  ')) return undefined;
     }
     // `echo "$(date) $(command)"` dates only the header.
@@ -167,10 +178,10 @@ export class PrintedReader {
     const first = words.findIndex(isQuantity);
     const [labels, values] = [HEADLESS_LABELS[first], words.slice(first)];
     if (labels === undefined || !values.every(isValue) || NOT_IN_HEADER.test(row.rest)) return;
-    // Words followed by plain numbers are as likely a log.
+    // A line of words followed by numbers without units could as well be a log line.
     if (first > 0 && (values.length < 2 || values.every((cell) => /\d$/.test(cell)))) return;
     const names = [...labels, ...values.map((_, i) => `column_${first + i + 1}`)];
-    this.#open('', { names, isWide: false, isOpen: false }, row);
+    this.#open('', { names, isWide: false, endsInText: false }, row);
   }
 
   #open(heading: string, alignment: Alignment, row: TimedLine): void {

@@ -1,4 +1,8 @@
-/** Recognizes tables that JSON holds as arrays, without a key for each value. */
+/**
+ * Recognizes tables that JSON holds as arrays, without a key for each value, for find-rows.ts. Such a table is
+ * called a grid. There are three forms: a list of column names beside arrays of rows or columns, a list of
+ * `[time, value]` pairs, and parallel lists of times and values.
+ */
 
 import { elementsOf, isObject, membersOf } from '#common/json';
 import { formatLabels } from '../labels.ts';
@@ -21,7 +25,7 @@ export function takeGrids(lists: SortedMembers['lists']): Grid[] {
     if (!Array.isArray(list[0])) continue;
     const arrays = list.map(elementsOf);
     const [first = []] = arrays;
-    // A data frame has an array for each field, and other tables have one for each row.
+    // A Grafana data frame has an array for each column. Other tables have an array for each row.
     if (headerKey === 'schema.fields' && key === 'values') grids.push({ names, rows: transpose(arrays) });
     else if (first.length === names.length) grids.push({ names, rows: arrays });
     else if (first.length === 2 && first.some(isTime)) {
@@ -47,7 +51,10 @@ function valueName(key: string): string {
   return WRAPPER.test(key) ? 'value' : key;
 }
 
-/** A count of bytes may look like an epoch time too. Times are then the side whose steps vary less. */
+/**
+ * Whether the time comes first in `[a, b]` pairs. A count of bytes may look like an epoch time too; the times are
+ * then the side with fewer distinct steps.
+ */
 function hasTimeFirst(pairs: readonly (readonly unknown[])[]): boolean {
   const head = pairs.slice(0, 50);
   const irregularity = (side: number): number => {
@@ -58,7 +65,7 @@ function hasTimeFirst(pairs: readonly (readonly unknown[])[]): boolean {
   return irregularity(0) <= irregularity(1);
 }
 
-/** A name, or a description of a column with its name and labels. */
+/** The name of a column, from a string or from an object with a name and labels. */
 function columnName(column: unknown): string {
   if (!isObject(column)) return cellOf(column);
   const labels = new Map(Object.entries(membersOf(column.labels)).map(([key, text]) => [key, cellOf(text)]));

@@ -1,3 +1,9 @@
+/**
+ * Splits JSON of no known metrics format into documents, and passes each to find-rows.ts. A document is a top-level
+ * value, such as one line of JSON lines, or an element of a top-level array. read-metrics.ts and preview.ts push
+ * the bytes of a file into `JsonDocuments.reader`.
+ */
+
 import type { JsonObject } from '#common/json';
 import { JsonReader } from '#formats/json/reader';
 import type { JsonDefect, JsonVisitor } from '#formats/json/visitor';
@@ -8,15 +14,18 @@ import { findRows } from './find-rows.ts';
 const MAX_BYTES = MAX_VALUE_MB * 2 ** 20;
 const MAX_DEPTH = 32;
 
-/** An object or array that is being built. Without `value`, its elements are documents. */
+/**
+ * An object or array that is being built. Without `value`, it is the root or a top-level array, whose elements are
+ * documents.
+ */
 interface PartialValue {
   readonly value?: JsonObject | unknown[];
   readonly depth: number;
 }
 
 /**
- * Finds the rows in JSON of no known format, one document or element of a top-level array at a time. The first is
- * built value by value, so that its rows are read even if it is cut off.
+ * Reports the rows of each document to a sink. The first document is built value by value, so that its rows are
+ * read even if it is cut off.
  */
 export class JsonDocuments implements JsonVisitor<PartialValue> {
   readonly root: PartialValue = { depth: 0 };

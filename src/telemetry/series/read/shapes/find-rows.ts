@@ -1,4 +1,11 @@
-/** Finds rows of measurements in a JSON value by its shape. */
+/**
+ * Finds rows of measurements in a JSON value of no known format, such as an export of CloudWatch or the output of
+ * `sadf -j`. documents.ts and the reader of printed output supply the values, and the rows go to a `RowSink`.
+ *
+ * The search descends through lists. An object with numbers becomes a row, and inherits the time and text of the
+ * objects around it. `{"host": "a", "points": [{"time": 1793613600, "cpu": 5}]}` gives one row, with `cpu` 5 and
+ * the label `host`. An envelope is an outer object that only wraps the rows.
+ */
 
 import { isObject, type JsonObject } from '#common/json';
 import { isOwnerKey, type Labels } from '../labels.ts';
@@ -11,7 +18,9 @@ import { cellOf, isTime, type SortedMembers, sortMembers, WRAPPER } from './memb
 /** Keys that name the series in the lists beside them, the most specific first. */
 const SERIES_KEYS = [/^(?:metric(?:_?name)?|__name__)$/i, /^(?:label|target|alias)$/i, /^name(?:\.value)?$/i];
 const LOG_KEY = /(?:^|\.)(?:@?message|msg|log|body|text_?payload|level|severity(?:_?text)?)$/i;
-/** Keys that describe an answer and not its series. They differ between the pages of one export. */
+/**
+ * Keys that describe an API's answer and not its series. Their values may differ between the pages of one export.
+ */
 const ANSWER_KEY = /status|token|cursor|message|request|^_|^(?:machine|release|sysname|timezone)$/i;
 const MAX_DEPTH = 16;
 
@@ -19,15 +28,17 @@ const MAX_DEPTH = 16;
 interface RowScope {
   readonly sink: RowSink;
   readonly line: number;
-  /** The keys of the lists that lead here. */
+  /** The keys of the lists that lead to the current object. */
   readonly path: readonly string[];
-  /** Put before the names of measurements in a list that is part of a sample. */
+  /** The prefix for the names of measurements in a list inside a sample: `disk.` for the list `disk`. */
   readonly prefix: string;
   readonly time: string;
-  /** Whether the key of the time says that it is the time of the sample. */
+  /** Whether the time came from a key such as `timestamp`, and not just from a value that looks like a date. */
   readonly isTimeNamed: boolean;
   readonly date: string;
+  /** Inherited text that becomes cells of each row. */
   readonly cells: Labels;
+  /** Inherited text that becomes labels of the whole table. */
   readonly context: Labels;
 }
 
@@ -55,7 +66,10 @@ export function findRows(value: unknown, line: number, sink: RowSink): void {
   );
 }
 
-/** @param isRepeated whether the object is one of several in a list */
+/**
+ * Reports the rows in an object and its lists, and returns one of `FOUND`.
+ * @param isRepeated whether the object is one of several in a list
+ */
 function visit(object: JsonObject, outer: RowScope, isRepeated: boolean): number {
   const members = sortMembers(object);
   const { cells, labels, lists } = members;
@@ -105,7 +119,7 @@ function visitLists({ cells, lists }: SortedMembers, outer: RowScope): number {
     emit(names, rows, { ...scope, time: '' });
     found = FOUND.times;
   }
-  // Other lists beside the points describe the series.
+  // Beside a grid of points, the other lists only describe the series.
   if (found === FOUND.times) return found;
   for (const [key, list] of lists) {
     const name = WRAPPER.test(key) || key.endsWith('.') ? '' : key;
@@ -140,7 +154,8 @@ function inherit(labels: Labels, scope: RowScope): RowScope {
       (isQuantity(cell) && !isOwnerKey(key) && !/^(?:id|key)$/i.test(key))
     )
       continue;
-    // A sample is named after what was measured on, and a series after what it measures.
+    // The `name` of an object with a time is the instance that was measured. The name of an object without a time
+    // is the metric.
     if (key === seriesKey) cells.set(scope.isTimeNamed && key === 'name' ? 'instance' : 'metric', cell);
     else if (scope.isTimeNamed || /^unit$/i.test(key)) cells.set(key, cell);
     else if (!ANSWER_KEY.test(key)) context.set(context.has(key) ? `${scope.path.at(-1)}.${key}` : key, cell);
@@ -148,7 +163,7 @@ function inherit(labels: Labels, scope: RowScope): RowScope {
   return { ...scope, cells, context, date };
 }
 
-/** Removes the time of an object from its cells. */
+/** Removes the time of an object from its cells and returns the time, or undefined if the object has none. */
 function takeTime(
   cells: Map<string, string>,
   outer: RowScope,

@@ -1,4 +1,8 @@
-/** Sorts the members of a JSON object into cells, labels and lists. */
+/**
+ * Sorts the members of a JSON object into cells (scalars), labels and lists, for find-rows.ts. Nested objects are
+ * flattened: `{"mem": {"used": 5}}` gives the cell `mem.used`. An object whose keys are times, and an object under
+ * a key such as `node-1`, become lists.
+ */
 
 import { asString, isObject, type JsonObject } from '#common/json';
 import { DAY_MS } from '#formats/logs/times/calendar';
@@ -10,6 +14,7 @@ import { isTimeText } from '../tables/time-column.ts';
 export const WRAPPER =
   /^(?:data|fields|metrics?|values?|stats|statistics|_source|metadata|items|rows|results?|series|samples|(?:data_?)?points|pointlist|dps)$/i;
 const LABEL_SET = /^(?:labels|tags|tag_set|dimensions|scope)$/i;
+/** Two epoch numbers as keys are times of one series if they are at most this far apart. */
 const MAX_INTERVAL_MS = 31 * DAY_MS;
 const MAX_DEPTH = 16;
 
@@ -64,13 +69,15 @@ function areTimes([first, second]: readonly string[]): boolean {
   return isTimeText(first ?? '') || Math.abs(gapMs) <= MAX_INTERVAL_MS;
 }
 
-/** `resource.host.name` is `host.name`. */
+/**
+ * Shortens a path to the end that names an owner, if it has such an end: `resource.host.name` becomes `host.name`.
+ */
 function ownerName(path: string): string {
   const parts = path.split('.');
   return [path, parts.slice(-2).join('.'), parts.at(-1) ?? ''].find(isOwnerKey) ?? path;
 }
 
-/** From `{"host": "a"}`, `"host:a"`, `["host:a"]` or `[{"Name": "host", "Value": "a"}]`. */
+/** Reads labels from `{"host": "a"}`, `"host:a"`, `["host:a"]` or `[{"Name": "host", "Value": "a"}]`. */
 function labelsOf(value: unknown): Iterable<[string, string]> | undefined {
   if (typeof value === 'string') return parseLabels(value);
   if (isObject(value))

@@ -1,3 +1,11 @@
+/**
+ * Decides from the first rows of a table what each column is: the time, a value, a label, a state or other text.
+ * layout.ts calls this, and table.ts reads the rows by the result.
+ *
+ * A label, such as `host`, tells series apart. A state, such as `status`, changes within a series. A wide table has
+ * a column for each metric. A long table has one column with the name of the metric and another with its value.
+ */
+
 import { tally } from '#common/collections';
 import { sumBy } from '#common/counting';
 import { isSecretField } from '#common/safety/mask-secrets';
@@ -17,7 +25,7 @@ const METRIC_NAME = /^(?:__name__|_field|(?:metric|series|kpi)(?:_?name)?)$/;
 /** These name the metric only next to a column of values. */
 const WEAK_METRIC_NAME = /^(?:name|_?measurement|measure|variable|counter|sensor|key|stat|field|item)$/;
 const MESSAGE_NAME = /^(?:@?message|msg|log|line|content|body|_raw|text_?payload)$/;
-/** Columns of numbers that identify something, if several rows have the same time. */
+/** Columns of numbers under these names can be labels, if several rows have the same time. */
 const DIMENSION_NAME =
   /^(?:le|quantile|percentile|shard|partition|port|pid|core|gpu|(?:status_?)?code|status|table)$/;
 /** Whole numbers under these names are never a measurement. */
@@ -25,6 +33,7 @@ const NUMBERING_NAME = /^(?:(?:\w{1,30}_)?(?:id|rank)|stage|step|iter|iteration)
 const NOTE_NAME = /^(?:notes?|comments?|remarks?|annotations?)$/;
 const MAX_TEXT_COLUMNS = 200;
 const NAMES_SHOWN = 5;
+/** A made-up value, used to ask whether a column's name alone marks digits as a secret. */
 const SAMPLE_PASSWORD = '482913';
 
 /** What the columns of a table mean. Columns are indexes into a row. */
@@ -33,9 +42,9 @@ export interface ColumnRoles {
   readonly time: TimeColumn | undefined;
   readonly values: readonly number[];
   readonly labels: readonly number[];
-  /** The labels without which the others still tell the sampled series apart. */
+  /** The labels that are not needed to tell the sampled series apart. */
   readonly details: readonly number[];
-  /** Text whose changes are followed. A detail may be among them. */
+  /** The columns of text whose changes are followed. A column may be both a state and one of the `details`. */
   readonly states: readonly number[];
   /** Text that is neither a label nor a state, such as a note. */
   readonly texts: readonly number[];
@@ -43,7 +52,7 @@ export interface ColumnRoles {
   readonly metric: number | undefined;
   readonly unit: number | undefined;
   readonly decimals: readonly DecimalMark[];
-  /** What was assumed or ignored. */
+  /** Warnings about what was assumed or ignored. */
   readonly notes: readonly string[];
 }
 
@@ -51,10 +60,10 @@ interface ColumnSample extends SampledColumn {
   readonly index: number;
   readonly key: string;
   readonly role: ColumnRule['role'];
-  /** The number of cells that are numbers, and that are other text. */
+  /** The number of cells that are numbers, and the number that are other text. */
   readonly numbers: number;
   readonly texts: number;
-  /** A cell such as `1,234`, if nothing in the table says how to read it. */
+  /** A cell such as `1,234`, if nothing in the table shows which mark is the decimal mark. */
   readonly ambiguous: string | undefined;
 }
 
@@ -63,7 +72,7 @@ function isSecret({ name, cells }: ColumnSample): boolean {
   return isSecretField(name, SAMPLE_PASSWORD) && cells.some((cell) => isSecretField(name, cell));
 }
 
-/** Whether a column is named only for being the value. */
+/** Whether a column has a generic name such as `value` or `reading`, which does not say what was measured. */
 export function isValueName(name: string): boolean {
   return VALUE_NAME.test(normalKey(name));
 }
@@ -146,12 +155,13 @@ export function classifyColumns(
         index !== metric?.index && index !== unit?.index && wanted.includes(uses.get(index) ?? 'label'),
     );
   const indexes = (columns: readonly { index: number }[]): number[] => columns.map(({ index }) => index);
-  // In a file that is named after its node, a number that stays the same is that of the node.
-  const labels = having('label', 'detail', 'trait').filter(
+  // In a file that is named after its node, a constant number such as a rank only identifies that node, and is no
+  // label.
+  const labels = having('label', 'detail', 'possible-state').filter(
     ({ index, isNumeric }) => !(isOfNode && isNumeric && uses.get(index) === 'detail'),
   );
   const restarts = times && time.form === 'elapsed' && startsOver(times, [...labels, metric ?? []].flat());
-  const states = restarts ? [] : having('state', 'trait');
+  const states = restarts ? [] : having('state', 'possible-state');
   const used = new Set(indexes([...labels, ...states, metric ?? [], unit ?? []].flat()));
   const unused = samples.filter(
     (column) => column.role === undefined && isUnused(column) && !isSecret(column),
@@ -161,7 +171,7 @@ export function classifyColumns(
     time: restarts ? undefined : time,
     values: indexes(values),
     labels: indexes(labels),
-    details: indexes(having('detail', 'trait')),
+    details: indexes(having('detail', 'possible-state')),
     states: indexes(states),
     texts: indexes([...textual, ...unused]).filter((index) => !used.has(index)),
     metric: metric?.index,
@@ -177,7 +187,7 @@ export function classifyColumns(
   };
 }
 
-/** Only their order matters here, so the zone does not. */
+/** The times of the sampled rows. Only their order matters here, so they are read as UTC. */
 function sampledTimes(
   time: TimeColumn,
   rows: readonly (readonly string[])[],
@@ -187,7 +197,10 @@ function sampledTimes(
   return rows.map((cells) => reader.read(cells));
 }
 
-/** Whether elapsed times go back to their start within a series, as those that count from each round of a job do. */
+/**
+ * Whether elapsed times start over within a series, as times that count from each round of a job do. A restart is a
+ * fall to less than half the previous time, and there must be 4 rises for each restart: 0, 1, 2, 3, 0, 1.
+ */
 function startsOver(times: readonly number[], labels: readonly Pick<SampledColumn, 'cells'>[]): boolean {
   const series = Map.groupBy([...times.keys()], (row) => labels.map(({ cells }) => cells[row]).join('\n'));
   return series.values().some((rows) => {
@@ -199,6 +212,10 @@ function startsOver(times: readonly number[], labels: readonly Pick<SampledColum
   });
 }
 
+/**
+ * Counts the numbers and texts in each column, and picks its decimal mark from its own cells, or else from the
+ * whole table.
+ */
 function sampleColumns(
   fields: readonly ColumnRule[],
   delimiter: string,
@@ -216,14 +233,15 @@ function sampleColumns(
       if (reader.mark !== undefined) marks[reader.mark] += count;
       if (reader.mark === 'either') ambiguous ??= cell;
     }
-    const lean = numbers > texts ? marks[','] - marks['.'] : 0;
-    return { index, name, role, key: normalKey(name), cells, numbers, texts, ambiguous, lean };
+    const commaVotes = numbers > texts ? marks[','] - marks['.'] : 0;
+    return { index, name, role, key: normalKey(name), cells, numbers, texts, ambiguous, commaVotes };
   });
-  const tableLean = sumBy(counted, ({ lean }) => lean);
-  return counted.map(({ lean, ambiguous, ...sample }) => {
-    const evidence = lean || tableLean;
+  const tableCommaVotes = sumBy(counted, ({ commaVotes }) => commaVotes);
+  return counted.map(({ commaVotes, ambiguous, ...sample }) => {
+    const evidence = commaVotes || tableCommaVotes;
     if (evidence !== 0) return { ...sample, decimal: evidence > 0 ? ',' : '.', ambiguous: undefined };
-    // Semicolons separate cells where the comma is the decimal mark. Elsewhere a point is no surprise.
+    // Locales with a decimal comma separate cells with semicolons. With any other delimiter, a decimal point is
+    // assumed without a warning.
     const hasComma = ambiguous?.includes(',') === true;
     const decimal = hasComma && delimiter === ';' ? ',' : '.';
     return { ...sample, decimal, ambiguous: hasComma || delimiter === ';' ? ambiguous : undefined };
@@ -234,7 +252,7 @@ function isProse(cells: readonly string[]): boolean {
   return cells.filter((cell) => /\S\s+\S/.test(cell)).length * 2 > cells.length;
 }
 
-/** An unnamed column that is empty or counts the rows, as data frames write it. */
+/** Whether a column is the index that data frames write: it has no real name, and is empty or counts the rows. */
 function isRowIndex({ name, cells }: ColumnSample, { names }: MetricsHeader): boolean {
   if (names === undefined || !/^(?:|#|index|unnamed: 0)$/i.test(name)) return false;
   return cells.every((cell, i) => cell === '' || Number(cell) === Number(cells[0]) + i);

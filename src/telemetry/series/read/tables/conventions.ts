@@ -1,11 +1,20 @@
-/** What the columns of monitoring tools mean, where their cells alone would mislead. It holds for text, CSV and JSON. */
+/**
+ * Knows the columns of common tools (sar, top, vmstat, docker stats, JMeter and others) whose cells alone would
+ * mislead. For example, vmstat's `id` is idle time, and docker's `NET I/O` holds two counters. layout.ts applies
+ * these rules to printed text, CSV and JSON before columns.ts infers the remaining roles.
+ *
+ * A field is a column after the rules are applied. A column of pairs, such as `320MiB / 2GiB`, gives two fields.
+ */
 
 import { isNodeName, isOwnerKey, normalKey } from '../labels.ts';
 import { isMissing, splitPair } from '../numbers.ts';
 
 type Rows = readonly (readonly string[])[];
 
-/** Columns that are neither measurements nor labels in a table that has all the columns of `beside`. */
+/**
+ * Columns to ignore, as neither measurements nor labels. An entry applies to a table that has all the columns in
+ * `beside`.
+ */
 const BOOKKEEPING: readonly { beside: readonly string[]; columns: RegExp }[] = [
   // sadf
   { beside: ['hostname', 'timestamp'], columns: /^interval$/ },
@@ -24,7 +33,10 @@ const SIZE_NAME =
   /^[rwd]?x?kb|^txkb|^mb|req_sz$|^(?:size|used|avail(?:able)?|free|total|shared|buff\/cache|virt|res|shr|rss|vsz|vsize)$/;
 const SHORT_SIZE = /^([\d.,]{1,20})([kmgtp]?)$/i;
 
-/** A column as it is read: one of the table, or the second part of one that holds pairs. */
+/**
+ * How to read one field: the index of its source column (`from`), its role if a convention fixes that, and any
+ * rewriting of its cells.
+ */
 export interface ColumnRule {
   readonly name: string;
   readonly from: number;
@@ -74,7 +86,7 @@ export function findFields(
     if (has.has('command') && /^(?:pid|tid|tgid|command)$/.test(key)) return { name, from, role: 'label' };
     if (/^(?:row|dev|device|iface|filesystem|mounted_on|namespace)$/.test(key) && all(/^\D/))
       return { name, from, role: 'label' };
-    // Numbered things, such as interrupts, below their total.
+    // A column that starts with `all` or `sum` lists numbered things, such as interrupts, below their total.
     if (/^(?:all|sum)$/.test(cells[0] ?? '')) return { name, from, role: 'label' };
     // vmstat's idle time.
     if (key === 'id' && has.has('sy')) return { name, from, role: 'value' };
@@ -91,7 +103,10 @@ function namesInstances(keys: readonly string[], cells: readonly string[]): bool
   return keys.some((key) => /(?:^|_)(?:cpu|mem)/.test(key)) || (cells.length > 0 && cells.every(isNodeName));
 }
 
-/** `NET I/O` holds two running totals, and `MEM USAGE / LIMIT` an amount and its limit. */
+/**
+ * The two fields of a column of pairs. `NET I/O` holds two running totals, and `MEM USAGE / LIMIT` an amount and
+ * its limit.
+ */
 function pairFields(name: string, from: number): [ColumnRule, ColumnRule] {
   const isTraffic = /I\/?O$|(?:^|[_ ]|net|block)i\/?o$/.test(name);
   const [left = name, right] = name.split(' / ');

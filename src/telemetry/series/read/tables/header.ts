@@ -1,3 +1,9 @@
+/**
+ * Finds the delimiter, the column names and the first data line of a CSV or TSV file from its first lines. Title
+ * rows, a row of units, merged group cells and the multi-level headers of pandas are recognized. layout.ts builds
+ * on the result, and probe.ts uses it to tell metrics from logs.
+ */
+
 import { maxBy, tally } from '#common/collections';
 import { declaredDelimiter, findDelimiter } from '#formats/tables/delimiter';
 import { type SplitRow, splitRows } from '#formats/tables/rows';
@@ -6,9 +12,9 @@ import { isMissing, isQuantity } from '../numbers.ts';
 import { knownUnit, parseUnit } from '../units.ts';
 import { isTimeText } from './time-column.ts';
 
-/** The header is looked for in this many lines. */
+/** The number of lines in which the header is searched for. */
 const HEAD_LINES = 100;
-/** A table of thousands of columns is recognized by its first ones. */
+/** The number of columns that are examined. A table of thousands of columns is recognized by its first columns. */
 const HEAD_COLUMNS = 200;
 
 /** The shape of a table. */
@@ -16,9 +22,9 @@ export interface MetricsHeader {
   readonly delimiter: string;
   /** Undefined if the table starts with its data. */
   readonly names: readonly string[] | undefined;
-  /** From a header of several levels: the owner with which each name starts. */
+  /** For a header of several levels: the owner (node or service) with which each name starts. */
   readonly owners?: readonly string[];
-  /** From a row of units below the names. */
+  /** The unit of each column, if a row of units is below the names. */
   readonly units: readonly string[];
   readonly width: number;
   /** The first line below the header. */
@@ -39,7 +45,7 @@ export function findHeader(lines: readonly string[]): MetricsHeader | undefined 
   if (declaredDelimiter(head[0] ?? '') !== undefined) head[0] = '';
   const header = readHeader(trimmedRows(head, delimiter), delimiter);
   if (header?.names !== undefined || delimiter !== ',' || width === 1) return header;
-  // The commas in a single column are part of its numbers.
+  // The file may have a single column whose numbers contain commas.
   const single = readHeader(trimmedRows(head, '\t'), '\t');
   return single?.names === undefined ? header : single;
 }
@@ -107,7 +113,8 @@ function readHeader(rows: readonly SplitRow[], delimiter: string): MetricsHeader
       best = i;
   }
   const row = rows[best];
-  // Title rows and dirty cells are no header: that has a name for most columns, or is the first of a heat map.
+  // A header has names for at least half of the columns. A row with fewer names is a title or a data row with stray
+  // text.
   const filled = row?.cells.filter((cell) => cell !== '').length ?? 0;
   if (row === undefined || filled * 2 < width)
     return { delimiter, names: undefined, units: [], width, dataLine: withValues[0]?.line ?? 1 };
@@ -124,8 +131,9 @@ function readHeader(rows: readonly SplitRow[], delimiter: string): MetricsHeader
 }
 
 /**
- * Reads a header as pandas writes a MultiIndex: a full row for each level, then one that names only the index, if that
- * has a name. The first level is the owner, unless another is named like one. The others form the metric.
+ * Reads a header as pandas writes a MultiIndex: a full row for each level, then a row with only the name of the
+ * index, if the index has a name. The level with a name such as `host`, or else the first level, gives the owner.
+ * The other levels form the metric.
  */
 function readLevels(
   rows: readonly SplitRow[],
@@ -186,7 +194,10 @@ function isUnitRow(cells: readonly string[]): boolean {
   );
 }
 
-/** Where names repeat under a row of merged cells, those say whose they are: `cart:latency`. */
+/**
+ * Where names repeat below a row of merged cells, prefixes each repeated name with the merged cell above it:
+ * `cart:latency`.
+ */
 function withGroups(cells: readonly string[], above: readonly string[]): string[] {
   const names = cells.map((cell, i) =>
     (i === 0 ? cell.replace(/^#\s*(?=\S)/, '') : cell).replace(/\s+/g, ' '),

@@ -1,3 +1,9 @@
+/**
+ * Infers the layout of a table from a sample of its first rows: the header, the role of each column, and how to
+ * read its times. read-metrics.ts calls `findLayout` for a CSV or TSV file, and table-set.ts calls `layoutOf` for
+ * rows that another reader has split. table.ts then reads all rows by the layout.
+ */
+
 import { UserError } from '#common/user-error';
 import type { DateOrder } from '#formats/logs/times/numeric-date';
 import { isSummaryRow, rowSplitter } from '#formats/tables/rows';
@@ -9,25 +15,28 @@ import { applyFields, type ColumnRule, findFields } from './conventions.ts';
 import { findHeader, type MetricsHeader, trimmedRows } from './header.ts';
 import { DateOrderSurvey, isTimeName, type TimeOptions } from './time-column.ts';
 
-/** The layout is inferred from this much of the start of a file, and at least from a few lines. */
+/**
+ * The sample ends after `SAMPLE_LINES` lines or `SAMPLE_CHARS` characters, but very long lines still give
+ * `MIN_SAMPLE_LINES` lines.
+ */
 export const SAMPLE_LINES = 2000;
 const SAMPLE_CHARS = 1024 * 1024;
 const MIN_SAMPLE_LINES = 8;
 export const SAMPLE_CELLS = 1_000_000;
 const MAX_COLUMNS = 100_000;
-/** The share of the remaining time that the search for an unambiguous date may take. */
+/** The share of the remaining time budget that the search for an unambiguous date may take: 10 s of 40 s. */
 const DATE_SEARCH_SHARE = 0.25;
 
 /** All that is needed to read the rows of a table. */
 export interface TableLayout {
   readonly header: MetricsHeader;
   readonly fields: readonly ColumnRule[];
-  /** Indexes into `fields`. */
+  /** The roles of the columns, as indexes into `fields`. */
   readonly columns: ColumnRoles;
   /** The first rows of data, trimmed and by field. */
   readonly sample: readonly (readonly string[])[];
   readonly timeOptions: TimeOptions;
-  /** Set if the dates can be read in several orders: the first of them. */
+  /** Set if the order of day and month had to be guessed: the first date, as written. */
   readonly ambiguousDate: string | undefined;
 }
 
@@ -68,13 +77,16 @@ export async function findLayout(input: MetricsFile): Promise<TableLayout> {
   return isSampled && surveyDates(layout)?.isOpen ? searchDateOrder(layout, input) : layout;
 }
 
-/** The names in a row that may be the header of a further table: it names a time, and has no number. */
+/**
+ * The names in a row that may be the header of a further table, because the row names a time column and has no
+ * number. Otherwise undefined.
+ */
 export function nextHeader(cells: readonly string[]): string[] | undefined {
   const names = cells.map((cell) => cell.replace(/^#/, '').trim());
   return names.length > 1 && names.some(isTimeName) && !names.some(isQuantity) ? names : undefined;
 }
 
-/** The number of lines before a header that differs from the first one, with rows between them. */
+/** The number of lines that belong to the first table: all lines, unless a different header follows its rows. */
 function endOfFirstTable(lines: readonly string[]): number {
   const isHeader = (text: string): boolean =>
     !/\d:\d\d/.test(text) &&
@@ -92,7 +104,7 @@ function endOfFirstTable(lines: readonly string[]): number {
 
 /**
  * Infers what the columns mean from the first rows.
- * @throws UserError if they are not measurements
+ * @throws UserError if the rows are not measurements
  */
 export function layoutOf(
   input: MetricsFile,
@@ -114,6 +126,7 @@ export function layoutOf(
   return withDateOrder(layout, surveyDates(layout));
 }
 
+/** Whether at least 90% of the rows have a digit and the width of the first row. */
 function isRegular(sample: TableLayout['sample']): boolean {
   return (
     sample.filter((cells) => cells.length === sample[0]?.length && /\d/.test(cells.join(''))).length >=

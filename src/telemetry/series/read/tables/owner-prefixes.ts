@@ -1,4 +1,8 @@
-/** Finds the owners in a header whose columns are named `owner-metric` or `owner_metric`. */
+/**
+ * Finds owners in the column names of a wide table. An owner is the node or service that was measured. With the
+ * columns `cart-cpu`, `cart-latency`, `web-cpu` and `web-latency`, the owners are `cart` and `web`, and the endings
+ * are `cpu` and `latency`. series-names.ts and panels.ts use these functions to name series.
+ */
 
 import { maxBy, tally } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -11,8 +15,9 @@ const QUALIFIER =
   /^(?:min|max|avg|mean|median|sum|total|p\d{1,4}|read|write|in|out|rx|tx|user|system|used|cached|buffers|limit|count)$/i;
 
 /**
- * The owner at the start of each name that has one. An owner has several endings that recur under other owners. Of
- * the possible starts of a name, the one whose endings recur most often wins.
+ * Maps each column name to the owner at its start. An owner has at least two endings that also occur under other
+ * owners. If a name can be split in several places, the owner whose endings recur most often wins. The result is
+ * empty unless more than half of the names have an owner.
  */
 export function findOwnerPrefixes(names: readonly string[]): Map<string, string> {
   const splits = names.flatMap((name) =>
@@ -29,7 +34,8 @@ export function findOwnerPrefixes(names: readonly string[]): Map<string, string>
   for (const [owner, ownerSplits] of Map.groupBy(splits, ({ owner }) => owner)) {
     const counts = ownerSplits.map(({ ending }) => uses.get(ending) ?? 0).filter((count) => count > 1);
     const most = maxBy(counts, (count) => count) ?? 0;
-    // Rare endings are those of a longer owner: `other-service-cpu` under `order`.
+    // An ending that is at most half as common as the owner's commonest ending belongs to a longer owner, and does
+    // not count: `order-other-service-cpu` is not of `order`.
     const score = sumBy(counts, (count) => (count * 2 > most ? count : 0));
     // On a tie, a shared word belongs to the owner (`cart-service`), unless it is a quantity (`cart-cpu`).
     const length = isQuantityName(owner.split(/[-_]/).at(-1) ?? '') ? -owner.length : owner.length;
@@ -49,16 +55,19 @@ export function findOwnerPrefixes(names: readonly string[]): Map<string, string>
   return new Map(isOwned ? chosen.map(({ name, owner }) => [name, owner]) : []);
 }
 
-/** Whether a file is named after a measure of requests, or after any quantity above pods, so that its columns say whose it is. */
+/**
+ * Whether the columns `names` are owners of the quantity that the file's `title` names. That holds for
+ * `latency.csv` with the columns `cart` and `web`, and for any quantity if all columns are pods.
+ */
 export function areOwnersOf(title: string, names: readonly string[]): boolean {
   if (isQuantityName(title) && names.every(isPod)) return true;
   return ['success', 'errors', 'latency'].includes(roleOf(title)) && mayBeOwners(names);
 }
 
-/** Whether a column says only which part or statistic of a quantity it has: `p99`, `used`. */
+/** Whether a column name gives only a part or a statistic of a quantity: `p99`, `used`. */
 export const isQualifier = (name: string): boolean => QUALIFIER.test(name);
 
-/** Whether none of some columns is named like a quantity, or like a part or a statistic of one. */
+/** Whether all the column names could be owners: no name is a quantity (`cpu`) or a qualifier (`p99`). */
 export function mayBeOwners(names: readonly string[]): boolean {
   return names.every(
     (name) => isPod(name) || (/^[a-z][^:{]*$/i.test(name) && !isQuantityName(name) && !QUALIFIER.test(name)),

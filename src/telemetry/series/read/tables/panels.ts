@@ -1,6 +1,8 @@
 /**
- * Finds the files that each hold one panel of a dashboard. Their names say what was measured, so equal columns in two of
- * them do not make nodes of the files.
+ * Finds the CSV files that each hold one panel of a dashboard, before read-metrics.ts reads any file. Two files
+ * with equal columns are normally taken for two nodes. Panels are named after what was measured instead:
+ * `latency.csv` and `errors.csv`, each with the columns `cart` and `web`, are two metrics of two services.
+ * series-names.ts uses the result.
  */
 
 import { isNodeName } from '../labels.ts';
@@ -13,7 +15,7 @@ import { isTimeName } from './time-column.ts';
 const PANEL_EXPORT = /-data(?:-as-[a-z]{1,24})?-\d{4}-\d\d-\d\d/i;
 const HEAD_LINES = 8;
 
-/** Tells each panel which of its columns another one has too. */
+/** Sets `repeatedColumns` on each panel to the columns that a panel with another title has too. */
 export async function linkPanels(inputs: readonly MetricsFile[]): Promise<void> {
   const candidates = inputs.filter(
     ({ file, origin: { title } }) =>

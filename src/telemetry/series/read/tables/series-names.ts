@@ -1,3 +1,9 @@
+/**
+ * Works out which series a cell of a table belongs to: its metric, owner (node or service), labels and unit. The
+ * inputs are the column's name, the text cells of the row and the file's title, which is its name without times and
+ * filler words. table.ts asks once for each column and combination of labels.
+ */
+
 import { tally } from '#common/collections';
 import { isPod } from '../../../system/names.ts';
 import type { Series } from '../../series.ts';
@@ -21,7 +27,10 @@ import type { TableLayout } from './layout.ts';
 import { areOwnersOf, findOwnerPrefixes, mayBeOwners } from './owner-prefixes.ts';
 
 const LABEL_LIST_NAME = /^(?:labels|tags|attributes|dimensions)$/;
-/** A table's only detail is part of its ids up to this length. */
+/**
+ * Ids leave out details, the labels that are not needed to tell series apart. If a table has only one detail, and
+ * its first value has at most this number of characters, ids show it.
+ */
 const MAX_DETAIL_CHARS = 40;
 
 /** Derives the series of a cell from the name of its column and the text cells of its row. */
@@ -31,22 +40,25 @@ export class SeriesNames {
   readonly #fields: TableLayout['fields'];
   readonly #context: Labels;
   readonly #clock: Series['clock'];
-  /** The name of a metric that has no other. */
+  /** The title of the file, which names a metric that the table does not name. */
   readonly #title: string;
   /** The name of each column of values, made unique. */
   readonly #names = new Map<number, string>();
-  /** How many columns have each name, apart from a unit. `memory (MB)` and `memory (%)` keep theirs. */
+  /**
+   * The number of columns with each name, not counting the unit. Columns that differ only by unit, such as
+   * `memory (MB)` and `memory (%)`, keep the unit in their names.
+   */
   readonly #bareUses: ReadonlyMap<string, number>;
   /** Whether each name is a node, as when a dashboard panel shows one metric for all of them. */
   readonly #areNodes: boolean;
-  /** The owner with which a name starts, if the header as a whole shows it. */
+  /** The owner at the start of each column name, such as `cart` for `cart-cpu`. See owner-prefixes.ts. */
   readonly #prefixes: ReadonlyMap<string, string>;
 
   /** The labels that ids leave out. */
   readonly #details: ReadonlySet<string | undefined>;
 
-  readonly #traits: readonly string[];
-  /** Whether the title says which quantity the columns are of, as `Read latency` does for `p99`. */
+  readonly #possibleStates: readonly string[];
+  /** Whether metric names start with the title, as for the column `p99` in the panel `Read latency`. */
   readonly #isTitled: boolean;
 
   /** @param repeatedColumns if the file is a panel of a dashboard, its columns that another panel has too */
@@ -81,7 +93,7 @@ export class SeriesNames {
       ((isLong || uses.size > 1) && (bare.every(isNodeName) || (!hasOwners && areOwnersOf(title, bare)))) ||
       (isRepeated && !hasOwners && mayBeOwners(bare) && !bare.some(isValueName));
     this.#isTitled = isRepeated && metric === undefined && !this.#areNodes;
-    this.#traits = columns.details.flatMap((column) =>
+    this.#possibleStates = columns.details.flatMap((column) =>
       columns.states.includes(column) ? columns.names[column] || `column_${column + 1}` : [],
     );
     const isBrief = (column: number): boolean => (sample[0]?.[column] ?? '').length <= MAX_DETAIL_CHARS;
@@ -142,15 +154,15 @@ export class SeriesNames {
       unit,
       clock: this.#clock,
       header,
-      traits: this.#traits,
+      possibleStates: this.#possibleStates,
     };
   }
 
-  /** The labels that say what has the states of a row. */
+  /** The labels that identify what the states of a row describe, such as a host and an interface. */
   subjectOf(cells: readonly string[]): Labels {
     const { labels, details } = this.#columns;
-    const telling = labels.filter((column) => !details.includes(column));
-    return new Map([...this.#context, ...this.#labelsOf(cells, telling)]);
+    const identifying = labels.filter((column) => !details.includes(column));
+    return new Map([...this.#context, ...this.#labelsOf(cells, identifying)]);
   }
 
   #labelsOf(cells: readonly string[], columns: readonly number[]): Map<string, string> {

@@ -1,3 +1,9 @@
+/**
+ * Turns the rows of a file with any number of tables into series. The rows come from the readers of printed output
+ * and of JSON, and from the later tables of a CSV file. `TableSet` buffers the first rows of each table, infers the
+ * table's layout from them (layout.ts), and then passes all rows to a `TableReader`.
+ */
+
 import { UserError } from '#common/user-error';
 import type { MetricsFile } from '../metrics-file.ts';
 import { type Origin, timeInName } from '../origins.ts';
@@ -14,7 +20,10 @@ interface WaitingRow {
   readonly line: number;
 }
 
-/** Numbers the samples of a table without times. A sample ends where the labels of a row repeat. */
+/**
+ * Numbers the samples of a table without times. A sample is one report of a tool, with a row for each disk, pod or
+ * the like. The next sample starts where the labels of a row repeat.
+ */
 class SampleCounter {
   #count = 1;
   readonly #seen = new Set<string>();
@@ -29,17 +38,20 @@ class SampleCounter {
   }
 }
 
-/** By family of tables. The files of one origin continue each other. */
+/**
+ * The sample counters of each origin, by family of tables. The count goes on across the files of an origin, which
+ * continue each other.
+ */
 const countersByOrigin = new WeakMap<Origin, Map<string, SampleCounter>>();
 
 /** Reads the tables of one file. After the first row of a table, rows wait until there are enough to infer its layout. */
 export class TableSet implements RowSink {
   readonly #input: MetricsFile;
   readonly #kind: 'printed' | 'json' | 'delimited';
-  /** Undefined while the rows of the table wait. */
+  /** The function that reads a row, by the key of its table. Undefined while the rows of the table wait. */
   readonly #tables = new Map<string, ((row: WaitingRow) => void) | undefined>();
   readonly #readers: TableReader[] = [];
-  /** The names of the table in which a series first occurred. */
+  /** For each series, the value columns of the table in which the series first occurred. */
   readonly #firstUses = new Map<string, readonly string[]>();
   #waiting: WaitingRow[] = [];
   #waitingCells = 0;
@@ -145,7 +157,10 @@ export class TableSet implements RowSink {
     return { ...layout, timeOptions: { ...layout.timeOptions, hasStartDate: table.hasStartDate } };
   }
 
-  /** A single sample may have its time in the name of the file. A single time above many samples is not theirs. */
+  /**
+   * The time to give all rows in place of their own, or undefined for no change. A single sample without a time
+   * gets the time in the file name. Several samples under one printed time get '', and so are numbered.
+   */
   #replacementTime(
     { columns }: TableLayout,
     rows: readonly WaitingRow[],
@@ -159,7 +174,10 @@ export class TableSet implements RowSink {
     return '';
   }
 
-  /** Unrelated tables may use one name for different things, as sar does with `retrans/s` for NFS and TCP. */
+  /**
+   * Appends ` #2` to a column name that an unrelated table has used, as sar uses `retrans/s` for both NFS and TCP.
+   * A table is unrelated if it has fewer than half of the earlier table's value columns.
+   */
   #withDistinctNames(table: RowShape, layout: TableLayout, context: string): TableLayout {
     if (this.#kind === 'json') return layout;
     const { columns } = layout;

@@ -1,3 +1,9 @@
+/**
+ * Reads the rows of one table whose layout is known (layout.ts). Numbers go to the series store. States, such as
+ * `up`, and cells with the text of an error go to the state store. Rows that cannot be read are counted for a
+ * warning. delimited.ts and table-set.ts supply the rows.
+ */
+
 import { isDigit } from '#common/chars';
 import { isSummaryRow, isTotal } from '#formats/tables/rows';
 import type { Series } from '../../series.ts';
@@ -15,7 +21,10 @@ import { hasExtraCells, repeatsHeader, type TableLayout } from './layout.ts';
 import { SeriesNames } from './series-names.ts';
 import { TimeReader } from './time-column.ts';
 
-/** The rows read so far. The files of one origin continue each other. */
+/**
+ * The number of rows read so far, for tables without times. The count goes on across the files of an origin, which
+ * continue each other.
+ */
 const rowsByOrigin = new WeakMap<Origin, number>();
 
 function countRow(origin: Origin): number {
@@ -28,9 +37,9 @@ function countRow(origin: Origin): number {
 interface CellTarget {
   readonly column: number;
   readonly track: Track;
-  /** The unit of cells that state none. */
+  /** The unit of the cells that have no unit of their own. */
   readonly unit: Unit | undefined;
-  /** Whether `plainNumber` reads such cells correctly. */
+  /** Whether the fast `plainNumber` reads cells without a unit correctly. */
   readonly isPlain: boolean;
 }
 
@@ -38,13 +47,13 @@ interface CellTarget {
 interface RowTarget {
   readonly values: readonly CellTarget[];
   readonly states: readonly { readonly column: number; readonly track: StateTrack }[];
-  /** The columns that may hold the text of an error, besides those of numbers. */
+  /** The columns that may hold the text of an error, besides the value columns. */
   readonly texts: readonly number[];
 }
 
 /** Turns the rows of one table into points. */
 export class TableReader {
-  /** The last line, if it has no line ending. */
+  /** The number of the last line, if that line has no line ending and so may be cut off. */
   unterminatedLine = 0;
   readonly #input: MetricsFile;
   readonly #layout: TableLayout;
@@ -53,7 +62,7 @@ export class TableReader {
   readonly #numbers = new NumberReader();
   readonly #keyColumns: readonly number[];
   readonly #ownerColumns: readonly number[];
-  /** By the text cells of a row. */
+  /** The targets of a row, by its label, metric and unit cells. */
   readonly #targets = new NameCache<RowTarget>();
   readonly #clock: Series['clock'];
   readonly #cellUnits: ReadonlyMap<string, Unit>;
@@ -91,7 +100,7 @@ export class TableReader {
     this.#rewrites = layout.fields.some(({ rewrite }) => rewrite !== undefined);
   }
 
-  /** The time or number of the next row; NaN if it has none. */
+  /** The time of the next row, or its number in a table without times. NaN if the row has neither. */
   timeOf(cells: readonly string[]): number {
     return this.#times === undefined ? this.#rowNumber(cells) : this.#times.read(cells);
   }
@@ -130,7 +139,7 @@ export class TableReader {
     }
   }
 
-  /** Ends the table, and warns of what was assumed about it. */
+  /** Ends the table, and warns of the assumptions that were made in reading it. */
   finish(): void {
     const { header, columns, timeOptions, ambiguousDate } = this.#layout;
     const { time, names } = columns;
@@ -159,7 +168,7 @@ export class TableReader {
     this.#input.load.states.report(identity, cell, time, line);
   }
 
-  /** NaN for a row without numbers, and for a total. */
+  /** The number of a row in a table without times. NaN for a row without numbers, a total or a repeated header. */
   #rowNumber(cells: readonly string[]): number {
     const { columns, header } = this.#layout;
     const hasDigits = columns.values.some((column) => /\d/.test(cells[column] ?? ''));
@@ -193,7 +202,10 @@ export class TableReader {
     );
   }
 
-  /** A label of a word or two, such as `timeout`, only says what a series counts. */
+  /**
+   * The columns to search for errors: free text, and labels with an error of three words or more. A shorter label,
+   * such as `timeout`, only says what a series counts.
+   */
   #textsOf(cells: readonly string[]): number[] {
     const { texts, labels, states, names } = this.#layout.columns;
     const isSentence = (column: number, cell = cells[column]?.trim() ?? ''): boolean =>

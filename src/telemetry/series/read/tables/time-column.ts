@@ -1,3 +1,10 @@
+/**
+ * Finds the column that holds the times of a table, and reads its cells as milliseconds. Times may be dates, times
+ * of day, epoch numbers, spreadsheet serial numbers or time elapsed since the start. columns.ts calls
+ * `findTimeColumn` on the sampled rows, layout.ts settles the order of day and month with `DateOrderSurvey`, and
+ * table.ts reads each row with `TimeReader`.
+ */
+
 import { DAY_MS } from '#formats/logs/times/calendar';
 import { epochToMs } from '#formats/logs/times/epoch';
 import { DateEvidence, type DateOrder } from '#formats/logs/times/numeric-date';
@@ -16,10 +23,13 @@ const OFFSET_NAME =
 const ELAPSED_NAME = /^(?:elapsed|uptime|secs?|seconds?|minutes?|hours?)(?:_[a-z]{1,7})?$/;
 const CLOCK_ONLY = /^\d\d?:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?:\s?[ap]\.?m\.?)?$/i;
 const SHORT_CLOCK = /^\d\d?:\d\d$/;
-/** Spreadsheets count days from 1899-12-30. These are 1970, 2000 and 2100. */
+/** Spreadsheets count days from 1899-12-30. These serial numbers are the starts of 1970, 2000 and 2100. */
 const SERIAL_1970 = 25_569;
 const SERIAL_RANGE = [36_526, 73_051] as const;
-/** The share of cells that decides what a column holds. The rest may be footers and typing errors. */
+/**
+ * A column holds a form of time if at least this share of its examined cells do: 30 of 50. The rest may be footers
+ * and typing errors.
+ */
 const MAJORITY = 0.6;
 const MAX_TIME_CHARS = 80;
 
@@ -28,13 +38,17 @@ export interface TimeColumn {
   readonly column: number;
   /** The time of day, if the date has a column of its own. */
   readonly clockColumn?: number;
-  /** `time-of-day` lacks the date; `stopwatch` is elapsed time written like it. */
+  /**
+   * `text` is a written date, and `time-of-day` lacks the date. `epoch` is Unix time, and `serial` is a
+   * spreadsheet's count of days. `elapsed` is a number since the start, and `stopwatch` is elapsed time written as
+   * `00:01:30`.
+   */
   readonly form: 'text' | 'time-of-day' | 'stopwatch' | 'epoch' | 'serial' | 'elapsed';
   /** For `elapsed`: the unit of the numbers, if the name gives one. */
   readonly unit?: Unit | undefined;
 }
 
-/** Parses a whole cell as a date, a time of day or both. NaN if it is something else. */
+/** Parses a whole cell as a date, a time of day or both. Returns NaN for any other text. */
 function parseTimeText(parser: TimestampParser, cell: string): number {
   if (parser.readAt(cell, 0) && parser.end >= cell.length - 1) return parser.ms;
   const completed = SHORT_CLOCK.test(cell) ? `${cell}:00` : cell.includes(':') ? cell : `${cell} 00:00:00`;
@@ -62,7 +76,7 @@ export function isTimeName(name: string): boolean {
   return TIME_NAME.test(normalKey(name));
 }
 
-/** A column as the search for times sees it. */
+/** The name and the sampled cells of a column. */
 export interface SampledColumn {
   readonly name: string;
   /** Trimmed, one for each row of the sample. */
@@ -82,7 +96,8 @@ function keyOf(name: string): string {
 }
 
 /**
- * Finds the times of a table, and all columns that hold times and so are not measurements.
+ * Finds the time column of a table. `others` has all columns that hold times and so are not measurements, including
+ * the chosen column.
  * @param isMeasured whether the caller asked for the column of this name as a measurement
  */
 export function findTimeColumn(
@@ -135,11 +150,12 @@ function numericForm(
   if (values.length === 0 || values.length < cells.length * MAJORITY) return undefined;
   const steps = values.slice(1).map((value, i) => value - (values[i] ?? 0));
   const [rises, falls] = [steps.filter((step) => step > 0).length, steps.filter((step) => step < 0).length];
+  // The values are ordered if at least 80% of their changes go in one direction.
   const isOrdered = rises + falls > 0 && Math.max(rises, falls) >= (rises + falls) * 0.8;
   const most = (test: (value: number) => boolean): boolean =>
     values.filter(test).length >= values.length * MAJORITY;
   if (most((value) => epochToMs(value) !== undefined)) {
-    // `process_start_time_seconds` and a count of bytes are measurements of this size.
+    // `process_start_time_seconds` and a count of bytes are measurements, though they are as large as epoch times.
     const isSize = unitOfName(name)?.base === 'bytes' || /mem|size|total|count/.test(key);
     return isNamed || (isOrdered && !isSize && (isFirst || !name.includes(':'))) ? 'epoch' : undefined;
   }
@@ -160,7 +176,7 @@ function elapsedUnit(name: string): Unit | undefined {
 
 export interface TimeOptions {
   timezone: string;
-  /** When the file was written. It supplies a missing year or date. */
+  /** When the file was written. This time supplies a missing year or date. */
   writtenMs: number;
   decimal: DecimalMark;
   dateOrder?: DateOrder | undefined;
@@ -207,6 +223,7 @@ export class TimeReader {
       const ms = text === '' || text.length > MAX_TIME_CHARS ? Number.NaN : this.#parse(text);
       if (this.#hasStartDate) {
         if (!this.#lastText.startsWith(text.split(' ', 1)[0] ?? '')) this.#midnights = 0;
+        // A time that falls back by more than 12 hours under the same date has passed midnight.
         else if (ms + this.#midnights * DAY_MS < this.#lastMs - DAY_MS / 2) this.#midnights++;
       }
       this.#lastText = text;
@@ -232,7 +249,7 @@ export class TimeReader {
         : Number.NaN;
     }
     if (!(value >= SERIAL_RANGE[0] && value < SERIAL_RANGE[1])) return Number.NaN;
-    // A serial number with few decimals is only near the second that it stands for.
+    // A serial number with fewer than 8 decimals cannot resolve milliseconds, so it is rounded to the second.
     const resolutionMs = /[.,]\d{8}/.test(text) ? 1 : 1000;
     const localMs = Math.round(((value - SERIAL_1970) * DAY_MS) / resolutionMs) * resolutionMs;
     return this.parser.local.toUtc(localMs, this.#lastMs || 0);
@@ -256,15 +273,18 @@ export class DateOrderSurvey {
     this.#reader.read(cells);
   }
 
-  /** Whether more rows could change the result. */
+  /**
+   * Whether more rows could change the result. Dates such as `03.11.2026` (the layout `.4`) always have the day
+   * first.
+   */
   get isOpen(): boolean {
     const evidence = this.#evidence;
     return evidence !== undefined && !evidence.isConclusive && evidence.layout !== '.4';
   }
 
   /**
-   * The most likely order; undefined if the dates need none. Between orders that fit equally, the one in which the table
-   * spans the shortest time wins.
+   * The most likely order, or undefined if the dates need none. Of orders that fit equally, the order in which the
+   * table spans the shortest time wins.
    * @param preferred breaks a remaining tie
    */
   result(preferred: DateOrder): { order: DateOrder; example: string; isGuess: boolean } | undefined {
