@@ -10,7 +10,7 @@ import { quoteLine } from '#common/safety/quote-line';
 import { periodOf, timedRows } from '#common/time-order';
 import { findRisingValue } from '#telemetry/table/rising-value';
 import type { Behavior, Change } from '../changes/change.ts';
-import { byStart, isBackground, isComplaint, isFailure, withReason } from '../changes/change.ts';
+import { byStart, isBackground, isComplaint, isFailure, withoutStackLines } from '../changes/change.ts';
 import type { Shift } from '../changes/shifts.ts';
 import { isLastingRise, valueWithUnit } from '../changes/shifts.ts';
 import { untilLastRise } from '../changes/totals.ts';
@@ -90,7 +90,7 @@ export function describeCalm(judged: Judged, isDoubtful: boolean, writer: RowWri
   const records = (listed: readonly Change[]): number => sumBy(listed, ({ rows }) => recordsOf(run, rows));
   const errors = (listed: readonly Change[]): string =>
     `${counted(records(listed), 'error')} ${plural(records(listed), 'occurs', 'occur')}`;
-  const chief = maxBy(withReason(run, steady), ({ rows }) => rows.length);
+  const chief = maxBy(withoutStackLines(run, steady), ({ rows }) => rows.length);
   const share =
     chief &&
     question.period.startMs === -Infinity &&
@@ -142,7 +142,7 @@ function reportsFailure({ fit }: Judged, { log, behavior }: Change): boolean {
 
 /** Quotes the kind that best fits the symptom, or else the most frequent. */
 function describeWorded({ run, fit }: Judged, worded: readonly Change[]): string | undefined {
-  const [chief] = withReason(run, worded).toSorted(
+  const [chief] = withoutStackLines(run, worded).toSorted(
     (a, b) => fit(b.log) - fit(a.log) || b.rows.length - a.rows.length,
   );
   if (chief === undefined) return undefined;

@@ -163,7 +163,7 @@ export class RowWriter {
     return this.#row(head, this.quote(row) + (type === 'rare' ? this.#otherValue(rows, row) : ''), row);
   }
 
-  stop({ rows, pause, hasResumed, isOfOne }: Stop): string {
+  stop({ rows, pause, hasResumed, isOneWriterOnly }: Stop): string {
     const row = rows.at(-1) ?? 0;
     const when = hasResumed
       ? `none between ${this.clock.at(pause.startMs)} and ${this.clock.at(pause.endMs)}`
@@ -171,7 +171,7 @@ export class RowWriter {
     return this.#row(
       [
         `${when}, ${this.amount(rows)}x before`,
-        isOfOne ? `on ${this.names(rows)} (others go on)` : this.#who(rows),
+        isOneWriterOnly ? `on ${this.names(rows)} (others go on)` : this.#who(rows),
       ],
       this.quote(row),
       row,

@@ -1,4 +1,11 @@
-/** What a healthy run logs, for comparing another run with it. */
+/**
+ * The baseline: what a healthy run of the same system logs. It says how many records of each kind (one
+ * message template with its level, status and cause) to expect, and `behavior.ts` calls a kind `usual` if the
+ * run stays near that number.
+ *
+ * `baselineOf` builds a baseline from the healthy run's files. `memory/stored-baseline.ts` builds a baseline
+ * from a memory.
+ */
 
 import { increment } from '#common/counting';
 import { shapeOf } from '#formats/logs/templates/shape';
@@ -8,13 +15,18 @@ import { allRecords, recordsOf } from '../run/omitted.ts';
 import type { KindLog, Run } from '../run/run.ts';
 
 export interface Baseline {
-  /** How many records of a kind the healthy run leads one to expect. Undefined if it cannot tell. */
+  /**
+   * How many records of a kind to expect, going by the healthy run. Undefined if the baseline cannot tell.
+   */
   expected(log: KindLog): number | undefined;
   /** The healthy run, if its files were given. */
   readonly run?: Run;
-  /** The same kind in that run. */
+  /** The same kind in the healthy run. */
   like?(log: KindLog): KindLog | undefined;
-  /** If it was stored: the memory that holds it, and what differs from it besides the counts of kinds. */
+  /**
+   * Only for a stored baseline: the memory that holds it, and how the run differs apart from the counts of
+   * kinds.
+   */
   readonly source?: string;
   readonly facts?: readonly BaselineFact[];
 }
@@ -26,7 +38,7 @@ export type BaselineFact = FactBase & { readonly template: string } & (
         readonly beforeMs: number;
         readonly nowMs: number;
       }
-    /** The run has no such line, and the baseline `count` of them. */
+    /** The baseline has `count` such lines, and the run has none. */
     | { readonly type: 'missing-line'; readonly count: number }
   );
 
@@ -40,18 +52,22 @@ export function baselineOf(healthy: Run, run: Run): Baseline {
   for (const log of healthy.kinds) add(describeKind(log.kind), log, recordsOf(healthy, log.rows));
   for (const { 0: first, length } of healthy.rowsByVariant)
     if (first !== undefined) add(formKey(healthy, first), healthy.kindOf(first), length);
-  // The templates of two runs are mined apart, so that one line may have a wildcard in only one of them.
+  // The templates of the two runs are mined separately, so the same line may have a wildcard in only one run.
+  // A kind whose template the healthy run lacks is looked up by the shape of its first record.
   const keyOf = ({ kind, rows }: KindLog): string =>
     counts.has(describeKind(kind)) ? describeKind(kind) : formKey(run, rows[0] ?? 0);
   return {
     run: healthy,
     like: (log) => kinds.get(keyOf(log)),
-    expected: (log) => scaled(counts.get(keyOf(log)) ?? 0, allRecords(healthy), run),
+    expected: (log) => scaleToRun(counts.get(keyOf(log)) ?? 0, allRecords(healthy), run),
   };
 }
 
-/** A count in a healthy run of so many records, if that were as long as `run`. It is never less than the count. */
-export function scaled(count: number, records: number, run: Run): number {
+/**
+ * Scales a count from a healthy run of `records` records up to the size of `run`, and never down. A count of
+ * 10 among 1,000 records becomes 30 for a run of 3,000 records, and stays 10 for a run of 500.
+ */
+export function scaleToRun(count: number, records: number, run: Run): number {
   return count * Math.max(1, allRecords(run) / Math.max(1, records));
 }
 

@@ -1,4 +1,16 @@
-/** Decides how each kind behaves, by comparing it with its own past and with the baseline. */
+/**
+ * Classifies each kind of log line as new, surging, steady and so on (see `Behavior` in `change.ts`), by
+ * comparing its records with the earlier part of the run and with the baseline. `observe.ts` calls `changeOf`
+ * once per kind, and the later stages work on the resulting changes.
+ *
+ * Terms:
+ * - kind: the records that share a message template, level, status and cause
+ * - complaint: a warning, an error, or a line that is worded as a failure
+ * - bucket: one of the 60 parts of the run's time axis (`axis.ts`)
+ * - window: the buckets from the first to the last record of the nodes that write the kind
+ * - phase: a context in which complaints are expected, such as start-up or a planned restart
+ * - symptom: the user's description of what went wrong
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import { maxBy } from '#common/collections';
@@ -26,24 +38,35 @@ export interface ChangeContext {
   fit(log: KindLog): number;
 }
 
-/** The buckets in which the writers of a kind logged anything. */
+/** A window: `length` buckets, beginning with the bucket `from`. */
 interface BucketRange {
   readonly from: number;
   readonly length: number;
 }
 
-/** The share of a log in which everything is seen for the first time. */
-const WARM_UP = 0.1;
-/** A kind that was absent for this share of a log comes back. */
-const ABSENCE = 1 / 6;
-/** A wait is unusual if it is this many times the longest between two records of the kind. */
-const UNUSUAL_WAIT = 1.5;
-/** Fewer records than this show no normal that a complaint could belong to. */
+/**
+ * The warm-up is this first share of a window: 6 of 60 buckets. Every kind is seen for the first time there.
+ */
+const WARM_UP_SHARE = 0.1;
+/**
+ * A kind from the warm-up can come back as a surge after a gap of this share of the window: 10 of 60 buckets.
+ */
+const MIN_ABSENCE_SHARE = 1 / 6;
+/**
+ * The gap between a kind and either end of its window may be this many times the longest gap within the kind.
+ * A kind with gaps of up to 8 buckets still spans the input if it begins 12 buckets into the window.
+ */
+const EDGE_GAP_FACTOR = 1.5;
+/**
+ * A run with fewer records is too short to show what is normal: among 49 records, no complaint is `steady`.
+ */
 export const MIN_HISTORY = 50;
-const MIN_SURGE = 8;
-/** A log that covers fewer buckets has no past to compare with. */
-const MIN_WINDOW = 6;
-const MOSTLY = 0.9;
+/** A kind with 7 records or fewer is not tested for a rise in its rate. */
+const MIN_SURGE_RECORDS = 8;
+/** A window of 5 buckets or fewer has no past to compare with, so its kinds are `new` or `early`. */
+const MIN_WINDOW_BUCKETS = 6;
+/** A kind with more than 90 of every 100 records of its writers gets the whole axis as its window. */
+const DOMINANT_SHARE = 0.9;
 const PROGRAM_PROBLEMS: readonly Signal[] = ['program-error', 'unreadable-data', 'panic'];
 
 export function changeOf(context: ChangeContext, log: KindLog): Change {
@@ -51,6 +74,7 @@ export function changeOf(context: ChangeContext, log: KindLog): Change {
   return { behavior, log, rows, period: periodOf(context.run.table, rows) };
 }
 
+/** Returns the behavior and, for a surge that covers only part of the kind, the rows of that part. */
 function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   const { run, axis, baseline } = context;
   const { rows } = log;
@@ -62,7 +86,7 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   const [first, last] = [cells[0], cells.at(-1)];
   if (first === undefined || last === undefined) return [isUsual ? 'usual' : 'untimed'];
   const phase = excusingPhase(context, log);
-  if (phase !== undefined) return [!isUsual && outlivesExcuse(context, log) ? 'failing' : phase];
+  if (phase !== undefined) return [!isUsual && isFailureDespitePhase(context, log) ? 'failing' : phase];
   if (isUsual) return ['usual'];
   const rising = untilLastRise(run, log);
   if (rising !== undefined)
@@ -71,15 +95,15 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   if (log.errorScore >= COMPLAINT && allRecords(run) < MIN_HISTORY) return ['new'];
 
   const window = windowOf(context, rows);
-  // Only a logged start excuses a complaint, and not its place at the beginning of the logs.
-  const atFirst = log.errorScore >= COMPLAINT ? 'new' : 'early';
-  if (window.length < MIN_WINDOW) return [atFirst];
-  const warmEnd = window.from + Math.ceil(WARM_UP * window.length);
+  // A complaint is excused only by a logged start-up, and not by being at the beginning of the logs.
+  const behaviorAtStart = log.errorScore >= COMPLAINT ? 'new' : 'early';
+  if (window.length < MIN_WINDOW_BUCKETS) return [behaviorAtStart];
+  const warmEnd = window.from + Math.ceil(WARM_UP_SHARE * window.length);
   const later = cells.findIndex(({ bucket }) => bucket >= warmEnd);
-  if (later < 0) return [atFirst];
+  if (later < 0) return [behaviorAtStart];
   if (later > 0 && comesBack(cells.slice(later - 1), window))
     return ['surge', timedRows(run.table, rows).subarray(cells[later]?.first)];
-  // What a complaint does during start-up says nothing about whether it is normal afterward.
+  // A complaint that spans the input only thanks to its start-up records is not normal afterward.
   const afterward = timedRows(run.table, rows).subarray(
     Math.max(
       0,
@@ -93,7 +117,7 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
     !spansInput(axis.cellsOf(afterward, run.omitted.of(log)), window)
   )
     return ['surge', rowsWithin(run.table, rows, periodOf(run.table, afterward) ?? ALL_TIME)];
-  // Any service rejects a request now and then.
+  // Any service rejects a request now and then, so thinly spread 4xx responses count as spanning the input.
   const isScattered =
     (log.kind.status ?? 500) < 500 &&
     last.bucket - first.bucket >= window.length / 3 &&
@@ -103,14 +127,15 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   const surge = findSurge(context, rows, cells, window);
   if (surge !== undefined) return ['surge', surge];
   if (expected > 0) return ['surge'];
-  if (!spans) return [atFirst];
-  const isAsked = (log.errorScore >= ERROR || log.isBareFailure) && context.fit(log) > 0;
-  return [log.isFailedWork || isAsked ? 'failing' : 'steady'];
+  if (!spans) return [behaviorAtStart];
+  const fitsSymptom = (log.errorScore >= ERROR || log.isBareFailure) && context.fit(log) > 0;
+  return [log.isFailedWork || fitsSymptom ? 'failing' : 'steady'];
 }
 
 /**
- * The phase that the records of a kind are in, if all are in one. A restart may bring a new program, so it excuses an
- * error only if that is known to be of another kind, such as a lost connection.
+ * The phase of a kind's first record, if every record of the kind is in some phase. A planned restart may
+ * deploy new code, so a restart excuses an error only if the error is known not to be the program's own, such
+ * as a lost connection.
  */
 function excusingPhase({ run, phaseOf }: ChangeContext, { rows, errorScore }: KindLog): Phase | undefined {
   const [first = 0] = rows;
@@ -120,8 +145,11 @@ function excusingPhase({ run, phaseOf }: ChangeContext, { rows, errorScore }: Ki
   return phaseOf(first) === 'planned restart' && isOwnProblem ? undefined : phaseOf(first);
 }
 
-/** The start or stop of a node explains none of its failed jobs, and no error that fits the symptom. */
-function outlivesExcuse({ run, fit }: ChangeContext, log: KindLog): boolean {
+/**
+ * Whether an error counts although it is in a phase. The start or stop of a node does not explain a failed
+ * job, or an error that fits the symptom.
+ */
+function isFailureDespitePhase({ run, fit }: ChangeContext, log: KindLog): boolean {
   const signals = run.signals.of(log.rows[0] ?? 0);
   if (log.errorScore < ERROR || log.kind.status !== undefined || signals.some(isAboutPeer)) return false;
   return fit(log) > 0 || (log.isFailedWork && isAboutWork(log.kind.template));
@@ -129,8 +157,10 @@ function outlivesExcuse({ run, fit }: ChangeContext, log: KindLog): boolean {
 
 function windowOf({ run, axis }: ChangeContext, rows: Rows): BucketRange {
   const writers = nodesOf(run, rows);
-  // A log that has little but this kind, such as a file of errors, begins and ends with it.
-  if (sumBy(writers, (node) => node.rows.length) * MOSTLY < rows.length) return { from: 0, length: BUCKETS };
+  // A log with little but this kind, such as a file of errors, begins and ends with the kind, so the kind
+  // would always seem to span that log.
+  if (sumBy(writers, (node) => node.rows.length) * DOMINANT_SHARE < rows.length)
+    return { from: 0, length: BUCKETS };
   const { startMs, endMs } = spanOf(writers.flatMap(({ period }) => period ?? []));
   const from = axis.bucketAt(startMs);
   return { from, length: axis.bucketAt(endMs) + 1 - from };
@@ -140,35 +170,47 @@ function waitsBetween(cells: readonly BucketCell[]): number[] {
   return cells.slice(1).map(({ bucket }, i) => bucket - (cells[i]?.bucket ?? 0));
 }
 
-/** Whether the first wait is long, and far longer than the later ones. */
+/**
+ * Whether a kind returns after a long absence: its first gap is long, and at least 3 times each later gap. In
+ * a window of 60, records in the buckets 2, 32, 33 and 35 come back.
+ */
 function comesBack(cells: readonly BucketCell[], { length }: BucketRange): boolean {
   const [first = 0, ...others] = waitsBetween(cells);
-  return first >= ABSENCE * length && others.every((wait) => MIN_FACTOR * wait <= first);
+  return first >= MIN_ABSENCE_SHARE * length && others.every((wait) => MIN_FACTOR * wait <= first);
 }
 
-/** Whether a kind is spread over half of the input or more, and waits no longer at the ends of its logs than in between. */
+/**
+ * Whether a kind is logged throughout: it has records in at least 3 buckets, its first and last buckets are
+ * at least 30 apart, and it leaves no unusual gap at either end of its window.
+ */
 function spansInput(cells: readonly BucketCell[], { from, length }: BucketRange): boolean {
   const [first = 0, last = 0] = [cells[0]?.bucket, cells.at(-1)?.bucket];
   if (cells.length < 3 || last - first < BUCKETS / 2) return false;
-  const usual = Math.max(WARM_UP * length, UNUSUAL_WAIT * Math.max(...waitsBetween(cells)));
+  const usual = Math.max(WARM_UP_SHARE * length, EDGE_GAP_FACTOR * Math.max(...waitsBetween(cells)));
   return first - from <= usual && from + length - 1 - last <= usual;
 }
 
-/** Whether a few records cover less than half of the time. The axis shortens quiet stretches, so they may still span it. */
+/**
+ * Whether a kind has fewer than 8 records, which cover less than half of the run's real time. Such a kind can
+ * still seem to span the axis, because the axis shortens idle stretches.
+ */
 function isBrief(run: Run, rows: Rows): boolean {
   const rowsPeriod = periodOf(run.table, rows);
-  if (rowsPeriod === undefined || run.period === undefined || recordsOf(run, rows) >= MIN_SURGE) return false;
+  if (rowsPeriod === undefined || run.period === undefined || recordsOf(run, rows) >= MIN_SURGE_RECORDS)
+    return false;
   return 2 * lengthOf(rowsPeriod) < lengthOf(run.period);
 }
 
-/** The records of the strongest rise after the warm-up. */
+/**
+ * The records of the strongest rise in a kind's rate after the warm-up. Undefined if the rate does not rise.
+ */
 function findSurge(
   { run }: ChangeContext,
   rows: Rows,
   cells: readonly BucketCell[],
   window: BucketRange,
 ): Rows | undefined {
-  if (recordsOf(run, rows) < MIN_SURGE) return undefined;
+  if (recordsOf(run, rows) < MIN_SURGE_RECORDS) return undefined;
   const series = {
     cells: cells.map(({ bucket, count }) => ({
       from: bucket - window.from,
@@ -179,7 +221,7 @@ function findSurge(
     moment: 1,
   };
   const rises = findShifts(series, 'rise', run.kinds.length).filter(
-    ({ from }) => from >= WARM_UP * window.length,
+    ({ from }) => from >= WARM_UP_SHARE * window.length,
   );
   const rise = maxBy(rises, ({ score }) => score);
   const period = rise && periodOf(run.table, rows.subarray(cells[rise.first]?.first, cells[rise.end]?.first));

@@ -1,4 +1,7 @@
-/** The last records of the nodes whose logs end while those of others go on. */
+/**
+ * Finds the nodes whose logs end while the logs of other nodes go on, and returns their last records.
+ * `answer/record-rows.ts` quotes those records, since they may say why a node stopped.
+ */
 
 import { firstOfEach, tally } from '#common/collections';
 import { timedRows } from '#common/time-order';
@@ -6,17 +9,27 @@ import { endAfter, type KindLog, type NodeLog, type Run } from '../run/run.ts';
 import { separateRuns } from '../run/separate-runs.ts';
 import type { ChangeContext } from './behavior.ts';
 
-/** A log ends early if the others go on for longer than this, than a bucket, and than twice its longest recent wait. */
+/**
+ * A log ends early if the other logs go on for at least this time, and for at least one bucket of the axis.
+ */
 const MIN_REMAINING_MS = 5_000;
+/**
+ * The other logs must also go on for more than this many times the longest gap among the node's last
+ * `RECENT_RECORDS` records. A node that logs every 10 s must be missing for more than 20 s.
+ */
 const WAIT_FACTOR = 2;
 const RECENT_RECORDS = 100;
-/** Fewer records show no rhythm that could have ended. */
+/** A log of 4 records or fewer has no regular rate, so its end means nothing. */
 const MIN_RECORDS = 5;
+/** The most records that are returned for one node. */
 const LAST_RECORDS = 3;
-/** If so many logs end early with the same line, that is how their work ends. */
+/** If 3 or more logs end early with the same kind of line, that line is the normal end of their work. */
 const ROUTINE_ENDS = 3;
 
-/** For each such node its last few records, one of each kind. The node that ends nearest to a time comes first. */
+/**
+ * Returns a list of rows for each node that ends early: its last records, at most one of each kind. The node
+ * that ends nearest to `nearMs` comes first.
+ */
 export function findEarlyEnds({ run, axis, phaseOf }: ChangeContext, nearMs: number): number[][] {
   if (!run.isWhole) return [];
   const distanceOf = ({ period }: NodeLog): number => Math.abs((period?.endMs ?? 0) - nearMs);
@@ -29,7 +42,7 @@ export function findEarlyEnds({ run, axis, phaseOf }: ChangeContext, nearMs: num
     .filter((node) => (endings.get(lastKindOf(node)) ?? 0) < ROUTINE_ENDS)
     .sort((a, b) => distanceOf(a) - distanceOf(b))
     .map(({ rows, period }) => {
-      // Of a log that has nothing but its start, the last line tells how far that came.
+      // If a log holds only a start-up, its last line is enough to show how far the start-up got.
       const isBrief = period !== undefined && period.endMs - period.startMs < MIN_REMAINING_MS;
       const count = isBrief || phaseOf(rows.at(-1) ?? 0) === 'start-up' ? 1 : LAST_RECORDS;
       const last = Array.from(timedRows(run.table, rows).subarray(-count)).reverse();

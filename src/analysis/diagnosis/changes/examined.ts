@@ -1,6 +1,10 @@
 /**
- * Chooses the kinds whose numbers are named and tested for shifts, growth and differences between peers. Naming them
- * takes the text of a record, so among many kinds the table's bare values decide which are worth it.
+ * Chooses the kinds of log line whose numbers `shifts.ts`, `growth.ts` and `peers.ts` test. Finding the name
+ * of a number means reading the text of a record, which is slow. So in a run with many kinds, the unnamed
+ * values in the table decide which kinds are worth reading.
+ *
+ * A slot is a variable part of a line, such as a number or an id. A form is the records that differ only in
+ * their slots, and a kind (one message template) has one or more forms.
  */
 
 import { memoizeWeakly } from '#common/collections';
@@ -10,29 +14,37 @@ import type { KindLog, Run } from '../run/run.ts';
 export interface Examined {
   /** The rows of each form, by kind. */
   readonly forms: ReadonlyMap<KindLog, readonly Rows[]>;
-  /** The number of kinds that they were chosen from, each of which had its chance to stand out. */
+  /** The number of kinds that were considered. The tests use it to correct for multiple comparisons. */
   readonly candidates: number;
 }
 
-/** Fewer records show no trend. */
+/** A kind with 11 records or fewer shows no trend, and is not examined. */
 export const MIN_RECORDS = 12;
-/** Each side of a shift has at least this many records. */
+/** A shift needs at least 4 records at the old level and 4 at the new level. */
 export const MIN_SIDE = 4;
-/** A test reads this many evenly chosen records of a kind. */
+/** A test reads at most this many evenly chosen records of a kind: every 10th of 4,000. */
 export const TESTED_RECORDS = 400;
-/** The variance of the logarithms that is assumed of a number that has not varied so far. */
+/**
+ * The variance that is assumed for the logarithms of a number that has not varied. It equals a spread of
+ * about 25%, so a step from a constant 100 to 101 is not significant.
+ */
 export const MIN_VARIANCE = 0.05;
-/** Up to this many kinds, all are examined, in their most frequent forms. */
-const FEW_KINDS = 400;
+/** With up to 400 kinds, no kinds are ranked, and the `MAX_FORMS` most frequent forms are examined. */
+const MAX_KINDS_UNRANKED = 400;
 const MAX_FORMS = 2_000;
-/** Of more, those whose values differ most, and the most frequent of the others. */
-const MOST_FORMS = { differing: 200, frequent: 100, ofKind: 50 };
-/** A larger value of a slot that holds no number is the hash of a text, and not an amount. */
+/**
+ * With more kinds, about 200 forms are taken from the kinds whose values differ most, and about 100 from the
+ * most frequent other kinds. One kind gives at most 50 forms.
+ */
+const FORM_BUDGET = { differing: 200, frequent: 100, ofKind: 50 };
+/**
+ * In a slot that is not a plain number, a value above this limit is the hash of a text, and not an amount.
+ */
 const MAX_AMOUNT = 2 ** 40;
 
 export const examinedIn: (run: Run) => Examined = memoizeWeakly((run: Run) => {
   const all = regularForms(run, Infinity);
-  if (all.size <= FEW_KINDS) {
+  if (all.size <= MAX_KINDS_UNRANKED) {
     const frequent = regularForms(run);
     return { forms: frequent, candidates: frequent.size };
   }
@@ -44,12 +56,12 @@ export const examinedIn: (run: Run) => Examined = memoizeWeakly((run: Run) => {
     let taken = 0;
     for (const { log, lists } of ranked) {
       if (taken >= most) break;
-      forms.set(log, lists.slice(0, MOST_FORMS.ofKind));
-      taken += Math.min(lists.length, MOST_FORMS.ofKind);
+      forms.set(log, lists.slice(0, FORM_BUDGET.ofKind));
+      taken += Math.min(lists.length, FORM_BUDGET.ofKind);
     }
   };
-  take(MOST_FORMS.differing, ({ rows }) => unevenness(run, rows));
-  take(MOST_FORMS.frequent, ({ rows }, lists) => rows.length / lists.length);
+  take(FORM_BUDGET.differing, ({ rows }) => unevenness(run, rows));
+  take(FORM_BUDGET.frequent, ({ rows }, lists) => rows.length / lists.length);
   return { forms, candidates: all.size };
 });
 
@@ -62,7 +74,10 @@ export function regularForms(run: Run, maxForms: number = MAX_FORMS): Map<KindLo
   return Map.groupBy(forms, (rows) => run.kindOf(rows[0] ?? 0));
 }
 
-/** How clearly some number of a kind has another size for a time or on one node. It only ranks, and proves nothing. */
+/**
+ * Scores how clearly some number of a kind has a different size for a time or on one node. The score only
+ * ranks kinds, and is not a test of significance.
+ */
 function unevenness(run: Run, rows: Rows): number {
   const { table } = run;
   // A position has the same meaning in the forms of a kind that have equally many slots, as a rule.
@@ -86,8 +101,9 @@ function unevenness(run: Run, rows: Rows): number {
 }
 
 /**
- * The variance that one part of some values explains, against the variance that is left. The parts that are tried are
- * the groups, and the stretch between the extremes of the cumulative sum.
+ * Splits the values into one part and the rest, and returns the variance that the best split explains,
+ * divided by the variance that remains. The parts that are tried are each group, and the stretch between the
+ * lowest and the highest point of the cumulative sum of deviations from the mean.
  * @param groups indexes of the values
  */
 function contrastIn(values: Float64Array, groups: readonly (readonly number[])[]): number {

@@ -1,4 +1,10 @@
-/** Kinds that take one row together: near-duplicates, and the lines of a start-up banner. */
+/**
+ * Folds several kinds of log line into one row of the answer, to save room. The row quotes one kind and only
+ * counts the others. `answer/record-rows.ts` and `answer/whole-input.ts` pass in the changes that they list.
+ *
+ * Two things are folded: kinds with nearly the same words, and a banner, which is the ordinary lines that a
+ * node logs only as it starts.
+ */
 
 import { distinct } from '#common/collections';
 import type { KindLog } from '../run/run.ts';
@@ -7,22 +13,26 @@ import { byStart, type Change, firstRow, isBackground, isComplaint, isError } fr
 import type { Interest } from './relevance.ts';
 import { likeness, wordsBeyond } from './wording.ts';
 
-/** A kind that is quoted, and those that its row only counts. */
+/** The kind that a row quotes, and the other kinds that the row only counts. */
 export interface Fold {
   readonly change: Change;
   readonly others: readonly Change[];
   readonly isBanner?: boolean;
 }
 
-/** Kinds are near-duplicates from this likeness of their words. */
+/** Kinds are near-duplicates from this `likeness` on: two kinds of 4 words each must share 3. */
 const MIN_LIKENESS = 0.75;
-/** Fewer kinds than this take little room, and the words that set them apart are best read in place. */
+/**
+ * A fold needs 3 kinds. Two similar kinds take little room and keep their own rows, unless the second kind
+ * has no word that the first lacks.
+ */
 const MIN_FOLDED = 3;
-/** No page has room for more rows, so later kinds are only compared with these. */
+/** A leader is a kind that later kinds can be folded into. No page has room for more than 100 rows. */
 const MAX_LEADERS = 100;
+/** Kinds after the first 2,000 are not folded, which bounds the time. */
 const MAX_COMPARED = 2_000;
 
-/** Folds each kind into the first one that it resembles. The order stays. */
+/** Folds each kind into the first earlier kind that it resembles, and keeps the order. */
 export function foldAlike(changes: readonly Change[]): Fold[] {
   const families = new Map<Change, Change[]>();
   const leaders: Change[] = [];
@@ -56,12 +66,15 @@ function isNearDuplicate(a: Change, b: Change): boolean {
   );
 }
 
-/** The words of a kind's cause, each once, since an error that joins several may repeat one any number of times. */
+/**
+ * The words of a kind's cause, without repeats, since an aggregate error may repeat a cause any number of
+ * times.
+ */
 function causeOf({ kind }: KindLog): string {
   return distinct((kind.cause ?? kind.exception ?? '').split(/\W+/).filter(Boolean)).join(' ');
 }
 
-/** Folds the ordinary lines that a node logs only as it starts into the first of them. The order stays. */
+/** Folds the lines of each node's start-up banner into the earliest line, and keeps the order. */
 export function foldBanners(
   { run, phaseOf }: ChangeContext,
   changes: readonly Change[],

@@ -1,4 +1,10 @@
-/** The memory of a process that keeps growing for as long as it is logged. */
+/**
+ * Finds processes whose memory keeps growing, from numbers in log lines such as `heapUsedMB=412`. The result
+ * is at most one `growth` fact per node. `problems/rules/numbers.ts` decides whether the growth is a leak.
+ *
+ * A heap rises and falls with garbage collection, so the test looks at floors: it cuts the values into 6
+ * consecutive parts and takes the lowest value of each part, which is the memory that no collection freed.
+ */
 
 import { firstOfEach } from '#common/collections';
 import type { Period } from '#common/interval';
@@ -18,26 +24,39 @@ export interface GrowthFact extends FactBase {
   /** The records of one node that have the number. */
   readonly rows: Rows;
   readonly period: Period;
-  /** Whether collections left more each time, or a count of objects in the same records grew with it. */
+  /**
+   * Whether the memory grew despite garbage collections, or a count of objects in the same records grew too.
+   */
   readonly isRetained: boolean;
 }
 
 const MEMORY = ['heap', 'rss', 'resident', 'memory'];
 const NOT_IN_USE = ['max', 'limit', 'total', 'free', 'available', 'peak', 'freed', 'allocated'];
 const MENTIONS_MEMORY = new RegExp(MEMORY.join('|'), 'i');
-/** A series is cut into this many parts, of at least two records. Their lowest values are what no collection freed. */
+/** Each part needs at least 2 records, so a node needs 12. */
 const PARTS = 6;
-/** Each part adds at least this share of an even rise, which a warm-up that levels off does not. */
-const MIN_STEP = 0.3;
+/**
+ * Each floor must rise by this share of the average step, which rules out a warm-up that levels off. From 100
+ * MB to 600 MB the average step is 100 MB, so each step must be at least 30 MB.
+ */
+const MIN_STEP_SHARE = 0.3;
+/**
+ * The last floor must be at least twice the first, and 32 MiB above it: 20 to 60 MiB counts, 20 to 45 does
+ * not.
+ */
 const MIN_FACTOR = 2;
 const MIN_RISE_BYTES = 32 * 2 ** 20;
-/** A fall by this share of the value, or of the whole rise, is a collection. */
-const MIN_FALL = 0.1;
+/**
+ * A fall counts as a garbage collection from this share of the new value or of the whole rise, whichever is
+ * smaller. With a rise of 500 MB, a fall from 340 MB to 300 MB counts, since it is more than 30 MB.
+ */
+const MIN_FALL_SHARE = 0.1;
 const AFTER_COLLECTION =
   /(?:after|post)[ _-]?(?:(?:full|major)[ _-]?)?(?:gc|(?:garbage )?collection)|full gc/i;
-/** The words for what a process holds, and for totals, which grow in any process. */
+/** Words in the name of a count of things that a process holds. */
 const HELD =
   /^(?:size|length|entries|objects|items|instances|listeners?|subscribers|timers|handles|goroutines?|threads?|sessions?|connections?|sockets|fds)$/;
+/** Words in the name of a total, an id or a size in bytes. Totals and ids grow in any process. */
 const TOTAL =
   /^(?:total|id|created|opened|accepted|closed|processed|served|sent|received|written|bytes|[kmg]i?b)$/;
 
@@ -71,7 +90,9 @@ export function countsObjects(name: string): boolean {
   );
 }
 
-/** How much the lowest values rose, if they did so throughout and at least doubled. Otherwise 0. */
+/**
+ * The rise from the first floor to the last, if the floors rose throughout and at least doubled. Otherwise 0.
+ */
 function steadyRise({ numberAt }: LoggedNumbers, rows: Rows): number {
   const floors = Array.from({ length: PARTS }, (_, i) =>
     rows
@@ -79,15 +100,20 @@ function steadyRise({ numberAt }: LoggedNumbers, rows: Rows): number {
       .reduce((least, row) => Math.min(least, numberAt(row)), Infinity),
   );
   const [first = 0, last = 0] = [floors[0], floors.at(-1)];
-  const minStep = (MIN_STEP * (last - first)) / (PARTS - 1);
+  const minStep = (MIN_STEP_SHARE * (last - first)) / (PARTS - 1);
   const isSteady = floors.slice(1).every((floor, i) => floor - (floors[i] ?? 0) >= minStep);
   return isSteady && last >= MIN_FACTOR * first ? last - first : 0;
 }
 
-/** Whether the values are those after a collection, or fall in both halves of their time. */
+/**
+ * Whether the values fall in both halves of the series, or the line says that they were taken after a
+ * collection.
+ */
 function showsCollections(run: Run, { numberAt }: LoggedNumbers, rows: Rows, rise: number): boolean {
   const values = Array.from(rows, numberAt);
-  const falls = values.map((value, i) => (values[i - 1] ?? 0) - value >= MIN_FALL * Math.min(value, rise));
+  const falls = values.map(
+    (value, i) => (values[i - 1] ?? 0) - value >= MIN_FALL_SHARE * Math.min(value, rise),
+  );
   const half = falls.length / 2;
   return (
     (falls.slice(1, half).includes(true) && falls.slice(half).includes(true)) ||

@@ -1,4 +1,9 @@
-/** What happened shortly before an onset that is not routine: rare lines, new instances, and the line before each failure. */
+/**
+ * Finds precursors: unusual things that the logs show shortly before the onset (the start) of an incident,
+ * such as a configuration reload or a new instance. A precursor is no complaint itself, but may be the
+ * trigger. `problems/judge.ts` passes in the changes and the onset, and `answer/record-rows.ts` lists the
+ * result.
+ */
 
 import { firstOfEach } from '#common/collections';
 import { countBefore, type Rows, rowsWithin } from '#common/time-order';
@@ -13,20 +18,27 @@ import type { ChangeContext } from './behavior.ts';
 import { type Behavior, type Change, firstRow, isComplaint } from './change.ts';
 
 export interface Precursor {
-  /** `rare`: all records of a kind just before the onset. `instance`: the first record of a node. `each`: see `lineBeforeEach`. */
+  /**
+   * - `rare`: the records of a rare or new kind of line, just before the onset
+   * - `instance`: the first record of a node that appeared just before the onset
+   * - `each`: the line that comes before each failure (see `lineBeforeEach`)
+   */
   readonly type: 'rare' | 'instance' | 'each';
   readonly rows: Rows;
-  /** The replicas of its writers that were logging at the time, and have no such record. */
+  /** The replicas of the writing nodes that were logging at the onset, and never logged such a line. */
   readonly notOn: readonly string[];
 }
 
-/** How far back to look: this many buckets, but no less than the time. */
-const REACH = { buckets: 5, minMs: 10_000 };
-/** What each node logs more often than this is no rare line. */
+/** How far to look back: 5 buckets of the axis, but at least 10 s. That is 50 s in a 10-minute run. */
+const LOOK_BACK = { buckets: 5, minMs: 10_000 };
+/**
+ * A line is rare with at most this many records per writer in the whole run: 6 if two nodes just wrote it.
+ */
 const MAX_REPEATS = 3;
+/** At most 2 precursors are kept of what one writer logs in one second. */
 const MAX_LINES_OF_EVENT = 2;
-/** Before this share of the records, nothing can be called rare. */
-const MIN_HISTORY = 0.1;
+/** Everything is new where the logs begin, so none of the first 100 of 1,000 records can be a precursor. */
+const MIN_HISTORY_SHARE = 0.1;
 
 const ROUTINE: ReadonlySet<Behavior> = new Set(['usual', 'steady', 'start-up']);
 
@@ -38,10 +50,13 @@ export function findPrecursors(
 ): Precursor[] {
   const { run, axis } = context;
   const { table } = run;
-  const window = { startMs: onsetMs - Math.max(REACH.minMs, REACH.buckets * axis.widthMs), endMs: onsetMs };
+  const window = {
+    startMs: onsetMs - Math.max(LOOK_BACK.minMs, LOOK_BACK.buckets * axis.widthMs),
+    endMs: onsetMs,
+  };
   const hasHistory = (row: number): boolean =>
-    countBefore(table, run.rows, table.timeOf(row)) >= MIN_HISTORY * run.rows.length;
-  // The recorder starts a recording's services one after the other, which is no news.
+    countBefore(table, run.rows, table.timeOf(row)) >= MIN_HISTORY_SHARE * run.rows.length;
+  // The recorder starts a recording's services one after the other, so those starts are not precursors.
   const { isPreparing, isTeardown } = stagesOf(run);
   const instances = run.nodes.filter(
     ({ name, rows }) =>
@@ -57,9 +72,9 @@ export function findPrecursors(
     if (
       first === undefined ||
       isPreparing(first) ||
-      // It is the end of an earlier run.
+      // In a recording of repeated runs, a teardown line belongs to the previous run.
       (isTeardown(first) && repeatsOf(run).length > 1) ||
-      // Others like it are only missing from its kind because they were folded.
+      // The line only seems rare, because similar messages between replicas were folded out of its kind.
       (foldOf.size > 0 && run.rowsByForm[table.form[first] ?? 0]?.some((row) => foldOf.has(row))) ||
       isComplaint(change) ||
       ROUTINE.has(change.behavior) ||
@@ -70,20 +85,20 @@ export function findPrecursors(
     const isRare = recordsOf(run, change.log.rows) <= MAX_REPEATS * Math.max(1, writers.length);
     const isFirst = change.behavior === 'new' && first === firstRow(change);
     if (!(isFirst || isRare) || instances.includes(run.nodeOf(first))) return [];
-    return { type: 'rare', rows, notOn: silentReplicas(run, writers, change.log.rows, onsetMs) };
+    return { type: 'rare', rows, notOn: replicasWithoutLine(run, writers, change.log.rows, onsetMs) };
   });
   const arrivals = instances.map(
     ({ rows }): Precursor => ({ type: 'instance', rows: rows.subarray(0, 1), notOn: [] }),
   );
   const timeOf = (precursor: Precursor): number => table.timeOf(firstRow(precursor));
-  // The lines of one node in one second tell one event, which the first of them name.
+  // The lines of one node in one second describe one event, and the first lines name that event.
   const eventOf = (precursor: Precursor): string =>
     `${table.stream[firstRow(precursor)]} ${Math.floor(timeOf(precursor) / 1_000)}`;
   const all = [...arrivals, ...rare].sort((a, b) => timeOf(a) - timeOf(b) || firstRow(a) - firstRow(b));
   return firstOfEach(all, eventOf, MAX_LINES_OF_EVENT).reverse();
 }
 
-function silentReplicas(run: Run, writers: readonly string[], rows: Rows, timeMs: number): string[] {
+function replicasWithoutLine(run: Run, writers: readonly string[], rows: Rows, timeMs: number): string[] {
   const serviceOf = (name: string): string => baseName(run.loaded.inputs.map.serviceOf(name));
   const services = new Set(writers.map(serviceOf));
   const ever = new Set(writersOf(run, rows));
@@ -96,13 +111,18 @@ function silentReplicas(run: Run, writers: readonly string[], rows: Rows, timeMs
   );
 }
 
-/** A line counts as coming before each failure if at least this share of its records does. */
-const MIN_FOLLOWED = 0.5;
+/**
+ * At least this share of a line's records must be followed by the failure. A line that comes before each of 4
+ * failures may occur at most 8 times in all.
+ */
+const MIN_FOLLOWED_SHARE = 0.5;
+/** A line before only 1 or 2 failures may be there by chance. */
 const MIN_FAILURES = 3;
 
 /**
- * The records that directly precede those of a complaint in their logs, if they are the same ordinary line each time, and
- * that line, with the values that they share, mostly precedes the complaint.
+ * Finds the ordinary line that directly precedes every record of a complaint in the same log, such as
+ * `loading tenant 42` before each crash. Values that are the same each time, like the 42, count as part of
+ * the line. Undefined if there is no such line, or if the line mostly occurs without the complaint.
  */
 export function lineBeforeEach(run: Run, { rows }: Change): Precursor | undefined {
   const { table } = run;
@@ -121,5 +141,7 @@ export function lineBeforeEach(run: Run, { rows }: Change): Precursor | undefine
   const shared = [...form.slots.keys()].filter((position) => before.every((row) => agrees(row, position)));
   const all =
     run.rowsByForm[form.id]?.filter((row) => shared.every((position) => agrees(row, position))) ?? before;
-  return before.length >= MIN_FOLLOWED * all.length ? { type: 'each', rows: before, notOn: [] } : undefined;
+  return before.length >= MIN_FOLLOWED_SHARE * all.length
+    ? { type: 'each', rows: before, notOn: [] }
+    : undefined;
 }

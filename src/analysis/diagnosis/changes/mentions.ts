@@ -1,4 +1,9 @@
-/** The ids and names in a symptom, and the records that have them. */
+/**
+ * Finds the ids and node names in the symptom (the user's description of what went wrong), and searches the
+ * logs for the ids. For "order ord-7731 is stuck", the result has the records with `ord-7731`.
+ * `problems/incident.ts` prefers problems that involve the ids or nodes, and `answer/single-records.ts`
+ * quotes the records.
+ */
 
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { distinct } from '#common/collections';
@@ -9,40 +14,47 @@ import { levelNamed } from '#formats/logs/parsers/text/levels';
 import { matchText } from '../../query/filters.ts';
 import { evenly } from '../../requests/problems/line-sample.ts';
 import type { Run } from '../run/run.ts';
-import { askedIn, stemsOf } from './wording.ts';
+import { stemsOf, symptomStems } from './wording.ts';
 
 export interface Mention {
   /** As the symptom spells it. Not masked. */
   readonly name: string;
-  /** The records that have it as a name, and not within another word or a path. Never empty. */
+  /** The records that have the name on its own, and not within another word or a path. Never empty. */
   readonly rows: Rows;
-  /** How many lines have its text anywhere, as `grep -ci` counts, and their records. Undefined if they are too many. */
+  /**
+   * How many lines contain the text anywhere, as `grep -ci` counts, and how many records those lines belong
+   * to. Undefined if there are more than 20,000 records, or if the count did not finish.
+   */
   readonly found: { readonly lines: number; readonly records: number } | undefined;
-  /** Whether some of those have it only in another case. */
+  /** Whether some of the counted lines match only when case is ignored. */
   readonly isCaseIgnored: boolean;
 }
 
 export interface Mentions {
   /** The rarest first. */
   readonly ids: readonly Mention[];
-  /** The nodes that the symptom names, itself or by their service. */
+  /** The nodes that the symptom names, directly or by their service. */
   readonly nodes: readonly string[];
 }
 
 const WORD = /[\p{L}\d][\p{L}\d_.:@/-]{0,120}/gu;
-/** `ord-7731`, `4f2a9c`, `ana@example.com`, `nightly_export`. */
+/** A word that looks like an id: `ord-7731`, `4f2a9c`, `ana@example.com`, `nightly_export`. */
 const ID = /\p{L}.{0,120}\d|\d.{0,120}\p{L}|\p{L}[_.@/]\p{L}|\d{4}|\d\.\d{1,3}\.\d/u;
 /** A time, a date, an amount, a percentile or a class of statuses. */
-const MEASURE =
+const QUANTITY =
   /^(?:\d\d?:\d\d|\d{4}-\d\d-\d\d|p\d{2,3}$|\dxx$|[\d.]{1,12}(?:[mnu]?s|m|min|h|x|[kmgt]i?b?|st|nd|rd|th|[ap]m)$)/i;
-/** What a name follows in a sentence. */
-const NAMED = 'customer|tenant|user|account|client|project|queue|topic|table|bucket';
+/** Words that a name follows in a log line, as in `tenant acme`. */
+const WORDS_BEFORE_NAME = 'customer|tenant|user|account|client|project|queue|topic|table|bucket';
 const MAX_SEARCHES = 12;
 const MAX_IDS = 3;
-/** What this share of the records has, or this many, identifies no piece of work. */
-const COMMON = { share: 0.25, records: 20_000 };
-/** Below this many records, a share says nothing. */
-const MIN_COMMON = 20;
+/**
+ * A word in too many records identifies no piece of work: in more than 250 of 1,000 records, or in more than
+ * 20,000 of any number.
+ */
+const TOO_COMMON = { share: 0.25, records: 20_000 };
+/** Up to 20 matches are never too many, even in a run of only 40 records. */
+const MIN_MATCH_LIMIT = 20;
+/** Each word is first tried on this many records, which drops common words without a full search. */
 const SAMPLE = 200;
 
 /** @throws the reason of the signal when aborted */
@@ -54,10 +66,10 @@ export async function findMentions(run: Run, symptom: string): Promise<Mentions>
     );
   const nodes = distinct(words.flatMap(nodesNamed));
   const worded = new Set(words.length > 0 ? run.kinds.flatMap((log) => [...stemsOf(log)]) : []);
-  const asked = new Set(askedIn(symptom));
+  const asked = new Set(symptomStems(symptom));
   const patternOf = (word: string, i: number): string | undefined => {
     const whole = `(?<![\\w-])${RegExp.escape(word)}(?!\\w|[.-]\\d)`;
-    if (MEASURE.test(word) || nodesNamed(word).length > 0) return undefined;
+    if (QUANTITY.test(word) || nodesNamed(word).length > 0) return undefined;
     // A number may be the end of an id, as 7731 is of `ord-7731`.
     if (/^\d{4,}$/.test(word)) return `(?<![\\w.])${word}(?!\\w|\\.\\d)`;
     if (ID.test(word)) return whole;
@@ -66,7 +78,8 @@ export async function findMentions(run: Run, symptom: string): Promise<Mentions>
       return i > 0
         ? `${RegExp.escape(words[i - 1] ?? '')}(?:[_ ]?id)?\\W{1,4}${word}(?!\\w|\\.\\d)`
         : undefined;
-    // Any other word is a name where a record has it as a whole value, unless it says how something went.
+    // Any other word counts as a name where a record has the word as a whole value, as in `tenant=acme`.
+    // Words for failures and log levels are never names.
     const stems = [...stemsIn(word)];
     if (!stems.some((stem) => asked.has(stem)) || isWordedAsFailure(word) || levelNamed(word))
       return undefined;
@@ -74,7 +87,7 @@ export async function findMentions(run: Run, symptom: string): Promise<Mentions>
     const isWording = stems.every((stem) => worded.has(stem));
     return word.includes('-') && !isWording
       ? whole
-      : `(?:=|\\b(?:${NAMED}):? )${escaped}(?![\\w.-])|["']${escaped}["'](?!\\s?:)`;
+      : `(?:=|\\b(?:${WORDS_BEFORE_NAME}):? )${escaped}(?![\\w.-])|["']${escaped}["'](?!\\s?:)`;
   };
   const searches = words
     .flatMap((name, i) => {
@@ -94,8 +107,8 @@ async function search(run: Run, wanted: readonly { name: string; regex: RegExp }
       test: (line) => some.some(({ regex }) => regex.test(line)),
       required: some.map(({ name }) => name),
     });
-  const limit = Math.max(MIN_COMMON, Math.min(COMMON.records, COMMON.share * run.rows.length));
-  // In the order of the files, so that each part of them is read once.
+  const limit = Math.max(MIN_MATCH_LIMIT, Math.min(TOO_COMMON.records, TOO_COMMON.share * run.rows.length));
+  // Visit the rows in file order, so that each part of a file is read once.
   const rows = run.rows.toSorted();
   const sample = evenly(rows, SAMPLE);
   const rare = wanted
@@ -131,7 +144,7 @@ async function countText(
   let [lines, records, last, isCaseIgnored] = [0, 0, -1, false];
   const visited = await access.forEach({ first: 0, end: rows.length }, (i) => {
     const row = rows[i] ?? 0;
-    if (records > COMMON.records || !has(row)) return;
+    if (records > TOO_COMMON.records || !has(row)) return;
     const event = table.formOf(row).hasRest ? access.reader.event(row) : undefined;
     const having = (event?.rest ? [event.raw, ...event.rest] : [])
       .map((line) => access.mask(line))
@@ -144,7 +157,7 @@ async function countText(
     isCaseIgnored ||= !hasExactly(row) || having.some((line) => !line.includes(name));
   });
   return {
-    found: visited === rows.length && records <= COMMON.records ? { lines, records } : undefined,
+    found: visited === rows.length && records <= TOO_COMMON.records ? { lines, records } : undefined,
     isCaseIgnored,
   };
 }

@@ -1,17 +1,31 @@
-/** The lines that the writer of an error logged just before it. They have the ids of the work that failed. */
+/**
+ * Picks the lines that the writer of an error logged just before the error. Those lines often have the ids of
+ * the work that failed. `answer/single-records.ts` quotes them as context.
+ */
 
 import { stepInTime, type Table } from '#telemetry/table/table';
 import type { Run } from '../run/run.ts';
 
+/**
+ * How many lines to pick. The line directly before the error is added even if 3 others share an id with the
+ * error.
+ */
 const SHOWN = 3;
-/** How many records of the writer on each side are searched for the error's ids, and how many of the file. */
+/**
+ * On each side of the error, at most 100 records of its writer are searched, within 2,000 records of the
+ * file.
+ */
 const SEARCHED = { ofWriter: 100, ofFile: 2_000 };
-/** A smaller number is more likely a count than an id. */
+/** A number below 100 is more likely a count than an id: `job 4711` has an id, and `attempt 3` has none. */
 const MIN_ID = 100;
-/** A value that more of the records around it have names a process, a host or a date, and no piece of work. */
+/**
+ * A value in more than 8 of the searched records names a process, a host or a date, and not a piece of work.
+ */
 const MAX_USES = 8;
 
-/** In the order in which they were logged: those that share an id with the record, and those directly before it. */
+/**
+ * The earlier records that share an id with `row`, and the records directly before `row`, in logged order.
+ */
 export function precedingRows(run: Run, row: number): number[] {
   const { table, omitted, rows } = run;
   // In reduced logs, the row before a record need not be the record before it.

@@ -1,4 +1,10 @@
-/** The records that match a project's own patterns. Each record is tested, because a form hides numbers and ids. */
+/**
+ * Finds the records that match the patterns that a user's project defines for its own failures.
+ * `problems/rules/project.ts` turns the matches into problems.
+ *
+ * The text of every record is tested, and not one record per template, because a pattern may depend on a
+ * number or an id.
+ */
 
 import { loadProjectPatterns } from '#catalog/project/load-patterns';
 import type { ProjectPattern } from '#catalog/project/project-pattern';
@@ -22,12 +28,12 @@ export interface ProjectMatch extends FactBase {
 }
 
 export interface ProjectFacts extends Observations<ProjectMatch> {
-  /** With those that are usual. */
+  /** All matches. `facts` leaves out the usual matches. */
   readonly matches: readonly ProjectMatch[];
 }
 
-/** Lines that are spread over this share of the input are logged all the time. */
-const THROUGHOUT = 0.8;
+/** Matches that span more than this share of the run, such as 9 of 10 minutes, are logged all the time. */
+const THROUGHOUT_SHARE = 0.8;
 
 /** @throws the reason of the signal when aborted */
 export async function observeProject(run: Run, baseline: Baseline | undefined): Promise<ProjectFacts> {
@@ -38,7 +44,7 @@ export async function observeProject(run: Run, baseline: Baseline | undefined): 
     matches: matchText(run.access, pattern.search),
     found: [] as number[],
   }));
-  // In the order of the files, so that each part of them is read once.
+  // Visit the rows in file order, so that each part of a file is read once.
   const rows = Array.from(run.rows.toSorted());
   const tested = await run.access.forEach(rows, (row) => {
     for (const { matches, found } of searches) if (matches(row)) found.push(row);
@@ -67,10 +73,13 @@ export async function observeProject(run: Run, baseline: Baseline | undefined): 
 
 function isThroughout(run: Run, rows: Rows): boolean {
   const period = periodOf(run.table, rows);
-  return Boolean(period && run.period && lengthOf(period) > THROUGHOUT * lengthOf(run.period));
+  return Boolean(period && run.period && lengthOf(period) > THROUGHOUT_SHARE * lengthOf(run.period));
 }
 
-/** The baseline counts kinds, so it speaks only for a pattern that matches all records of its kinds. */
+/**
+ * Whether the baseline has the matches too. The baseline only counts whole kinds of line, so the answer is
+ * false for a pattern that matches only some records of a kind.
+ */
 function isInBaseline(run: Run, rows: Rows, baseline: Baseline | undefined): boolean {
   const kinds = distinct(Array.from(rows, run.kindOf));
   return (

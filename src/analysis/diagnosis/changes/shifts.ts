@@ -1,4 +1,12 @@
-/** Numbers in regular lines that are several times larger or smaller for a time. */
+/**
+ * Finds shifts: periods in which a number in a regular log line is at least 3 times larger or smaller than
+ * before, such as a `took 20ms` that becomes `took 200ms` for a minute. The kinds of line to test come from
+ * `examined.ts`. The answer lists the shifts, and `problems/rules/numbers.ts` turns some rises into problems.
+ *
+ * `seriesOf`, which reads the named numbers of a kind, also serves `growth.ts`, `peers.ts` and the stored
+ * baseline. A slot is a variable part of a line, and a form is the records that differ only in their slots. A
+ * stream is the records of one writer in one file.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { firstOfEach, maxBy, memoize, memoizeWeakly, numbersFrom } from '#common/collections';
@@ -19,7 +27,7 @@ import { examinedIn, MIN_RECORDS, MIN_SIDE, MIN_VARIANCE, TESTED_RECORDS } from 
 
 interface LabeledNumber extends Measure {
   readonly label: string;
-  /** That of its first slot. */
+  /** The position of the number's first slot. A duration such as `1m30s` may take several slots. */
   readonly position: number;
 }
 
@@ -28,11 +36,13 @@ export interface Shift extends Pick<LabeledNumber, 'label' | 'unit'> {
   /** The records of the period that have the number. */
   readonly rows: Rows;
   readonly period: Period;
-  /** The medians of all such records before, in and after the period. */
+  /**
+   * The medians of the number before, during and after the period. `after` is undefined if no record follows.
+   */
   readonly before: number;
   readonly during: number;
   readonly after: number | undefined;
-  /** A record of the period with the median. */
+  /** The record of the period whose value is nearest to the median. */
   readonly typicalRow: number;
 }
 
@@ -42,14 +52,20 @@ export interface LoggedNumbers extends Pick<LabeledNumber, 'label' | 'unit'> {
   numberAt(row: number): number;
 }
 
+/** A number without a unit matters if it rises to this many times (its old value + 1): from 4 to 50. */
 const LARGE_FACTOR = 10;
 /**
- * A number that grows this often, and this many times as often as it falls, is a counter or an id unless it is a gauge.
- * Its growth is a change only if it was zero in this share of its records.
+ * A number is taken for a counter or an id, whose growth is no shift, if it rises at least 8 times, rises at
+ * least 4 times as often as it falls, and is zero in under a quarter of its records. With 3 falls, it takes
+ * 12 rises. An error count that stays at 0 for half of the run and then climbs can still be a shift.
  */
 const COUNTER = { rises: 8, perFall: 4, shareAtZero: 0.25 };
-/** The factor is above that of any usual backoff. */
-const LEAP = { factor: 4, gapError: 0.05 };
+/**
+ * A duration jumps if it reaches 4 times its maximum so far, as from 2 s to 8 s, which no usual backoff does.
+ * It is an uptime instead if it grew by the gap between the records, within 5%: by 57 to 63 s in a gap of 60
+ * s.
+ */
+const JUMP = { factor: 4, gapError: 0.05 };
 
 /** The largest shift of each kind, the largest first. */
 export function findShifts(context: ChangeContext): Shift[] {
@@ -71,7 +87,7 @@ export function isGauge(label: string): boolean {
   return words.some((word) => loadCatalog().coordination.qualifiers.gauge?.includes(word));
 }
 
-/** Whether a shift is of a quantity with a unit, of a gauge, or so large that it matters whatever the number is. */
+/** Whether a shift is worth showing: its number has a unit, is a gauge, or rose by `LARGE_FACTOR`. */
 export function isMeasure({ label, unit, before, during }: Shift): boolean {
   return Boolean(unit) || isGauge(label) || during >= LARGE_FACTOR * (before + 1);
 }
@@ -87,7 +103,10 @@ function sizeOf({ before, during }: Shift): number {
   return ratio > 0 ? ratio : -ratio / 2;
 }
 
-/** The first number of each name in a row. After mere words, one without a unit is mostly a name: `task 120`. */
+/**
+ * The first number with each label in a row. A number needs a key (`depth=120`) or a unit (`120ms`), because
+ * a bare number after a word is mostly an id: `task 120`.
+ */
 function labeledNumbers(access: TableAccess, row: number): LabeledNumber[] {
   const numbers = namedSlots(access, row).flatMap(({ name, position, measure, isKeyed, isInBody }) =>
     measure && isInBody && name !== '' && (isKeyed || measure.unit !== '') && !isSecretName(name)
@@ -97,12 +116,12 @@ function labeledNumbers(access: TableAccess, row: number): LabeledNumber[] {
   return firstOfEach(numbers, ({ label }) => label);
 }
 
-/** Several stages ask for the same rows. */
+/** A cache of `labeledNumbers`, since several stages ask for the same rows. */
 const numbersByRow = memoizeWeakly((access: TableAccess) =>
   memoize((row: number) => labeledNumbers(access, row)),
 );
 
-/** Each labeled number of some forms, with the rows of those that have it. */
+/** The labeled numbers of some forms. `lists` has the rows of each form that has the number. */
 export function numbersOf(
   run: Run,
   forms: readonly Rows[],
@@ -132,7 +151,10 @@ export function numbersOf(
   });
 }
 
-/** @param isWanted spares merging the rows of the other numbers */
+/**
+ * The labeled numbers of a kind that occur in enough records to test.
+ * @param isWanted picks the numbers, which saves merging the rows of the others
+ */
 export function seriesOf(
   run: Run,
   log: KindLog,
@@ -159,7 +181,7 @@ function shiftOf(
   tried: number,
 ): Shift | undefined {
   const { table } = context.run;
-  const interval = oddBuckets(context, series, tried);
+  const interval = shiftedBuckets(context, series, tried);
   if (interval === undefined) return undefined;
   const cells = context.axis.cellsOf(series.rows);
   const [from, to] = [interval.from, interval.to].map(
@@ -179,8 +201,12 @@ function shiftOf(
   return { log, label: series.label, unit: series.unit, rows, period, before, during, after, typicalRow };
 }
 
-/** The buckets in which the mean logarithm of a number is farthest from that in the others, if chance cannot explain it. */
-function oddBuckets(
+/**
+ * The stretch of buckets in which the mean logarithm of a number differs most from the other buckets.
+ * Undefined if chance can explain the difference, or if the number is a counter.
+ * @param tried the number of kinds considered, to correct for multiple comparisons
+ */
+function shiftedBuckets(
   { run, axis }: ChangeContext,
   { rows, numberAt, label, unit }: LoggedNumbers,
   tried: number,
@@ -198,26 +224,31 @@ function oddBuckets(
   const score = shiftScore(sizes, interval, { minVariance: MIN_VARIANCE, isCorrelated: false });
   if (!(score >= limitFor(tried, cuts.length))) return undefined;
   const streams = tested.map((row) => run.table.stream[row]);
-  if (isCounter(sizes, streams) && !isGauge(label) && !(unit === 'ms' && leaps(run, tested, numberAt)))
+  if (
+    isCounter(sizes, streams) &&
+    !isGauge(label) &&
+    !(unit === 'ms' && hasSuddenJump(run, tested, numberAt))
+  )
     return undefined;
   return { from: buckets[interval.from] ?? 0, to: (buckets[interval.to - 1] ?? 0) + 1 };
 }
 
 /**
- * Whether a duration is suddenly several times as long as it has ever been in its stream. A total of time is not, once it
- * has grown for a while, except that an uptime grows by as much as a gap in its records.
+ * Whether a duration that keeps growing suddenly becomes several times its maximum in its stream. That tells
+ * a real slowdown from a running total of time, which cannot jump so far after 8 rises. An uptime can jump
+ * after a gap in the records, so a rise that equals the gap does not count.
  */
-function leaps({ table }: Run, rows: readonly number[], msAt: (row: number) => number): boolean {
+function hasSuddenJump({ table }: Run, rows: readonly number[], msAt: (row: number) => number): boolean {
   const streams = Map.groupBy(rows, (row) => table.stream[row]);
   return streams.values().some((streamRows) => {
     let [longestMs, rises] = [0, 0];
     return streamRows.some((row, i) => {
       const [ms, previous = row] = [msAt(row), streamRows[i - 1]];
       const gapMs = table.timeOf(row) - table.timeOf(previous);
-      const isUptime = Math.abs(ms - msAt(previous) - gapMs) <= LEAP.gapError * gapMs;
-      const isLeap = rises >= COUNTER.rises && ms >= LEAP.factor * longestMs && !isUptime;
+      const isUptime = Math.abs(ms - msAt(previous) - gapMs) <= JUMP.gapError * gapMs;
+      const isJump = rises >= COUNTER.rises && ms >= JUMP.factor * longestMs && !isUptime;
       if (ms > longestMs) [longestMs, rises] = [ms, rises + 1];
-      return isLeap;
+      return isJump;
     });
   });
 }

@@ -1,4 +1,10 @@
-/** Regular lines that stop while their nodes go on logging. */
+/**
+ * Finds stops: a regular, ordinary log line, such as a heartbeat, ceases for a time or for good while its
+ * node goes on logging other lines. The input is the kinds of line in a run. The answer lists the stops, and
+ * `problems/rules/dropouts.ts` makes a problem of a stop on a single node.
+ *
+ * The pause of a stop is the longest gap after a record of the kind.
+ */
 
 import { soleItem } from '#common/collections';
 import type { Period } from '#common/interval';
@@ -12,32 +18,35 @@ export interface Stop {
   readonly log: KindLog;
   /** All records of the kind before the pause. */
   readonly rows: Rows;
-  /** From the last of them to the next record of the kind, or else to the last record of its node. */
+  /** From the last of `rows` to the next record of the kind, or else to the last record of the node. */
   readonly pause: Period;
   readonly hasResumed: boolean;
-  /** Whether `rows` are those of one node, while the other writers of the kind go on with it. */
-  readonly isOfOne?: boolean;
+  /** Whether `rows` belong to one node, while the other writers go on logging the kind. */
+  readonly isOneWriterOnly?: boolean;
 }
 
-/** So many records must precede a pause, and be missing in it. */
+/**
+ * At least 15 records must precede a pause, and 15 must be missing in it: 30 s of a line that comes every 2
+ * s.
+ */
 const MIN_RECORDS = 15;
-/** A pause is this many times longer than any other wait. */
+/** A pause is at least this many times any other gap: 40 s, if the next longest gap is 10 s. */
 const MIN_FACTOR = 4;
-/** Both the pause and the time in which the kind was regular are at least this share of the input. */
+/** The pause, and the regular time before it, each take this share of the axis: 60 s of a 10-minute run. */
 const MIN_SHARE = 0.1;
-/** Among fewer writers, none is the odd one. */
+/** A stop on one writer needs 2 other writers that go on, to show what is normal. */
 const MIN_WRITERS = 3;
 
-/** The stops of a run, the one with the most missing records first. */
+/** The stops of a run. The stop with the most records before its pause comes first. */
 export function findStops(context: ChangeContext): Stop[] {
   return context.run.kinds
     .filter((log) => log.errorScore < COMPLAINT && log.rows.length >= MIN_RECORDS)
-    .flatMap((log) => stopOf(context, log, log.rows) ?? stopOfOne(context, log) ?? [])
+    .flatMap((log) => stopOf(context, log, log.rows) ?? stopOfOneWriter(context, log) ?? [])
     .sort((a, b) => b.rows.length - a.rows.length);
 }
 
-/** The only one of several regular writers that stops. */
-function stopOfOne(context: ChangeContext, log: KindLog): Stop | undefined {
+/** The stop of a kind on exactly one of its writers, while the other writers go on. */
+function stopOfOneWriter(context: ChangeContext, log: KindLog): Stop | undefined {
   const { run } = context;
   // Omitted records are not counted by node.
   if (
@@ -56,18 +65,21 @@ function stopOfOne(context: ChangeContext, log: KindLog): Stop | undefined {
     countBefore(run.table, rows, stop.pause.startMs) >= MIN_RECORDS &&
     rowsWithin(run.table, rows, stop.pause).length >= MIN_RECORDS;
   const writer = run.nodeOf(stop.rows[0] ?? 0);
-  // A node may have several files.
+  // A node may have several files, and the line may only have moved to another file.
   const isElsewhere = rowsWithin(run.table, log.rows, {
     ...stop.pause,
     startMs: stop.pause.startMs + 1,
     endMs: stop.pause.endMs - 1,
   }).some((row) => run.nodeOf(row) === writer);
   return !isElsewhere && lists.filter(goesOn).length >= MIN_WRITERS - 1
-    ? { ...stop, isOfOne: true }
+    ? { ...stop, isOneWriterOnly: true }
     : undefined;
 }
 
-/** Whether any stream has enough records before a long enough pause. Most kinds have none, and need no list for each. */
+/**
+ * Whether any stream (one writer in one file) has enough records before a long enough pause. This cheap check
+ * spares most kinds the split into a list per stream.
+ */
 function hasPausingStream({ run, axis }: ChangeContext, all: Rows): boolean {
   const { time, stream: streams } = run.table;
   const rows = timedRows(run.table, all);
@@ -103,7 +115,7 @@ function stopOf({ run, axis, phaseOf }: ChangeContext, log: KindLog, all: Rows):
   for (let i = 0; i < rows.length; i++) {
     const fromMs = table.timeOf(rows[i] ?? 0);
     const wait = (i + 1 < rows.length ? table.timeOf(rows[i + 1] ?? 0) : endMs) - fromMs;
-    // In reduced logs, a wait with omitted records is none.
+    // In reduced logs, a gap that has omitted records is not a real gap.
     if (wait <= second || run.omitted.within(log, { startMs: fromMs, endMs: fromMs + wait }) > 0) continue;
     if (wait > longest) [at, longest, second] = [i, wait, longest];
     else second = wait;
@@ -118,7 +130,8 @@ function stopOf({ run, axis, phaseOf }: ChangeContext, log: KindLog, all: Rows):
     Math.min(longest, regularMs) >= leastPauseMs(axis) &&
     (at * longest) / regularMs >= MIN_RECORDS;
   if (!isUnusual || (!hasResumed && !run.isWhole)) return undefined;
-  // A node that is silent altogether is a fact about the node.
+  // The node must log something outside start-up and teardown in the middle half of the pause. A node that is
+  // silent altogether is reported by `facts/cluster/silences.ts`.
   const middle = { startMs: startMs + longest / 4, endMs: startMs + (3 * longest) / 4 };
   if (rowsWithin(table, run.nodeOf(last).rows, middle).every((row) => phaseOf(row) !== undefined))
     return undefined;

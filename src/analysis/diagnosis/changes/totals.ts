@@ -1,12 +1,19 @@
-/** Tells a running total of failures from a count of each record's own. */
+/**
+ * Tells whether a count of failures in a log line is a running total. A line that reports `failed=0, 1, 2, 3,
+ * 3, 3` has no new failure in its last two records, although they still look like complaints. `behavior.ts`
+ * and `answer/calm-verdict.ts` use this to end the complaint at the last rise.
+ */
 
 import type { Rows } from '#common/time-order';
 import type { KindLog, NodeLog, Run } from '../run/run.ts';
 
-/** A count that only ever rises, and does so this often on one node, is a total. */
+/** A count is a total if it never falls, and rises at least 3 times on one node: 1, 2, 5. */
 const MIN_RISES = 3;
 
-/** The records up to the last rise of a total. Later ones only repeat it. Undefined if the count is no total. */
+/**
+ * The records of a kind up to the last rise of its total. Undefined if the count is not a total, or if the
+ * last record still raises the total.
+ */
 export function untilLastRise(run: Run, { decidedBy, rows }: KindLog): Rows | undefined {
   if (decidedBy === undefined) return undefined;
   const counts = new Map(

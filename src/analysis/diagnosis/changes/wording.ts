@@ -1,4 +1,8 @@
-/** Compares the words of kinds with each other and with a symptom. */
+/**
+ * Compares the words of kinds of log line with each other, and with the symptom (the user's description of
+ * what went wrong). Words are reduced to stems, so that inflected forms match. `folds.ts` and `relevance.ts`
+ * use the likeness of two kinds, and the fit to the symptom raises the rank of lines and episodes.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { memoizeWeakly } from '#common/collections';
@@ -10,7 +14,9 @@ export const stemsOf: (log: KindLog) => ReadonlySet<string> = memoizeWeakly((log
   stemsIn(textOf(log)),
 );
 
-/** The cosine of two kinds' sets of stems: 1 if they have the same words. */
+/**
+ * The cosine similarity of two kinds' sets of stems: 1 for the same words, and 0.5 if they share 2 of 4 each.
+ */
 export function likeness(a: KindLog, b: KindLog): number {
   const [ours, theirs] = [stemsOf(a), stemsOf(b)];
   let shared = 0;
@@ -30,22 +36,25 @@ function textOf({ kind }: KindLog): string {
   return [kind.template, kind.exception, kind.cause].join(' ');
 }
 
-/** The stems of a symptom's words, without those that any sentence has. */
-export function askedIn(symptom: string): string[] {
+/** The stems of a symptom's words, without filler words and negations. */
+export function symptomStems(symptom: string): string[] {
   const { fillers, negators } = loadCatalog().words;
   const ignored = stemsIn([...fillers, ...negators].join(' '));
   return [...stemsIn(symptom)].filter((stem) => !ignored.has(stem));
 }
 
-/** Whether a symptom has a word of a name. */
+/** Whether a symptom contains any word of a name, such as `checkout` of the route `POST /checkout`. */
 export function isNamedIn(symptom: string, name: string): boolean {
   const stems = stemsIn(name);
-  return askedIn(symptom).some((stem) => stems.has(stem));
+  return symptomStems(symptom).some((stem) => stems.has(stem));
 }
 
-/** How well a kind fits a symptom, from 0 to 1. A shared word counts less the more kinds have it. */
+/**
+ * Returns a function that says how well a kind fits a symptom, from 0 to 1. A shared word counts less the
+ * more kinds have it: among 99 kinds, a word of one kind adds 0.5, and a word of 10 kinds adds 0.25.
+ */
 export function symptomFit(symptom: string, kinds: readonly KindLog[]): (log: KindLog) => number {
-  const asked = askedIn(symptom);
+  const asked = symptomStems(symptom);
   if (asked.length === 0) return () => 0;
   const uses = new Map<string, number>();
   for (const log of kinds) for (const stem of asked) if (stemsOf(log).has(stem)) increment(uses, stem);

@@ -29,7 +29,7 @@ import type { Anomaly } from '../facts/work/anomaly.ts';
 import { factsOf } from '../observed.ts';
 import type { Judged } from '../problems/judge.ts';
 import { partsOf } from '../problems/problem.ts';
-import { MEASURED } from '../problems/suspects.ts';
+import { TRACED_FACT_TYPES } from '../problems/suspects.ts';
 import { COMPLAINT } from '../run/error-score.ts';
 import { isPhase } from '../run/observations.ts';
 import { failedCommands } from '../run/recordings.ts';
@@ -309,7 +309,7 @@ function deviationOf({ suspects, origins }: Judged): Measurement | undefined {
 /** Whether a broken object or a measure tells the incident, and not what was logged. */
 function isKnownByPlace(judged: Judged): boolean {
   const { failure, episode } = judged.incident ?? {};
-  if (failure && !MEASURED.includes(failure.fact.type)) return failure.fact.type === 'object';
+  if (failure && !TRACED_FACT_TYPES.includes(failure.fact.type)) return failure.fact.type === 'object';
   const { measure = 'errors' } = deviationOf(judged) ?? {};
   return measure !== 'errors' || (failure !== undefined && !episode?.changes.some(isError));
 }

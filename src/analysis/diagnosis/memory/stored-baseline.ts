@@ -15,7 +15,7 @@ import {
 } from '#formats/logs/templates/fingerprint';
 import type { FindingRow } from '../answer-schema.ts';
 import type { BaselineFact } from '../changes/baseline.ts';
-import { type Baseline, scaled } from '../changes/baseline.ts';
+import { type Baseline, scaleToRun } from '../changes/baseline.ts';
 import { isComplaint } from '../changes/change.ts';
 import { regularForms } from '../changes/examined.ts';
 import { type LoggedNumbers, seriesOf } from '../changes/shifts.ts';
@@ -103,7 +103,7 @@ export function rememberedBaseline(run: Run, stored: StoredBaseline): Baseline {
     });
     // A baseline may lack the status or word the error otherwise, so the line is not known to be new.
     if (same.length === 0) return undefined;
-    return scaled(
+    return scaleToRun(
       sumBy(same, ({ count }) => count),
       records,
       run,

@@ -1,4 +1,8 @@
-/** The crashes, pauses and lost links that logs show. They trigger a bug, and its fix does not remove them. */
+/**
+ * Finds the disturbances in a run: the crashes, pauses, lost links and lost leaders that its facts and log
+ * lines show. A disturbance triggers a bug, and is still there after the bug is fixed. `verify.ts` and
+ * `trials.ts` use disturbances to tell whether a passing run met the trigger at all.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import type { Disturbance } from '#experiments/verdicts/trial';
@@ -8,7 +12,7 @@ import { stagesOf } from '../run/recordings.ts';
 import type { Run } from '../run/run.ts';
 import type { Problem } from './problem.ts';
 
-const STATED: Partial<Record<Signal, Disturbance>> = {
+const DISTURBANCE_BY_SIGNAL: Partial<Record<Signal, Disturbance>> = {
   'process-killed': 'crash',
   'unclean-shutdown-recovery': 'crash',
   'pause-noted': 'pause',
@@ -20,14 +24,14 @@ const STATED: Partial<Record<Signal, Disturbance>> = {
   'leader-lost': 'lost lease or leader',
   'leader-stepped-down': 'lost lease or leader',
 };
-/** An error among this many last records of a process is why it ended. */
+/** A process died of its own error if one of its last 3 records is an error. */
 const LAST_RECORDS = 3;
 /** The exit status after SIGKILL. */
 const KILLED = 137;
 
-/** What a record states. */
+/** The disturbance that a record reports, if any. */
 export function disturbanceAt(run: Run, row: number): Disturbance | undefined {
-  return run.signals.of(row).flatMap((signal) => STATED[signal] ?? [])[0];
+  return run.signals.of(row).flatMap((signal) => DISTURBANCE_BY_SIGNAL[signal] ?? [])[0];
 }
 
 export function disturbanceOf(fact: Problem['fact']): Disturbance | undefined {
@@ -37,15 +41,15 @@ export function disturbanceOf(fact: Problem['fact']): Disturbance | undefined {
 }
 
 /**
- * Each with the record that shows it. There are none if a process died of its own error: that is a problem, and the rest
- * follows from it.
+ * The disturbances of a run, each with the record that shows it, if there is such a record. The list is empty
+ * if a process died of its own error: that death is a problem, and the other disturbances follow from it.
  */
 export function findDisturbances(observed: Observed): { name: Disturbance; row: number | undefined }[] {
   const { run, facts } = observed;
   // Between the runs of a repeated command, processes fall silent and start again.
   const isRepeated = run.loaded.inputs.recordings.some(({ isRepeat }) => isRepeat);
   const trusted = isRepeated ? facts.filter(({ type }) => type === 'service-exit') : facts;
-  if (trusted.some((fact) => isOwnEnd(run, fact))) return [];
+  if (trusted.some((fact) => diedOfOwnError(run, fact))) return [];
   const { isPreparing, isServing, isTeardown } = stagesOf(run);
   const isExpected = (row: number): boolean =>
     isPreparing(row) ||
@@ -62,7 +66,7 @@ export function findDisturbances(observed: Observed): { name: Disturbance; row: 
   return [...shown, ...stated];
 }
 
-function isOwnEnd(run: Run, fact: Fact): boolean {
+function diedOfOwnError(run: Run, fact: Fact): boolean {
   if (fact.type === 'downtime') {
     const { downtime } = fact;
     if (downtime.type === 'loop' || downtime.type === 'exits') return true;

@@ -1,4 +1,13 @@
-/** Finds the time of the worst problem, and the complaints that go with it. */
+/**
+ * Chooses the incident of a run: the worst problem, its period, and the complaints (warnings and errors) that
+ * were logged with it. `judge.ts` passes in the problems of all rules, and the verdict describes the
+ * incident.
+ *
+ * Problems compete by weight, which is their harm, lowered if a problem was always there, is long over, or is
+ * not what the user's symptom asks about. A failure is a harmful problem that a fact shows, such as a crash
+ * or failed requests. An episode is a group of complaints that begin together. A bucket is one of the 60
+ * parts of the run's time axis.
+ */
 
 import { isOfCommand } from '#catalog/tests/results';
 import { maxBy } from '#common/collections';
@@ -21,31 +30,36 @@ import { isShownByFact, problemOf } from './problem.ts';
 import { isSerious } from './rules/episodes.ts';
 
 export interface Incident {
-  /** The problem with the most harm that a fact shows in this time. Undefined if there are only complaints. */
+  /** The worst failure in the period. Undefined if the incident has only complaints. */
   readonly failure: Problem | undefined;
   readonly episode: Episode | undefined;
   readonly period: Period | undefined;
-  /** Whether it was there all the time. */
+  /** Whether the trouble was there throughout the logs, and so has no onset. */
   readonly isSteady: boolean;
 }
 
-/** What a problem without an onset keeps of its weight. */
-const STEADY = 0.7;
-/** What bad requests keep of their weight if the symptom names others. */
-const UNASKED = 0.5;
-const FAR_WORSE = 2;
-/** A fact and a complaint are of one time if they are at most this many buckets apart. */
-const NEAR = 2;
+/** A problem that was always there keeps this share of its weight: a harm of 0.5 weighs 0.35. */
+const STEADY_WEIGHT = 0.7;
+/** If the symptom names a route with bad requests, bad requests on other routes keep half of their weight. */
+const OTHER_ROUTE_WEIGHT = 0.5;
+/** A failure that weighs over twice as much as the failure beside the worst episode wins: 0.5 against 0.2. */
+const FAR_WORSE_FACTOR = 2;
+/** A complaint accompanies a failure across a gap of up to this many buckets: 20 s in a 10-minute run. */
+const MAX_GAP_BUCKETS = 2;
+/** The gap is also limited to the length of the failure, or to 30 s for a shorter failure. */
 const MIN_SLACK_MS = 30_000;
-/** The complaints of a failure may begin this many buckets before it shows in a fact. */
+/** A complaint may begin this many buckets before its failure shows in a fact: 100 s in a 10-minute run. */
 const BUCKETS_BEFORE = 10;
 
-/** A failed test or job is as serious as an outage, for those who ran it. */
+/** A failed test or job is nearly as serious as an outage, for the user who ran it. */
 const TEST_HARM = 0.7;
 
 /**
- * Undefined if no problem does harm and no test failed. The first failed test says when to look. It explains nothing, so
- * it is not among the problems, and the worst of those is taken if nothing else went wrong in its time.
+ * The incident of a run. Undefined if no problem does harm and no test failed.
+ *
+ * The first failed test says when to look, but explains nothing, so the test is not among the problems. The
+ * incident is placed around the test if serious complaints accompany the test and the worst failure is at
+ * another time. Otherwise the worst problem is preferred.
  */
 export function incidentOf(observed: Observed, problems: readonly Problem[]): Incident | undefined {
   const [test] = factsOf(observed, 'test-failure');
@@ -60,16 +74,18 @@ export function incidentOf(observed: Observed, problems: readonly Problem[]): In
 
 function worstIncident(observed: Observed, problems: readonly Problem[]): Incident | undefined {
   const endMs = observed.run.period?.endMs ?? Infinity;
-  const isAsked = ({ fact }: Problem): boolean =>
+  const isRouteInSymptom = ({ fact }: Problem): boolean =>
     fact.type === 'requests' && isNamedIn(observed.question.symptom, fact.problem.routes[0] ?? '');
-  const hasAsked = problems.some(isAsked);
-  // A failure that is long over is less likely the one in question, but still comes before a slight one.
+  const symptomNamesRoute = problems.some(isRouteInSymptom);
+  // A failure that is long over is less likely what the user asks about, but still outranks a slight failure.
   const weightOf = (problem: Problem): number =>
     problem.harm *
-    (problem.isSteady ? STEADY : 1) *
-    (hasAsked && problem.fact.type === 'requests' && !isAsked(problem) ? UNASKED : 1) *
+    (problem.isSteady ? STEADY_WEIGHT : 1) *
+    (symptomNamesRoute && problem.fact.type === 'requests' && !isRouteInSymptom(problem)
+      ? OTHER_ROUTE_WEIGHT
+      : 1) *
     (isShownByFact(problem) ? Math.sqrt(timeliness(problem, { endMs })) : 1);
-  const candidates = namedFirst(
+  const candidates = preferMentioned(
     observed,
     problems.filter(({ harm }) => harm > 0),
   );
@@ -87,15 +103,18 @@ function worstIncident(observed: Observed, problems: readonly Problem[]): Incide
   );
   const failure = maxBy(concurrent, weightOf);
   if (failure === undefined) return { failure, episode, period: episode.period, isSteady };
-  // Complaints do not lend their weight to a failure that is far slighter than another.
+  // An episode does not make a slight failure the incident if another failure is far worse.
   const worse = candidates.filter(
-    (problem) => isShownByFact(problem) && weightOf(problem) > FAR_WORSE * weightOf(failure),
+    (problem) => isShownByFact(problem) && weightOf(problem) > FAR_WORSE_FACTOR * weightOf(failure),
   );
   return aroundFailure(observed, maxBy(worse, weightOf) ?? failure);
 }
 
-/** Those that have a record with an id of the symptom; else those of the nodes that it names; else all. */
-function namedFirst({ mentions, run }: Observed, problems: readonly Problem[]): readonly Problem[] {
+/**
+ * The problems that have a record with an id from the symptom. Failing that, the problems on the nodes that
+ * the symptom names. Failing that, all problems.
+ */
+function preferMentioned({ mentions, run }: Observed, problems: readonly Problem[]): readonly Problem[] {
   const named = new Set(mentions.ids.flatMap(({ rows }) => [...rows]));
   const rowsOf = ({ fact }: Problem): Rows[] =>
     fact.type === 'episode' ? fact.episode.changes.map(({ rows }) => rows) : [];
@@ -113,6 +132,9 @@ function namedFirst({ mentions, run }: Observed, problems: readonly Problem[]): 
   return lists.find(({ length }) => length > 0) ?? problems;
 }
 
+/**
+ * The incident made of a failure and the complaints that accompany it, if any of those complaints is serious.
+ */
 function aroundFailure(observed: Observed, failure: Problem): Incident {
   const concurrent = observed.episodes
     .flatMap(({ changes }) => changes)
@@ -128,7 +150,9 @@ function aroundFailure(observed: Observed, failure: Problem): Incident {
   return { failure, episode, period, isSteady: failure.isSteady === true };
 }
 
-/** Whether a complaint is there during a failure. Only a new error may have begun long before it. */
+/**
+ * Whether a complaint is logged during a failure. Only a new error may have begun long before the failure.
+ */
 function accompanies({ run, axis }: ChangeContext, change: Change, { fact }: Problem): boolean {
   const { period, behavior } = change;
   if (period === undefined) return !run.isTimed;
@@ -137,11 +161,15 @@ function accompanies({ run, axis }: ChangeContext, change: Change, { fact }: Pro
   const lead = axis.bucketAt(fact.period.startMs) - axis.bucketAt(period.startMs);
   const mayLead = lead <= BUCKETS_BEFORE || (behavior === 'new' && isError(change));
   // A few old records can make the buckets far longer than the failure.
-  const slackMs = Math.min(NEAR * axis.widthMs, Math.max(MIN_SLACK_MS, lengthOf(fact.period)));
+  const slackMs = Math.min(MAX_GAP_BUCKETS * axis.widthMs, Math.max(MIN_SLACK_MS, lengthOf(fact.period)));
   return mayLead && overlap(period, fact.period, slackMs);
 }
 
-/** Errors may begin long before requests go wrong. Other bad requests of that earlier time are another incident. */
+/**
+ * The period in which bad requests belong to the incident. If the failure is itself about requests, that is
+ * the failure's own period: errors may begin long before, and bad requests of that earlier time are another
+ * incident.
+ */
 export function periodOfRequests({ failure, period }: Incident): Period | undefined {
   return failure?.fact.type === 'requests' ? failure.period : period;
 }

@@ -1,4 +1,11 @@
-/** The one judge: it collects the problems of a run and orders them. The verdict, the suspects and the findings follow that order. */
+/**
+ * Turns what was observed in a run into ranked problems. `observe.ts` calls `judge`, and the verdict, the
+ * suspects and the findings of the answer all follow its ranking. The steps are:
+ * 1. Run the rules, which turn facts and log lines into problems (`problem.ts`).
+ * 2. Choose the incident: the time of the worst harm (`incident.ts`).
+ * 3. Merge duplicate problems (`merge.ts`), and link causes to effects (`causes.ts`).
+ * 4. Rank the problems, name the suspects (`suspects.ts`), and test the first problem (`root-cause.ts`).
+ */
 
 import { SEVERITIES } from '#catalog/patterns/categories';
 import { overlap } from '#common/interval';
@@ -36,7 +43,7 @@ export interface Judged extends Observed {
   readonly causes: Causes;
   /** Undefined for a healthy run. */
   readonly incident: Incident | undefined;
-  /** The first problem, if it passes the bar for a root cause. */
+  /** The first problem, if it passes `isRootCause`. */
   readonly rootCause: Problem | undefined;
   readonly suspects: readonly Suspect[];
   readonly origins: readonly Origin[];
@@ -44,7 +51,10 @@ export interface Judged extends Observed {
   readonly precursors: readonly Precursor[];
 }
 
-/** Those that find harm come first, since it decides how severe the later ones are. */
+/**
+ * The order matters. Each rule gets the harmful problems of the earlier rules, and many rules set their
+ * severity by those problems, so the rules that find harm come first.
+ */
 const RULES: readonly Rule[] = [
   serviceExits,
   downtimeProblems,
@@ -63,7 +73,7 @@ const RULES: readonly Rule[] = [
   dropouts,
   programErrors,
 ];
-/** All pairs of problems are compared, so only the worst are kept. */
+/** All pairs of problems are compared, so only the 200 most severe problems are kept. */
 const MAX_PROBLEMS = 200;
 
 export function judge(observed: Observed): Judged {
@@ -72,12 +82,13 @@ export function judge(observed: Observed): Judged {
   const incident = incidentOf(observed, found);
   const origins = incident ? findOrigins(observed, incident) : [];
   const settled = found.map((problem) => (incident ? atOrigin(problem, origins) : withoutIncident(problem)));
-  // What was not read may contradict a problem.
-  const doubted = (problem: Problem): Problem =>
+  // If a file was not read to its end, the unread part may contradict a problem, so no problem stays
+  // `agreed`.
+  const capConfidenceIfPartial = (problem: Problem): Problem =>
     run.isWhole || problem.confidence < CONFIDENCE.agreed
       ? problem
       : { ...problem, confidence: CONFIDENCE.stated };
-  const causes = findCauses(run, mergeProblems(run, settled).map(doubted));
+  const causes = findCauses(run, mergeProblems(run, settled).map(capConfidenceIfPartial));
   const problems = inOrder(causes, incident);
   const roots = problems.filter(
     (problem) => incident && isPartOf(incident, problem) && !causes.get(problem)?.length,
@@ -118,7 +129,7 @@ function findProblems(observed: Observed): Problem[] {
   return problems;
 }
 
-/** Where nothing fails, a problem is a risk or background, and has done little harm. */
+/** In a run without an incident, a problem is only a risk or background. Only a risk can stay `medium`. */
 function withoutIncident(problem: Problem): Problem {
   const severity = problem.severity === 'info' ? 'info' : 'low';
   return problem.role === 'risk' && problem.severity === 'medium'
@@ -126,9 +137,12 @@ function withoutIncident(problem: Problem): Problem {
     : { ...problem, severity, role: problem.role ?? 'background' };
 }
 
-/** Each question decides only where the earlier ones do not. */
+/**
+ * Ranks the problems by the criteria in turn: true or a higher number wins, and a tie goes to the next
+ * criterion.
+ */
 function inOrder(causes: Causes, incident: Incident | undefined): Problem[] {
-  const questions: ((problem: Problem) => boolean | number)[] = [
+  const criteria: ((problem: Problem) => boolean | number)[] = [
     ({ role }) => role === undefined,
     (problem) => causes.get(problem)?.length === 0,
     (problem) => !incident || isPartOf(incident, problem),
@@ -144,6 +158,8 @@ function inOrder(causes: Causes, incident: Incident | undefined): Problem[] {
     ({ severity }) => -SEVERITIES.indexOf(severity),
   ];
   return [...causes.keys()].sort(
-    (a, b) => questions.reduce((order, ask) => order || Number(ask(b)) - Number(ask(a)), 0) || byStart(a, b),
+    (a, b) =>
+      criteria.reduce((order, criterion) => order || Number(criterion(b)) - Number(criterion(a)), 0) ||
+      byStart(a, b),
   );
 }

@@ -1,4 +1,8 @@
-/** Joins the problems that tell one problem. */
+/**
+ * Merges duplicate problems. Several rules may find the same crash, one from the node's own log and another
+ * from its peers. `judge.ts` merges the problems of all rules before it looks for causes. A merged problem
+ * gets the confidence `agreed` if its parts name the same culprit with evidence from different files.
+ */
 
 import { SEVERITIES } from '#catalog/patterns/categories';
 import { distinct } from '#common/collections';
@@ -6,10 +10,12 @@ import { overlap, spanOf } from '#common/interval';
 import type { Run } from '../run/run.ts';
 import { CONFIDENCE, type Problem, partsOf } from './problem.ts';
 
-/** The signs of one problem may be this far apart. */
+/** Two problems can be the same problem if their periods are at most 30 s apart. */
 const SLACK_MS = 30_000;
 
-/** Problems of one pattern, culprit and time become one, with the fact of the surest. */
+/**
+ * Merges the problems that share a pattern, a culprit and a time. The most certain problem supplies the fact.
+ */
 export function mergeProblems(run: Run, problems: readonly Problem[]): Problem[] {
   const surestFirst = problems.toSorted(
     (a, b) => b.confidence - a.confidence || b.culprits.length - a.culprits.length,
@@ -33,7 +39,7 @@ function isSameProblem(a: Problem, b: Problem): boolean {
     a.culprits.length === 0 || b.culprits.length === 0
       ? a.nodes.some((node) => b.nodes.includes(node))
       : a.culprits.some((node) => b.culprits.includes(node));
-  // Each error that has no name is a problem of its own.
+  // `program-error` covers any unexplained error, so two such problems need not be the same.
   return a.pattern !== 'program-error' && a.role === b.role && isSameTime && isSamePlace;
 }
 
@@ -65,7 +71,7 @@ function join(run: Run, first: Problem, second: Problem): Problem {
       first.evidence,
       second.evidence,
     ),
-    // Lines of one file may support both, and must not be counted twice.
+    // Lines of one file may support both problems, and must not be counted twice.
     evidenceCount: isIndependent
       ? first.evidenceCount + second.evidenceCount
       : Math.max(first.evidenceCount, second.evidenceCount),

@@ -1,4 +1,9 @@
-/** A fact that shows that something is wrong, with its harm and its name from the catalog. */
+/**
+ * Defines `Problem` and `Rule`. A fact is a plain observation, such as "node-2 logged nothing for 40 s". A
+ * problem is a fact that a rule has judged to be wrong, with its harm, its confidence and, if known, its
+ * pattern (a named failure from the catalog, such as `process-pause`). The rules are in `rules/` and
+ * `cluster/`, and `judge.ts` ranks their problems.
+ */
 
 import type { Category, Severity } from '#catalog/patterns/categories';
 import type { Period } from '#common/interval';
@@ -10,15 +15,25 @@ import type { Fact, Observed } from '../observed.ts';
 import type { FactBase } from '../run/observations.ts';
 import type { Place } from '../run/run.ts';
 
-/** `agreed`: two independent sources agree. `stated`: one source. `lead`: the facts only point to it. */
+/**
+ * - `agreed`: two independent sources agree, such as a node's own log and the log of a peer
+ * - `stated`: one source shows the problem
+ * - `lead`: the facts only hint at the problem
+ */
 export const CONFIDENCE = { agreed: 0.9, stated: 0.6, lead: 0.3 } as const;
 
-/** What a problem may rest on besides a fact with a row of its own. Its records are among those that the page quotes. */
+/**
+ * A fact that a rule builds itself, mostly from log records. Unlike a `Fact`, it has no row among the facts
+ * of the answer, which quotes its records anyway.
+ */
 export type RecordFact = FactBase &
   (
     | { readonly type: 'episode'; readonly episode: Episode }
     | { readonly type: 'error' | 'retries'; readonly rows: Rows }
-    /** `title` is the catalog's, with `<node>` for `subjects`, or for a peer of the writers if there are none. */
+    /**
+     * `title` comes from the catalog. Its `<node>` stands for `subjects` or, without subjects, for a peer of
+     * the writers.
+     */
     | {
         readonly type: 'stated';
         readonly rows: Rows;
@@ -32,49 +47,62 @@ export type RecordFact = FactBase &
 
 export interface Problem {
   readonly fact: Fact | RecordFact;
-  /** A slug of the catalog, or of a project's own pattern. Only a problem that has one is a finding. */
+  /**
+   * The id of a pattern in the catalog or in the project. Only a problem with a pattern becomes a finding.
+   */
   readonly pattern: string | undefined;
   /**
-   * From 0 to 1. Any makes the run an incident. About 0.9 for an outage of a node, an object or most requests; 0.5 for
-   * a part of the work; 0.2 for what users may not have noticed.
+   * From 0 to 1. Any harm above 0 makes the run an incident. About 0.9 for an outage of a node, an object or
+   * most requests; 0.5 if part of the work fails; 0.2 for what users may not have noticed.
    */
   readonly harm: number;
-  /** The harm that the input shows at its time, however sure the cause is. */
+  /** How bad the input looks at the time of the problem, however certain the cause is. */
   readonly severity: Severity;
   readonly confidence: (typeof CONFIDENCE)[keyof typeof CONFIDENCE];
-  /** Where the problem is, and all that are affected. */
+  /** The nodes at fault. */
   readonly culprits: readonly string[];
+  /** All nodes that are affected. */
   readonly nodes: readonly string[];
-  /** Undefined if it has no time. */
+  /** Undefined if the problem has no time. */
   readonly period: Period | undefined;
-  /** Whether it lasts until the end of the logs. */
+  /** Whether the problem lasts until the end of the logs. */
   readonly isLasting: boolean;
-  /** Whether it was there all the time, so that it has no onset. */
+  /** Whether the problem was there throughout the logs, and so has no onset. */
   readonly isSteady?: boolean;
-  /** Rows of the table, or lines of files that are not in it. The most telling first. */
+  /** Rows of the table, or lines of files that are not in the table. The best evidence comes first. */
   readonly evidence: readonly (number | (Place & { readonly text: string }))[];
-  /** How many lines support it in all. */
+  /** How many lines support the problem in all. */
   readonly evidenceCount: number;
-  /** `background`: it is there in normal operation. `risk`: nothing has failed yet. */
+  /** `background`: the problem is there in normal operation. `risk`: nothing has failed yet. */
   readonly role?: 'background' | 'risk' | undefined;
   /** Another pattern that the facts fit as well. */
   readonly alternative?: string | undefined;
-  /** Replaces the catalog's advice. In it, `<node>` stands for the culprits and `<time>` for the start. */
+  /** Replaces the catalog's advice. `<node>` stands for the culprits, and `<time>` for the start. */
   readonly advice?: readonly string[] | undefined;
   /** Only for a pattern that is not in the catalog. */
   readonly category?: Category | undefined;
-  /** Set if a snapshot or the recorder shows which component is at fault. Logs alone must agree to make one a suspect. */
+  /**
+   * Set if a snapshot or the recorder shows which component is at fault. Without a component, a problem needs
+   * the confidence `agreed` to yield a suspect.
+   */
   readonly component?: { readonly name: string; readonly suffering: readonly string[] } | undefined;
-  /** The number of independent problems of objects that lie deeper. */
+  /**
+   * For a problem of an object: how many independent problems of objects lie deeper, and so rank before it.
+   */
   readonly deeper?: number;
-  /** The problems that were joined into it, because they tell the same. */
+  /** The duplicates that `merge.ts` joined into this problem. */
   readonly parts?: readonly Problem[];
 }
 
-/** @param failures the problems with harm that earlier rules found */
+/**
+ * Finds the problems of one type.
+ * @param failures the problems with harm that earlier rules found
+ */
 export type Rule = (observed: Observed, failures: readonly Problem[]) => Problem[];
 
-/** By default it has no name, and the time and the nodes of its fact. */
+/**
+ * Builds a problem. By default the problem has no pattern and no harm, and the period and nodes of its fact.
+ */
 export function problemOf(fact: Problem['fact'], details: Partial<Problem>): Problem {
   const { harm = 0, evidence = [] } = details;
   return {
@@ -99,12 +127,12 @@ function severityOfHarm(harm: number): Severity {
   return harm > 0 ? 'medium' : 'low';
 }
 
-/** Whether it is a failure that a fact shows, and not just complaints. */
+/** Whether a problem does harm and rests on more than an episode of logged complaints. */
 export function isShownByFact({ harm, fact }: Problem): boolean {
   return harm > 0 && fact.type !== 'episode';
 }
 
-/** The problems as their rules found them. */
+/** Undoes the merge: the problems as their rules found them. */
 export function partsOf(problems: readonly Problem[]): Problem[] {
   return problems.flatMap((problem) => problem.parts ?? problem);
 }

@@ -1,4 +1,10 @@
-/** Decides whether the verdict may call a problem the root cause. */
+/**
+ * Decides whether the verdict may call the top-ranked problem the root cause. `judge.ts` passes in that
+ * problem and the graph of causes from `causes.ts`.
+ *
+ * A basic problem is a problem of a node, a link, a disk or the like (`isBasicProblem`). The chain of a
+ * problem is the problem with all its direct and indirect effects.
+ */
 
 import { sumBy } from '#common/counting';
 import { contains, type Period, spanOf } from '#common/interval';
@@ -9,7 +15,15 @@ import { writersOf } from '../run/run.ts';
 import { AFTERMATH_MS, ancestorsOf, type Causes, isBasicProblem, NOTICE_MS, reachOf } from './causes.ts';
 import { CONFIDENCE, type Problem } from './problem.ts';
 
-/** It is a basic problem on which two sources agree, it explains any other, and most of the new errors follow from it. */
+/**
+ * A problem is the root cause if all of these hold:
+ * - It is a basic problem without a cause, and two sources agree on it.
+ * - It has no rival: no other basic problem that it leaves unexplained, and no earlier problem without a
+ *   cause.
+ * - The incident begins in the period of its chain.
+ * - More than half of the new error records follow from it: 51 of 100. Without errors, all new complaints
+ *   count.
+ */
 export function isRootCause(
   observed: Observed,
   problem: Problem,
@@ -20,8 +34,9 @@ export function isRootCause(
   if (!isRoot(problem) || !isBasicProblem(problem) || problem.confidence < CONFIDENCE.agreed) return false;
   const all = [...causes.keys()].filter(({ pattern }) => pattern !== undefined);
   const chain = all.filter((other) => ancestorsOf(other, causes).has(problem));
-  const period = periodOf(chain);
-  // That one basic problem can cause another does not show that it did on another node. Objects name what they need.
+  const period = periodOfEffects(chain);
+  // A basic problem in the chain counts as explained only if it shares a culprit with its cause: being a
+  // possible effect is no proof on another node. Objects are exempt, because they name what they depend on.
   const isExplained = (other: Problem): boolean =>
     chain.includes(other) &&
     (other === problem ||
@@ -30,7 +45,8 @@ export function isRootCause(
       (causes.get(other) ?? []).some(({ culprits }) =>
         culprits.some((node) => other.culprits.includes(node)),
       ));
-  // Clocks differ, so a second basic problem is a rival whenever it began. Of the rest, only what began earlier is.
+  // Clocks differ, so a second basic problem is a rival whenever it began. Any other problem is a rival only
+  // if it began more than 15 s earlier.
   const isRival = (other: Problem): boolean =>
     !isExplained(other) &&
     other.role === undefined &&
@@ -48,7 +64,7 @@ export function isRootCause(
 }
 
 /** The time in which the effects of a problem may begin. */
-function periodOf(chain: readonly Problem[]): Period {
+function periodOfEffects(chain: readonly Problem[]): Period {
   return spanOf(
     chain.map(({ period, isLasting }) => ({
       startMs: (period?.startMs ?? -Infinity) - NOTICE_MS,
@@ -58,8 +74,9 @@ function periodOf(chain: readonly Problem[]): Period {
 }
 
 /**
- * A complaint follows from a problem if it begins in its time, and is an affected node's or is about a peer.
- * A defect in a program's code has a cause of its own.
+ * Returns a test for whether a complaint follows from a chain: the complaint begins in `period`, and is about
+ * a peer or comes from an affected node. A defect in a program's code never follows, since it has its own
+ * cause.
  */
 function followsFrom(
   { run }: Observed,

@@ -1,4 +1,11 @@
-/** The components that problems point to. */
+/**
+ * Names the suspects of an incident: up to 3 components (nodes, services or objects) that are most likely at
+ * fault. `judge.ts` passes in the problems that nothing else explains, and the answer lists the suspects.
+ *
+ * A suspect is either the culprit of a problem, or an origin. An origin is found by following deviations
+ * (latencies, error rates and metrics that differ from normal) along the calls between services, to the
+ * component where they arise.
+ */
 
 import type { PatternId } from '#catalog/patterns/names';
 import { distinct, soleItem } from '#common/collections';
@@ -15,32 +22,37 @@ import type { Problem } from './problem.ts';
 import { CONFIDENCE } from './problem.ts';
 
 export interface Suspect {
-  /** As the input spells it. It may list several, or name an object with its user. */
+  /**
+   * The name as the input spells it. It may list several components, or name an object with the object's
+   * user.
+   */
   readonly component: string;
   readonly service: string;
-  /** The components that it stands for. */
+  /** The components that the suspect stands for. */
   readonly nodes: readonly string[];
-  /** The services that fail only because of it. */
+  /** The services that fail only because of the suspect. */
   readonly suffering: readonly string[];
   readonly place: Place | undefined;
-  /** The weightiest first. */
+  /** The strongest reason comes first. */
   readonly reasons: readonly (Deviation<Fact> | Problem)[];
 }
 
 /** Where the slow or failed requests and the anomalies of an incident arise. */
 export interface Origin extends Suspect {
   readonly reasons: readonly [Deviation<Fact>, ...Deviation<Fact>[]];
-  /** Whether the input has spans or metrics of it, and not only lines. */
+  /** Whether the input has spans or metrics of the component, and not only log lines. */
   readonly isMeasured: boolean;
 }
 
 const MAX_SUSPECTS = 3;
-/** Every run has differences below this score, such as a little more memory. They do not explain an incident. */
+/**
+ * An origin that scores below 0.1 is dropped. Every run has such differences, such as a little more memory.
+ */
 const MIN_SCORE = 0.1;
-/** A component with less than this share of the first one's score is left out. */
+/** An origin also needs this share of the best score: 0.2, if the best origin scores 0.8. */
 const MIN_SHARE_OF_FIRST = 0.25;
-/** Slowness has a name of its own where spans show what its origin waits for. */
-const BY_WAIT: Partial<Record<Measure, PatternId>> = {
+/** The pattern that replaces `latency-spike` when spans show that the origin waits for a pool or a queue. */
+const PATTERN_BY_WAIT: Partial<Record<Measure, PatternId>> = {
   pool: 'connection-exhaustion',
   queue: 'message-delay',
 };
@@ -76,20 +88,26 @@ export function findOrigins({ run, requests, metrics }: Observed, incident: Inci
     });
 }
 
-/** Moves a problem of requests from the service that shows it to their origin. */
+/** Moves the blame for slow or failed requests from the service that shows them to the first origin. */
 export function atOrigin(problem: Problem, [origin]: readonly Origin[]): Problem {
   if (origin === undefined || problem.fact.type !== 'requests') return problem;
-  const ofWait = origin.reasons.map(({ measure }) => BY_WAIT[measure]).find(Boolean);
+  const ofWait = origin.reasons.map(({ measure }) => PATTERN_BY_WAIT[measure]).find(Boolean);
   const pattern = problem.pattern === 'latency-spike' ? (ofWait ?? problem.pattern) : problem.pattern;
   return { ...problem, pattern, culprits: origin.nodes };
 }
 
-/** The facts whose place is found by tracing deviations. */
-export const MEASURED: readonly Problem['fact']['type'][] = ['requests', 'request-change', 'peers', 'metric'];
+/** The types of fact whose suspects are the origins, and not the nodes that show the fact. */
+export const TRACED_FACT_TYPES: readonly Problem['fact']['type'][] = [
+  'requests',
+  'request-change',
+  'peers',
+  'metric',
+];
 
 /**
- * The components of problems, in their order. One that only follows from an earlier suspect, or calls it, is listed as suffering.
- * @param problems those of the incident that nothing else explains
+ * The suspects, in the order of their problems. A component that only follows from an earlier suspect, or
+ * calls that suspect, is listed as `suffering` under the earlier suspect.
+ * @param problems the problems of the incident that nothing else explains
  */
 export function suspectsOf(
   { run }: Observed,
@@ -99,11 +117,13 @@ export function suspectsOf(
   const measured = origins.filter(({ isMeasured }) => isMeasured);
   const suspectsIn = (candidates: readonly Problem[]): Suspect[] =>
     candidates.flatMap((problem) =>
-      MEASURED.includes(problem.fact.type) ? measured : (suspectOf(run, problem, problems) ?? []),
+      TRACED_FACT_TYPES.includes(problem.fact.type) ? measured : (suspectOf(run, problem, problems) ?? []),
     );
-  // Of a deadlock or a failed call, a line only says who noticed it. Spans and metrics show whose work it hits.
+  // A log line about a deadlock or a failed call only says who noticed the problem, so such problems come
+  // after the origins that spans and metrics show.
   const placed = problems.filter(
-    (problem) => problem.component || isBasicProblem(problem) || MEASURED.includes(problem.fact.type),
+    (problem) =>
+      problem.component || isBasicProblem(problem) || TRACED_FACT_TYPES.includes(problem.fact.type),
   );
   const all = distinct<Suspect>(suspectsIn(placed), measured, suspectsIn(problems));
   const isOrigin = ({ reasons }: Suspect): boolean => measured.some((origin) => origin.reasons === reasons);

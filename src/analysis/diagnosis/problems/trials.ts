@@ -1,4 +1,8 @@
-/** The runs of a recorded command, each with what disturbed it and what it failed with. */
+/**
+ * Builds a trial for each recorded run of a command, such as a test suite that was run 20 times. A trial has
+ * the run's test results, its injected faults, its failure, and its disturbances (the crashes, pauses and
+ * lost links from `disturbances.ts`). `verify.ts` compares the trials before and after a fix.
+ */
 
 import { dirname } from 'node:path';
 import { runners } from '#catalog/tests/runners';
@@ -12,7 +16,7 @@ import type { Observed } from '../observed.ts';
 import type { Run } from '../run/run.ts';
 import { findDisturbances } from './disturbances.ts';
 
-/** Of a longer output, only the end is read for its failure. */
+/** Only the last 1 MiB of a command's output is searched for its failure. */
 const MAX_OUTPUT_BYTES = MIB;
 const TIME = /^\d{4}-\S{1,40} /;
 
@@ -22,11 +26,11 @@ export function trialsOf(observed: Observed): Trial[] {
   if (!recordings.some(({ commandRun }) => commandRun)) return [];
   const failures = new Set<number | undefined>(findFailureRows(run).values());
   const byFolder = Map.groupBy(
-    // The line with which a command fails tells the fault, whatever its words.
+    // The line with which a command fails is the failure itself, even if it reads like a disturbance.
     findDisturbances(observed).filter(({ row }) => !failures.has(row)),
     ({ row }) => (row === undefined ? '' : dirname(run.table.fileOf(row).log.path)),
   );
-  // A test that logs its own result does so only when it fails.
+  // Leave out results that a test logs itself: it does so only when it fails, so its passes would be missing.
   const fallbacks = new Set(runners().flatMap(({ name, fallback }) => (fallback ? name : [])));
   const tests = Map.groupBy(
     observed.tests.found.filter(({ results }) => !fallbacks.has(results.runner)),
@@ -46,7 +50,9 @@ export function trialsOf(observed: Observed): Trial[] {
   });
 }
 
-/** For a recording whose manifest does not have the failure: what the recorder would have stored. */
+/**
+ * Reads the failure from the command's output, as the recorder does, for a manifest that lacks the failure.
+ */
 function readFailure(
   run: Run,
   { isTimedOut }: CommandRun,
@@ -61,7 +67,7 @@ function readFailure(
   return new FailureReader(undefined).judge(output, ending).stored;
 }
 
-/** By the log of each failed command: the last of its worst records. */
+/** For the log of each failed command, by path: the last record with the highest error score. */
 function findFailureRows(run: Run): Map<string, number> {
   const logs = new Set(
     run.loaded.inputs.recordings.map(({ commandRun, command }) =>

@@ -1,4 +1,15 @@
-/** Judges the times in which a node was down or silent: a crash, a loop of crashes, or a hang. */
+/**
+ * The rule for nodes that were down or silent. It gives each downtime from `facts/cluster/downtimes.ts` a
+ * harm and a pattern (a crash, a crash loop or a pause), for `judge.ts`.
+ *
+ * The types of downtime:
+ * - `end`: the process ended
+ * - `loop`: the process ended and started again several times
+ * - `exits`: the node logs repeated exits, and no starts
+ * - `silence`: a node that logged regularly logged nothing
+ *
+ * The `loss` of a downtime is set if peers complained that they could not reach the node.
+ */
 
 import { distinct } from '#common/collections';
 import { lengthOf } from '#common/interval';
@@ -13,13 +24,24 @@ import { firstComplaints } from './losses.ts';
 
 type DowntimeNaming = Pick<Problem, 'pattern' | 'severity' | 'confidence' | 'isLasting' | 'alternative'>;
 
+/** An end without an exit line is named a crash only if the node stayed down for 3 s after peers lost it. */
 const QUICK_RESTART_MS = 3_000;
 
+/**
+ * `lost`: peers missed the node. `exit`: it logged an exit. `restart`: it ended or looped without logging an
+ * exit.
+ */
 const HARM = { loop: 0.9, lost: 0.85, exit: 0.7, restart: 0.5, silence: 0.4 };
-/** A silence that no peer noticed is a failure if it is this long, and this many times the usual wait. */
+/**
+ * A silence that no peer noticed is a failure only if it lasts 30 s, and 20 times the longest earlier gap
+ * between records. A node with gaps of up to 2 s must be silent for 40 s.
+ */
 const HANG = { ms: 30_000, rarity: 20 };
-/** A node that resumes after this many times as long as it had worked was idle. */
-const IDLE = 5;
+/**
+ * A node that resumes after this many times as long as it had worked was idle: 20 s of work, 100 s of
+ * silence.
+ */
+const IDLE_FACTOR = 5;
 
 export function downtimeProblems(observed: Observed): Problem[] {
   const { run } = observed;
@@ -56,16 +78,19 @@ function harmOfDowntime(run: Run, downtime: Downtime): number {
   );
   const { isAlone, isFinal, isAbrupt, habitMs } = downtime.silence;
   const isHang = lengthOf(period) >= HANG.ms && rarityOf(downtime.silence) >= HANG.rarity;
-  const wasBusy = isFinal ? isAbrupt : lengthOf(period) < IDLE * habitMs;
+  const wasBusy = isFinal ? isAbrupt : lengthOf(period) < IDLE_FACTOR * habitMs;
   return hasReplicas && isAlone && isHang && wasBusy ? HARM.silence : 0;
 }
 
-/** The node's own log is one source, and the peers that missed it are another. */
+/**
+ * Chooses the pattern and the confidence. The node's own log is one source, and peers that missed it are
+ * another.
+ */
 function nameOf(run: Run, downtime: Downtime): DowntimeNaming | undefined {
   const { type, loss, period } = downtime;
   const confidence = loss ? CONFIDENCE.agreed : CONFIDENCE.stated;
   if (type === 'silence') {
-    // A silence that peers noticed is named with their loss.
+    // `losses.ts` names a silence that peers noticed.
     if (loss) return undefined;
     const { isFinal: isLasting } = downtime.silence;
     const [pattern, alternative] = isLasting
@@ -91,18 +116,23 @@ function nameOf(run: Run, downtime: Downtime): DowntimeNaming | undefined {
     severity: loss || isLasting ? 'high' : 'medium',
     isLasting,
   } as const;
-  // Whoever stopped it had a reason. A node that had lost its peers too may have stopped for that.
+  // An orderly stop was probably intended, so it is only a `lead`. A node that had also lost its peers may
+  // have stopped for that reason, and gets no pattern here.
   if (end?.how === 'stop')
     return loss?.answers.length
       ? undefined
       : { ...crash, severity: isLasting ? 'high' : 'medium', confidence: CONFIDENCE.lead };
   if (end !== undefined) return { ...crash, confidence };
-  // A program may stop without a line, or with one that the catalog lacks. Only a lasting absence is more than a restart.
+  // A program may stop without a line, or with a line that the catalog lacks. Only a lasting absence is more
+  // than a restart.
   const wasMissed = loss !== undefined && period.endMs - loss.period.startMs >= QUICK_RESTART_MS;
   return wasMissed ? { ...crash, confidence } : undefined;
 }
 
-/** Whether less time is left after a loop than two of its rounds took. */
+/**
+ * Whether a crash loop may still go on: less time is left in the logs than two rounds took. For rounds of 10
+ * s, the loop must end less than 20 s before the logs do.
+ */
 function isNearEnd({ period: input }: Run, downtime: Extract<Downtime, { type: 'loop' | 'exits' }>): boolean {
   const { startMs, endMs } = downtime.period;
   const rounds = downtime.type === 'loop' ? downtime.lifetimes.length : downtime.count;

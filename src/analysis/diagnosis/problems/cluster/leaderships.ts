@@ -1,4 +1,9 @@
-/** Judges what went wrong with the leaders of a service: two at once, none, or one after another. */
+/**
+ * The rule for the leaders of a replicated service. From the leadership facts of `facts/cluster`, it gives
+ * `judge.ts` a problem for two leaders at once (an overlap), for no leader (a vacancy), for elections in
+ * quick succession (churn), and for a lost majority. A tenure is the time for which one node led, and a term
+ * is the number of an election.
+ */
 
 import { distinct } from '#common/collections';
 import { contains, lengthOf, type Period } from '#common/interval';
@@ -11,16 +16,19 @@ import { CONFIDENCE, type Problem, problemOf } from '../problem.ts';
 
 type LeadershipNaming = Partial<Problem>;
 
-/** Two leaders can lose writes, which is worse than the lost link that lets it happen. */
+/**
+ * The first three keys are the ways in which an overlap shows (`Overlap.shownBy`). Two leaders can lose
+ * writes, which is worse than the lost link that lets it happen.
+ */
 const HARM = { term: 0.9, claim: 0.75, resignation: 0.75, vacancy: 0.6, churn: 0.4 };
 
-/** With fewer members, one alone may decide, as the primary of a pair does. */
+/** A group of 2 needs no majority: one member may decide alone, as the primary of a pair does. */
 const MIN_MEMBERS = 3;
-/** A majority that is away for less time only delays an election. */
+/** A majority that is missing for less than 5 s only delays an election. */
 const MIN_ABSENCE_MS = 5_000;
 const ABSENCES = ['node-crash', 'process-pause', 'network-partition'];
 
-/** @param failures those of nodes and links, since an absent node may explain a change of leader */
+/** @param failures the problems of nodes and links, since an absent node may explain a change of leader */
 export function leadershipProblems(observed: Observed, failures: readonly Problem[]): Problem[] {
   const { run, cluster } = observed;
   const { map } = run.loaded.inputs;
@@ -40,7 +48,10 @@ export function leadershipProblems(observed: Observed, failures: readonly Proble
   ];
 }
 
-/** A leader with an older term is deposed, and its peers refuse it. Without terms to tell them apart, both are obeyed. */
+/**
+ * If the next leader has a higher term, the old leader is only stale, and its peers refuse it. Without terms
+ * that tell the two apart, both leaders are obeyed, which is a split brain.
+ */
 function ofOverlap(run: Run, { shownBy, tenure, next, period }: Overlap): LeadershipNaming {
   const isDeposed = (next.term ?? -Infinity) > (tenure.term ?? Infinity);
   return {
@@ -59,7 +70,10 @@ function ofOverlap(run: Run, { shownBy, tenure, next, period }: Overlap): Leader
   };
 }
 
-/** An election may also fail for other reasons than a missing majority. */
+/**
+ * An election can fail for other reasons than a missing majority, so a vacancy is only a `lead` unless a line
+ * says that the quorum was lost or no leader follows.
+ */
 function ofVacancy(run: Run, { next, row }: Vacancy): LeadershipNaming {
   return {
     pattern: 'quorum-loss',
@@ -86,7 +100,9 @@ function ofChurn({ tenures, electionsMs }: Leadership): LeadershipNaming {
   };
 }
 
-/** The times at which at least half of the members were down, paused or cut off. */
+/**
+ * The times at which at least half of the members, such as 2 of 3 or 2 of 4, were down, paused or cut off.
+ */
 function lostMajorities(members: readonly string[], problems: readonly Problem[]): Problem[] {
   const absences = problems.flatMap((problem) =>
     problem.period &&

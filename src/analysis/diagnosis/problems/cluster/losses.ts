@@ -1,4 +1,13 @@
-/** Judges the loss of a node by how its connections failed, and by what its own log shows for that time. */
+/**
+ * The rule for lost nodes: decides for `judge.ts` whether a node that others could not reach had crashed, was
+ * paused or was partitioned. It goes by how the connections failed (refused, timed out, no route), and by
+ * what the lost node's own log shows for that time.
+ *
+ * Terms, from `facts/cluster`:
+ * - loss: the complaints of some nodes (the reporters) that they cannot reach one node (the peer)
+ * - answers: the peer's own complaints about the reporters at that time
+ * - split: losses that divide the cluster into sides
+ */
 
 import { distinct } from '#common/collections';
 import { lengthOf, overlap, type Period } from '#common/interval';
@@ -13,16 +22,25 @@ import { CONFIDENCE, type Problem, problemOf } from '../problem.ts';
 
 type LossNaming = Pick<Problem, 'pattern' | 'confidence'> & Partial<Problem>;
 
-/** Both ends of a cut link notice it within this time. */
+/** Both ends of a cut link notice the cut within this time. */
 const NOTICE_MS = 5_000;
 
+/** The harm of a split, of a loss with several reporters, and of a loss with one reporter. */
 const HARM = { split: 0.8, bySeveral: 0.7, byOne: 0.45 };
-/** What one node alone says makes an incident if it says it this often and for this long. */
-const LASTING = { rows: 3, ms: 10_000 };
-/** Complaints that begin in this first share of the logs and fill that share of them may be how the system always runs. */
+/**
+ * A loss with one reporter and no answers does harm only with at least 3 complaints, and if it lasts 10 s.
+ */
+const MIN_SINGLE_REPORTER = { rows: 3, ms: 10_000 };
+/**
+ * A loss that begins in the first 10% of the run and lasts for 80% of the run may be how the system always
+ * runs, and does no harm. In 100 s of logs, that holds for complaints from second 5 to second 90.
+ */
 const THROUGHOUT = { start: 0.1, length: 0.8 };
 
-/** A loss has no name of its own if a split or the end of its node explains it. */
+/**
+ * One problem for each split and each harmful loss. A loss gets no pattern if a split or the peer's end
+ * explains it.
+ */
 export function lossProblems(observed: Observed): Problem[] {
   const {
     run,
@@ -70,7 +88,8 @@ function harmOfLoss(run: Run, loss: Loss): number {
   const hasOnset = period.startMs - run.period.startMs > THROUGHOUT.start * lengthOf(run.period);
   if (!hasOnset && lengthOf(period) >= THROUGHOUT.length * lengthOf(run.period)) return 0;
   if (reportersOf(loss).length > 1) return HARM.bySeveral;
-  const isLong = rows.length >= LASTING.rows && returnMs - period.startMs >= LASTING.ms;
+  const isLong =
+    rows.length >= MIN_SINGLE_REPORTER.rows && returnMs - period.startMs >= MIN_SINGLE_REPORTER.ms;
   const isComplaint = rows.some((row) => run.kindOf(row).errorScore > COMPLAINT);
   return answers.length > 0 || (isLong && isComplaint) ? HARM.byOne : 0;
 }
@@ -80,7 +99,9 @@ export function firstComplaints({ reports }: Pick<Loss, 'reports'>): number[] {
   return reports.flatMap(({ rows }) => rows[0] ?? []);
 }
 
-/** It ends with the last complaint, or when the last reporter says that it has the peer back. */
+/**
+ * The period of a loss ends with the last complaint, or when the last reporter says that the peer is back.
+ */
 function periodOf({ period, reports }: Loss): Period {
   return {
     ...period,
@@ -93,7 +114,7 @@ function isLasting(run: Run, { returnMs, rows, activity }: Loss): boolean {
   return returnMs === undefined && (isGone || lastsToEnd(run, rows));
 }
 
-/** The problem is on the smaller sides. */
+/** A split is a partition, and its culprits are the nodes outside the largest side. */
 function ofSplit(run: Run, fact: FactOf<'split'>): Problem {
   const { sides, losses } = fact.split;
   return problemOf(fact, {
@@ -107,11 +128,24 @@ function ofSplit(run: Run, fact: FactOf<'split'>): Problem {
   });
 }
 
-/** @param brokeHabit whether the peer logged regularly until it was lost */
-function nameOf(run: Run, loss: Loss, losses: readonly Loss[], brokeHabit: boolean): LossNaming | undefined {
+/**
+ * Chooses the pattern and the confidence of a loss. Undefined if no pattern fits, or another problem covers
+ * the loss.
+ * @param stoppedRegularLogging whether the peer logged regularly until it was lost, and then fell silent
+ */
+function nameOf(
+  run: Run,
+  loss: Loss,
+  losses: readonly Loss[],
+  stoppedRegularLogging: boolean,
+): LossNaming | undefined {
   const { answers, activity, times } = loss;
-  // Such a line states its own problem.
-  if (has(loss, 'tls') || (has(loss, 'dns') && !has(loss, 'refused', 'no route'))) return undefined;
+  // A line about TLS or DNS states its own problem, which `rules/stated.ts` reports.
+  if (
+    hasLinkProblem(loss, 'tls') ||
+    (hasLinkProblem(loss, 'dns') && !hasLinkProblem(loss, 'refused', 'no route'))
+  )
+    return undefined;
   const isCutOff = isReporterCutOff(run, loss, losses);
   if (times >= MIN_FLAPS)
     return {
@@ -119,21 +153,23 @@ function nameOf(run: Run, loss: Loss, losses: readonly Loss[], brokeHabit: boole
       confidence: answers.length > 0 || reportersOf(loss).length > 1 ? CONFIDENCE.agreed : CONFIDENCE.stated,
       ...(isCutOff && { culprits: reportersOf(loss) }),
     };
-  if (answers.length === 0 && !has(loss, 'refused')) {
+  if (answers.length === 0 && !hasLinkProblem(loss, 'refused')) {
     const cutOff = { pattern: 'network-partition', culprits: reportersOf(loss) };
-    if (isCutOff && has(loss, 'no route', 'connect timeout'))
+    if (isCutOff && hasLinkProblem(loss, 'no route', 'connect timeout'))
       return { ...cutOff, confidence: CONFIDENCE.stated };
-    if (losses.some((other) => isLostItself(loss, other))) return undefined;
+    if (losses.some((other) => isReporterLostByOthers(loss, other))) return undefined;
     if (isCutOff && activity?.did !== 'nothing') return { ...cutOff, confidence: CONFIDENCE.lead };
   }
-  if (activity?.did === 'nothing') return ofSilentPeer(loss, activity.endMs === undefined, brokeHabit);
+  if (activity?.did === 'nothing')
+    return ofSilentPeer(loss, activity.endMs === undefined, stoppedRegularLogging);
   if (answers.length > 0) return ofMutualLoss(run, loss, losses);
   return activity?.did === 'log' ? ofRunningPeer(run, loss) : ofUnseenPeer(loss);
 }
 
 /**
- * Whether the one node that lost a peer also loses others that nobody else does, or is lost itself: by several, or by
- * one while its own replicas do not miss the peer.
+ * Whether the only reporter of a loss is itself the node that is cut off. That is so if, at the same time,
+ * the reporter loses another peer that nobody else loses, or the reporter is lost too: by several nodes, or
+ * by one node while the reporter's replicas do not miss the peer.
  */
 function isReporterCutOff(run: Run, loss: Loss, losses: readonly Loss[]): boolean {
   const [reporter, ...others] = reportersOf(loss);
@@ -149,8 +185,11 @@ function isReporterCutOff(run: Run, loss: Loss, losses: readonly Loss[]): boolea
   );
 }
 
-/** What a node says of its peers while several have lost it, and it runs, is about its own link. */
-function isLostItself(loss: Loss, other: Loss): boolean {
+/**
+ * Whether a reporter of `loss` is the peer of `other`, lost by several nodes while it keeps running. The
+ * reporter's complaints are then about its own link.
+ */
+function isReporterLostByOthers(loss: Loss, other: Loss): boolean {
   return (
     reportersOf(loss).includes(other.peer) &&
     other.activity?.did === 'log' &&
@@ -174,27 +213,32 @@ function hasUninvolvedReplica(
   );
 }
 
-function has({ problems }: Loss, ...wanted: LinkProblem[]): boolean {
+function hasLinkProblem({ problems }: Loss, ...wanted: LinkProblem[]): boolean {
   return problems.some((problem) => wanted.includes(problem));
 }
 
-/** The host of a dead process refuses connections, that of a paused one accepts them, and one that is cut off does neither. */
-function ofSilentPeer(loss: Loss, isFinal: boolean, brokeHabit: boolean): LossNaming {
+/**
+ * Names the loss of a peer that logged nothing. The host of a dead process refuses connections, the host of a
+ * paused process accepts them, and a host that is cut off does neither.
+ * @param isFinal whether the peer never logged again
+ */
+function ofSilentPeer(loss: Loss, isFinal: boolean, stoppedRegularLogging: boolean): LossNaming {
   const { lead, stated, agreed } = CONFIDENCE;
   if (isFinal) {
-    if (has(loss, 'refused')) return { pattern: 'node-crash', confidence: agreed };
+    if (hasLinkProblem(loss, 'refused')) return { pattern: 'node-crash', confidence: agreed };
     if (loss.returnMs !== undefined)
       return { pattern: 'process-pause', confidence: lead, alternative: 'network-partition' };
-    return has(loss, 'no route', 'connect timeout')
+    return hasLinkProblem(loss, 'no route', 'connect timeout')
       ? { pattern: 'network-partition', confidence: stated, alternative: 'node-crash' }
       : { pattern: 'node-crash', confidence: stated, alternative: 'process-pause' };
   }
-  if (has(loss, 'refused'))
+  if (hasLinkProblem(loss, 'refused'))
     return { pattern: 'node-crash', confidence: stated, alternative: 'process-pause' };
-  if (has(loss, 'no route', 'connect timeout'))
+  if (hasLinkProblem(loss, 'no route', 'connect timeout'))
     return { pattern: 'network-partition', confidence: stated, alternative: 'process-pause' };
-  // A node that is cut off logs nothing either, if all that it logs is the work that reaches it.
-  const isWitnessed = reportersOf(loss).length > 1 || brokeHabit || has(loss, 'read timeout');
+  // A node that is cut off is silent too if it only logs incoming work, so a pause needs a further sign.
+  const isWitnessed =
+    reportersOf(loss).length > 1 || stoppedRegularLogging || hasLinkProblem(loss, 'read timeout');
   return {
     pattern: 'process-pause',
     confidence: isWitnessed ? stated : lead,
@@ -202,11 +246,12 @@ function ofSilentPeer(loss: Loss, isFinal: boolean, brokeHabit: boolean): LossNa
   };
 }
 
+/** Names a loss in which the peer also complained about its reporters. */
 function ofMutualLoss(run: Run, loss: Loss, losses: readonly Loss[]): LossNaming {
   const { peer, activity } = loss;
   const reporters = reportersOf(loss);
   // A process that wakes up finds its connections closed, and only then complains.
-  if (!has(loss, 'no route', 'connect timeout') && wasStill(run, loss))
+  if (!hasLinkProblem(loss, 'no route', 'connect timeout') && wasSilentAtLoss(run, loss))
     return { pattern: 'process-pause', confidence: CONFIDENCE.stated, alternative: 'network-partition' };
   // Connections also close at both ends when a member is removed or replaced.
   if (lengthOf(periodOf(loss)) < NOTICE_MS && activity?.did !== 'restart')
@@ -227,32 +272,39 @@ function ofMutualLoss(run: Run, loss: Loss, losses: readonly Loss[]): LossNaming
 }
 
 /** Whether a node logged nothing around the time at which it was lost. */
-function wasStill({ table, nodes }: Run, { peer, period: { startMs } }: Loss): boolean {
+function wasSilentAtLoss({ table, nodes }: Run, { peer, period: { startMs } }: Loss): boolean {
   const rows = nodes.find(({ name }) => name === peer)?.rows;
   const around = { startMs: startMs - NOTICE_MS, endMs: startMs + NOTICE_MS };
   return rows !== undefined && rowsWithin(table, rows, around).length === 0;
 }
 
-/** It kept logging, and missed nobody. Refusals and late answers then come from the process, and not from the network. */
+/**
+ * Names the loss of a peer that kept logging and lost nobody. Refusals and late answers then come from the
+ * process, and not from the network, so they get no pattern.
+ */
 function ofRunningPeer(run: Run, loss: Loss): LossNaming | undefined {
-  if (has(loss, 'refused') || !has(loss, 'no route', 'connect timeout', 'unreachable')) return undefined;
+  if (hasLinkProblem(loss, 'refused') || !hasLinkProblem(loss, 'no route', 'connect timeout', 'unreachable'))
+    return undefined;
   const { map } = run.loaded.inputs;
   const [reporter = '', ...others] = reportersOf(loss);
   const [full, partial] = ['network-partition', 'asymmetric-partition'];
   if (others.length > 0) return { pattern: full, confidence: CONFIDENCE.stated, alternative: partial };
-  // Had a replica been cut off, all the others would have lost it.
+  // If the peer were cut off altogether, all its replicas would have lost it, and not just one replica.
   if (map.serviceOf(reporter) === map.serviceOf(loss.peer))
     return { pattern: partial, confidence: CONFIDENCE.stated, alternative: full };
-  return { pattern: full, confidence: has(loss, 'no route') ? CONFIDENCE.stated : CONFIDENCE.lead };
+  return {
+    pattern: full,
+    confidence: hasLinkProblem(loss, 'no route') ? CONFIDENCE.stated : CONFIDENCE.lead,
+  };
 }
 
-/** Nothing is known of it but the complaints of others. */
+/** Names the loss of a peer that is known only from the complaints of others. */
 function ofUnseenPeer(loss: Loss): LossNaming | undefined {
   const confidence = CONFIDENCE.lead;
-  if (has(loss, 'refused')) return { pattern: 'node-crash', confidence };
-  if (has(loss, 'no route', 'connect timeout'))
+  if (hasLinkProblem(loss, 'refused')) return { pattern: 'node-crash', confidence };
+  if (hasLinkProblem(loss, 'no route', 'connect timeout'))
     return { pattern: 'network-partition', confidence, alternative: 'node-crash' };
-  return has(loss, 'unreachable')
+  return hasLinkProblem(loss, 'unreachable')
     ? { pattern: 'node-crash', confidence, alternative: 'network-partition' }
     : undefined;
 }

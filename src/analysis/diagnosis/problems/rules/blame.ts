@@ -1,4 +1,11 @@
-/** Whose problem it is that some lines state. */
+/**
+ * Decides which nodes are at fault when log lines state a problem. The writer of a line need not be the
+ * culprit: a client that logs "disk full" may only relay the error of a server. `stated.ts` reads a sample of
+ * the lines with `readReports`, and passes the reports to `culpritsOf` with the pattern's rule from the
+ * catalog.
+ *
+ * A signal is a meaning that the catalog recognizes in a line, such as `peer-unreachable`.
+ */
 
 import type { Signal } from '#catalog/patterns/names';
 import type { Stated } from '#catalog/patterns/pattern-schema';
@@ -13,13 +20,16 @@ import type { Run } from '../../run/run.ts';
 export interface Report {
   readonly row: number;
   readonly writer: string | undefined;
+  /** The other node that the line names, if any. */
   readonly peer: string | undefined;
   /** Whether the writer only passes on the error of a server. */
   readonly isRelayed: boolean;
   readonly signals: readonly Signal[];
 }
 
-/** This many evenly chosen rows are parsed, and as many first rows of a form on a node. */
+/**
+ * At most 48 rows are parsed: 24 evenly chosen rows, and 24 that are the first of their form in their stream.
+ */
 const SAMPLE = 24;
 
 export function readReports(run: Run, peers: PeerFinder, rows: Rows, stated: readonly Signal[]): Report[] {
@@ -38,12 +48,22 @@ export function readReports(run: Run, peers: PeerFinder, rows: Rows, stated: rea
   });
 }
 
-/** A server logs its own answer as the whole message, and a client puts words of its own before it. */
+/**
+ * Whether a line relays another server's error. A server logs its own answer as the whole message, and a
+ * client puts its own words before the answer.
+ */
 function showsRelay({ raw, message }: LogEvent, { signal, start, end, lineOffset }: SignalMatch): boolean {
   if (signal === 'server-answer') return lineOffset > 0 || !message.startsWith(raw.slice(start, end));
   return signal === 'server-quoted' || signal === 'upstream-failed';
 }
 
+/**
+ * The nodes at fault, by the catalog's rule:
+ * - `writer`: the nodes that wrote the lines or, if they all relay the problem, the peers that they name
+ * - `peer`: the peers that the lines name
+ * - `common`: the node that is paired with the most others, as a writer or as a peer
+ * - `none`: no node
+ */
 export function culpritsOf(reports: readonly Report[], rule: Stated['culprit']): string[] {
   switch (rule) {
     case 'writer':
@@ -57,21 +77,30 @@ export function culpritsOf(reports: readonly Report[], rule: Stated['culprit']):
   }
 }
 
-/** Of two nodes that state a problem, one that names the other only reports it. Undefined if all only report it. */
+/**
+ * The writers that have the problem themselves. A writer that relays an error, or names another writer, only
+ * reports the problem. Undefined if all writers only report it.
+ */
 function ownWriters(reports: readonly Report[]): string[] | undefined {
   const writers = new Set(reports.map(({ writer }) => writer));
   const direct = reports.filter(({ isRelayed, peer }) => !isRelayed && !(peer && writers.has(peer)));
   return direct.length > 0 ? distinct(direct.flatMap(({ writer }) => writer ?? [])) : undefined;
 }
 
-/** A peer that says the same of another is not where the problem is. */
+/**
+ * The peers that the most writers name. A peer that logs the same problem itself is only passing the problem
+ * on.
+ */
 function namedPeers(reports: readonly Report[]): string[] {
   const writers = new Set(reports.map(({ writer }) => writer));
   const ends = reports.filter(({ peer }) => !writers.has(peer));
   return mostConnected(ends.map(({ peer, writer }) => [peer, writer]));
 }
 
-/** Between only two nodes it is the one that is named, unless both complain. */
+/**
+ * The node that is paired with the most others. In a tie, as between only two nodes, the named peer is at
+ * fault, unless that peer complains too.
+ */
 function commonParty(reports: readonly Report[]): string[] {
   const pairs = reports.flatMap(({ peer, writer }): NodePair[] =>
     peer === undefined

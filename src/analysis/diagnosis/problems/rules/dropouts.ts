@@ -1,16 +1,23 @@
-/** Names a node that stays up, and stops doing what its peers go on with. */
+/**
+ * The rule for a dropout: a node that stays up, but stops logging a regular line that its peers go on
+ * logging. The input is the stops from `changes/stops.ts`. The first stop that never resumes and begins
+ * within 30 s of the start of a failure becomes a problem for `judge.ts`.
+ */
 
 import type { Period } from '#common/interval';
 import type { Observed } from '../../observed.ts';
 import { CONFIDENCE, type Problem, problemOf } from '../problem.ts';
 import { aboutRows, coincide } from './from-rows.ts';
 
-/** A node that is cut off or has lost a role also stops some of its work, so this is a lead. */
+/**
+ * The confidence is only `lead`, because a node that is cut off or has lost a role also stops some of its
+ * work.
+ */
 export function dropouts({ run, stops }: Observed, failures: readonly Problem[]): Problem[] {
   const onsetOf = ({ startMs }: Period): Period => ({ startMs, endMs: startMs });
   const stop = stops.find(
-    ({ isOfOne, hasResumed, pause }) =>
-      isOfOne &&
+    ({ isOneWriterOnly, hasResumed, pause }) =>
+      isOneWriterOnly &&
       !hasResumed &&
       failures.some(({ period }) => period && coincide(onsetOf(pause), onsetOf(period))),
   );

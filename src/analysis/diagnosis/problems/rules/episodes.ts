@@ -1,4 +1,8 @@
-/** The episodes of complaints that make an incident by themselves. */
+/**
+ * The rule for logged complaints (warnings, errors and lines worded as failures). It decides which episodes,
+ * the groups of complaints from `changes/episodes.ts`, are serious enough to be an incident without any other
+ * fact, and gives them a harm for `judge.ts`. `incident.ts` also uses `isSerious`.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import { limitFor } from '#common/statistics/change-test';
@@ -17,12 +21,21 @@ import type { Problem } from '../problem.ts';
 import { problemOf } from '../problem.ts';
 import { aboutRows } from './from-rows.ts';
 
-/** From this many records on, a known problem counts even if each of them alone is slight. */
+/** A known problem that is slight in a single record, such as a lost connection, counts from 5 records on. */
 const MIN_REPEATS = 5;
-/** The harm of an episode nears this as its weight grows. It is half of it at the weight of one plain error, which so leads over any number of failures that were always there. */
+/**
+ * The harm that an episode approaches as its weight grows: if it has errors, only warnings, or was always
+ * there.
+ */
 const HARM = { errors: 0.6, warnings: 0.24, steady: 0.18 };
-const ONE_ERROR = 9;
-/** So many records of a new error add this much harm, which puts them before any failure that was always there. */
+/**
+ * The weight at which an episode has half of its maximum harm. One record with an error score of 3 weighs 9,
+ * so it has a harm of 0.3, and outranks any number of errors that were always there (below 0.18).
+ */
+const HALF_HARM_WEIGHT = 9;
+/**
+ * A new leading error with 100 records or more adds 0.25, which alone outranks errors that were always there.
+ */
 const FLOOD = { records: 100, harm: 0.25 };
 
 export function episodeProblems(observed: Observed): Problem[] {
@@ -32,10 +45,11 @@ export function episodeProblems(observed: Observed): Problem[] {
     const { changes, lead, period, weight } = episode;
     const isSteady = changes.every(({ behavior }) => behavior === 'failing');
     const isFlood = !isSteady && isError(lead) && recordsOf(run, lead.rows) >= FLOOD.records;
-    // Errors that ended with the start of the cluster rule out an all-clear, but whatever comes later leads.
+    // Errors that ended while the cluster was starting rule out an all-clear, but get the lowest maximum
+    // harm, so that later trouble comes first.
     const isEarly = period !== undefined && period.endMs <= (cluster.settledMs ?? -Infinity);
-    const most = HARM[isSteady || isEarly ? 'steady' : changes.some(isError) ? 'errors' : 'warnings'];
-    const harm = (most * weight) / (weight + ONE_ERROR) + (isFlood ? FLOOD.harm : 0);
+    const maxHarm = HARM[isSteady || isEarly ? 'steady' : changes.some(isError) ? 'errors' : 'warnings'];
+    const harm = (maxHarm * weight) / (weight + HALF_HARM_WEIGHT) + (isFlood ? FLOOD.harm : 0);
     return problemOf({ type: 'episode', episode, ...aboutRows(run, lead.rows), period }, { harm, isSteady });
   });
 }
@@ -50,9 +64,9 @@ export function isSerious(context: ChangeContext, change: Change): boolean {
   // Without times or a past, a warning cannot be shown to be ordinary.
   if (!run.isTimed || run.rows.length < MIN_HISTORY) return true;
   // A few lost connections or rejected requests are part of any system. The facts say whether they were more.
-  const isBlip = log.kind.status !== undefined || run.signals.of(firstRow(change)).some(isAboutPeer);
+  const isTransient = log.kind.status !== undefined || run.signals.of(firstRow(change)).some(isAboutPeer);
   return (
-    (log.isKnownProblem && (isRepeated || !isBlip)) || (period !== undefined && isBurst(context, change))
+    (log.isKnownProblem && (isRepeated || !isTransient)) || (period !== undefined && isBurst(context, change))
   );
 }
 
@@ -63,11 +77,15 @@ function statesOwnProblem(run: Run, change: Change): boolean {
   });
 }
 
-/** Whether records lie closer together than those of any of the kinds would if they were spread by chance. */
+/**
+ * Whether the records of a change lie closer together than chance explains, given the number of kinds. Among
+ * 100 kinds, 4 records of one node in one bucket of the axis are a burst, and 3 are not.
+ */
 function isBurst({ run, axis }: ChangeContext, { rows, log }: Change): boolean {
   const cells = axis.cellsOf(rows, run.omitted.of(log));
   const share = ((cells.at(-1)?.bucket ?? 0) - (cells[0]?.bucket ?? 0) + 1) / BUCKETS;
-  // Each node may log a line once for the same harmless reason.
+  // Each node may log a line once for the same harmless reason, so the first record of each node does not
+  // count.
   const repeats = rows.length - nodesOf(run, rows).length;
   return repeats * -Math.log(share) > limitFor(run.kinds.length);
 }

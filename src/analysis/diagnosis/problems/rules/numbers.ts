@@ -1,4 +1,8 @@
-/** Names numbers that rose for a time or keep growing. */
+/**
+ * Two rules for `judge.ts` about numbers in log lines. `risenNumbers` gives a pattern to a number that rose
+ * for a time (a shift, from `changes/shifts.ts`). `memoryLeaks` decides whether growing memory (from
+ * `changes/growth.ts`) is a leak.
+ */
 
 import type { PatternId } from '#catalog/patterns/names';
 import { firstOfEach } from '#common/collections';
@@ -11,12 +15,12 @@ import { writersOf } from '../../run/run.ts';
 import { CONFIDENCE, type Problem, problemOf } from '../problem.ts';
 import { aboutRows, fromRows, severityAt } from './from-rows.ts';
 
-/** Users do not notice a smaller rise of a duration. */
+/** Users do not notice a smaller rise of a duration: 5 ms to 50 ms is ignored, and 50 ms to 150 ms counts. */
 const MIN_DELAY_MS = 100;
-/** Nothing need have failed yet. */
+/** The harm of a leak is low, because nothing may have failed yet. */
 const GROWTH_HARM = 0.2;
 /** What a rise means, by a word in the name of the number. */
-const BY_WORD: Readonly<Record<string, PatternId>> = {
+const PATTERN_BY_WORD: Readonly<Record<string, PatternId>> = {
   lag: 'replication-lag',
   behind: 'replication-lag',
   backlog: 'message-delay',
@@ -24,7 +28,7 @@ const BY_WORD: Readonly<Record<string, PatternId>> = {
   queued: 'message-delay',
 };
 
-/** The largest rise of each pattern. A name alone says little about a number, so these are leads. */
+/** The largest rise for each pattern. The name of a number says little, so the confidence is only `lead`. */
 export function risenNumbers(observed: Observed, failures: readonly Problem[]): Problem[] {
   const { run } = observed;
   const rises = observed.shifts.flatMap((shift) => {
@@ -47,8 +51,8 @@ export function risenNumbers(observed: Observed, failures: readonly Problem[]): 
 
 function patternOf({ label, unit, before, during: risen }: Shift): PatternId | undefined {
   if (risen - before < (unit === 'ms' ? MIN_DELAY_MS : 1)) return undefined;
-  const word = wordsOfName(label).find((one) => Object.hasOwn(BY_WORD, one));
-  if (word !== undefined) return BY_WORD[word];
+  const word = wordsOfName(label).find((one) => Object.hasOwn(PATTERN_BY_WORD, one));
+  if (word !== undefined) return PATTERN_BY_WORD[word];
   return unit === 'ms' ? 'latency-spike' : undefined;
 }
 

@@ -1,4 +1,7 @@
-/** The services of a recording that ended with an error, and the agents that failed. */
+/**
+ * Two rules for `judge.ts`. `serviceExits` makes a crash of each service that the recorder saw end with an
+ * error. `agentProblems` makes a problem of each failure that the traces of an AI agent show.
+ */
 
 import type { AgentProblem } from '../../../traces/survey-agents.ts';
 import type { Observed } from '../../observed.ts';
@@ -6,9 +9,9 @@ import { factsOf } from '../../observed.ts';
 import type { Problem } from '../problem.ts';
 import { problemOf } from '../problem.ts';
 
-/** Above that of any outage that is only inferred from logs. */
+/** Higher than the harm of any outage that is only inferred from logs, which is at most 0.9. */
 const EXIT_HARM = 0.95;
-/** A call that is pending where the record ends is no failure, since the run may not be over. */
+/** The harm by type of problem. A call that is still pending has no entry, since the run may not be over. */
 const AGENT_HARM: Partial<Record<AgentProblem['type'], number>> = {
   failed: 0.7,
   repeated: 0.6,

@@ -1,4 +1,8 @@
-/** The problems of a project's own patterns. They take the place of the catalog's on the same lines. */
+/**
+ * The rule for the patterns that a user's project defines for its own failures. Each pattern that
+ * `changes/project.ts` found in the logs becomes a problem for `judge.ts`. Other rules skip the matched lines
+ * (`matchedByProject`), so a project's pattern takes the place of the catalog's.
+ */
 
 import { adviceOf } from '#catalog/project/project-pattern';
 import { quoteEvidence } from '#common/safety/quote-line';
@@ -10,7 +14,9 @@ import type { Run } from '../../run/run.ts';
 import { CONFIDENCE, type Problem, problemOf } from '../problem.ts';
 import { fromRows } from './from-rows.ts';
 
-/** The project calls it a failure, but the line alone does not show how much it hurts. */
+/**
+ * A modest harm: the project calls the line a failure, but the line alone does not show how much it hurts.
+ */
 const HARM = 0.3;
 
 export function projectProblems({ run, project }: Observed, failures: readonly Problem[]): Problem[] {
@@ -18,7 +24,8 @@ export function projectProblems({ run, project }: Observed, failures: readonly P
   return project.matches.map((match) => {
     const { pattern, rows, isUsual } = match;
     const details = fromRows(run, rows);
-    // The project says that such a line is a failure, and the logs show that an incident began with it.
+    // Two sources agree if the project calls the line a failure and the logs show that an incident began with
+    // it.
     const opensIncident = lead !== undefined && rows.includes(firstRow(lead));
     return problemOf(match, {
       ...details,
@@ -41,7 +48,7 @@ export function matchedByProject({ project }: Observed): ReadonlySet<number> {
   return new Set(project.matches.flatMap(({ rows }) => Array.from(rows)));
 }
 
-/** The record, or the line of its stack trace if only that matches. */
+/** The evidence for a match: the record, or the line of its stack trace if only that line matches. */
 function matchingLine(run: Run, { pattern }: ProjectMatch, row: number): Problem['evidence'][number] {
   const event = run.access.reader.event(row);
   const { raw, rest = [] } = event;

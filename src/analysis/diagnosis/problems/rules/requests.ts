@@ -1,4 +1,8 @@
-/** Slow requests, failed calls, alarming metrics, and retries that multiply the load. */
+/**
+ * Two rules for `judge.ts`. `requestProblems` makes problems of the facts about requests: slow or failed
+ * requests, differences from the baseline or between peers, failed spans and alarming metrics. `retryStorms`
+ * finds logged retries that multiply the load.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { lengthOf } from '#common/interval';
@@ -16,18 +20,28 @@ import type { Problem } from '../problem.ts';
 import { problemOf } from '../problem.ts';
 import { aboutRows, fromRows, severityAt } from './from-rows.ts';
 
+/** At most 5 problems of requests get a pattern, and at most 5 problems of failed spans are kept. */
 const MAX_NAMED = 5;
+/** 99 logged retries or fewer are never a storm. */
 const MIN_RETRIES = 100;
-/** What a difference that is no bad request keeps of its harm, so that it stays below requests that fail. */
-const BELOW_ERRORS = 0.4;
-/** Requests and objects say more about a failure than a metric does. */
+/**
+ * A difference from the baseline or from peers keeps this share of its harm, so that it ranks below requests
+ * that fail: 0.6 becomes 0.24.
+ */
+const DIFFERENCE_HARM_SHARE = 0.4;
+/**
+ * The harm of a metric is capped, because requests and objects say more about a failure than a metric does.
+ */
 const MAX_METRIC_HARM = 0.5;
-/** That of a logged error which is new, and of a few failed requests that were always there. */
+/** The harm of failed spans: like a logged error if they are new, and less if they were always there. */
 const SPAN_HARM = { new: 0.3, steady: 0.1 };
-/** Bad requests that cover this share of the logs were always there. */
-const THROUGHOUT = 0.9;
+/** Bad requests that cover this share of the run, such as 9 of 10 minutes, were always there. */
+const THROUGHOUT_SHARE = 0.9;
 
-/** Failed requests that went to no other service have no name of their own: their errors tell what happened. */
+/**
+ * Slow requests become a `latency-spike`, and failed calls to another service a `cascading-failure`. Other
+ * failed requests get no pattern, because their logged errors tell what happened.
+ */
 export function requestProblems(observed: Observed): Problem[] {
   const { run, metrics } = observed;
   const bad = factsOf(observed, 'requests')
@@ -55,13 +69,13 @@ export function requestProblems(observed: Observed): Problem[] {
         isLasting: run.isWhole && !after?.all,
         isSteady:
           !baseline?.all &&
-          (!before || lengthOf(period) >= THROUGHOUT * (run.period ? lengthOf(run.period) : Infinity)),
+          (!before || lengthOf(period) >= THROUGHOUT_SHARE * (run.period ? lengthOf(run.period) : Infinity)),
         evidence: [evidenceAt(run, fact.problem.place, fact.problem.routes[0] ?? '')],
         evidenceCount: Math.round(during.bad),
       });
     }),
     ...factsOf(observed, 'request-change').map((fact) =>
-      problemOf(fact, { harm: BELOW_ERRORS * fact.difference.harm }),
+      problemOf(fact, { harm: DIFFERENCE_HARM_SHARE * fact.difference.harm }),
     ),
     ...factsOf(observed, 'peers')
       .filter(({ difference }) => difference.scope !== 'contributing')
@@ -69,7 +83,7 @@ export function requestProblems(observed: Observed): Problem[] {
         const { measure, harm, file, line, operation = '' } = fact.difference;
         return problemOf(fact, {
           pattern: measure === 'errors' ? undefined : 'latency-spike',
-          harm: BELOW_ERRORS * harm,
+          harm: DIFFERENCE_HARM_SHARE * harm,
           culprits: fact.nodes,
           isSteady: true,
           evidence: [evidenceAt(run, { file, line }, operation)],
@@ -82,13 +96,16 @@ export function requestProblems(observed: Observed): Problem[] {
       .filter((fact) => fact === metrics.failing)
       .map((fact) => problemOf(fact, { harm: Math.min(fact.row.harm, MAX_METRIC_HARM) })),
   ];
-  // The verdict tells a stray error in any case, so it must not move the incident away from a problem of many requests.
-  const most = (maxBy(measured, ({ harm }) => harm)?.harm ?? Infinity) / 2;
-  const errors = factsOf(observed, 'failed-spans').flatMap((fact) => spanProblem(fact, most) ?? []);
+  // Failed spans get at most half of the greatest harm above. The verdict mentions a stray error in any case,
+  // so that error must not move the incident away from a problem of many requests.
+  const maxSpanHarm = (maxBy(measured, ({ harm }) => harm)?.harm ?? Infinity) / 2;
+  const errors = factsOf(observed, 'failed-spans').flatMap((fact) => spanProblem(fact, maxSpanHarm) ?? []);
   return [...measured, ...errors.slice(0, MAX_NAMED)];
 }
 
-/** Like a logged error, one that spans the input does harm only if requests fail with it. */
+/**
+ * Like a logged error, a span error that occurs throughout the input does harm only if requests fail with it.
+ */
 function spanProblem(fact: FactOf<'failed-spans'>, maxHarm: number): Problem | undefined {
   const { behavior, phase, isCounted, isOrigin, spans } = fact;
   if (behavior === 'usual' || phase !== undefined || isCounted || !isOrigin) return undefined;
@@ -97,14 +114,17 @@ function spanProblem(fact: FactOf<'failed-spans'>, maxHarm: number): Problem | u
   return problemOf(fact, { harm: Math.min(SPAN_HARM[behavior], maxHarm), isSteady });
 }
 
-/** A span is no row of the table, and is cited by its operation. */
+/** The row of the table at a place. A span has no row, and is cited by its operation. */
 function evidenceAt({ table }: Run, place: Place, operation: string): Problem['evidence'][number] {
   const file = table.files.find(({ log }) => log.name === place.file);
   const offset = file ? table.line.subarray(file.firstRow, file.endRow).indexOf(place.line) : -1;
   return file && offset >= 0 ? file.firstRow + offset : { ...place, text: quoteLine(operation) };
 }
 
-/** Retries are a storm if they alone come several times as fast as all that their writers logged before. */
+/**
+ * Retries are a storm if they come at least 3 times as fast as all earlier lines of the same nodes: 30
+ * retries a second on nodes that used to log 10 lines a second.
+ */
 export function retryStorms(observed: Observed, failures: readonly Problem[]): Problem[] {
   const { run } = observed;
   const retries = observed.changes.filter(

@@ -1,4 +1,8 @@
-/** The problems of objects and dumps, which come with their pattern. */
+/**
+ * The rule for state snapshots: broken objects, such as Kubernetes pods, and hangs in thread dumps. These
+ * facts already have a catalog pattern and a certainty. The rule adds the harm, the confidence and the
+ * component at fault, for `judge.ts`.
+ */
 
 import { distinct } from '#common/collections';
 import { quoteEvidence } from '#common/safety/quote-line';
@@ -9,10 +13,13 @@ import { factsOf } from '../../observed.ts';
 import type { Problem } from '../problem.ts';
 import { CONFIDENCE, problemOf } from '../problem.ts';
 
-/** By certainty. A deadlock is deeper than the probes that fail because of it, and a queue may have its cause elsewhere. */
+/**
+ * The harm, by certainty. A stated hang gets the full harm, since a deadlock lies deeper than the probes that
+ * fail because of it. A likely hang gets the least, since a queue of threads may have its cause elsewhere.
+ */
 const HARM = { object: { stated: 1, likely: 0.8 }, hang: { stated: 1, likely: 0.7 } };
 
-/** An object that a deeper one explains is no problem of its own. */
+/** An object whose trouble follows from another object is not a problem of its own. */
 export function snapshotProblems(observed: Observed): Problem[] {
   const roots = factsOf(observed, 'object').filter(({ problem }) => !problem.cause);
   const servicesOf = ({ culprits }: ObjectProblem): string[] =>
@@ -29,7 +36,7 @@ export function snapshotProblems(observed: Observed): Problem[] {
   ];
 }
 
-/** @param isCited whether a complaint at the end of the logs names it */
+/** @param isCited whether a complaint at the end of the logs names the object */
 function ofProblem(
   fact: FactOf<'object' | 'hang'>,
   isCited: boolean,
@@ -37,7 +44,8 @@ function ofProblem(
 ): Problem {
   const { pattern, certainty, evidence, endMs } = fact.problem;
   const isFirm = certainty === 'stated' || certainty === 'likely';
-  // The state is one source. The platform's reason is another, and so is an error that names the object.
+  // The snapshot is one source. The second source is the platform's stated reason, or an error that names the
+  // object.
   const isAgreed = certainty === 'stated' || isCited;
   return problemOf(fact, {
     pattern,

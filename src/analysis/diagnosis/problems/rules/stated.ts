@@ -1,4 +1,11 @@
-/** The problems that lines state, by the `stated` rows of the catalog's patterns. */
+/**
+ * The rule for problems that log lines state outright, such as "No space left on device". Each pattern of the
+ * catalog lists, under `stated`, the signals (meanings recognized in a line) that state the pattern. The rule
+ * collects the lines with those signals, splits them into bursts by time, and gives `judge.ts` one problem
+ * per burst. `blame.ts` finds the culprits.
+ *
+ * If the lines are only steady or usual, they become one problem of low severity, as background or as a risk.
+ */
 
 import { loadCatalog } from '#catalog/patterns/load-catalog';
 import type { PatternEntry, Reason, Stated } from '#catalog/patterns/pattern-schema';
@@ -18,11 +25,17 @@ import { culpritsOf, type Report, readReports } from './blame.ts';
 import { aboutRows, coincide, fromRows, isConfirmed, severityAt } from './from-rows.ts';
 import { matchedByProject } from './project.ts';
 
-/** Lines are about separate problems if they are this long apart, and this many buckets. */
-const APART = { ms: 300_000, buckets: 5 };
-/** Of one stated problem, the bursts with the most lines are kept. */
+/**
+ * A gap of over 5 minutes and over 5 buckets of the axis separates two bursts: 10 minutes in a 2-hour run.
+ */
+const BURST_GAP = { ms: 300_000, buckets: 5 };
+/** For each `stated` entry of a pattern, only the 4 bursts with the most lines are kept. */
 const MAX_BURSTS = 4;
 
+/**
+ * A symptom, such as failed calls, with 19 lines or fewer is at most `medium` unless a fact confirms the
+ * harm.
+ */
 const MANY_LINES = 20;
 
 export function statedProblems(observed: Observed, failures: readonly Problem[]): Problem[] {
@@ -58,7 +71,7 @@ export function statedProblems(observed: Observed, failures: readonly Problem[])
 }
 
 function burstsOf({ run, axis }: Observed, rows: Rows): Rows[] {
-  const apartMs = Math.max(APART.ms, APART.buckets * axis.widthMs);
+  const apartMs = Math.max(BURST_GAP.ms, BURST_GAP.buckets * axis.widthMs);
   const timeAt = (i: number): number => run.table.timeOf(rows[i] ?? 0);
   const bursts: Rows[] = [];
   for (let [start, end] = [0, 1]; end <= rows.length; end++) {
@@ -88,17 +101,17 @@ function statedProblem(observed: Observed, failures: readonly Problem[], burst: 
     stated.culprit === 'none' || (stated.culprit === 'writer' && reports.some(({ isRelayed }) => !isRelayed));
   const subjects = culprits.length > 0 ? culprits : isOwn ? facts.nodes : undefined;
   const reason = reasonOf(pattern, reports);
-  // A reason words the problem of a node, which need not be the one that an error between two nodes names.
+  // The title of a reason describes the writer's own problem, so it does not fit an error between two nodes.
   const title =
     (stated.culprit === 'writer' && reason?.title.replace('<title>', stated.title)) || stated.title;
   const isWarning = run.kindOf(rows[0] ?? 0).errorScore < ERROR;
   // A single warning may come before a failure by chance, so the failure does not confirm it.
   const isAgreed =
     !(isWarning && rows.length === 1) &&
-    culprits.some((culprit) => sourcesOn(observed, culprit, reports, facts.period) > 1);
+    culprits.some((culprit) => countSources(observed, culprit, reports, facts.period) > 1);
   // A warning without a time, in logs that have times, cannot be tied to a failure.
-  const isLoose = run.isTimed && facts.period === undefined && isWarning;
-  // Any system has warnings that pass, and a few failed calls. Only a fact shows that they did harm.
+  const isUntimedWarning = run.isTimed && facts.period === undefined && isWarning;
+  // Any system has passing warnings and a few failed calls. Only a fact shows that they did harm.
   const isSlight =
     ((isWarning && !details.isLasting && run.rows.length >= MIN_HISTORY) ||
       (isSymptom({ pattern: pattern.id }) && (isSteady || rows.length < MANY_LINES))) &&
@@ -110,10 +123,10 @@ function statedProblem(observed: Observed, failures: readonly Problem[], burst: 
       pattern: pattern.id,
 
       severity:
-        stated.risk || isLoose
+        stated.risk || isUntimedWarning
           ? 'low'
           : severityAt(failures, facts.period, isSlight ? 'medium' : pattern.severity),
-      confidence: CONFIDENCE[isLoose ? 'lead' : isAgreed ? 'agreed' : 'stated'],
+      confidence: CONFIDENCE[isUntimedWarning ? 'lead' : isAgreed ? 'agreed' : 'stated'],
       isSteady,
       culprits,
       nodes: distinct(culprits, facts.nodes),
@@ -123,6 +136,10 @@ function statedProblem(observed: Observed, failures: readonly Problem[], burst: 
   );
 }
 
+/**
+ * The first of a pattern's reasons whose signal occurs in the reports; with `mostly`, in over half of the
+ * reports.
+ */
 function reasonOf({ reasons }: PatternEntry, reports: readonly Report[]): Reason | undefined {
   return reasons.find(({ signal, mostly }) => {
     const count = reports.filter(({ signals }) => signals.includes(signal)).length;
@@ -130,8 +147,11 @@ function reasonOf({ reasons }: PatternEntry, reports: readonly Report[]): Reason
   });
 }
 
-/** The logs that have something against a node at a time: they state its problem, lost it, or saw calls to it go wrong. */
-function sourcesOn(
+/**
+ * Counts the nodes whose logs point to a culprit in a period: they state the culprit's problem, lost their
+ * connection to the culprit, or saw calls to the culprit go wrong.
+ */
+function countSources(
   { cluster, requests }: Observed,
   culprit: string,
   reports: readonly Report[],

@@ -1,4 +1,8 @@
-/** Names what went wrong with ids and replicas. */
+/**
+ * The rule for anomalies in the flow of work. `facts/work` follows ids, such as those of jobs and messages,
+ * through the logs, and finds work that stopped, was repeated or came out of order, and replicas that differ.
+ * This rule gives each anomaly its catalog pattern, harm and culprits, for `judge.ts`.
+ */
 
 import type { PatternId } from '#catalog/patterns/names';
 import type { Anomaly } from '../../facts/work/anomaly.ts';
@@ -11,6 +15,7 @@ import { ERROR } from '../../run/error-score.ts';
 import { type Run, writersOf } from '../../run/run.ts';
 import { CONFIDENCE, type Problem, problemOf } from '../problem.ts';
 
+/** The evidence is at most 6 rows: 3 cases, if each case has two records. */
 const CASES_CITED = 3;
 
 export function workProblems(observed: Observed): Problem[] {
@@ -31,7 +36,7 @@ export function workProblems(observed: Observed): Problem[] {
   });
 }
 
-/** The pattern, and another that would look the same. */
+/** The pattern of an anomaly, and optionally a second pattern that would look the same. */
 function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
   switch (anomaly.type) {
     case 'stopped':
@@ -63,14 +68,20 @@ function patternsOf(run: Run, anomaly: Anomaly): [PatternId, PatternId?] {
   }
 }
 
-/** A task that a worker took and never finished is orphaned. Anything else that stops was lost on its way. */
+/**
+ * Whether a worker took an item and never finished it. Such an item is orphaned, and any other stopped item
+ * was lost.
+ */
 function wasTaken({ steps }: WorkItem): boolean {
   const did = (...wanted: Action[]): boolean =>
     steps.some(({ actions }) => wanted.some((action) => actions.has(action)));
   return did('claim', 'take') && !did('finish', 'emit');
 }
 
-/** A member that stays out, a replica that differs from all others, or the only node that does something twice. */
+/**
+ * The nodes at fault: an absent member, a replica that differs from all others, or the only node that repeats
+ * work.
+ */
 function culpritsOf(run: Run, anomaly: Anomaly): string[] {
   switch (anomaly.type) {
     case 'absent':
