@@ -1,4 +1,12 @@
-/** Finds the periods in which requests began to fail or to be slow, where that arose, and for whom. */
+/**
+ * Finds the periods in which far more requests than usual failed, were slow or were bad in another way. The input is
+ * the requests of each operation, in time order. `survey.ts` keeps the result as `problems`.
+ *
+ * A *series* (`series.ts`) is a list of requests with a test that marks some of them as bad. A *segment* is the
+ * requests with one value of an attribute, such as `region=eu`. A *hit* is a period in which the bad share of a series
+ * rose significantly. The *origin* of a bad request is the request of its trace in which the error arose or the time
+ * was spent. An origin is *explained* once a result includes it.
+ */
 
 import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -20,7 +28,7 @@ import {
   callTests,
   errorTests,
   type FailureMode,
-  isRefusal,
+  isErrorMode,
   kindOf,
   type MarkedSeries,
   MIN_BAD,
@@ -48,24 +56,24 @@ export interface BadRequests {
   readonly failureMode: FailureMode;
   /** The requests at which the error arose or the time was spent, in time order. */
   readonly origins: readonly [Request, ...Request[]];
-  /** All requests of the operations that were tested, in order, and which of them are bad in this way, at any time. */
+  /** All requests of the tested operations, in time order. `bad` holds the bad ones, also outside the period. */
   readonly all: readonly Request[];
   readonly bad: ReadonlySet<Request>;
   /** The times of the first and the last bad request. */
   readonly startMs: number;
   readonly endMs: number;
-  /** Too few good requests follow to show a recovery. */
+  /** True if too few good requests follow the period to show a recovery. */
   readonly isOngoing: boolean;
   /** The shares in this period, and in all others. */
   readonly during: Share;
   readonly usual: Share;
-  /** Whether the requests before it show that it began, and was not there from the start. */
+  /** Whether earlier requests show that the problem began during the input, and was not there from the start. */
   readonly hasHistory: boolean;
-  /** For slow requests: how many times the usual duration they take at least. */
+  /** For slow requests: the multiple of the usual duration that each exceeds. */
   readonly factor: number | undefined;
   readonly amount: Amount | undefined;
   readonly selectors: readonly Selector[];
-  /** The log-likelihood ratio. */
+  /** The log-likelihood ratio of the rise. */
   readonly score: number;
 }
 
@@ -76,22 +84,31 @@ interface Hit extends RequestSeries {
   readonly score: number;
 }
 
-/** For each failure mode. No answer has room for more. */
+/** The most results for each failure mode. No answer has room for more. */
 const MAX_FOUND = 40;
-/** Five kinds of tests on operations and three on services, as wholes and in segments. They share one chance of a false alarm. */
-const FAMILIES = 16;
-/** This many bad requests were to be expected, and did not come, before a period counts as over. */
-const MISSED_AT_RECOVERY = 5;
-/** The test may miss either end of a period by this share of its length. */
-const DATING_ERROR = 0.25;
-/** Errors that share this much of the shorter one's words are wordings of the same. */
-const SAME_WORDS = 0.5;
+/**
+ * The number of test families, which share one false alarm rate. Five kinds of tests run on operations and three on
+ * services, each on whole series and on segments: (5 + 3) × 2.
+ */
+const TEST_FAMILIES = 16;
+/**
+ * A problem is over once the requests after it would have included this number of bad ones at the problem's rate. If
+ * 10% of requests were bad, that takes 50 later requests.
+ */
+const MIN_EXPECTED_AFTER = 5;
+/** The test may miss either end of a period by this share of its length: 15 s for a period of 60 s. */
+const PERIOD_MARGIN = 0.25;
+/**
+ * Two errors with the same status are one error if this share of the shorter text's words is in both. "connection
+ * refused" shares 1 of its 2 words with "connection reset by peer", which is enough.
+ */
+const MIN_SHARED_WORDS = 0.5;
 
 /**
- * Tests operations before their services, errors before slowness, and own time before calls. A bad request counts
- * for the first series that explains it, so each problem is found once and at its origin.
- * @param byOperation each list in order
- * @param hasTime whether to begin another family of tests
+ * Tests operations before their services, errors before slowness, and own time before calls. A bad request counts for
+ * the first series that explains it, so each problem is found once and at its origin.
+ * @param byOperation the requests of each operation, in time order
+ * @param hasTime whether the time budget allows another family of tests
  */
 export function findBadRequests(
   byOperation: ReadonlyMap<Operation, readonly Request[]>,
@@ -103,28 +120,28 @@ export function findBadRequests(
     .filter(({ length }) => length > 1)
     .map((group) => group.flatMap(([, requests]) => requests).sort(inOrder));
   const isReduced = operations.some((operation) => hasExamples(operation) || isSampled(operation));
-  const told = new Set<Request>();
-  const found: { hit: Hit; change: BadRequests; twins: Hit[] }[] = [];
+  const explained = new Set<Request>();
+  const found: { hit: Hit; change: BadRequests; duplicates: Hit[] }[] = [];
   const search = (family: readonly MarkedSeries[]): void => {
-    const tried = FAMILIES * family.length;
+    const tried = TEST_FAMILIES * family.length;
     const hits = hasTime() ? family.flatMap((series) => hitsOf(series, tried, isReduced)) : [];
     for (const hit of hits.sort(
       (a, b) => Number(a.test.isMixed ?? 0) - Number(b.test.isMixed ?? 0) || b.score - a.score,
     )) {
       const alike = found.filter(({ change }) => change.failureMode === hit.test.failureMode);
-      if (alike.length >= MAX_FOUND || !stillHolds(hit, told, tried)) continue;
-      const untold = focus({ ...hit, test: narrow(hit, told) }, byOperation);
-      const change = describe(untold);
+      if (alike.length >= MAX_FOUND || !stillHolds(hit, explained, tried)) continue;
+      const unexplained = limitToOperations({ ...hit, test: withoutExplained(hit, explained) }, byOperation);
+      const change = resultOf(unexplained);
       if (!change) continue;
-      const twin = alike.find((other) => isSameProblem(other.change, change, hit.test));
-      if (twin) twin.twins.push(untold);
-      else found.push({ hit: untold, change, twins: [] });
-      for (const origin of change.origins) told.add(origin);
+      const original = alike.find((other) => isSameProblem(other.change, change, hit.test));
+      if (original) original.duplicates.push(unexplained);
+      else found.push({ hit: unexplained, change, duplicates: [] });
+      for (const origin of change.origins) explained.add(origin);
     }
-    for (const candidate of found.filter(({ twins }) => twins.length > 0)) {
-      candidate.hit = join(candidate.hit, candidate.twins.splice(0));
-      candidate.change = describe(candidate.hit) ?? candidate.change;
-      for (const origin of candidate.change.origins) told.add(origin);
+    for (const candidate of found.filter(({ duplicates }) => duplicates.length > 0)) {
+      candidate.hit = join(candidate.hit, candidate.duplicates.splice(0));
+      candidate.change = resultOf(candidate.hit) ?? candidate.change;
+      for (const origin of candidate.change.origins) explained.add(origin);
     }
   };
   for (const testsOf of [errorTests, ownTimeTests, callTests, waitingTests, amountTests])
@@ -138,6 +155,12 @@ export function findBadRequests(
   return found.map(({ change }) => change);
 }
 
+/**
+ * The hits of one series. Failed or rejected requests count however brief their period is; other bad requests must span
+ * `HICCUP_MS` (3 s).
+ * @param tried the number of series that are tested, which raises the limit of significance
+ * @param isReduced whether any request of the input stands for several (see `weights.ts`)
+ */
 function hitsOf(series: MarkedSeries, tried: number, isReduced: boolean): Hit[] {
   const { tested, test, badAt } = series;
   // The retries and the parallel calls of one trace are one event.
@@ -152,8 +175,8 @@ function hitsOf(series: MarkedSeries, tried: number, isReduced: boolean): Hit[] 
   return rises.flatMap(({ events: run, score }) => {
     const times = run.flatMap((i) => (tested[i]?.trace.isBaseline === false ? tested[i].timeMs : []));
     const [startMs = 0, endMs = 0] = [times[0], times.at(-1)];
-    const isHiccup = !isRefusal(test.failureMode) && endMs - startMs < HICCUP_MS;
-    return times.length < MIN_BAD || isHiccup ? [] : { ...series, startMs, endMs, score };
+    const isBrief = !isErrorMode(test.failureMode) && endMs - startMs < HICCUP_MS;
+    return times.length < MIN_BAD || isBrief ? [] : { ...series, startMs, endMs, score };
   });
 }
 
@@ -161,20 +184,24 @@ function isIn({ startMs, endMs }: Pick<Hit, 'startMs' | 'endMs'>, { timeMs, trac
   return timeMs >= startMs && timeMs <= endMs && !trace.isBaseline;
 }
 
-/** The test of a hit without the requests that are explained. For errors: with other wordings, and without steady texts. */
-function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
+/**
+ * A copy of the hit's test that ignores explained origins. For errors, the copy gains similar error texts that rose in
+ * the same period. A test of mixed texts also loses the texts that did not rise.
+ */
+function withoutExplained(hit: Hit, explained: ReadonlySet<Request>): Test {
   const { test, tested, all } = hit;
   const origins = new Map<Request, Request>();
   for (const request of all) {
     const origin = test.originOf(request);
-    if (origin && !told.has(origin)) origins.set(request, origin);
+    if (origin && !explained.has(origin)) origins.set(request, origin);
   }
-  if (isRefusal(test.failureMode)) {
+  if (isErrorMode(test.failureMode)) {
     const [example] = origins.keys();
     const exposure = sumBy(tested, (request) => weightIn(hit, request)) / sumBy(tested, weightOf);
     const members = new Set(tested);
     const failed = all.filter(
-      (request) => request.outcome === test.failureMode && request.error !== undefined && !told.has(request),
+      (request) =>
+        request.outcome === test.failureMode && request.error !== undefined && !explained.has(request),
     );
     for (const sameKind of Map.groupBy(failed, kindOf).values()) {
       const counted = sameKind.filter((request) => members.has(request));
@@ -184,7 +211,7 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
       const hasRisen =
         inside > 0 &&
         inside * (1 - exposure) >= MIN_FACTOR * outside * exposure &&
-        (outside === 0 || likelihoodRatio(inside, outside, exposure) >= limitFor(FAMILIES));
+        (outside === 0 || likelihoodRatio(inside, outside, exposure) >= limitFor(TEST_FAMILIES));
       const belongs =
         hasRisen && (test.isMixed ? sameKind.some(test.originOf) : areAlike(sameKind[0], example));
       for (const request of sameKind) {
@@ -201,10 +228,15 @@ function areAlike(a: Request | undefined, b: Request | undefined): boolean {
     distinct(request?.error?.toLowerCase().match(/\p{L}{3,30}/gu) ?? []),
   );
   const shared = ours.filter((word) => theirs.includes(word)).length;
-  return a?.status === b?.status && shared > 0 && shared >= SAME_WORDS * Math.min(ours.length, theirs.length);
+  return (
+    a?.status === b?.status && shared > 0 && shared >= MIN_SHARED_WORDS * Math.min(ours.length, theirs.length)
+  );
 }
 
-/** A bad example counts where it is, and a good one in the times of the requests that it stands for. */
+/**
+ * The bad shares inside and outside the period of a hit. A bad request counts at its own time. A good request that
+ * stands for many is spread over the time that it covers.
+ */
 function sharesOf(requests: readonly Request[], hit: Hit): { during: Share; usual: Share } {
   const during = { bad: 0, all: 0 };
   const usual = { bad: 0, all: 0 };
@@ -223,11 +255,15 @@ function sharesOf(requests: readonly Request[], hit: Hit): { during: Share; usua
   return { during, usual };
 }
 
-/** Whether what is left of a hit passes, also against each operation's own share: a shift in their mix is no problem. */
-function stillHolds(whole: Hit, told: ReadonlySet<Request>, tried: number): boolean {
+/**
+ * Whether a hit is still significant without the explained origins. The hit must also have `MIN_FACTOR` (3) times the
+ * bad requests that each operation's own usual share predicts, so that more traffic to an operation that always fails
+ * is not reported.
+ */
+function stillHolds(whole: Hit, explained: ReadonlySet<Request>, tried: number): boolean {
   const originOf = (request: Request): Request | undefined => {
     const origin = whole.test.originOf(request);
-    return origin && !told.has(origin) ? origin : undefined;
+    return origin && !explained.has(origin) ? origin : undefined;
   };
   // Failures displace rejections, which would then seem high at all other times.
   const tested =
@@ -249,8 +285,11 @@ function stillHolds(whole: Hit, told: ReadonlySet<Request>, tried: number): bool
   return during.bad >= MIN_FACTOR * expected;
 }
 
-/** Limits a hit to the operations that it is about. One that exists only during the problem is counted among its callers. */
-function focus(hit: Hit, byOperation: ReadonlyMap<Operation, readonly Request[]>): Hit {
+/**
+ * Limits a hit to the operations that have bad requests in its period. If those operations hardly occur outside the
+ * period, they have no usual share, so the requests of their callers are counted instead.
+ */
+function limitToOperations(hit: Hit, byOperation: ReadonlyMap<Operation, readonly Request[]>): Hit {
   const bad = hit.tested.filter((request) => isIn(hit, request) && hit.test.originOf(request));
   const operations = new Set(bad.map(({ operation }) => operation));
   const [all, tested] = [hit.all, hit.tested].map((some) =>
@@ -273,7 +312,11 @@ function focus(hit: Hit, byOperation: ReadonlyMap<Operation, readonly Request[]>
   };
 }
 
-function describe(hit: Hit): BadRequests | undefined {
+/**
+ * Turns a hit into a result: finds the attributes that single out its bad requests, and refines its period. Undefined
+ * if the bad share in the refined period is less than `MIN_FACTOR` times the usual share.
+ */
+function resultOf(hit: Hit): BadRequests | undefined {
   const { test, all, tested } = hit;
   const bad = new Set(all.filter(test.originOf));
   const items = all.filter((request) => isIn(hit, request));
@@ -291,7 +334,7 @@ function describe(hit: Hit): BadRequests | undefined {
     segment: hit.segment,
   });
   const segment = selectors.length > 0 ? all.filter(selects) : tested;
-  const members = trimmed(segment, bad, hit);
+  const members = badInLikeliestPeriod(segment, bad, hit);
   const [first, ...later] = members.flatMap((request) => test.originOf(request) ?? []);
   if (first === undefined) return undefined;
   const period = { ...hit, startMs: members[0]?.timeMs ?? 0, endMs: members.at(-1)?.timeMs ?? 0 };
@@ -309,6 +352,7 @@ function describe(hit: Hit): BadRequests | undefined {
   const afterward = countOf(
     segment.filter(({ timeMs, trace }) => timeMs > period.endMs && !trace.isBaseline),
   );
+  // The problem is also over if the segment's requests stop early: by more than 10 mean gaps between bad requests.
   const hasEnded =
     (all.at(-1)?.timeMs ?? 0) - (segment.at(-1)?.timeMs ?? 0) >
     10 * ((period.endMs - period.startMs) / members.length);
@@ -319,7 +363,7 @@ function describe(hit: Hit): BadRequests | undefined {
     bad,
     startMs: period.startMs,
     endMs: period.endMs,
-    isOngoing: !hasEnded && afterward * shareOf(segmentShares.during) < MISSED_AT_RECOVERY * unitOf(members),
+    isOngoing: !hasEnded && afterward * shareOf(segmentShares.during) < MIN_EXPECTED_AFTER * unitOf(members),
     ...sharesOf(all, period),
     hasHistory: isRiseIn(segment) || isRiseIn(all),
     factor: test.factor,
@@ -330,10 +374,11 @@ function describe(hit: Hit): BadRequests | undefined {
 }
 
 /**
- * The bad requests of a segment from the likeliest start of the problem to its likeliest end (Kadane's maximal segment).
- * The test sees coarse cells, and a usual error just before a problem would date it early.
+ * The bad requests of a segment from the likeliest start of the problem to its likeliest end (Kadane's maximum
+ * subarray). The test works on coarse bins, and an ordinary error just before a problem would make the problem seem to
+ * start earlier.
  */
-function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hit): Request[] {
+function badInLikeliestPeriod(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hit): Request[] {
   const { during, usual } = sharesOf(segment, hit);
   const unit = unitOf([...bad]);
   const [high, low] = [during.bad / (during.all + unit), (usual.bad + unit / 2) / (usual.all + unit)];
@@ -358,22 +403,26 @@ function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hi
 
 /** Whether all requests of a segment are in the period of a hit, allowing for the error in its dates. */
 function existsOnlyDuring(segment: readonly Request[], { startMs, endMs }: Hit): boolean {
-  const marginMs = (endMs - startMs) * DATING_ERROR;
+  const marginMs = (endMs - startMs) * PERIOD_MARGIN;
   const widened = { startMs: startMs - marginMs, endMs: endMs + marginMs };
   return segment.every((request) => isIn(widened, request));
 }
 
-/** The operation at which most of some bad requests arose. */
+/** The operation with the most origins. */
 function mainOperation({ origins }: Pick<BadRequests, 'origins'>): Operation {
   return largestFirst(origins, ({ operation }) => operation)[0]?.[0] ?? origins[0].operation;
 }
 
-/** The first of some failed requests that has their most frequent wording. */
+/** The first of the origins that has their most frequent error text. */
 function mainError(origins: BadRequests['origins']): Request {
   return largestFirst(origins, kindOf)[0]?.[1][0] ?? origins[0];
 }
 
-/** One problem can show in several operations of a service, at several limits of duration, or in several wordings. */
+/**
+ * Whether two results are one problem, which can show in several operations of a service, at several multiples of the
+ * usual duration, or in several error texts. The periods must overlap. For slowness in different operations, the
+ * overlap must be half of the shorter period and a third of the longer: 30 s for periods of 40 s and 90 s.
+ */
 function isSameProblem(a: BadRequests, b: BadRequests, test: Test): boolean {
   const [ours, theirs] = [mainOperation(a), mainOperation(b)];
   const sharedMs = Math.min(a.endMs, b.endMs) - Math.max(a.startMs, b.startMs);
@@ -381,7 +430,7 @@ function isSameProblem(a: BadRequests, b: BadRequests, test: Test): boolean {
   if (ours.service !== theirs.service || a.amount?.name !== b.amount?.name) return false;
   const [error, other] = [mainError(a.origins), mainError(b.origins)];
   const isReworded = test.isMixed && ours === theirs && error.status === other.status;
-  if (isRefusal(a.failureMode) && !areAlike(error, other) && !isReworded) return false;
+  if (isErrorMode(a.failureMode) && !areAlike(error, other) && !isReworded) return false;
   if (a.amount && ours !== theirs) return false;
   // The requests that an operation serves and those that wait for it cannot be counted together.
   if ((a.all[0]?.operation.service === ours.service) !== (b.all[0]?.operation.service === ours.service))
@@ -400,6 +449,7 @@ function isSameProblem(a: BadRequests, b: BadRequests, test: Test): boolean {
   );
 }
 
+/** Merges the hits of one problem into a hit that covers all their requests and periods. */
 function join(first: Hit, others: readonly Hit[]): Hit {
   const hits = [first, ...others];
   const origins = new Map<Request, Request>();

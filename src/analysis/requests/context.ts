@@ -1,11 +1,15 @@
-/** What is known about a request besides its own attributes: those of its process, its callers and the rest of its trace. */
+/**
+ * Looks up the *context* of a request: its own attributes and those of its process, its callers and the rest of its
+ * trace. `splitByAttributes` searches the context for what sets bad requests apart, such as a tenant that only the
+ * entry request names.
+ */
 
 import type { Attribute } from '#telemetry/requests/attributes';
 import { isOutcome } from '#telemetry/requests/attributes';
 import { entryOf, nameOf, type Request } from '#telemetry/requests/request';
 import type { AttributeView } from '#telemetry/requests/split';
 
-/** Bounds the work for a very large trace. */
+/** The search reads at most this number of requests up the call chain, and as many from the start of the trace. */
 const MAX_RELATIVES = 24;
 
 /** The attributes around a request, by name. */
@@ -25,8 +29,8 @@ export function valueInContext(request: Request, wanted: string): string | undef
 }
 
 /**
- * Visits the attributes of a request, of its callers and of the rest of its trace, the nearest first. The release and
- * the instance of another service are named after it: `gateway service.version`.
+ * Returns the first wanted attribute of a request, its callers or the rest of its trace, the nearest first. The version
+ * and the instance of another service have that service's name as a prefix: `gateway service.version`.
  */
 function searchContext(
   request: Request,
@@ -35,17 +39,18 @@ function searchContext(
   const { operation, trace, parent } = request;
   const names: Attribute[] = [{ name: 'operation', value: operation.name, role: 'request' }];
   if (parent) names.push({ name: 'entry', value: nameOf(entryOf(request).operation), role: 'request' });
-  const line = [request];
-  for (let above = parent; above && line.length < MAX_RELATIVES; above = above.parent) line.push(above);
+  const callChain = [request];
+  for (let above = parent; above && callChain.length < MAX_RELATIVES; above = above.parent)
+    callChain.push(above);
   const relatives = [
-    ...line,
-    ...trace.requests.slice(0, MAX_RELATIVES).filter((other) => !line.includes(other)),
+    ...callChain,
+    ...trace.requests.slice(0, MAX_RELATIVES).filter((other) => !callChain.includes(other)),
   ];
   for (const attributes of [names, request.resource])
     for (const attribute of attributes) if (isWanted(attribute, attribute.name, false)) return attribute;
   for (const [i, { attributes }] of relatives.entries())
     for (const attribute of attributes)
-      if (isWanted(attribute, attribute.name, i >= line.length)) return attribute;
+      if (isWanted(attribute, attribute.name, i >= callChain.length)) return attribute;
   for (const { resource, operation: other } of relatives)
     for (const attribute of other.service === operation.service ? [] : resource)
       if (attribute.role !== 'platform' && isWanted(attribute, `${other.service} ${attribute.name}`, true))
@@ -53,7 +58,10 @@ function searchContext(
   return undefined;
 }
 
-/** The attributes by whose values requests are tested separately. They are cheaper to list than `contextOf`. */
+/**
+ * The attributes by whose values requests are tested separately: those of the request, its process and its entry
+ * request. This list is cheaper to build than `contextOf`.
+ */
 export function segmentsOf(request: Request): (readonly Attribute[])[] {
   const entry = entryOf(request);
   return [request.attributes, request.resource, entry === request ? [] : entry.attributes];

@@ -1,4 +1,8 @@
-/** The test for a rise in a share, on requests that stand for many. */
+/**
+ * Variants of `findShareRises`, the test for a period with a raised share of bad requests, for series in which one
+ * request stands for many: random samples and the examples of a reduced capture (see `weights.ts`). `bad-requests.ts`
+ * calls them. `events` holds the positions of the bad requests in the series, one per trace.
+ */
 
 import { sumBy } from '#common/counting';
 import { findShareRises, findShifts } from '#common/statistics/change-test';
@@ -6,18 +10,27 @@ import type { Request } from '#telemetry/requests/request';
 import { itemsAt, type RequestSeries } from './series.ts';
 import { binsOf, countOf, hasExamples, unitOf, weightOf } from './weights.ts';
 
+/** The number of equal time bins in which examples are counted: 15 s each for an input of one hour. */
 const BINS = 240;
-/** The bad requests of a sample that are tested: at most this share of the others, which leaves it room to rise. */
+/**
+ * The bad requests of a sample are thinned to `share` of the good ones, so that their share has room to rise, but not
+ * below `least`. Beside 1,000 good requests about 100 bad ones are kept, and beside 200 about 30. Bad requests are
+ * never thinned more than good ones.
+ */
 const MAX_TESTED = { share: 0.1, least: 30 };
 
-/** A share is as uncertain as the less certain of its two counts. `sampledRises` allows for the second. */
+/**
+ * How many requests count as one observation of a bad share: the larger `unitOf` of the bad requests and of all tested
+ * requests. In a random sample only the bad requests matter, since `sampledRises` allows for the others.
+ */
 export function unitOfShare(bad: readonly Request[], { tested, all }: RequestSeries): number {
   return Math.max(unitOf(bad, all), hasExamples(tested) ? unitOf(tested, all) : 1);
 }
 
 /**
- * `findShareRises` for a sample that favors errors. It is thinned to one weight for the events and one for the other
- * requests. As in a case-control study, their ratio is then constant if it is constant among all requests.
+ * `findShareRises` for a sample that favors bad requests. The sample is thinned until all bad requests have one weight
+ * and all good requests another. As in a case-control study, the ratio of bad to good is then constant in the sample if
+ * it is constant among all requests.
  */
 export function sampledRises(
   { tested }: RequestSeries,
@@ -46,7 +59,7 @@ export function sampledRises(
   }));
 }
 
-/** `findShareRises` for examples, on an axis of all the requests that they stand for. */
+/** `findShareRises` for examples. Positions are counted in the requests that the examples stand for. */
 export function countedRises(
   series: RequestSeries,
   events: readonly number[],

@@ -1,4 +1,7 @@
-/** The kinds of failed spans, however rare. An error that is only passed up a trace is told once, where it arose. */
+/**
+ * Groups the failed spans of a survey by operation and message, however rare they are, for `diagnosis/facts/spans.ts`.
+ * An error that is only passed up a trace is reported once, at the deepest span that states it.
+ */
 
 import { lengthOf } from '#common/interval';
 import { MIN_FACTOR } from '#common/statistics/change-test';
@@ -14,25 +17,32 @@ import { countOf, largestFirst } from './weights.ts';
 export interface FailedSpans {
   /** In time order. */
   readonly spans: readonly [Request, ...Request[]];
-  /** The first that names the most frequent peer. */
+  /** The first of the spans that names the most frequently named peer. */
   readonly example: Request;
-  /** Whether the error arose in them. Otherwise they word one from below in their own way. */
+  /** Whether the error arose in these spans. If not, they restate a child's error in their own words. */
   readonly isOrigin: boolean;
-  /** The spans above them that fail with the same error. */
+  /** The ancestors of these spans that fail with the same error. */
   readonly passedTo: readonly Request[];
-  /** `usual`: the baseline has them about as often. `steady`: they span the input, and there is no baseline. */
+  /**
+   * `usual`: the rate per trace is at most `MIN_FACTOR` (3) times that of the baseline. `steady`: there is no baseline,
+   * and the spans are scattered over the input.
+   */
   readonly behavior: 'new' | 'steady' | 'usual';
 }
 
-/** Errors span the input if they cover this share of it, and chance would put them so close together this often. */
+/**
+ * Errors are steady if they cover `share` of the input, and random times would be as close together with a probability
+ * of at least `chance`. In an input of 10 minutes, 2 errors must be 2 minutes apart, and 10 errors must cover about 5
+ * minutes.
+ */
 const STEADY = { share: 0.2, chance: 0.01 };
 const BEFORE_ADDRESS = /(?<=[a-z])(?=(?:\d{1,3}\.){3}\d{1,3}:\d)/g;
 
-/** The new before the steady, origins before their echoes, and then the most frequent and the deepest. */
+/** Sorts new errors before steady and usual ones, origins before restated errors, and then by count and depth. */
 export function findFailedSpans({ requests, entries, span }: RequestSurvey): FailedSpans[] {
   const failed = requests.filter(({ outcome }) => outcome === 'failed');
-  const echoes = new Map<Request, Request[]>();
-  const tellers = new Map<Request, Request>();
+  const passedOn = new Map<Request, Request[]>();
+  const statedBy = new Map<Request, Request>();
   // Children come after their parents.
   for (const request of failed.toReversed()) {
     const below = request.error === undefined ? request.children : [];
@@ -40,9 +50,9 @@ export function findFailedSpans({ requests, entries, span }: RequestSurvey): Fai
       (child) =>
         child.outcome === 'failed' && child.isSurvived === request.isSurvived && repeats(request, child),
     );
-    const teller = (source && tellers.get(source)) ?? request;
-    tellers.set(request, teller);
-    if (teller !== request) echoes.getOrInsert(teller, []).push(request);
+    const stating = (source && statedBy.get(source)) ?? request;
+    statedBy.set(request, stating);
+    if (stating !== request) passedOn.getOrInsert(stating, []).push(request);
   }
   const depths = new Map<Request | undefined, number>();
   for (const trace of new Set(failed.map((request) => request.trace)))
@@ -50,8 +60,8 @@ export function findFailedSpans({ requests, entries, span }: RequestSurvey): Fai
   const [traces = 0, usualTraces = 0] = [false, true].map((isBaseline) =>
     countOf(entries.filter(({ trace }) => trace.isBaseline === isBaseline)),
   );
-  const told = failed.filter((request) => tellers.get(request) === request).sort(inOrder);
-  const kinds = [...Map.groupBy(told, kindOfSpan).values()].flatMap((all): FailedSpans | [] => {
+  const reported = failed.filter((request) => statedBy.get(request) === request).sort(inOrder);
+  const kinds = [...Map.groupBy(reported, kindOfSpan).values()].flatMap((all): FailedSpans | [] => {
     const current = all.filter(({ trace }) => !trace.isBaseline);
     const [first, ...later] = current;
     if (first === undefined) return [];
@@ -62,7 +72,7 @@ export function findFailedSpans({ requests, entries, span }: RequestSurvey): Fai
       spans: [first, ...later],
       example: largestFirst(current, peerNamedBy)[0]?.[1][0] ?? first,
       isOrigin: current.some(({ error }) => error !== undefined),
-      passedTo: current.flatMap((request) => echoes.get(request) ?? []),
+      passedTo: current.flatMap((request) => passedOn.get(request) ?? []),
       behavior: isUsual ? 'usual' : isSteady ? 'steady' : 'new',
     };
   });
@@ -77,7 +87,10 @@ export function findFailedSpans({ requests, entries, span }: RequestSurvey): Fai
   );
 }
 
-/** The range of n uniform times is at most c with the probability n·c^(n-1) - (n-1)·c^n. A trace is one event. */
+/**
+ * Whether spans are steady by the limits of `STEADY`. The range of n uniform times is at most c with the probability
+ * n·c^(n-1) - (n-1)·c^n. A trace is one event.
+ */
 function isScattered(spans: readonly Request[], inputMs: number): boolean {
   const events = new Set(spans.map(({ trace }) => trace)).size;
   const share = ((spans.at(-1)?.timeMs ?? 0) - (spans[0]?.timeMs ?? 0)) / inputMs;
@@ -94,12 +107,15 @@ function repeats({ message = '' }: Request, { message: below = '', operation }: 
   return addsNothing(message, nameOf(operation)) || sharesText(message, below);
 }
 
-/** The addresses in a message, also one with a port that lacks the space before it. */
+/** The addresses in a message, including an IP address with a port that directly follows a word: `dial10.0.0.1:80`. */
 export function addressesOf(message: string): AddressMention[] {
   return addressesIn(message.slice(0, MAX_COMPARED_CHARS).replace(BEFORE_ADDRESS, ' '));
 }
 
-/** The callee of a span, unless that answered well and in time, or else the first address in its message. */
+/**
+ * The peer that a span points to: its callee, unless the callee answered successfully and in time. Otherwise the first
+ * address in the span's message.
+ */
 export function peerNamedBy({
   callee: called,
   children,

@@ -1,4 +1,7 @@
-/** The durations and errors of spans by operation, as the table that the pages of `reconstruct_trace` and `analyze_logs` share. */
+/**
+ * Adds up the spans of traces by operation, and formats the counts, errors and durations as a text table for
+ * `reconstruct_trace` and `analyze_logs`.
+ */
 
 import { distinct, maxBy } from '#common/collections';
 import { sum } from '#common/counting';
@@ -17,6 +20,7 @@ interface Totals {
   readonly selfMs: number[];
 }
 
+/** The number of operations that lead the table because they have the most errors. */
 const LEADING_FAILURES = 5;
 const MAX_NAME_CHARS = 120;
 
@@ -41,7 +45,10 @@ export class OperationTotals {
     }
   }
 
-  /** Words the row of each operation: first a few with the most errors, the one with the longest span, and then by their total time. */
+  /**
+   * One function per operation that formats its row. The operations with the most errors come first, then the operation
+   * with the longest span, then the rest by total time.
+   */
   rows(): (() => string)[] {
     const byTime = Array.from(this.#current, ([operation, totals]) => ({
       totals,

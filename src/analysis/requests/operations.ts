@@ -1,4 +1,8 @@
-/** Names operations as people mean them: by route, by statement, or by peer and path. */
+/**
+ * Gives spans and request lines their `Operation`, by which the analyses group requests. An operation is named by its
+ * route, its database statement, or its peer and path, without ids: `GET /orders/17` and `GET /orders/18` are both
+ * `GET /orders/*`.
+ */
 
 import { memoize } from '#common/collections';
 import { Routes } from '#formats/logs/requests/routes';
@@ -10,25 +14,27 @@ import { MAX_NAMES, maskedNames, withoutIds } from './span-names.ts';
 /** The name that instrumentation gives a span whose route it does not know. */
 const ONLY_METHOD = /^(?:HTTP ?)?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)?$/;
 
-/** Stands for the operations of a service that has too many. */
+/** The name that all further operations share once a service has `MAX_NAMES` (500) names. */
 export const OTHER_OPERATIONS = 'other operations';
 
 /** The attributes of a span, whether or not they are interned. */
 export type NamedValues = readonly Pick<Request['attributes'][number], 'name' | 'value'>[];
 
-/** Gives the same object for the same operation. */
+/** Interns operations, so that they can be compared by identity. */
 export class OperationTable {
   readonly #names = memoize((_service: string) => new Map<string, Operation>());
   readonly #routes = memoize((_server: string) => new Routes());
   readonly #statements = memoize(maskStatement);
   readonly #masked: ReturnType<typeof maskedNames>;
 
-  /** @param stores those of all the spans that it is to name */
+  /** @param stores the stores of all spans that the table will name */
   constructor(stores: readonly SpanStore[] = []) {
     this.#masked = maskedNames(stores.values().flatMap((store) => store.storedSpans()));
   }
 
-  /** Numbers and ids in a path are masked, and so are words that make too many names. */
+  /**
+   * The operation with a given name. Ids in a path are masked, and so are the words that `maskedNames` finds variable.
+   */
   intern(service: string, given: string): Operation {
     const known = this.#names(service).get(given);
     if (known !== undefined) return known;
@@ -46,7 +52,8 @@ export class OperationTable {
       attributes.find((attribute) => names.includes(attribute.name))?.value;
     const statement = this.#statements(get('db.query.text', 'db.statement') ?? '');
     const [command = '', detail] = statement.toLowerCase().split(' ', 2);
-    // A bare command says no more than the name. A name that the application chose is kept.
+    // A statement of one word, such as `SELECT`, adds nothing to the span's name. A longer statement replaces a name
+    // that contains its command, and is appended to any other name.
     if (detail !== undefined)
       return this.#named(service, name.toLowerCase().includes(command) ? statement : `${name} ${statement}`);
     const generic = ONLY_METHOD.exec(name);

@@ -1,4 +1,7 @@
-/** The releases that began to serve requests, from the versions that the requests carry. */
+/**
+ * Finds rollouts: versions of a service that began to serve requests during the input, from the version attribute of
+ * each request's process. `table/request-table.ts` uses them to discount the changes that any release brings.
+ */
 
 import { limitFor } from '#common/statistics/change-test';
 import type { Attribute } from '#telemetry/requests/attributes';
@@ -9,12 +12,15 @@ export interface Rollout {
   /** The first request of the new version. */
   readonly first: Request;
   readonly version: Attribute;
-  /** The most common version before it. */
+  /** The most common version before the rollout. */
   readonly previous: string;
   readonly count: number;
 }
 
-/** A version is new if too many requests without it precede it for its later share. */
+/**
+ * A version is new if so many requests precede its first one that, at its later share, chance cannot explain its
+ * absence. With one service and two versions, 10 requests of v2 in a row are a rollout after 7 of v1, but not after 6.
+ */
 export function findRollouts(requests: readonly Request[]): Rollout[] {
   const services = Map.groupBy(
     requests.filter((request) => !request.trace.isBaseline && versionOf(request)),

@@ -1,4 +1,9 @@
-/** The series in which requests are tested: the bad ones out of all, by operation, by service, and inside common values. */
+/**
+ * Defines what makes a request bad, and builds the series that `bad-requests.ts` searches for a rise. A *test* marks
+ * requests as bad in one way, such as "more than 4 times as slow as usual". A *series* is the requests of one operation
+ * or service, in time order, with one test. A *segment* is the part of a series with one value of an attribute, such as
+ * `region=eu`.
+ */
 
 import { firstOfEach, maxBy, memoize } from '#common/collections';
 import { increment, sumBy } from '#common/counting';
@@ -11,14 +16,17 @@ import { isServed, stepsIn } from '#telemetry/requests/request';
 import { segmentsOf } from './context.ts';
 import { countOf, medianOf, weightOf } from './weights.ts';
 
-/** `calls`: it makes more of them. `queued`: it waited long for its consumer. `empty`: it succeeded with little. */
+/**
+ * The ways in which a request can be bad. `calls`: the request makes more calls than usual. `queued`: its message
+ * waited long for the consumer. `empty`: it succeeded with a far smaller answer than usual.
+ */
 export type FailureMode = 'failed' | 'rejected' | 'slow' | 'calls' | 'queued' | 'empty';
 
-export function isRefusal(failureMode: FailureMode): boolean {
+export function isErrorMode(failureMode: FailureMode): boolean {
   return failureMode === 'failed' || failureMode === 'rejected';
 }
 
-/** The number by which a request is bad, other than its own time: calls of one operation, a delay or a size. */
+/** A quantity other than own time that can make a request bad: a number of calls, a wait in a queue or a size. */
 export interface Amount {
   /** The operation that is called, or the attribute. */
   readonly name: string;
@@ -31,10 +39,10 @@ export interface Test {
   readonly failureMode: FailureMode;
   /** For a bad request, the request of its trace at which the error arose or the time was spent. */
   originOf(request: Request): Request | undefined;
-  /** For a slow one: how many times the usual duration it takes at least. */
+  /** For a test of slowness: the multiple of the usual duration that a bad request exceeds. */
   readonly factor?: number;
   readonly amount?: Amount;
-  /** Whether it counts errors of any text. */
+  /** Whether the test counts errors with different texts together. */
   readonly isMixed?: boolean;
 }
 
@@ -42,7 +50,7 @@ export interface RequestSeries {
   readonly test: Test;
   /** The requests of an operation or a service, in order. */
   readonly all: readonly Request[];
-  /** Those of them that are tested: all, or those with one value of an attribute. */
+  /** The requests that are tested: `all`, or those in `segment`. */
   readonly tested: readonly Request[];
   readonly segment?: Attribute | undefined;
 }
@@ -52,19 +60,29 @@ export interface MarkedSeries extends RequestSeries {
   readonly badAt: readonly number[];
 }
 
-/** Fewer bad requests cannot pass the test, so such series do not raise its limit. */
+/** Fewer bad requests are never significant. Such series are dropped, so they do not raise the limit for the others. */
 export const MIN_BAD = 3;
-/** The multiples of the usual duration that are tried. A far one separates a slow tail from the usual spread. */
+/**
+ * The multiples of the usual duration that are tested: for a usual 50 ms, above 100, 200, 500 and 1,500 ms. The high
+ * multiples separate a slow tail from the usual spread.
+ */
 export const FACTORS = [2, 4, 10, 30] as const;
-/** Smaller differences are jitter, whatever their factor. */
-const MIN_DELAY_MS = 10;
-/** The usual duration is that of the first part of the requests, or of all if that is shorter. */
+/** A shorter usual duration is rounded up to this one, to ignore jitter. A 2 ms operation is slow only above 20 ms. */
+const MIN_USUAL_MS = 10;
+/**
+ * The first requests of a series, which may show its state before a problem: `share` of the requests, but at least
+ * `requests`. That is the first 100 of 800, or the first 12 of 40.
+ */
 export const OPENING = { share: 1 / 8, requests: 12 };
 
-/** The usual durations of an operation, in all and without the time that it waits for others. */
+/** The usual duration of an operation, and its usual *own time*: the part that is not spent waiting for children. */
 export type Usual = (operation: Operation) => { readonly durationMs: number; readonly ownMs: number };
 
-/** The median among the first requests, or among all if that is better. A problem may fill most of the time, and a cold start its beginning. */
+/**
+ * Returns a function that gives the usual value of a quantity: the better of its medians in the opening and in all
+ * requests. A problem may fill most of the input, and a cold start may fill the opening. The opening includes the whole
+ * baseline.
+ */
 function usualAmong(
   requests: readonly Request[],
   better: (a: number, b: number) => number = Math.min,
@@ -89,9 +107,9 @@ export function usualDurations(byOperation: ReadonlyMap<Operation, readonly Requ
   });
 }
 
-/** The duration from which a request is slow. */
+/** The duration above which a request is slow. */
 export function slowFrom(usualMs: number, factor: number): number {
-  return Math.max(usualMs, MIN_DELAY_MS) * factor;
+  return Math.max(usualMs, MIN_USUAL_MS) * factor;
 }
 
 /** Equal for errors with one status whose texts differ only in numbers and ids. */
@@ -99,7 +117,10 @@ export function kindOf({ error = '', status }: Request): string {
   return `${status} ${shapeOf(error)}`;
 }
 
-/** One test for each text with which requests fail, and for all errors with one status: of each operation, and of all. */
+/**
+ * One test for each error text. Where errors with one status have several texts, mixed tests count them together: one
+ * test for each operation, and one for all operations.
+ */
 export function errorTests(requests: readonly Request[]): Test[] {
   const bad = requests.filter(({ error }) => error !== undefined);
   return [...Map.groupBy(bad, ({ outcome, status }) => `${outcome} ${status}`).values()].flatMap((same) => {
@@ -121,7 +142,7 @@ function among(bad: readonly Request[]): Test['originOf'] {
   return (request) => (members.has(request) ? request : undefined);
 }
 
-/** Tests for the time that requests spend themselves. */
+/** One test of the requests' own time for each of `FACTORS`. */
 export function ownTimeTests(requests: readonly Request[], usual: Usual): Test[] {
   let slow = requests;
   return FACTORS.map((factor) => {
@@ -136,17 +157,18 @@ export function ownTimeTests(requests: readonly Request[], usual: Usual): Test[]
 }
 
 /**
- * Tests for the whole time of entry requests, one for each operation that adds most of it. They find small delays
- * that add up.
+ * Tests of the total duration of entry requests, grouped by the operation that added most of the delay. These tests
+ * find small delays that add up, such as 5 ms more on each of 100 queries.
  */
 export function waitingTests(entries: readonly Request[], usual: Usual): Test[] {
   const isSlow = ({ outcome, durationMs, operation }: Request, factor: number): boolean =>
     outcome !== 'failed' && durationMs > slowFrom(usual(operation).durationMs, factor);
-  const spenders = entries.flatMap((entry) => {
-    const spender = entry.parent === undefined && isSlow(entry, FACTORS[0]) ? spenderOf(entry, usual) : entry;
-    return spender === entry ? [] : [[entry, spender] as const];
+  const delays = entries.flatMap((entry) => {
+    const origin =
+      entry.parent === undefined && isSlow(entry, FACTORS[0]) ? originOfDelay(entry, usual) : entry;
+    return origin === entry ? [] : [[entry, origin] as const];
   });
-  return [...Map.groupBy(spenders, ([, { operation }]) => operation).values()].flatMap((group) =>
+  return [...Map.groupBy(delays, ([, { operation }]) => operation).values()].flatMap((group) =>
     FACTORS.flatMap((factor): Test | [] => {
       const origins = new Map(group.filter(([entry]) => isSlow(entry, factor)));
       return origins.size < MIN_BAD
@@ -156,8 +178,11 @@ export function waitingTests(entries: readonly Request[], usual: Usual): Test[] 
   );
 }
 
-/** The longest request of the operation that added most of an entry's delay by being slower. Otherwise the entry. */
-function spenderOf(entry: Request, usual: Usual): Request {
+/**
+ * The origin of a slow entry request's delay: the request with the most own time in the operation that added at least
+ * half of the delay. The entry request itself if no operation did.
+ */
+function originOfDelay(entry: Request, usual: Usual): Request {
   const { requests } = entry.trace;
   if (requests[0] !== entry) return entry;
   const added = new Map<Operation, number>();
@@ -169,8 +194,9 @@ function spenderOf(entry: Request, usual: Usual): Request {
 }
 
 /**
- * Tests for the calls that the requests of one operation make, one for each operation that is called. A request is bad
- * if it makes more than twice the usual number, or if its extra calls double its time even at their usual speed.
+ * Tests of the number of calls per request, one for each operation that is called. A request is bad if it makes more
+ * than twice the usual number and at least 2 extra calls (7 where 3 are usual), or if its extra calls double its time
+ * even at their usual speed.
  */
 export function callTests(requests: readonly Request[], usual: Usual): Test[] {
   const visits = requests.filter((request) => request.children.length > 0 && isServed(request));
@@ -201,9 +227,9 @@ export function callTests(requests: readonly Request[], usual: Usual): Test[] {
   return [...Map.groupBy(costliest, ({ amount }) => amount)].map(([amount, sameAmount]): Test => {
     const bad = sameAmount.map(({ visit }) => visit);
     const originOf = among(bad);
-    if (median(bad.map(amount.of)) > 1 || !beginsAtOnce(positionsWhere(requests, amount.of)))
+    if (median(bad.map(amount.of)) > 1 || !beginsAbruptly(positionsWhere(requests, amount.of)))
       return { failureMode: 'calls', amount, originOf };
-    // One call that was never made before is slow itself.
+    // A single call that was never made before is reported as slowness in that call, not as too many calls.
     const slowest = (visit: Request): Request | undefined => {
       const below = stepsIn(visit).filter(({ operation }) => operation.name === amount.name);
       for (const { children } of below) for (const child of children) below.push(child);
@@ -217,20 +243,26 @@ export function callTests(requests: readonly Request[], usual: Usual): Test[] {
   });
 }
 
-/** Whether some positions begin late, and are as dense at first as later. */
-function beginsAtOnce(positions: readonly number[]): boolean {
+/**
+ * Whether the positions begin abruptly: after more than 3 mean gaps, and with the first 6 at least about a third as
+ * dense as the average. Every tenth position from 100 on does; every tenth from 20 on does not.
+ */
+function beginsAbruptly(positions: readonly number[]): boolean {
   const [first = 0, last = 0] = [positions[0], positions.at(-1)];
   const gap = (last - first + 1) / positions.length;
   const early = positions.slice(0, 2 * MIN_BAD);
   return first > MIN_BAD * gap && (early.at(-1) ?? 0) - first <= MIN_BAD * gap * early.length;
 }
 
-/** Consumers poll and batch, so a shorter time in a queue is no delay. */
+/**
+ * A shorter usual wait in a queue is rounded up to this one, since consumers poll and batch. A message is late above 4
+ * times the usual wait: above 1 s if 20 ms is usual, and above 2 s if 500 ms is.
+ */
 const MIN_QUEUED_MS = 250;
-/** An answer has collapsed if it has at most this share of the usual size. */
-const COLLAPSED = 0.1;
+/** An answer counts as empty at this share of the usual size or less: 500 bytes where 5,000 are usual. */
+const MAX_EMPTY_SHARE = 0.1;
 
-/** Tests for the time that the messages of one operation wait for it, and for each size of its answers. */
+/** Tests of how long the messages of one operation wait in their queue, and of each size attribute of its answers. */
 export function amountTests(requests: readonly Request[]): Test[] {
   const consumed = requests.filter(({ queueMs = Number.NaN }) => queueMs >= 0);
   const waitOf = ({ queueMs = 0 }: Request): number => queueMs;
@@ -247,13 +279,13 @@ export function amountTests(requests: readonly Request[]): Test[] {
         Number(attributes.find((attribute) => attribute.name === name)?.value);
       const sized = done.filter((request) => of(request) >= 0);
       const amount = { name, usual: usualAmong(sized, Math.max)(of), of };
-      const empty = sized.filter((request) => of(request) <= amount.usual * COLLAPSED);
+      const empty = sized.filter((request) => of(request) <= amount.usual * MAX_EMPTY_SHARE);
       return amount.usual > 0 ? { failureMode: 'empty', amount, originOf: among(empty) } : [];
     }),
   ];
 }
 
-/** The series of some requests as a whole. */
+/** One series of all the requests for each test that marks at least `MIN_BAD` of them. */
 export function wholeSeries(requests: readonly Request[], tests: readonly Test[]): MarkedSeries[] {
   // A request that failed is neither slow nor fast.
   const all =
@@ -274,12 +306,18 @@ export function positionsWhere<Item>(
   return positions;
 }
 
-/** A value that more of the requests have is tested well enough with all of them. */
+/** A segment with more than this share of the requests, such as 600 of 1,000, is covered by the whole series. */
 const MAX_SEGMENT_SHARE = 0.5;
-/** A value is worth its own series if it has this share of a test's bad requests, or ten times the least number. */
+/**
+ * A segment is tested if it has this share of the bad requests, but at least 3; 30 are always enough. That is 10 of 200
+ * bad requests, or 30 of 1,000.
+ */
 const MIN_SEGMENT_BAD_SHARE = 0.05;
 
-/** The series inside each common value of an attribute. A problem in a small segment is significant only there. */
+/**
+ * One series for each test and attribute value with enough bad requests. A problem in a small segment is significant
+ * only within that segment.
+ */
 export function segmentSeries(wholes: readonly MarkedSeries[]): MarkedSeries[] {
   const all = wholes[0]?.all ?? [];
   const wanted = new Map<Attribute, { test: Test; isBad: Uint8Array }[]>();
@@ -294,7 +332,7 @@ export function segmentSeries(wholes: readonly MarkedSeries[]): MarkedSeries[] {
     for (const [attribute, count] of counts)
       if (count >= least && !isOutcome(attribute)) wanted.getOrInsert(attribute, []).push({ test, isBad });
   }
-  // Many attributes name the same process, or the same route.
+  // Several attributes may select the same requests, such as a pod's name and its id. Only the first is tested.
   const seen = new Set<string>();
   return [...segmentsAmong(all, wanted)].flatMap(([segment, positions]) => {
     if (positions.length > all.length * MAX_SEGMENT_SHARE) return [];

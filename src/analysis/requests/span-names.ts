@@ -1,4 +1,7 @@
-/** Masks the words that give a service too many span names, such as the name of an article in `GET /shop/teapot`. */
+/**
+ * Masks the words that give a service too many span names, such as the product in `GET /shop/teapot`. The input is all
+ * spans. `operations.ts` uses the masked names, so that each operation has enough requests to be tested.
+ */
 
 import { memoize } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -6,12 +9,12 @@ import { standsOut, variablePositions } from '#common/variable-positions';
 import { VARIABLE } from '#telemetry/requests/mask-targets';
 import { type Span, UNKNOWN_SERVICE } from '#telemetry/spans/span';
 
-/** More names than this in one service hold ids. */
+/** A service with more span names than this limit is taken to have variable words in them. */
 export const MAX_NAMES = 500;
-/** So many of the names with this many spans stay, which leaves room for the masked ones. */
+/** The 400 most frequent names with at least 10 spans stay unmasked, which leaves 100 of `MAX_NAMES` for the rest. */
 const FREQUENT = { names: 400, spans: 10 };
 
-/** The words of a name are at the even positions, and what parts them at the odd ones. */
+/** Splits a name into words at the even positions and separators at the odd positions. */
 const BETWEEN_WORDS = /([^\p{L}\d_.*-]+)/u;
 
 interface Named {
@@ -25,8 +28,8 @@ export function withoutIds(name: string): string {
 }
 
 /**
- * By service, what to call the names that have variable words. Such a name stays if it is frequent, or has many of the
- * failures of those like it.
+ * For each service with too many names, a map from a name to its masked form. A name is not masked if it is frequent,
+ * or if it has many of the failures among the names with the same masked form.
  */
 export function maskedNames(spans: Iterable<Span>): Map<string, Map<string, string>> {
   const byService = new Map<string, Map<string, Named>>();

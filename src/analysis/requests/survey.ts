@@ -1,4 +1,11 @@
-/** All tests on a set of traces. */
+/**
+ * The entry point of the request analysis. A *survey* holds the requests of a set of traces, their usual durations, the
+ * periods of bad requests (`bad-requests.ts`) and some indexes. The diagnosis and `reconstruct_trace` build a survey
+ * and pass it to `table/`, `peers/`, `problems/` and `failed-spans.ts`.
+ *
+ * A *request* is a span, or a log line that reports a request. The *baseline* is the traces of a healthy run, which
+ * only show what is normal.
+ */
 
 import { countBelow, partitionPoint } from '#common/binary-search';
 import { numbersFrom } from '#common/collections';
@@ -16,7 +23,7 @@ export interface RequestSurvey {
   readonly requests: readonly Request[];
   /** The requests that have no parent. */
   readonly entries: readonly Request[];
-  /** Each list in order. */
+  /** The requests of each operation, in time order with the baseline first. */
   readonly byOperation: ReadonlyMap<Operation, readonly Request[]>;
   /** The time of the requests, without those of a baseline. */
   readonly span: Period;
@@ -24,7 +31,7 @@ export interface RequestSurvey {
   readonly problems: readonly BadRequests[];
   readonly rollouts: readonly Rollout[];
   readonly nodeOf: NodeNamer;
-  /** The requests that call a service or a server, and those with which a service calls any. */
+  /** The requests that call a service or a server. `callsFrom` gives the calls that a service makes. */
   callsTo(callee: string): readonly Request[];
   callsFrom(service: string): readonly Request[];
   /** The number of entries in a period or at any time, without those of a baseline. */
@@ -33,14 +40,17 @@ export interface RequestSurvey {
   hostAt(address: string): string | undefined;
 }
 
-/** A request this many times further from the middle than most has a wrong time. */
+/**
+ * A timestamp is taken to be wrong, and left out of `span`, if its distance from the median time exceeds this multiple
+ * of the median distance, plus one day. For an hour of steady traffic, that is 20 × 15 min + 24 h = 29 h.
+ */
 const STRAY_FACTOR = 20;
 
-/** @param hasTime whether to begin another family of tests */
+/** @param hasTime whether the time budget allows another family of tests */
 export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean = () => true): RequestSurvey {
   const requests = traces.flatMap((trace) => trace.requests);
   const span = spanOf(requests.filter(({ trace }) => !trace.isBaseline));
-  const cut = cutOff(requests, span);
+  const cut = incompleteTraces(requests, span);
   const byOperation = Map.groupBy(
     cut.size > 0 ? requests.filter(({ trace }) => !cut.has(trace)) : requests,
     ({ operation }) => operation,
@@ -73,7 +83,7 @@ function finderOf(
   return (name) => byName().get(name) ?? [];
 }
 
-/** Each problem asks for a count, so none walks the requests. */
+/** Builds `countEntries` on prefix sums, since every problem asks for a count. */
 function counterOf(requests: readonly Request[]): RequestSurvey['countEntries'] {
   const index = once(() => {
     const current = requests.filter(({ trace }) => !trace.isBaseline).sort(inOrder);
@@ -89,11 +99,14 @@ function counterOf(requests: readonly Request[]): RequestSurvey['countEntries'] 
   };
 }
 
-/** Each process exports its spans in batches, at most this far apart. */
+/** The longest time between a process's batches of exported spans. The last 10 s of an input may be incomplete. */
 export const EXPORT_LAG_MS = 10_000;
 
-/** The last traces that lack the spans of a callee which answered. They had not been exported yet. */
-function cutOff(requests: readonly Request[], { endMs }: Period): Set<Trace> {
+/**
+ * The traces at the end of the input that lack the spans of a callee that answered, because those spans had not been
+ * exported yet. These traces are not tested.
+ */
+function incompleteTraces(requests: readonly Request[], { endMs }: Period): Set<Trace> {
   const traced = new Set(
     requests.flatMap(({ parent, operation }) =>
       parent?.callee === operation.service ? operation.service : [],

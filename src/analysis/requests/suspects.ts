@@ -1,4 +1,12 @@
-/** The one ranking. A suspect is abnormal, and nothing that it calls explains that. */
+/**
+ * Ranks the components that may be at fault. The input is the rows (`difference.ts`) from spans, request lines, metrics
+ * or findings, and the map of who calls whom. The diagnosis, `reconstruct_trace` and `analyze_metrics` all use this
+ * ranking.
+ *
+ * Each row starts with its harm as its *weight*, less if the difference is long over. A row *explains* another if it
+ * can be the cause, as a slow database explains a slow caller, and the weight then moves to the cause. A *suspect* is a
+ * component with the rows that still have weight. All constants here are chosen, not fitted.
+ */
 
 import { distinct, firstOfEach, maxBy, memoize, soleItem } from '#common/collections';
 import { type Interval, overlap } from '#common/interval';
@@ -10,9 +18,9 @@ export interface Suspect<Row extends Measurement = Difference> {
   readonly service: string;
   /** From 0 to 1. */
   readonly score: number;
-  /** The weightiest first. */
+  /** The suspect's rows, the one with the most weight first. */
   readonly reasons: readonly [Row | Difference, ...(Row | Difference)[]];
-  /** The services that are abnormal only because of it. */
+  /** The services that are abnormal only because of this suspect. */
   readonly suffering: readonly string[];
 }
 
@@ -20,9 +28,9 @@ export type Topology = Pick<SystemMap, 'calleesOf' | 'callersOf' | 'hostsOf' | '
 
 /** The time in question. */
 export interface Focus {
-  /** The end of the input. What ended long before it counts less. */
+  /** The end of the input. A row that ended long before this time counts less. */
   readonly endMs: number;
-  /** The episode that was asked about. What does not overlap it counts less. */
+  /** The episode that was asked about. A row outside the episode counts less. */
   readonly episode?: Interval | undefined;
 }
 
@@ -32,25 +40,37 @@ interface Weighed<Row extends Measurement = Measurement> {
   readonly suffering: string[];
 }
 
-/** From this score on, a suspect is worth naming if nobody reported a failure. */
+/** The score from which a suspect is named even if nobody reported a failure. */
 export const ALARMING = 0.15;
-/** All numbers below are chosen, not fitted. */
+/** Rows with less weight are dropped. */
 const MIN_WEIGHT = 0.01;
-/** A suspect with less than this share of the first one's score is left out. */
+/** A suspect needs this share of the top score: 0.08 if the top score is 0.8. */
 const MIN_SHARE_OF_FIRST = 0.1;
-/** Only the weightiest rows are compared with each other. */
+/** The number of rows, by weight, that are ranked. Every pair of them is compared. */
 const MAX_ROWS = 300;
-/** What a row keeps of its weight if another explains it, if it is long over, outside the episode, and if it follows another. */
-const KEPT = { explained: 0.05, past: 0.2, elsewhen: 0.3, follower: 0.75 };
-/** What a contributing factor keeps of its weight if nothing suffers. */
-const ALONE: Partial<Record<Measurement['measure'], number>> = {
+/**
+ * The share of its weight that a row keeps. A weight of 0.8 becomes:
+ * - `explained`: 0.04 if another row fully explains the row
+ * - `past`: no less than 0.16 for having ended long ago
+ * - `unrelated`: 0.24 outside the episode, or for changed steps during a larger problem
+ * - `follower`: 0.6 if the row begins after another of similar weight
+ */
+const KEPT = { explained: 0.05, past: 0.2, unrelated: 0.3, follower: 0.75 };
+/**
+ * The share of its weight that a contributing factor keeps if its component shows no harm: a saturation of 0.6 becomes
+ * 0.3. Measures that are not listed keep nothing.
+ */
+const KEPT_WITHOUT_HARM: Partial<Record<Measurement['measure'], number>> = {
   saturation: 0.5,
   resource: 0.2,
   traffic: 0.2,
 };
-/** Nobody could have noticed a problem and exported its data in less time. */
+/**
+ * A difference this recent still counts as current, since nobody notices a problem and exports its data faster. Also
+ * the longest time by which a cause is "just before" its effect.
+ */
 const RECENT_MS = 60_000;
-/** Rows this close in time are concurrent. */
+/** Rows this close in time are concurrent: a row that ends at 14:00:00 and a row that starts at 14:00:15. */
 const SLACK_MS = 15_000;
 
 /** The components at fault, the likeliest first. */
@@ -72,21 +92,24 @@ export function rankSuspects<Row extends Measurement>(
     .slice(0, MAX_ROWS);
   discountFollowers(rows);
   weighFactors(rows, explain(rows, topology));
-  const weighty = rows.filter(({ weight }) => weight >= MIN_WEIGHT).sort((a, b) => b.weight - a.weight);
-  const suspects = byComponent(weighty)
+  const remaining = rows.filter(({ weight }) => weight >= MIN_WEIGHT).sort((a, b) => b.weight - a.weight);
+  const suspects = byComponent(remaining)
     .flatMap(suspectOf)
     .sort((a, b) => b.score - a.score);
   const ranked = withSharedHost(suspects, topology, focus);
   return ranked.filter(({ score }) => score >= (ranked[0]?.score ?? 0) * MIN_SHARE_OF_FIRST);
 }
 
-/** What is over fades, to one half after about as long as it lasted. */
+/**
+ * The factor on a row's weight for its age, from 0 to 1. A difference that lasted 4 minutes counts half 5 minutes after
+ * its end (its length plus `RECENT_MS`), and a fifth from 20 minutes on.
+ */
 export function timeliness({ period }: Pick<Measurement, 'period'>, { endMs, episode }: Focus): number {
   if (period === undefined || (episode && overlap(period, episode, SLACK_MS))) return 1;
   const lastMs = Math.min(period.endMs ?? endMs, endMs);
   const halfLifeMs = lastMs - period.startMs + RECENT_MS;
   const recency = Math.max(KEPT.past, halfLifeMs / (halfLifeMs + endMs - lastMs) || 1);
-  return recency * (episode ? KEPT.elsewhen : 1);
+  return recency * (episode ? KEPT.unrelated : 1);
 }
 
 function areConcurrent({ period: a }: Measurement, { period: b }: Measurement): boolean {
@@ -104,8 +127,9 @@ function isJustBefore(a: Measurement, b: Measurement): boolean {
 }
 
 /**
- * An inclusive row that begins well after another of about its weight is more likely an effect. So is any change in the
- * steps of requests during a weightier problem.
+ * Lowers the weight of rows that are more likely effects: an inclusive row that begins more than `SLACK_MS` after
+ * another with at least three quarters of its weight, and a change in the steps of requests during a problem with more
+ * weight.
  */
 function discountFollowers(rows: readonly Weighed[]): void {
   const kept = rows.map(({ row, weight }) => {
@@ -116,7 +140,7 @@ function discountFollowers(rows: readonly Weighed[]): void {
       return others.some(
         (other) => other.row.problem && other.weight > weight && !beginsLater(other.row, row),
       )
-        ? KEPT.elsewhen
+        ? KEPT.unrelated
         : 1;
     const follows = (other: Weighed): boolean =>
       other.weight >= KEPT.follower * weight && beginsLater(row, other.row);
@@ -125,7 +149,9 @@ function discountFollowers(rows: readonly Weighed[]): void {
   for (const [i, weighed] of rows.entries()) weighed.weight *= kept[i] ?? 1;
 }
 
-/** Moves the weight of each inclusive row to the deepest row that explains it. Returns the rows that explain one. */
+/**
+ * Moves the weight of each explained row to the deepest row that explains it. Returns the rows that became such causes.
+ */
 function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
   const below = memoize((service: string) => {
     const reached = new Set(topology.calleesOf(service));
@@ -133,6 +159,7 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
     return reached;
   });
   const saturated = new Set(rows.flatMap(({ row }) => (row.measure === 'saturation' ? row.service : [])));
+  // The share of the effect, from 0 to 1, that the cause explains.
   const shareOf = (cause: Measurement, effect: Measurement): number => {
     if (cause.service === effect.service || cause.scope === 'other-end' || !areConcurrent(cause, effect))
       return 0;
@@ -143,7 +170,7 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
       cause.suffering?.includes(effect.service)
     )
       return 1;
-    // A request is rejected for what it holds, and a replica that has just gone its own way may have supplied that.
+    // Requests are rejected for their content, which a replica that has just diverged from its peers may have supplied.
     if (cause.measure === 'replica' && effect.measure === 'rejections')
       return isJustBefore(cause, effect) ? 0.7 : 0;
     if (effect.scope !== 'inclusive') return 0;
@@ -152,7 +179,8 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
       !below(cause.service).has(effect.service)
     )
       return explainedShare(cause, effect);
-    // Where its callers are unknown: a request includes those that it makes, so only a much faster service can be below it.
+    // If the callers of the cause are unknown, durations decide. A request includes the calls that it makes, so only a
+    // service that usually takes less than half as long can be its callee.
     const isUnmapped =
       topology.callersOf(cause.service).length === 0 && !below(cause.service).has(effect.service);
     const mayBeBelow =
@@ -160,10 +188,10 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
       cause.times &&
       effect.times &&
       (effect.measure === 'transit' || 2 * cause.times.before < effect.times.before);
-    // A service that is short of something itself needs no other to explain it.
-    const isShort =
+    // A saturated service may explain another service, unless that one is saturated itself.
+    const isSaturatedCause =
       cause.measure === 'saturation' && !saturated.has(effect.service) && isJustBefore(cause, effect);
-    return isUnmapped && (mayBeBelow || isShort) ? explainedShare(cause, effect) : 0;
+    return isUnmapped && (mayBeBelow || isSaturatedCause) ? explainedShare(cause, effect) : 0;
   };
   const causes = new Map(
     rows.map((effect) => [
@@ -192,7 +220,11 @@ function explain(rows: readonly Weighed[], topology: Topology): Set<Weighed> {
   return explainers;
 }
 
-/** How much of a caller's difference one of its callee can explain. A request may call it more than once. */
+/**
+ * The share of a caller's difference that its callee's difference can explain. A callee with half the caller's harm can
+ * explain all of it. A request may call the callee several times, so 100 ms more in the callee explain up to 300 ms
+ * more in the caller.
+ */
 function explainedShare(cause: Measurement, effect: Measurement): number {
   const comparable = Math.min(1, (2 * cause.harm) / effect.harm);
   if (cause.times && effect.times && cause.measure !== 'errors' && effect.measure !== 'errors') {
@@ -207,7 +239,10 @@ function explainedShare(cause: Measurement, effect: Measurement): number {
   return comparable;
 }
 
-/** A contributing factor counts in full if it explains a row, or if its component does harm at the same time. */
+/**
+ * Lowers the weight of each contributing factor, unless the factor explains a row or its component shows harm at the
+ * same time.
+ */
 function weighFactors(rows: readonly Weighed[], explainers: ReadonlySet<Weighed>): void {
   for (const weighed of rows) {
     const { scope, measure, component, service } = weighed.row;
@@ -219,13 +254,13 @@ function weighFactors(rows: readonly Weighed[], explainers: ReadonlySet<Weighed>
           (measure !== 'replica' || isJustBefore(weighed.row, other.row)))) &&
       areConcurrent(other.row, weighed.row);
     const harm = Math.max(0, ...rows.filter(isBeside).map(({ row }) => row.harm));
-    // Any busy service uses more of something, so that weighs no more than the harm beside it.
+    // Any busy service uses more resources, so a `resource` row is not raised above the harm that accompanies it.
     const beside = measure === 'traffic' ? 0 : harm / (measure === 'resource' ? weighed.weight : ALARMING);
-    weighed.weight *= Math.max(ALONE[measure] ?? 0, Math.min(1, beside));
+    weighed.weight *= Math.max(KEPT_WITHOUT_HARM[measure] ?? 0, Math.min(1, beside));
   }
 }
 
-/** The rows of each service. Findings and objects name their own components, which stay apart. */
+/** Groups the rows by service. Each component that a `state` row names gets a group of its own. */
 function byComponent<Row extends Measurement>(rows: readonly Weighed<Row>[]): Weighed<Row>[][] {
   return [...Map.groupBy(rows, ({ row }) => row.service).values()].flatMap((serviceRows) => {
     const stated = distinct(serviceRows.flatMap(({ row }) => (row.measure === 'state' ? row.component : [])));
@@ -241,7 +276,8 @@ function suspectOf<Row extends Measurement>(rows: readonly Weighed<Row>[]): Susp
   const [first, ...others] = rows;
   if (first === undefined) return [];
   const { service } = first.row;
-  // Rows of one measure are seldom independent, unless they are about different requests. Each further one counts half.
+  // Rows of one measure are seldom independent, so only the first counts, unless they are about different requests.
+  // Each further measure counts half as much as the one before: weights of 0.6 and 0.4 score 1 - 0.4 × 0.8 = 0.68.
   const measures = firstOfEach(rows, ({ row }) => row.problem ?? row.measure);
   const doubt = measures.reduce((product, { weight }, i) => product * (1 - weight * 0.5 ** i), 1);
   const comparable = rows
@@ -264,10 +300,17 @@ function suspectOf<Row extends Measurement>(rows: readonly Weighed<Row>[]): Susp
   };
 }
 
-/** The abnormal services are on one host by chance at most this often. A host that is abnormal itself needs less. */
+/**
+ * The highest probability that the abnormal services share a host by chance, at which the host is still blamed. If a
+ * host runs a third of all instances, that probability is 0.33 for two services, which is enough only if the host is
+ * `abnormal` itself, and 0.11 for three, which is enough `alone`.
+ */
 const HOST_CHANCE = { alone: 0.15, abnormal: 0.6 };
 
-/** Puts a host first if all services that are abnormal by themselves run on it and began together, and others do not run on it. */
+/**
+ * Puts a host first if at least two of the abnormal services, and three quarters of them, run on that host and became
+ * abnormal together. A service counts as abnormal from a third of the top score among the services that show harm.
+ */
 function withSharedHost<Row extends Measurement>(
   suspects: readonly Suspect<Row>[],
   topology: Topology,

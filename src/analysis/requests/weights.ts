@@ -1,6 +1,10 @@
 /**
- * Counts over requests of which some stand for many: the examples of a reduced capture, and random samples. For all
- * other requests, each function gives the plain count or quantile.
+ * Counts and medians over requests of which some stand for many, for all tests in this folder. The *weight* of a
+ * request is the number of requests that it stands for.
+ *
+ * A request from a random *sample* has a `weight`. A request from a *reduced capture*, for which the source counted the
+ * requests and sent only a few, is an *example*: `standsFor` holds the count and the period of the requests like it.
+ * Any other request has the weight 1, so each function gives the plain count or median.
  */
 
 import { sumBy } from '#common/counting';
@@ -13,7 +17,10 @@ export function weightOf({ standsFor, weight = 1 }: Request): number {
   return standsFor?.count ?? weight;
 }
 
-/** The weight for a share among some attributes. The source counted one of the entry request at that request. */
+/**
+ * The weight of a request in a share by the attributes `names`. If only the entry request has one of them, the entry's
+ * weight applies, since the source counted that attribute at the entry.
+ */
 export function weightAmong(request: Request, names: readonly string[]): number {
   const entry = entryOf(request);
   const has = ({ attributes }: Request, wanted: string): boolean =>
@@ -30,12 +37,15 @@ export function isSampled(requests: readonly Request[]): boolean {
   return requests.some((request) => weightOf(request) !== 1);
 }
 
-/** The number of requests that some stand for. */
+/** The total weight of the requests, rounded. */
 export function countOf(requests: readonly Request[]): number {
   return Math.round(sumBy(requests, weightOf));
 }
 
-/** How many of the requests that one stands for are in a period, with both its ends. They are evenly spread. */
+/**
+ * The part of a request's weight that falls in a period, both ends included. The requests behind an example are taken
+ * to be evenly spread: an example of 600 requests in 60 s has about 100 in any 10 s of them.
+ */
 export function weightIn(
   { startMs, endMs }: Period,
   { timeMs, standsFor, trace, weight = 1 }: Request,
@@ -47,9 +57,10 @@ export function weightIn(
 }
 
 /**
- * The number of requests that are one observation (Kish 1965). Tests divide their counts by it, since an example
- * that stands for a thousand is still one piece of evidence.
- * @param all the requests from which they were picked. A kind that was picked in full was counted, not estimated.
+ * The number of requests that count as one observation (Kish 1965). Tests divide their counts by this unit: 10 sampled
+ * requests with the weight 100 stand for 1,000, but have the unit 100 and so are 10 observations.
+ * @param all the requests from which `picked` was picked. A kind of example that was picked in full has an exact count,
+ *   so its unit is 1.
  */
 export function unitOf(picked: readonly Request[], all?: readonly Request[]): number {
   if (!hasExamples(picked))
@@ -65,13 +76,13 @@ export function unitOf(picked: readonly Request[], all?: readonly Request[]): nu
   return variance / sumBy(picked, weightOf);
 }
 
-/** The median of a value. NaN without requests. */
+/** The weighted median of a value. NaN without requests. */
 export function medianOf(requests: readonly Request[], read: (request: Request) => number): number {
   const isEven = !hasExamples(requests) && requests.every(({ weight }) => weight === requests[0]?.weight);
   return isEven ? median(requests.map(read)) : weightedMedian(requests, read, weightOf);
 }
 
-/** The groups of some requests, the largest first. */
+/** Groups requests by a key, the group with the largest total weight first. */
 export function largestFirst<Key>(
   requests: readonly Request[],
   keyOf: (request: Request) => Key,
@@ -81,7 +92,10 @@ export function largestFirst<Key>(
     .map(({ group }) => group);
 }
 
-/** The requests in each of some equal parts of a period, with the first and last time since its start. */
+/**
+ * Splits a period into `parts` equal bins. Each bin has the weight that falls in it, and its first and last occupied
+ * time as offsets from the start of the period.
+ */
 export function binsOf(requests: readonly Request[], { startMs, endMs }: Period, parts: number): Cell[] {
   const bins = Array.from({ length: parts }, () => ({ from: Infinity, to: -Infinity, count: 0 }));
   const widthMs = Math.ceil((endMs - startMs + 1) / parts);

@@ -1,7 +1,9 @@
+/** Implements `Driver` with the better-sqlite3 package. `load-driver.ts` tries this driver first. */
+
 import type Sqlite from 'better-sqlite3';
 import { BUSY_TIMEOUT_MS, type Connection, type Driver } from './driver.ts';
 
-/** The driver on better-sqlite3. @throws if the package or its addon cannot be loaded */
+/** @throws if the package or its native addon cannot be loaded */
 export async function betterSqlite(): Promise<Driver> {
   const { default: Native } = await import('better-sqlite3');
   // The first connection loads the addon.

@@ -1,7 +1,12 @@
+/**
+ * Wraps a connection of either driver (`driver.ts`) in the query and transaction methods that all code of the memory
+ * uses. `open.ts` creates the instance.
+ */
+
 import type { ZodType } from 'zod';
 import type { Connection, PreparedStatement, RunResult, SqlParameters } from './driver.ts';
 
-/** Queries and transactions on a connection of either driver. Each statement is prepared once. */
+/** An open SQLite database. Each statement is prepared once and cached. */
 export class Database {
   /** Whether later changes to the file are invisible to this connection. */
   readonly isSnapshot: boolean;
@@ -58,8 +63,9 @@ export class Database {
   }
 
   /**
-   * Runs synchronous `work` in an immediate transaction, or in a savepoint if a transaction is open. Rolls back if it
-   * throws. Taking the write lock first lets SQLite wait for other writers; a deferred transaction would fail instead.
+   * Runs synchronous `work` in an immediate transaction, or in a savepoint if a transaction is open. Rolls back if
+   * `work` throws. Taking the write lock first lets SQLite wait for other writers; a deferred transaction would fail
+   * instead.
    */
   transaction<T>(work: () => T): T {
     const isNested = this.#connection.isInTransaction();

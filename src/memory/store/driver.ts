@@ -1,9 +1,14 @@
+/**
+ * The interface between the memory store and a SQLite binding, and the classification of the bindings' errors.
+ * `database.ts` builds on the interface, and callers use `storeFailure` to decide whether to retry, repair or give up.
+ */
+
 /** What the store needs from a SQLite binding. `better-sqlite.ts` and `node-sqlite.ts` implement it. */
 export interface Driver {
   name: 'better-sqlite3' | 'node:sqlite';
   /** Opens a file, or `:memory:`. */
   open(path: string, options: OpenOptions): Connection;
-  /** Opens the bytes of a database file in memory. They must not be in WAL mode. */
+  /** Opens the bytes of a database file in memory. The file must not be in WAL mode. */
   openImage(image: Buffer, options: Pick<OpenOptions, 'unsafe'>): Connection;
 }
 
@@ -28,7 +33,7 @@ export interface RunResult {
   lastInsertRowid: number;
 }
 
-/** One connection. Its errors are the binding's own; `storeFailure` classifies those of both. */
+/** One connection. It throws the binding's own errors, which `storeFailure` classifies for both bindings. */
 export interface Connection {
   exec(sql: string): void;
   prepare(sql: string): PreparedStatement;

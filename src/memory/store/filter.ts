@@ -1,3 +1,8 @@
+/**
+ * Translates the filters of a memory search (type, tags, module, time and so on) into an SQL condition. The queries in
+ * `memories.ts`, `search-index.ts` and `recall-index.ts` put the condition in their WHERE clause.
+ */
+
 import type { TimeRange } from '#formats/logs/times/parse-time';
 import type { SearchArguments } from '../arguments.ts';
 import type { SqlValue } from './driver.ts';

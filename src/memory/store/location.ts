@@ -1,3 +1,5 @@
+/** Finds the path of the memory's database file from the environment. Callers pass the result to `open.ts`. */
+
 import { join, resolve } from 'node:path';
 import { userFolders } from '#common/user-folders';
 

@@ -1,3 +1,11 @@
+/**
+ * Reads and writes the rows of memories, with their tags, links and history, for the operations in `src/memory`. The
+ * search index is in `search-index.ts`.
+ *
+ * `seq` is a memory's row number, and `id` is the name that users see. In SQL, `memories` is the view of the memories
+ * that are visible in the current call (`views.ts`), and `main.memories` is the whole table.
+ */
+
 import { z } from 'zod';
 import { tally } from '#common/collections';
 import type { Database } from './database.ts';
@@ -17,7 +25,7 @@ const COLUMNS = Object.keys(memoryRow.omit({ seq: true, tags: true, links: true,
 const INSERT = `INSERT INTO main.memories (${COLUMNS.join(', ')}) VALUES (${COLUMNS.map((name) => `@${name}`).join(', ')})`;
 const UPDATE = `UPDATE main.memories SET ${COLUMNS.map((name) => `${name} = @${name}`).join(', ')} WHERE seq = @seq`;
 
-/** `main.memories` also has the shared memories that are not visible in this call. */
+/** The memory with an id. With `main.memories`, also finds shared memories that are not visible in this call. */
 export function findMemory(
   db: Database,
   id: string,
@@ -33,9 +41,9 @@ export function findBySeq(db: Database, seqs: readonly number[]): MemoryRecord[]
   return seqs.flatMap((seq) => found.get(seq) ?? []);
 }
 
-/** The id index and the table each list every row; damage to one leaves the other. */
+/** The id index and the table each list every row, so either can be read if the other is damaged. */
 const ROW_SOURCES = ['memories INDEXED BY sqlite_autoindex_memories_1', 'memories NOT INDEXED'];
-/** How many row numbers are tried if damage hides which ones exist. */
+/** If damage hides which rows exist, the row numbers from 1 to this limit are tried. */
 const MAX_GUESSED_ROWS = 100_000;
 
 /** The row numbers of all memories, ascending. If damage hides them, returns a range to try instead. */
@@ -50,7 +58,7 @@ export function rowNumbers(db: Database): { seqs: number[]; isExact: boolean } {
   return { seqs: [...new Set(lists.flat().map(Number))].sort((a, b) => a - b), isExact: true };
 }
 
-/** A title where nothing else says that it comes from a repository. */
+/** The title, as `shared memory "…"` if the memory comes from a repository, for lists that have no other such mark. */
 const MARKED_TITLE = `iif(shared, 'shared memory "' || title || '"', title) AS title`;
 
 /** Titles by id. Unknown ids are left out. */
@@ -78,7 +86,9 @@ export function insertRow(db: Database, record: NewRecord): number {
   return seq;
 }
 
-/** Writes all columns, tags and links of a memory that exists. A change to a shared one is kept for the next sync. */
+/**
+ * Writes all columns, tags and links of an existing memory. A change to a shared memory is recorded for the next sync.
+ */
 export function updateRow(db: Database, record: MemoryRecord): void {
   const before = record.shared && findMemory(db, record.id);
   if (before) recordEdits(db, before, record);
@@ -131,7 +141,7 @@ const incoming = z.object({ rel: z.string(), id: z.string(), title: z.string(), 
 /** A memory that links to another. */
 export type IncomingLink = z.infer<typeof incoming>;
 
-/** The memories that link to one. */
+/** The memories that link to the memory `id`, newest first. */
 export function linksTo(db: Database, id: string, limit: number): IncomingLink[] {
   const sql = `SELECT l.rel, m.id, m.title, m.shared FROM links l JOIN memories m ON m.seq = l.seq
      WHERE l.kind = 'memory' AND l.target = ? ORDER BY m.seq DESC LIMIT ?`;
@@ -192,7 +202,10 @@ export function fullHistory(db: Database, memoryId: string): HistoryRow[] {
   return recentHistory(db, memoryId, NO_LIMIT).reverse();
 }
 
-/** The entries that a history lacks. They are matched by time and action, not by details, which masking may have changed. */
+/**
+ * The `entries` that `known` lacks. Entries are matched by time and action, since masking may have changed their
+ * details.
+ */
 export function missingFrom(
   known: readonly HistoryEntry[],
   entries: readonly HistoryEntry[],

@@ -1,8 +1,11 @@
+/**
+ * Implements `Driver` with Node's built-in SQLite. `load-driver.ts` falls back to it if better-sqlite3 does not load.
+ */
+
 import { DatabaseSync, type SQLInputValue } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
 import { BUSY_TIMEOUT_MS, type Connection, type Driver } from './driver.ts';
 
-/** The driver on Node's built-in SQLite. */
 export const nodeSqlite: Driver = {
   name: 'node:sqlite',
   open(path, { readOnly = false, mustExist = false, unsafe = false }) {

@@ -1,3 +1,9 @@
+/**
+ * Opens the memory's database file as a `Store`, which the operations in `src/memory` work on. Opening creates,
+ * configures and migrates the file, and recovers from damage. To *set aside* a damaged file is to rename it
+ * (`set-aside.ts`), so that its memories can still be salvaged. WAL is SQLite's write-ahead log.
+ */
+
 import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -15,7 +21,10 @@ import { createViews } from './views.ts';
 /** How long opening is retried where SQLite's busy timeout does not apply (the switch to WAL). */
 const OPEN_RETRY_MS = 5000;
 const JOURNAL_LIMIT_BYTES = 16 * 1024 * 1024;
-/** WAL size in 4 KB pages that triggers a checkpoint. Large, so that few writes pay for one. */
+/**
+ * The WAL size, in 4 KB pages, that triggers a checkpoint: about 16 MB, so that few writes have to wait for a
+ * checkpoint.
+ */
 const CHECKPOINT_PAGES = 4000;
 
 /** An open database. */
@@ -58,8 +67,8 @@ export async function openStore(location: StoreLocation): Promise<Store> {
 }
 
 /**
- * Opens an existing memory in one read transaction, which lasts until the caller closes it, and checks its integrity.
- * Creates, migrates and repairs nothing. Throws a `UserError` for a file that is no memory.
+ * Opens an existing memory in one read transaction, which lasts until the caller closes the database, and checks its
+ * integrity. Creates, migrates and repairs nothing. Throws a `UserError` if the file is not a memory database.
  */
 export async function openForExport(
   location: StoreLocation,
@@ -78,7 +87,9 @@ export async function openForExport(
   }
 }
 
-/** Sets a damaged database aside, or rebuilds its index if only that is damaged. Returns notices for the user. */
+/**
+ * Sets a damaged database aside, or rebuilds the search index if nothing else is damaged. Returns notices for the user.
+ */
 export async function repair(driver: Driver, path: string): Promise<string[]> {
   const { state, details } = checkStore(driver, path);
   if (state === 'index-damaged') {
@@ -152,7 +163,7 @@ function setUp(db: Database, notices: string[]): string {
     );
   }
   // In WAL mode, NORMAL survives a process crash. A power failure can lose the last writes but not corrupt the file.
-  // Syncing every write made creating a memory twice as slow.
+  // Syncing every write would make creating a memory twice as slow.
   db.pragma(`synchronous = ${journalMode === 'wal' ? 'NORMAL' : 'FULL'}`);
   db.pragma(`journal_size_limit = ${JOURNAL_LIMIT_BYTES}`);
   db.pragma(`wal_autocheckpoint = ${CHECKPOINT_PAGES}`);
@@ -184,7 +195,10 @@ function isOwn(path: string): boolean {
   return process.getuid !== undefined && statSync(path).uid === process.getuid();
 }
 
-/** Whether a file starts with SQLite's header. Closing it drops this process's locks: call it before connecting. */
+/**
+ * Whether a file starts with SQLite's header. Call this before connecting: closing the file drops this process's locks
+ * on it.
+ */
 export function isSqliteFile(path: string): boolean {
   const file = openSync(path, 'r');
   const head = Buffer.alloc(15);

@@ -1,3 +1,9 @@
+/**
+ * Opens a database file without changing it, for exports, integrity checks and files that cannot be written. Where
+ * SQLite cannot read the file in place, the result is a *snapshot*: a copy in memory, which does not see later changes.
+ * `open.ts` is the main caller.
+ */
+
 import {
   accessSync,
   constants,
@@ -18,6 +24,7 @@ import { isSetAside } from './set-aside.ts';
 
 /** Suffixes of the files in which SQLite keeps changes that are not yet part of the database file. */
 const JOURNALS = ['-wal', '-journal'];
+/** How often a snapshot is tried while another process keeps changing the file. */
 const SNAPSHOT_ATTEMPTS = 5;
 /** The two header bytes that hold 2 in WAL mode and 1 otherwise (SQLite file format, section 1.3.3). */
 const FORMAT_VERSION_OFFSETS = [18, 19];
@@ -89,7 +96,10 @@ export function fileVersion(path: string): string {
     .join();
 }
 
-/** A database with its journal applied. No lock is held, so it is read again if it changed meanwhile. */
+/**
+ * Opens a copy in memory of a database with its journals applied. No lock is held, so the file is read again if it
+ * changed meanwhile.
+ */
 function snapshot(driver: Driver, path: string, unsafe: boolean): Connection {
   for (let attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt += 1) {
     const version = fileVersion(path);

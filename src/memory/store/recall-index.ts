@@ -1,4 +1,10 @@
-/** Finds the memories that may bear on an analysis, without reading the others. */
+/**
+ * Finds the memories that may be relevant to an analysis without reading the others, for `memory/recall.ts`.
+ *
+ * A memory's *fingerprint* holds the log templates of its incident and its *place*: the component at fault and the kind
+ * of problem. The table `incident_keys` maps hashes of both to memories. A *current* memory is neither expired nor
+ * superseded.
+ */
 
 import { createHash } from 'node:crypto';
 import type { z } from 'zod';
@@ -7,12 +13,19 @@ import type { Database } from './database.ts';
 import { filterClause } from './filter.ts';
 import { memoryRow } from './record.ts';
 
-/** A run of the same incident has at least one of this many leading lines. */
+/** The number of a fingerprint's leading lines that are indexed. A recurrence should have at least one of them. */
 const INDEXED_LINES = 8;
 
+/**
+ * The number of words in a key: "failed to connect to primary database" gives "failed to connect" and "to primary
+ * database".
+ */
 const KEY_WORDS = 3;
 
-/** The start and the end of a template, since a word of it may vary. They are stored, so a change needs a migration. */
+/**
+ * Two keys for a template, from its first and its last words, so that one key still matches if a word varies. The keys
+ * are stored, so a change to this function needs a migration.
+ */
 function keysOf(template: string): number[] {
   const words = constantWords(template);
   return [words.slice(0, KEY_WORDS), words.slice(-KEY_WORDS)].map((part) => hashKey(part.join(' ')));
@@ -37,7 +50,10 @@ export function indexFingerprint(db: Database, seq: number, fingerprint: Fingerp
     db.run('INSERT OR IGNORE INTO incident_keys (key, seq) VALUES (?, ?)', key, seq);
 }
 
-/** Row numbers of the current memories whose incident has this place or some of these templates, those with the most first. */
+/**
+ * Row numbers of the current memories whose incident has this place or some of these templates, the most matching keys
+ * first.
+ */
 export function findByTemplates(
   db: Database,
   templates: readonly string[],
@@ -74,7 +90,7 @@ export function findWithNormal(db: Database, nowMs: number, limit: number): numb
 
 const evidenceRow = memoryRow.pick({ seq: true, evidence: true });
 
-/** The evidence of the current memories that have any, the newest first. */
+/** The evidence of the current memories that have evidence, the newest first. */
 export function findEvidence(db: Database, nowMs: number, limit: number): z.infer<typeof evidenceRow>[] {
   const { sql, params } = filterClause({ nowMs });
   const query = `SELECT m.seq, m.evidence FROM memories m WHERE m.evidence <> '[]' AND ${sql} ORDER BY m.seq DESC LIMIT ?`;

@@ -1,3 +1,8 @@
+/**
+ * Defines a memory as the store keeps it. The schema `memoryRow` validates a database row and converts it to the
+ * `MemoryRecord` that the code in `src/memory` works with.
+ */
+
 import { z } from 'zod';
 import { timedFaultSchema } from '#experiments/faults/actions';
 import { baselineSchema, fingerprintSchema } from '#formats/logs/templates/fingerprint';
@@ -11,7 +16,7 @@ export type MemoryStatus = (typeof STATUSES)[number];
 export const OUTCOMES = ['resolved', 'unresolved', 'mitigated', 'wrong-lead'] as const;
 export type MemoryOutcome = (typeof OUTCOMES)[number];
 
-/** The fields that say what a memory claims, and those that judge the claim. */
+/** The fields that say what a memory claims. `JUDGMENT` lists the fields that say whether the claim held. */
 export const CLAIM = ['title', 'content'];
 export const JUDGMENT = ['status', 'outcome'];
 
@@ -42,7 +47,9 @@ const json = <T extends z.ZodType>(value: T) =>
 const list = <T extends z.ZodType>(item: T) => json(z.array(item));
 const optional = <T extends z.ZodType>(value: T) => value.nullish().transform((given) => given ?? undefined);
 
-/** A row of `memories` with its tags and links. Times are epoch milliseconds. Earlier formats lack some columns. */
+/**
+ * A row of `memories` with its tags and links. Times are epoch milliseconds. Older schema versions lack some columns.
+ */
 export const memoryRow = z.object({
   seq: z.number(),
   id: z.string(),
@@ -70,11 +77,11 @@ export const memoryRow = z.object({
   expected: list(z.string()).prefault('[]'),
   fingerprint: optional(json(fingerprintSchema)),
   baseline: optional(json(baselineSchema)),
-  /** The faults that together reproduce its bug. */
+  /** The faults that together reproduce the memory's bug. */
   fault: list(timedFaultSchema).prefault('[]'),
   tags: list(z.string()),
   links: list(link),
-  /** Set if it has a file in a repository. */
+  /** Whether the memory has a file in a repository. */
   shared: z
     .number()
     .transform((value) => value === 1)

@@ -1,3 +1,9 @@
+/**
+ * Writes and queries `words`, the FTS5 full-text index of the memories. A query returns candidates by BM25 score and
+ * importance, which `memory/search/rank.ts` then reranks. *Hidden* memories are the shared memories that are not
+ * visible in the current call (`views.ts`).
+ */
+
 import { stem } from '../search/words.ts';
 import type { Database } from './database.ts';
 import type { SqlValue } from './driver.ts';
@@ -28,9 +34,11 @@ export interface FullTextMatch extends IndexedText {
 
 /** Weights of the columns title, symptoms, content, tags and parts. */
 const WEIGHTS = '3.0, 2.0, 1.0, 2.0, 1.0';
-/** For each requested candidate, this many of the best BM25 matches are reranked by importance. */
+/**
+ * For each requested candidate, this number of the best BM25 matches are reranked by importance: 150 for 50 candidates.
+ */
 const POOL_FACTOR = 3;
-/** Ranking reads only this prefix of the content. */
+/** Ranking reads only this number of characters from the start of the content. */
 const RANKED_CHARS = 3000;
 
 export function indexMemory(db: Database, seq: number, text: IndexedText): void {
@@ -44,7 +52,10 @@ export function documentFrequency(db: Database, term: string): number {
   return Number(db.value('SELECT doc FROM vocabulary WHERE term = ?', term) ?? 0);
 }
 
-/** Up to `limit` of the words that some memory has, rarest first, with the number of those memories. */
+/**
+ * Up to `limit` of the given words that occur in the index, rarest first, each with the number of memories that have
+ * it.
+ */
 export function rarestWords(
   db: Database,
   words: Iterable<string>,
@@ -57,7 +68,7 @@ export function rarestWords(
     .slice(0, limit);
 }
 
-/** The total for `documentFrequency`, which counts hidden memories too. */
+/** The number of all memories, hidden ones included, as in `documentFrequency`. */
 export function countIndexed(db: Database): number {
   return Number(db.value('SELECT count(*) FROM main.memories'));
 }
@@ -117,8 +128,8 @@ function matchClause(filter: MemoryFilter): { from: string; params: SqlValue[] }
 }
 
 /**
- * Loads the best matches, weighted by importance, with the text and metadata that ranking needs. The text comes from
- * FTS5's content table, in which `c0` is the title.
+ * Loads the best matches with the text and metadata that ranking needs. The BM25 score is multiplied by 0.7 at
+ * importance 0, and by 1.3 at importance 1. The text comes from FTS5's content table, in which `c0` is the title.
  */
 function loadCandidates(db: Database, found: readonly unknown[], limit: number): FullTextMatch[] {
   const rows = db.arrays(
@@ -149,7 +160,10 @@ function loadCandidates(db: Database, found: readonly unknown[], limit: number):
   }));
 }
 
-/** Lists memories for a search without a query, ordered by recency plus importance, and counts them. */
+/**
+ * Lists memories for a search without a query, and counts them. The order is by importance plus recency, which is 1 for
+ * a new memory and 0.5 after 30 days.
+ */
 export function findNewest(
   db: Database,
   filter: MemoryFilter,

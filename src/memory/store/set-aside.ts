@@ -1,11 +1,17 @@
+/**
+ * *Sets aside* a damaged database file: renames it, so that a new database can take its place and the user can still
+ * salvage the old memories. `open.ts` does this on finding damage, and the health check lists such files.
+ */
+
 import { closeSync, existsSync, openSync, readdirSync, renameSync, statSync, unlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { removeQuietly } from '#common/cache/private-folder';
 import { errorCode } from '#common/errors';
 
+/** How long a process waits for the recovery lock before it gives up. */
 const LOCK_WAIT_MS = 10_000;
-/** A lock this old was left by a crashed process. */
+/** A lock file older than this limit was left by a crashed process, and is removed. */
 const LOCK_STALE_MS = 30_000;
 
 /** Marks the name of a damaged file that was set aside. Such files are only ever read. */

@@ -1,7 +1,11 @@
 /**
- * What the database knows of the files in repositories, with one entry for each memory and project folder (`root`).
- * A memory without an entry is private. The row of any other is a copy of a file with the user's unsynced `edits`.
- * Two checkouts may hold different versions; `is_loaded` marks those whose version is in the row.
+ * Tracks the files of *shared* memories, which are kept in a project's repository, for `memory/sharing`. The table
+ * `shared_files` has one *entry* for each memory and project folder (`root`). A memory without an entry is private.
+ *
+ * The row of a shared memory is a copy of its file, plus the user's `edits` that are not synced yet. Two checkouts may
+ * hold different versions of a file; `is_loaded` marks the entries whose version is in the row. A *tombstone* is a file
+ * that says that its memory was deleted. A *stamp* is a cheap value that changes with a file or folder, so that an
+ * unchanged one is not read again.
  */
 
 import type { Database } from './database.ts';
@@ -15,9 +19,12 @@ export const IS_VISIBLE = `is_loaded AND state IN ('present', 'elsewhere')
 export interface FileEntry {
   id: string;
   root: string;
-  /** `elsewhere`: the user's own, last seen on another branch. `deleted`: by the user, whatever the file says. */
+  /**
+   * `elsewhere`: the user shared the memory, and its file was last seen on another branch. `missing`: the file is gone.
+   * `deleted`: the user deleted the memory, whatever the file says.
+   */
   state: 'present' | 'elsewhere' | 'missing' | 'tombstone' | 'deleted';
-  /** Changes with the file and its feedback. */
+  /** Changes whenever the file or the feedback on the memory changes. */
   stamp: string;
   /** A hash of the file and the edits. */
   version: string;
@@ -43,7 +50,7 @@ export function loadedStamps(db: Database, root: string): Map<unknown, unknown> 
   return new Map(db.arrays(sql, root).map(([id, stamp]) => [id, stamp]));
 }
 
-/** Whether the row of a memory holds this version, or that of any checkout. */
+/** Whether the row of a memory holds this version or, without `version`, the version of any checkout. */
 export function isLoaded(db: Database, id: string, version?: string): boolean {
   const versions = db.column('SELECT version FROM shared_files WHERE id = ? AND is_loaded', id);
   return version === undefined ? versions.length > 0 : versions.includes(version);
@@ -67,7 +74,10 @@ export function idsInState(db: Database, root: string, ...states: FileEntry['sta
   return db.column(sql, root, JSON.stringify(states)).map(String);
 }
 
-/** Notes that a file is not in the checkout. On the branch where it was last seen, it was removed. */
+/**
+ * Marks a file as absent from the checkout: `elsewhere` if the user shared it and it was last seen on another branch,
+ * else `missing`.
+ */
 const MARK_ABSENT = `UPDATE shared_files SET state = iif(branch <> @branch AND
   EXISTS (SELECT 1 FROM history WHERE memory_id = id AND action = 'shared'), 'elsewhere', 'missing')
   WHERE root = @root AND id = @id`;
@@ -95,7 +105,10 @@ export function noteCheckout(
   });
 }
 
-/** `deleted` if the user deleted it while it was shared; undefined if it is not stored. */
+/**
+ * Whether a memory is private or shared. `deleted` if the user deleted it while it was shared; undefined if it is not
+ * stored.
+ */
 export function sharingOf(db: Database, id: string): 'private' | 'shared' | 'deleted' | undefined {
   const states = db.column('SELECT state FROM shared_files WHERE id = ?', id);
   if (states.includes('deleted')) return 'deleted';
@@ -103,13 +116,16 @@ export function sharingOf(db: Database, id: string): 'private' | 'shared' | 'del
   return states.length > 0 ? 'shared' : 'private';
 }
 
-/** Whether a memory only came from a repository. Throws for format 1. */
+/**
+ * Whether a memory came only from a repository: the user did not create, import or share it. Throws for schema version
+ * 1.
+ */
 export function isSharedByOthers(db: Database, id: string): boolean {
   const sql = `SELECT 1 FROM history WHERE memory_id = ? AND action IN ('created', 'imported', 'shared')`;
   return sharingOf(db, id) === 'shared' && db.value(sql, id) === undefined;
 }
 
-/** Whether a repository says that a memory was deleted. Throws for format 1. */
+/** Whether a repository says that a memory was deleted. Throws for schema version 1. */
 export function hasTombstone(db: Database, id: string): boolean {
   return db.value(`SELECT 1 FROM shared_files WHERE id = ? AND state = 'tombstone'`, id) !== undefined;
 }
@@ -131,7 +147,10 @@ export function tombstoneBranch(db: Database, id: string, root: string): unknown
   );
 }
 
-/** Whether a file is another than the last that was loaded. False if the user had edited it, which hides that. */
+/**
+ * Whether a file's version differs from the last one loaded. False if the user had edited the memory, since an edit
+ * clears the stored version.
+ */
 export function hasOtherVersion(db: Database, id: string, root: string, version: string): boolean {
   const known = db.value('SELECT version FROM shared_files WHERE id = ? AND root = ?', id, root);
   return Boolean(known) && known !== version;
@@ -145,10 +164,15 @@ export function forgetFiles(db: Database, id: string): void {
   db.run('DELETE FROM shared_files WHERE id = ?', id);
 }
 
-/** Feedback has files of its own, and a file has no time of change. */
+/**
+ * The fields that a memory's file does not hold: feedback has files of its own, and the time of change is not shared.
+ */
 const NOT_IN_FILE = new Set(['helped', 'misled', 'updated_ms']);
 
-/** The member of `edits` that has the value from which each edit started. Earlier releases ignore it. */
+/**
+ * The member of `edits` that holds the *base* of each edited field: the value from which the edit started, for merging.
+ * Earlier releases ignore this member.
+ */
 export const BASES = 'bases';
 
 /** Adds the fields that changed to the edits of the current project. Other checkouts load their own version again. */
@@ -192,7 +216,7 @@ export function editsOf(db: Database, id: string, root: string): string | undefi
   return db.value(sql, id, root)?.toString();
 }
 
-/** Drops edits, unless more were made since they were read. */
+/** Drops the unsynced edits, unless they have changed since the caller read them as `edits`. */
 export function clearEdits(db: Database, id: string, root: string, edits: string | undefined): void {
   db.run(
     'UPDATE shared_files SET edits = nullif(edits, ?) WHERE id = ? AND root = ?',

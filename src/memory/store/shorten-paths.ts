@@ -1,3 +1,8 @@
+/**
+ * Removes this machine's paths from the text of a memory before the memory is shared. `sharing/files.ts` applies this
+ * when it writes a file, and `shared-files.ts` when it records a value to compare with that file.
+ */
+
 import { homedir } from 'node:os';
 import { isAbsolute, sep, win32 } from 'node:path';
 import type { NewRecord } from './record.ts';
@@ -6,8 +11,8 @@ import type { NewRecord } from './record.ts';
 const PATH = /(?<![\w.~/\\-])(?:[A-Za-z]:)?[/\\][^\s"'`:,;()<>]*/g;
 
 /**
- * Rewrites the paths of this machine: relative inside the project, the name alone for other files that the memory
- * cites, and `~` for the home folder. Other paths may be those of the system under study, and stay.
+ * Returns a function that rewrites paths: relative inside the project, the file name alone for other files that the
+ * memory cites, and `~` for the home folder. Other paths may be those of the system under study, and stay.
  */
 export function pathShortener(
   { evidence, links, baseline }: NewRecord,

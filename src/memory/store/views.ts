@@ -1,8 +1,13 @@
+/**
+ * Creates the temporary views that hide the shared memories of other repositories. `open.ts` creates them whenever it
+ * opens a `Store`, and the queries of this folder read from them.
+ */
+
 import type { Database } from './database.ts';
 import { schemaVersion } from './migrations/index.ts';
 import { IS_VISIBLE } from './shared-files.ts';
 
-/** What a read-only file of format 1 lacks, as empty tables and constant columns. */
+/** What a read-only file of schema version 1 lacks, as empty tables and constant columns. */
 const FORMAT_1_TABLES = `
   CREATE TEMP TABLE incident_keys (key, seq);
   CREATE TEMP TABLE shared_files (id, root, state, is_loaded);`;
@@ -10,7 +15,8 @@ const FORMAT_1_COLUMNS = `'[]' AS expected, NULL AS fingerprint, NULL AS baselin
 
 /**
  * Makes `memories` a view, for this connection, of the private memories and the visible shared ones, so that no query
- * can forget to exclude another repository. Statements that write name `main.memories`. `hidden` lists the other rows.
+ * can forget to exclude another repository. Statements that write must name `main.memories`. The view `hidden` lists
+ * the other rows.
  */
 export function createViews(db: Database): void {
   const isFormat1 = schemaVersion(db) === 1;

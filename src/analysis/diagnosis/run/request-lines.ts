@@ -13,7 +13,7 @@ import { replicaTrafficOf } from '#telemetry/table/replica-traffic';
 import type { RequestColumn, RequestKind } from '#telemetry/table/requests/request-column';
 import { readRequestColumn, serviceOfNode } from '#telemetry/table/requests/request-column';
 import { OperationTable } from '../../requests/operations.ts';
-import { withoutTwins } from '../../requests/problems/logged-twice.ts';
+import { withoutDuplicates } from '../../requests/problems/logged-twice.ts';
 import type { Outline, RequestLines } from '../../requests/problems/request-lines.ts';
 import { NODE, UPSTREAM } from '../../requests/problems/request-lines.ts';
 import { injectionsOf } from './injections.ts';
@@ -59,7 +59,7 @@ export async function readRequestLines(
       : [];
   const byOperation = new Map<Operation, Rows>();
   for (const [operation, index] of indexOf)
-    if (lists[index]?.length) byOperation.set(operation, withoutTwins(table, lists[index], kindOf));
+    if (lists[index]?.length) byOperation.set(operation, withoutDuplicates(table, lists[index], kindOf));
   const field = memoize((name: string): ((row: number) => string | undefined) => {
     const values = new FieldColumn(access, name);
     return (row) => values.valueOf(row)?.toString();

@@ -1,4 +1,7 @@
-/** Compares the request lines of each route among the nodes that log it, and among the upstreams that answer it. */
+/**
+ * Prepares the request lines of logs for the peer comparison in `peer-rows.ts`. Each route is compared among the nodes
+ * that log it, and among the upstream servers that answer it. `diagnosis/facts/requests.ts` uses the resulting rows.
+ */
 
 import { memoize } from '#common/collections';
 import { contains } from '#common/interval';
@@ -9,10 +12,13 @@ import { familyOfName, isGroupLabel } from './names.ts';
 import type { Comparison, Worker } from './peer-rows.ts';
 import { peerRows } from './peer-rows.ts';
 
-/** A label of a line may take a parse, so no more values than this are read. */
+/**
+ * The budget of label values to read for all routes, since each value may need a parse. A route with 10,000 lines and 2
+ * labels uses 20,000. A route with more lines than the remaining budget is compared without labels.
+ */
 const MAX_LABELS_READ = 50_000;
 
-/** @param problems those that are told already */
+/** @param problems the problems that are already reported, which may explain why a node differs */
 export function linePeerRows(lines: RequestLines, problems: readonly RequestProblem[]): Difference[] {
   const { table, map, kindOf, serviceOf } = lines;
   const workers = new Map<string, Worker>();

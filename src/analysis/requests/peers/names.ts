@@ -1,4 +1,8 @@
-/** What names and labels say about which nodes do the same work, and about the groups among them. */
+/**
+ * Reads from node names and label names which nodes should behave alike, for the peer comparisons of requests, logs and
+ * metrics. A *family* is the nodes that do the same work, such as all pods of `cart`. A *group* is a part of a family,
+ * such as the pods of `cart-v2`.
+ */
 
 import { addressInHostName, hostOf, isAddress } from '#telemetry/system/address';
 import { baseName, isPod, workloadOf } from '#telemetry/system/names';
@@ -21,7 +25,7 @@ export function groupOfName(name: string): string | undefined {
   return isAddress(host) || baseName(host) === host ? undefined : baseName(host);
 }
 
-/** Equal for names that differ only in an instance number or a release, and for all IP addresses. */
+/** A key that is equal for names that differ only in an instance number or a release. Empty for all IP addresses. */
 export function familyOfName(name: string): string {
   const host = hostOf(name);
   if (isAddress(host) || addressInHostName(host) !== undefined) return '';

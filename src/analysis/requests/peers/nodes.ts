@@ -1,4 +1,7 @@
-/** The nodes that recorded spans, under the names that a reader knows them by. */
+/**
+ * Names the node (a service, or one of its replicas) that did the work of a request, from the attributes of its
+ * process. The survey offers these names as `nodeOf` and `hostAt`, and the peer comparisons group requests by them.
+ */
 
 import { distinct, firstOfEach, memoize, soleItem } from '#common/collections';
 import { once } from '#common/once';
@@ -6,7 +9,7 @@ import type { Request } from '#telemetry/requests/request';
 import { isOpaqueId } from '#telemetry/system/names';
 import { hostOf, instanceOf } from '../context.ts';
 
-/** Gives the replica that did the work of a request, or its service if that has only one. Not masked. */
+/** Gives the replica that did the work of a request, or the service if it has only one replica. Not masked. */
 export type NodeNamer = (request: Request) => string;
 
 export function nodeNamer(requests: readonly Request[]): NodeNamer {
@@ -15,7 +18,7 @@ export function nodeNamer(requests: readonly Request[]): NodeNamer {
     const instance = instanceOf(request);
     return instance === undefined || isOpaque(instance) ? (hostOf(request) ?? instance) : instance;
   };
-  // Reading the attributes of request lines takes a parse, so it waits until a name is needed.
+  // Reading the attributes of request lines needs a parse, so the index is built on first use.
   const index = once(() => {
     const replicas = new Map<string, Set<string>>();
     const services = new Map<string, string[]>();
@@ -37,15 +40,24 @@ export function nodeNamer(requests: readonly Request[]): NodeNamer {
   };
 }
 
-/** Tells whether a name is that of a service with replicas. A span under that name may be of any of them. */
-export function unplacedTest(requests: readonly Request[], nodeOf: NodeNamer): (name: string) => boolean {
+/**
+ * Returns a test of whether a node name is only the name of a service with replicas. A span with that node name may be
+ * from any replica, so it cannot be compared.
+ */
+export function replicatedServiceTest(
+  requests: readonly Request[],
+  nodeOf: NodeNamer,
+): (name: string) => boolean {
   const replicated = new Set<string>();
   for (const request of requests)
     if (nodeOf(request) !== request.operation.service) replicated.add(request.operation.service);
   return (name) => replicated.has(name);
 }
 
-/** An address that several hosts state, such as that of a bridge, has no name. */
+/**
+ * Returns a lookup from IP address to host name. An address that several hosts state, such as that of a bridge, has no
+ * name.
+ */
 export function hostFinder(requests: readonly Request[]): (address: string) => string | undefined {
   const hosts = once(() => {
     const processes = firstOfEach(
@@ -57,7 +69,7 @@ export function hostFinder(requests: readonly Request[]): (address: string) => s
   return memoize((address: string) => soleItem(distinct(hosts().get(address)?.map(hostOf) ?? [])));
 }
 
-/** The other nodes on whose behalf some requests were made, each the nearest above one of them. */
+/** The nodes that called some requests: for each request, the node of its nearest ancestor on another node. */
 export function callersOf(requests: readonly Request[], nodeOf: NodeNamer): string[] {
   const seen = new Set<Request>();
   return distinct(

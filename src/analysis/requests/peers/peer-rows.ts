@@ -1,4 +1,8 @@
-/** The rows for nodes, servers and versions whose requests take far longer, or fail far more often, than their peers'. */
+/**
+ * Finds the nodes, servers and versions whose requests take far longer, or fail far more often, than those of their
+ * peers, and makes rows (`difference.ts`) for them. `span-peers.ts` passes in spans and `line-peers.ts` request lines,
+ * so the code is generic in the `Item` that holds a request. The peer or group that stands apart is called *odd*.
+ */
 
 import { distinct, memoize, numbersFrom } from '#common/collections';
 import { duration, percent } from '#common/format-numbers';
@@ -9,7 +13,7 @@ import { describeApart, findApart, finiteOf, oddName } from '#common/statistics/
 import type { Attribute } from '#telemetry/requests/attributes';
 import type { Request } from '#telemetry/requests/request';
 import type { Difference } from '../difference.ts';
-import { isFelt, noticeability } from '../problems/problem.ts';
+import { isHarmfulDelay, noticeability } from '../problems/problem.ts';
 import { quote } from '../table/excess.ts';
 import { groupOfName, isGroupLabel } from './names.ts';
 
@@ -20,22 +24,24 @@ export interface Worker {
   readonly labels: readonly Pick<Attribute, 'name' | 'value'>[];
 }
 
-/** The requests of one operation on nodes that do the same work, whatever holds them. */
+/** The requests of one operation on nodes that do the same work. */
 export interface Comparison<Item> {
   readonly operation: string;
   readonly items: readonly Item[];
-  /** Undefined if it is unknown. */
+  /** Undefined if the node is unknown. */
   workerOf(item: Item): Worker | undefined;
 }
 
 export interface RequestReader<Item> {
-  /** NaN if it is unknown. */
+  /** NaN if the duration is unknown. */
   durationOf(item: Item): number;
   hasFailed(item: Item): boolean;
   placeOf(item: Item): Pick<Request, 'file' | 'line'>;
-  /** Whether the odd ones' requests differ for a known reason, which makes the comparison idle. */
+  /**
+   * Whether the odd requests differ for a harmless reason, such as a leader's role. The comparison then gives no row.
+   */
   isExplained?(odd: readonly Item[], others: readonly Item[]): boolean;
-  /** Whether a problem with an onset explains them, so that their difference counts against nobody. */
+  /** Whether a problem with an onset explains the odd requests. The row is then only a contributing factor. */
   isOfProblem(odd: readonly Item[]): boolean;
 }
 
@@ -44,25 +50,33 @@ interface Member<Item> extends Peer {
   readonly items: readonly Item[];
 }
 
-/** Every operation of a node asks for the same. */
+/** Memoized functions of names, since every operation of a node asks about the same names. */
 interface Names {
   quote(text: string): string;
   groupOf(name: string): string | undefined;
-  divides(label: string): boolean;
+  isGroupLabel(label: string): boolean;
 }
 
-/** A smaller difference is jitter, or within the error budget. */
+/**
+ * The smallest difference between peers that counts: 20 ms in the median, or 5 percentage points of failures. Medians
+ * of 2 ms and 15 ms differ only by jitter, and 0% against 4% is within an error budget.
+ */
 export const MIN_GAP = { time: 20, errors: 0.05 };
-/** The harm of the longest delay, and of a node on which every request fails. They are chosen, not fitted. */
+/**
+ * The harm of a row rises from `least` to `time` with the delay, or to `errors` with the share of failures. A node that
+ * fails half of its requests gets 0.375. The values are chosen, not fitted.
+ */
 const HARM = { time: 0.6, errors: 0.6, least: 0.15 };
 const OPERATIONS_SHOWN = 2;
 
-/** One row for each node and measure: that of the operation with the most harm. It names the further operations. */
+/**
+ * One row for each node and measure, from the operation with the most harm. The row's text names the other operations.
+ */
 export function peerRows<Item>(
   comparisons: readonly Comparison<Item>[],
   reader: RequestReader<Item>,
 ): Difference[] {
-  const names = { quote: memoize(quote), groupOf: memoize(groupOfName), divides: memoize(isGroupLabel) };
+  const names = { quote: memoize(quote), groupOf: memoize(groupOfName), isGroupLabel: memoize(isGroupLabel) };
   const divided = comparisons
     .map((comparison) => ({ operation: comparison.operation, members: membersOf(comparison, names) }))
     .filter(({ members }) => members.length > 1);
@@ -94,7 +108,7 @@ export function peerRows<Item>(
   );
 }
 
-/** Whether some values are a gap apart. If none are, no two levels are. */
+/** A quick check of whether any two values are `gap` apart. If none are, no two medians or shares can be. */
 function variesBy<Item>(
   gap: number,
   members: readonly Pick<Member<Item>, 'items'>[],
@@ -111,7 +125,10 @@ function variesBy<Item>(
   );
 }
 
-/** A node that was upgraded in place is one member for each of its versions. */
+/**
+ * Splits the requests into the members that are compared, one for each node and combination of group labels. A node
+ * that was upgraded in place is one member for each of its versions.
+ */
 function membersOf<Item>(
   { items, workerOf }: Comparison<Item>,
   names: Names,
@@ -120,13 +137,13 @@ function membersOf<Item>(
   const alike = new Map<string, { worker: Worker; items: Item[] }[]>();
   for (const [whole, workerRows] of byWorker) {
     if (whole === undefined) continue;
-    const worker = { ...whole, labels: whole.labels.filter(({ name }) => names.divides(name)) };
+    const worker = { ...whole, labels: whole.labels.filter(({ name }) => names.isGroupLabel(name)) };
     alike.getOrInsert([worker.name, ...worker.labels.map(({ value }) => value)].join('\n'), []).push({
       worker,
       items: workerRows,
     });
   }
-  const ways = distinct(
+  const labelNames = distinct(
     [...alike.values()].flatMap(([first]) => first?.worker.labels.map(({ name }) => name) ?? []),
   );
   return [...alike.values()].flatMap((parts) => {
@@ -134,7 +151,7 @@ function membersOf<Item>(
     if (worker === undefined) return [];
     const { name, service, labels } = worker;
     const group = names.groupOf(name);
-    const byLabel = ways.map((way) => labels.find((label) => label.name === way));
+    const byLabel = labelNames.map((labelName) => labels.find((label) => label.name === labelName));
     return {
       name: names.quote(name),
       service,
@@ -165,7 +182,7 @@ function rowOf<Item>(
   const times = measure === 'time' ? { before: nearest.level, during: odd.level } : undefined;
   const service = odd.members[0]?.service ?? '';
   const name = oddName(apart);
-  // The value of a label is no component.
+  // A group such as `zone=b` is not a component, so its row counts against the service.
   const isLabel = name === odd.name && odd.members.some(({ groups }) => groups.slice(0, -1).includes(name));
   const subject = `${quote(operation) || 'request'}${isLabel && service ? ` on ${quote(service)}` : ''}`;
   const size = times ? noticeability(times) : odd.level;
@@ -174,7 +191,7 @@ function rowOf<Item>(
     component: isLabel ? service : name,
     service,
     harm: HARM.least + (HARM[measure] - HARM.least) * size,
-    scope: (times && !isFelt(times)) || reader.isOfProblem(bad) ? 'contributing' : 'inclusive',
+    scope: (times && !isHarmfulDelay(times)) || reader.isOfProblem(bad) ? 'contributing' : 'inclusive',
     period: undefined,
     times,
     isOfPeers: true,

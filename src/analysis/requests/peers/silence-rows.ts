@@ -1,4 +1,7 @@
-/** States what was seen of a node whose spans are missing. */
+/**
+ * Describes a silent node (`silent-nodes.ts`) in a sentence and as a row for the ranking of suspects. The diagnosis and
+ * `reconstruct_trace` use both.
+ */
 
 import { distinct } from '#common/collections';
 import { clock, grouped } from '#common/format-numbers';
@@ -10,10 +13,10 @@ import { type SilentNode, unendedSpan } from './silent-nodes.ts';
 
 type TimeWriter = (timeMs: number) => string;
 
-/** Its absence and the errors that point to it are two sources that agree. */
+/** The harm of a silent node that errors point to. The missing spans and the errors are two sources that agree. */
 export const SILENT_HARM = 0.35;
 
-/** The row for the ranking, of a node that errors point to. */
+/** The row for a silent node that errors point to. */
 export function silenceRow(silent: SilentNode): Difference {
   const { node, service, spans, calls } = silent;
   const { file = '', line = 0, timeMs = 0 } = spans.at(-1) ?? calls[0] ?? {};

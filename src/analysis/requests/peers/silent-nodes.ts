@@ -1,4 +1,8 @@
-/** Nodes that are called and record no spans, and nodes whose spans end while those of others go on. */
+/**
+ * Finds the silent nodes in the spans of a survey, for the diagnosis and `reconstruct_trace`. A node is *silent* if its
+ * spans end while those of others go on, or if it is called and has no spans although it should have some. A crashed or
+ * partitioned node looks like this.
+ */
 
 import { countBelow } from '#common/binary-search';
 import { memoize, numbersFrom } from '#common/collections';
@@ -11,17 +15,17 @@ import { MIN_BAD } from '../series.ts';
 import { EXPORT_LAG_MS, type RequestSurvey } from '../survey.ts';
 import { hasExamples, isSampled } from '../weights.ts';
 import { familyOfName } from './names.ts';
-import { type NodeNamer, unplacedTest } from './nodes.ts';
+import { type NodeNamer, replicatedServiceTest } from './nodes.ts';
 
 export interface SilentNode {
   /** Not masked. */
   readonly node: string;
   readonly service: string;
-  /** In time order. Empty if it has none. */
+  /** The node's own spans, in time order. May be empty. */
   readonly spans: readonly Request[];
-  /** The spans of others that call it or name it in an error, from its last span on. */
+  /** The spans of other nodes that call this node or name it in an error, from its last span on. */
   readonly calls: readonly Request[];
-  /** The failed ones among those, and among its own last spans. */
+  /** The failed spans among `calls` and among the node's own last spans. */
   readonly failures: readonly Request[];
   /** The number of later spans on each node that does the same work. */
   readonly peers: readonly number[];
@@ -37,28 +41,38 @@ interface Reporter {
   readonly service: string;
   readonly spans: readonly Request[];
   readonly times: Float64Array;
-  /** The starts of the requests that came to it from outside. */
+  /** The start times of the requests that came to the node from outside. */
   readonly visits: Float64Array;
   readonly endMs: number;
 }
 
-/** A node is missed once this many requests were to be expected, after this many times its longest earlier pause. */
-const MISSED = { requests: 10, pauses: 4 };
-/** Half of its peers must have had that many. The others may have stopped with it. */
-const QUIETEST_PEERS = 0.5;
-/** A new replica that starts later than this before the end of another may have replaced it. */
+/**
+ * A node has stopped if it missed `requests` expected requests or calls, and its silence is longer than `pauses` times
+ * its longest gap between requests. With a longest gap of 5 s, the silence must exceed 20 s.
+ */
+const MIN_SILENCE = { requests: 10, pauses: 4 };
+/**
+ * The quantile of the peers' later request counts that is expected of a node. Some peers may have stopped with the
+ * node, so this is the median: peers with 0, 12 and 40 later requests make 12 expected.
+ */
+const PEER_QUANTILE = 0.5;
+/**
+ * A new replica may have replaced a node if it starts after the node's last span, or less than this time before. For a
+ * last span at 14:05:00, that is any start after 14:04:00. A replaced node is reported only with failures.
+ */
 const HANDOVER_MS = 60_000;
+/** The most nodes that are examined for a stop. Nodes with failed spans come first, then the busiest. */
 const MAX_EXAMINED = 50;
 const STORAGE = /^(?:db|messaging)\./;
 
-/** Those that failed spans point to come first. A sample of the spans shows no absence. */
+/** The silent nodes, those with the most failures first. Empty for sampled spans, in which a gap proves nothing. */
 export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
   const { requests, nodeOf, hostAt } = survey;
   if (hasExamples(requests) || isSampled(requests)) return [];
   const current = requests.filter(({ trace }) => !trace.isBaseline).sort(inOrder);
-  const isOfAny = unplacedTest(current, nodeOf);
+  const isReplicated = replicatedServiceTest(current, nodeOf);
   const reporters = [...Map.groupBy(current, nodeOf)].flatMap(([node, spans]) =>
-    isOfAny(node) ? [] : reporterOf(node, spans, nodeOf),
+    isReplicated(node) ? [] : reporterOf(node, spans, nodeOf),
   );
   const names = new Map(
     reporters.flatMap(({ node, service }) => [service, node].map((name) => [name.toLowerCase(), name])),
@@ -79,7 +93,7 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
     .filter(
       ({ spans, visits, endMs }) =>
         survey.span.endMs - endMs >
-        Math.max(unendedSpan(spans) ? 0 : EXPORT_LAG_MS, MISSED.pauses * longestPause(visits)),
+        Math.max(unendedSpan(spans) ? 0 : EXPORT_LAG_MS, MIN_SILENCE.pauses * longestPause(visits)),
     )
     .sort(
       (a, b) => Number(hasFailed(b.spans)) - Number(hasFailed(a.spans)) || b.spans.length - a.spans.length,
@@ -100,7 +114,7 @@ export function findSilentNodes(survey: RequestSurvey): SilentNode[] {
     .sort((a, b) => b.failures.length - a.failures.length);
 }
 
-/** The last of a node's spans, if it never ended. No export that is still to come explains the silence after it. */
+/** The last span of a node, if that span never ended. A late export cannot explain the silence after such a span. */
 export function unendedSpan(spans: readonly Request[]): Request | undefined {
   const last = spans.at(-1);
   return last && Number.isNaN(last.durationMs) ? last : undefined;
@@ -126,7 +140,10 @@ function longestPause(times: Float64Array): number {
   return times.reduce((longest, timeMs, i) => Math.max(longest, timeMs - (times[i - 1] ?? timeMs)), 0);
 }
 
-/** @param entries the starts of all traces */
+/**
+ * The silence of a node whose spans end early. Undefined if the node was replaced or missed too few requests.
+ * @param entries the start times of all traces
+ */
 function stopOf(
   reporter: Reporter,
   family: readonly Reporter[],
@@ -151,16 +168,16 @@ function stopOf(
     peers.length > 0
       ? quantile(
           peers.map((peer) => after(peer.visits, endMs)),
-          QUIETEST_PEERS,
+          PEER_QUANTILE,
         )
       : Number(isCalled) * Math.min(visits.length, ownShare * after(entries, endMs));
-  if (expected < MISSED.requests && calls.length < MISSED.requests) return undefined;
+  if (expected < MIN_SILENCE.requests && calls.length < MIN_SILENCE.requests) return undefined;
   return { node, service, spans, calls, failures, peers: peers.map((peer) => after(peer.times, lastMs)) };
 }
 
 /**
- * Tells whether a callee should have spans: it has some in the baseline, nodes like it have some, or it gave no answer
- * to any call. A database or a broker has none.
+ * Returns a test of whether a callee should have spans: it has some in the baseline, nodes of its family have some, or
+ * it answered no call. A database or a message broker is never expected to have spans.
  */
 function expectsSpans(
   { requests }: RequestSurvey,
@@ -181,7 +198,7 @@ function expectsSpans(
     if (calls.some(({ attributes }) => attributes.some(({ name }) => STORAGE.test(name)))) return false;
     const family = familyOfName(callee);
     if (usual.has(callee) || (family !== '' && families.has(family))) return true;
-    // An operation that succeeds without a span below it calls something that has none.
+    // If an operation succeeds without a child span, its callee is not traced.
     const isCall = calls.some(
       (call) =>
         answered.has(call.operation.name) || (call.callee !== undefined && !untraced.has(call.operation)),

@@ -1,4 +1,8 @@
-/** Compares the spans of each operation among the nodes that record it, and among the servers that it calls. */
+/**
+ * Prepares the spans of a survey for the peer comparison in `peer-rows.ts`. Each operation is compared among the nodes
+ * that record it, and among the servers that it calls. The time in transit is compared among all callees.
+ * `table/request-table.ts` uses the resulting rows.
+ */
 
 import { memoize } from '#common/collections';
 import type { Attribute } from '#telemetry/requests/attributes';
@@ -8,14 +12,17 @@ import type { RequestSurvey } from '../survey.ts';
 import { isAnsweredCall } from '../table/blame.ts';
 import { hasExamples, isSampled } from '../weights.ts';
 import { familyOfName, isGroupLabel } from './names.ts';
-import { callersOf, type NodeNamer, unplacedTest } from './nodes.ts';
+import { callersOf, type NodeNamer, replicatedServiceTest } from './nodes.ts';
 import type { Comparison, RequestReader, Worker } from './peer-rows.ts';
 import { peerRows } from './peer-rows.ts';
 
-/** A healthy link to another region may take nearly this long. */
+/** The smallest median time in transit that gives a row. A healthy link to another region may take 80 ms. */
 const MIN_TRANSIT_MS = 100;
 
-/** A node that stands apart in the baseline too is left out. So are examples, whose medians are not those of all spans. */
+/**
+ * The rows for nodes that stand apart, except those that do so in the baseline too. Empty for samples and examples,
+ * whose medians are not those of all spans.
+ */
 export function spanPeerRows({ requests, problems, nodeOf }: RequestSurvey): Difference[] {
   if (hasExamples(requests) || isSampled(requests)) return [];
   const waiting = waitingFor(
@@ -26,7 +33,7 @@ export function spanPeerRows({ requests, problems, nodeOf }: RequestSurvey): Dif
     durationOf: ({ durationMs }) => durationMs,
     hasFailed: ({ outcome }) => outcome === 'failed',
     placeOf: ({ file, line }) => ({ file, line }),
-    isExplained: (odd, others) => isAbove(odd, others, nodeOf),
+    isExplained: (odd, others) => delegatesToPeers(odd, others, nodeOf),
     isOfProblem: (odd) => 2 * odd.filter((request) => waiting.has(request)).length > odd.length,
   };
   const [current = [], usual = []] = [false, true].map((isBaseline) => {
@@ -39,7 +46,7 @@ export function spanPeerRows({ requests, problems, nodeOf }: RequestSurvey): Dif
   return [...current.filter((row) => !known.has(keyOf(row))), ...transitRows(calls, reader)];
 }
 
-/** The requests of other nodes that wait for some requests. */
+/** The ancestors of the origins that ran on other nodes, and so waited for the origins. */
 function waitingFor(origins: readonly Request[], nodeOf: NodeNamer): Set<Request> {
   const [seen, waiting] = [new Set<Request>(), new Set<Request>()];
   for (const origin of origins)
@@ -59,10 +66,10 @@ function byNode(requests: readonly Request[], nodeOf: NodeNamer): Comparison<Req
     labels: dividing(resource),
     workers: new Map<string, Worker>(),
   }));
-  const isOfAny = unplacedTest(requests, nodeOf);
+  const isReplicated = replicatedServiceTest(requests, nodeOf);
   const workerOf = (request: Request): Worker | undefined => {
     const name = nodeOf(request);
-    if (isOfAny(name)) return undefined;
+    if (isReplicated(name)) return undefined;
     const [{ labels, workers }, own] = [processOf(request.resource), dividing(request.attributes)];
     const key = own.reduce((text, label) => `${text}\n${label.name}=${label.value}`, name);
     return workers.getOrInsertComputed(key, () => ({
@@ -80,7 +87,7 @@ function byNode(requests: readonly Request[], nodeOf: NodeNamer): Comparison<Req
   }));
 }
 
-/** Of a server without spans, only its callers' side is known. */
+/** Compares servers that record no spans, such as databases, by the spans of their callers. */
 function byServer(requests: readonly Request[]): Comparison<Request>[] {
   const familyOf = memoize(familyOfName);
   const workers = memoize((name: string): Worker => ({ name, service: name, labels: [] }));
@@ -96,8 +103,9 @@ function byServer(requests: readonly Request[]): Comparison<Request>[] {
 }
 
 /**
- * The time between the two ends of a call does not depend on the work, so all callees are peers in it. A distant callee
- * looks like a faulty link, which halves the harm. The baseline is not asked, as the problem may predate it.
+ * The rows for callees that take long to reach. The time in transit does not depend on the work, so all callees are
+ * peers. A distant callee looks like a faulty link, so the harm is halved. The baseline is not consulted, since the
+ * problem may predate it.
  */
 function transitRows(calls: readonly Request[], reader: RequestReader<Request>): Difference[] {
   const workers = memoize((name: string): Worker => ({ name, service: name, labels: [] }));
@@ -118,10 +126,10 @@ function transitRows(calls: readonly Request[], reader: RequestReader<Request>):
 }
 
 /**
- * Whether a node hands its work on to its peers, and gets none from them. A leader waits for its followers, and the
- * first stage of a pipeline for the later ones.
+ * Whether the odd node calls its peers and is not called by them. Such a node is slower by design: a leader waits for
+ * its followers, and the first stage of a pipeline for the later stages.
  */
-function isAbove(odd: readonly Request[], others: readonly Request[], nodeOf: NodeNamer): boolean {
+function delegatesToPeers(odd: readonly Request[], others: readonly Request[], nodeOf: NodeNamer): boolean {
   const isCalledBy = (callees: readonly Request[], callers: readonly Request[]): boolean => {
     const names = new Set(callers.map(nodeOf));
     return callersOf(callees, nodeOf).some((name) => names.has(name));

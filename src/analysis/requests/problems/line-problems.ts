@@ -1,4 +1,8 @@
-/** The problems that request lines show, counted over all of them, and the components that they count against. */
+/**
+ * Finds the problems in request lines (log lines that each report one request), for `diagnosis/facts/requests.ts`. The
+ * tests run on a sample (`line-sample.ts`). Each lead (`leads.ts`) is then counted over all lines, and attributed to
+ * the component that answered the requests.
+ */
 
 import { distinct, soleItem } from '#common/collections';
 import { highestFirst, increment } from '#common/counting';
@@ -21,26 +25,30 @@ import type { RequestLines } from './request-lines.ts';
 import { NODE, UPSTREAM } from './request-lines.ts';
 
 export interface LineProblem extends RequestProblem {
-  /** The bad requests of its period. */
+  /** The bad requests in the problem's period. */
   readonly rows: Rows;
-  /** The server, replica or service that answered them. Empty if nothing names it. */
+  /** The server, replica or service that answered the bad requests. Empty if no line names it. */
   readonly component: string;
   readonly service: string;
 }
 
-/** A bad request belongs to a period if it is at most this many mean gaps from it. */
-const GAPS_APART = 5;
+/**
+ * A period from a sample is extended to neighboring bad requests across gaps of up to this number of mean gaps, or 1 s
+ * if that is more. With 30 bad requests in 60 s, gaps of up to 10 s are bridged.
+ */
+const MAX_MEAN_GAPS = 5;
 
-/** Each is counted over all lines of its routes, and no page has room for more. */
+/** The most leads that are counted. Each needs a pass over all lines of its routes, and no page has room for more. */
 const MAX_LEADS = 12;
 /**
- * What a problem keeps of its harm in the ranking. A line does not tell whether the problem arose in the service that
- * answered, or in one that it calls. With a gateway's status, it says that the problem is elsewhere.
+ * Factors on the harm of a problem in the ranking. `answered`: a line does not show whether the problem arose in the
+ * service that answered or in a callee. `reported`: the service's own 502, 503 or 504 says that the problem is
+ * elsewhere. A harm of 0.8 becomes 0.48 or 0.12.
  */
-const KEPT = { answered: 0.6, reported: 0.15 };
+const HARM_FACTOR = { answered: 0.6, reported: 0.15 };
 const GATEWAY_STATUS = /^status 50[234]$/;
 
-/** @param known the problems that spans show. Lines that tell of the same are left out. */
+/** @param known the problems that spans show. The same problems in the lines are left out. */
 export function findLineProblems(
   lines: RequestLines,
   known: readonly RequestProblem[],
@@ -72,7 +80,7 @@ export function measurementOfLines({ serviceOf }: RequestLines, problem: LinePro
     ...measurementOf(problem),
     component,
     service,
-    harm: harmOf(problem) * (isReport ? KEPT.reported : KEPT.answered),
+    harm: harmOf(problem) * (isReport ? HARM_FACTOR.reported : HARM_FACTOR.answered),
     scope: 'inclusive',
     suffering: writer === '' ? [] : [serviceOf(writer)],
   };
@@ -146,10 +154,10 @@ function countLines(lines: RequestLines, { usual }: RequestSurvey, lead: Lead): 
   return { ...problem, rows, ...answererOf(lines, problem, rows) };
 }
 
-/** A period that was found in a sample, with the bad requests next to it that the sample lacks. */
+/** Extends a period that was found in a sample to the neighboring bad requests that the sample lacks. */
 function widen(table: Times, bad: Rows, period: Period): Period {
   const inside = rowsWithin(table, bad, period).length;
-  const gapMs = Math.max(1_000, (GAPS_APART * (period.endMs - period.startMs)) / inside);
+  const gapMs = Math.max(1_000, (MAX_MEAN_GAPS * (period.endMs - period.startMs)) / inside);
   const timeAt = (i: number): number => table.timeOf(bad[i] ?? -1);
   let first = countBefore(table, bad, period.startMs);
   let last = first + inside - 1;
@@ -158,7 +166,7 @@ function widen(table: Times, bad: Rows, period: Period): Period {
   return inside > 0 ? { startMs: timeAt(first), endMs: timeAt(last) } : period;
 }
 
-/** A proxy or a client only reports what the server answered. */
+/** The component that answered the bad requests. A proxy or a client that logs them only reports that answer. */
 function answererOf(
   lines: RequestLines,
   { apart, called, writer }: RequestProblem,

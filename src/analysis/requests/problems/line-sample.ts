@@ -1,4 +1,8 @@
-/** The request lines that are tested, as objects. The tests only find leads, which are then counted over all lines. */
+/**
+ * Draws a stratified sample of request lines and turns it into weighted traces, on which `line-problems.ts` runs the
+ * tests. A *class* is the lines of one operation with the same error status, or with the same degree of slowness. Small
+ * classes are kept whole, so rare errors are not lost.
+ */
 
 import { highestFirst, increment } from '#common/counting';
 import { median } from '#common/statistics/quantile';
@@ -7,17 +11,20 @@ import type { Operation, Trace } from '#telemetry/requests/request';
 import { FACTORS, OPENING, slowFrom } from '../series.ts';
 import type { RequestLines } from './request-lines.ts';
 
-/** About this many requests are tested, and at least `MIN_KEPT` of each class. */
+/**
+ * The sample has about `MAX_TESTED` requests, but no class is cut below `MIN_KEPT`. Classes of 100, 5,000 and 50,000
+ * lines keep 100, 950 and 950.
+ */
 const MAX_TESTED = 2_000;
 const MIN_KEPT = 30;
-/** The fields of about this many are read, since each takes a parse. */
+/** The fields of about this number of sampled lines are read, since each line needs a parse. */
 const MAX_PARSED = 6_000;
-/** This many durations give the usual one. */
+/** The number of evenly spaced durations whose median is taken as an operation's usual duration. */
 const MAX_DURATIONS = 200;
 /** The class of the requests that succeeded in their usual time. */
 const GOOD = -1;
 
-/** A request is a trace by itself. Of a large class of requests, one stands for its neighbors. */
+/** One trace for each sampled line. If 950 of 9,500 lines in a class are kept, each has the weight 10. */
 export function sampleLines(lines: RequestLines): Trace[] {
   const classes = [...lines.byOperation].flatMap(([operation, rows]) =>
     Array.from(classify(lines, rows), ([key, classRows]) => ({
@@ -26,10 +33,10 @@ export function sampleLines(lines: RequestLines): Trace[] {
       isBad: key !== GOOD,
     })),
   );
-  const level = Math.max(MIN_KEPT, fairLevel(classes.map(({ rows }) => rows.length)));
-  const parsed = worstServices(classes, level);
+  const sizeCap = Math.max(MIN_KEPT, classSizeCap(classes.map(({ rows }) => rows.length)));
+  const parsed = worstServices(classes, sizeCap);
   return classes.flatMap(({ operation, rows }) => {
-    const kept = evenly(rows, level);
+    const kept = evenly(rows, sizeCap);
     const weight = rows.length / kept.length;
     const isBare = !parsed.has(operation.service);
     return kept.map((row) =>
@@ -51,11 +58,11 @@ interface RequestClass {
 }
 
 /** The services with the most bad requests, as far as their samples fit into `MAX_PARSED`. */
-function worstServices(classes: readonly RequestClass[], level: number): Set<string> {
+function worstServices(classes: readonly RequestClass[], sizeCap: number): Set<string> {
   const [bad, sampled] = [new Map<string, number>(), new Map<string, number>()];
   for (const { operation, rows, isBad } of classes) {
     increment(bad, operation.service, isBad ? rows.length : 0);
-    increment(sampled, operation.service, Math.min(rows.length, level));
+    increment(sampled, operation.service, Math.min(rows.length, sizeCap));
   }
   const services = new Set<string>();
   let room = MAX_PARSED;
@@ -67,8 +74,8 @@ function worstServices(classes: readonly RequestClass[], level: number): Set<str
   return services;
 }
 
-/** The greatest size of a class with which all fit into `MAX_TESTED`. */
-function fairLevel(sizes: number[]): number {
+/** The largest cap on the size of a class with which all classes fit into `MAX_TESTED`. Infinity if none is needed. */
+function classSizeCap(sizes: number[]): number {
   let left = MAX_TESTED;
   for (const [i, size] of sizes.sort((a, b) => a - b).entries()) {
     const share = Math.floor(left / (sizes.length - i));
@@ -87,7 +94,10 @@ export function evenly(items: ArrayLike<number>, count: number): number[] {
   );
 }
 
-/** Splits the rows of an operation by their status if it is bad, and else by how slow they are. Rare classes stay whole. */
+/**
+ * Splits the rows of an operation into classes. The key is the status for a failed or rejected request. For any other
+ * request it is `GOOD` minus the number of `FACTORS` that the duration exceeds.
+ */
 function classify({ kindOf, durationOf }: RequestLines, rows: Rows): Map<number, number[]> {
   const medianOf = (some: Rows): number =>
     median(

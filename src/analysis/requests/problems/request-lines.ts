@@ -1,15 +1,19 @@
-/** The requests that the lines of logs report. Each has one row of a table, and only a sample becomes objects. */
+/**
+ * The interface through which this folder reads *request lines*: log lines that each report one request, as in an
+ * access log. `diagnosis/run/request-lines.ts` implements it. A line is addressed by its row number in the table of log
+ * records, and only a sample of the lines become `Request` objects.
+ */
 
 import type { Rows, Times } from '#common/time-order';
 import type { Operation, Request, Trace } from '#telemetry/requests/request';
 import type { SystemMap } from '#telemetry/system/map';
 
-/** All that many request lines have in common. Its texts are not masked. */
+/** The properties that many request lines share. The texts are not masked. */
 interface LineKind {
-  /** The service that logged them, or the node if it has no replicas. Empty if nothing names it. */
+  /** The service that logged the lines, or the node if it has no replicas. Empty if unknown. */
   readonly writer: string;
   readonly node: string | undefined;
-  /** The service and the server that they were sent to. */
+  /** The service that the requests were sent to. `upstream` is the server. */
   readonly called: string | undefined;
   readonly upstream: string | undefined;
   readonly outcome: Request['outcome'];
@@ -21,7 +25,7 @@ export interface Outline
   extends Pick<Request, 'operation' | 'outcome' | 'durationMs'>,
     Pick<LineKind, 'status' | 'node' | 'upstream'> {
   readonly weight: number;
-  /** Whether its record is left unparsed, so that it has no attributes from fields. */
+  /** Whether the record is left unparsed, so that the request has no attributes from fields. */
   readonly isBare?: boolean;
 }
 
@@ -33,7 +37,7 @@ export interface RequestLines {
   kindOf(row: number): LineKind;
   /** False also for a row that logs no request. */
   hasRoute(row: number): boolean;
-  /** NaN if it is unknown. */
+  /** NaN if the duration is unknown. */
   durationOf(row: number): number;
   placeOf(row: number): Pick<Request, 'file' | 'line'>;
   /** Returns a reader of one field of the records. */

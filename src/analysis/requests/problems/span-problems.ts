@@ -1,4 +1,7 @@
-/** The problems that spans show, counted where the error arose or the time was spent. */
+/**
+ * Turns a survey of spans into request problems (`problem.ts`) and rows for the ranking of suspects, for
+ * `diagnosis/facts/requests.ts`. A problem is counted at the operation in which the error arose or the time was spent.
+ */
 
 import { soleItem } from '#common/collections';
 import { valueInContext } from '../context.ts';
@@ -21,8 +24,9 @@ import {
 
 export interface SpanProblems {
   readonly problems: readonly RequestProblem[];
-  /** The rows for the ranking, and those of them that are about none of the problems. */
+  /** All rows for the ranking. */
   readonly table: readonly Difference[];
+  /** The rows that say something that `problems` does not. */
   readonly further: readonly Difference[];
   /** Steady errors that hit only a part of an operation's work, for which the table has no row. */
   readonly steady: ReadonlyMap<RequestProblem, Measurement>;
@@ -42,7 +46,7 @@ export function findSpanProblems(
     const problem = countSpans(survey, lead, isEstimate);
     return problem ? { problem, tested: lead.tested } : [];
   });
-  const isTold = (row: Difference): boolean =>
+  const isReported = (row: Difference): boolean =>
     found.some(({ problem, tested }) => (row.problem ? tested === row.problem : isAbout(row, problem)));
   // One trace has no rate of errors, and the rows of failed spans tell each of its errors.
   const isRate = ({ measure }: Difference): boolean => measure !== 'errors' || survey.entries.length > 1;
@@ -55,20 +59,23 @@ export function findSpanProblems(
   }
   return {
     problems: withoutRepeats(found.map(({ problem }) => problem)),
-    table: table.map(fadedIfSlight),
-    further: table.filter((row) => row.isOfPeers || (isRate(row) && !isTold(row))),
+    table: table.map(discountPastDelay),
+    further: table.filter((row) => row.isOfPeers || (isRate(row) && !isReported(row))),
     steady,
   };
 }
 
-/** The table weighs a delay by its share of a request. One that is over counts only as far as users noticed it. */
-function fadedIfSlight(row: Difference): Difference {
+/**
+ * Scales the harm of a delay that is over by how much users noticed it. The table weighs a delay only by its share of
+ * the request's duration.
+ */
+function discountPastDelay(row: Difference): Difference {
   const { measure, period, times, harm } = row;
   const isPast = (measure === 'time' || measure === 'transit') && period?.endMs !== undefined;
   return isPast && times ? { ...row, harm: harm * noticeability(times) } : row;
 }
 
-/** A row that counts against a callee names the caller among those that suffer. */
+/** Whether a row describes a problem. A row that counts against a callee names the caller in `suffering`. */
 function isAbout(
   { measure, service, suffering = [] }: Difference,
   { failureMode, writer }: RequestProblem,

@@ -1,4 +1,7 @@
-/** Divides the blame for bad requests between their service and the one that they call. */
+/**
+ * Decides who is to blame for a group of bad requests: their own service, the service that they call, or one instance
+ * or host. `problem-rows.ts` multiplies the harm of the problem by each side's part, and makes a row for each.
+ */
 
 import { distinct, firstOfEach, maxBy, soleItem, tally } from '#common/collections';
 import { highestFirst, sumBy } from '#common/counting';
@@ -17,34 +20,37 @@ import type { RequestSurvey } from '../survey.ts';
 import { quote } from './excess.ts';
 
 export interface Blame {
-  /** The parts of the weight that go to the requests' own service and to the callee. */
+  /** The factor on the harm for the requests' own service. `callee.part` is the factor for the callee. */
   readonly own: number;
   readonly callee?: { readonly service: string; readonly part: number };
-  /** What to say about the callee. */
+  /** The words about the callee that are added to the row's sentence. */
   readonly note: string;
 }
 
-/** The part of a weight that goes to the less likely end of a call. */
+/** The factor for the less likely end of a call. Of a harm of 0.5, the likelier end gets 0.5 and the other end 0.2. */
 const OTHER_END = 0.4;
 const CALLEES_SHOWN = 3;
 export const UNDIVIDED: Blame = { own: 1, note: '' };
 
-/** What goes wrong with several callees has the caller in common. Undefined if nearly all calls go to one. */
+/** Blames the caller if the bad calls go to several callees. Undefined if nearly all go to one callee. */
 export function blameForSeveral(bad: readonly Request[]): Blame | undefined {
   const callees = highestFirst(tally(bad.flatMap(({ callee }) => callee ?? [])));
   if ((callees[0]?.[1] ?? 0) >= NEARLY_ALL * sumBy(callees, ([, count]) => count)) return undefined;
   return { own: 1, note: ` calling ${listAndCount(callees, CALLEES_SHOWN, ([name]) => quote(name))}` };
 }
 
-/** @param bad requests of one operation, in order, with the same callee */
+/**
+ * Divides the blame between the two ends of a call.
+ * @param bad requests of one operation, in time order, with the same callee
+ */
 export function blameFor(
   bad: readonly [Request, ...Request[]],
   failureMode: FailureMode,
-  seen: RequestSurvey,
+  survey: RequestSurvey,
 ): Blame {
-  const { usual } = seen;
+  const { usual } = survey;
   const [{ operation, isUnanswered, callee: named }] = bad;
-  const all = seen.byOperation.get(operation) ?? [];
+  const all = survey.byOperation.get(operation) ?? [];
   // A call without an answer may not name its callee, which the other calls of its operation do.
   const callee =
     named ?? (isUnanswered ? soleItem(distinct(all.flatMap((request) => request.callee ?? []))) : undefined);
@@ -65,17 +71,17 @@ export function blameFor(
   // The request was wrong, or the callee has become stricter.
   if (failureMode === 'rejected') return divide(callee, calling, OTHER_END, 1);
   if (isUnanswered) {
-    const calls = seen.callsTo(callee);
+    const calls = survey.callsTo(callee);
     if (calls.some((call) => !call.isUnanswered))
       return divide(callee, `${calling}, which recorded no span for them`, OTHER_END, 1);
-    // Of a callee that never records spans, such as a database, only the caller's side is known. A quick error in
-    // one of its operations is its answer to a wrong request.
+    // If a callee never records spans, as a database does not, only the caller's side is known. A quick error while
+    // other operations on that callee succeed is the callee's answer to a wrong request.
     const isAnswer =
       failureMode === 'failed' && bad[0].status < 500 && !isWaiting && calls.some(isOtherSuccess);
     return isAnswer ? divide(callee, calling, 1, OTHER_END) : divide(callee, calling, OTHER_END, 1);
   }
   if (failureMode !== 'failed') {
-    const odds = calleeOdds(bad, seen);
+    const odds = calleeOdds(bad, survey);
     const [own, part] = odds >= 1 ? [OTHER_END / odds ** 2, 1] : [1, OTHER_END * odds ** 2];
     return divide(callee, ` in transit to ${quote(callee)}`, own, part);
   }
@@ -85,7 +91,10 @@ export function blameFor(
     : UNDIVIDED;
 }
 
-/** The callee that most good requests call first, and the bad ones do not. They may have waited for a connection to it. */
+/**
+ * The callee that most good requests call first, if most bad requests call nothing. The bad requests may have waited
+ * for a connection to that callee.
+ */
 function unreachedCallee(bad: readonly Request[], all: readonly Request[]): string | undefined {
   const firstCallee = (request: Request): string | undefined =>
     request.children.find(({ callee }) => callee !== undefined)?.callee;
@@ -94,7 +103,10 @@ function unreachedCallee(bad: readonly Request[], all: readonly Request[]): stri
   return 2 * count > good.length && 2 * bad.filter(firstCallee).length < bad.length ? callee : undefined;
 }
 
-/** Time in transit belongs to the end whose calls with other services are slow at the same time. */
+/**
+ * The odds that slow transit is the callee's fault and not the caller's. The fault is likelier at the end whose calls
+ * with other services are slow at the same time.
+ */
 function calleeOdds(
   bad: readonly [Request, ...Request[]],
   { callsFrom, callsTo, usual }: RequestSurvey,
@@ -113,14 +125,16 @@ function calleeOdds(
   const ownShare = slowShare(outgoing.get(callee) ?? []) || 1;
   outgoing.delete(callee);
   incoming.delete(operation.service);
-  // The mean over a service's other edges, smoothed toward one half, which is all that is known without any.
+  // How slow a service's other edges are, from 0 to 1, compared with this edge. The mean is smoothed toward 0.5, which
+  // is the result if there are no other edges.
   const likeness = (edges: ReadonlyMap<unknown, readonly Request[]>): number =>
     (sumBy(edges.values(), (edge) => Math.min(1, slowShare(edge) / ownShare)) + 0.5) / (edges.size + 1);
   return likeness(incoming) / likeness(outgoing);
 }
 
-/** An instance or a callee has a problem alone if it takes part in this share of the bad requests. */
+/** An instance or a callee is blamed alone if it takes part in this share of the bad requests: 45 of 50. */
 const NEARLY_ALL = 0.9;
+/** `findFaultyPlace` samples this number of requests, and reads this number of spans in the trace of each. */
 const MAX_COMPARED = { requests: 1_000, spans: 200 };
 
 /** An instance or a host that has a problem alone, and the shares of bad requests through it and through its peers. */
@@ -132,11 +146,11 @@ interface Apart {
 }
 
 /**
- * The one instance, or else the one host, that nearly all bad requests pass through, unlike the good ones that its peers
- * serve. It may belong to any service of their traces.
+ * The instance, or else the host, that nearly all bad requests pass through, if the requests through its peers are
+ * significantly better. The instance may belong to any service in the traces.
  * @param during the requests of the problem's operations in its period
  */
-export function placeApart(
+export function findFaultyPlace(
   during: readonly Request[],
   isBad: (request: Request) => boolean,
 ): Apart | undefined {
@@ -173,7 +187,10 @@ export function placeApart(
   return findBy(instanceOf) ?? findBy(hostOf);
 }
 
-/** Whether the time on its way is known. A message to a consumer is not waited for. */
+/**
+ * Whether a call has a span from its callee, so that the time in transit is known. A message to a consumer does not
+ * count, since the sender does not wait for it.
+ */
 export function isAnsweredCall({ children: [child] }: Request): boolean {
   return child !== undefined && child.queueMs === undefined;
 }

@@ -1,4 +1,8 @@
-/** A share of requests that is higher than it should be: how it is found, weighed and worded. */
+/**
+ * Finds, weighs and describes an *excess*: a share of bad requests that is higher than at other times or in the
+ * baseline. The input is requests in time order, with the positions of the bad ones. `problem-rows.ts` and `steps.ts`
+ * turn each excess into a row. `tried` is the number of series tested, which raises the limit of significance.
+ */
 
 import { countBelow, partitionPoint } from '#common/binary-search';
 import { firstOfEach, maxBy } from '#common/collections';
@@ -21,9 +25,9 @@ export interface Excess extends Pick<BadRequests, 'during' | 'usual' | 'selector
   readonly origins: readonly Request[];
   /** What `usual` counts. */
   readonly against: 'before' | 'at other times' | 'in the baseline';
-  /** Absent if it fills the input. */
+  /** Absent if the excess lasts for the whole input. */
   readonly period?: Interval;
-  /** The log-likelihood ratio over its limit. From 1 on it is significant. */
+  /** The log-likelihood ratio divided by its limit. A margin of 1 or more is significant. */
   readonly margin: number;
 }
 
@@ -52,7 +56,7 @@ function riseOverBaseline(series: Marked, tried: number): Excess | undefined {
   const { all } = series;
   const first = partitionPoint(all.length, (i) => all[i]?.trace.isBaseline === true);
   const found = compare(series, [first, all.length], 'in the baseline', tried);
-  // It must at least pass as if nothing else had been tried.
+  // The rise must at least be significant as a single test, without the correction for `tried`.
   return found && found.margin * limitFor(tried) >= limitFor(1) ? found : undefined;
 }
 
@@ -66,7 +70,7 @@ export function findRise(series: Marked, tried: number): Excess | undefined {
     const [from = 0, to = 0] = [run[0], run.at(-1)];
     const [startMs = 0, endMs = 0, lastMs = 0] = [from, to, -1].map((i) => all.at(i)?.timeMs);
     if (all[to]?.trace.isBaseline || endMs - startMs < HICCUP_MS) return [];
-    // The next bad request would be due within one mean gap, and is missed after several.
+    // The rise is over if the input goes on for 4.6 (`limitFor(1)`) mean gaps between bad requests after the last.
     const isOver = lastMs - endMs > (limitFor(1) * (endMs - startMs)) / run.length;
     const found = compare(series, [from, to + 1], isOver ? 'at other times' : 'before', tried * badAt.length);
     const hasHistory = found && from * shareOf(found.during) >= limitFor(1);
@@ -110,7 +114,10 @@ export function quote(text: string): string {
   return quoteLine(text, MAX_QUOTE_CHARS);
 }
 
-/** 0..1: one half at the limit of significance, and far less below it, where only a large share matters. */
+/**
+ * How certain an excess is, from 0 to 1: 0.5 at a margin of 1, and 0.9 at a margin of 5. Below significance only a
+ * large share matters: a margin of 0.5 with 40% bad requests gives 0.05.
+ */
 export function certaintyOf({ margin, during }: Excess): number {
   return margin >= 1 ? 1 - 0.5 / margin : 0.25 * margin * shareOf(during);
 }
@@ -125,7 +132,10 @@ export function isDuring({ period }: Excess, { timeMs, trace }: Request): boolea
   return !trace.isBaseline && (period === undefined || contains(period, timeMs));
 }
 
-/** How widely a problem is felt: by its share of its operation and of all traces. A problem in few is still a problem. */
+/**
+ * How widespread a problem is, from 0 to 1, by its share of its operation and of all traces. The eighth root keeps a
+ * narrow problem in the ranking: 10% of an operation and 1% of the traces give 0.42.
+ */
 export function extentOf(excess: Excess, { countEntries }: RequestSurvey): number {
   const traces = countEntries(excess.period);
   const share = shareOf(excess.selectors.at(-1)?.inside ?? excess.during);

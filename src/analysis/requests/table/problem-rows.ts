@@ -1,4 +1,9 @@
-/** The rows for requests that fail, are slow, make more calls, wait in a queue or come back empty. */
+/**
+ * Makes the rows (`difference.ts`) for the requests of a survey that fail, are slow, make more calls, wait in a queue
+ * or come back empty. `request-table.ts` collects them for the ranking. The harm of a row is the product of three
+ * factors from 0 to 1: the *certainty* that the problem is not normal, its *severity* for each bad request, and its
+ * *extent* (`excess.ts`).
+ */
 
 import { duration } from '#common/format-numbers';
 import { plural } from '#common/plural';
@@ -9,13 +14,13 @@ import type { BadRequests } from '../bad-requests.ts';
 import { contextOf, valueInContext } from '../context.ts';
 import type { Difference, Measure } from '../difference.ts';
 import type { Amount, FailureMode } from '../series.ts';
-import { errorTests, isRefusal, kindOf, MIN_BAD, ownTimeTests, wholeSeries } from '../series.ts';
+import { errorTests, isErrorMode, kindOf, MIN_BAD, ownTimeTests, wholeSeries } from '../series.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { countOf, largestFirst, medianOf } from '../weights.ts';
-import { blameFor, blameForSeveral, placeApart, UNDIVIDED } from './blame.ts';
+import { blameFor, blameForSeveral, findFaultyPlace, UNDIVIDED } from './blame.ts';
 import { certaintyOf, describeExcess, type Excess, extentOf, findRise, isDuring, quote } from './excess.ts';
 
-/** Bad requests with how sure it is that they are no part of the system's normal. */
+/** A group of bad requests, with the certainty that they are not normal for the system. */
 interface CountedProblem {
   readonly failureMode: FailureMode;
   readonly excess: Excess;
@@ -24,29 +29,35 @@ interface CountedProblem {
   readonly tested?: BadRequests;
 }
 
-/** What was there from the start may be a cold start, or the way in which the system works. */
-const NO_HISTORY = 0.3;
+/**
+ * The factor on the certainty of a problem that was there from the start, which may be a cold start or how the system
+ * always works. A certainty of 0.9 becomes 0.27.
+ */
+const NO_HISTORY_FACTOR = 0.3;
 
-/** Each bad request counts once: in a period that passed the test, else against the baseline, else as a steady state. */
+/**
+ * Periods that began during the input come first. Problems without a beginning, rises over the baseline and steady
+ * errors follow by certainty, each only if most of its bad requests are not counted yet.
+ */
 export function problemRows(survey: RequestSurvey): Difference[] {
   const withHistory = (wanted: boolean): CountedProblem[] =>
     survey.problems.flatMap((found) =>
       found.hasHistory === wanted && !isWarmUp(found) ? problemOf(found, survey) : [],
     );
   const problems = withHistory(true);
-  const told = new Set(problems.flatMap(({ excess }) => excess.origins));
-  const others = [withHistory(false), againstBaseline(survey), steadyErrors(survey, told)];
+  const explained = new Set(problems.flatMap(({ excess }) => excess.origins));
+  const others = [withHistory(false), againstBaseline(survey), steadyErrors(survey, explained)];
   for (const problem of others.flat().sort((a, b) => b.certainty - a.certainty)) {
     const { origins } = problem.excess;
-    if (2 * origins.filter((origin) => told.has(origin)).length >= origins.length) continue;
+    if (2 * origins.filter((origin) => explained.has(origin)).length >= origins.length) continue;
     problems.push(problem);
-    for (const origin of origins) told.add(origin);
+    for (const origin of origins) explained.add(origin);
   }
   return problems.flatMap((problem) => rowsOf(problem, survey));
 }
 
 function isWarmUp({ failureMode, hasHistory, isOngoing }: BadRequests): boolean {
-  return !isRefusal(failureMode) && !hasHistory && !isOngoing;
+  return !isErrorMode(failureMode) && !hasHistory && !isOngoing;
 }
 
 function problemOf(tested: BadRequests, { byOperation }: RequestSurvey): CountedProblem {
@@ -62,11 +73,14 @@ function problemOf(tested: BadRequests, { byOperation }: RequestSurvey): Counted
     excess,
     counted: all,
     tested,
-    certainty: certaintyOf(excess) * (hasHistory ? 1 : NO_HISTORY),
+    certainty: certaintyOf(excess) * (hasHistory ? 1 : NO_HISTORY_FACTOR),
   };
 }
 
-/** The baseline fixes the time of a change, so this needs fewer requests than a search for it. */
+/**
+ * The errors and slowness that rose over the baseline. The baseline fixes the time of the change, so this needs fewer
+ * requests than a search for that time.
+ */
 function againstBaseline({ requests, byOperation, usual }: RequestSurvey): CountedProblem[] {
   if (!requests.some(({ trace }) => trace.isBaseline)) return [];
   const services = [...Map.groupBy(requests, ({ operation }) => operation.service).values()];
@@ -87,16 +101,25 @@ function againstBaseline({ requests, byOperation, usual }: RequestSurvey): Count
   });
 }
 
-/** The share of failures that a healthy operation may have, unless a baseline shows more. */
+/**
+ * The share of failures that a healthy operation may have, unless a baseline shows more. Steady errors must reach 3
+ * times (`MIN_FACTOR`) the normal share: 3%, or 6% if the baseline has 2%.
+ */
 const ERROR_BUDGET = 0.01;
-/** Fewer requests cannot show whether their errors are steady. */
-const MIN_STEADY = 20;
+/** An input with fewer traces is too short to show when errors began, so even 1 failure in 19 requests gives a row. */
+const MIN_TRACES = 20;
 
-/** Errors that fill the input and hit most of an operation's work, or are too few to have a beginning. */
-function steadyErrors({ byOperation, entries }: RequestSurvey, told: ReadonlySet<Request>): CountedProblem[] {
+/**
+ * Errors without a beginning. They count if they hit at least half of an operation's requests, if they exceed a
+ * baseline, or if the input is too short to show a beginning.
+ */
+function steadyErrors(
+  { byOperation, entries }: RequestSurvey,
+  explained: ReadonlySet<Request>,
+): CountedProblem[] {
   const isBad = (request: Request): boolean =>
-    request.outcome === 'failed' && request.error !== undefined && !told.has(request);
-  const isFew = countOf(entries) < MIN_STEADY;
+    request.outcome === 'failed' && request.error !== undefined && !explained.has(request);
+  const isFew = countOf(entries) < MIN_TRACES;
   return [...byOperation.values()].flatMap((all): CountedProblem | [] => {
     if (!all.some(isBad)) return [];
     const items = all.filter(({ trace }) => !trace.isBaseline);
@@ -125,11 +148,11 @@ function steadyErrors({ byOperation, entries }: RequestSurvey, told: ReadonlySet
   });
 }
 
-/** What the bad requests of a problem do, and how much that hurts each of them, from 0 to 1. */
+/** What the bad requests of a problem do, and the severity for each of them, from 0 to 1. */
 interface ProblemEffect {
   readonly measure: Measure;
   readonly verb: string;
-  readonly hurt: number;
+  readonly severity: number;
   readonly scope?: Difference['scope'];
   readonly times?: Difference['times'];
 }
@@ -164,7 +187,7 @@ function rowsOf(problem: CountedProblem, survey: RequestSurvey): Difference[] {
   const {
     measure,
     verb,
-    hurt,
+    severity,
     scope = 'own',
     times,
   } = tested?.amount
@@ -191,15 +214,15 @@ function rowsOf(problem: CountedProblem, survey: RequestSurvey): Difference[] {
     named.length < bad.length
       ? `${describeExcess(excess, counted, PREDICATES[failureMode])}; ${countOf(named)} of them ${details}`
       : describeExcess(excess, counted, details);
-  const apart = placeApart(during, isBad);
-  const harm = certainty * hurt * extentOf(excess, survey);
+  const apart = findFaultyPlace(during, isBad);
+  const harm = certainty * severity * extentOf(excess, survey);
   const common = { measure, period: excess.period, times, why, file, line, problem: tested };
   const suffering = sufferersOf(excess.origins, failureMode);
   const ends = [{ service: operation.service, part: own }, callee ?? []].flat();
   if (apart) {
     const { service, component, inside, outside } = apart;
     const shares = `${inside.bad} of ${inside.all} through ${quote(component)}, ${outside.bad} of ${outside.all} through its peers`;
-    const isTold = excess.selectors.some(({ values }) => values.includes(component));
+    const isNamed = excess.selectors.some(({ values }) => values.includes(component));
     return [
       {
         ...common,
@@ -208,7 +231,7 @@ function rowsOf(problem: CountedProblem, survey: RequestSurvey): Difference[] {
         harm,
         scope,
         suffering,
-        why: isTold ? why : `${why}; ${shares}`,
+        why: isNamed ? why : `${why}; ${shares}`,
       },
     ];
   }
@@ -222,35 +245,43 @@ function rowsOf(problem: CountedProblem, survey: RequestSurvey): Difference[] {
   }));
 }
 
-/** The services that fail with some requests, or wait for them. */
+/** The services that fail with the origins or wait for them: their own services and those of their ancestors. */
 function sufferersOf(origins: readonly Request[], failureMode: FailureMode): string[] {
   const services = new Set<string>();
   for (const origin of evenSample(origins, MAX_SAMPLED))
     for (let at: Request | undefined = origin; at; at = at.queueMs === undefined ? at.parent : undefined)
-      if (!isRefusal(failureMode) || (at.outcome !== 'ok' && at.isSurvived === origin.isSurvived))
+      if (!isErrorMode(failureMode) || (at.outcome !== 'ok' && at.isSurvived === origin.isSurvived))
         services.add(at.operation.service);
   return [...services];
 }
 
-/** How much each kind of request hurts, against one that fails at its entry. They are chosen, not fitted. */
-const HURT = { absorbed: 0.8, empty: 0.7, queued: 0.7, rejected: 0.5, retried: 0.5 };
+/**
+ * The severity of each kind of bad request, where a failure that reaches the user has 1. `absorbed` is a failure that a
+ * caller recovers from: if callers recover from half of the failures, the severity is 0.9. The values are chosen, not
+ * fitted.
+ */
+const SEVERITY = { absorbed: 0.8, empty: 0.7, queued: 0.7, rejected: 0.5, retried: 0.5 };
 
 function readErrors(origins: Origins): ProblemEffect {
   const [{ outcome, isPoolWait }] = origins;
-  if (outcome === 'rejected') return { measure: 'rejections', verb: 'are rejected', hurt: HURT.rejected };
-  const felt =
+  if (outcome === 'rejected')
+    return { measure: 'rejections', verb: 'are rejected', severity: SEVERITY.rejected };
+  const shareReachingUser =
     origins.filter((request) => !request.isSurvived && entryOf(request).outcome !== 'ok').length /
     origins.length;
-  const hurt = HURT.absorbed + (1 - HURT.absorbed) * felt;
+  const severity = SEVERITY.absorbed + (1 - SEVERITY.absorbed) * shareReachingUser;
   return isPoolWait
-    ? { measure: 'pool', verb: 'get no connection from its own pool', hurt }
-    : { measure: 'errors', verb: 'fail', hurt };
+    ? { measure: 'pool', verb: 'get no connection from its own pool', severity }
+    : { measure: 'errors', verb: 'fail', severity };
 }
 
-/** A delay hurts by its share of the whole request. A request that is shorter than this feels instant. */
+/**
+ * The severity of a delay grows with its share of the entry request's duration. This time is added to that duration,
+ * since a shorter request feels instant. 10 ms of 30 ms give 0.5, and 1 s of 1.2 s gives 0.93.
+ */
 const INSTANT_MS = 50;
 
-function hurtOfDelay(origins: Origins, addedMs: number): number {
+function severityOfDelay(origins: Origins, addedMs: number): number {
   const wholeMs = medianOf(origins, (request) => entryOf(request).durationMs);
   return Math.cbrt(Math.max(0, addedMs) / (Math.max(wholeMs || 0, addedMs) + INSTANT_MS));
 }
@@ -269,7 +300,10 @@ function readSlowness(
   const before = isNew ? 0 : usual(operation).ownMs;
   const repeats = origins.length / new Set(origins.map(({ trace }) => trace)).size;
   const amounts = `${duration(during)}${isNew ? ' (a new call)' : ` (usually ${duration(before)})`}`;
-  const common = { hurt: hurtOfDelay(origins, (during - before) * repeats), times: { before, during } };
+  const common = {
+    severity: severityOfDelay(origins, (during - before) * repeats),
+    times: { before, during },
+  };
   if (isPoolWait) return { ...common, measure: 'pool', verb: `wait ${amounts} for its own pool` };
   if (callee !== undefined && !isUnanswered && children.length > 0)
     return { ...common, measure: 'transit', verb: `spend ${amounts}` };
@@ -288,11 +322,16 @@ function readAmount(
     return {
       measure: 'result',
       verb: `succeed with ${name}=${during} (usually ${amount.usual})`,
-      hurt: HURT.empty,
+      severity: SEVERITY.empty,
     };
   if (failureMode === 'queued') {
     const verb = `wait ${duration(during)} in their queue (usually ${duration(amount.usual)})`;
-    return { measure: 'queue', verb, hurt: HURT.queued * (1 - amount.usual / during), scope: 'inclusive' };
+    return {
+      measure: 'queue',
+      verb,
+      severity: SEVERITY.queued * (1 - amount.usual / during),
+      scope: 'inclusive',
+    };
   }
   const calls = evenSample(origins, MAX_SAMPLED)
     .flatMap(stepsIn)
@@ -302,7 +341,9 @@ function readAmount(
   return {
     measure: 'calls',
     verb: `${isRetry ? 'retry: they make' : 'make'} ${during} ${plural(during, 'call', 'calls')} per request (usually ${amount.usual}) of ${name}`,
-    // Retries answer a problem of the callee, and add to it.
-    ...(isRetry ? { hurt: HURT.retried, scope: 'inclusive' } : { hurt: hurtOfDelay(origins, addedMs) }),
+    // Retries are a reaction to a problem of the callee, although they add to that problem.
+    ...(isRetry
+      ? { severity: SEVERITY.retried, scope: 'inclusive' }
+      : { severity: severityOfDelay(origins, addedMs) }),
   };
 }

@@ -1,4 +1,8 @@
-/** The rows for replicas that report another value than their peers. */
+/**
+ * Makes the rows (`difference.ts`) for replicas that have diverged from their peers in the value of a request
+ * attribute, such as a replica that still reports `config.version=7` while the others report 8. The input is a survey,
+ * and `request-table.ts` collects the rows.
+ */
 
 import { distinct, firstOfEach, soleItem } from '#common/collections';
 import { oddOne } from '#common/statistics/peers';
@@ -9,14 +13,23 @@ import type { Difference } from '../difference.ts';
 import type { RequestSurvey } from '../survey.ts';
 import { quote } from './excess.ts';
 
-/** Fewer requests do not show that a value is constant. */
+/**
+ * The first value is read from this number of each replica's requests. A replica needs twice as many, 10, to be
+ * compared.
+ */
 const MIN_REQUESTS = 5;
-/** The last requests of each replica, which show its present value. */
+/** The present value is read from this number of each replica's last requests, or from the last half: 6 of 12. */
 const LATEST = 20;
-/** A replica that differs does no harm by that alone, so it counts only beside harm. */
+/**
+ * The harm of a replica that kept the old value; a replica that changed gets 0.4. A different value does no harm by
+ * itself, so the row is only a contributing factor.
+ */
 const REPLICA_HARM = 0.5;
 
-/** An attribute on which the replicas of a service agreed at first, and for which each has a constant value at the end. */
+/**
+ * Looks for attributes on which the replicas of a service agreed at first, and for which each has a constant value at
+ * the end.
+ */
 export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
   const rows = [...byOperation].flatMap(([{ service }, all]) => {
     const served = all.filter((request) => isServed(request) && !request.trace.isBaseline);
@@ -51,7 +64,7 @@ export function replicaRows({ byOperation }: RequestSurvey): Difference[] {
           const { file = '', line = 0 } = instanceRequests.at(-1) ?? {};
           if (replicas.length > 2 ? i !== odd : latest[i] === theirValue) return [];
           const [ours, theirs] = [latest[i], theirValue].map((value) => quote(`${name}=${value}`));
-          // Of two that differ, the one that missed a change is the likelier one.
+          // Of two replicas that differ, the one that missed a change is more likely at fault.
           const why = `it ${latest[i] === first ? 'still ' : ''}reports ${ours}, its peers ${theirs}`;
           return {
             measure: 'replica',

@@ -1,4 +1,9 @@
-/** The rows for what requests call and log. A problem that changes no status and no duration shows only there. */
+/**
+ * Makes the rows (`difference.ts`) for changes in the *steps* of an operation: the calls that its requests make and the
+ * templates that they log. A problem that changes no status and no duration, such as a skipped write, shows only in the
+ * steps. The input is a survey and the log records with trace ids, and `request-table.ts` collects the rows. The
+ * *holders* of a step are the requests that have it.
+ */
 
 import { maxBy } from '#common/collections';
 import { once } from '#common/once';
@@ -17,7 +22,7 @@ import {
   quote,
 } from './excess.ts';
 
-/** The positions of the requests that have a child or a template, by child or template. */
+/** For each step, the positions of its holders. */
 function holders<Key>(requests: readonly Request[], keysOf: (request: Request) => Key[]): Map<Key, number[]> {
   const found = new Map<Key, number[]>();
   requests.forEach((request, i) => {
@@ -29,14 +34,17 @@ function holders<Key>(requests: readonly Request[], keysOf: (request: Request) =
   return found;
 }
 
-/** Fewer holders cannot pass a test. */
+/** The steps with at least `MIN_BAD` (3) holders. Fewer are never significant. */
 function frequent<Key>(positions: ReadonlyMap<Key, number[]>): [Key, number[]][] {
   return [...positions].filter(([, { length }]) => length >= MIN_BAD);
 }
 
-/** Releases and settings also change what is called and logged, so without an error this is the most that it weighs. */
-const HARMLESS = 0.45;
-/** What this share of an operation's requests do is part of its work. */
+/** The most harm that a changed step can have without an error, since releases and settings also change steps. */
+const MAX_STEP_HARM = 0.45;
+/**
+ * A step is part of an operation's work if this share of the requests have it, such as 90 of 100. A step is rare if at
+ * most the remaining 10 have it.
+ */
 const NEARLY_ALL = 0.9;
 
 /** The clearest rise of a share that is otherwise rare. */
@@ -53,12 +61,12 @@ function lacking(all: readonly Request[], heldAt: readonly number[]): Marked {
 }
 
 /**
- * The clearest loss of a step that nearly all requests have otherwise. A loss is compared with the requests before and
- * after it, so there is none unless some start and end of the series together have the step that often. Most steps are
- * optional, and are ruled out in a time that depends only on the number of their holders.
+ * The clearest period in which a step is missing that nearly all requests have otherwise. The period is compared with
+ * the requests before and after it, so some prefix and suffix of the series together must have the step that often.
+ * Checking this first rules out optional steps, which most are, in time linear in their holders.
  */
 function findLoss(all: readonly Request[], heldAt: readonly number[], tried: number): Excess | undefined {
-  // How many more holders than needed the best start and the best end have. Only the end may be empty.
+  // How many more holders than needed the best prefix and the best suffix have. Only the suffix may be empty.
   let [start, end] = [-NEARLY_ALL, 0];
   heldAt.forEach((at, i) => {
     start = Math.max(start, i + 1 - NEARLY_ALL * (at + 1));
@@ -70,13 +78,13 @@ function findLoss(all: readonly Request[], heldAt: readonly number[], tried: num
 }
 
 /** Calls and messages that belong to the work of an operation, and are missing from requests that succeed. */
-export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentWrong): Difference[] {
+export function missingCallRows({ byOperation }: RequestSurvey, mostlyHaveErrors: ErrorCheck): Difference[] {
   const childrenOf = ({ children }: Request): Operation[] => children.map((child) => child.operation);
   const series = [...byOperation.values()].flatMap((all) => {
     const done = all.filter(({ outcome }) => outcome === 'ok');
     const called = frequent(holders(done, childrenOf));
     return called.flatMap(([child, heldAt]) =>
-      wentWrong(itemsAt(done, heldAt)) ? [] : { done, called, child, heldAt },
+      mostlyHaveErrors(itemsAt(done, heldAt)) ? [] : { done, called, child, heldAt },
     );
   });
   return series.flatMap(({ done, called, child, heldAt }): Difference | [] => {
@@ -93,9 +101,15 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
         return shared >= NEARLY_ALL * otherAt.length && 2 * shared >= skipping.size;
       });
       if (isReplaced) return [];
-      return rowOf(service, HARMLESS * certaintyOf(excess), describeExcess(excess, done, predicate), excess);
+      return rowOf(
+        service,
+        MAX_STEP_HARM * certaintyOf(excess),
+        describeExcess(excess, done, predicate),
+        excess,
+      );
     }
-    // Every message should be consumed, so a loss needs no beginning.
+    // Every message should be consumed, so lost messages count even without a period. A loss of 2% has the harm 0.09,
+    // and 5% to 50% have 0.225. If more than half lack the consumer's span, there is no row.
     if (!isConsumer) return [];
     const isCurrent = ({ trace }: Request): boolean => !trace.isBaseline;
     const current = done.filter(isCurrent);
@@ -103,7 +117,7 @@ export function missingCallRows({ byOperation }: RequestSurvey, wentWrong: WentW
     const lost = origins.length;
     if (lost < MIN_BAD || 2 * lost > current.length) return [];
     const sender = quote(`${current[0]?.operation.service} ${current[0]?.operation.name}`);
-    const harm = Math.min(HARMLESS / 2, (HARMLESS * lost) / current.length / (1 - NEARLY_ALL));
+    const harm = Math.min(MAX_STEP_HARM / 2, (MAX_STEP_HARM * lost) / current.length / (1 - NEARLY_ALL));
     const why = `${lost} of ${current.length} ${sender} requests ${predicate}: messages may be lost`;
     return rowOf(service, harm, why, { origins });
   });
@@ -119,25 +133,31 @@ function rowOf(
   return { measure: 'steps', component: service, service, harm, scope: 'own', period, why, file, line };
 }
 
-/** Whether most of some requests are in traces with an error. What only those do is not missed when it ends. */
-export type WentWrong = (requests: readonly Request[]) => boolean;
+/**
+ * Whether most of the requests are in traces with an error. A step of such requests, such as a fallback, is not
+ * reported as missing when it stops.
+ */
+export type ErrorCheck = (requests: readonly Request[]) => boolean;
 
 /** A log record with the ids of its trace. */
 export interface LoggedLine {
-  /** Normalized, as the span id is. */
+  /** The trace id and the span id are both normalized. */
   readonly traceId: string;
   readonly spanId: string | undefined;
   readonly service: string;
   readonly isError: boolean;
   readonly isBaseline?: boolean;
-  /** The id and the text of its template. */
+  /** The id of the record's template. `text` is the template's text. */
   readonly template: number;
   readonly text: string;
   readonly file: string;
   readonly line: number;
 }
 
-/** A line whose span is unknown counts for the first request of its service in the trace. */
+/**
+ * Assigns log records to requests. A record whose span is unknown goes to the first request of its service in the
+ * trace.
+ */
 function byRequest(requests: readonly Request[], lines: readonly LoggedLine[]): Map<Request, LoggedLine[]> {
   const traces = Map.groupBy(lines, ({ traceId }): string | undefined => traceId);
   const logged = new Map<Request, LoggedLine[]>();
@@ -157,16 +177,19 @@ function byRequest(requests: readonly Request[], lines: readonly LoggedLine[]): 
   return logged;
 }
 
-/** A request that logs an error and succeeds weighs less than one that fails. */
-const LOGGED_ERROR = 0.75;
-/** Stands for any template. */
+/** The most harm of requests that log an error and still succeed. Requests that fail can reach 1. */
+const MAX_LOGGED_ERROR_HARM = 0.75;
+/** A template id that stands for any template, to find requests that stop logging altogether. */
 const ANY = -1;
 
-/** Templates that an operation began or ceased to log. Shares are per operation, so the mix of requests has no effect. */
+/**
+ * The rows for templates that an operation began or ceased to log. Shares are per operation, so the mix of requests has
+ * no effect.
+ */
 export function statementRows(
   survey: RequestSurvey,
   lines: readonly LoggedLine[],
-  wentWrong: WentWrong,
+  mostlyHaveErrors: ErrorCheck,
 ): Difference[] {
   if (lines.length === 0) return [];
   const { byOperation, requests } = survey;
@@ -175,12 +198,13 @@ export function statementRows(
   const withLogs = new Set([...logged.keys()].map(({ trace }) => trace));
   const idOf = ({ template }: LoggedLine): number => template;
   const errors = new Set(lines.filter(({ isError }) => isError).map(idOf));
-  const victims = new Set<Request>();
+  const aboveErrors = new Set<Request>();
   for (const [request, records] of logged)
     if (records.some(({ isError }) => isError))
-      for (let above = request.parent; above && !victims.has(above); above = above.parent) victims.add(above);
-  // A request that failed is weighed by its span, and one above a logged error reacts to it.
-  const isOwnNews = (request: Request): boolean => request.outcome === 'ok' && !victims.has(request);
+      for (let above = request.parent; above && !aboveErrors.has(above); above = above.parent)
+        aboveErrors.add(above);
+  // A failed request already counts through its span, and the ancestors of a logged error only react to that error.
+  const isUnexplained = (request: Request): boolean => request.outcome === 'ok' && !aboveErrors.has(request);
   const templatesOf = (request: Request): number[] => logged.get(request)?.map(idOf).concat(ANY) ?? [];
   const series = [...byOperation.values()].flatMap((all) => {
     const counted = all.filter(isCovered);
@@ -215,21 +239,22 @@ export function statementRows(
       return example ? { ...row, file: example.file, line: example.line } : row;
     };
     const tried = 2 * series.length;
-    const badAt = id === ANY ? [] : itemsAt(heldAt, positionsWhere(members, isOwnNews));
+    const badAt = id === ANY ? [] : itemsAt(heldAt, positionsWhere(members, isUnexplained));
     const began = findRareRise({ all: counted, badAt }, tried);
-    const ceased = errors.has(id) || wentWrong(members) ? undefined : findLoss(sampled, sampledAt, tried);
+    const ceased =
+      errors.has(id) || mostlyHaveErrors(members) ? undefined : findLoss(sampled, sampledAt, tried);
     return [
-      change(began, 'log', errors.has(id) ? LOGGED_ERROR : HARMLESS),
-      change(ceased, 'do not log', HARMLESS),
+      change(began, 'log', errors.has(id) ? MAX_LOGGED_ERROR_HARM : MAX_STEP_HARM),
+      change(ceased, 'do not log', MAX_STEP_HARM),
     ].flat();
   });
-  // One change of a code path changes many templates.
+  // One change of a code path changes many templates, so each service keeps only its row with the most harm.
   return [...Map.groupBy(changes, ({ service }) => service).values()].flatMap(
     (group) => maxBy(group, ({ harm }) => harm) ?? [],
   );
 }
 
-/** Whether a request is from a time that the logs cover, in the input or in the baseline. */
+/** Returns a test of whether a request is from a time that the logs cover, in the input or in the baseline. */
 function coverage(logging: readonly Request[]): (request: Request) => boolean {
   const times = new Map(
     [...Map.groupBy(logging, ({ trace }) => trace.isBaseline)].map(([isBaseline, sideRequests]) => [

@@ -1,7 +1,7 @@
 /**
- * Memories, what they are tagged with and linked to, what changed, and the index that search reads. `words` keeps its
- * own copy of the text, so that an entry can be taken out of it by its row alone; with secure-delete what is taken out
- * leaves nothing behind. Never edited after release: a test pins its hash.
+ * The first schema: memories with their tags, links and history, and the full-text index `words`. The index keeps its
+ * own copy of the text, so an entry can be deleted by its row number alone, and secure-delete leaves no trace of the
+ * deleted text. Never edited after release: a test pins the hash of the SQL.
  */
 export const memories = {
   id: '0001-memories',

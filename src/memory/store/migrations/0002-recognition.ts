@@ -1,7 +1,7 @@
 /**
- * What a memory knows of an incident and its system: a fingerprint, expected lines and a baseline. `incident_keys`
- * finds the fingerprints that share a line with another. `shared_files` tracks the files of repositories; see
- * `shared-files.ts`. Never edited after release: a test pins its hash.
+ * Adds what a memory knows of an incident and its system: a fingerprint, expected lines and a baseline. `incident_keys`
+ * indexes the lines of fingerprints (`recall-index.ts`). `shared_files` tracks the memory files of repositories
+ * (`shared-files.ts`). Never edited after release: a test pins the hash of the SQL.
  */
 export const recognition = {
   id: '0002-recognition',

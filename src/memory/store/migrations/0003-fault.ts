@@ -1,4 +1,7 @@
-/** The faults that together reproduce a memory's bug, as a JSON list. Never edited after release: a test pins its hash. */
+/**
+ * Adds the faults that together reproduce a memory's bug, as a JSON list. Never edited after release: a test pins the
+ * hash of the SQL.
+ */
 export const fault = {
   id: '0003-fault',
   sql: `

@@ -1,6 +1,6 @@
 /**
  * Adds the lines in stored fingerprints to the search index, as `indexText` does for new memories. Never edited after
- * release: a test pins its hash.
+ * release: a test pins the hash of the SQL.
  */
 export const searchableErrors = {
   id: '0004-searchable-errors',

@@ -1,3 +1,8 @@
+/**
+ * Lists the migrations, and applies those that a database lacks. `open.ts` calls `migrate` whenever it opens a writable
+ * file. To change the schema, append a migration.
+ */
+
 import type { Database } from '../database.ts';
 import { memories } from './0001-memories.ts';
 import { recognition } from './0002-recognition.ts';
