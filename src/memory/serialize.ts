@@ -92,9 +92,8 @@ export function serialize({ record, history }: MemoryWithHistory): z.input<typeo
     tags: record.tags,
     symptoms: record.symptoms,
     ruled_out: record.ruled_out,
-    // Earlier releases reject these two keys, and can import the memories that do not need them.
-    expected: record.expected.length > 0 ? record.expected : undefined,
-    fault: record.fault.length > 0 ? record.fault : undefined,
+    expected: record.expected,
+    fault: record.fault,
     evidence: record.evidence,
     // A bare word would not be read back as a module.
     links: record.links.map(({ rel, kind, target }) => ({

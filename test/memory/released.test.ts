@@ -30,7 +30,12 @@ function user(database?: string, name?: string) {
 }
 
 const FOUND = 'etcd3 cut off by a firewall change';
-const RELEASED_LINES = linesOf(released('memory-v2.export.jsonl'));
+/** An export of format 2, with the empty lists of the fields that it lacks. */
+const RELEASED_LINES = linesOf(released('memory-v2.export.jsonl')).map((line) => ({
+  ...line,
+  expected: [],
+  fault: [],
+}));
 
 describe('a database of format 1', () => {
   it('is migrated with all that it holds', async () => {

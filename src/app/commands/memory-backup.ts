@@ -31,7 +31,7 @@ export const exportCommand: CommandSpec = {
   summary: 'Write all memories as JSON lines to a file or standard output',
   usage: '[FILE]',
   operands: '[FILE]',
-  options: { json: { type: 'boolean', help: 'No effect: an export is always JSON' } },
+  options: {},
   run: ({ positionals: [path = '-'] }, terminal) => exportToFile(path, terminal),
 };
 
