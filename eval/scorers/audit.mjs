@@ -8,6 +8,7 @@
 //   goes_on      the row is `new`, such lines follow its `last`, and it has no `total` that includes them
 //   not_stopped  such a line is inside the interval in which it is said to have stopped
 // true_rows is the share of rows without a fault, and true_answers that of answers in which all rows are true.
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readArguments, readCases } from './cases.mjs';
 import { mean, report } from './measures.mjs';
@@ -77,7 +78,7 @@ function faultsOf(row, { before, within, after, inside, all }) {
 
 const rows = [];
 for (const { name, folder, truth } of readCases(folders, only)) {
-  if (name.endsWith('-again')) continue;
+  if (name.endsWith('-again') || !existsSync(join(folder, 'logs'))) continue;
   const { data } = await client.call('analyze_logs', {
     paths: [join(folder, 'logs')],
     symptom: truth.symptom,

@@ -27,7 +27,10 @@ const hay = flags.includes('--with') ? resolve(flags[flags.indexOf('--with') + 1
 const every = flags.includes('--every') ? Number(flags[flags.indexOf('--every') + 1]) : 1;
 
 const cases = readdirSync(resolve(incidentsDir))
-  .filter((n) => n.includes(only) && existsSync(join(incidentsDir, n, 'truth.json')))
+  .filter(
+    (n) =>
+      n.includes(only) && ['truth.json', 'logs'].every((part) => existsSync(join(incidentsDir, n, part))),
+  )
   .sort()
   .filter((_, i) => i % every === 0);
 const work = mkdtempSync(join(tmpdir(), 'case-'));

@@ -10,7 +10,7 @@ import { basename, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The recordings in the repository, used when no folder is given. */
-const DEFAULT_FOLDERS = ['../../sessions', '../golden'].map((path) =>
+const DEFAULT_FOLDERS = ['../../sessions', '../../test/golden'].map((path) =>
   fileURLToPath(new URL(path, import.meta.url)),
 );
 
@@ -20,7 +20,7 @@ export function labelledIncidents(folders) {
   const found = sources.map(unpack).flatMap((folder) =>
     readdirSync(resolve(folder))
       .sort()
-      .filter((name) => existsSync(join(folder, name, 'truth.json')))
+      .filter((name) => ['truth.json', 'logs'].every((part) => existsSync(join(folder, name, part))))
       .map((name) => readIncident(resolve(folder, name)))
       .filter((incident) => incident !== undefined),
   );

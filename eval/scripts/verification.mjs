@@ -14,7 +14,7 @@ const EXPECTED = { healthy: ['gone', 'not seen again'], itself: ['still there'],
 function casesIn(folder) {
   return readdirSync(folder).flatMap((name) => {
     const [logs, truthFile] = ['logs', 'truth.json'].map((part) => join(folder, name, part));
-    return existsSync(truthFile)
+    return existsSync(truthFile) && existsSync(logs)
       ? { name, logs, files: readdirSync(logs), ...JSON.parse(readFileSync(truthFile, 'utf8')) }
       : [];
   });

@@ -19,6 +19,7 @@ const TRUTH = z.strictObject({
 describe('labels of the project’s recordings', () => {
   const labeled = ['sessions', 'test/golden'].flatMap((folder) =>
     readdirSync(join(ROOT, folder))
+      .filter((name) => existsSync(join(ROOT, folder, name, 'logs')))
       .map((name) => `${folder}/${name}/truth.json`)
       .filter((path) => existsSync(join(ROOT, path))),
   );
