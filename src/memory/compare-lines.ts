@@ -109,5 +109,12 @@ function isEffectOnly(
 }
 
 function listed(lines: readonly StoredLine[]): string[] {
-  return lines.slice(0, MAX_LISTED).map(({ text }) => truncateText(text, MAX_LINE_CHARS));
+  return lines.slice(0, MAX_LISTED).map(({ text }) => truncateTemplate(text));
+}
+
+/** Truncates without leaving a part of the wildcard `<*>`, which would read as text of the log. */
+function truncateTemplate(template: string): string {
+  const text = truncateText(template, MAX_LINE_CHARS);
+  const part = ['<…', '<*…'].find((end) => text.endsWith(end));
+  return part === undefined ? text : `${text.slice(0, -part.length)}…`;
 }
