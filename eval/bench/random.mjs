@@ -1,13 +1,8 @@
-/** A reproducible source of random values (Marsaglia's xorshift32). */
+import { seededRandom } from '#common/random';
+
+/** Reproducible random values for generated inputs. */
 export function createRandom(seed) {
-  let state = seed;
-  const next = () => {
-    state ^= state << 13;
-    state ^= state >>> 17;
-    state ^= state << 5;
-    return state >>> 0;
-  };
-  const fraction = () => next() / 2 ** 32;
+  const fraction = seededRandom(seed);
   const below = (limit) => Math.floor(fraction() * limit);
   return {
     fraction,
@@ -15,7 +10,10 @@ export function createRandom(seed) {
     pick: (list) => list[below(list.length)],
     hex(digits) {
       let text = '';
-      while (text.length < digits) text += next().toString(16).padStart(8, '0');
+      while (text.length < digits)
+        text += below(16 ** 7)
+          .toString(16)
+          .padStart(7, '0');
       return text.slice(0, digits);
     },
   };

@@ -4,8 +4,10 @@
 //   top3   the decisive phrases are in the first three differences
 //   quiet  the share of tries in which the passing runs, dealt at random into two groups, give no difference
 //   bytes  the mean size of the answer
+
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { seededRandom } from '#common/random';
 import { readArguments, readCases } from './cases.mjs';
 import { mean, means, report } from './measures.mjs';
 import { startServer } from './server.mjs';
@@ -17,12 +19,8 @@ const DEALT = 6;
 const { projectDir, folders, only, json } = readArguments('flaky.mjs PROJECT_DIR CASES_DIR...');
 const client = await startServer(projectDir, folders);
 
-let seed = 1;
-/** Park and Miller's generator, so that every scoring deals the same groups. */
-function random() {
-  seed = (seed * 48_271) % 2_147_483_647;
-  return seed;
-}
+/** The seed is fixed, so that every scoring deals the same groups. */
+const random = seededRandom(0);
 
 function shuffled(list) {
   return list

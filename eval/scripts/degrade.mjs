@@ -1,8 +1,10 @@
 // Writes copies of recordings with the defects of real log collection, for misses.mjs to score. Labels are unchanged.
 // Multi-fault runs, clock faults and logs whose timestamps cannot be shifted are skipped.
 // Run after a build: node eval/scripts/degrade.mjs MODE OUT [FOLDER...]
+
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { seededRandom } from '#common/random';
 import { analyzeLogs } from '../../dist/index.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { joinLines, readTimedLines, shiftTimes, ZONE } from './timestamps.mjs';
@@ -51,13 +53,7 @@ const MODES = {
 
 const CLOCK_MODES = ['drift', 'skew', 'zone'];
 
-let seed = 7;
-
-/** A seeded generator, so that runs are reproducible (Park and Miller 1988). */
-function random() {
-  seed = (seed * 16_807) % 2_147_483_647;
-  return seed / 2_147_483_647;
-}
+const random = seededRandom(7);
 
 const [mode, out, ...folders] = process.argv.slice(2);
 if (!Object.hasOwn(MODES, mode) || out === undefined) {

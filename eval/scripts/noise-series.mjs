@@ -1,14 +1,9 @@
 // Seeded series in which nothing is wrong, for metrics-noise.mjs and the tests of the analysis.
+import { seededRandom } from '#common/random';
 
-/** Uniform and normal random numbers from a 32-bit integer hash of a counter. */
+/** Uniform and normal random numbers. */
 export function seeded(seed) {
-  let counter = Math.imul(seed + 1, 0x9e3779b9);
-  const uniform = () => {
-    counter = (counter + 0x9e3779b9) | 0;
-    let x = Math.imul(counter ^ (counter >>> 16), 0x85ebca6b);
-    x = Math.imul(x ^ (x >>> 13), 0xc2b2ae35);
-    return (((x ^ (x >>> 16)) >>> 0) + 0.5) / 2 ** 32;
-  };
+  const uniform = seededRandom(seed);
   const normal = () => Math.sqrt(-2 * Math.log(uniform())) * Math.cos(2 * Math.PI * uniform());
   return { uniform, normal };
 }

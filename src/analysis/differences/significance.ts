@@ -5,6 +5,7 @@
 
 import { memoize } from '#common/collections';
 import { sumBy } from '#common/counting';
+import { seededRandom } from '#common/random';
 
 /** The value of a feature in each unit, the bad ones first. NaN where it does not apply. */
 export interface Column {
@@ -98,7 +99,8 @@ function limitFor(all: readonly Ranking[], alpha: number, isBad: Uint8Array, sco
   // A tail has two directions, and a few times the probability of its first table.
   const bonferroni = Math.log((2 * cuts) / alpha) + 1;
   if (SHUFFLES * sumBy(rankings, ({ units }) => units.length) > MAX_STEPS) return bonferroni;
-  const [labels, random] = [isBad.slice(), seededRandom()];
+  // The seed is fixed, so that the same input gives the same answer.
+  const [labels, random] = [isBad.slice(), seededRandom(0)];
   const maxima = Float64Array.from({ length: SHUFFLES }, () => {
     for (let i = labels.length - 1; i > 0; i--) {
       const j = Math.floor(random() * (i + 1));
@@ -107,15 +109,6 @@ function limitFor(all: readonly Ranking[], alpha: number, isBad: Uint8Array, sco
     return rankings.reduce((most, ranking) => Math.max(most, scorer.best(ranking, labels)), 0);
   }).sort();
   return Math.max(-Math.log(alpha), maxima[SHUFFLES - Math.floor(alpha * SHUFFLES)] ?? bonferroni);
-}
-
-/** Park and Miller's generator. The seed is fixed, so that the same input gives the same answer. */
-function seededRandom(): () => number {
-  let state = 1;
-  return () => {
-    state = (state * 48_271) % 2_147_483_647;
-    return state / 2_147_483_647;
-  };
 }
 
 class Scorer {

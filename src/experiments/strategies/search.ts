@@ -2,6 +2,7 @@
 
 import type { Action } from '#common/fault';
 import { counted } from '#common/plural';
+import { seededRandom } from '#common/random';
 import { lacksSteps } from '../events/event-list.ts';
 import { namerFrom } from '../events/names.ts';
 import { ACTIONS, type Fault, isOrdering, isPartition } from '../faults/actions.ts';
@@ -21,7 +22,6 @@ import { runPlain } from './plain-runs.ts';
 import { type Cast, findPoints, MAX_POINTS } from './points.ts';
 import type { Progress } from './progress.ts';
 import { Pursuit, type Reporter } from './pursuit.ts';
-import { seededRandom } from './random.ts';
 import { Scatter } from './scatter.ts';
 import { Schedule, type Track } from './schedule.ts';
 import { slotsAfter } from './side-by-side.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { callTool } from '#app/tools/call-tool';
 import { findDifferencesTool } from '#app/tools/find-differences';
+import { seededRandom } from '#common/random';
 import { temporaryFolder } from '../../formats/files/temporary-folder.ts';
 import { diagnoseFiles, logOf, timeAt } from '../diagnosis/diagnose-files.ts';
 
@@ -14,17 +15,9 @@ async function compare(files, args: object = { paths: ['failed'], baseline_paths
   return outcome.answer.data;
 }
 
-function randomFrom(seed: number) {
-  let state = seed;
-  return () => {
-    state = (state * 48271) % 2147483647;
-    return state / 2147483647;
-  };
-}
-
 /** Runs with some noise. `filesOf` gives each file's lines as pairs of a second and a text. */
 function runs(failed: number, passed: number, filesOf, seed = 7) {
-  const random = randomFrom(seed);
+  const random = seededRandom(seed);
   const files = {};
   for (let run = 0; run < failed + passed; run++) {
     const isBad = run < failed;

@@ -1,17 +1,12 @@
+import { seededRandom } from '#common/random';
+
 /** Seeded random event times, in seconds. */
 export class Arrivals {
-  #state: number;
+  /** A number between 0 and 1. */
+  readonly next: () => number;
 
   constructor(seed: number) {
-    this.#state = Math.imul(seed + 1, 0x85ebca6b);
-  }
-
-  /** A number between 0 and 1 (Mulberry32). */
-  next(): number {
-    this.#state = (this.#state + 0x6d2b79f5) | 0;
-    let bits = Math.imul(this.#state ^ (this.#state >>> 15), this.#state | 1);
-    bits ^= bits + Math.imul(bits ^ (bits >>> 7), bits | 61);
-    return ((bits ^ (bits >>> 14)) >>> 0) / 2 ** 32;
+    this.next = seededRandom(seed >>> 0);
   }
 
   /** Independent times, in order. */

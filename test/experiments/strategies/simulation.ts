@@ -1,6 +1,8 @@
 // A system in virtual time: processes that are generators, and one store. It is a source of events like any other, so the
 // real faults act on it. A search of it takes a fraction of a second.
+
 import { setImmediate as settled } from 'node:timers/promises';
+import { seededRandom } from '#common/random';
 import { answerOf, conclusionOf, proofOf } from '#experiments/answers/search-answer';
 import { Journal } from '#experiments/events/journal';
 import { KINDS, TIMING_KINDS } from '#experiments/events/kinds';
@@ -11,7 +13,6 @@ import { ofStep } from '#experiments/preloads/steps';
 import { respDecoder } from '#experiments/protocols/resp-meaning';
 import { Injection } from '#experiments/runs/injection';
 import { progressSchema } from '#experiments/strategies/progress';
-import { seededRandom } from '#experiments/strategies/random';
 import { Search } from '#experiments/strategies/search';
 import { NO_SYSTEM } from '#experiments/system/spec';
 import { useVirtualClock } from './virtual-clock.ts';

@@ -1,4 +1,5 @@
 import { EMPTY_HASH, extendHash } from '#common/hash';
+import { seededRandom } from '#common/random';
 
 /** Character classes: token separators, separators within one value (`10:00:01,250`), word characters, digits. */
 const BREAKING = 0;
@@ -67,13 +68,9 @@ export function shapeOf(text: string): number {
 
 function makeTable(): Int32Array {
   const table = new Int32Array(256);
-  let random = 0x9e3779b9 | 0;
-  for (let code = 0; code < 256; code++) {
-    random ^= random << 13;
-    random ^= random >>> 17;
-    random ^= random << 5;
-    table[code] = (random & ~3) | classify(String.fromCharCode(code));
-  }
+  const random = seededRandom(1);
+  for (let code = 0; code < 256; code++)
+    table[code] = ((random() * 2 ** 32) & ~3) | classify(String.fromCharCode(code));
   return table;
 }
 
