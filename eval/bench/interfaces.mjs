@@ -1,5 +1,5 @@
 // Times each tool over MCP, on the command line and in the library, on a small and a large input of a job queue.
-// Usage: node eval/bench/interfaces.mjs [TOOL...]. Each figure is the CPU time of one call in a new process. Over MCP
+// Usage: npm run bench -- interfaces [TOOL...]. Each figure is the CPU time of one call in a new process. Over MCP
 // and in the library it is without the start of that process.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// Compares the analysis of logs with a `JSON.parse` loop, ripgrep, lnav and DuckDB: npm run bench -- [MIB] [--otlp | --shapes]
+// Compares the analysis of logs with a `JSON.parse` loop, ripgrep, lnav and DuckDB: npm run bench -- logs [MIB] [--otlp | --shapes]
 // With --otlp it measures only the rows for OTLP, and with --shapes only the ordinary logs of many shapes.
 // Runs on Linux and macOS. Exits with 1 if an analysis skips lines or misses the planted fault.
 import { execFileSync } from 'node:child_process';
@@ -267,6 +267,6 @@ if (process.platform === 'win32') {
   process.exitCode = 2;
 } else if (!/^[1-9]\d*$/.test(size) || extra.length > 0) {
   progress(`Expected one size in MiB, such as ${DEFAULT_MIB}, but got "${[size, ...extra].join(' ')}".`);
-  progress('Usage: npm run bench -- [MIB] [--otlp | --shapes]');
+  progress('Usage: npm run bench -- logs [MIB] [--otlp | --shapes]');
   process.exitCode = 2;
 } else process.exitCode = await run(Number(size), part);

@@ -1,12 +1,14 @@
 // Measures `dsdebug metrics FILE --json` on generated input in each format: wall time, CPU time and peak memory.
-// Run after a build: node eval/bench/metrics.mjs [FORMAT...] [--points 10000000] [--series 200]
+// Usage: npm run bench -- metrics [FORMAT...] [--points 10000000] [--series 200]
 // Formats: wide, long, text, range, otlp. On a busy machine, compare CPU time.
+
 import { spawnSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { seededRandom } from '#common/random';
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -23,11 +25,10 @@ const series = Array.from({ length: Number(options.series) }, (_, i) => ({
   metric: METRICS[i % METRICS.length],
 }));
 
-let state = 1;
+const random = seededRandom(0);
 /** Noise around 50. The first series triples in the last fifth. */
 function valueAt(index, row) {
-  state = (state * 48_271) % 2_147_483_647;
-  return (4500 + (state % 1000) + (index === 0 && row > rows * 0.8 ? 10_000 : 0)) / 100;
+  return (4500 + Math.floor(random() * 1000) + (index === 0 && row > rows * 0.8 ? 10_000 : 0)) / 100;
 }
 
 const seconds = (row) => START_S + row * 5;

@@ -1,5 +1,5 @@
 // Measures analyze_logs on the generated state of a cluster, as JSON and as YAML. A tenth of the pods crash.
-// Run after a build: node eval/bench/objects.mjs [PODS]
+// Usage: npm run bench -- objects [PODS]
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// Times the tools on recorded incidents, beside ripgrep, DuckDB and lnav: npm run bench:real -- CASE...
+// Times the tools on recorded incidents, beside ripgrep, DuckDB and lnav: npm run bench -- real CASE...
 // A case is a folder with `logs/`, and perhaps `baseline/`. Each figure is the CPU time of one call in a new process.
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -49,7 +49,7 @@ async function measureCase(folder, work) {
 
 const cases = process.argv.slice(2).map((folder) => resolve(folder));
 if (cases.length === 0 || cases.some((folder) => !existsSync(join(folder, 'logs')))) {
-  process.stderr.write('Usage: npm run bench:real -- CASE...\nEach CASE is a folder with logs/ in it.\n');
+  process.stderr.write('Usage: npm run bench -- real CASE...\nEach CASE is a folder with logs/ in it.\n');
   process.exit(2);
 }
 const work = mkdtempSync(join(tmpdir(), 'dsdebug-bench-'));

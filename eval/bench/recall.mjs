@@ -1,6 +1,6 @@
 // Measures what recall adds to an analysis. Every memory has a fingerprint and quotes a line, and one in a hundred is
 // of the analyzed incident. Twenty have a baseline and a hundred have expected lines.
-// Run after a build: node eval/bench/recall.mjs [--entries 10000]
+// Usage: npm run bench -- recall [--entries 10000]
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -14,8 +14,8 @@ import { createViteServer } from 'vitest/node';
 import { measureCommand } from './measure-command.mjs';
 import { measureScenarios } from './otel-scenarios.mjs';
 
-const USAGE = `Usage: node eval/bench/sources.mjs [--mib 1024] [--incidents 10] [--hours 4] [--options TEXT] [--others]
-       node eval/bench/sources.mjs --otel FOLDER
+const USAGE = `Usage: npm run bench -- sources [--mib 1024] [--incidents 10] [--hours 4] [--options TEXT] [--others]
+       npm run bench -- sources --otel FOLDER
 
   --mib        the size of the unrelated healthy logs around each incident
   --hours      how long the incident's own nodes run before it

@@ -1,5 +1,5 @@
 // Measures compare_state on generated snapshots: time and peak memory for each format, each in its own process.
-// Run after a build: node eval/bench/state.mjs [--nodes 10] [--mb 50] [--changed 0.001] [FORMAT...]
+// Usage: npm run bench -- state [--nodes 10] [--mb 50] [--changed 0.001] [FORMAT...]
 // `changed` is the share of entries in which each node is behind. On a busy machine, compare the CPU time.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

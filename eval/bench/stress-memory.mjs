@@ -1,5 +1,5 @@
 // Several servers write to one memory database while some are killed at random. No acknowledged write may be lost.
-// Run after a build: node eval/bench/stress-memory.mjs [--rounds 20] [--processes 4] [--creates 500]
+// Usage: npm run bench -- stress-memory [--rounds 20] [--processes 4] [--creates 500]
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

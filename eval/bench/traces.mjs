@@ -1,6 +1,6 @@
 // Measures trace reconstruction in spans per second, for reading and for analysis (tree, critical path, self times),
 // and its peak memory. Each file runs in its own process.
-// Run after a build: node eval/bench/traces.mjs [FILE...] [--spans 300000] [--rounds 3]
+// Usage: npm run bench -- traces [FILE...] [--spans 300000] [--rounds 3]
 // Without files it generates an OTLP export of that many spans. On a busy machine, compare the best round.
 import { spawnSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync, statSync, writeSync } from 'node:fs';

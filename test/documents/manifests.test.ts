@@ -8,7 +8,9 @@ describe('the manifests', () => {
   it('agree with the package on version and names', () => {
     const { name, version, mcpName } = readJson('package.json');
     const server = readJson('server.json');
-    expect(server).toMatchObject({ name: mcpName, version, packages: [{ identifier: name, version }] });
+    expect(server).toMatchObject({ version, packages: [{ identifier: name, version }] });
+    expect(server.name).toBe(mcpName);
+    expect(readJson('package-lock.json')).toMatchObject({ version, packages: { '': { version } } });
     expect(server.description.length).toBeLessThanOrEqual(100);
     expect(readJson('.claude-plugin/plugin.json').version).toBe(version);
   });

@@ -1,6 +1,6 @@
 // Compares the memory tools with the MCP reference memory server (fetched with npx, skipped if unavailable). Both get
 // the same entries, one per call, then the same searches. Times are measured at the client.
-// Run after a build: node eval/bench/bench-memory.mjs [--entries 10000] [--searches 200]
+// Usage: npm run bench -- memory [--entries 10000] [--searches 200]
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
