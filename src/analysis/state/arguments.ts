@@ -1,3 +1,5 @@
+/** Defines the arguments of the tool `compare_state`. */
+
 import { z } from 'zod';
 import { maxBytesParam } from '#common/arguments';
 import { flag } from '#common/flags';

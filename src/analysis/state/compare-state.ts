@@ -1,3 +1,12 @@
+/**
+ * Runs the tool `compare_state`. A snapshot is a file with the state of one node, such as a JSON dump or a
+ * table. The snapshots are parsed into trees (`load.ts`), named after their nodes (`identity.ts`), walked
+ * together (`differences.ts`), and their differences are counted (`tally.ts`).
+ *
+ * The verdict is `equal`, `lagging` (every difference is a node that is behind), `diverged`, or `unknown` (a
+ * limit was reached before any difference was found).
+ */
+
 import { basename, dirname } from 'node:path';
 import { highestFirst } from '#common/counting';
 import { counted, plural } from '#common/plural';
@@ -21,7 +30,7 @@ import { RowKeys } from './rows.ts';
 import { DifferenceTally } from './tally.ts';
 import { findTextDifference } from './text-check.ts';
 
-/** Differences between two looks at the clock and the signal. */
+/** The deadline and the abort signal are checked after every 256 differences. */
 const CHECK_EVERY = 256;
 
 /**

@@ -1,4 +1,8 @@
-/** What the rules of the comparison kept from counting as a difference, in words. */
+/**
+ * Words what the comparison did not count as a difference, such as a field that only names the node, so that
+ * the answer can disclose it.
+ */
+
 import { plural } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
 import { listNames } from './describe.ts';

@@ -1,4 +1,7 @@
-/** Which node a snapshot is from, and which of its fields say only that or when it was taken. */
+/**
+ * Finds out which node each snapshot is from. Also finds the fields that only name that node or the time of
+ * the snapshot: such fields differ by design, so they are not compared.
+ */
 
 import { isCalendarTime, type KnownField, knownFields, roleOf } from './fields.ts';
 import type { Relaxation } from './normalize.ts';
@@ -59,7 +62,7 @@ export function identify(snapshots: readonly StateSnapshot[]): SnapshotNames {
 
 /**
  * Whether a field names the node that wrote each snapshot, and not one that it uses or follows.
- * @param known the values of the fields that were found to do so
+ * @param known the values of the fields that are already known to name the node
  */
 function namesOwnNode(
   snapshots: readonly StateSnapshot[],

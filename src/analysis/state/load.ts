@@ -1,4 +1,8 @@
-/** Reads the snapshots one after another. Only the first is kept whole; of the others, what differs. */
+/**
+ * Reads the snapshots one after another, within the limits on time and memory. Only the first snapshot is
+ * kept whole. Each later snapshot stores just the parts that differ (`share.ts`).
+ */
+
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { getHeapStatistics } from 'node:v8';
@@ -29,11 +33,13 @@ export interface LoadedSnapshots {
   unread?: { files: SnapshotFile[]; limit: ReadingLimit };
 }
 
-/** The share of the time budget for reading; the rest is for comparing. */
+/** Reading gets this share of the remaining time: 54 of 60 s. The rest is for comparing. */
 const READING_SHARE = 0.9;
-/** The heap that parsing may take, per character of text. */
+/** The bytes of heap that parsing may take per character: 50 million characters need 500 MB. */
 const HEAP_PER_CHAR = 10;
-/** The time for smaller files says little about the speed of reading. */
+/**
+ * The speed of reading is measured only on files of at least 1 MiB, since smaller files say little about it.
+ */
 const MIN_TIMED_BYTES = 2 ** 20;
 
 /** @throws the reason of the signal when aborted */

@@ -1,4 +1,6 @@
-/** Random, so that no file can be written to make its names collide. */
+/** A map from names to values that is faster than `Map` for the large objects and tables of a snapshot. */
+
+/** The seed of the hash is random, so that no file can be written to make its names collide. */
 const SEED = Math.floor(Math.random() * 2 ** 32) | 0;
 
 /**

@@ -1,3 +1,8 @@
+/**
+ * Makes the trees of several snapshots share their equal parts. That saves memory, and lets the comparison
+ * skip an equal subtree with `===`.
+ */
+
 import { detach } from '#common/shorten';
 import { OrderedMembers } from './members.ts';
 import {
@@ -16,7 +21,7 @@ import {
 /**
  * Replaces each part of a new tree with the equal part at the same path of an earlier tree. Many snapshots then take the
  * memory of one plus their differences, and values at one path are equal exactly if they are identical (`===`).
- * @param value is consumed
+ * @param value the new tree. It is changed in place, so use only the returned value afterward.
  * @param earlier the results of earlier calls
  */
 export function share(value: Value, earlier: readonly (Value | undefined)[]): Value {
@@ -56,7 +61,10 @@ function shareList(list: Value[], others: readonly Value[][]): Value[] {
   );
 }
 
-/** Expresses a large mapping as changes to an earlier one, unless that is much smaller. */
+/**
+ * Expresses a large mapping as changes to an earlier mapping of at least half its size: 1,000 members need a
+ * base of 500.
+ */
 function shareLarge(mapping: LargeMapping, others: readonly Mapping[]): LargeMapping {
   const large = others.filter((other) => other instanceof LargeMapping);
   const base = large.find((other) => other.base.size * 2 >= mapping.size)?.base;

@@ -1,9 +1,14 @@
+/**
+ * Counts the differences between snapshots, and keeps the first few for the answer. The relation of a
+ * difference says how the values relate, for example that a node is behind (`relation.ts`).
+ */
+
 import { increment } from '#common/counting';
 import type { StateDifference } from './differences.ts';
 import { RELATIONS, type Relation } from './relation.ts';
 import type { Value } from './value.ts';
 
-/** Distinct field names that are counted. */
+/** Differences are counted by field name for the first 1,000 distinct names. */
 const MAX_FIELDS_COUNTED = 1000;
 
 /** Counts all differences, groups the nodes by them, and keeps the most telling ones. */
@@ -19,9 +24,9 @@ export class DifferenceTally {
   /** Whether a node was found behind, and whether versions were found equal, by less than a vector clock. */
   isBehindByCounter = false;
   isEqualByCounter = false;
-  /** How many are between different objects. */
+  /** How many differences are between different objects. */
   unrelated = 0;
-  /** How many are in lists of objects that were compared by position. */
+  /** How many differences are in lists of objects that were compared by position. */
   positional = 0;
   /** The group of each node, named after its first member. */
   #groups: number[];

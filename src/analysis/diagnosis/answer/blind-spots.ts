@@ -1,4 +1,7 @@
-/** Why the absence of errors is no evidence that nothing failed. */
+/**
+ * Explains why an input without errors may still hide a failure, for example because its records have no
+ * times or no levels. An all-clear is the verdict that nothing failed.
+ */
 
 import { distinct, memoize } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -8,9 +11,14 @@ import type { Judged } from '../problems/judge.ts';
 import { askedRows } from '../run/asked-time.ts';
 import type { KindLog } from '../run/run.ts';
 
-/** A log has levels or results if this share of its records has one, so an `INFO` banner above 300 bare lines is not enough. */
+/**
+ * A log has levels or results if this share of its records has either: 30 of 300. One `INFO` banner is not
+ * enough.
+ */
 const MIN_RATED = 0.1;
-/** Logs without either rule out an all-clear from this share of all records. */
+/**
+ * Logs without levels or results rule out an all-clear if they hold this share of the records: 100 of 1,000.
+ */
 const MIN_BLIND = 0.1;
 const FILES_NAMED = 2;
 

@@ -1,3 +1,5 @@
+/** Defines `Diagnosis`, the result of an analysis from which every form of the answer is written. */
+
 import type { RecalledMemory } from '#common/answer-fields';
 import type { Verification } from '#experiments/verdicts/outcome';
 import type { Judged } from '../problems/judge.ts';

@@ -1,4 +1,7 @@
-/** The findings on the page. Its other rows tell the facts, so a concise page only adds their names. */
+/**
+ * Writes the findings (the problems that have a name) on the page, which is a diagnosis as plain text. The
+ * other rows state the facts, so a concise page adds only the names of the findings.
+ */
 
 import { distinct } from '#common/collections';
 import { listAndCount } from '#common/shorten';

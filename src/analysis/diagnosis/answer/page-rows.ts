@@ -1,4 +1,7 @@
-/** A row that a page may have. It is only worded when its turn for room comes. */
+/**
+ * Defines the sections of the page (a diagnosis as plain text) and `PageRow`, a candidate for a row. The text
+ * of a row is written only when `page.ts` tries to fit the row.
+ */
 
 import type { KindLog } from '../run/run.ts';
 import { TOPICS } from './sentences/describe-fact.ts';
@@ -27,15 +30,15 @@ export type Section = (typeof SECTIONS)[number];
 
 export interface PageRow {
   readonly section: Section;
-  /** Its position in the section. */
+  /** The position of the row in its section. */
   readonly order: number;
-  /** For a fact: whether it gets room before the records. */
+  /** For a fact: whether the row gets room before the records. */
   readonly isEssential?: boolean;
   /** What a fact or a note is counted as if it is left out. */
   readonly noun?: 'span' | 'fact' | 'note' | undefined;
-  /** The kinds whose records it counts. */
+  /** The kinds whose records the row counts. */
   readonly kinds?: readonly KindLog[];
-  /** The record that it quotes. */
+  /** The record that the row quotes. */
   readonly quoted?: number;
   text(): string;
 }

@@ -1,4 +1,8 @@
-/** The page: a diagnosis as plain text. Its rows get room in the order of their worth. */
+/**
+ * Builds the page, which is a diagnosis as plain text within a size limit: a verdict, sections of rows, and
+ * closing remarks. A row states a fact or quotes log records. Rows are added from the most to the least
+ * important while they fit. A paste is an input of at most `MAX_PASTE_RECORDS` records.
+ */
 
 import { memoize } from '#common/collections';
 import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '#common/safety/markup';
@@ -28,9 +32,12 @@ export interface Page {
 
 /** The size of the answer that holds a page, unless the caller sets one. */
 const MAX_PAGE_BYTES = 8_000;
-/** An input that is no paste is listed whole only within this share of the size, since most of it is routine. */
+/**
+ * An input that is longer than a paste is mostly routine, so it is listed whole only within this share of the
+ * size: 5,600 of 8,000 bytes.
+ */
 const WHOLE_SHARE = 0.7;
-/** After this many rows that did not fit, no smaller one is looked for. */
+/** After 12 rows that did not fit, no further row is tried. */
 const MAX_MISSES = 12;
 
 /** @param maxBytes of the answer that holds the page. With undefined, the page ends when further rows would add little. */

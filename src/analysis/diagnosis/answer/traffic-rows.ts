@@ -1,4 +1,7 @@
-/** The rows of a page for the folded messages between replicas. */
+/**
+ * Writes the rows of the page for repeated messages between replicas. A fold is a group of such messages that
+ * is shown as one row.
+ */
 
 import { sumBy } from '#common/counting';
 import { counted } from '#common/plural';

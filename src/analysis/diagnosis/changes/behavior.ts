@@ -10,6 +10,8 @@
  * - window: the buckets from the first to the last record of the nodes that write the kind
  * - phase: a context in which complaints are expected, such as start-up or a planned restart
  * - symptom: the user's description of what went wrong
+ * - baseline: a healthy run to compare with, if the user gave one
+ * - cell: a bucket in which the kind has records, with their count
  */
 
 import type { Signal } from '#catalog/patterns/names';
@@ -74,13 +76,25 @@ export function changeOf(context: ChangeContext, log: KindLog): Change {
   return { behavior, log, rows, period: periodOf(context.run.table, rows) };
 }
 
-/** Returns the behavior and, for a surge that covers only part of the kind, the rows of that part. */
+/**
+ * Returns the behavior and, for a surge that covers only part of the kind, the rows of that part. The first
+ * rule that applies decides, and the rules come in three numbered steps.
+ *
+ * These behaviors may be part of an incident: `new` (not seen before), `surge` (far more frequent, or back
+ * after an absence), `failing` (reports a failure, though not a new one) and `untimed` (has no times).
+ *
+ * These behaviors are background: `steady` (logged throughout), `usual` (the baseline has the kind too),
+ * `early` (only where the logs begin), and the phases, among them `expected` (a memory calls the kind
+ * harmless).
+ */
 function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   const { run, axis, baseline } = context;
   const { rows } = log;
+  // 1. Rules that need no window: the memory, the phases, the baseline, running totals and short runs.
   if (log.expectedBy !== undefined) return ['expected'];
   const inBaseline = baseline?.expected(log);
   const expected = inBaseline ?? 0;
+  // If the baseline predicts 10 records, up to 30 are usual.
   const isUsual = recordsOf(run, rows) <= MIN_FACTOR * expected;
   const cells = axis.cellsOf(rows, run.omitted.of(log));
   const [first, last] = [cells[0], cells.at(-1)];
@@ -88,12 +102,15 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   const phase = excusingPhase(context, log);
   if (phase !== undefined) return [!isUsual && isFailureDespitePhase(context, log) ? 'failing' : phase];
   if (isUsual) return ['usual'];
+  // A running total, such as `failed=1, 2, 3, 3, 3`, reports new failures only up to its last rise.
   const rising = untilLastRise(run, log);
   if (rising !== undefined)
     return ['surge', rowsWithin(run.table, rows, periodOf(run.table, rising) ?? ALL_TIME)];
   if (inBaseline === 0) return ['new'];
   if (log.errorScore >= COMPLAINT && allRecords(run) < MIN_HISTORY) return ['new'];
 
+  // 2. Rules on where the records lie in the window. `later` is the index of the first cell after the
+  // warm-up: 0 if the kind has no record in the warm-up, and -1 if all of its records are there.
   const window = windowOf(context, rows);
   // A complaint is excused only by a logged start-up, and not by being at the beginning of the logs.
   const behaviorAtStart = log.errorScore >= COMPLAINT ? 'new' : 'early';
@@ -103,7 +120,9 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   if (later < 0) return [behaviorAtStart];
   if (later > 0 && comesBack(cells.slice(later - 1), window))
     return ['surge', timedRows(run.table, rows).subarray(cells[later]?.first)];
-  // A complaint that spans the input only thanks to its start-up records is not normal afterward.
+  // Records in an opening phase must not make a complaint look steady. If a connection error is logged during
+  // start-up and again only near the end, the records from the first one outside a phase do not span the
+  // input, and so are a surge.
   const afterward = timedRows(run.table, rows).subarray(
     Math.max(
       0,
@@ -117,7 +136,10 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
     !spansInput(axis.cellsOf(afterward, run.omitted.of(log)), window)
   )
     return ['surge', rowsWithin(run.table, rows, periodOf(run.table, afterward) ?? ALL_TIME)];
-  // Any service rejects a request now and then, so thinly spread 4xx responses count as spanning the input.
+  // 3. Rules on whether the kind spans the input, and whether its rate rises. Any service rejects a request
+  // now and then, so thinly spread statuses below 500 count as spanning the input. In a window of 60, 10
+  // records are thinly spread if they fall into at least 6 buckets, with the first and the last at least 20
+  // apart.
   const isScattered =
     (log.kind.status ?? 500) < 500 &&
     last.bucket - first.bucket >= window.length / 3 &&
@@ -126,8 +148,10 @@ function behaviorOf(context: ChangeContext, log: KindLog): [Behavior, Rows?] {
   if (!spans && later === 0) return [expected > 0 ? 'surge' : 'new'];
   const surge = findSurge(context, rows, cells, window);
   if (surge !== undefined) return ['surge', surge];
+  // The baseline has the kind, but the run has more than 3 times the predicted count.
   if (expected > 0) return ['surge'];
   if (!spans) return [behaviorAtStart];
+  // A bare failure is a line without a level or a status that is worded as a failure. It counts as an error.
   const fitsSymptom = (log.errorScore >= ERROR || log.isBareFailure) && context.fit(log) > 0;
   return [log.isFailedWork || fitsSymptom ? 'failing' : 'steady'];
 }
@@ -218,6 +242,7 @@ function findSurge(
       count,
     })),
     length: window.length,
+    // `moment` is the distance within which records count as one burst: here, one bucket.
     moment: 1,
   };
   const rises = findShifts(series, 'rise', run.kinds.length).filter(

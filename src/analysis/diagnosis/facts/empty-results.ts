@@ -1,4 +1,7 @@
-/** Work that succeeds with next to nothing, going by lines that report a number of results. No status shows that. */
+/**
+ * Finds work that succeeds but returns almost nothing, from log lines that report a number of results. No
+ * status shows such a problem.
+ */
 
 import { timedRows } from '#common/time-order';
 import { isSizeName } from '#telemetry/requests/attributes';
@@ -11,9 +14,9 @@ import { problemRows } from '../../requests/table/problem-rows.ts';
 import { requestMaker } from '../run/request-lines.ts';
 import type { KindLog, Run } from '../run/run.ts';
 
-/** Each line is parsed, so the most frequent kinds are left out if there are more. */
+/** Each line has to be parsed, so beyond 4,000 lines the most frequent kinds of line are left out. */
 const MAX_LINES = 4_000;
-/** Fewer lines cannot show a change. */
+/** A kind with 19 lines or fewer cannot show a change. */
 const MIN_LINES = 20;
 const KEY = /(?<![\w.])[\w.]{1,40}(?==)/g;
 /** The number of bytes is low for many good reasons. */

@@ -1,4 +1,7 @@
-/** How the command and the services of a recording ended. The recorder saw that, whatever they logged. */
+/**
+ * Reports how the command and the services of a recording ended. The recorder saw each exit, so these facts
+ * do not depend on what the processes logged.
+ */
 
 import { firstOfEach } from '#common/collections';
 import { quoteLine } from '#common/safety/quote-line';

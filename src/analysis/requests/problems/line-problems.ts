@@ -1,7 +1,15 @@
 /**
- * Finds the problems in request lines (log lines that each report one request), for `diagnosis/facts/requests.ts`. The
- * tests run on a sample (`line-sample.ts`). Each lead (`leads.ts`) is then counted over all lines, and attributed to
- * the component that answered the requests.
+ * Finds the problems in request lines (log lines that each report one request), for
+ * `diagnosis/facts/requests.ts`. The statistical tests run on a sample (`line-sample.ts`) and yield leads.
+ * Each lead is then counted over all lines, and attributed to the component that answered the requests.
+ *
+ * Terms:
+ * - lead: a group of failed, rejected or slow ("bad") requests in the sample that may be a problem
+ *   (`leads.ts`)
+ * - onset: the period of a lead's bad requests; undefined if they occur throughout the input
+ * - selector: the values of one attribute that set the bad requests apart, such as `version=2.1`
+ * - writer: the service or node that logged the requests
+ * - upstream: the server to which the writer, such as a proxy, sent a request
  */
 
 import { distinct, soleItem } from '#common/collections';
@@ -86,6 +94,7 @@ export function measurementOfLines({ serviceOf }: RequestLines, problem: LinePro
   };
 }
 
+/** Counts a lead over all lines. Undefined if no bad request lies in the period of the problem. */
 function countLines(lines: RequestLines, { usual }: RequestSurvey, lead: Lead): LineProblem | undefined {
   const { table } = lines;
   const { failureMode, factor = 1, selector } = lead;
@@ -143,6 +152,7 @@ function countLines(lines: RequestLines, { usual }: RequestSurvey, lead: Lead): 
     writer,
     called,
     failureMode,
+    // Set if the counts stand for all routes of the service, but leave out its health probes.
     lacksProbes: lead.lacksProbes,
     routes: ranked.map(({ name }) => name),
     errors: highestFirst(errors).flatMap(([status]) => (status === undefined ? [] : `status ${status}`)),
@@ -176,11 +186,16 @@ function answererOf(
   const upstreams = distinct(Array.from(rows, (row) => lines.kindOf(row).upstream)).flatMap((upstream) =>
     upstream === undefined ? [] : map.nameOf(upstream),
   );
-  const behind = called ?? soleItem(distinct(upstreams.map((name) => lines.serviceOf(name))));
-  const service = behind ?? lines.serviceOf(writer);
+  // The service behind the writer: the service that the writer called, or the service of all the upstreams.
+  const backend = called ?? soleItem(distinct(upstreams.map((name) => lines.serviceOf(name))));
+  const service = backend ?? lines.serviceOf(writer);
+  // `apart` is the selector, if it still holds over all lines. The role `instance` means that its attribute
+  // names replicas, so a single value is the replica that has the bad requests.
   const replica = apart?.role === 'instance' ? soleItem(apart.values) : undefined;
-  if (replica === undefined || (behind !== undefined && apart?.name === NODE))
-    return { component: behind ?? writer, service };
+  // The attribute `NODE` names the node that logged a request. With a service behind the writer, that node is
+  // a replica of the proxy or client, and did not produce the answer.
+  if (replica === undefined || (backend !== undefined && apart?.name === NODE))
+    return { component: backend ?? writer, service };
   const component = map.nameOf(replica);
   return { component, service: called ?? lines.serviceOf(component) };
 }

@@ -1,3 +1,5 @@
+/** Explains why a snapshot is not valid JSON, with the position of the error and without quoting the text. */
+
 import { JsonReader } from '#formats/json/reader';
 import { parseWord } from '#formats/json/scan';
 import { endOfString } from '#formats/json/text';

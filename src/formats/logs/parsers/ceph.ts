@@ -1,3 +1,8 @@
+/**
+ * Parses the dump of recent events that a Ceph daemon prints when it crashes. The dump repeats earlier
+ * records, so the whole dump becomes one record.
+ */
+
 import type { LogEvent } from '../event.ts';
 import type { FormatRow } from './rows/row.ts';
 

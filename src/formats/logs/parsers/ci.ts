@@ -1,4 +1,7 @@
-// The timestamps that CI services put before each line of a job. All are unwrapped to the format `ci`.
+/**
+ * Removes the timestamp that a CI service puts before each line of a job, and parses the rest of the line.
+ * All such records get the format `ci`. The runner is the CI service's program that executes the job.
+ */
 
 import { isContinuation, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';

@@ -1,3 +1,9 @@
+/**
+ * Parses crash reports: the text without a log header that a runtime prints when a process dies, such as a Go
+ * panic or a Python traceback. Also finds the error line of a report, which is the line that says what went
+ * wrong.
+ */
+
 import { isProblem, type LogEvent } from '../event.ts';
 import { createEvent, type LogFormat } from './format.ts';
 import { pythonErrorOffset, startsPythonTrace } from './traces/python.ts';
@@ -100,6 +106,7 @@ export function linesBeforeTrailer(event: LogEvent): readonly string[] {
   return end < 0 ? rest : rest.slice(0, end);
 }
 
+/** Two crash reports start alike if their first 7 characters are equal, such as `panic: `. */
 const CRASH_PREFIX_CHARS = 7;
 
 /** Whether a line starts like the open crash report, which means that the restarted process crashed again. */

@@ -1,3 +1,9 @@
+/**
+ * The last format that is tried. Parses a line whose timestamp follows an unknown prefix, as in `Orders[812]:
+ * 2024-01-15 10:30:45 ERROR boom`. Most rules here reject lines that only mention a time, as in
+ * `expires=2024-01-15 10:30:45`.
+ */
+
 import type { Level } from '../event.ts';
 import { DAY_MS } from '../times/calendar.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
@@ -26,7 +32,10 @@ const LEVEL_AFTER =
 /** A timestamp followed only by a zone or by numbers is a value. */
 const WORDS_AFTER = /:\d\d:\d\d\S{0,20}[ \t|].{0,80}?(?:[a-z]{3}|[A-Z]{5}|[\u00c0-\uffff]{2})/;
 const CLOSING_BRACKET = /[\])>}]/;
-/** More words before a time that ends its line are the message, as in `sst: [ERROR] parent has ended (TIME)`. */
+/**
+ * If a timestamp ends its line and 4 or more words precede it, the whole line is the message, as in `sst:
+ * [ERROR] parent has ended (TIME)`.
+ */
 const MAX_HEADER_WORDS = 3;
 
 function readCustomPrefix(text: string, context: FormatContext): ReadResult {

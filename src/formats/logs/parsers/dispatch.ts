@@ -1,3 +1,8 @@
+/**
+ * Chooses the formats that are tried on a line. A leading timestamp is parsed once, and its style selects the
+ * formats. A row is a format that is declared as a regular expression (`rows/row.ts`).
+ */
+
 import type { FormatContext, LogFormat, TimedFormat } from './format.ts';
 
 /** The start of a month or a weekday. An uppercase word is a level or a tag. */

@@ -1,9 +1,17 @@
+/**
+ * Removes the timestamp that `docker logs --timestamps`, `kubectl logs --timestamps` or `ts` puts before each
+ * line, and parses the rest of the line.
+ */
+
 import { isCrashOutput, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 
 /** A timestamp with a zone and at least seven decimals, as in `2026-10-06T16:13:48.2501552Z`. */
 const STAMP = /^.{10}T.{9}\d{7,9}[^\d ]/;
-/** A shorter one is the program's own, unless a date, logfmt or a JSON record follows it, as in the output of `ts`. */
+/**
+ * A shorter timestamp is the program's own, unless a date, logfmt or a JSON record follows, as in the output
+ * of `ts`.
+ */
 const DATE_OR_LOGFMT = /^(?:\[?\d{4}(?:-..-|\/..\/)|(?:t\w{0,8}=\S{1,40} )?level=)/;
 const JSON_MEMBER = /"(?:level|severity|msg|message)":/;
 

@@ -1,3 +1,15 @@
+/**
+ * Defines `LogFormat`, which every line parser implements, and the state that the parsers of a file share.
+ *
+ * Terms:
+ * - record: one log entry (`LogEvent`), which may have several lines
+ * - header: the start of a record's first line, with fields such as the time and the level
+ * - envelope: what a collector such as syslog or Docker puts around a program's own line
+ * - open record: the latest record, to which further lines may still be added
+ * - joiner: the code that groups lines into records (`records/joiner.ts`)
+ * - batch: one line that holds a list of records
+ */
+
 import type { Level, LogEvent, Resource } from '../event.ts';
 import type { TimestampParser } from '../times/timestamp-parser.ts';
 import type { TableHeader } from './tables/columns.ts';

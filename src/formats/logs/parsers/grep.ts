@@ -1,3 +1,8 @@
+/**
+ * Parses the output of `grep` over several logs, as in `logs/etcd-1.log:120:text`. The path becomes the
+ * origin of the record, and the text is parsed as a log line.
+ */
+
 import type { LogEvent } from '../event.ts';
 import { rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';

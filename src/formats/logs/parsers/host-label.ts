@@ -1,3 +1,8 @@
+/**
+ * Parses lines that start with a label for their source: a host (`etcd-1: text`), or the rank of a Slurm
+ * task, which is its number in the job (`3: text`). The label becomes the node of the record.
+ */
+
 import { rejectEnvelope, unwrap, unwrapLabeled } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { levelOfWord } from './text/levels.ts';

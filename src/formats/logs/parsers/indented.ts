@@ -1,3 +1,5 @@
+/** Decides whether an indented line starts a record of its own, and parses the line if so. */
+
 import { rejectEnvelope } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { readUntimed } from './header/record.ts';

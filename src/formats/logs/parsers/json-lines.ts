@@ -1,3 +1,8 @@
+/**
+ * Parses lines of JSON into records. A line may hold one record, or many as in the export of a log service.
+ * An envelope is what another program puts around a log line, such as Docker's `{"log": ...}`.
+ */
+
 import { isObject, membersOf } from '#common/json';
 import { splitObjects } from '../../json/locate.ts';
 import type { LogEvent } from '../event.ts';

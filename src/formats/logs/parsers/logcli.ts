@@ -1,3 +1,8 @@
+/**
+ * Parses the output of Loki's `logcli`: a timestamp, the labels of the stream in braces, and the program's
+ * own line.
+ */
+
 import { unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { partsOfEnvelope } from './json/record.ts';

@@ -1,3 +1,5 @@
+/** Parses logfmt lines, such as `level=error msg="no leader"`. */
+
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { roleOfKey } from './json/keys.ts';
 import { recordOfMembers } from './json/record.ts';

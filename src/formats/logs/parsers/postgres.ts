@@ -1,3 +1,7 @@
+/**
+ * Parses the server log of PostgreSQL, whose prefix between the timestamp and the severity is configurable.
+ */
+
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelNamed } from './text/levels.ts';
 

@@ -1,3 +1,5 @@
+/** Finds a log record that was printed on the same line as a progress bar, such as a bar of tqdm. */
+
 import { readTrace } from './crash.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { findTimestamp } from './text/timestamps.ts';

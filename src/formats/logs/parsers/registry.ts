@@ -1,3 +1,9 @@
+/**
+ * Lists the line formats in the order in which they are tried, and builds `readLine` from the list. A row is
+ * a format that is declared as a regular expression (`rows/row.ts`). An envelope is what another program puts
+ * around a log line, such as a syslog header.
+ */
+
 import { CEPH_DUMP_ROW } from './ceph.ts';
 import { CI_FORMATS } from './ci.ts';
 import { crashFormat } from './crash.ts';

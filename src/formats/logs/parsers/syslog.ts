@@ -1,3 +1,9 @@
+/**
+ * Parses syslog lines: the traditional file format, rsyslog's format with ISO timestamps, and lines that
+ * start with a priority such as `<11>`. The tag is the part that names the program, such as `sshd[812]: `.
+ * The text after the tag is parsed again, since it may have a header of its own.
+ */
+
 import type { LogEvent } from '../event.ts';
 import { STEP_WORD, unwrap } from './envelopes/unwrap.ts';
 import type { EventParts, FormatContext, LogFormat, ReadResult } from './format.ts';

@@ -1,4 +1,8 @@
-/** The messages that the taps of a recording delivered. Their words are data that a program sent, and state nothing. */
+/**
+ * Parses the network messages in a recording, as in `db -> worker #3: ERR no such key`. A tap is the
+ * recorder's proxy between two programs, which logs each message. The words of a message are data that a
+ * program sent, so they are not read as a statement of a problem.
+ */
 
 import type { Level, LogEvent } from '../event.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
@@ -20,7 +24,7 @@ type WireFields = {
   from: string;
   to: string;
   connection: number;
-  /** What a fault did to it. With `then cut`, it was delivered first. */
+  /** What an injected fault did to the message. With `then cut`, the message was delivered first. */
   fault?: 'held' | 'cut' | 'then cut';
   held_ms?: number;
   outcome?: string;
@@ -38,17 +42,17 @@ export function isWire({ format }: { readonly format?: string | undefined }): bo
   return format === FORMAT;
 }
 
-/** Whether it is no message, but the tap's note that a request ended without an answer. */
+/** Whether a record is no message, but the tap's note that a request ended without an answer. */
 export function isNoAnswer({ words, outcome }: Pick<WireMessage, 'words' | 'outcome'>): boolean {
   return outcome === 'failed' && words.startsWith(NO_ANSWER);
 }
 
-/** Whether the asker closed the connection, or canceled its request, before an answer came. */
+/** Whether the client closed the connection, or canceled its request, before an answer came. */
 export function isGivenUp({ words, to }: Pick<WireMessage, 'words' | 'to'>): boolean {
   return words.startsWith(`${NO_ANSWER}${to} `);
 }
 
-/** Undefined for any other record. */
+/** The network message in a record. Undefined for a record of another format. */
 export function wireMessageOf(event: LogEvent): WireMessage | undefined {
   return isWire(event) ? parseMessage(event.message) : undefined;
 }

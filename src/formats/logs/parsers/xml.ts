@@ -1,3 +1,8 @@
+/**
+ * Parses logs in XML: Windows events, log4j's XML layout, elements with the time and the level as attributes,
+ * and log lines inside a CDATA section.
+ */
+
 import type { JsonObject } from '#common/json';
 import type { Level, LogEvent } from '../event.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
