@@ -1,4 +1,8 @@
-/** Lists in which names and values alternate, as in the replies to HGETALL, CONFIG GET and `etcdctl get`. */
+/**
+ * Reads a list in which names and values alternate as a mapping: `["a", 1, "b", 2]` becomes `{a: 1, b: 2}`.
+ * HGETALL, CONFIG GET and `etcdctl get` reply with such lists.
+ */
+
 import { isSecretNeighbor } from '#common/safety/secrets/neighbors';
 import { looksSecret } from '#common/safety/secrets/values';
 import { isScalar, type Mapping, MappingBuilder, memberOf, sizeOf, type Value } from './value.ts';
@@ -10,14 +14,14 @@ export class AlternatingLists {
   #firstNames: readonly string[] | undefined;
   #isRefuted = false;
 
-  /** Whether a snapshot showed that the lists are plain lists. Those that were read as pairs must be read again. */
+  /** Whether a snapshot showed that the lists are plain lists. Snapshots read as pairs must then be read again. */
   get isRefuted(): boolean {
     return this.#isRefuted;
   }
 
   /**
    * The pairs of a snapshot; undefined if it is no such list.
-   * @param isReply whether a client printed it. JSON could have used an object, so its lists need more evidence.
+   * @param isReply whether a client printed the list. JSON could have used an object, so its lists need more evidence.
    */
   read(root: Value, isReply: boolean): Mapping | undefined {
     if (this.#isRefuted || !Array.isArray(root) || (root.length === 0 && !isReply)) return undefined;

@@ -282,9 +282,9 @@ function* versionDifference(sides: readonly NodeValue[], scope: VersionScope): D
   yield { path, sides: parts, relation: 'behind', behind, scope, caveat: 'version-only' };
 }
 
-/** Lists up to this length are shown whole. */
+/** Lists of up to 8 scalars are shown whole. */
 const MAX_WHOLE_LIST = 8;
-/** Longer ranges are not checked for being in another order. */
+/** A differing range of more than 20,000 items is not checked for holding the same items in another order. */
 const MAX_REORDERED = 20_000;
 
 /** Lists without ids. They are compared by position if they are equally long, else by the range in which they differ. */

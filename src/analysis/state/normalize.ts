@@ -1,4 +1,8 @@
-/** Brings a parsed snapshot into the form in which it is compared. */
+/**
+ * Brings a parsed snapshot into the form in which it is compared. A relaxation is a rule that hides a
+ * difference between file formats, such as `1.50` against `1.5`. A large mapping holds an object with many
+ * members, or the rows of a list by their ids (`value.ts`).
+ */
 
 import { OrderedMembers } from './members.ts';
 import type { IgnorePatterns, IgnoreState } from './path.ts';
@@ -53,8 +57,8 @@ export class Normalizer {
   }
 
   /**
-   * @param root is consumed
-   * @throws MalformedSnapshot if it is nested too deeply
+   * @param root the parsed snapshot. It is changed in place, so use only the returned value afterward.
+   * @throws MalformedSnapshot if the snapshot is nested too deeply
    */
   normalize(root: Value): Value {
     return this.#visit(root, '', this.#rules.ignore.start, 0);

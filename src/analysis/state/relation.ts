@@ -1,4 +1,14 @@
-/** Judges whether different values are lag, concurrent updates or a broken merge. */
+/**
+ * Judges how different values at one path relate, from the versions (counters or vector clocks) around the
+ * values:
+ * - `same-version`: the versions are equal, which points to a broken merge
+ * - `concurrent`: neither version includes the other
+ * - `unknown`: no version orders the values
+ * - `behind`: one version is older, which is ordinary lag
+ *
+ * A tombstone is an entry that is marked as deleted.
+ */
+
 import { knownFields, timeOf } from './fields.ts';
 import type { PathStep } from './path.ts';
 import { isFields, type Value } from './value.ts';
@@ -38,7 +48,7 @@ export class VersionScope {
     this.outer = outer;
   }
 
-  /** Only these show which writes a node has seen. */
+  /** Only vector clocks show which writes a node has seen. */
   get hasVectorClocks(): boolean {
     return this.versions.every((version) => version === undefined || version.reading.kind === 'vector');
   }

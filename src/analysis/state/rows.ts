@@ -21,7 +21,7 @@ const MEASURE =
   /(?:^|[_ -])(?:count|sum|total|min|max|avg|value|amount|balance|price|qty|quantity|size|lag|offset|lsn|version|status|state)$/i;
 const MAX_KEY_FIELDS = 4;
 const CERTAIN_KINDS = 2;
-/** At least this share of the ids of a certain kind must be distinct. */
+/** A field that is certain to be an id needs only this share of distinct values: 50 in 100 rows. */
 const MIN_DISTINCT = 0.5;
 
 /** Chooses the key of each list, the same one in every snapshot. */

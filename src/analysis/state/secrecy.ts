@@ -1,4 +1,8 @@
-/** Which values of a snapshot are secret because of where they are. A difference is shown without its surroundings. */
+/**
+ * Decides whether a value of a snapshot is secret because of its place, for example below `password`. An
+ * answer shows a differing value without the fields around it, so the decision needs the whole snapshot.
+ */
+
 import { isSecretField, isSecretName } from '#common/safety/mask-secrets';
 import { isCardField } from '#common/safety/secrets/cards';
 import { holdsSecretData } from '#common/safety/secrets/kubernetes';

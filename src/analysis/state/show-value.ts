@@ -19,7 +19,7 @@ export interface ShownValue {
   shortened?: string;
 }
 
-/** Longer strings are masked, and therefore shown, only up to here. */
+/** Only the first 100,000 characters of a string are masked, so only these characters may be shown. */
 const MAX_MASKED_CHARS = 100_000;
 /** The characters shown before the first one that differs. */
 const CONTEXT_CHARS = 40;

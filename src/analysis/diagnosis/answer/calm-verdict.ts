@@ -1,4 +1,4 @@
-/** The verdict on a run without an incident. */
+/** Writes the verdict, the opening sentences of an answer, for a run without an incident. */
 
 import { isWordedAsFailure } from '#catalog/signals/failure-words';
 import { distinct, maxBy } from '#common/collections';

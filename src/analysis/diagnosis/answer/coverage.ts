@@ -1,4 +1,4 @@
-/** What an analysis read, and what it lacks. */
+/** Describes which inputs an analysis read, and what is missing from them. */
 
 import { distinct } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -15,7 +15,10 @@ import type { Judged } from '../problems/judge.ts';
 import type { Coverage } from '../run/observations.ts';
 import type { Run } from '../run/run.ts';
 
-/** Files that were not understood can change the result from this share of the bytes of all logs. Less is a warning. */
+/**
+ * Files that were not understood can change the result if they have this share of the bytes of all logs: 1 of
+ * 10 MB. A smaller share gives only a warning.
+ */
 const MISREAD_SHARE = 0.1;
 /** Longer lists of files are only counted. */
 const MAX_NAMES_CHARS = 120;

@@ -1,4 +1,7 @@
-/** The rows of a page that state facts, in the order in which they get room. */
+/**
+ * Writes the rows of the page that state facts, the most important first, since the page has a size limit.
+ * The page is the diagnosis as plain text (`page.ts`).
+ */
 
 import { distinct } from '#common/collections';
 import { counted } from '#common/plural';

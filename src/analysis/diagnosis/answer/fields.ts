@@ -34,7 +34,10 @@ import { describeEpisode, verdictOf } from './verdict.ts';
 /** No answer has room for more rows of one list, so the others are only counted. */
 const MAX_ROWS = 150;
 const MAX_EPISODES = 10;
-/** A finding names one node for this much of the answer's size, so that hundreds of pods do not push it out. */
+/**
+ * A finding names one node for every 200 bytes of the size limit, 40 nodes in 8,000 bytes, so that hundreds
+ * of pods do not push the finding out of the answer.
+ */
 const BYTES_PER_NAME = 200;
 const MAX_STEADY = 12;
 /** Each list's share of the room. One that is not named has 1. */

@@ -1,4 +1,4 @@
-/** The calls that an answer suggests. */
+/** Builds the tool calls that an answer suggests as next steps. */
 
 import { distinct } from '#common/collections';
 import type { SuggestedCall } from '#common/safety/markup';
@@ -8,7 +8,7 @@ import type { AnalyzeArguments } from '../arguments.ts';
 import { type Change, firstRow, isError } from '../changes/change.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
-/** A longer call would take the room of what it is meant to show. */
+/** A call of more than 500 bytes is not suggested, since it would take too much of the answer. */
 const MAX_CALL_BYTES = 500;
 
 /** How later calls refer to an analysis. */

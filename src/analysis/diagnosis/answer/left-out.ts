@@ -1,4 +1,7 @@
-/** Counts what a page has no row for. Every line that is worded as a failure is in a row or in these counts. */
+/**
+ * Counts what did not fit on the page. Every line that is worded as a failure is in a row or in these counts.
+ * The page is the diagnosis as plain text (`page.ts`).
+ */
 
 import { memoize } from '#common/collections';
 import { sumBy } from '#common/counting';

@@ -1,4 +1,7 @@
-/** The rows of a page that quote records, in the order in which they get room. */
+/**
+ * Chooses the rows of the page that quote log records, the most important first, since the page has a size
+ * limit. The page is the diagnosis as plain text (`page.ts`).
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import { overlap, type Period } from '#common/interval';

@@ -1,4 +1,7 @@
-/** The rows of the page that quote records. Each takes its count, times and nodes from one list of records alone. */
+/**
+ * Writes the text of the rows that quote log records. A row takes its count, times and nodes from a single
+ * list of records, so that these agree with each other.
+ */
 
 import { distinct } from '#common/collections';
 import { duration, grouped } from '#common/format-numbers';

@@ -1,4 +1,7 @@
-/** The rows that quote one record each, for its ids: those that the symptom names, and those before the leading error. */
+/**
+ * Writes the rows that each quote a single record, so that its ids can be seen: the records with an id that
+ * the user's symptom names, and the records just before the leading error of the incident.
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import { counted } from '#common/plural';

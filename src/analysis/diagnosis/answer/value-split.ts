@@ -1,4 +1,13 @@
-/** For complaints that differ in a count, a code or a duration: which of them to quote, and how that value divides. */
+/**
+ * Describes how a count, a code or a duration varies among the records of one warning or error, as in
+ * `failed: 0 in 360, 450 in 30 from 14:02:12`, and chooses the record to quote.
+ *
+ * Terms:
+ * - complaint: a warning, an error, or a line that is worded as a failure
+ * - column: one named value, such as `failed`, across the records
+ * - band: the records with the same value, or with numbers of one order of magnitude, such as 100 to 999
+ * - weight: how bad a value is
+ */
 
 import { type Outcome, WEIGHTS } from '#catalog/signals/outcomes';
 import { distinct, maxBy, memoize, memoizeWeakly, numbersFrom } from '#common/collections';
@@ -37,12 +46,15 @@ interface Column {
   valueAt(row: number): Value;
 }
 
-/** Of more bands than this, only the first and the last two are shown. */
+/** With 9 or more bands, only the first band and the last two are shown. */
 const MAX_BANDS = 8;
 const MAX_NAMES = 4;
-/** Durations always vary. They are shown if one is this long, and this many times the first or the median. */
+/**
+ * Durations always vary, so they are shown only if some duration is at least 100 ms, and 5 times the lesser
+ * of the first duration and the median. With a usual 30 ms, that takes 150 ms.
+ */
 const LONG = { ms: 100, factor: 5 };
-/** No more records of a variant are parsed for their values. */
+/** At most 200 records of a variant are parsed for their values. */
 const MAX_PARSED = 200;
 const VALUE_CHARS = 40;
 const UNREAD = 'other';

@@ -43,12 +43,15 @@ import { typicalRow } from './value-split.ts';
 const QUOTE_CHARS = { first: 200, further: 140 };
 /** A third sentence is added only within this length. */
 const MAX_INCIDENT_CHARS = 400;
-/** More records are not read to see whether they are all equal. */
+/** At most 200 records are read to see whether all records are equal. */
 const MAX_COMPARED = 200;
 const GAPS_NAMED = 2;
-/** Records come before a fact unless they begin later by more than this. */
+/** Records come before a fact in the verdict unless they begin more than 1 s after the fact. */
 const SAME_MOMENT_MS = 1_000;
-/** A shorter time without a complaint says nothing. */
+/**
+ * A time without complaints counts from 10 s, and from half the length of the period of the complaints: 30 s
+ * after 60 s of errors.
+ */
 const MIN_QUIET_MS = 10_000;
 
 /** It has the words "root cause" only if it names one, so a quoted line that has them loses their blank. */

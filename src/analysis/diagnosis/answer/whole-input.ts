@@ -1,4 +1,7 @@
-/** All of a short input as rows: each record in its place if they fit, or else with repeats folded. */
+/**
+ * Lists all of a short input on the page: record by record if that fits, or else with repeated records
+ * sharing a row. The page is the diagnosis as plain text (`page.ts`).
+ */
 
 import { distinct } from '#common/collections';
 import { periodOf } from '#common/time-order';
@@ -18,10 +21,11 @@ import type { PageRow } from './page-rows.ts';
 import type { RowWriter } from './row-writer.ts';
 import { describeDoubts } from './sentences/tests.ts';
 
-/** More rows than this fit on no page of the usual size, and more records than this are no paste. */
+/** More than 80 rows fit on no page of the usual size. */
 const MAX_ROWS = 80;
+/** An input of up to 100 records is a paste: an excerpt that is short enough to list record by record. */
 export const MAX_PASTE_RECORDS = 100;
-/** More equal records in succession than this share a row even if each would fit. */
+/** A series of 11 or more equal records shares one row, even if a row for each record would fit. */
 const MAX_REPEATS = 10;
 
 interface View {

@@ -1,4 +1,8 @@
-/** For records that differ in a host, a state or a count: how that word divides them, and which of its values is new. */
+/**
+ * Describes how a word, such as a host or a state, varies among the records of one kind of line, as in `db-1
+ * 300x, db-2 20x from 14:02:12`, and finds the values that are new. A division is one such word with the
+ * count of each value. The onset is the start of the incident.
+ */
 
 import { maxBy } from '#common/collections';
 import { grouped } from '#common/format-numbers';
@@ -14,9 +18,12 @@ export interface WordSplit {
   readonly changedRow: number | undefined;
 }
 
-/** A value is new if its absence from the earlier records has at most this chance. */
+/**
+ * A value is new if its absence from the earlier records has at most this chance. A value in half of all
+ * records is new if the first 7 records lack it, since 0.5 ** 7 is 0.008.
+ */
 const CHANCE = 0.01;
-/** A value that first comes this long before an onset, or later, comes with the incident. */
+/** A value that first appears 30 s before the onset, or later, belongs to the incident. */
 const LEAD_MS = 30_000;
 
 /**

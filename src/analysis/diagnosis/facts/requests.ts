@@ -71,11 +71,14 @@ interface RequestContext {
 }
 
 const NOTHING: Found = { facts: [], deviations: [] };
-/** The time past the budget in which what was read is still tested. */
+/** The requests that were read are still tested for up to 3 s after the time budget ends. */
 const GRACE_MS = 3_000;
 /** A difference that is no bad request is stated from this harm on. */
 const NOTABLE = 0.2;
-/** The phases of this many bad requests decide whether they were to be expected. */
+/**
+ * The phases (such as start-up) of 50 evenly spaced bad requests decide whether the bad requests were to be
+ * expected.
+ */
 const PHASES_CHECKED = 50;
 const MAX_PEER_FACTS = 4;
 

@@ -50,7 +50,7 @@ export interface SpanContext {
 /** Only so many kinds of failed spans are compared with so many kinds of lines. */
 const MAX_COMPARED = { spans: 100, lines: 500, chars: 300 };
 const MAX_SILENT = 5;
-/** A span has the phase of a line of its service that is this close. */
+/** A span takes its phase, such as start-up, from a log line of its service within 2 s. */
 const NEAR_MS = 2_000;
 
 export function observeSpanErrors(context: SpanContext): (FailedSpansFact | SilentNodeFact)[] {

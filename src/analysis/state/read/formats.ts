@@ -34,7 +34,7 @@ const BY_EXTENSION: readonly (readonly [RegExp, Format])[] = [
   [/\.(?:properties|env|ini|kv)$/i, 'pairs'],
 ];
 const LINES_TESTED = 20;
-/** A text without a telling name is a table if this share of its rows are equally wide. */
+/** A text whose file name shows no format is a table if this share of its rows are equally wide: 15 of 20. */
 const MIN_EVEN_ROWS = 0.75;
 
 const CLIENT_ERROR =
