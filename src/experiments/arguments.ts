@@ -34,7 +34,7 @@ export type ExperimentArguments = z.output<typeof runExperimentInput>;
 
 export const runExperimentOutput = z.object({
   verdict: string,
-  /** Of a search that has ended, unless it could not have shown anything. */
+  /** Set for a search that has ended, unless it could not have shown anything. */
   outcome: z.enum(['found', 'nothing found', 'inconclusive']).optional(),
   root: optionalString,
   systems: rows({
@@ -43,7 +43,7 @@ export const runExperimentOutput = z.object({
   }),
   seconds: optionalNumber,
   runs: optionalNumber,
-  /** Of a search. */
+  /** Set for a search. */
   points: z.object({ tried: number, total: number, untried: strings }).optional(),
   failures: rows({
     failure: string,
@@ -79,7 +79,7 @@ export const runExperimentOutput = z.object({
     margin_ms: optionalNumber,
     test: optionalString,
   }),
-  /** Of repeated runs. */
+  /** Set for repeated runs. */
   failed: optionalNumber,
   passed: optionalNumber,
   failed_with: strings,

@@ -1,4 +1,7 @@
-/** Gives a strategy the runs that it asks for, each in a folder of its own. It can be suspended between two runs. */
+/**
+ * Makes the runs that a strategy (a search, or plain repeats) asks for, and records each in a folder of its own. An
+ * experiment starts and stops the services, and can be suspended between two runs.
+ */
 
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
@@ -23,7 +26,7 @@ import { closeWorkspace, slotsOf, type Workspace } from './system/workspace.ts';
 import { FailureReader } from './verdicts/failure.ts';
 import { judgeRun } from './verdicts/judge-run.ts';
 
-/** How long services get to log and send what the end of a run set off. */
+/** After a run, the services get 50 ms to log and send what its end has set off. */
 const AFTERMATH_MS = 50;
 /** The subfolder of the runs that were made again. It is removed once no late export can arrive for them. */
 const REPLACED = 'replaced';
@@ -31,7 +34,7 @@ const REPLACED = 'replaced';
 export interface ExperimentOptions {
   /** The text of the only failure that is of interest. */
   readonly failsWith?: string | undefined;
-  /** Of the numbers in the names of the runs' folders. */
+  /** The width of the numbers in the names of the runs' folders: 3 gives `run-001`. */
   readonly digits: number;
 }
 
@@ -43,13 +46,13 @@ export class Experiment {
   readonly #lines: MovedLines;
   readonly #id = randomUUID();
   readonly #steps: Steps;
-  /** The folders of the runs by their numbers, and how many each group has. */
+  /** The folders of the runs by their numbers, and the number of runs in each group (subfolder). */
   readonly #folders = new Map<number, RecordingFolder>();
   readonly #filed = new Map<string, number>();
-  /** Undefined before the first step. */
+  /** The strategy's current request for runs. Undefined before its first. */
   #next: IteratorResult<readonly Plan[], void> | undefined;
   readonly #ended = new WeakMap<Plan, Run>();
-  /** The one that runs share, unless each has its own. */
+  /** The system that the runs share, unless each run has its own. */
   #system: System | undefined;
   #servicesOutcome: ProcessOutcomes = {};
   #replaced = 0;
@@ -66,7 +69,7 @@ export class Experiment {
     this.#steps = strategy.steps();
   }
 
-  /** The time that it has run, without its suspensions. */
+  /** The time for which the experiment has run, without its suspensions. */
   get activeMs(): number {
     return this.#earlierMs + (this.#sinceMs === undefined ? 0 : performance.now() - this.#sinceMs);
   }
@@ -105,7 +108,7 @@ export class Experiment {
     }
   }
 
-  /** Finishes the recording. Only one that was suspended and will not go on needs this call. */
+  /** Finishes the recording. Callers need this only for an experiment that was suspended and will not go on. */
   close(): void {
     closeWorkspace(this.workspace, { ...(this.#folders.size > 0 && { run: 0 }), ...this.#servicesOutcome });
   }
@@ -128,7 +131,10 @@ export class Experiment {
     return this.activeMs > notAfterMs;
   }
 
-  /** Makes those of some runs that have not ended yet, up to the first that may wait. */
+  /**
+   * Makes the planned runs that have not ended yet. Stops at the first plan that `mayWait` leaves for after a
+   * suspension.
+   */
   async #performAll(plans: readonly Plan[], mayWait: (plan: Plan) => boolean): Promise<void> {
     const ofCluster = slotsOf(this.workspace);
     const pool = new Pool(Math.max(ofCluster, plans[0]?.slots ?? 1), ofCluster > 1);
@@ -147,8 +153,9 @@ export class Experiment {
   }
 
   /**
-   * A run is made again if a fault's source line has moved, or for the whole of a hold. Only the last one is kept.
-   * @returns undefined if a signal cut the run short, whose folder then stays `unfinished`
+   * Makes one run. The run is made again if a fault's source line has moved, or if it passed after `until` ended a hold
+   * early and the plan asks for the whole hold. Only the last try is kept.
+   * @returns undefined if a signal cut the run short; its folder then stays `unfinished`
    */
   async #perform(plan: Plan): Promise<Run | undefined> {
     let run = await this.#performOnce(plan, this.#lines.faults);
@@ -175,7 +182,10 @@ export class Experiment {
     return this.#performOnce(plan, given, run.number);
   }
 
-  /** @param given the faults of the system @param replaced the number of the run whose place it takes */
+  /**
+   * @param given the faults of the system
+   * @param replaced the number of the run that this run replaces
+   */
   async #performOnce(
     plan: Plan,
     given: readonly PlannedFault[],
@@ -262,7 +272,8 @@ export class Experiment {
       needsEvents: plan.needsEvents,
       timeoutMs: spec.timeoutMs ?? plan.timeoutMs,
       async linger() {
-        // Where no telemetry has come, the wait for it would take longer than many tests do. A search has further runs.
+        // Waiting for telemetry takes longer than many tests do. So a run waits only if some has come before, or if it
+        // is the first run and not part of a search.
         if ((isFirst && !plan.needsEvents) || recording.hasTelemetry)
           await system.settle(plan.isLast === true || spec.fresh || interruption.signal.aborted);
         else if (spec.services.length > 0) await sleep(AFTERMATH_MS);

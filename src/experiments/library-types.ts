@@ -43,7 +43,10 @@ export interface StartOptions {
 }
 
 export interface InjectedFault {
-  /** The message at which it fired, such as `ada -> board #3: PUT /tasks/lint`. After 10 s it rejects, with the nearest ones. */
+  /**
+   * Resolves to the message at which the fault fired, such as `ada -> board #3: PUT /tasks/lint`. Rejects after 10 s,
+   * and names the most similar messages.
+   */
   readonly reached: Promise<string>;
   /** Ends the fault. It resolves once the effect is over, which for `kill` is when the service is ready again. */
   release(): Promise<void>;

@@ -4,10 +4,13 @@ import { cpus } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sumBy } from '#common/counting';
 
-/** A further job begins once the cores were idle for this share of this time. Starting is the busiest part of a run. */
+/**
+ * In a staggered pool, a further job begins once the cores were at least 35% idle for 250 ms, and this process's event
+ * loop at most 50% busy. Jobs are staggered because starting is the busiest part of a run.
+ */
 const ROOM = { idleShare: 0.35, loopShare: 0.5, ms: 250 };
 
-/** So many run even on a busy machine. */
+/** Two jobs may run at once even on a busy machine. */
 const SURE_SLOTS = 2;
 
 export class Pool {
@@ -22,7 +25,10 @@ export class Pool {
     this.#isStaggered = isStaggered;
   }
 
-  /** Waits until another job may begin. @returns false if one has failed */
+  /**
+   * Waits until another job may begin.
+   * @returns false if a job has failed
+   */
   async hasRoom(): Promise<boolean> {
     while (this.#running.size > 0 && this.#errors.length === 0) {
       if (this.#running.size >= this.#most) await Promise.race(this.#running);
@@ -39,7 +45,10 @@ export class Pool {
     this.#running.add(running);
   }
 
-  /** Waits for all jobs. @throws the first error of one */
+  /**
+   * Waits for all jobs.
+   * @throws the first error of any job
+   */
   async finish(): Promise<void> {
     await Promise.all(this.#running);
     if (this.#errors.length > 0) throw this.#errors[0];
@@ -50,7 +59,7 @@ async function idleShare(): Promise<number> {
   const idleMs = (): number => sumBy(cpus(), ({ times }) => times.idle) / cpus().length;
   const [before, startMs, loop] = [idleMs(), performance.now(), performance.eventLoopUtilization()];
   await sleep(ROOM.ms);
-  // All taps share this thread, and a late heartbeat would be a fault of our own making.
+  // All taps share this thread. If it is busy, it delays heartbeats, which acts like a fault that nobody asked for.
   const isBusy = performance.eventLoopUtilization(loop).utilization > ROOM.loopShare;
   return isBusy ? 0 : (idleMs() - before) / (performance.now() - startMs);
 }

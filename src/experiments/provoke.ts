@@ -38,10 +38,10 @@ export interface ProvokeSettings extends Budget, Omit<Wording, 'cwd'> {
   readonly actions: readonly Action[];
   readonly seed: number;
   readonly failsWith: string | undefined;
-  /** A failure that needs only a delay is reported if a shorter one than this brings it about. */
+  /** `--margin`: a failure that needs only a delay is reported if it needs less than this. */
   readonly marginMs?: number | undefined;
   readonly origin: Origin;
-  /** The folder of the search. That of the workspace is inside it if the search is resumed. */
+  /** The folder of the search. A resumed search records into a subfolder of it. */
   readonly folder: string;
   readonly earlier?: SavedSearch | undefined;
   /** Gets advice on the budget. */
@@ -54,8 +54,10 @@ export interface PreparedSearch {
   readonly experiment: Experiment;
   readonly search: Search;
   /**
-   * Advances the experiment, and saves the search. If the system stops working after the plain runs, what was found is
-   * still answered. @returns whether it has ended @throws UserError if the system cannot run
+   * Advances the experiment, and saves the search. If the system stops working after the plain runs, the search ends,
+   * and still answers with what it has found.
+   * @returns whether the search has ended
+   * @throws UserError if the system cannot run
    */
   run(advance: () => Promise<boolean>): Promise<boolean>;
   conclusion(): Conclusion;
@@ -71,14 +73,17 @@ export function instrumented(system: SystemSpec): SystemSpec {
   };
 }
 
-/** Undefined if a search can try them. */
+/** Why a search cannot try partitions in this system. Undefined if it can. */
 function whyNoPartitions(system: SystemSpec, failsWith: string | undefined): string | undefined {
   if (!isCluster(system) || system.services.length < 2)
     return 'a search tries partitions only in a cluster: give its services "ports" and "replicas"';
   return failsWith === undefined ? PARTITIONS_NEED_TEXT : undefined;
 }
 
-/** @param given those that were asked for, if any @throws UserError if the system cannot be searched with them */
+/**
+ * @param given the actions that the user asked for, if any
+ * @throws UserError if the system cannot be searched with them
+ */
 export function chooseActions(
   system: SystemSpec,
   given: readonly Action[] | undefined,
@@ -92,10 +97,11 @@ export function chooseActions(
     throw new UserError(`${unfit}.`);
   const actions = wanted.filter((action) => isPossible(action) && !(unfit && isPartition(action)));
   const [obstacle] = wanted.flatMap((action) => ACTIONS[action].obstacle?.() ?? []);
-  // A system file may be shared with other machines, so it only loses the action.
+  // A system file may be shared between machines, so an action of it that this machine lacks is dropped without an
+  // error.
   if (obstacle !== undefined && (given !== undefined || actions.length === 0))
     throw new UserError(`${obstacle}.`);
-  // It would fire, and hold nothing.
+  // Without a tap, an action that needs one would fire and hold nothing.
   const hasTap = hasTaps(system);
   return actions.filter(
     (action) =>
@@ -202,7 +208,9 @@ export function prepareSearch(workspace: Workspace, settings: ProvokeSettings): 
   return { experiment, search, run, conclusion, answer: () => withoutKnownSecrets(answer()) };
 }
 
-/** A reader who is told nothing along the way gets the end of the sequence in the error. */
+/**
+ * The error for a command that cannot be searched. Without `tell`, the error itself quotes a failed run's last steps.
+ */
 function refusalOf(error: Unsearchable, { tell }: ProvokeSettings): UserError {
   const { message, sequence } = withoutKnownSecrets(describeUnsearchable(error));
   if (sequence.length === 0) return new UserError(message);

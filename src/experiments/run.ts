@@ -1,4 +1,7 @@
-/** One run of the command: faults in; events, firings and the failure out. */
+/**
+ * The types that strategies and the experiment share. A strategy asks for a run of the command with a `Plan`, and gets
+ * back a `Run`: its events, its firings (the faults that fired) and its failure. docs/provoke.md explains the terms.
+ */
 
 import type { FaultRecord } from '#formats/files/recording-manifest';
 import type { Event } from './events/event.ts';
@@ -12,7 +15,7 @@ export type Sight = 'none' | 'usual' | 'traced';
 
 /** What a strategy asks for. */
 export interface Plan {
-  /** They are injected beside those of the system. */
+  /** The faults to inject, in addition to those of the system. */
   readonly faults: readonly PlannedFault[];
   /** `new` restarts the services. `same` needs those of the last run, so nothing may come between the two. */
   readonly services: 'new' | 'same' | 'any';
@@ -22,15 +25,15 @@ export interface Plan {
   readonly needsEvents: boolean;
   /** Used unless the system has a timeout. */
   readonly timeoutMs?: number | undefined;
-  /** Another than the last one restarts the services. */
+  /** A sight that differs from the last run's restarts the services. */
   readonly sight?: Sight;
   /** Whether to look for connections that are not recorded. */
   readonly findsUnseen?: boolean;
-  /** Whether a run that passed after `until` ended a hold is made again with the whole hold, which then takes its place. */
+  /** If the run passes after `until` ended a hold early, whether it is replaced by a run with the hold's whole time. */
   readonly triesWholeHolds?: boolean;
-  /** So many of the runs that are asked for together may go side by side, each with a system of its own. */
+  /** How many of the runs that are requested together may go side by side, each with a system of its own. */
   readonly slots?: number;
-  /** Takes the place of the system's, such as one test of a suite. */
+  /** Replaces the system's command, as when one test of a suite runs alone. */
   readonly command?: { readonly run: readonly string[] | string } | undefined;
   /** If the experiment has run for this long, the run is not made, and is missing from the answer. */
   readonly notAfterMs?: number;
@@ -41,15 +44,15 @@ export interface Plan {
 }
 
 export interface Failure {
-  /** Masked. */
+  /** The line that tells of the failure, with its secrets masked. */
   readonly line: string;
-  /** The same for lines that differ only in their numbers and ids. */
+  /** Identifies the failure. Lines that differ only in their numbers and ids have the same kind. */
   readonly kind: string;
-  /** Whether the command printed it. Otherwise it tells how the command ended. */
+  /** Whether the command printed `line`. Otherwise `line` tells how the command ended. */
   readonly isQuoted: boolean;
   /** How the command or its check ended: `exited with status 1`. */
   readonly ending: string;
-  /** Whether it is the failure that is looked for. Any is, unless one was named. */
+  /** Whether the search looks for this failure. Without `--fails-with`, every failure is wanted. */
   readonly isWanted: boolean;
   /** The name of the test that failed, if a runner gave one. */
   readonly test?: string;
@@ -72,11 +75,11 @@ export interface FailedTest extends Failure {
 
 /** What the runners of a run have printed of it as a whole. */
 export interface Tally {
-  /** Those that passed or failed. */
+  /** The number of tests that passed or failed. */
   readonly tests: number;
-  /** 0 unless they count or name their files. */
+  /** The number of test files. 0 unless the runners count or name them. */
   readonly files: number;
-  /** Whether they have reported, and had no test at all. */
+  /** Whether the runners have reported, and had no test at all. */
   readonly isEmpty: boolean;
   readonly hasCoverage: boolean;
 }
@@ -84,15 +87,15 @@ export interface Tally {
 export interface Run {
   /** From 1. */
   readonly number: number;
-  /** Those of its plan. */
+  /** The faults of the run's plan. */
   readonly faults: readonly PlannedFault[];
-  /** Of those faults, in the same order. One that did not fire has none. */
+  /** A firing for each of `faults` that fired, in the same order. */
   readonly firings: readonly Firing[];
-  /** What its manifest says of those faults, and then of the system's. */
+  /** What the manifest says of `faults`, and then of the system's own faults. */
   readonly records: readonly FaultRecord[];
   /** The messages, and the lines of the services and the command, in the order in which they came. */
   readonly events: readonly Event[];
-  /** The kinds that its sources report, and those of which it had more than `events` can keep. */
+  /** The kinds of event that the run's sources report, and the kinds of which it had more than `events` can keep. */
   readonly kinds: readonly EventKind[];
   readonly overflowed: ReadonlySet<EventKind>;
   /** Undefined if it passed. */
@@ -106,11 +109,11 @@ export interface Run {
   readonly runners: readonly RunnerLaunch[];
   /** Whether `--shard` has left it no test. Its failure, if any, then means nothing. */
   readonly isEmptyShare: boolean;
-  /** Why its pass is no evidence, if so. */
+  /** Set if the pass is no evidence, because the runner replayed a cached result or skipped all tests. */
   readonly vacuous: 'replayed' | 'skipped' | undefined;
   /** The names of the command's children that had a preload. */
   readonly children: ReadonlySet<string>;
-  /** Empty unless its plan asked for them. */
+  /** The programs and connections that were not recorded. Connections are looked for only with `findsUnseen`. */
   readonly unseen: readonly Unseen[];
   /** The executables that no source watches, as far as the search for unseen connections has met them. */
   readonly programs: readonly string[];
@@ -122,7 +125,10 @@ export interface Run {
   readonly hasNewServices: boolean;
   /** The services that had ended with an error by themselves. */
   readonly crashed: readonly string[];
-  /** The time of the command, and the time with the start of the services and all waits. Neither has a build that is kept. */
+  /**
+   * The time of the command, and the time including the start of the services and all waits. Both leave out builds that
+   * later runs reuse.
+   */
   readonly commandMs: number;
   readonly totalMs: number;
   /** The processor time of all processes that ended during it, if the machine tells that. */
@@ -133,7 +139,10 @@ export interface Run {
   readonly folder: { readonly path: string };
 }
 
-/** Asks for some runs at a time, and gets them in the same order as the value of its `yield`.  */
+/**
+ * A generator that yields the plans of some runs, and gets those runs back in the same order as the value of its
+ * `yield`.
+ */
 export type Steps<Result = void, Asked = Plan, Made = Run> = Generator<
   readonly Asked[],
   Result,
@@ -146,7 +155,7 @@ export function* perform<Asked = Plan, Made = Run>(plan: NoInfer<Asked>): Steps<
   return run;
 }
 
-/** From earlier runs to the next faults, without I/O. So it can be tried on a simulated system. */
+/** Decides the next runs from the earlier ones. A strategy does no I/O, so it can be tested on a simulated system. */
 export interface Strategy<Asked = Plan, Made = Run> {
   steps(): Steps<void, Asked, Made>;
   /** A line for the user. */

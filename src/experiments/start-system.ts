@@ -1,4 +1,4 @@
-/** A running system in which a test injects faults itself. */
+/** Implements the library's `startSystem`: starts a system, and lets the calling test inject faults into it. */
 
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -3,7 +3,9 @@
 /** Does nothing outside a test. A check that throws fails the test. */
 export type AfterTest = (check: () => void) => void;
 
-/** It is not a dependency, but the runner of the caller. */
+/**
+ * Vitest is the caller's runner and no dependency, so its name is typed as a string that the compiler does not resolve.
+ */
 const VITEST: string = 'vitest';
 
 export async function findTestRunner(): Promise<AfterTest> {

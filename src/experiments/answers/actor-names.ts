@@ -1,10 +1,10 @@
-/** Tells apart the threads or the connections of a process that races with itself: `app/a` and `app/b`. */
+/** Names the actors (threads or connections) of a process that races with itself: `app/a` and `app/b`. */
 
 import { distinct } from '#common/collections';
 import { plural } from '#common/plural';
 import type { Actor, Event } from '../events/event.ts';
 
-/** For each such process, what its actors differ in. */
+/** For each such process, whether its actors are told apart by their thread or by their number (their connection). */
 export type Splits = ReadonlyMap<string, 'thread' | 'number'>;
 
 /** @param racing the delayed events, and those that raced with them */
@@ -40,7 +40,7 @@ export function actorNamesIn(shown: readonly Event[], splits: Splits): (actor: A
   };
 }
 
-/** `app/a and app/b are threads of app.` It has each name that the events get. */
+/** A legend such as `app/a and app/b are threads of app.`, with every name that the shown events get. */
 export function describeSplits(shown: readonly Event[], splits: Splits): string[] {
   const nameOf = actorNamesIn(shown, splits);
   return Array.from(splits, ([process, key]) => {

@@ -39,7 +39,7 @@ export interface Wording {
   readonly isInCwd: boolean;
 }
 
-/** @param folder that of the search */
+/** @param folder the folder of the search */
 export function commandLines(spec: SystemSpec, folder: string, wording: Wording): CommandLines {
   const { options, operands, cwd, isInCwd } = wording;
   const program = programWords(cwd, process.env.PATH ?? '');

@@ -10,8 +10,8 @@ import { durationOf, hitsProcess } from '../faults/actions.ts';
 import { sharedStart } from '../verdicts/heads.ts';
 
 /**
- * A line for each fault, first those that did not always fire, each with its nearest messages.
- * @param runs each with the same faults
+ * Returns a few lines for each fault. Faults that did not fire in every run come first, with the most similar messages.
+ * @param runs the fault records of each run; all runs have the same faults
  */
 export function describeFaults(runs: readonly (readonly FaultRecord[])[]): string[] {
   const byFault = (runs[0] ?? []).map((_, i) => runs.flatMap((faults) => faults[i] ?? []));
@@ -21,7 +21,7 @@ export function describeFaults(runs: readonly (readonly FaultRecord[])[]): strin
 
 function describe(records: readonly FaultRecord[]): string[] {
   const missed = records.filter(({ fired }) => !fired);
-  // The first run of new services is the least typical.
+  // The last run is quoted, since the first run on new services is the least typical.
   const record = missed[0] ?? records.at(-1);
   if (record === undefined) return [];
   const { action, at, unreachable } = record;
@@ -53,7 +53,7 @@ function describe(records: readonly FaultRecord[]): string[] {
   ];
 }
 
-/** Sentences without a full stop, for each source line that another has stood in for. */
+/** A sentence, without a full stop, for each source line of the fault that has moved. */
 export function describeMoves(record: FaultRecord): string[] {
   const pairs = [
     [record.line, record.moved?.at],
@@ -77,7 +77,10 @@ function describeVictims(records: readonly FaultRecord[]): string[] {
   );
 }
 
-/** Only if no run had the message, and each had another about the same key or resource. */
+/**
+ * Suggests a replacement for a fault if no run had its message, and each run had another about the same key or
+ * resource.
+ */
 function describeSuccessor(fault: FaultRecord, records: readonly FaultRecord[]): string[] {
   const on = sharedStart(records.map(({ successor = '' }) => successor));
   if (on.trim() === '') return [];

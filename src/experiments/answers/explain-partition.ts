@@ -12,7 +12,10 @@ import { testOf } from '../faults/matcher.ts';
 import type { Run } from '../run.ts';
 import { abridge, type Scene, type Step, sceneOf, stepOf, wordsOf } from './steps.ts';
 
-/** Of the requests during it, the first and the last are shown. */
+/**
+ * The sequence shows one request before the partition, the first four and last six during it, the last four after it,
+ * and eight log lines about roles.
+ */
 const SHOWN = { before: 1, first: 4, last: 6, after: 4, roles: 8 };
 const LINE_CHARS = 120;
 const REPLY_CHARS = { start: 20, end: 60 };

@@ -1,4 +1,7 @@
-/** Tells what happened around a fault: the delayed message, those that overtook it, and what followed. */
+/**
+ * Builds the sequence that explains a failure: the delayed event, the events that overtook it, and what followed. The
+ * subject is the event that a fault hit, and its rivals are the events that may have raced with it.
+ */
 
 import { distinct } from '#common/collections';
 import { counted } from '#common/plural';
@@ -29,7 +32,7 @@ import {
   wordsOf,
 } from './steps.ts';
 
-/** Of the events that raced with a delayed one, so many lend the sequence their keys. */
+/** The sequence shows the events on the keys of the subject, and of the first six events that raced with it. */
 const MAX_TOPICS = 6;
 const MAX_RACING = 16;
 
@@ -40,7 +43,7 @@ export interface Explanation {
   readonly order: string | undefined;
   /** For a failure that needs only a delay: `It fails if ada's writeFile a (agent.mjs:14) is 46 ms late`. */
   readonly late?: string | undefined;
-  /** Times count from the first. */
+  /** The sequence. Its times count from its first step. */
   readonly steps: readonly SequenceStep[];
   /** What the names of actors stand for. */
   readonly notes: readonly string[];
@@ -126,7 +129,7 @@ function stallOf(event: Event, scene: Scene): string {
   return `after ${wordsOf(event).replace(/^after /, '')}${siteOf(event, scene)}`;
 }
 
-/** The margin is that of the longest delay. */
+/** The sentence `It fails if … is 46 ms late`. The longest delay gets the margin, and the others are scaled with it. */
 function latenessOf(effects: readonly Effect[], marginMs: number, scene: Scene): string {
   const longestMs = Math.max(...effects.map(({ firing }) => firing.fault.ms ?? 0));
   const clauses = effects.map(({ firing: { fault, hit }, subject }) => {
@@ -169,7 +172,9 @@ function orderOf({ firing: { fault, hit }, subject, awaited, overtakers }: Effec
   return `${fault.action} ${what}${time}${other ? `, in which ${named(other)} passes it` : ''}`;
 }
 
-/** A step that moves no data has no keys, so all that happened while it was held may matter. */
+/**
+ * The events that passed a held step such as a timer. Such a step has no keys, so any event during the hold may matter.
+ */
 function passersOf({ subject, during }: Effect): Event[] {
   const matters = (event: Event): boolean =>
     isUnasked(event) &&
@@ -180,13 +185,18 @@ function passersOf({ subject, during }: Effect): Event[] {
   return subject.kind.timing ? during.filter(matters) : [];
 }
 
-/** The overtakers. If the failure needed an event, also that and the rivals about its keys. */
+/**
+ * The events that overtook the subject. If the hold waited for an event, also that event and the rivals on its keys.
+ */
 function causesOf({ overtakers, rivals, awaited }: Effect): Event[] {
   const needed = awaited ? [...rivals.filter((rival) => sharesKey(awaited, rival)), awaited] : [];
   return distinct(overtakers, needed);
 }
 
-/** Beside the events on its keys: what processes printed of them, and the writes of its own process on each side. */
+/**
+ * The events to show for one fault, and the markers for those left out. Shown are the events on the fault's keys, the
+ * printed lines that mention those keys, and the nearest write of the subject's process before and after the fault.
+ */
 function eventsAround(
   effect: Effect,
   events: readonly Event[],
@@ -215,7 +225,7 @@ function eventsAround(
   return [distinct(shown, awaited ? [awaited] : []), gaps];
 }
 
-/** The end of a step tells something only if the step has blocked. */
+/** Drops the end of a step that took under 1 ms, since an end is of interest only if the step has blocked. */
 function withoutPromptEnds(events: readonly Event[]): Event[] {
   const latest = new Map<number, Event>();
   return events.filter((event) => {
@@ -231,7 +241,7 @@ function waitsBehind({ firing: { fault }, event, during }: Effect, other: Event)
   return isHold && isSameDirection(event, other) && during.includes(other);
 }
 
-/** `; 2 messages overtook it`. Those that wait behind a held one on its connection cannot. */
+/** `; 2 messages overtook it`. Messages behind the held one on its connection cannot overtake, and are worded apart. */
 function describeCauses(effect: Effect): string {
   const groups = Map.groupBy(causesOf(effect), (cause) =>
     isSameDirection(effect.event, cause) ? 'had been sent behind it' : 'overtook it',

@@ -15,7 +15,10 @@ interface TestCase {
   readonly lines?: readonly string[];
 }
 
-/** A proved failure fails, and one that is intolerant or not proved is skipped. Without any proof, the search itself is a test. */
+/**
+ * A proved failure is a failed test case, and an intolerant or unconfirmed failure a skipped one. If nothing was
+ * proved, one further test case stands for the search itself.
+ */
 export function renderJunit({
   verdict,
   outcome,

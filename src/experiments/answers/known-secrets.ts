@@ -1,4 +1,4 @@
-/** Masks the secrets that a recording knows by their values in its answer. */
+/** Masks the secrets whose values the recording knows, wherever they occur in an answer. */
 
 import { mapStrings } from '#common/safety/safe-output';
 import { runSecrets } from '../events/run-secrets.ts';

@@ -6,13 +6,15 @@ import { type Event, isUnasked } from '../events/event.ts';
 import type { Splits } from './actor-names.ts';
 import { abridge, type Scene, type Step } from './steps.ts';
 
-/** Of more events than these before, during and after a fault, the others are only counted. */
+/**
+ * A sequence shows the last 12 events before a fault, the first 12 and last 12 during it, and the first 20 after it.
+ */
 const SHOWN = { before: 12, during: 12, after: 20 };
 const MAX_WORDS = 200;
 
 /**
- * The events that share a key with some topics, and what a stream tells of those keys. Between two writes, a poll is
- * there once for each answer.
+ * The events that share a key with one of `topics`, and the events of streams that mention such a key. Between two
+ * writes, a repeated read is kept once for each different answer.
  */
 export function eventsAbout(
   topics: readonly Event[],
@@ -28,7 +30,7 @@ export function eventsAbout(
     if (!isUnasked(event)) return false;
     const { actor, text, meaning, isFromServer, operation } = event;
     const words = text.split(/[\s"',]/, MAX_WORDS);
-    // A check of the catalog has a table's name only as a value.
+    // A query of a database's catalog has the table's name as a value, and not among its keys.
     const isCheck =
       meaning.access === 'read' &&
       !keys.some((key) => meaning.keys.includes(key)) &&
@@ -43,7 +45,10 @@ export function eventsAbout(
   });
 }
 
-/** Which event does the harm is unknown, so they go on to the last write, and to the read that sees it. */
+/**
+ * Abridges the events before, during and after a fault. Which event does the harm is unknown, so those after the fault
+ * go on to the last write, and one event further for the read that sees it.
+ */
 export function around(subject: Event, endMs: number, events: readonly Event[]): [Event[], Step[]] {
   const later = events.filter(({ number }) => number > subject.number);
   const after = later.filter(({ timeMs }) => timeMs > endMs);

@@ -25,7 +25,10 @@ const TITLES = {
   inconclusive: 'An inconclusive search',
 };
 
-/** @param found the proofs whose runs are at hand, which are in subfolders of `out`. Those from before a resumption get no chart. */
+/**
+ * @param found the proofs whose runs are in memory, and recorded in subfolders of `out`. A proof from before the search
+ * was resumed is not among them, and gets no chart.
+ */
 export function renderReport(
   answer: SearchAnswer,
   found: readonly Found[],

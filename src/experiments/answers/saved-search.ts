@@ -1,4 +1,6 @@
-/** The file in the folder of a search from which it is resumed. It is rewritten before each run, so it survives SIGKILL. */
+/**
+ * Reads and writes the file from which a search is resumed. It is rewritten before each run, so it survives SIGKILL.
+ */
 
 import { existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -47,7 +49,7 @@ const proofSchema = z.object({
   /** Set in a suite. */
   test: z.string().optional(),
   overtaken: z.boolean(),
-  /** Set if it needs only a delay: `It fails if … is 46 ms late`. */
+  /** Set if the failure needs only a delay: `It fails if … is 46 ms late`. */
   late: z.string().optional(),
   /** Its faults as a sentence. Each event has its process and its line of source. */
   order: z.string().optional(),
@@ -77,8 +79,10 @@ export type Proof = z.infer<typeof proofSchema>;
 export type SavedSearch = z.infer<typeof savedSchema>;
 
 /**
- * Masks its secrets. @returns the problem if it could not be written
- * @param earlier what it had masked stays so, since a secret may be known as one only from a run that is now over
+ * Writes the search, with its secrets masked.
+ * @param earlier the search before it was resumed. What that masked stays masked, since only one of its runs may have
+ * shown a value to be a secret.
+ * @returns the problem, if the file could not be written
  */
 export function saveSearch(
   folder: string,
@@ -122,7 +126,7 @@ export function saveSearch(
   }
 }
 
-/** With the stored values in place of those that were given again. */
+/** Returns the options with the stored, masked values in place of the secrets that the user gave again. */
 export function withEarlierMasks(
   options: Origin['options'],
   earlier: SavedSearch | undefined,

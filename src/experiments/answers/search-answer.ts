@@ -18,14 +18,14 @@ import type { Proof } from './saved-search.ts';
 import { type Circumstances, verdictOf } from './search-verdict.ts';
 
 const UNTRIED = { shown: 5, chars: 80 };
-/** A scattered run has more faults than anybody would read or type. */
+/** An unconfirmed failure lists at most six faults, since a scattered run has more than anybody would read or type. */
 const MAX_FAULTS = 6;
 
 export interface Unconfirmed {
   readonly failure: string;
   readonly test?: string | undefined;
   readonly faults: Fault[];
-  /** The number of its further faults. It then has no command. */
+  /** The number of faults that `faults` leaves out. If it is set, there is no `command`. */
   readonly more_faults?: number;
   readonly failed: string;
   readonly folder: string;
@@ -42,9 +42,11 @@ export interface SearchAnswer {
   readonly outcome?: 'found' | 'nothing found' | 'inconclusive';
   readonly seconds: number;
   readonly runs: number;
-  /** `untried` has the first few, the likeliest to matter first. */
+  /** `untried` names the first five untried points, the likeliest to matter first. */
   readonly points: { readonly tried: number; readonly total: number; readonly untried: string[] };
-  /** Those that something overtook come first, and then the shortest margins. */
+  /**
+   * Failures in which a message overtook the delayed one come first. Within each group, the shortest margin is first.
+   */
   readonly failures: Finding[];
   readonly unconfirmed: Unconfirmed[];
   readonly intolerant: Intolerance[];
@@ -53,7 +55,7 @@ export interface SearchAnswer {
 }
 
 export interface SearchContext extends Circumstances, CommandLines {
-  /** With those of the search that this one resumes. */
+  /** Includes the proofs from before the search was resumed. */
   readonly proofs: readonly Proof[];
 }
 

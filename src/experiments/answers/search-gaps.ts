@@ -87,7 +87,7 @@ export function describeGaps(
     plain.kinds.some(({ timing }) => timing) ? ['steps such as timers and starts'] : [],
   );
   const unused = ACTION_NAMES.filter((action) => ACTIONS[action].isHarmful && !actions.includes(action));
-  // Without services, these would only explain why the usual actions had nothing to hit.
+  // With preloads, only requested harmful actions are mentioned, since the usual ones often have no service to hit.
   const idle = describeIdle(
     coverage,
     instrument ? actions.filter((action) => ACTIONS[action].isHarmful) : actions,

@@ -43,7 +43,7 @@ export interface Circumstances {
   readonly breakdown?: string | undefined;
 }
 
-/** @param failures the lines of those that were proved */
+/** @param failures the lines of the proved failures */
 export function verdictOf(
   search: Search,
   conclusion: Conclusion,
@@ -110,7 +110,7 @@ function describeMiss(
   return `${unproved ?? seen} in ${effort}, with ${actions.join(', ')} at ${tried?.size} of ${total}${scattered}`;
 }
 
-/** What came without a fault, and what was left undone. */
+/** Sentences on what failed without a fault, and on what the search left undone. */
 function describeRest(
   { findings, coverage, history, end }: Search,
   { isInterrupted, breakdown }: Circumstances,

@@ -1,4 +1,7 @@
-/** Events as the steps of a sequence. */
+/**
+ * Words events as steps: the lines of the sequence that an answer shows, such as `agent -> files: exists lint.claim =
+ * false`.
+ */
 
 import { counted } from '#common/plural';
 import { quoteLine } from '#common/safety/quote-line';
@@ -9,10 +12,10 @@ import { BRIEF_CHARS } from '../events/meaning.ts';
 
 export const REPLY_CHARS = 60;
 
-/** A step that has its time of day. A reply that is quoted in it came at `answeredMs`. */
+/** A step whose time is still absolute. `answeredMs` is the time of the reply that it quotes. */
 export type Step = SequenceStep & { readonly answeredMs?: number | undefined };
 
-/** What the steps of one run are worded with. */
+/** What is needed to word the events of one run. */
 export interface Scene {
   readonly replies: ReadonlyMap<Event, Event>;
   libraryLineOf(event: Event): string | undefined;
@@ -20,12 +23,12 @@ export interface Scene {
   nameOf?(actor: Actor): string | undefined;
 }
 
-/** @param others those of another run, which may have got further */
+/** @param others the events of another run, which may have got further */
 export function sceneOf(events: readonly Event[], others: readonly Event[] = []): Scene {
   return { replies: repliesIn(events), libraryLineOf: libraryLinesIn([...events, ...others]) };
 }
 
-/** Its sender and its receiver, of which one is its actor. */
+/** An event's sender and receiver. The side that is its actor gets the actor's name, such as `app/a`. */
 export function endsOf({ from, to, actor, isFromServer }: Event, scene: Scene): Pick<Step, 'from' | 'to'> {
   const name = scene.nameOf?.(actor);
   return isFromServer ? { from, to: name ?? to } : { from: name ?? from, to };
@@ -60,7 +63,7 @@ export function abridge(events: readonly Event[], first: number, last: number): 
   return [events.toSpliced(first, skipped.length), [gap]];
 }
 
-/** If its words are cut, a key that it shares with another event follows the cut. */
+/** An event's text, shortened. If that cuts off a key which it shares with `other`, the key is appended. */
 export function wordsOf({ text, meaning }: Event, other?: Event): string {
   const words = quoteLine(meaning.brief?.() ?? text, BRIEF_CHARS);
   const hidden = meaning.keys.find((key) => other?.meaning.keys.includes(key) && !words.includes(key));

@@ -10,7 +10,7 @@ const VACUOUS = {
   replayed: "only replayed a result from its runner's cache",
 };
 
-/** The sequence is that of a run, for a command that fails. */
+/** If the command fails, `sequence` has the conflicting operations of one failed run. */
 export function describeUnsearchable({ reason, runs }: Unsearchable): {
   message: string;
   sequence: string[];

@@ -19,7 +19,7 @@ import { isReplayedResult } from '../system/test-caches.ts';
 import { Injection } from './injection.ts';
 import { StuckRunner } from './stuck-runner.ts';
 
-/** Of a run's output, the start and the end are kept, up to this many lines. */
+/** When a run's output passes 5,000 lines, 1,250 are dropped from the middle, so its start and its end are kept. */
 const MAX_LINES = 5_000;
 
 export interface ExecutionOptions {
@@ -37,10 +37,10 @@ export interface Execution {
   readonly outcome: ProcessOutcomes;
   /** What the command and the check printed. */
   readonly output: readonly string[];
-  /** The first of those lines after one of them was told to end, if it was. */
+  /** The index in `output` at which the command or the check was told to end, if either was. */
   readonly stoppedAt: number | undefined;
   readonly runners: readonly RunnerLaunch[];
-  /** By test, as far as a source knows them. */
+  /** The failure message of each test, as far as a source of events knows it. */
   readonly failureMessages?: ReadonlyMap<string, string> | undefined;
   readonly events: readonly Event[];
   readonly overflowed: ReadonlySet<EventKind>;
@@ -48,7 +48,7 @@ export interface Execution {
   readonly bypasses: readonly string[];
   /** Whether the command and the check ended before any signal came. */
   readonly isFinished: boolean;
-  /** What it has spent on builds that later runs will not need. */
+  /** The time spent on builds that later runs will reuse. */
   readonly buildMs: number;
 }
 
@@ -79,7 +79,7 @@ export async function execute(
   const leftovers = new Set<Program>();
   let isReplayed = false;
   let stoppedAt: number | undefined;
-  // Whoever watches a single run may want to look at the process that hangs.
+  // A stuck runner is left alone if its output is shown, since the user may want to look at the process that hangs.
   using stuck = show ? undefined : new StuckRunner(system.workspace.cleanUps);
   await using resources = new AsyncDisposableStack();
   resources.defer(() => stopAll(leftovers).then(() => {}));

@@ -1,4 +1,4 @@
-/** The faults of one run, and the events that it has while they are armed. */
+/** Arms the faults of one run, collects the run's events meanwhile, and reports what became of each fault. */
 
 import { untilOf } from '#common/fault';
 import type { FaultRecord } from '#formats/files/recording-manifest';
@@ -11,7 +11,10 @@ import { QuietHolds } from '../faults/quiet.ts';
 import type { ProcessOutcomes } from '../recording/folder.ts';
 import { successorOf } from '../verdicts/successor.ts';
 
-/** With more faults than these, the manifest does not say what passed each, or what one that missed may have meant. */
+/**
+ * With more than 12 faults, the manifest omits what overtook each fault, and the nearest events of those that did not
+ * fire.
+ */
 const MAX_DETAILED = 12;
 
 export interface RunHost extends FaultHost {
@@ -40,7 +43,7 @@ export class Injection implements AsyncDisposable {
     return this.#armed.flatMap(({ firing }) => firing ?? []);
   }
 
-  /** Of two holds that last until things are quiet, the one that was armed first has the right of way. */
+  /** Of two holds that last until the system is quiet, the hold that was armed first has priority. */
   arm(fault: PlannedFault): ArmedFault {
     const { quiet_ms: quietMs } = fault;
     const rank = this.#armed.length;
@@ -58,7 +61,7 @@ export class Injection implements AsyncDisposable {
     if (this.#armed.length > 0) this.#system.save(this.#armed.map((armed) => armed.record()));
   }
 
-  /** Those that have not fired have the nearest events so far. */
+  /** A record for each fault. A fault that has not fired lists the most similar events so far. */
   records(): FaultRecord[] {
     const events = this.#armed.length <= MAX_DETAILED ? this.list.events : undefined;
     return this.#armed.map((armed) => armed.record(events));
@@ -68,7 +71,8 @@ export class Injection implements AsyncDisposable {
   async end(): Promise<Pick<ProcessOutcomes, 'faults' | 'messages' | 'more_messages'>> {
     await this[Symbol.asyncDispose]();
     if (this.#armed.length === 0) return {};
-    // The other lines of the step that a fault has hit show whether a fix has only moved it, and the awaited step whether it still runs.
+    // The manifest keeps every source line of the steps that faults hit or awaited. They show later whether a fix has
+    // only moved such a step, and whether the awaited step still runs.
     const names = this.#armed
       .slice(0, MAX_DETAILED)
       .flatMap((armed) => [armed.record().message?.head ?? armed.fault.on, untilOf(armed.fault)?.on]);

@@ -11,21 +11,21 @@ import { addLine } from '../verdicts/reported-failures.ts';
 const POLL_MS = 100;
 const QUIET_MS = 1_000;
 /**
- * A runner may clean up in silence after its summary. Once a run has shown how long that takes, it gets twice that. Until
- * then it gets `unknownMs`, or `restoringMs` if it may have a file of the user to put back.
+ * A runner may clean up in silence after its summary. It gets 1 s plus twice the longest such silence of an earlier
+ * run: 5 s after one of 2 s. With no earlier run it gets 5 s, or 120 s if it may have to restore a file of the user.
  */
 const CLEAN_UP = { unknownMs: 5_000, restoringMs: 120_000, factor: 2 };
-/** A summary is looked for among so many of the last lines. */
+/** A summary is looked for in the last 200 lines. */
 const LAST_LINES = 200;
-/** Without a preload, a test that prints nothing looks like a leak. */
+/** Without a preload, a silent test cannot be told from a stuck runner, so the silence must last 10 s. */
 const BLIND_QUIET_MS = 10_000;
 /** A line may be read this long after it was written, when the next step of a script has already begun. */
 const READ_LAG_MS = 100;
 const MAX_UNREAD = 5_000;
 const RUNNERS = ['node --test', 'TAP', 'Vitest', 'Jest', 'Mocha', 'AVA', 'pytest', 'unittest'];
-/** These print their summary only once the process of each test file has ended. */
+/** These runners print their summary only once the process of each test file has ended. */
 const WAIT_FOR_FILES = ['node --test', 'TAP'];
-/** Until a line has one of these, no runner has reported a failure. */
+/** A quick filter: until a line matches, no runner has reported a failure. */
 const MAY_FAIL = /fail|error|not ok|[✖✘]/i;
 const RUNNER_WORD = /^(?:--test$|\(?(?:vitest|jest|_?mocha|ava|tap|py\.?test|unittest)\b)/;
 
@@ -122,7 +122,7 @@ export class StuckRunner implements Disposable {
       const { longestMs } = this.#cleanUps;
       const unknownMs = command.mayHaveChangedFiles() ? CLEAN_UP.restoringMs : CLEAN_UP.unknownMs;
       const patienceMs = longestMs === undefined ? unknownMs : QUIET_MS + CLEAN_UP.factor * longestMs;
-      // A delay of the clean-up starts its time anew.
+      // A fault that delays the clean-up restarts the wait.
       if (performance.now() < Math.max(this.#lastLineMs, this.#delayedMs) + patienceMs) return false;
       return pids.length === 0 || this.#outlives(processes, reportMs);
     }
@@ -132,7 +132,8 @@ export class StuckRunner implements Disposable {
         !command.isDelayed() &&
         this.#outlives(processes, this.#lastLineMs)
       );
-    // If no test file lingers, its child may hold its output open, or the next file may be starting.
+    // If no test file's process lingers, a child of one may be holding the output open, or the next file may be
+    // starting.
     const isNextStarting = processes.some(({ startMs }) => startMs > idleSinceMs);
     return (
       performance.now() > idleSinceMs + QUIET_MS &&

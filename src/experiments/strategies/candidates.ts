@@ -1,4 +1,7 @@
-/** The faults that can be tried at some points, the likeliest first. */
+/**
+ * Turns points into candidates, and ranks them. A point is an event of the fault-free runs at which a fault can fire
+ * (see point.ts). A candidate is one fault aimed at one point, such as a hold of a request or of its reply.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import { maxBy, memoizeWeakly } from '#common/collections';
@@ -10,7 +13,10 @@ import type { PlannedFault } from '../faults/firing.ts';
 import { canMatch } from '../faults/matcher.ts';
 import type { Point } from './point.ts';
 
-/** More than any weight, since nothing can pass what comes before all else. */
+/**
+ * Lowers the score of a point in the scenario's set-up, where no other message can overtake it. 3 is the highest
+ * weight.
+ */
 const SET_UP_PENALTY = 3;
 
 export interface Candidate {
@@ -28,7 +34,7 @@ export interface Planning {
   random(): number;
 }
 
-/** Of some events, those that count for each fault's `nth`. */
+/** Caches, for a list of matching events, the events that count toward each fault's `nth`. */
 const countedAmong = memoizeWeakly((_matches: readonly Event[]) => new Map<string, Event[]>());
 
 /** The fault that fires at a point. */
@@ -63,7 +69,7 @@ export function candidatesOf(
     .flatMap((point) =>
       actions.flatMap((action) =>
         ACTIONS[action].search.variantsAt(point.place).map((variant) => {
-          // A reply that is lost matters most after a write, and one that is late or the last of its connection after a read.
+          // A lost reply matters most after a write. A late reply, or a cut after the reply, matters most after a read.
           const ofReply =
             ACTIONS[action].isHarmful && !variant.after ? point.weight - 0.5 : point.replyWeight;
           const score =
@@ -79,8 +85,9 @@ export function candidatesOf(
 }
 
 /**
- * A second fault matters while the system still makes up for the first. So it is the next one that the first does not
- * hold up, since another process sends its message, and if possible it hits the first one's sender.
+ * Pairs each of `firsts` with a later fault of `seconds`, to hit the system while it recovers from the first fault. The
+ * best partner is at a message of another process, which the first fault does not block, and hits the sender of the
+ * first fault's message.
  */
 export function withPartners(firsts: readonly Candidate[], seconds: readonly Candidate[]): Attempt[] {
   const inOrder = seconds

@@ -1,4 +1,8 @@
-/** Checks that some faults are the cause of a failure, by runs with and without them. */
+/**
+ * Proves that some faults cause a failure, by comparing runs with the faults (trials) and without them (controls). The
+ * margin of a failure is the shortest delay that causes it. An order is a hold that lasts until another event has
+ * happened.
+ */
 
 import { firstOfEach } from '#common/collections';
 import type { Fault } from '../faults/actions.ts';
@@ -10,9 +14,14 @@ import { type Inquiry, shows } from './inquiry.ts';
 import { lasting, longestOf } from './margin.ts';
 import { findOrders, keepsOrder } from './order.ts';
 
-/** A delay at its edge repeats badly. So a proof has twice the margin, within these bounds for what that adds. */
+/**
+ * A delay of exactly the margin repeats badly, so a proof uses twice the margin, but at least 100 ms and at most 500 ms
+ * more than the margin. Margins of 20, 200 and 800 ms give 100, 400 and 1,300 ms.
+ */
 const ROOM = { leastMs: 100, mostAddedMs: 500 };
-/** A clock that is rounded to seconds has only then surely turned. */
+/**
+ * A hold at a reading of the clock lasts at least a second, so that a clock which is rounded to seconds has advanced.
+ */
 const SECOND_MS = 1_000;
 
 export interface Confirmation extends Comparison {
@@ -29,7 +38,7 @@ export interface Confirmation extends Comparison {
 /** Confirms a failure as an order of two events. @param failed a run that had it @returns undefined if no order repeats it */
 export function* confirmOrder(inquiry: Inquiry, failed: Run): Steps<Confirmation | undefined> {
   const { history, kind } = inquiry;
-  // A delay is there to fall back on, so an order must not miss.
+  // A plain delay can still be proved instead, so an order is given up at the first run that misses.
   const isMiss = (run: Run): boolean => !keepsOrder(run) || (!shows(run, kind) && !history.isFlaky(kind));
   const hadOrder = effectsOf(failed).some(({ awaited, event }) => awaited && !event.kind.timing);
   const asPlanned = hadOrder ? yield* compare(inquiry, failed.firings.map(repeatable), isMiss) : undefined;
@@ -41,14 +50,18 @@ export function* confirmOrder(inquiry: Inquiry, failed: Run): Steps<Confirmation
   return undefined;
 }
 
-/** The delays with which a failure of this margin is proved. */
+/** Returns the delays with which a failure of this margin is proved. See `ROOM`. */
 export function withRoom(faults: readonly Fault[], marginMs: number, isOfClock: boolean): Fault[] {
   const ms = Math.max(isOfClock ? SECOND_MS : ROOM.leastMs, marginMs + Math.min(marginMs, ROOM.mostAddedMs));
   const step = 10 ** Math.max(1, Math.floor(Math.log10(ms)) - 1);
   return lasting(faults, step * Math.ceil(ms / step));
 }
 
-/** @param choices the same faults with other durations, the best first @returns undefined if none brings the failure about */
+/**
+ * Tries to prove each choice in turn, until one repeats the failure reliably or the budget runs short.
+ * @param choices the same faults with different durations, the best first
+ * @returns undefined if no choice is proved
+ */
 export function* confirmFirst(
   inquiry: Inquiry,
   choices: readonly (readonly Fault[])[],
@@ -62,7 +75,10 @@ export function* confirmFirst(
   return best;
 }
 
-/** Makes pairs of runs that start alike, in random order. @param isMiss whether a run under the faults ends the attempt */
+/**
+ * Makes pairs of a trial and a control, in random order, until the failure is proved or a proof is hopeless.
+ * @param isMiss whether a trial ends the attempt at once
+ */
 export function* compare(
   { history, kind, start, random }: Inquiry,
   faults: readonly Fault[],
@@ -78,7 +94,8 @@ export function* compare(
   for (;;) {
     const pairs = history.slots === 1 ? 1 : trials.length === 0 ? LEAST_PAIRS : Math.ceil(history.slots / 2);
     if (waiting.length === 0) waiting.push(...Array.from({ length: pairs }, newPair).flat());
-    // An attempt that misses is given up after its first round. The pool of a cluster keeps all its slots busy.
+    // Runs start one round at a time, so that a miss ends the attempt early. A cluster gets all at once, to fill its
+    // pool.
     const some = waiting.splice(
       0,
       Math.max(1, Math.min(history.left.maxRuns, history.areRunsApart ? Infinity : history.slots)),

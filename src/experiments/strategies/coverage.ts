@@ -1,4 +1,7 @@
-/** What the plain runs of a search showed, and how far its faults have got. */
+/**
+ * The state of a search: the points that its plain (fault-free) runs showed, and which of them have been tried. A fault
+ * is masked if another fault of the same run may have hidden its effect.
+ */
 
 import type { Action } from '#common/fault';
 import type { Event } from '../events/event.ts';
@@ -14,12 +17,12 @@ export interface Coverage {
   readonly plain: Run;
   /** Set if the command fails on services that it has used before. */
   readonly onReuse: Failure | undefined;
-  /** Those at which one of the search's actions can fire, and the messages that no selector names. */
+  /** The points at which one of the search's actions can fire, and the messages that no fault can select. */
   readonly points: readonly Point[];
   readonly unnamed: readonly Event[];
-  /** Whether the plain run had points at which none of the actions can. */
+  /** Whether the plain run had points at which none of the search's actions can fire. */
   readonly hasIdlePoints: boolean;
-  /** Whether it had more events than a run keeps. */
+  /** Whether a plain run had more events than a run keeps. */
   readonly isTruncated: boolean;
   /** The single faults of each track's first stage. */
   readonly candidates: readonly Candidate[];
@@ -32,7 +35,7 @@ export interface Coverage {
   /** The actions that have fired. */
   readonly used: Set<Action>;
   schedule: Schedule;
-  /** Those that are still to be tried. They come before the schedule. */
+  /** The partitions that are still to be tried. They come before the schedule. */
   readonly partitions: Attempt[];
   /** Whether any message passed a delayed one. */
   hasReordered: boolean;

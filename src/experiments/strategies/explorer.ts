@@ -1,4 +1,8 @@
-/** Makes the runs that look for a failure, and notes what each has shown of its points. */
+/**
+ * Makes the runs that look for a failure, and records which points each run has tried. A run comes from the scatter
+ * (many random delays, scatter.ts), the schedule (planned faults, schedule.ts) or the offshoots (steps of goroutines
+ * that the plain runs lacked, offshoots.ts). Failed runs go to the pursuit (pursuit.ts).
+ */
 
 import { firstOfEach } from '#common/collections';
 import type { Action } from '#common/fault';
@@ -20,16 +24,22 @@ import { quickestFirst } from './smallest-partition.ts';
 import type { Suite } from './suite.ts';
 import { mildestAt } from './tracks.ts';
 
-/** So many failures in a row that are of no interest may hide others, so the delays are halved, down to `MIN_MS`. */
+/**
+ * Failures that are of no interest may hide others. After three in a row, the delays are halved, but not below
+ * `MIN_MS`: 80 ms becomes 40 ms and then 20 ms.
+ */
 const MASKING_FAILURES = 3;
 const MIN_MS = 20;
-/** If messages conflict, holds for an order begin after so many scattered runs. Otherwise each scale has had its turn by then. */
+/**
+ * If messages conflict, the schedule begins after two scattered runs. Otherwise it waits until each scale has had a
+ * run.
+ */
 const SCATTERED_FIRST = 2;
-/** From then on, so many of twelve runs are scattered ones. A suite has far too many points for a hold at each. */
+/** Once the schedule has begun, 2, 6 or 9 of every 12 runs are scattered. A suite has too many points to hold each. */
 const SCATTERED_OF_12 = { withConflicts: 2, without: 6, suite: 9 };
-/** One of so many runs holds a step that the points lack, if there is any. */
+/** Every fourth run holds an offshoot, if one is waiting. */
 const OFFSHOOT_TURNS = 4;
-/** The share of the time that is left when the failures that had to wait get their turn. */
+/** Postponed failures are followed up when this share of the time is left: in the last 75 s of 300 s. */
 const CATCH_UP_SHARE = 0.25;
 
 interface ExplorerHost {
@@ -38,7 +48,7 @@ interface ExplorerHost {
   readonly ledger: Ledger;
   readonly suite: Suite | undefined;
   readonly actions: readonly Action[];
-  /** For each action, what is left of its durations. */
+  /** For each action, the factor on its delays: 1 at first, and 0.5 after they were halved once. */
   readonly scales: Map<Action, number>;
   readonly maxMs: number;
   readonly isNamed: boolean;
@@ -71,7 +81,7 @@ export class Explorer {
     const { history } = this.#host;
     while (!this.#host.isOver()) {
       if (history.left.maxMs < CATCH_UP_SHARE * this.#host.maxMs) yield* this.#pursuit.catchUp();
-      // A named time-out waits only until a shorter delay has had its chance to cause it.
+      // A timeout that `--fails-with` names is postponed only until shorter delays have had their chance to cause it.
       else if (
         this.#host.isNamed &&
         !this.#coverage.scatter.isOpening &&
@@ -125,7 +135,7 @@ export class Explorer {
     );
   }
 
-  /** Tries some side by side, and follows up those that have the failure, the quickest first. */
+  /** Tries the next partitions side by side, and follows up the runs with the wanted failure, the quickest first. */
   *tryPartitions(): Steps {
     const { history, findings } = this.#host;
     const { partitions, used } = this.#coverage;
@@ -157,7 +167,7 @@ export class Explorer {
     settle(run, (yield* this.#bearingOf(run)) === 'too long');
   }
 
-  /** Undefined if it has passed. */
+  /** Follows up a run's failure, and returns what it means for the run's other faults. Undefined if the run passed. */
   *#bearingOf(run: Run): Steps<Bearing | undefined> {
     if (run.failure === undefined) {
       if (this.#host.actions.some(isOrdering)) this.#coverage.offshoots.learn(run);
@@ -168,7 +178,7 @@ export class Explorer {
     return yield* this.#pursuit.take(run, run.failure);
   }
 
-  /** @param share what is left of its delays */
+  /** @param share the factor on the batch's delays: 0.5 repeats it with delays of half the length */
   #turnOf(batch: Batch, share: number): Turn {
     const candidates = firstOfEach(batch.attempts.flat(), ({ fault }) => JSON.stringify(fault));
     const faults = candidates.flatMap(({ fault }) =>
@@ -190,7 +200,7 @@ export class Explorer {
     const [missed, masked]: [Attempt[], Attempt[]] = [[], []];
     for (const attempt of batch.attempts) {
       const firings = attempt.flatMap((candidate) => firingOf(candidate) ?? []);
-      // The failure of a run ends it, whichever of its faults was the cause.
+      // A failure ends the run early, so in a failed run any other fault may have masked this attempt.
       const isMasked = (run.failure ? run.firings : effective).some((firing) => !firings.includes(firing));
       for (const { fault } of firings) this.#coverage.used.add(fault.action);
       if (firings.length < attempt.length || firings.some(({ hasGivenWay }) => hasGivenWay))
@@ -215,7 +225,9 @@ export class Explorer {
     yield* again.take(yield* this.#host.history.probe(again.faults));
   }
 
-  /** A message that can be held counts as tried only once it was, and not for a fault at its reply or its sender. */
+  /**
+   * A message that can be held counts as tried only after a hold of the message itself, and not of its reply or sender.
+   */
   #noteTried(candidate: Candidate): void {
     const { point, fault } = candidate;
     this.#host.ledger.noteUnmasked(candidate);
@@ -226,7 +238,10 @@ export class Explorer {
   }
 }
 
-/** A hold until things are quiet has none if nothing passed it. */
+/**
+ * Whether a fault may have changed the run. A hold that lasts until the system is quiet has not, unless it was
+ * overtaken.
+ */
 function hasEffect(firing: Firing, run: Run): boolean {
   return firing.fault.quiet_ms === undefined || lacksSteps(run) || wasOvertaken(firing, run);
 }

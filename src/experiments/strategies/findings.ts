@@ -1,4 +1,8 @@
-/** What a search has learned about the failures that it saw. */
+/**
+ * Keeps what a search has learned about each failure that it saw. A failure is found if a proof has tied it to some
+ * faults, intolerant if only a long delay or nearly any delay causes it, and otherwise unconfirmed. Its kind is a
+ * digest of its text without numbers and ids, and its cause is the kind together with the fault's action.
+ */
 
 import { maxBy } from '#common/collections';
 import { increment } from '#common/counting';
@@ -12,7 +16,7 @@ import type { Entry, History } from './history.ts';
 import { shows } from './inquiry.ts';
 import type { Progress } from './progress.ts';
 
-/** How often a failure is confirmed in the hope of faults that make it certain. */
+/** A failure is proved up to three times, in the hope of finding faults that repeat it more reliably. */
 const MAX_CONFIRMATIONS = 3;
 
 export interface Found extends Confirmation {
@@ -60,7 +64,10 @@ export class Findings {
     ];
   }
 
-  /** A failure that has since come by itself needs the stronger proof after all. */
+  /**
+   * The proved failures. A failure that has since occurred without a fault stays only if it meets the stricter rule of
+   * proof.
+   */
   get found(): Found[] {
     return [...this.#found.values()].filter((found) => this.#stands(found));
   }
@@ -72,7 +79,10 @@ export class Findings {
       .map(({ kind: _kind, ...intolerance }) => intolerance);
   }
 
-  /** A failure that has since come by itself may have done so under the delays too. */
+  /**
+   * The intolerances that still hold. If a failure has since occurred without a fault, the delays may not have caused
+   * it.
+   */
   get #standing(): Progress['intolerant'] {
     return [...this.#intolerant.values()].filter(
       ({ kind, action }) => isPartition(action) || !this.#history.isFlaky(kind),
@@ -80,8 +90,8 @@ export class Findings {
   }
 
   /**
-   * Every failure of any run that is neither proved nor intolerant, each with its likeliest faults. The wanted ones come
-   * first. One that has come without a fault has none.
+   * The failures that are neither proved nor intolerant, each with the faults likeliest to cause it. Wanted failures
+   * come first. A failure that has occurred without a fault is listed without faults.
    */
   get unconfirmed(): Occurrence[] {
     const proved = new Set(this.proved.map(({ kind }) => kind));
@@ -114,7 +124,9 @@ export class Findings {
     return [...kinds].flatMap((kind) => occurrenceIn(plain, kind) ?? []).sort((a, b) => b.failed - a.failed);
   }
 
-  /** Whether a failure that came with one of some causes needs no further runs. Without them, whether any does. */
+  /**
+   * Whether any of the causes is proved well enough to need no further runs. By default, all proved causes are checked.
+   */
   isSettled(causes: Iterable<string> = this.proved.map(({ cause }) => cause)): boolean {
     return Iterator.from(causes).some((key) => {
       if (this.#earlier.some(({ cause }) => cause === key)) return true;
@@ -132,7 +144,10 @@ export class Findings {
     this.#intolerant.set(`${intolerance.action} ${kind}`, { kind, ...intolerance });
   }
 
-  /** Takes over what the search of one test has proved. @param kind that of the test's failure in the suite */
+  /**
+   * Takes over a failure that the search of a single test has proved.
+   * @param kind the kind of that failure in the suite
+   */
   adopt(found: Found, kind: string): Found {
     const key = causeOf(kind, found.faults[0]?.action ?? 'hold');
     const own = { ...found, group: `failure-${++this.#groups}` };
@@ -141,14 +156,17 @@ export class Findings {
     return own;
   }
 
-  /** Keeps a result, unless an earlier one for the same failure repeats better. @returns it if it was kept */
+  /**
+   * Keeps a proof, unless an earlier proof of the same failure repeats at least as well.
+   * @returns the finding, if it was kept
+   */
   add(confirmed: Confirmation, kind: string, traced: Run | undefined): Found | undefined {
     const { faults, trials, under } = confirmed;
     const key = causeOf(kind, faults[0]?.action ?? 'hold');
     increment(this.#confirmations, key);
     const earlier = this.#found.get(key);
     const rate = ({ failed, runs }: Failures): number => failed / runs;
-    // The run with the fewest messages has the least beside the race.
+    // The run with the fewest events makes the clearest example.
     const example =
       traced ??
       maxBy(
@@ -173,7 +191,10 @@ export class Findings {
   }
 }
 
-/** One text can have two causes, such as a delay and a cut. A pause holds its process's messages, so all delays are one. */
+/**
+ * Names the cause of a failure. The same text can have two causes, such as a delay and a cut. All delays count as one
+ * cause, since a pause also holds the messages of its process.
+ */
 export function causeOf(kind: string, action: Action): string {
   return `${isDelay(action) ? 'delay' : action} ${kind}`;
 }

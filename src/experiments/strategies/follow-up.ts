@@ -1,4 +1,8 @@
-/** Follows a failure up, from the run that had it to a proof. */
+/**
+ * Follows up a failed run: shrinks its faults, looks for an order of two events or else for the margin (the shortest
+ * delay that causes the failure), and proves the result. A failure that only a long delay or nearly any delay causes is
+ * returned as intolerant instead.
+ */
 
 import { conflict } from '../events/conflicts.ts';
 import type { Event } from '../events/event.ts';
@@ -17,21 +21,28 @@ import { findMargin, lasting, longestOf } from './margin.ts';
 import { shrink, timedFaultsOf } from './shrink.ts';
 import { failsWhenLong, failuresElsewhere } from './tolerance.ts';
 
-/** A short test that sleeps and then checks fails at each of its few steps, and is still flaky. */
+/**
+ * To dismiss a failure as "caused by a delay at any step", the run must have at least 12 other source lines. A test of
+ * five steps that sleeps and then checks fails at each step, and is still flaky. One line is enough for a timeout, or
+ * for a late message in a system with services.
+ */
 const LEAST_OTHER_LINES = 12;
-/** A timer often has a random length, so that a short delay fails now and then. That does not make it the margin. */
+/**
+ * If the run has timers, the shortest failing delay must fail three more times to count as the margin. A timer often
+ * has a random length, so that a shorter delay fails now and then.
+ */
 const MARGIN_REPEATS = 3;
 
 export type Result =
   /** `traced` is a further run under the faults, which has the source lines that the others lack. */
   | { readonly confirmed: Confirmation; readonly traced: Run | undefined }
-  /** It is intolerant: the faults, their margin, and the number of runs that it has failed. */
+  /** The failure is intolerant. `count` is the number of runs that had it. */
   | {
       readonly faults: readonly Fault[];
       readonly marginMs: number | undefined;
       readonly count: number;
       readonly isAtAnyStep?: true;
-      /** The step that shows it to be a time-out. */
+      /** The timer or sleep that ran out during the delay, which shows the failure to be a timeout. */
       readonly timer?: Event | undefined;
     };
 
@@ -44,7 +55,10 @@ export interface Standard {
   readonly delays: readonly Candidate[];
 }
 
-/** A failure that is not the one looked for needs no proof. @returns undefined if it is neither proved nor intolerant */
+/**
+ * Only a wanted failure gets a proof.
+ * @returns undefined if the failure is neither proved nor intolerant
+ */
 export function* followUp(inquiry: Inquiry, failed: Run, standard: Standard): Steps<Result | undefined> {
   const smallest = yield* shrink(inquiry, failed);
   const run = smallest && ((yield* atNextWrite(inquiry, smallest, standard.delays)) ?? smallest);
@@ -61,8 +75,9 @@ export function* followUp(inquiry: Inquiry, failed: Run, standard: Standard): St
 }
 
 /**
- * An order of two messages is always reported. But nearly all steps of goroutines conflict with some other, and a timer
- * that runs out also gives an order. So theirs must meet the standard of a delay.
+ * Decides whether a proved order is reported. An order of two messages always is. An order of two steps of goroutines
+ * must meet the same standard as a delay, because nearly all such steps conflict with another, and a timer that runs
+ * out also gives an order.
  */
 function* judgeOrder(
   inquiry: Inquiry,
@@ -136,7 +151,7 @@ function* judgeDelays(
   const other = longestOf(faults) === longestOf(roomy) ? lasting(faults, 2 * longestOf(faults)) : faults;
   const confirmed = yield* confirmFirst(inquiry, [roomy, other]);
   if (confirmed === undefined) return undefined;
-  // If the proof has shown that it also fails by itself, single runs were not enough to measure its margin.
+  // If the proof has shown that the test also fails without faults, the margin is measured again with repeated runs.
   const isDoubtful = !wasFlaky && inquiry.history.isFlaky(inquiry.kind);
   const { ms, isExact } = isDoubtful ? yield* findMargin(inquiry, confirmed.faults, Infinity) : margin;
   return { ...confirmed, marginMs: isExact ? ms : undefined, isLate: true };

@@ -1,4 +1,8 @@
-/** The runs of a search so far. It asks for further ones within the budget, and decides how their services start. */
+/**
+ * Keeps the runs of a search, and requests further runs within its budget. It also decides when services restart and
+ * how long a run may take. A plain run has no fault. A probe is a run that may reuse the services, and a trial is a run
+ * of a proof, which always starts from the same state.
+ */
 
 import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -25,14 +29,20 @@ import { digest } from './digest.ts';
 import { opaqueRivalsIn } from './opaque-programs.ts';
 import type { Progress } from './progress.ts';
 
-/** Without a timeout of its own, a run may take this many times as long as a plain one, and its delays. */
+/**
+ * The default time limit of a run is five times the longest plain run, at least 15 s, plus its delays. After a plain
+ * run of 4 s, a run with 1 s of delays gets 21 s.
+ */
 const PATIENCE = { factor: 5, minMs: 15_000 };
-/** A suite is long, and its time varies less than that of one test. */
+/** A suite's time varies less than one test's, so a suite of 60 s gets 120 s. */
 const PATIENCE_OF_SUITE = { factor: 2, minMs: 15_000 };
-/** While a hang is shrunk, less will do. Its proof has the whole time again. */
+/** While a hang is shrunk, a plain run of 2 s gives a limit of 6 s. The proof has the full limit again. */
 const IMPATIENCE = { factor: 3, minMs: 4_000 };
 
-/** One may be chance, and is listed as unconfirmed. */
+/**
+ * Once two runs have failed beside others and passed alone, all later runs go alone. A single such run may be chance,
+ * and is listed as unconfirmed.
+ */
 const FAILURES_BESIDE = 2;
 
 export interface Budget {
@@ -52,7 +62,10 @@ export interface Entry extends Pick<Run, 'folder' | 'hasNewServices'> {
   readonly fired: readonly Fault[];
 }
 
-/** Thrown in place of a run. `broken` if the command has come to fail without any fault, and `empty` if its share of a suite is. */
+/**
+ * Thrown when a run is requested and the search cannot go on. The reason is `broken` if the command now keeps failing
+ * without any fault, and `empty` if `--shard` has left it no test.
+ */
 export class SearchEnded extends Error {
   readonly reason: 'budget' | 'broken' | 'empty';
 
@@ -72,11 +85,17 @@ interface Spent {
 export class History {
   /** How many runs can go side by side. */
   slots: number;
-  /** Whether they can do so by design, as in a cluster. Otherwise only the plain runs have suggested it. */
+  /**
+   * Whether runs are isolated by design, as in a cluster. Otherwise only the plain runs suggest that they share
+   * nothing.
+   */
   readonly areRunsApart: boolean;
   /** Set if runs have failed beside others and passed alone, so that the further ones go alone. */
   failureBeside: string | undefined;
-  /** The line of a test that failed under a fault while the command passed, and the kinds that do so without one. */
+  /**
+   * The line of a test that failed under a fault while the command passed, and the kinds that also do so without a
+   * fault.
+   */
   hiddenFailure: string | undefined;
   readonly #usuallyHidden = new Set<string>();
   /** Whether the command runs several files of tests. */
@@ -97,7 +116,7 @@ export class History {
   readonly #earlierRuns: number;
   /** Runs that are no evidence for or against a fault, such as those on used services. Their failures are still reported. */
   readonly #aside = new Set<Entry>();
-  /** The kinds of the failures of runs that went alone, and the runs whose failures did not come again then. */
+  /** The kinds of failure that occurred in a run alone, and the runs whose failures did not repeat alone. */
   readonly #cameAlone = new Set<string>();
   readonly #onlyBeside: Entry[] = [];
   readonly #unseen = new Map<string, Unseen>();
@@ -105,13 +124,13 @@ export class History {
   readonly opaqueRivals: Set<string>;
   /** Whether a run has looked for connections that are not recorded. */
   hasLooked = false;
-  /** The most that a run has said about links that no partition cuts. */
+  /** The longest report of any fault-free run on links that no partition can cut. */
   bypasses: readonly string[] = [];
   /** How long the last run took that passed without a fault. */
   plainMs = 0;
   /** For each fault of the system, its record from the last run, or from one in which it fired. */
   readonly #given: FaultRecord[] = [];
-  /** The same with the start of its services. */
+  /** `plainMs` plus the time to start the services. */
   #plainTotalMs = 0;
   #longestPlainMs: number | undefined;
   #isAlwaysFresh = false;
@@ -134,7 +153,7 @@ export class History {
     this.#budget = budget;
   }
 
-  /** With those of the search that this one resumes. */
+  /** The number of runs, including those before the search was resumed. */
   get runs(): number {
     return this.#earlierRuns + this.#spent.runs;
   }
@@ -144,7 +163,7 @@ export class History {
     return [...this.#unseen.values()];
   }
 
-  /** Whether it has made runs, and all have failed. In a suite, the same test must have. */
+  /** Whether there were runs, and all have failed. In a suite, the same test must have failed in each. */
   get hasNeverPassed(): boolean {
     if (this.isSuite) return this.brokenTests.length > 0;
     return this.#entries.length > 0 && this.#entries.every(({ failure }) => failure);
@@ -154,12 +173,12 @@ export class History {
     return [...this.#earlier, ...this.#entries];
   }
 
-  /** With the runs that are no evidence. */
+  /** `entries`, plus the runs that were set aside as no evidence. */
   get allEntries(): readonly Entry[] {
     return [...this.entries, ...this.#aside];
   }
 
-  /** Those in which no fault fired. */
+  /** The runs in which no fault fired. */
   get plain(): Entry[] {
     return this.entries.filter(({ fired }) => fired.length === 0);
   }
@@ -195,7 +214,7 @@ export class History {
     return { failed: plain.filter(({ failure }) => failure?.kind === kind).length, runs: plain.length };
   }
 
-  /** Whether a run had this failure because the search gave it up. */
+  /** Whether a run had this failure because it reached the search's own time limit. */
   isHang(kind: string): boolean {
     return this.#entries.some(({ failure, timeoutMs }) => failure?.kind === kind && timeoutMs !== undefined);
   }
@@ -204,7 +223,9 @@ export class History {
     return this.byItself(kind).failed > 0;
   }
 
-  /** Gives every further run new services. The runs that had used ones say nothing about those. */
+  /**
+   * Gives every further run new services, and sets aside the earlier runs on used services, which are not comparable.
+   */
   keepFresh(): void {
     this.#isAlwaysFresh = this.#spent.needsRestart = true;
     for (const entry of this.#entries) if (!entry.hasNewServices) this.#aside.add(entry);
@@ -221,7 +242,10 @@ export class History {
     return yield* this.#run(faults, this.#spent.needsRestart ? 'new' : 'any', more);
   }
 
-  /** Some such runs, side by side if there is more than one slot. @throws SearchEnded */
+  /**
+   * Makes a probe for each set of faults, side by side if there is more than one slot.
+   * @throws SearchEnded
+   */
   *probeAll(sets: readonly (readonly PlannedFault[])[], start: Start = 'new'): Steps<readonly Run[]> {
     if (this.slots > 1 && sets.length > 1) return yield* this.together(sets);
     const runs: Run[] = [];
@@ -239,7 +263,7 @@ export class History {
   *together(sets: readonly (readonly PlannedFault[])[]): Steps<readonly Run[]> {
     this.#checkBudget(sets.length);
     if (sets.length === 0) return [];
-    // If a signal ends the others, those that have ended are never handed back.
+    // If a signal interrupts the batch, the yield never returns, so each run is noted as soon as it ends.
     const ended = new Map<Plan, Entry>();
     const plans = sets.map((faults): Plan => {
       const plan: Plan = {
@@ -318,8 +342,8 @@ export class History {
   }
 
   /**
-   * A failure's kind is made of its text, which is not masked. A digest tells kinds apart as well, and can be stored. In a
-   * suite, tests of two files may have the same name and message.
+   * Replaces the kinds of a run's failures by digests, which can be stored. A kind is made of text that may hold a
+   * secret. In a suite the digest includes the file, since tests of two files may have the same name and message.
    */
   #digested(run: Run): Run {
     const { failure, faults } = run;
@@ -334,7 +358,7 @@ export class History {
     return failure ? { ...run, failure: { ...failure, kind: kindOf(failure, file) }, failedTests } : run;
   }
 
-  /** @param isAside whether it is no evidence yet */
+  /** @param isAside whether the run does not count as evidence yet */
   #note(run: Run, plan: Plan | undefined, isAside = false): Entry {
     for (const name of opaqueRivalsIn(run.events)) this.opaqueRivals.add(name);
     const { faults, failure, commandMs } = run;

@@ -1,4 +1,4 @@
-/** The follow-up of one failure. */
+/** An inquiry is the follow-up of one failure. These helpers try to reproduce that failure under given faults. */
 
 import type { Namer } from '../events/names.ts';
 import { isDelay } from '../faults/actions.ts';
@@ -6,12 +6,15 @@ import type { PlannedFault } from '../faults/firing.ts';
 import type { Run, Steps } from '../run.ts';
 import type { History, Start } from './history.ts';
 
-/** A failure that also comes by itself must repeat until chance would do that this seldom, but not more often than this. */
+/**
+ * A failure that also occurs without faults must repeat until the odds of chance are 10% or less, but at most 8 times.
+ * If it occurred in 2 of 4 plain runs, its rate is taken as 2/5, and it must repeat 3 times (0.4³ = 0.064).
+ */
 const CHANCE = { level: 0.1, runs: 8 };
 
 export interface Inquiry {
   readonly history: History;
-  /** That of the failure. */
+  /** The kind of the failure. */
   readonly kind: string;
   readonly start: Start;
   readonly nameOf: Namer;
@@ -30,7 +33,10 @@ export function* reproduce(inquiry: Inquiry, faults: readonly PlannedFault[]): S
   return run && shows(run, inquiry.kind) ? run : undefined;
 }
 
-/** Tries some sets of faults, side by side if possible. @returns for each, its run if that had the failure after a fault fired */
+/**
+ * Tries some sets of faults, side by side if possible.
+ * @returns for each set, its run if a fault fired and the run had the failure
+ */
 export function* reproduceAll(
   { history, kind, start }: Inquiry,
   sets: readonly (readonly PlannedFault[])[],
@@ -56,7 +62,7 @@ export function* reproduceAll(
   return results;
 }
 
-/** With the times of all delays multiplied. */
+/** Returns the faults with the duration of each delay multiplied by `factor`. */
 export function scaled(faults: readonly PlannedFault[], factor: number): PlannedFault[] {
   const times = (ms: number): number => Math.max(1, Math.round(ms * factor));
   return faults.map((fault) => ({

@@ -1,4 +1,8 @@
-/** What has become of the attempts and the points of a search. A resumed search has other plain runs, and knows them again by their faults. */
+/**
+ * Records which attempts and points a search has tried, in a form that can be saved. A resumed search makes new plain
+ * runs, so the keys are digests of faults and selectors, and not event numbers. A fault is unmasked if it fired in a
+ * run where no other fault can have hidden its effect.
+ */
 
 import { increment } from '#common/counting';
 import type { Attempt, Candidate } from './candidates.ts';
@@ -39,7 +43,7 @@ export class Ledger {
     };
   }
 
-  /** Takes all points of a run, in their order. Each is known as the nth with its selector. */
+  /** Gives a key to each point of a run: its selector, and its position among the points with that selector. */
   enter(points: readonly Point[]): void {
     const counts = new Map<string, number>();
     for (const point of points) {
@@ -92,9 +96,10 @@ export class Ledger {
     return `${this.#keys.get(point)}${isReply ? ' reply' : ''}`;
   }
 
-  /** The same for the faults at one point that make each other needless. */
+  /** A key that is equal for faults at one point if trying one of them makes the others needless. */
   #variantOf({ point, fault: { action, reply, target, until } }: Candidate): string {
-    // A test may end before a step that is held until things are quiet, so that does not stand in for an order.
+    // A test may end before a step that is held until the system is quiet, so such a hold does not replace one with
+    // `until`.
     return digest([
       this.#keys.get(point),
       action,

@@ -6,11 +6,11 @@ import { LEAST_PAIRS, MARGIN_PRECISION } from '../verdicts/found.ts';
 import type { History } from './history.ts';
 import { type Inquiry, reproduceAll, scaled } from './inquiry.ts';
 
-/** Counts as having passed, so that a margin can be 1 ms. */
+/** The lower end of the bisection, assumed to pass. It is under 1 ms so that a margin of 1 ms can be found. */
 const NO_DELAY_MS = 0.7;
 
 export interface Margin {
-  /** Of the longest of the delays. The others are shortened with it. */
+  /** The length of the longest delay. The other delays are shortened in proportion. */
   readonly ms: number;
   /** False if the budget left no room for more than an upper bound. */
   readonly isExact: boolean;
@@ -20,12 +20,12 @@ export function longestOf(faults: readonly Fault[]): number {
   return Math.max(...faults.map(({ ms = 0 }) => ms));
 }
 
-/** The same delays, the longest of which lasts this long. */
+/** Scales the delays so that the longest lasts `ms`. */
 export function lasting(faults: readonly Fault[], ms: number): Fault[] {
   return scaled(faults, ms / longestOf(faults));
 }
 
-/** Shrinking may have tried the same faults with shorter delays. */
+/** The longest shorter delay under which the same faults have already passed, as during shrinking. */
 function longestPassed({ entries }: History, faults: readonly Fault[]): number {
   const aimOf = (some: readonly Fault[]): string => JSON.stringify(some.map(({ ms: _ms, ...aim }) => aim));
   const [aim, failsMs] = [aimOf(faults), longestOf(faults)];
@@ -36,9 +36,11 @@ function longestPassed({ entries }: History, faults: readonly Fault[]): number {
 }
 
 /**
- * Bisects on a logarithmic scale, and leaves room for a proof.
- * @param faults have made it fail @param limitMs a margin that is not under this one is known to be so
- * @param repeats how often the shortest delay must fail again, where chance takes part
+ * Bisects the delay on a logarithmic scale: between 10 ms (passes) and 1,000 ms (fails), it tries 100 ms. It stops
+ * early if the rest of the budget is needed for the proof.
+ * @param faults delays that have caused the failure
+ * @param limitMs the result tells for certain whether the margin is under this limit
+ * @param repeats how many more times the shortest failing delay must fail, if chance plays a part
  */
 export function* findMargin(
   inquiry: Inquiry,

@@ -1,6 +1,7 @@
 /**
- * Plans holds at the steps that the points lack. Goroutines take other branches in each run, and a delay leads them into yet
- * others. So such a step is held under the delays that have led to it.
+ * Plans holds at offshoots: steps of goroutines that are not among the points, because the plain run did not have them.
+ * Goroutines take different branches in each run, and a delay leads them into further ones. An offshoot is therefore
+ * held together with its lead, the delays that had begun when it was first seen.
  */
 
 import { type Event, isSharedStep } from '../events/event.ts';
@@ -10,11 +11,14 @@ import type { Run } from '../run.ts';
 import type { Point } from './point.ts';
 
 const QUIET_MS = 130;
-/** A short hold may have ended because all else was blocked. Its repeat has a fixed time, which must allow for a slower run. */
+/**
+ * A delay of the lead lasts at least 10 ms. The original hold may have ended after 1 ms because all else was blocked,
+ * but its repeat has a fixed length, which must allow for a slower run.
+ */
 const LEAST_MS = 10;
-/** What only a longer delay leads to is mostly the handling of a time-out. */
+/** Steps that follow a delay of more than 400 ms are ignored, since they mostly handle a timeout. */
 const MOST_LEAD_MS = 400;
-/** With more steps than these waiting, some share a run. */
+/** With more than 24 offshoots waiting, up to four that were seen in the same run are held in one run. */
 const ALONE_UP_TO = 24;
 const PER_RUN = 4;
 
@@ -33,7 +37,7 @@ export class Offshoots {
     this.#known = new Set(points.map(({ event }) => keyOf(event)));
   }
 
-  /** @param run one that has passed */
+  /** Collects the new offshoots of a run that has passed. */
   learn({ events, firings, number }: Run): void {
     const delays = firings.map(
       ({ fault: { quiet_ms: _quiet, until: _until, ...fault }, event, startMs, endMs = startMs }) => ({

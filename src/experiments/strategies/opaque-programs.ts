@@ -6,8 +6,9 @@ import { KINDS } from '../events/kinds.ts';
 import { languageOf } from '../preloads/languages.ts';
 
 /**
- * The names of the programs in other languages of which two ran at once. One during which a new process reported is left
- * out, since it may only have started that process, as `sh -c "node agent.mjs"` does.
+ * Returns the names of the programs without a preload of which two instances ran at once. An instance is ignored if a
+ * new process first reported while it ran, since it may only have started that process, as `sh -c "node agent.mjs"`
+ * does.
  */
 export function opaqueRivalsIn(events: readonly Event[]): string[] {
   const starts = events.filter(

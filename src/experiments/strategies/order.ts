@@ -1,4 +1,7 @@
-/** Turns a hold of some milliseconds into an order of two events: hold this until that has completed. */
+/**
+ * Turns a hold of a fixed length into an order of two events: "hold A until B has completed". The choices for B are A's
+ * rivals, the events that may have raced with A while it was held.
+ */
 
 import { distinct, firstOfEach } from '#common/collections';
 import { conflict } from '../events/conflicts.ts';
@@ -12,14 +15,15 @@ import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Inquiry, reproduceAll, shows } from './inquiry.ts';
 
-/** Of the events that may have raced with the held one, the first ones and the last are tried. */
+/** The first 16 rivals and the last one are tried. */
 const MAX_RIVALS = 16;
 const READ_BACK_MS = 50;
 const STEP_LIMIT_MS = 100;
 
 /**
- * Bisects the rivals of the one hold of a failed run, for the earliest that it must wait for.
- * @returns the faults with that order, and then with the latest. Empty if there is no such hold, or it has no rival.
+ * Bisects the rivals of a failed run's only hold, to find the earliest rival that the hold must wait for.
+ * @returns the faults that wait for that rival, and then those that wait for the last. Empty unless the run has exactly
+ * one hold, and that hold has a rival.
  */
 export function* findOrders(inquiry: Inquiry, failed: Run): Steps<(readonly Fault[])[]> {
   const [effect, ...others] = effectsOf(failed).filter(({ firing }) => isOrdering(firing.fault.action));
@@ -52,7 +56,11 @@ export function* findOrders(inquiry: Inquiry, failed: Run): Steps<(readonly Faul
   return distinct(all.slice(high, high + 1), all.slice(-1));
 }
 
-/** A fix is also tried with the whole time. Goroutines often have timers of their own, so a step gets little more than it needs. */
+/**
+ * The time limit of a hold that waits for `rival`. A message gets a long limit, since a fix is also tested with the
+ * whole hold. A step gets about twice what it needs, since goroutines often have timers: 200 ms for a rival after 60
+ * ms.
+ */
 function limitOf({ firing, event }: Effect, rival: Event): number {
   if (!event.kind.timing) return Math.max(UNTIL_MS, repeatable(firing).ms ?? 0);
   return STEP_LIMIT_MS * Math.ceil((2 * (rival.timeMs - event.timeMs)) / STEP_LIMIT_MS + 0.5);
@@ -68,17 +76,23 @@ function hasEndAmong(events: readonly Event[], step: Event): boolean {
   return step.kind === GO_KINDS.io && events.some((other) => isEndOf(step, other));
 }
 
-/** A hold that ended at such a write would race with the read, so that its order would repeat only by luck. */
+/**
+ * Whether an event is a write that its sender follows with a read within 50 ms. A hold that ended at that write would
+ * race with the read, and repeat only by luck.
+ */
 function isReadBack({ kind, meaning, from, timeMs }: Event, next: Event | undefined): boolean {
   const isSoon = next?.from === from && next.timeMs - timeMs < READ_BACK_MS;
   return isSoon && !kind.timing && meaning.access === 'write' && next.meaning.access === 'read';
 }
 
-/** Undefined for a repeat, such as a poll. To count those would only measure time. */
+/**
+ * The `until` of a fault that waits for `rival`. Undefined if the rival has no name, or is a repeat such as a poll,
+ * since waiting for the nth poll would only measure time.
+ */
 function untilFor({ nameOf }: Inquiry, { events }: Run, { event }: Effect, rival: Event): Fault['until'] {
   const { head } = rival.meaning;
   const known = nameOf(rival);
-  // What only the failure sets off is in no plain run, and a head without digits has no id.
+  // A rival that only the failure sets off has no name from the plain runs. Its own head serves, if that has no id.
   const isPlain = /^[^\d/[][^\d[]*$/.test(head) && !isVague(head, rival);
   const [on, at] = [isPlain ? head : known, ownLineOf(rival)];
   if (on === '') return undefined;

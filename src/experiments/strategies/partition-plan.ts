@@ -1,4 +1,7 @@
-/** The partitions that a search tries in a cluster, in their order. */
+/**
+ * Plans the partitions that a search tries in a cluster, in order. Each has a trigger, the request at which it begins
+ * (see partition-triggers.ts), and a shape: who is cut off from whom, in which direction and for how long.
+ */
 
 import type { Fault } from '../faults/actions.ts';
 import type { Run } from '../run.ts';
@@ -7,20 +10,25 @@ import { triggersAmong } from './partition-triggers.ts';
 import type { Point } from './point.ts';
 import type { Cluster } from './points.ts';
 
-/** A partition lasts until the command ends, or this long, or twice as long as a plain run. */
+/**
+ * A partition lasts 8 s, or twice as long as a plain run if that is longer (12 s for 6 s), unless the command ends
+ * first.
+ */
 const LONG_MS = 8_000;
-/** The times for which a write waits for a failover: that of a test's settings, and that of common defaults. */
+/**
+ * How long the trigger is held so that a failover can happen: 4 s suits a test's settings, and 15 s common defaults.
+ */
 const FAILOVER_MS = { quick: 4_000, slow: 15_000 };
-/** The other phases of writes that are tried early, in case the first choice is part of the set-up. */
+/** The triggers of two other phases are tried early, in case the likeliest trigger is only part of the set-up. */
 const EARLY_PHASES = 2;
-/** So many shapes begin at the first choice between two that begin in those phases. */
+/** After every two shapes at the likeliest trigger comes one attempt at a trigger of those other phases. */
 const SHAPES_IN_A_ROW = 2;
-/** The further writes at which partitions begin. */
+/** Near the end, four further triggers are tried. */
 const OTHER_TRIGGERS = 4;
 
 type Shape = Pick<Fault, 'target' | 'others' | 'direction' | 'reset'> & {
   readonly ms?: number;
-  /** How long the write that sets it off is held. */
+  /** How long the trigger is held. */
   readonly waitMs?: number;
 };
 
@@ -36,7 +44,7 @@ export function planPartitions(points: readonly Point[], { groups }: Cluster, pl
   const roles = rolesOf(group, replicas).map((target) => ({ target }));
   const hasPairs = follower !== undefined && [...groups.values()].flat().length > 2;
   const longMs = Math.max(LONG_MS, 1_000 * Math.ceil((2 * plain.commandMs) / 1_000));
-  // Some systems only go wrong when they meet again.
+  // Some systems only go wrong when a partition heals, so some partitions end halfway through the rest of the run.
   const healingMs = 250 * Math.ceil(((plain.events.at(-1)?.timeMs ?? 0) - first.event.timeMs) / 2 / 250);
   const shapes: Shape[] = [
     ...roles,

@@ -1,6 +1,7 @@
 /**
- * Chooses the requests at which partitions begin. A scenario sets up, does its own writes, and then checks and cleans
- * up. Any of these may repeat a form, so its writes are divided into phases, and the last that adds data comes first.
+ * Chooses the triggers, the requests at which partitions begin. A scenario sets up, does the writes that it tests, and
+ * then checks and cleans up. To tell these apart, its writes are grouped into series (repeats of one operation), and
+ * the series into phases. The last phase that adds data is the likeliest to be the tested one.
  */
 
 import { distinct, firstOfEach } from '#common/collections';
@@ -15,7 +16,10 @@ const READ_CHARS = 1_000;
 type Series = readonly Point[];
 
 interface Triggers {
-  /** One for each phase, the likeliest first. It is the phase's second write, so one has gone well before. */
+  /**
+   * A trigger for each phase, the likeliest first. It is the phase's second write, so that one write has succeeded
+   * before.
+   */
   readonly ofPhases: readonly Point[];
   /** The other requests, the likeliest first. */
   readonly others: readonly Point[];
@@ -64,14 +68,16 @@ function numberAt(series: Series, index: number): number {
   return series.at(index)?.event.number ?? 0;
 }
 
-/** Without those that every replica refused, as it does until there is a leader. All of them, if none is left. */
+/**
+ * Drops the requests that every replica refused, as they do until there is a leader. Keeps all if none would be left.
+ */
 function acceptedAmong(points: readonly Point[], events: readonly Event[]): readonly Point[] {
   const replies = repliesIn(events);
   const texts = new Set(points.flatMap(({ event }) => (replies.get(event)?.outcome ? [] : event.text)));
   return texts.size > 0 ? points.filter(({ event }) => texts.has(event.text)) : points;
 }
 
-/** The writes that have a word which no earlier one had. One that deletes or fetches names only what is known. */
+/** The writes with a word that no earlier write had. A write that deletes or fetches has only known words. */
 function withNewValues(writes: readonly Point[]): Set<Point> {
   const known = new Set<string>();
   const isNew = (word: string): boolean => known.size < known.add(word).size;
@@ -100,7 +106,7 @@ function seriesAmong(
   });
 }
 
-/** Writes that give several keys their first values are apart from those that then change them. */
+/** Splits a series where it first writes a key again: writes to a, b, a, b become a, b (set-up) and a, b (changes). */
 function splitAtRewrite(series: Series): Series[] {
   const seen = new Set<string>();
   const at = series.findIndex(({ event }) => seen.size === seen.add(event.meaning.keys.join(' ')).size);

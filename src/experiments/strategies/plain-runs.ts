@@ -1,18 +1,25 @@
-/** The first runs of a search, which show that the command passes and which events it has. */
+/**
+ * Makes the plain runs: the first runs of a search, without faults, which show that the command passes and which events
+ * it has.
+ */
 
 import type { Failure, Run, Steps } from '../run.ts';
 import { isSuiteRun } from '../suite/suite-run.ts';
 import { type History, SearchEnded } from './history.ts';
 
-/** Two must pass, of at most this many. A command that has only failed is given up earlier if its runs take long. */
+/**
+ * Two runs must pass, out of at most 20. A command that has never passed is given up after 6 runs if they took 15 s.
+ */
 const PLAIN_RUNS = { most: 20, hopeless: 6, hopelessMs: 15_000 };
-/** How often it must pass on new services and then fail on the same ones. */
+/** A command leaves data behind if it has three times passed on new services and then failed on the same ones. */
 const ALTERNATIONS = 3;
-/** How often it must pass without the preloads for them to be blamed. */
+/** The preloads are blamed for the failures if the command passes twice without them. */
 const UNWATCHED_RUNS = 2;
 
 export interface PlainRuns {
-  /** The earlier and the later of two that passed, or of a suite mostly did. They are the same if only one did. */
+  /**
+   * Two runs that passed, in order. In a suite, most tests must have passed. If only one run passed, it is given twice.
+   */
   readonly passed: readonly [Run, Run];
   readonly failed: readonly Run[];
   /** Set if the command leaves something in the services with which it fails the second time. */
@@ -36,7 +43,7 @@ export function* runPlain(history: History, isInstrumented: boolean, looks: bool
   const [runs, { maxMs }]: [Run[], History['left']] = [[], history.left];
   for (;;) {
     const isPair = runs.length === 0 && history.slots > 1 && history.left.maxRuns > 1;
-    // Looking slows a run down, so only the second one does it.
+    // Looking for unseen connections slows a run down, so only the second run does it.
     const findsUnseen = looks && runs.length === 1;
     runs.push(
       ...(isPair ? yield* history.together([[], []]) : [yield* history.probe([], 'new', { findsUnseen })]),
@@ -56,7 +63,7 @@ export function* runPlain(history: History, isInstrumented: boolean, looks: bool
       );
     const isLeftover = alternates && failures.length >= ALTERNATIONS;
     const isEnough = second !== undefined && (!alternates || isLeftover);
-    // Against so many failures no fault could be proved.
+    // With only one pass in 20 runs, no fault could be proved to cause the failure.
     const isNearlyAlways = !isEnough && runs.length >= PLAIN_RUNS.most && first !== undefined && !alternates;
     if (isNearlyAlways && isInstrumented && (yield* passesUnwatched(history)))
       throw new Unsearchable('preloads', runs);

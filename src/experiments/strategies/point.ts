@@ -1,4 +1,8 @@
-/** A place at which a search tries faults: an event of the plain runs, with what finds it again. */
+/**
+ * A point is an event of the plain (fault-free) runs at which a search can try faults, with the selector that finds the
+ * event again in a later run. An actor is a thread or a connection of a process. Two events conflict if they share a
+ * key and at least one of them is a write.
+ */
 
 import type { Selector } from '#common/fault';
 import type { Event } from '../events/event.ts';
@@ -12,20 +16,23 @@ export interface Point {
   /** Points of one form differ only in their keys. `rank` counts them from 0. */
   readonly form: string;
   readonly rank: number;
-  /** Higher for what is likelier to matter: of the event, and of its reply. */
+  /** How likely a fault at the event, and at its reply, is to matter. Higher is likelier. */
   readonly weight: number;
   readonly replyWeight: number;
   /** Whether it comes before anything else runs, as far as the events show. */
   readonly isSetUp: boolean;
   /** Whether it belongs to an import or to the runner's own work. */
   readonly isOutsideTests: boolean;
-  /** Whether it gets only one fault, after all else has been tried. */
+  /** Whether the point gets only one fault, after all else has been tried. */
   readonly isSpare: boolean;
   /** Whether only its time can matter, as with a timer, or a file that nothing else touches. */
   readonly isTiming: boolean;
   /** The next message of another actor that conflicts with it. */
   readonly rival: Event | undefined;
-  /** If it follows a read or is one: the last conflicting write of that actor, unless that is `rival`. For a step, the last that conflicts. */
+  /**
+   * If the event is a read or follows one: the last conflicting write of the rival's actor, unless that is `rival`
+   * itself. For a step, the last step that conflicts.
+   */
   readonly lastWrite: Event | undefined;
   /** The events that have the words and the source line of its selector. Points with the same ones share the list. */
   matches(): readonly Event[];

@@ -1,4 +1,7 @@
-/** Finds the places at which faults are tried: the events that plain runs have. */
+/**
+ * Finds the points of a search (see point.ts) among the events of two plain runs, and weighs them. Events have the same
+ * form if they differ only in their keys. A spare point gets only one fault, at the end of the search.
+ */
 
 import { memoize, tally } from '#common/collections';
 import { increment } from '#common/counting';
@@ -15,11 +18,11 @@ import type { Run } from '../run.ts';
 import { outsideTestsIn, type Point } from './point.ts';
 import { timingPoints } from './timing-points.ts';
 
-/** The messages, and the lines, that get every sort of fault. Further ones are spare. */
+/** The first 2,000 messages, lines and steps each get every sort of fault. Further ones are spare. */
 export const MAX_POINTS = 2_000;
-/** Later events of one form are spare too, since they mostly have the same race as the first ones. */
+/** From the ninth on, the events of one form are spare too, since they mostly have the same race as the first eight. */
 const MAX_OF_FORM = 8;
-/** Of each form, at which the leader of a cluster is hit. */
+/** The leader of a cluster is hit at the first two writes of each form. */
 const FIRST_WRITES = 2;
 const COMPARED_CHARS = 300;
 const MIN_SERIES = 3;
@@ -33,9 +36,9 @@ export interface Points {
 }
 
 export interface Cast {
-  /** Those that the system starts. */
+  /** The services that the system starts. */
   readonly services: ReadonlySet<string>;
-  /** Whether one failure is looked for. */
+  /** Whether `--fails-with` names the failure to look for. */
   readonly isNamed: boolean;
   readonly cluster?: Cluster | undefined;
 }
@@ -43,7 +46,7 @@ export interface Cast {
 export interface Cluster {
   /** All services, by their names in the system file. One without replicas is a group of one. */
   readonly groups: Groups;
-  /** Those that have `ports`. */
+  /** The services that have `ports`. */
   readonly replicas: ReadonlySet<string>;
 }
 
@@ -152,13 +155,13 @@ export function findPoints(
 }
 
 /**
- * A read that is sent again and gets the same answer is no new point, and neither is a second ping. It is one if the
- * first is still unanswered, or came from another line, thread, or connection that is open at the same time.
+ * Drops polls: a repeated read that gets the same answer, or a repeated ping. A repeat is kept if the earlier message
+ * is still unanswered, or came from another source line, another thread, or another connection that is still in use.
  */
 function withoutPolls(messages: readonly Event[], replies: ReadonlyMap<Event, Event>): Event[] {
   const news = new News();
   const lastUses = new Map(messages.map(({ actor, number }) => [actor.number, number]));
-  /** By their words: the last one of each sender. */
+  /** For each text, thread and source line: the last message of each actor, and under '' the last of any actor. */
   const said = new Map<string, Map<string, Event>>();
   return messages.filter((event) => {
     const { from, actor, site, number, meaning, text } = event;
@@ -189,8 +192,8 @@ function endOfSetUp(messages: readonly Event[], replies: ReadonlyMap<Event, Even
 }
 
 /**
- * Whether each sender has a series of these events of its own, as two readers of one stream have. Which of them comes
- * first is chance then, so a count over all would hit either.
+ * Whether several senders each send this message at least three times in both runs, as two readers of one stream do.
+ * Which sender comes first is then chance, so a fault must name the sender for its count to hit the same message.
  */
 function hasOwnSeries(these: readonly Event[], those: readonly Event[]): boolean {
   const [ours, theirs] = [tally(these.map(({ from }) => from)), tally(those.map(({ from }) => from))];
@@ -200,7 +203,9 @@ function hasOwnSeries(these: readonly Event[], those: readonly Event[]): boolean
   );
 }
 
-/** A message without words of its own is the nth between its sender and its receiver. An address is no lasting name. */
+/**
+ * A message without readable words is selected by its sender and receiver. An address is left out, since it may change.
+ */
 function selectorOf(
   { from, to, text }: Event,
   name: string,
@@ -211,7 +216,10 @@ function selectorOf(
   return { on: 'byte', ...(!from.includes(':') && { from }), ...(!to.includes(':') && { to }) };
 }
 
-/** The likeliest is a write after its sender has read the key, which another process then uses too. */
+/**
+ * The highest weight, 3, goes to a write whose sender has read the key before, if another process then uses the key
+ * too.
+ */
 function weightOf(event: Event, neighbors: readonly Event[], rival: Event | undefined): number {
   const { access } = event.meaning;
   if (access === 'none') return event.kind.news === 'words' ? WEIGHT.line : WEIGHT.chore;

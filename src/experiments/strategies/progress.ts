@@ -1,4 +1,6 @@
-/** What a search hands on to the one that resumes it. It has no command, and failures are known by digests of their kinds. */
+/**
+ * The saved state from which a search is resumed. It has no command, and identifies failures by digests of their kinds.
+ */
 
 import * as z from 'zod';
 import { ACTION_NAMES } from '#common/fault';
@@ -17,13 +19,16 @@ export const progressSchema = z.object({
   /** The turns that the scales of scattered delays have had. */
   turns: count.default(0),
   ledger: z.object({
-    /** `missed` did not fire in one run with others, `alone` waits for a run of its own, and `settled` needs no further run. */
+    /** `missed`: did not fire in a shared run. `alone`: waits for a run of its own. `settled`: needs no further run. */
     attempts: z.record(z.string(), z.enum(['missed', 'alone', 'settled'])),
     unmasked: z.array(z.string()),
     tried: z.array(z.string()),
     scattered: z.record(z.string(), count).default({}),
   }),
-  /** The attempts were made without seeing these, so a later look that misses them changes nothing. */
+  /**
+   * The programs and connections that earlier runs could not see. They still count if the resumed search does not meet
+   * them.
+   */
   unseen: z.array(z.custom<Unseen>((value) => z.object({ from: z.string() }).safeParse(value).success)),
   used: z.array(action),
   opaqueRivals: z.array(z.string()),

@@ -1,4 +1,7 @@
-/** Decides which failures of a search are followed up, and when, and keeps the results. */
+/**
+ * Decides which failures of a search are followed up (see follow-up.ts), and when, and stores the results. Likely
+ * timeouts, and failures other than the one that `--fails-with` names, are postponed.
+ */
 
 import { AFTER } from '../events/kinds.ts';
 import type { Namer } from '../events/names.ts';
@@ -12,7 +15,7 @@ import { delayOf, type Inquiry, reproduceAll, shows } from './inquiry.ts';
 import type { Cluster } from './points.ts';
 import { provePartition } from './smallest-partition.ts';
 
-/** The runs in which a failure of an earlier run may come again. */
+/** The faults of an earlier failure get up to three tries to cause it again. */
 const REVISITS = 3;
 
 export interface Reporter {
@@ -38,7 +41,7 @@ interface PursuitOptions extends Standard, Reporter, Pick<Inquiry, 'random'> {
 export type Bearing = 'dealt with' | 'known' | 'too long';
 
 export class Pursuit {
-  /** What it is doing, for the line of progress. */
+  /** Whether a failure is being shrunk or proved, for the line of progress. */
   isBusy = false;
   readonly #options: PursuitOptions;
   readonly #seen = new Set<string>();
@@ -94,7 +97,8 @@ export class Pursuit {
   *revisit(isDue: (seen: Occurrence) => boolean): Steps {
     const { findings, actions, isNamed } = this.#options;
     for (const { faults, kind, isWanted } of findings.unconfirmed.filter(isDue)) {
-      // Only a delay can be intolerable, and a stored fault may have an action that this search was not given.
+      // An unwanted failure is followed up only under delays, to see if it is intolerant. A stored fault may also have
+      // an action that this search was not given.
       const isFit = ({ action }: Fault): boolean => actions.includes(action) && (isWanted || isDelay(action));
       if (faults.length === 0 || !faults.every(isFit) || (isNamed && findings.isSettled())) continue;
       let run: Run | undefined;

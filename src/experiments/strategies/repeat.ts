@@ -1,11 +1,11 @@
-/** Runs the command some times under the faults of its system. */
+/** The strategy of `record --repeat`: runs the command a given number of times under the faults of its system. */
 
 import { counted } from '#common/plural';
 import type { Run, Steps, Strategy } from '../run.ts';
 
 /** Enough runs for a verification. */
 export const REPEATS = 6;
-/** The events of this many runs are in memory. */
+/** Runs are requested 12 at a time, which bounds the events in memory. */
 const AT_ONCE = 12;
 
 /** The width of the numbers in the names of the runs' folders. */

@@ -1,6 +1,7 @@
 /**
- * Plans runs that delay many points at once, each run at one scale. That finds most flaky tests within a few runs. Delays can
- * cancel each other, so such a run rules no point out.
+ * Plans scattered runs, which delay many randomly chosen points at once. All delays of a run have about the same
+ * length, its scale. That finds most flaky tests within a few runs. Delays can cancel each other, so a scattered run
+ * that passes rules no point out.
  */
 
 import { memoize, tally } from '#common/collections';
@@ -23,29 +24,48 @@ const SCALES_MS = {
   suite: [100, 20, 300, 100, 800],
   goroutines: [10, 40, 10, 120, 10, 300, 800, 3_000],
 };
-/** After their first turn, scales up to this one go on until each point has had them. Longer holds come one at a time. */
+/**
+ * Scales up to 300 ms keep taking turns until each point has had them. A longer scale usually gets only its first turn.
+ */
 const SHORT_MS = 300;
-/** If a run has few points, its delays grow to this length to use its time. */
+/**
+ * If a run has few points, its delays grow up to 800 ms: with a total of 1,500 ms and three delays, 100 ms becomes 500
+ * ms.
+ */
 const STRETCHED_MS = 800;
-/** The delays of the first run add up to less than the shortest common time-out of a test, and then grow while runs pass. */
+/**
+ * The delays of the first run add up to 1,500 ms, under the shortest common test timeout. While runs pass, the sum
+ * grows to 2,250 ms and so on, up to 3,000 ms or twice a plain run, whichever is longer.
+ */
 const TOTAL = { firstMs: 1_500, usualMs: 3_000, growth: 1.5, ofPlainRun: 2 };
 const MOST_DELAYS = 200;
 const SHARE_OF_POINTS = 1 / 3;
-/** Delays of one run are this much of its scale or more. Equal ones on both sides of a race would cancel each other. */
+/**
+ * Delays vary from 60 to 100 ms at a scale of 100 ms, since equal delays on both sides of a race would cancel each
+ * other.
+ */
 const SHORTEST_SHARE = 0.6;
-/** More messages of one line share the chance of so many. */
+/**
+ * If a source line sends more than 30 messages, they share the chance of 30: each of 300 gets a tenth of its usual
+ * chance.
+ */
 const MESSAGES_OF_LINE = 30;
 const SET_UP_CHANCE = 0.15;
-/** In each run, half of the threads and connections are left nearly alone, so that they can overtake the others. */
+/**
+ * In each run, about half of the threads and connections get 2% of their usual chance, so that they can overtake the
+ * others.
+ */
 const PROMPT_CHANCE = 0.02;
-/** The runs that repeat the delays under which a test failed in its suite, and those that then try others. */
+/**
+ * A test that failed in its suite gets up to four runs alone with the delays of that run, and then four with new ones.
+ */
 const SUSPECT_RUNS = { same: 4, other: 4 };
 
 /** A point, or its reply. */
 interface Target {
   readonly point: Point;
   readonly isReply: boolean;
-  /** How likely it is to be chosen, beside others. */
+  /** The target's relative chance of being chosen. */
   readonly chance: number;
   /** The longest scale that was planned for it. */
   scaleMs: number;
@@ -61,7 +81,7 @@ export interface ScatterOptions {
   readonly isSuite: boolean;
   /** Set for one test of a suite: the delays under which it failed there, if any. */
   readonly suspects?: readonly Fault[] | undefined;
-  /** Those of the search that this one resumes. */
+  /** The turns that the scales had before the search was resumed. */
   readonly turns: number;
 }
 
@@ -72,7 +92,7 @@ export class Scatter {
   readonly #targets: readonly Target[];
   readonly #scales: readonly number[];
   readonly #suspects: readonly Fault[] | undefined;
-  /** The faults of the runs that have repeated them. */
+  /** The faults of the runs that have already repeated the suspects, as JSON. */
   readonly #repeated = new Set<string>();
   readonly #isSuite: boolean;
   readonly #mostCount: number;
@@ -155,7 +175,7 @@ export class Scatter {
       ({ point, scaleMs }) => scaleMs < least && !(isLong && (point.rank > 0 || point.isOutsideTests)),
     );
     const own = open.filter(({ point }) => !point.isOutsideTests);
-    // Those outside the tests come last: when all others have had the short scales.
+    // Points outside the tests come last, once all other points have had this scale.
     const pool = own.length > 0 || this.isOpening ? own : open;
     const paceOf = memoize((_actor: number) => (random() < 0.5 ? PROMPT_CHANCE : 1));
     const order = pool
@@ -187,7 +207,10 @@ export class Scatter {
     return { candidates, settle };
   }
 
-  /** A count in the suite says little about the test alone, so after the first run any step of the same line is taken. */
+  /**
+   * Aims the suspects at the points of the test alone. Their `nth` was counted in the whole suite, so only the first
+   * run uses it, and later runs take a random step of the same source line.
+   */
   #likeSuspects(suspects: readonly Fault[]): Candidate[] {
     const byLine = Map.groupBy(
       this.#targets,
@@ -211,7 +234,10 @@ export class Scatter {
   }
 }
 
-/** A program may release a lock on fifty lines, and send a thousand messages from one. Each of them then counts less. */
+/**
+ * Lists what can be held, with its chance. A program may release a lock on fifty lines, or send a thousand messages
+ * from one line, so a point's chance shrinks with the number of points like it.
+ */
 function targetsAmong(points: readonly Point[], ledger: Ledger): Target[] {
   const held = points.filter(({ place, event }) => place.canBeHeld && !event.isUnsafe);
   const crowdOf = ({ isTiming, event }: Point): string =>
@@ -230,7 +256,7 @@ function targetsAmong(points: readonly Point[], ledger: Ledger): Target[] {
   });
 }
 
-/** The two sides of a race keep their order if both are late. */
+/** Whether delays at two points would cancel each other: the two sides of a race keep their order if both are late. */
 function cancel({ event: a }: Point, { event: b }: Point): boolean {
   return !isInSeries(a, b) && conflict(a, b);
 }

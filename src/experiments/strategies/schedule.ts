@@ -1,4 +1,8 @@
-/** Hands out the runs of some tracks in turn, and takes back the attempts that a run did not settle. */
+/**
+ * Decides which attempts go into the next run. An attempt is one fault, or two that are tried together. A track (see
+ * tracks.ts) is a list of stages of attempts, and the tracks take turns. An attempt that did not fire, or whose effect
+ * another fault may have masked, can be queued again.
+ */
 
 import { sumBy } from '#common/counting';
 import { conflict } from '../events/conflicts.ts';
@@ -10,7 +14,10 @@ export interface Stage {
   /** The likeliest first. */
   readonly attempts: readonly Attempt[];
   readonly perRun: number;
-  /** Whether its faults come one after the other. Otherwise some would often cancel each other. */
+  /**
+   * Whether the faults of a run act one after the other. If not, attempts that would cancel each other get separate
+   * runs.
+   */
   readonly isSequential: boolean;
   /** Whether an attempt that another fault may have masked gets a run of its own in the end. */
   readonly isRetried: boolean;
@@ -18,7 +25,7 @@ export interface Stage {
 
 export interface Track {
   readonly stages: readonly Stage[];
-  /** It waits for this many runs of the others, unless they have none left. */
+  /** The track waits until the other tracks have had this many runs, or have none left. */
   readonly fromRun: number;
   /** The runs that it gets in each turn. */
   readonly share: number;
@@ -27,7 +34,10 @@ export interface Track {
 /** The attempts of one run. */
 export interface Batch {
   readonly attempts: readonly Attempt[];
-  /** @param missed did not fire @param masked fired, but so did another fault that had an effect */
+  /**
+   * @param missed the attempts that did not fire
+   * @param masked the attempts that fired, but beside another fault that had an effect
+   */
   settle(missed: readonly Attempt[], masked: readonly Attempt[]): void;
 }
 
@@ -48,7 +58,10 @@ export class Schedule {
   #turn: OpenTrack[] = [];
   #runs = 0;
 
-  /** @param fates has those of earlier runs, and gets the new ones @param isTried whether an attempt needs no run of its own any more */
+  /**
+   * @param fates what became of each attempt in earlier runs; the schedule adds to it
+   * @param isTried whether an attempt no longer needs a run of its own
+   */
   constructor(tracks: readonly Track[], fates: Fates, isTried: (attempt: Attempt) => boolean) {
     this.#fates = fates;
     this.#isTried = isTried;
@@ -63,12 +76,12 @@ export class Schedule {
     });
   }
 
-  /** The runs that are left if no attempt comes back, and how long their faults delay. */
+  /** The runs that are left if no attempt is queued again, and the sum of their delays. */
   get left(): { runs: number; delayMs: number } {
     return this.#estimate(this.#tracks.flatMap(({ queues }) => queues));
   }
 
-  /** The same for the tracks that begin at once, up to their first stage. */
+  /** Like `left`, but only for the first stage of the tracks that begin at once. */
   get opening(): { runs: number; delayMs: number } {
     return this.#estimate(
       this.#tracks.flatMap(({ queues, fromRun }) => (fromRun === 0 ? queues.slice(0, 1) : [])),
@@ -96,7 +109,7 @@ export class Schedule {
       attempts,
       settle: (missed, masked) => {
         const isShared = attempts.length > 1;
-        // One that has not fired beside others gets a second run with others.
+        // An attempt that did not fire in a shared run gets one more shared run.
         const again = missed.filter((attempt) => isShared && this.#fates.get(attempt) === undefined);
         queue.attempts.unshift(...again);
         for (const attempt of attempts) {

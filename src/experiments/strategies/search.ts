@@ -1,4 +1,8 @@
-/** Looks for the smallest fault that makes a passing command fail. */
+/**
+ * The search of `dsdebug provoke`, which looks for the smallest fault that makes a passing command fail. It makes plain
+ * (fault-free) runs, lists their points (the events at which a fault can fire), and plans the faults. The explorer then
+ * makes the runs, and the pursuit shrinks and proves each failure. docs/provoke.md describes the method.
+ */
 
 import type { Action } from '#common/fault';
 import { counted } from '#common/plural';
@@ -28,7 +32,7 @@ import { slotsAfter } from './side-by-side.ts';
 import { Suite } from './suite.ts';
 import { delaysAt, mildestAt, planRest, planTracks, type Scenario } from './tracks.ts';
 
-/** How often the points that are still untried get a fault in the end. A message may not come in every run. */
+/** At the end, each untried point gets a fault in up to two rounds, since a message may not come in every run. */
 const LAST_ROUNDS = 2;
 export interface SearchOptions extends Budget, Cast, Reporter {
   readonly actions: readonly Action[];
@@ -38,7 +42,7 @@ export interface SearchOptions extends Budget, Cast, Reporter {
   /** How many runs can go side by side, and how many may if the plain ones share nothing. */
   readonly slots?: number;
   readonly mostSlots?: number;
-  /** That of the search which this one resumes. */
+  /** The saved state of the search that this one resumes. */
   readonly earlier?: Progress | undefined;
   /** Set for the search of one test that has failed in its suite, under these delays. */
   readonly part?: {
@@ -59,7 +63,7 @@ export class Search implements Strategy {
   end: 'complete' | SearchEnded['reason'] | undefined;
   readonly #options: SearchOptions;
   readonly #random: () => number;
-  /** For each action, what is left of its durations. */
+  /** For each action, the factor on its delays: 1 at first, and 0.5 after they were halved once. */
   readonly #scales: Map<Action, number>;
   readonly #ledger: Ledger;
   #pursuit: Pursuit | undefined;

@@ -1,4 +1,6 @@
-/** Reduces the faults of a failed run to the fewest. */
+/**
+ * Shrinks a failed run: finds the fewest of its faults that still cause the same failure, by running subsets of them.
+ */
 
 import { firstOfEach } from '#common/collections';
 import { sumBy } from '#common/counting';
@@ -10,16 +12,22 @@ import { repeatable } from '../faults/quiet.ts';
 import type { Run, Steps } from '../run.ts';
 import { type Inquiry, reproduceAll } from './inquiry.ts';
 
-/** The faults of a failure that repeats badly are not worth trying more sets than these. */
+/** Shrinking gives up after 24 sets of faults, so that a failure which repeats badly cannot use up the budget. */
 const MOST_SETS = 24;
-/** Of the delays that only add up, so many are tried in the place of all. */
+/**
+ * When several delays are replaced by one, this many places are tried: of nine delays, the 1st, 4th and 7th likeliest.
+ */
 const MOST_STAND_INS = 3;
-/** Just under the usual margin. */
+/**
+ * As a last resort, one delay of at least 900 ms replaces the remaining faults. That is just under the default
+ * `--margin` of 1,000 ms: a failure that needs a longer delay is not reported as found.
+ */
 const LONG_MS = 900;
 
 /**
- * Halves the faults of a failed run while it fails, the likelier half first, and then leaves parts out.
- * @returns a run that failed under the fewest, or undefined if the failure does not come again
+ * Splits the faults of a failed run into chunks, and tries each chunk alone, the likeliest first. If no chunk fails
+ * alone, leaves out one chunk at a time, and then splits more finely. Starts over with each smaller set that fails.
+ * @returns the failed run with the fewest faults, or undefined if the failure does not come again
  */
 export function* shrink(inquiry: Inquiry, failed: Run): Steps<Run | undefined> {
   const { history, kind } = inquiry;
@@ -34,17 +42,17 @@ export function* shrink(inquiry: Inquiry, failed: Run): Steps<Run | undefined> {
     }
     return undefined;
   }
-  // A test that fails by itself may have done so in this run.
+  // A test that also fails without faults may have failed by chance in this run, so the run is repeated first.
   let smallest = history.isFlaky(kind)
     ? yield* firstFailing([failed.firings.map(({ fault }) => fault)])
     : failed;
   let hasRepeated = smallest !== failed;
   for (let parts = 0; smallest && smallest.firings.length > 1;) {
-    const { faults, isPlain } = likeliestFirst(smallest);
+    const { faults, hasFavorite } = likeliestFirst(smallest);
     const isFirstCut = parts === 0;
     parts = Math.min(faults.length, isFirstCut ? Math.max(2, history.slots) : 2 * parts);
     const chunks = chunksOf(faults, parts);
-    let run = yield* firstFailing([...(isPlain && isFirstCut ? [faults.slice(0, 1)] : []), ...chunks]);
+    let run = yield* firstFailing([...(hasFavorite && isFirstCut ? [faults.slice(0, 1)] : []), ...chunks]);
     if (run === undefined && isFirstCut) {
       if (!hasRepeated && !(yield* firstFailing([faults]))) return undefined;
       run = yield* firstFailing(asOneDelay(smallest, faults));
@@ -55,7 +63,8 @@ export function* shrink(inquiry: Inquiry, failed: Run): Steps<Run | undefined> {
     hasRepeated = true;
     if (run) [smallest, parts] = [run, 0];
     else if (parts === faults.length || tried.size >= MOST_SETS) {
-      // One longer delay is simpler than some that must fit together, and repeats better.
+      // No fault can be left out. One long delay is still simpler than several that must fit together, and repeats
+      // better.
       return (yield* firstFailing(asOneDelay(smallest, faults, LONG_MS))) ?? smallest;
     }
   }
@@ -71,7 +80,10 @@ export function timedFaultsOf({ firings }: Run): Fault[] {
   return firings.map((firing) => repeatable({ ...firing, until: undefined }));
 }
 
-/** Delays that only add up, as before a time-out, can be replaced by one of them that lasts as long as all. */
+/**
+ * Returns sets of one delay each, to try in place of all delays of a run. Delays may matter only by their sum, as
+ * before a timeout: delays of 100, 200 and 300 ms become one of 600 ms, or of `leastMs` if that is longer.
+ */
 function asOneDelay(run: Run, likeliest: readonly PlannedFault[], leastMs = 0): Fault[][] {
   const delays = timedFaultsOf(run);
   if (!delays.every(({ action }) => isDelay(action))) return [];
@@ -84,10 +96,11 @@ function asOneDelay(run: Run, likeliest: readonly PlannedFault[], leastMs = 0): 
 }
 
 /**
- * Best is one that a conflicting message passed, and whose words the failure has. Of equals, the nearest to the failure.
- * `isPlain` tells that the first stands out so far that it is worth a run of its own.
+ * Sorts the faults of a run by how likely each is to have caused the failure. A fault scores highest if a conflicting
+ * message overtook the event that it hit, and if the failure's line shares a word with that event. On a tie, the later
+ * fault comes first. `hasFavorite` is true if such a message overtook the first fault, which is then tried alone.
  */
-function likeliestFirst({ firings, events, failure }: Run): { faults: PlannedFault[]; isPlain: boolean } {
+function likeliestFirst({ firings, events, failure }: Run): { faults: PlannedFault[]; hasFavorite: boolean } {
   const wordsIn = (text = ''): string[] => text.match(/\w{3,100}/g) ?? [];
   const named = new Set(wordsIn(failure?.line));
   const ranked = firings
@@ -100,5 +113,5 @@ function likeliestFirst({ firings, events, failure }: Run): { faults: PlannedFau
       return { firing, score, isDirect };
     })
     .sort((a, b) => b.score - a.score || b.firing.event - a.firing.event);
-  return { faults: ranked.map(({ firing }) => firing.fault), isPlain: ranked[0]?.isDirect === true };
+  return { faults: ranked.map(({ firing }) => firing.fault), hasFavorite: ranked[0]?.isDirect === true };
 }

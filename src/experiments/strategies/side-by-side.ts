@@ -5,15 +5,19 @@ import { type EventKind, KINDS } from '../events/kinds.ts';
 import { languageOf } from '../preloads/languages.ts';
 import type { Run } from '../run.ts';
 
-/** What any other program writes cannot be seen. */
+/** Programs that are assumed to write nothing. Any other program without a preload may write files unseen. */
 const HARMLESS = new Set(
   'sh dash bash env sleep true false echo cat head yes dirname basename readlink uname'.split(' '),
 );
 const OF_FILES: readonly EventKind[] = [KINDS.file, KINDS.statement];
-/** About this much of a run under faults is spent waiting for them. */
+/** A run under faults spends about 500 ms waiting for its delays, and needs no processor then. */
 const DELAY_MS = 500;
 
-/** @param most twice the number of cores, or fewer */
+/**
+ * Returns 1 unless the two runs share no port and no written file. Otherwise the runs may fill the cores: if a run
+ * takes 500 ms and 500 ms of processor time, it keeps half a core busy, so two cores take four runs.
+ * @param most twice the number of cores, or fewer
+ */
 export function slotsAfter(earlier: Run, later: Run, most: number): number {
   if (most === 1 || earlier === later || [earlier, later].some(isPartlyUnseen)) return 1;
   if (!resourcesOf(earlier).isDisjointFrom(resourcesOf(later))) return 1;
@@ -25,7 +29,7 @@ export function slotsAfter(earlier: Run, later: Run, most: number): number {
 /** Its ports, and the files and tables that it writes. A temporary folder or a port that was chosen for it differs in the next run. */
 function resourcesOf({ addresses, events }: Run): Set<string> {
   const replies = repliesIn(events);
-  // To make sure that `/tmp` exists changes nothing.
+  // A write that ends in EEXIST, as when making sure that `/tmp` exists, changes nothing.
   const written = events.filter(
     (event) =>
       OF_FILES.includes(event.kind) &&

@@ -9,14 +9,16 @@ import { type Inquiry, shows } from './inquiry.ts';
 import type { Cluster } from './points.ts';
 
 const STEP_MS = 250;
-/** The shares of its time that are tried side by side. */
+/** The fractions of a partition's duration that are tried side by side: 4, 2 and 1 s for one of 8 s. */
 const SHARES = [1 / 2, 1 / 4, 1 / 8];
-/** A duration at its edge repeats badly, so the answer has this many times the shortest that failed. */
+/** The shortest failing duration repeats badly, so the proof uses twice that: 4 s for 2 s. */
 const MARGIN = 2;
-/** And at least this much more, for which a busy machine may stall. */
+/** The proof also adds at least 1 s, for which a busy machine may stall: 500 ms becomes 1,500 ms. */
 const STALL_MS = 1_000;
 
-/** @param failed its first fault is the partition, and a second holds the write at which that begins */
+/**
+ * @param failed a run whose first fault is the partition. A second fault, if any, holds the write at which it begins.
+ */
 export function* provePartition(
   inquiry: Inquiry,
   failed: Run,
@@ -26,7 +28,7 @@ export function* provePartition(
   const [partition, ...holds] = failed.faults;
   if (partition === undefined) return undefined;
   const lastedMs = Math.max(1, lengthOf(failed));
-  /** All its faults, with times that are a share of what they lasted. */
+  /** The run's faults, with their durations multiplied by `share`. */
   const timed = (share: number, others: Fault['others'] = partition.others): Fault[] => [
     {
       ...partition,
@@ -64,7 +66,7 @@ export function* provePartition(
   return best;
 }
 
-/** Those whose partition lasted far longer than that of another failed run come last. Otherwise the simpler stays first. */
+/** Moves a run to the end if its partition lasted over twice as long as the shortest that caused the wanted failure. */
 export function quickestFirst(runs: readonly Run[]): Run[] {
   const shortestMs = Math.min(...runs.filter(({ failure }) => failure?.isWanted).map(lengthOf));
   const isSlow = (run: Run): number => Number(lengthOf(run) > MARGIN * shortestMs);

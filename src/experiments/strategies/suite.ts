@@ -13,7 +13,7 @@ import { Unsearchable } from './plain-runs.ts';
 import type { Pursuit } from './pursuit.ts';
 import { timedFaultsOf } from './shrink.ts';
 
-/** A test that does not fail alone is searched again if it fails under other delays, but not forever. */
+/** A test that does not fail alone gets a second search if it fails in the suite again, and no third. */
 const MOST_SEARCHES = 2;
 
 interface SuiteOptions {
@@ -27,20 +27,23 @@ interface SuiteOptions {
 
 export class Suite {
   readonly #options: SuiteOptions;
-  /** By the kinds of the failures. */
+  /** How often each kind of failure has asked for a search. */
   readonly #searches = new Map<string, number>();
 
   constructor(options: SuiteOptions) {
     this.#options = options;
   }
 
-  /** @returns false if none of its failed tests can run alone */
+  /**
+   * Searches each failed test of a run.
+   * @returns false if no failed test can run alone
+   */
   *take(run: Run): Steps<boolean> {
     const { history, findings, pursuit } = this.#options;
     const tests = firstOfEach(run.failedTests, ({ name, file }) => `${file} ${name}`).filter(
       (test) => commandOfFile(test, run) ?? commandAlone(test, run),
     );
-    // A time-out is the likeliest to have a long margin.
+    // Timeouts come last, since they are the likeliest to need a long delay.
     for (const test of tests.toSorted((a, b) => Number(a.isTimeout) - Number(b.isTimeout))) {
       const { kind, isWanted } = test;
       if (history.brokenTests.some((broken) => isSameTest(test, broken))) continue;
@@ -50,7 +53,8 @@ export class Suite {
       increment(this.#searches, kind);
       if ((this.#searches.get(kind) ?? 0) > MOST_SEARCHES) continue;
       pursuit.announce(run, test);
-      // It may need a test of another file.
+      // A test that fails neither alone nor with its file may need another file, and is later tried with the whole
+      // suite.
       if (!(yield* pursuit.busyWith(this.#searchAlone(test, run)))) pursuit.postpone(kind);
     }
     return tests.length > 0;
@@ -80,7 +84,7 @@ export class Suite {
   }
 }
 
-/** The delays of a run that came in a test's file, or all if that is unknown. */
+/** The suspects of a failed test: the run's delays that fired in the test's file, or in an unknown file. */
 function suspectsOf({ file, name }: FailedTest, run: Run): Fault[] {
   const files = new Map(run.events.map(({ number, test }) => [number, test?.name.split('::', 1)[0]]));
   return timedFaultsOf(run).filter((_, i) => {

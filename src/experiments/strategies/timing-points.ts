@@ -1,4 +1,7 @@
-/** The points of which only the time can matter: timers, starts and the like, and the files that nothing else touches. */
+/**
+ * Finds the timing points: events that share no data, so that only their time can matter. Examples are timers, starts
+ * and operations on files that nothing else touches. The steps of goroutines are also found here.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import { memoize } from '#common/collections';
@@ -10,11 +13,14 @@ import type { Place } from '../faults/action.ts';
 import { isAt, testOf } from '../faults/matcher.ts';
 import type { Point } from './point.ts';
 
-/** Of the steps of one line in one test and thread, the first ones and the last are points. Those between are rounds of a loop. */
+/** If a source line runs 100 times in one test and thread, only steps 1, 2, 3 and 100 are points. */
 const FIRST_OF_LINE = 3;
-/** The same for the threads that have one line. */
+/** If many threads run the same source line, only the first five and the last have points there. */
 const FIRST_THREADS = 5;
-/** A step without a line of the project is further from what a test checks, and most readings of the clock only stamp a log. */
+/**
+ * A step inside a library weighs less, since it is further from what a test checks. So does a reading of the clock,
+ * which mostly stamps a log. A step that conflicts with another weighs more.
+ */
 const WEIGHT = { own: 0, shared: 1, library: -1, clock: -1, reply: -1 };
 const PLACE: Omit<Place, 'hasReply'> = {
   canBeHeld: true,
@@ -52,7 +58,7 @@ export function timingPoints(
     const { kind, site: at, from, number, isInLibrary } = event;
     const on = nameOf(event);
     if (on === '') return [];
-    // Which of two processes comes first is chance.
+    // If two processes have the same step, either may come first, so the selector names the process.
     const isShared = here({ on, at }).some((other) => other.from !== from);
     const selector = { on, ...(at !== undefined && { at }), ...(isShared && { from }) };
     const same = here(selector);
@@ -93,7 +99,7 @@ export function timingPoints(
     .sort((a, b) => a.event.number - b.event.number);
 }
 
-/** The last comes second, since a test often checks what the last round of a loop has done. */
+/** The first `first` items and the last. The last comes second, since a test often checks the last round of a loop. */
 function firstAndLast<Item>(items: readonly Item[], first: number): Item[] {
   return [...items.slice(0, 1), ...items.slice(1).slice(-1), ...items.slice(1, -1).slice(0, first - 1)];
 }

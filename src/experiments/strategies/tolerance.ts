@@ -1,4 +1,7 @@
-/** Tells a flaky test from one that any long stall breaks, or that tolerates hardly any delay, as with a tight time-out. */
+/**
+ * Tells a flaky test from an intolerant one, which is no finding: a test that only a long stall breaks, or that a delay
+ * at nearly any point breaks, as with a tight timeout.
+ */
 
 import { firstOfEach } from '#common/collections';
 import type { Action } from '#common/fault';
@@ -10,7 +13,10 @@ import { isIntolerance } from '../verdicts/found.ts';
 import type { Candidate } from './candidates.ts';
 import { type Inquiry, shows } from './inquiry.ts';
 
-/** The runs in which the delays are moved to points of other forms. A flaky command fails a few in a row by chance. */
+/**
+ * The delays are moved to other points in 3 runs, or in 7 if the command also fails without faults and so may fail by
+ * chance.
+ */
 const MOVED_RUNS = { usual: 3, flaky: 7 };
 
 /** Whether some long delays bring a failure about each time, and it does not come without them. */
@@ -26,10 +32,11 @@ export function* failsWhenLong({ history, kind, start }: Inquiry, faults: readon
 }
 
 /**
- * Moves the delays of a failure to other points, spread over the run, and then leaves them out.
- * @param leastLines with fewer other source lines or forms than these, it does not try
- * @returns the number of moved runs if all failed alike and the plain ones passed, and otherwise 0. It is 0 too if a message
- * about the same keys overtook a delay in each: a race with a wide window fails at many points as well.
+ * Checks whether the same delays cause the failure anywhere, by moving them to other points spread over the run.
+ * @param leastLines the check is skipped if the run has fewer other source lines or forms than this
+ * @returns the number of moved runs if all had the failure and the runs without faults passed, and otherwise 0. It is
+ * also 0 if a conflicting message overtook a delay in each run, since a race with a wide window fails at many points
+ * too.
  */
 export function* failuresElsewhere(
   { history, kind, start }: Inquiry,

@@ -1,4 +1,8 @@
-/** Plans a search as several tracks, which take turns. Each tries one sort of fault, stage by stage. */
+/**
+ * Plans the faults of a search as tracks, which take turns (see schedule.ts). Order tracks hold a message until a
+ * conflicting one has passed, or until the system is quiet. Level tracks try the actions of one severity, such as fixed
+ * delays or cuts. The timing track holds steps such as timers.
+ */
 
 import { partitionPoint } from '#common/binary-search';
 import { firstOfEach, maxBy } from '#common/collections';
@@ -15,19 +19,22 @@ import { type Attempt, type Candidate, candidatesOf, type Planning, withPartners
 import type { Point } from './point.ts';
 import type { Stage, Track } from './schedule.ts';
 
-/** The points of a form that get a duration, a cut or a kill before any later one. */
+/** The first three points of a form get a fixed delay, a cut or a kill before any later point does. */
 const FIRST_OF_FORM = 3;
-/** So many cuts of idle connections come before the other cuts. */
+/** Three cuts of idle connections come before the other cuts. */
 const FIRST_IDLE = 3;
-/** Quiet must last longer than the scenario's own pauses. Longer ones are left to the durations. */
+/**
+ * The system counts as quiet after 1.5 times the longest pause of the plain run, within 130 to 700 ms: a pause of 200
+ * ms gives 300 ms. Longer pauses are left to the fixed delays.
+ */
 const QUIET = { minMs: 130, maxMs: 700, factor: 1.5 };
-/** The holds of one run may about double its time. */
+/** A run gets 4 to 12 holds, which last about twice as long as a plain run: 10 holds of 200 ms for a run of 1 s. */
 const HOLDS_PER_RUN = { least: 4, most: 12 };
-/** Each round of durations lasts this many times as long as the one before. */
+/** Each round of fixed delays lasts four times as long as the round before. */
 const GROWTH = 4;
-/** The search for an order has the first runs to itself, since it is quick and finds most. */
+/** The order tracks have the first four runs to themselves, since they are quick and find the most failures. */
 const OPENING_RUNS = 4;
-/** More long holds than these in one run would add up to the time-out of a test. */
+/** A run has at most three holds for the whole margin (3 s by default), since more would reach a test's timeout. */
 const LONG_HOLDS_PER_RUN = 3;
 
 export interface Scenario extends Planning {
@@ -36,7 +43,7 @@ export interface Scenario extends Planning {
   readonly nameOf: Namer;
   /** Whether the failure is known to exist, which is worth longer delays. */
   readonly isKnownToFail: boolean;
-  /** A failure that needs only a delay is reported if a shorter one than this brings it about. */
+  /** `--margin`: a failure that needs only a delay is reported if it needs less than this. */
   readonly marginMs: number;
 }
 
@@ -106,7 +113,10 @@ function timingTrack(points: readonly Point[], scenario: Scenario): Track {
   };
 }
 
-/** Holds until a conflicting message has passed, until the last write of its sender has, and until things are quiet. */
+/**
+ * Three tracks of holds: until the next conflicting message, until its actor's last write, and until the system is
+ * quiet.
+ */
 function orderTracks(candidates: readonly Candidate[], scenario: Scenario): Track[] {
   const { plain } = scenario;
   const quietMs = quietOf(plain);
@@ -124,7 +134,7 @@ function orderTracks(candidates: readonly Candidate[], scenario: Scenario): Trac
       return until ? { point, fault: { ...fault, until } } : [];
     }),
   );
-  // A hold of a message for the last write is only a further guess, and needs no run of its own.
+  // Holding a message until the last write is only a further guess, so such an attempt gets no retry alone.
   return [...pairs, quiet].map((some) => ({
     stages: [
       {
@@ -139,7 +149,10 @@ function orderTracks(candidates: readonly Candidate[], scenario: Scenario): Trac
   }));
 }
 
-/** @param isCounted whether it must be this very event, and not an earlier one with its words */
+/**
+ * The `until` of a hold that waits for `awaited`.
+ * @param isCounted whether it must be this very event, and not an earlier one with the same words
+ */
 function untilOf(
   { event, selector }: Point,
   awaited: Event,
@@ -172,7 +185,11 @@ function quietOf({ events }: Run): number {
   return Math.round(Math.min(QUIET.maxMs, Math.max(QUIET.minMs, QUIET.factor * longest)));
 }
 
-/** The first points; longer delays; two faults together; the later points. @param milder the actions of the levels before */
+/**
+ * Plans the actions of one level in stages: the first points of each form, longer delays, pairs with a milder fault,
+ * and then the later points.
+ * @param milder the actions of the milder levels
+ */
 function levelTrack(
   points: readonly Point[],
   actions: readonly Action[],
@@ -200,20 +217,23 @@ function levelTrack(
     return { ...stageOf(withPartners(firsts, partners), Math.ceil(perRun / 2)), isRetried: false };
   });
   const longer = durationsAfter(ms, scenario).map((duration) => at(likely, duration));
-  // Any other cut would make a request fail, and so tell the client of the drop.
+  // Each cut of an idle connection runs alone. Another cut would make a request fail, and so alert the client.
   const idle = singly(candidatesOf(early, actions, ms, scenario).filter(({ fault }) => fault.after));
   const firstIdle = stageOf(idle.splice(0, FIRST_IDLE), 1);
-  // The search for an order has had every point.
+  // The order tracks already hold every point, so holds skip the later points here.
   const later = actions.some(isOrdering) ? [] : [at(late)];
   return {
     stages: [firstIdle, at(early), stageOf(idle, 1), ...longer, ...together, ...later],
-    // What was asked for gets its share from the start.
+    // Harmful actions are tried only on request, so they start at once and get two runs in each turn.
     fromRun: isHarmful ? 0 : OPENING_RUNS,
     share: isHarmful ? 2 : 1,
   };
 }
 
-/** They grow to the whole seconds that the scenario lasts. */
+/**
+ * The delays after `first`. Each is four times the last, up to the whole seconds of a plain run: 1,000 and 3,000 ms
+ * after 250 ms, for a run of 3.5 s. A command that is known to fail gets at least one round.
+ */
 function durationsAfter(first: number | undefined, { plain, isKnownToFail }: Scenario): number[] {
   if (first === undefined) return [];
   const most = Math.max(1_000 * Math.floor(plain.commandMs / 1_000), isKnownToFail ? GROWTH * first : 0);

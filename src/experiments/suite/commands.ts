@@ -1,4 +1,7 @@
-/** The commands for a part of a suite. Each is complete as words: it has the runner's folder and the script's variables. */
+/**
+ * Builds the command that runs one test or one file of a suite, from the way the suite's runner was started. The
+ * command stands alone: it changes to the runner's folder, and sets the variables that the project's script had set.
+ */
 
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
@@ -24,7 +27,9 @@ const WRITERS: Readonly<Record<string, readonly RunnerName[]>> = {
   unittest: ['unittest'],
   'go test': ['go'],
 };
-/** What shells, managers of packages and versions, tools for coverage and `dsdebug` set for themselves. */
+/**
+ * Variables to leave out: shells, package and version managers, coverage tools and `dsdebug` set them for themselves.
+ */
 const FOREIGN_NAMES = new Set(
   '_ PATH PWD OLDPWD SHLVL INIT_CWD PROJECT_CWD NODE COLOR EDITOR LC_CTYPE NODE_V8_COVERAGE UV MAKEFLAGS MAKELEVEL MFLAGS'.split(
     ' ',
@@ -35,13 +40,13 @@ const FOREIGN_STARTS =
 
 type SuiteRun = Pick<Run, 'runners' | 'tally'>;
 
-/** Undefined if no preload saw its runner start, or the runner has not told enough of the test. */
+/** The command for one test. Undefined if no preload saw its runner start, or the runner's report says too little. */
 export function commandAlone(test: FailedTest, run: SuiteRun): CommandSpec | undefined {
   // A file that failed outside its tests goes by its own name.
   return commandOf(test, run, test.name !== test.file);
 }
 
-/** For a test that depends on others of its file. */
+/** The command for a test's whole file, for a test that depends on others in that file. */
 export function commandOfFile(test: FailedTest, run: SuiteRun): CommandSpec | undefined {
   return commandOf(test, run, false);
 }
@@ -84,7 +89,10 @@ function hasSecret(text: string): boolean {
   return runSecrets().hide(maskSecrets(text)) !== text;
 }
 
-/** From the runner's folder. A runner may name it from its root, which is that folder, one above it, or one that it was given. */
+/**
+ * The test's file, relative to the runner's folder. The runner may have printed it relative to that folder, to a folder
+ * above it, or to a folder among its arguments.
+ */
 function fileOf({ file }: FailedTest, { folder, args }: RunnerLaunch): string | undefined {
   if (file === undefined) return undefined;
   const roots: string[] = [];
@@ -100,7 +108,10 @@ function fromFolder(word: string, folder: string): string {
   return path.startsWith('..') ? word : `./${path}`;
 }
 
-/** Its bare name, if `PATH` leads to it. A Python is known by its folder, since a virtual environment only links to it. */
+/**
+ * The runtime's bare name if `PATH` leads to it, and otherwise its path. The Python of a virtual environment keeps its
+ * path, since the name alone may start the same program outside that environment.
+ */
 function shortest(runtime: string, folder: string): string {
   const name = basename(runtime);
   const found = (process.env.PATH ?? '')

@@ -12,7 +12,7 @@ import type { FailedTest } from '../run.ts';
 export interface Selection {
   readonly launch: RunnerLaunch;
   readonly test: FailedTest;
-  /** From the runner's folder. */
+  /** The test's file, relative to the runner's folder. */
   readonly file: string | undefined;
   readonly isAlone: boolean;
   /** Whether the run measured coverage, whose threshold a part of the suite would miss. */
@@ -21,14 +21,16 @@ export interface Selection {
 
 /** The names of options, without their dashes and with spaces between them. */
 interface Options {
-  /** Those to keep whose value may be a path or a pattern, and so looks like a test file. */
+  /** Options to keep whose value may be a path or a pattern, and so looks like a test file. */
   readonly paths?: string;
-  /** Those to leave out with their values, and those to leave out that have none. */
+  /** Options to leave out together with their values, and options to leave out that take no value. */
   readonly dropped?: string;
   readonly droppedFlags?: string;
 }
 
-/** Each gives all words of the command, or undefined if the runner has not told enough. */
+/**
+ * For each runner, builds the words of the command. Undefined if the runner's report says too little about the test.
+ */
 export const SELECTIONS: Readonly<Record<RunnerName, (selection: Selection) => string[] | undefined>> = {
   node({ launch: { program, folder }, test, file, isAlone }) {
     const dropped = `test-name-pattern test-shard test-rerun-failures test-coverage-include test-coverage-exclude
@@ -106,7 +108,7 @@ export const SELECTIONS: Readonly<Record<RunnerName, (selection: Selection) => s
     if (given === undefined || file === undefined) return undefined;
     const dropped = /^cover|profile$|^(?:json|trace|shuffle)$/;
     const flags = given.flags.filter((flag) => !dropped.test(flag.name) && !(isAlone && flag.name === 'run'));
-    // Which subtests exist may depend on those before them.
+    // The whole parent test runs, since which subtests exist may depend on the earlier ones.
     const filter = isAlone ? ['-run', `^${escaped(name.split('/', 1)[0] ?? '')}$`] : [];
     const packages =
       given.packages.length === 0 || given.packages[0]?.endsWith('.go') ? given.packages : [file];
@@ -126,7 +128,7 @@ export const SELECTIONS: Readonly<Record<RunnerName, (selection: Selection) => s
         return [...program, ...options, isAlone ? id : module.join('.')];
       words.unshift('discover');
     }
-    // Discovery puts its start on the path of modules, so an id alone may not be found.
+    // Discovery adds its start folder to the module path, so an id may not be found without discovery.
     const pattern = isAlone && levels === 2 ? `*${id}` : `${isAlone ? id : module.join('.')}.*`;
     return [...program, ...words, '-p', `${module.at(-1)}.py`, '-k', pattern];
   },
@@ -159,8 +161,8 @@ function optionsOf({ args, folder }: RunnerLaunch, options: Options): string[] {
 }
 
 /**
- * A subtest is declared only while its parent runs, so a filter must name that one. The output does not tell a parent test
- * from a suite, but only a file that calls `t.test` has any.
+ * The title by which `node --test` selects a test. A subtest is declared only while its parent runs, so the filter must
+ * name the parent. The output does not tell a parent test from a suite, so the file is searched for `t.test(`.
  */
 function nodeTitle({ name, parents = [] }: FailedTest, file: string): string {
   const source = orUndefined(() => readFileSync(file, 'utf8')) ?? '';
